@@ -3,7 +3,7 @@ import { AxiosError, create, type AxiosRequestConfig } from 'axios'
 import { attachFreshRead } from '../src/adapters/axios.ts'
 import { freshReadHttpLibrary } from '../src/adapters/client-node.ts'
 import { wrapFetch } from '../src/adapters/fetch.ts'
-import type { FreshReadSession } from '../src/fresh-read-session.ts'
+import type { FreshReadSession } from '../src/session/fresh-read-session.ts'
 import { BASE, type Cluster } from './cluster.ts'
 import { listen } from './http-front.ts'
 

@@ -3,7 +3,7 @@ import { FakeClock } from '@freshread/core/testing'
 import type { AxiosStatic } from 'axios'
 import { expect, it } from 'vitest'
 import { attachFreshRead } from '../src/adapters/axios.ts'
-import { FreshReadSession } from '../src/fresh-read-session.ts'
+import { FreshReadSession } from '../src/session/fresh-read-session.ts'
 import { listen } from './http-front.ts'
 
 // The instance's own copy of axios is what sends, whichever it is.

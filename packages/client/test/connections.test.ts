@@ -3,9 +3,9 @@ import { Readable } from 'node:stream'
 import { create } from 'axios'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { attachFreshRead } from '../src/adapters/axios.ts'
-import type { Clock } from '../src/clock.ts'
-import { KubeClient } from '../src/kube-client.ts'
-import { FreshReadSession } from '../src/fresh-read-session.ts'
+import type { Clock } from '../src/lib/clock.ts'
+import { KubeClient } from '../src/api/kube-client.ts'
+import { FreshReadSession } from '../src/session/fresh-read-session.ts'
 import { listen } from './http-front.ts'
 
 // One socket for all: an answer that is thrown away and kept would end everything that follows.

@@ -2,11 +2,11 @@ import { explore, type RunContext } from '@freshread/mock-server/explore'
 import type { KubeServer } from '@freshread/mock-server'
 import { expect, it } from 'vitest'
 import { wrapFetch } from '../src/adapters/fetch.ts'
-import { Controller } from '../src/controller.ts'
-import { Informer } from '../src/informer.ts'
-import { KubeClient } from '../src/kube-client.ts'
-import type { KubeObject } from '../src/kube-types.ts'
-import { FreshReadSession } from '../src/fresh-read-session.ts'
+import { Controller } from '../src/runtime/controller.ts'
+import { Informer } from '../src/runtime/informer.ts'
+import { KubeClient } from '../src/api/kube-client.ts'
+import type { KubeObject } from '../src/protocol/kube-types.ts'
+import { FreshReadSession } from '../src/session/fresh-read-session.ts'
 
 const isMade = ({ metadata }: KubeObject): boolean => !!metadata?.name?.startsWith('made-')
 

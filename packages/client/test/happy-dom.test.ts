@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { setupKubeServer } from '@freshread/mock-server/msw'
 import { expect, it } from 'vitest'
-import { KubeClient } from '../src/kube-client.ts'
+import { KubeClient } from '../src/api/kube-client.ts'
 
 it('gives the answer to a write, with the fetch of happy-dom', async () => {
   const kube = await setupKubeServer()

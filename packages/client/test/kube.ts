@@ -1,6 +1,6 @@
-import { KubeClient } from '../src/kube-client.ts'
-import { FreshReadSession } from '../src/fresh-read-session.ts'
-import type { SessionOptions } from '../src/options.ts'
+import { KubeClient } from '../src/api/kube-client.ts'
+import { FreshReadSession } from '../src/session/fresh-read-session.ts'
+import type { SessionOptions } from '../src/session/options.ts'
 import { BASE, type Cluster } from './cluster.ts'
 
 /** A ConfigMap, as tests write it. */

@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { wrapFetch } from '../src/adapters/fetch.ts'
-import { FreshReadSession } from '../src/fresh-read-session.ts'
-import { Informer } from '../src/informer.ts'
-import { KubeClient } from '../src/kube-client.ts'
-import type { SessionOptions } from '../src/options.ts'
-import { retryOnConflict } from '../src/retry-on-conflict.ts'
+import { FreshReadSession } from '../src/session/fresh-read-session.ts'
+import { Informer } from '../src/runtime/informer.ts'
+import { KubeClient } from '../src/api/kube-client.ts'
+import type { SessionOptions } from '../src/session/options.ts'
+import { retryOnConflict } from '../src/api/retry-on-conflict.ts'
 import type { ConfigMap } from './kube.ts'
 
 // What a session does on a kube-apiserver whose caches stand still, beside what is seen without one:

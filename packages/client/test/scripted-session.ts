@@ -1,8 +1,8 @@
 import { FakeClock } from '@freshread/core/testing'
 import { expect } from 'vitest'
 import { wrapFetch, type Fetch } from '../src/adapters/fetch.ts'
-import { FreshReadSession } from '../src/fresh-read-session.ts'
-import type { SessionOptions } from '../src/options.ts'
+import { FreshReadSession } from '../src/session/fresh-read-session.ts'
+import type { SessionOptions } from '../src/session/options.ts'
 import { type Scripted, scriptedFetch } from './scripted.ts'
 
 export const BASE = 'https://h:6443'

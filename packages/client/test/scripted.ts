@@ -1,4 +1,4 @@
-import type { Clock } from '../src/clock.ts'
+import type { Clock } from '../src/lib/clock.ts'
 
 /** One scripted answer: `after` milliseconds of the clock it is given, or the connection breaks. */
 export interface Scripted {

@@ -1,6 +1,6 @@
 import type { AxiosError, AxiosHeaders, AxiosResponse } from 'axios'
-import type { Listener } from '../hearing.ts'
-import { isBlob, isBytes, isWebStream } from '../platform.ts'
+import type { Listener } from '../session/observe-stream.ts'
+import { isBlob, isBytes, isWebStream } from '../lib/platform.ts'
 
 /** An answer as axios' adapters give it: what `validateStatus` refuses comes as an error that holds it. */
 export interface Answer {

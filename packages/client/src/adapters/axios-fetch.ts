@@ -1,4 +1,4 @@
-import { isBlob, isBytes, isWebStream } from '../platform.ts'
+import { isBlob, isBytes, isWebStream } from '../lib/platform.ts'
 
 /** What is needed of an axios instance: any copy of axios 1, its types from ESM or CommonJS. */
 export interface AxiosLike {

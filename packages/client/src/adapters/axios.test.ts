@@ -3,8 +3,8 @@ import axios, { AxiosError, create, type AxiosInstance, type AxiosRequestConfig 
 import axiosRetry from 'axios-retry'
 import { describe, expect, it, vi } from 'vitest'
 import { NOT_YET, type Scripted, configMap, configMapList, scriptedFetch } from '../../test/scripted.ts'
-import { triesOf } from '../exchange.ts'
-import { FreshReadSession } from '../fresh-read-session.ts'
+import { triesOf } from '../session/exchange.ts'
+import { FreshReadSession } from '../session/fresh-read-session.ts'
 import { attachFreshRead } from './axios.ts'
 
 const LIST = '/api/v1/namespaces/default/configmaps'

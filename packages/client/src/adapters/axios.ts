@@ -1,7 +1,7 @@
 import type { AxiosError, AxiosResponse, InternalAxiosRequestConfig } from 'axios'
-import { type Requester, triesOf } from '../exchange.ts'
-import type { RequestOptions } from '../options.ts'
-import { isBytes } from '../platform.ts'
+import { type Requester, triesOf } from '../session/exchange.ts'
+import type { RequestOptions } from '../session/options.ts'
+import { isBytes } from '../lib/platform.ts'
 import { type Answer, hearBody, readBody } from './axios-body.ts'
 
 declare module 'axios' {

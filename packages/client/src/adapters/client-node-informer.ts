@@ -7,11 +7,11 @@ import type {
   ObjectCache,
   ObjectCallback,
 } from '@kubernetes/client-node'
-import { Informer } from '../informer.ts'
-import type { KubeList } from '../kube-types.ts'
-import { parseRequest } from '../request-path.ts'
-import { type ListOptions, type Listing, type Page, ResourceClient } from '../resource-client.ts'
-import type { FreshReadSession } from '../fresh-read-session.ts'
+import { Informer } from '../runtime/informer.ts'
+import type { KubeList } from '../protocol/kube-types.ts'
+import { parseRequest } from '../protocol/request-path.ts'
+import { type ListOptions, type Listing, type Page, ResourceClient } from '../api/resource-client.ts'
+import type { FreshReadSession } from '../session/fresh-read-session.ts'
 import { makeKubeClient } from './client-node.ts'
 
 type Verb = 'add' | 'update' | 'delete' | 'change' | 'connect' | 'error'

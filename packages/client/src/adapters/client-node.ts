@@ -9,9 +9,9 @@ import {
   ResponseContext,
   wrapHttpLibrary,
 } from '@kubernetes/client-node'
-import type { Answered } from '../exchange.ts'
-import { KubeClient, type KubeClientOptions } from '../kube-client.ts'
-import type { FreshReadSession } from '../fresh-read-session.ts'
+import type { Answered } from '../session/exchange.ts'
+import { KubeClient, type KubeClientOptions } from '../api/kube-client.ts'
+import type { FreshReadSession } from '../session/fresh-read-session.ts'
 import { isNetworkFailure } from './fetch.ts'
 
 /** A response, and what a session has to know of it. */

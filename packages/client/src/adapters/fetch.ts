@@ -1,8 +1,8 @@
 import isNetworkError from 'is-network-error'
-import { type Requester, rememberTries, triesOf } from '../exchange.ts'
-import type { Listener } from '../hearing.ts'
-import type { RequestOptions } from '../options.ts'
-import { isWebStream } from '../platform.ts'
+import { type Requester, rememberTries, triesOf } from '../session/exchange.ts'
+import type { Listener } from '../session/observe-stream.ts'
+import type { RequestOptions } from '../session/options.ts'
+import { isWebStream } from '../lib/platform.ts'
 
 /** What `fetch` takes, and `freshRead` besides: how this request differs from its session, or `false`: not through it. */
 export interface FreshRequestInit extends RequestInit {

@@ -1,0 +1,109 @@
+import { QueryClient, QueryObserver } from '@tanstack/query-core'
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { type Cluster, settle, startCluster } from '../../test/cluster.ts'
+import { type ConfigMap, clientOf } from '../../test/kube.ts'
+import { Informer } from '../runtime/informer.ts'
+import type { KubeList } from '../protocol/kube-types.ts'
+import type { ResourceClient } from '../api/resource-client.ts'
+import { followInformer, freshMutation, listQuery, objectQuery, resourceKey } from './tanstack-query.ts'
+
+let cluster: Cluster
+let maps: ResourceClient<ConfigMap>
+let queryClient: QueryClient
+const run = <T>(promise: Promise<T>): Promise<T> => settle(cluster.clock, promise)
+const map = (name: string, k = '1'): ConfigMap => ({ metadata: { name, labels: { test: 'yes' } }, data: { k } })
+const selection = { labelSelector: 'test=yes' }
+const names = (list: KubeList<ConfigMap> | undefined): unknown => list?.items.map(({ metadata }) => metadata.name)
+
+beforeEach(async () => {
+  cluster = await startCluster()
+  maps = clientOf(cluster).resource<ConfigMap>('v1', 'configmaps', { namespace: 'default' })
+  queryClient = new QueryClient({ defaultOptions: { queries: { retry: false, staleTime: Infinity } } })
+})
+afterEach(async () => {
+  queryClient.clear()
+  await cluster.close()
+})
+
+it('queries an object and a list', async () => {
+  await run(maps.create(map('a')))
+  const object = await run(queryClient.fetchQuery(objectQuery(maps, 'a')))
+  expect(object.data).toEqual({ k: '1' })
+  expect(names(await run(queryClient.fetchQuery(listQuery(maps, selection))))).toEqual(['a'])
+  expect(names(queryClient.getQueryData(listQuery(maps, selection).queryKey))).toEqual(['a'])
+  expect(queryClient.getQueryData(objectQuery(maps, 'a').queryKey)?.metadata.name).toBe('a')
+  expect(queryClient.getQueryCache().findAll({ queryKey: resourceKey(maps) })).toHaveLength(2)
+})
+
+it('shows what a mutation wrote in the queries that follow it, though the cache lags', async () => {
+  const observer = new QueryObserver(queryClient, listQuery(maps, selection))
+  const unsubscribe = observer.subscribe(() => {})
+  await run(queryClient.fetchQuery(listQuery(maps, selection)))
+  cluster.kube.control.lag(1500)
+  const options = freshMutation(queryClient, maps, (name: string) => maps.create(map(name)))
+  await run(queryClient.getMutationCache().build(queryClient, options).execute('a'))
+  expect(names(observer.getCurrentResult().data)).toEqual(['a'])
+  unsubscribe()
+})
+
+it('does not take a first list that was answered before a mutation for one that follows it', async () => {
+  const held = Promise.withResolvers<void>()
+  const list = maps.list(selection)
+  const first = run(list.all()).then((answer) => held.promise.then(() => answer))
+  vi.spyOn(maps, 'list').mockReturnValueOnce(Object.assign(list, { all: () => first }))
+  const observer = new QueryObserver(queryClient, listQuery(maps, selection))
+  const unsubscribe = observer.subscribe(() => {})
+  await cluster.clock.step(100)
+  const options = freshMutation(queryClient, maps, (name: string) => maps.create(map(name)))
+  const written = run(queryClient.getMutationCache().build(queryClient, options).execute('a'))
+  await cluster.clock.step(100)
+  held.resolve()
+  await written
+  expect(names(observer.getCurrentResult().data)).toEqual(['a'])
+  unsubscribe()
+})
+
+it('follows an informer until told to end', async () => {
+  await run(maps.create(map('a')))
+  const { queryKey } = objectQuery(maps, 'a')
+  await run(queryClient.fetchQuery(objectQuery(maps, 'a')))
+  const informer = new Informer(maps, selection)
+  const end = followInformer(queryClient, informer)
+  await run(informer.start().whenSynced())
+  const list = (): unknown => names(queryClient.getQueryData(listQuery(maps, selection).queryKey))
+  expect(list()).toEqual(['a'])
+
+  await run(maps.create(map('b')))
+  await run(maps.patch('a', { data: { k: '2' } }))
+  await cluster.clock.step(200)
+  expect(list()).toEqual(['a', 'b'])
+  expect(queryClient.getQueryData(queryKey)?.data).toEqual({ k: '2' })
+
+  await run(maps.delete('a'))
+  await cluster.clock.step(200)
+  expect(list()).toEqual(['b'])
+  expect(queryClient.getQueryState(queryKey)?.isInvalidated).toBe(true)
+
+  end()
+  await run(maps.create(map('c')))
+  await cluster.clock.step(200)
+  expect(list()).toEqual(['b'])
+  informer.stop()
+})
+
+it('does not take back what a query has shown when the informer is behind', async () => {
+  const informer = new Informer(maps, selection)
+  followInformer(queryClient, informer)
+  await run(informer.start().whenSynced())
+  cluster.kube.control.lag(1000)
+  await run(maps.create(map('a')))
+  await run(maps.create(map('b')))
+  await run(queryClient.fetchQuery({ ...listQuery(maps, selection), staleTime: 0 }))
+  const seen: unknown[] = []
+  queryClient.getQueryCache().subscribe(() => {
+    seen.push(names(queryClient.getQueryData(listQuery(maps, selection).queryKey)))
+  })
+  await cluster.clock.step(3000)
+  expect(seen.filter((shown) => JSON.stringify(shown) !== '["a","b"]')).toEqual([])
+  informer.stop()
+})

@@ -1,0 +1,86 @@
+import { createServer, type RequestListener } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { FakeClock } from '@freshread/core/testing'
+import { afterEach, describe, expect, it } from 'vitest'
+import { configMap, scriptedFetch } from '../../test/scripted.ts'
+import { wrapFetch } from '../adapters/fetch.ts'
+import { FreshReadSession } from '../session/fresh-read-session.ts'
+import { freshReadToken } from './token-middleware.ts'
+
+const MAPS = 'https://h/api/v1/namespaces/default/configmaps'
+const clock = new FakeClock(0)
+
+/** What a service does: a POST writes, a GET reads. Answers the URL that the read was sent to. */
+async function serve(session: FreshReadSession, method: string): Promise<Response> {
+  const server = scriptedFetch(clock, [configMap('a', '7')])
+  const fetch = wrapFetch(server.fetch, session)
+  if (method === 'POST') await fetch(MAPS, { method, body: '{}' })
+  else await fetch(`${MAPS}/a?resourceVersion=0`)
+  return new Response(server.sent[0]!.url)
+}
+
+/** The same service, behind each kind of middleware. */
+type Service = (method: string, headers?: Record<string, string>) => Promise<Response>
+const services: readonly [string, () => Promise<Service>][] = [
+  [
+    'fetch',
+    async () => {
+      const token = freshReadToken({ session: () => new FreshReadSession({ clock }) })
+      return (method, headers = {}) =>
+        token(new Request('http://service/', { method, headers }), (session) => serve(session, method))
+    },
+  ],
+  [
+    'Node',
+    async () => {
+      const token = freshReadToken({ session: () => new FreshReadSession({ clock }) })
+      const listener: RequestListener = (request, response) =>
+        token(request, response, () => {
+          const { freshRead } = request as unknown as { freshRead: FreshReadSession }
+          response.setHeader('set-cookie', 'mine=1')
+          void serve(freshRead, request.method!).then(async (answer) => response.end(await answer.text()))
+        })
+      const server = createServer(listener)
+      await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
+      open.push(() => server.close())
+      return (method, headers = {}) =>
+        fetch(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`, { method, headers })
+    },
+  ],
+]
+const open: (() => void)[] = []
+afterEach(() => {
+  for (const close of open.splice(0)) close()
+})
+
+it('leaves an answer as it is when the session knows nothing', async () => {
+  const answer = new Response('hello')
+  const token = freshReadToken()
+  expect(await token(new Request('http://service/'), () => answer)).toBe(answer)
+})
+
+describe.each(services)('freshReadToken on %s', (name, start) => {
+  it('has the page after a write read it, in another process', async () => {
+    const [one, other] = [await start(), await start()]
+    const written = await one('POST')
+    const cookies = written.headers.getSetCookie()
+    expect(cookies).toHaveLength(name === 'Node' ? 2 : 1)
+    expect(cookies.at(-1)).toMatch(/^freshread=[\w+/=]+; Path=\/; HttpOnly/)
+    const cookie = `theme=dark; ${cookies.at(-1)!.split(';')[0]!}`
+    expect(await (await other('GET', { cookie })).text()).toBe(`${MAPS}/a?resourceVersion=7`)
+    expect(await (await other('GET')).text()).toBe(`${MAPS}/a?resourceVersion=0`)
+  })
+
+  it('hands it on between services by a header', async () => {
+    const [one, other] = [await start(), await start()]
+    const token = (await one('POST')).headers.get('freshread-token')!
+    const read = await other('GET', { 'freshread-token': token })
+    expect(await read.text()).toBe(`${MAPS}/a?resourceVersion=7`)
+    expect(read.headers.getSetCookie().filter((cookie) => cookie.startsWith('freshread'))).toEqual([])
+  })
+
+  it('ignores what is no token', async () => {
+    const service = await start()
+    expect(await (await service('GET', { 'freshread-token': 'xx!' })).text()).toBe(`${MAPS}/a?resourceVersion=0`)
+  })
+})

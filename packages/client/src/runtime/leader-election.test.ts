@@ -1,0 +1,183 @@
+import { afterEach, beforeEach, expect, it } from 'vitest'
+import { type Cluster, breakConnection, settle, startCluster } from '../../test/cluster.ts'
+import { clientOf } from '../../test/kube.ts'
+import { type LeaderElectionOptions, type Lease, LeaderElector } from './leader-election.ts'
+import type { ResourceClient } from '../api/resource-client.ts'
+
+let cluster: Cluster
+beforeEach(async () => {
+  cluster = await startCluster()
+})
+afterEach(() => cluster.close())
+
+const leasesOf = (): ResourceClient<Lease> =>
+  clientOf(cluster).resource<Lease>('coordination.k8s.io/v1', 'leases', { namespace: 'default' })
+const lease = (): Promise<Lease> => settle(cluster.clock, leasesOf().get('l'))
+
+interface Candidate {
+  readonly elector: LeaderElector
+  /** When it began to lead and when it ended to, in seconds from the start of the test. */
+  readonly led: number[]
+  readonly run: Promise<void>
+  stop(): void
+}
+
+function stand(identity: string, options: Partial<LeaderElectionOptions> = {}): Candidate {
+  const elector = new LeaderElector(leasesOf(), { name: 'l', identity, ...options })
+  const controller = new AbortController()
+  const began = cluster.clock.now()
+  const led: number[] = []
+  const note = (): void => void led.push(Math.round((cluster.clock.now() - began) / 1000))
+  const run = elector.run(
+    (signal) =>
+      new Promise<void>((resolve) => {
+        note()
+        signal.addEventListener('abort', () => (note(), resolve()))
+      }),
+    { signal: controller.signal },
+  )
+  return { elector, led, run, stop: () => controller.abort() }
+}
+
+it('leads alone, renews every two seconds, and holds the lease as client-go does', async () => {
+  const a = stand('a')
+  await cluster.clock.step(100)
+  const b = stand('b')
+  await cluster.clock.step(60_000)
+  expect([a.led, b.led]).toEqual([[0], []])
+  expect([a.elector.isLeader, b.elector.isLeader, b.elector.leader]).toEqual([true, false, 'a'])
+  const { spec, metadata } = await lease()
+  expect(spec).toMatchObject({ holderIdentity: 'a', leaseDurationSeconds: 15, leaseTransitions: 0 })
+  expect(spec!.renewTime).toMatch(/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{6}Z$/)
+  expect(Date.parse(spec!.renewTime!) - Date.parse(spec!.acquireTime!)).toBeGreaterThan(55_000)
+  expect(metadata!.name).toBe('l')
+  a.stop()
+  b.stop()
+  await Promise.all([a.run, b.run])
+  expect(a.led).toEqual([0, 60])
+})
+
+it('takes over when the leader has shown no sign of life for the lease duration', async () => {
+  const a = stand('a')
+  await cluster.clock.step(100)
+  const b = stand('b')
+  const elected: string[] = []
+  b.elector.on('new-leader', (identity) => elected.push(identity))
+  await cluster.clock.step(5000)
+  a.stop()
+  await cluster.clock.step(12_000)
+  expect(b.led).toEqual([])
+  await cluster.clock.step(12_000)
+  expect(b.led).toHaveLength(1)
+  expect(elected).toEqual(['a', 'b'])
+  expect((await lease()).spec).toMatchObject({ holderIdentity: 'b', leaseTransitions: 1 })
+  b.stop()
+  await Promise.all([a.run, b.run])
+})
+
+it('lets go of the lease when its work has ended, if it is to', async () => {
+  const a = stand('a', { releaseOnCancel: true })
+  await cluster.clock.step(100)
+  const b = stand('b')
+  await cluster.clock.step(5000)
+  a.stop()
+  await settle(cluster.clock, a.run)
+  expect((await lease()).spec).toMatchObject({ holderIdentity: '', leaseDurationSeconds: 1 })
+  await cluster.clock.step(5000)
+  expect(b.led).toHaveLength(1)
+  b.stop()
+  await b.run
+})
+
+it('holds the lease until its work has ended, however long that takes', async () => {
+  const stop = new AbortController()
+  const elector = new LeaderElector(leasesOf(), { name: 'l', identity: 'a' })
+  let finish = (): void => {}
+  const run = elector.run(() => new Promise<void>((resolve) => (finish = resolve)), { signal: stop.signal })
+  await cluster.clock.step(100)
+  const b = stand('b')
+  stop.abort()
+  await cluster.clock.step(60_000)
+  expect(b.led).toEqual([])
+  finish()
+  await run
+  await cluster.clock.step(20_000)
+  expect(b.led).toHaveLength(1)
+  b.stop()
+  await b.run
+})
+
+it('ends its work before another can begin when it cannot renew', async () => {
+  // The server's cache of leases, which has timers of its own, is there once somebody has asked for one.
+  await expect(lease()).rejects.toThrow('not found')
+  const idle = cluster.clock.pendingTimers
+  const a = stand('a')
+  await cluster.clock.step(3000)
+  const errors: unknown[] = []
+  a.elector.on('error', (error) => errors.push(error))
+  const broken = (): never => {
+    cluster.instead.push(broken)
+    return breakConnection()
+  }
+  cluster.instead.push(broken)
+  await cluster.clock.step(13_000)
+  expect(a.led).toHaveLength(2)
+  expect(a.led[1]).toBeLessThanOrEqual(15)
+  expect(errors.length).toBeGreaterThan(0)
+  await a.run
+  expect(cluster.clock.pendingTimers).toBeLessThanOrEqual(idle)
+})
+
+it('ends its work at once when somebody else has taken the lease', async () => {
+  const a = stand('a')
+  await cluster.clock.step(3000)
+  const { metadata, ...rest } = await lease()
+  await settle(
+    cluster.clock,
+    leasesOf().update({ ...rest, metadata: metadata!, spec: { ...rest.spec, holderIdentity: 'x' } }),
+  )
+  await cluster.clock.step(3000)
+  expect(a.led).toHaveLength(2)
+  await a.run
+})
+
+it('does not care what time the others’ clocks show', async () => {
+  const a = stand('a')
+  await cluster.clock.step(100)
+  const stored = await lease()
+  a.stop()
+  const from = new Date(0).toISOString().replace('Z', '000Z')
+  await settle(cluster.clock, leasesOf().update({ ...stored, spec: { ...stored.spec, renewTime: from } }))
+  const b = stand('b')
+  await cluster.clock.step(10_000)
+  expect(b.led).toEqual([])
+  await cluster.clock.step(10_000)
+  expect(b.led).toHaveLength(1)
+  b.stop()
+  await Promise.all([a.run, b.run])
+})
+
+it('rejects with what its work throws, and can stand again', async () => {
+  const elector = new LeaderElector(leasesOf(), { name: 'l', identity: 'a' })
+  await expect(
+    settle(
+      cluster.clock,
+      elector.run(() => Promise.reject(new Error('work'))),
+    ),
+  ).rejects.toThrow('work')
+  await settle(
+    cluster.clock,
+    elector.run(() => 'done'),
+  )
+})
+
+it('refuses wrong options by name', () => {
+  const make = (options: Partial<LeaderElectionOptions>) => () =>
+    new LeaderElector(leasesOf(), { name: 'l', identity: 'a', ...options })
+  expect(make({ name: '' })).toThrow('option name')
+  expect(make({ identity: '' })).toThrow('option identity')
+  expect(make({ leaseDurationMs: 10_000 })).toThrow('leaseDurationMs')
+  expect(make({ retryPeriodMs: 9000 })).toThrow('renewDeadlineMs')
+  expect(make({ retryPeriodMs: 0 })).toThrow('retryPeriodMs')
+  expect(() => new LeaderElector({} as never, { name: 'l', identity: 'a' })).toThrow('leases')
+})

@@ -1,0 +1,256 @@
+import { describe, expect, it, vi } from 'vitest'
+import { LIST_NOT_YET, NOT_YET, STORAGE_BEHIND, type Scripted, configMap, configMapList } from '../../test/scripted.ts'
+import { LIST, OBJECT, PINNED_GET, PINNED_LIST, setup, write, after } from '../../test/scripted-session.ts'
+import { triesOf } from './exchange.ts'
+import { FreshReadSession } from './fresh-read-session.ts'
+
+describe('"not yet"', () => {
+  it('is waited out once on a GET, which is then read unpinned', async () => {
+    const { fetch, clock, queries, times, events } = setup([configMap('a', '7'), NOT_YET, NOT_YET, configMap('a', '8')])
+    await fetch(LIST, write)
+    const response = await after(clock, 7000, fetch(OBJECT))
+    expect(response.status).toBe(200)
+    // The last looks whether the server went back in time.
+    expect(queries().slice(1)).toEqual([PINNED_GET, PINNED_GET, '', '?limit=1'])
+    expect(times().slice(1)).toEqual([0, 4000, 7000, 7000])
+    expect(events).toEqual(['pin', 'wait', 'retry', 'unpin', 'retry', 'pin'])
+    expect(triesOf(response)).toBeUndefined()
+  })
+
+  it('is waited out four times on a list, which is then sent unpinned', async () => {
+    const { fetch, clock, queries, times } = setup([
+      configMap('a', '7'),
+      ...Array<Scripted>(5).fill(NOT_YET),
+      configMapList('8'),
+    ])
+    await fetch(LIST, write)
+    expect((await after(clock, 20_000, fetch(LIST))).status).toBe(200)
+    expect(queries().slice(1)).toEqual([...Array<string>(5).fill(PINNED_LIST), ''])
+    expect(times().slice(1)).toEqual([0, 4000, 8000, 12_000, 16_000, 19_000])
+  })
+
+  it('spreads the unpinned lists of a herd over a second', async () => {
+    const { fetch, clock, times } = setup(
+      [configMap('a', '7'), ...Array<Scripted>(5).fill(NOT_YET), configMapList('8')],
+      { random: () => 0.5 },
+    )
+    await fetch(LIST, write)
+    await after(clock, 25_000, fetch(LIST))
+    expect(times().at(-1)! - times().at(-2)!).toBe(3500)
+  })
+
+  it('ends in what the unpinned read says, with the history attached', async () => {
+    const { fetch, clock, events } = setup([configMap('a', '7'), NOT_YET, NOT_YET, { status: 503, body: {} }])
+    await fetch(LIST, write)
+    const response = await after(clock, 7000, fetch(OBJECT))
+    expect(response.status).toBe(503)
+    expect(triesOf(response)).toEqual([
+      { resourceVersion: '7', status: 504, outcome: 'behind', waitedMs: 1000 },
+      { resourceVersion: '7', status: 504, outcome: 'behind', waitedMs: 0 },
+      { resourceVersion: '', status: 503, outcome: 'unavailable', waitedMs: 0 },
+    ])
+    expect(events.at(-1)).toBe('give-up')
+  })
+
+  it('ends for a type that never changes', async () => {
+    const { fetch, clock, queries } = setup([
+      configMap('a', '7'),
+      (url) => (url.searchParams.has('resourceVersion') ? NOT_YET : configMapList('6')),
+    ])
+    await fetch(LIST, write)
+    expect((await after(clock, 30_000, fetch(LIST))).status).toBe(200)
+    expect(queries()).toHaveLength(7)
+  })
+
+  it('surfaces with fallback: error', async () => {
+    const { fetch, clock } = setup([configMap('a', '7'), NOT_YET], { fallback: 'error' })
+    await fetch(LIST, write)
+    const response = await after(clock, 7000, fetch(OBJECT))
+    expect(response.status).toBe(504)
+    expect(triesOf(response)).toHaveLength(2)
+    expect(await response.json()).toMatchObject({ kind: 'Status', reason: 'Timeout' })
+  })
+
+  it.each([
+    ['the storage itself', STORAGE_BEHIND],
+    [
+      'an older server',
+      { status: 500, body: { kind: 'Status', message: 'rpc error: mvcc: required revision is a future revision' } },
+    ],
+  ])('from %s is read unpinned at once', async (_, answer) => {
+    const { fetch, queries, events } = setup([configMap('a', '7'), answer, configMapList('6')])
+    await fetch(LIST, write)
+    await fetch(LIST)
+    expect(queries().slice(1)).toEqual([PINNED_LIST, ''])
+    expect(events).toEqual(['pin', 'unpin', 'retry', 'rewind'])
+  })
+
+  it('of a consistent list is waited out', async () => {
+    const { fetch, clock, queries, times } = setup([LIST_NOT_YET, LIST_NOT_YET, configMapList('7')])
+    expect((await after(clock, 8000, fetch(LIST))).status).toBe(200)
+    expect(queries()).toEqual(['', '', ''])
+    expect(times()).toEqual([0, 4000, 8000])
+  })
+
+  it('to a caller’s own version is waited out, and never unpinned', async () => {
+    const { fetch, clock, queries } = setup([NOT_YET])
+    expect((await after(clock, 7000, fetch(`${OBJECT}?resourceVersion=99`))).status).toBe(504)
+    expect(queries()).toEqual(['?resourceVersion=99', '?resourceVersion=99'])
+  })
+
+  it('is not waited out when its hint goes beyond the deadline: the object is read unpinned at once', async () => {
+    const { fetch, clock, queries } = setup([configMap('a', '7'), NOT_YET, configMap('a', '8')], { maxWaitMs: 3900 })
+    await fetch(LIST, write)
+    expect((await after(clock, 3000, fetch(OBJECT))).status).toBe(200)
+    expect(queries().slice(1, 3)).toEqual([PINNED_GET, ''])
+  })
+
+  it('costs one read its tries; while that is fresh, others are read unpinned at once', async () => {
+    const { fetch, clock, queries, times } = setup([
+      configMap('a', '7'),
+      (url) => (url.searchParams.has('resourceVersion') ? NOT_YET : configMap('a', '7')),
+    ])
+    await fetch(LIST, write)
+    await after(clock, 7000, fetch(OBJECT))
+    const sent = queries().length
+    for (let i = 0; i < 50; i++) await after(clock, 0, fetch(OBJECT))
+    await after(clock, 0, fetch(LIST))
+    expect(queries().slice(sent)).toEqual(Array(51).fill(''))
+    expect(times().at(-1)).toBe(7000)
+    // Then one asks again, once, and later the next.
+    await clock.step(10_000)
+    const [one, other] = [fetch(OBJECT), fetch(LIST)]
+    await other
+    await after(clock, 3000, one)
+    expect(queries().slice(sent + 51, sent + 54)).toEqual([PINNED_GET, '', ''])
+  })
+
+  it('is forgotten when the cache has caught up', async () => {
+    const { fetch, clock, queries } = setup([configMap('a', '7'), NOT_YET, configMap('a', '8')])
+    await fetch(LIST, write)
+    await after(clock, 4000, fetch(OBJECT))
+    await fetch(OBJECT)
+    expect(queries().slice(1)).toEqual([PINNED_GET, PINNED_GET, '?resourceVersion=8'])
+  })
+
+  it('to what only a list has shown ends pins of lists’ versions: the server may never reach them', async () => {
+    const { fetch, clock, queries } = setup([
+      configMap('a', '7'),
+      configMapList('9'),
+      (url) => (url.searchParams.get('resourceVersion') === '9' ? NOT_YET : configMapList('9')),
+    ])
+    await fetch(LIST, write)
+    await fetch(LIST, { freshRead: { pin: false } })
+    await after(clock, 3000, fetch(LIST))
+    await clock.step(60_000)
+    await after(clock, 0, fetch(`${LIST}?resourceVersion=0`))
+    expect(queries().slice(2)).toEqual(['?resourceVersion=9&resourceVersionMatch=NotOlderThan', '', ''])
+  })
+
+  it('shows a rewind to a session that only GETs', async () => {
+    const { fetch, clock, session, events } = setup([
+      configMap('a', '700'),
+      ({ searchParams }) =>
+        searchParams.has('limit')
+          ? configMapList('500')
+          : searchParams.has('resourceVersion')
+            ? NOT_YET
+            : { status: 404, body: { kind: 'Status' } },
+    ])
+    await fetch(LIST, write)
+    await after(clock, 7000, fetch(OBJECT))
+    expect(events).toContain('rewind')
+    expect(session.exportPins().servers).toEqual({})
+  })
+
+  it('is about what was written: a pin raised meanwhile is asked for next', async () => {
+    const { fetch, clock, queries } = setup([configMap('a', '7'), NOT_YET, configMap('a', '8')])
+    await fetch(LIST, write)
+    const read = fetch(OBJECT)
+    await clock.step(3500)
+    await fetch(LIST, write)
+    await after(clock, 500, read)
+    expect(queries().slice(1)).toEqual([PINNED_GET, 'POST ', '?resourceVersion=8'])
+  })
+})
+
+describe('a pin that is refused', () => {
+  const refused = (url: URL, status: number): Scripted =>
+    url.searchParams.has('resourceVersion') ? { status, body: { kind: 'Status', code: status } } : configMap('a', '8')
+
+  it.each([400, 422, 500, 501])('with %i is taken off, and that resource is not pinned again', async (status) => {
+    const { fetch, queries } = setup([configMap('a', '7'), (url) => refused(url, status)])
+    await fetch(LIST, write)
+    expect((await fetch(OBJECT)).status).toBe(200)
+    expect((await fetch(`${OBJECT}?resourceVersion=0`)).status).toBe(200)
+    expect(queries().slice(1)).toEqual([PINNED_GET, '', ''])
+  })
+
+  it('is not to blame for what is refused without it too', async () => {
+    const { fetch, queries } = setup([configMap('a', '7'), { status: 400, body: { kind: 'Status' } }])
+    await fetch(LIST, write)
+    expect((await fetch(`${LIST}?labelSelector=(`)).status).toBe(400)
+    await fetch(OBJECT)
+    expect(queries().slice(1, 4)).toEqual([`?labelSelector=(&${PINNED_LIST.slice(1)}`, '?labelSelector=(', PINNED_GET])
+  })
+})
+
+describe('timing', () => {
+  it('has no limit with maxWaitMs: Infinity, and no wait that a timer cannot hold', async () => {
+    const { fetch, clock, queries } = setup(
+      [{ status: 429, body: '', headers: { 'retry-after': '5000000' } }, configMap('a', '7')],
+      { maxWaitMs: Infinity },
+    )
+    const read = fetch(OBJECT)
+    await clock.step(4_999_999_000)
+    expect(queries()).toHaveLength(1)
+    await after(clock, 1000, read)
+    expect(queries()).toHaveLength(2)
+  })
+
+  it.each([{ maxWaitMs: Number.NaN }, { maxWait: 5 }, { pin: 'yes' }, { share: 1 }])(
+    'and all else of one request is checked: %j',
+    async (freshRead) => {
+      const { fetch, queries } = setup([configMap('a', '7')])
+      await expect(fetch(OBJECT, { freshRead } as never)).rejects.toThrow(Object.keys(freshRead)[0]!)
+      expect(queries()).toHaveLength(0)
+    },
+  )
+
+  it('never tries before a hint has passed, with jitter only above', async () => {
+    for (const random of [0, 0.3, 0.999]) {
+      const { fetch, clock, times } = setup([configMap('a', '7'), NOT_YET, NOT_YET, NOT_YET, configMapList('8')], {
+        random: () => random,
+      })
+      await fetch(LIST, write)
+      await after(clock, 20_000, fetch(LIST))
+      const sent = times().slice(1)
+      for (let i = 1; i < sent.length; i++) {
+        expect(sent[i]! - sent[i - 1]!).toBeGreaterThanOrEqual(4000)
+        expect(sent[i]! - sent[i - 1]!).toBeLessThanOrEqual(4500)
+      }
+    }
+  })
+
+  it('rejects in the same turn when aborted in a wait, and leaves no timer', async () => {
+    const { fetch, clock, queries } = setup([configMap('a', '7'), NOT_YET])
+    await fetch(LIST, write)
+    const controller = new AbortController()
+    const settled = vi.fn()
+    void fetch(OBJECT, { signal: controller.signal }).catch(settled)
+    await clock.step(3200)
+    expect(clock.pendingTimers).toBe(1)
+    controller.abort(new Error('enough'))
+    expect(clock.pendingTimers).toBe(0)
+    for (let i = 0; i < 20; i++) await Promise.resolve()
+    expect(settled).toHaveBeenCalledWith(new Error('enough'))
+    expect(queries()).toHaveLength(2)
+  })
+
+  it('warns once of a deadline that hides the server’s own', () => {
+    const warn = vi.fn()
+    const session = new FreshReadSession({ maxWaitMs: 3000, warn })
+    session.checkTimeout(100)
+    expect(warn).toHaveBeenCalledOnce()
+  })
+})

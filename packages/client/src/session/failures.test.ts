@@ -1,0 +1,206 @@
+import { FakeClock } from '@freshread/core/testing'
+import { describe, expect, it } from 'vitest'
+import { LIST_NOT_YET, type Scripted, configMap, configMapList } from '../../test/scripted.ts'
+import { BASE, LIST, OBJECT, setup, write, after } from '../../test/scripted-session.ts'
+import { wrapFetch } from '../adapters/fetch.ts'
+import { triesOf } from './exchange.ts'
+import { FreshReadSession } from './fresh-read-session.ts'
+
+describe('429', () => {
+  it.each([
+    ['seconds', () => '2', 2000],
+    ['an HTTP date', () => new Date(7000).toUTCString(), 7000],
+  ])('text/plain with %s is waited out, on a write too', async (_, hint, ms) => {
+    const { fetch, clock, times, events } = setup([
+      {
+        status: 429,
+        body: 'Too many requests, please try again later.',
+        headers: { 'content-type': 'text/plain', 'retry-after': hint() },
+      },
+      configMap('a', '7'),
+    ])
+    expect((await after(clock, ms, fetch(LIST, write))).status).toBe(200)
+    expect(times()).toEqual([0, ms])
+    expect(events).toEqual(['throttled', 'wait', 'retry', 'pin'])
+  })
+
+  it('"storage is (re)initializing" is waited out', async () => {
+    const body = {
+      kind: 'Status',
+      message: 'storage is (re)initializing',
+      reason: 'TooManyRequests',
+      details: { retryAfterSeconds: 1 },
+      code: 429,
+    }
+    const { fetch, clock, times } = setup([{ status: 429, body }, configMap('a', '7')])
+    await after(clock, 1000, fetch(OBJECT))
+    expect(times()).toEqual([0, 1000])
+  })
+
+  it.each([{}, { 'retry-after': '10' }])('of a disruption budget is surfaced, %j', async (headers) => {
+    const body = {
+      kind: 'Status',
+      reason: 'TooManyRequests',
+      details: { causes: [{ reason: 'DisruptionBudget' }] },
+      code: 429,
+    }
+    const { fetch, clock, queries } = setup([{ status: 429, body, headers: headers as Record<string, string> }])
+    const response = await after(clock, 0, fetch(`${BASE}/api/v1/namespaces/default/pods/p/eviction`, write))
+    expect(response.status).toBe(429)
+    expect(await response.json()).toEqual(body)
+    expect(queries()).toHaveLength(1)
+  })
+
+  it('of a disruption budget is surfaced though it gives no cause', async () => {
+    const message = "Cannot evict pod as it would violate the pod's disruption budget."
+    const { fetch, queries } = setup([
+      { status: 429, body: { kind: 'Status', message }, headers: { 'retry-after': '1' } },
+    ])
+    expect((await fetch(`${BASE}/api/v1/namespaces/default/pods/p/eviction`, write)).status).toBe(429)
+    expect(queries()).toHaveLength(1)
+  })
+
+  it('without a hint is surfaced on a write', async () => {
+    const { fetch, clock, queries } = setup([{ status: 429, body: '' }])
+    expect((await after(clock, 0, fetch(LIST, write))).status).toBe(429)
+    expect(queries()).toHaveLength(1)
+  })
+
+  it('without a hint is backed off from on a read', async () => {
+    const { fetch, clock, times } = setup([{ status: 429, body: '' }, { status: 429, body: '' }, configMapList('7')])
+    await after(clock, 1500, fetch(LIST))
+    expect(times()).toEqual([0, 500, 1500])
+  })
+
+  it('to a delete-collection is waited out: nothing was deleted', async () => {
+    const { fetch, clock, queries } = setup([LIST_NOT_YET, configMapList('7')])
+    expect((await after(clock, 4000, fetch(LIST, { method: 'DELETE' }))).status).toBe(200)
+    expect(queries()).toEqual(['DELETE ', 'DELETE '])
+  })
+
+  it('to a body that cannot be sent again is surfaced', async () => {
+    const { fetch, clock, queries } = setup([{ status: 429, body: '', headers: { 'retry-after': '1' } }])
+    const body = new Response('{}').body
+    const sent = fetch(LIST, { method: 'POST', body, duplex: 'half' } as RequestInit)
+    expect((await after(clock, 0, sent)).status).toBe(429)
+    expect(queries()).toHaveLength(1)
+  })
+
+  it('to a body that comes from a generator is surfaced', async () => {
+    const { fetch, queries } = setup([{ status: 429, headers: { 'retry-after': '1' } }])
+    async function* body(): AsyncGenerator<Uint8Array> {
+      yield new TextEncoder().encode('{}')
+    }
+    const response = await fetch(LIST, { method: 'POST', body: body() as never, duplex: 'half' } as RequestInit)
+    expect(response.status).toBe(429)
+    expect(queries()).toHaveLength(1)
+  })
+
+  it('to a Request with a body is waited out', async () => {
+    const { fetch, clock, queries } = setup([
+      { status: 429, body: '', headers: { 'retry-after': '1' } },
+      configMap('a', '7'),
+    ])
+    expect((await after(clock, 1000, fetch(new Request(LIST, { method: 'POST', body: '{}' })))).status).toBe(200)
+    expect(queries()).toEqual(['POST ', 'POST '])
+  })
+})
+
+describe('broken connections and proxies', () => {
+  it('are retried on reads, with backoff', async () => {
+    const { fetch, clock, times } = setup([
+      { broken: true },
+      { status: 502, body: '<html>' },
+      { status: 504, body: '' },
+      configMap('a', '7'),
+    ])
+    expect((await after(clock, 1750, fetch(OBJECT))).status).toBe(200)
+    expect(times()).toEqual([0, 250, 750, 1750])
+  })
+
+  it('surface after three retries, the error itself with its history', async () => {
+    const { fetch, clock } = setup([{ broken: true }])
+    const error: unknown = await after(clock, 2000, fetch(OBJECT)).catch((error: unknown) => error)
+    expect(error).toMatchObject({ name: 'TypeError', message: 'fetch failed' })
+    expect(triesOf(error)).toHaveLength(4)
+  })
+
+  it.each([{ broken: true }, { status: 503, body: '' }, { status: 500, body: '' }, { status: 504, body: '' }])(
+    'surface on writes, and reads ask for the newest: %j',
+    async (answer) => {
+      const { fetch, clock, queries, session } = setup([
+        configMap('a', '7'),
+        answer,
+        configMapList('9'),
+        configMapList('9'),
+      ])
+      await fetch(LIST, write)
+      await after(clock, 0, fetch(LIST, write)).catch(() => {})
+      await fetch(LIST)
+      expect(queries()).toEqual(['POST ', 'POST ', ''])
+      expect(session.exportPins().servers[BASE]).toEqual({ configmaps: '9' })
+    },
+  )
+
+  it('never send a 500 again', async () => {
+    const { fetch, queries } = setup([{ status: 500, body: { kind: 'Status', message: 'boom' } }])
+    expect((await fetch(OBJECT)).status).toBe(500)
+    expect(queries()).toHaveLength(1)
+  })
+
+  it.each([
+    ['HTML', { status: 200, body: '<html>Sign in</html>', headers: { 'content-type': 'text/html' } }],
+    ['truncated JSON', { status: 201, body: '{"metadata":{"resourceVersion":"9"' }],
+    ['nothing', { status: 200, body: '' }],
+    ['a bare value', { status: 200, body: '"x"' }],
+  ])('that answer with %s are passed on unchanged and pin nothing', async (_, answer: Scripted) => {
+    const { fetch, session } = setup([configMap('a', '7'), answer])
+    await fetch(LIST, write)
+    const before = session.exportPins().servers[BASE]!['configmaps']!
+    const response = await fetch(LIST, write)
+    expect(response.status).toBe(answer.status)
+    expect(await response.text()).toBe(answer.body)
+    expect(session.exportPins().servers[BASE]!['configmaps']!.split('!')[0]).toBe(before)
+  })
+
+  it('leave an HTML error page alone', async () => {
+    const { fetch } = setup([{ status: 403, body: '<html>', headers: { 'content-type': 'text/html' } }])
+    expect(await (await fetch(OBJECT)).text()).toBe('<html>')
+  })
+
+  it('are not what a caller’s own mistake is: it surfaces at once', async () => {
+    const clock = new FakeClock(0)
+    const session = new FreshReadSession({ clock })
+    let sent = 0
+    const fetch = wrapFetch(async (input, init) => (sent++, Response.json(new Request(input, init).url)), session)
+    const mistake = { method: 'get'.toUpperCase(), body: 'x' }
+    await expect(fetch(OBJECT, mistake)).rejects.toThrow(TypeError)
+    await expect(fetch('/api/v1/pods')).rejects.toThrow('URL')
+    expect(sent).toBe(2)
+  })
+
+  it('surface a caller’s mistake as a rejection, as fetch does', async () => {
+    const { session } = setup([])
+    const rejected = session.fetch(OBJECT, { headers: { 'bad name': 'x' } })
+    await expect(rejected).rejects.toThrow(TypeError)
+  })
+
+  it('requests to servers that are not meant are not touched', async () => {
+    const { fetch, clock, queries, session } = setup([{ status: 503, body: '' }], {
+      servers: [BASE, 'https://r/k8s/c/'],
+    })
+    for (const url of ['https://other/api/v1/users', 'https://r/api/v1/users', `${BASE}0/api/v1/users`]) {
+      expect((await after(clock, 0, fetch(url))).status).toBe(503)
+    }
+    expect(queries()).toHaveLength(3)
+    for (const url of [`${BASE}/api/v1/pods`, 'https://r/k8s/c/api/v1/pods']) await after(clock, 5000, fetch(url))
+    expect(queries()).toHaveLength(11)
+    expect(session.stats()['give-up']).toBe(2)
+  })
+
+  it('requests to other software are not touched', async () => {
+    const { fetch, clock, queries } = setup([{ status: 429, body: '', headers: { 'retry-after': '1' } }])
+    expect((await after(clock, 0, fetch(`${BASE}/graphql`))).status).toBe(429)
+    expect(queries()).toHaveLength(1)
+  })
+})

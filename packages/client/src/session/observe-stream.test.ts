@@ -1,0 +1,72 @@
+import { array, assert, nat, property } from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import { type Metadata, hearList, hearWatch } from './observe-stream.ts'
+
+const item = { metadata: { name: 'a', resourceVersion: '5', labels: { x: '"metadata":{"resourceVersion":"6"}' } } }
+const items = Array.from({ length: 60 }, () => item)
+const metadata = { resourceVersion: '77', continue: 'abc=', remainingItemCount: 3 }
+const typed = { kind: 'PodList', apiVersion: 'v1', metadata, items }
+/** Custom resources come in the order of their keys. */
+const untyped = { apiVersion: 'example.com/v1', items, kind: 'ThingList', metadata }
+
+/** Cuts a body into pieces, anywhere, also in the middle of a character. */
+function pieces(text: string, cuts: readonly number[]): Uint8Array[] {
+  const bytes = new TextEncoder().encode(text)
+  const at = [0, ...cuts.map((cut) => cut % bytes.length).toSorted((a, b) => a - b), bytes.length]
+  return at.slice(1).map((end, i) => bytes.slice(at[i], end))
+}
+
+function heard(cuts: readonly number[], text: string): unknown[] {
+  const versions: unknown[] = []
+  const listener = hearList(({ resourceVersion }: Metadata) => versions.push(resourceVersion))
+  for (const piece of pieces(text, cuts)) listener.transform(piece)
+  listener.flush()
+  return versions
+}
+
+describe('a list’s own version is heard', () => {
+  it.each([
+    ['as servers write it', JSON.stringify(typed)],
+    ['as they write it for browsers', JSON.stringify(typed, null, 2)],
+    ['of custom resources', `${JSON.stringify(untyped)}\n`],
+    ['of custom resources in a browser', JSON.stringify(untyped, null, 2)],
+    ['of a table', JSON.stringify({ kind: 'Table', apiVersion: 'meta.k8s.io/v1', metadata, columnDefinitions: [] })],
+  ])('%s, however it is cut', (_, text) => {
+    assert(
+      property(array(nat(text.length), { maxLength: 5 }), (cuts) => {
+        expect(heard(cuts, text)).toEqual(['77'])
+      }),
+      { numRuns: 50 },
+    )
+  })
+
+  it.each(['', 'k8s\0\n', '<html>', '{"kind":"PodList","metadata":{', '{"items":[]}'])('or not at all: %j', (text) => {
+    expect(heard([], text)).toEqual([])
+  })
+})
+
+it('each event of a watch is heard, however it is cut', () => {
+  const events = [
+    { type: 'ADDED', object: { kind: 'Pod', apiVersion: 'v1', metadata: { name: 'ü', resourceVersion: '5' } } },
+    {
+      type: 'MODIFIED',
+      object: { apiVersion: 'e/v1', kind: 'T', metadata: { labels: {}, name: 'b', resourceVersion: '6' } },
+    },
+    { type: 'BOOKMARK', object: { kind: 'Pod', apiVersion: 'v1', metadata: { resourceVersion: '7' } } },
+    { type: 'ERROR', object: { kind: 'Status', apiVersion: 'v1', metadata: {}, code: 410 } },
+  ]
+  const text = events.map((event) => `${JSON.stringify(event)}\n`).join('')
+  assert(
+    property(array(nat(text.length), { maxLength: 5 }), (cuts) => {
+      const told: unknown[] = []
+      const listener = hearWatch(({ name, resourceVersion }) => told.push([name, resourceVersion]))
+      for (const piece of pieces(text, cuts)) listener.transform(piece)
+      expect(told).toEqual([
+        ['ü', '5'],
+        ['b', '6'],
+        [undefined, '7'],
+        [undefined, undefined],
+      ])
+    }),
+  )
+})

@@ -1,0 +1,129 @@
+import { describe, expect, it, vi } from 'vitest'
+import { NOT_YET, type Scripted, configMap, scriptedFetch } from '../../test/scripted.ts'
+import { LIST, OBJECT, PINNED_GET, setup, write, after } from '../../test/scripted-session.ts'
+import { wrapFetch } from '../adapters/fetch.ts'
+import { FreshReadSession } from './fresh-read-session.ts'
+
+describe('the session', () => {
+  it.each([
+    ['rv0', 'x'],
+    ['unpinned', 'none'],
+    ['fallback', null],
+    ['maxWaitMs', -1],
+    ['maxWaitMs', Number.NaN],
+    ['maxWaitMs', '5'],
+    ['maxObjects', -1],
+    ['clock', {}],
+    ['clock', null],
+    ['servers', null],
+    ['servers', ['http://']],
+    ['servers', 'https://cluster:6443'],
+    ['random', 0.5],
+    ['warn', 'x'],
+    ['retries', 3],
+    ['toString', 3],
+  ])('refuses the option %s: %j by name', (name, value) => {
+    expect(() => new FreshReadSession({ [name]: value } as never)).toThrow(new RegExp(`TypeError|${name}`))
+    expect(() => new FreshReadSession({ [name]: value } as never)).toThrow(TypeError)
+  })
+
+  it('takes undefined for the default', () => {
+    expect(new FreshReadSession({ rv0: undefined } as never).options.rv0).toBe('pin')
+  })
+
+  it('keeps a listener’s error out of the request', async () => {
+    const thrown: unknown[] = []
+    const original = globalThis.queueMicrotask
+    vi.stubGlobal('queueMicrotask', (callback: () => void) =>
+      original(() => {
+        try {
+          callback()
+        } catch (error) {
+          thrown.push(error)
+        }
+      }),
+    )
+    try {
+      const { fetch, session } = setup([configMap('a', '7')])
+      session.on('pin', () => {
+        throw new Error('listener')
+      })
+      expect((await fetch(LIST, write)).status).toBe(200)
+      await Promise.resolve()
+      expect(thrown).toEqual([new Error('listener')])
+    } finally {
+      vi.unstubAllGlobals()
+    }
+  })
+
+  it('counts what it did', async () => {
+    const { fetch, clock, session } = setup([configMap('a', '7'), NOT_YET, NOT_YET, configMap('a', '8')])
+    await fetch(LIST, write)
+    await after(clock, 7000, fetch(OBJECT))
+    expect(session.stats()).toEqual({
+      sent: 4,
+      pinned: 2,
+      shared: 0,
+      waitedMs: 1000,
+      pin: 2,
+      try: 2,
+      write: 1,
+      wait: 1,
+      retry: 2,
+      unpin: 1,
+      rewind: 0,
+      throttled: 0,
+      gone: 0,
+      'give-up': 0,
+    })
+  })
+
+  it('does not wait for the waits of a session further down', async () => {
+    const { clock } = setup([])
+    const server = scriptedFetch(clock, [{ status: 503, body: '' }])
+    const inner = wrapFetch(server.fetch, new FreshReadSession({ clock }))
+    const fetch = wrapFetch(inner, new FreshReadSession({ clock }))
+    await after(clock, 10_000, fetch(OBJECT))
+    expect(server.sent).toHaveLength(4)
+  })
+
+  it('fetches through the global fetch, looked up at each call', async () => {
+    const { clock } = setup([])
+    const server = scriptedFetch(clock, [configMap('a', '7')])
+    vi.stubGlobal('fetch', server.fetch)
+    try {
+      const session = new FreshReadSession({ clock })
+      await session.fetch(LIST, write)
+      await session.fetch(OBJECT)
+      expect(server.sent[1]!.url).toBe(OBJECT + PINNED_GET)
+    } finally {
+      vi.unstubAllGlobals()
+    }
+  })
+})
+describe('conflicts', () => {
+  const conflict: Scripted = { status: 409, body: { kind: 'Status', reason: 'Conflict', code: 409 } }
+
+  it('surface, and the object is next read as it is now, until the cache has had time to follow', async () => {
+    const { fetch, queries, clock } = setup([configMap('a', '7'), conflict, configMap('a', '9')])
+    await fetch(LIST, write)
+    expect((await fetch(OBJECT, { method: 'PUT', body: '{}' })).status).toBe(409)
+    await fetch(`${OBJECT}?resourceVersion=0`)
+    await fetch(OBJECT)
+    await clock.step(1000)
+    await fetch(OBJECT)
+    expect(queries()).toEqual(['POST ', 'PUT ', '', '', '?resourceVersion=9'])
+  })
+})
+
+describe('gone', () => {
+  it('is surfaced, and told with both ways on', async () => {
+    const { fetch, session } = setup([
+      { status: 410, body: { kind: 'Status', reason: 'Expired', metadata: { continue: 'abc' }, code: 410 } },
+    ])
+    const gone = vi.fn()
+    session.on('gone', gone)
+    expect((await fetch(`${LIST}?continue=old`)).status).toBe(410)
+    expect(gone.mock.calls[0]![0]).toMatchObject({ outcome: { kind: 'gone', continueToken: 'abc' } })
+  })
+})

@@ -1,0 +1,142 @@
+import { FakeClock } from '@freshread/core/testing'
+import { describe, expect, it } from 'vitest'
+import { DELETED, NOT_YET, configMap, configMapList } from '../../test/scripted.ts'
+import { LIST, OBJECT, setup, write, after } from '../../test/scripted-session.ts'
+import { wrapFetch } from '../adapters/fetch.ts'
+import { FreshReadSession } from './fresh-read-session.ts'
+
+describe('reads in flight', () => {
+  it('that are identical are one request', async () => {
+    const { fetch, clock, queries, session } = setup([configMap('a', '7'), NOT_YET, configMapList('8')])
+    await fetch(LIST, write)
+    const reads = Promise.all([fetch(LIST), fetch(LIST), fetch(LIST)])
+    const bodies = await Promise.all((await after(clock, 4000, reads)).map((response) => response.json()))
+    expect(bodies).toEqual(Array(3).fill(configMapList('8').body))
+    expect(queries()).toHaveLength(3)
+    expect(session.stats().shared).toBe(2)
+  })
+
+  it('that differ in headers or credentials are not', async () => {
+    const { fetch, queries } = setup([configMapList('8')])
+    await Promise.all([
+      fetch(LIST),
+      fetch(LIST, { headers: { authorization: 'b' } }),
+      fetch(LIST, { credentials: 'include' }),
+    ])
+    expect(queries()).toHaveLength(3)
+  })
+
+  it('that differ in anything that can be set are not', async () => {
+    const { fetch, queries } = setup([configMapList('8')])
+    const ways: RequestInit[] = [
+      {},
+      { redirect: 'error' },
+      { cache: 'no-store' },
+      { integrity: 'sha256-x' },
+      { credentials: 'omit' },
+      { keepalive: true },
+    ]
+    await Promise.all(ways.map((init) => fetch(LIST, init)))
+    expect(queries()).toHaveLength(ways.length)
+    await Promise.all(ways.map((init) => fetch(new Request(LIST, init))))
+    expect(queries()).toHaveLength(ways.length * 2)
+  })
+
+  it('do not answer one that began after they were sent: somebody may have written since', async () => {
+    const { fetch, clock, queries } = setup([{ ...configMap('a', '7'), after: 100 }, configMap('a', '8')])
+    const early = fetch(OBJECT)
+    await clock.step(50)
+    expect(await (await fetch(OBJECT)).json()).toMatchObject({ metadata: { resourceVersion: '8' } })
+    await after(clock, 50, early)
+    expect(queries()).toHaveLength(2)
+  })
+
+  it('answer one that asks for no more than they do', async () => {
+    const { fetch, clock, queries } = setup([configMap('a', '7'), { ...configMap('a', '7'), after: 100 }])
+    await fetch(LIST, write)
+    const early = fetch(OBJECT)
+    await clock.step(50)
+    const late = fetch(OBJECT)
+    await after(clock, 50, Promise.all([early, late]))
+    expect(queries()).toHaveLength(2)
+  })
+
+  it('are not shared with share: false', async () => {
+    const { fetch, queries } = setup([configMapList('8')], { share: false })
+    await Promise.all([fetch(LIST), fetch(LIST)])
+    expect(queries()).toHaveLength(2)
+    const shared = setup([configMapList('8')])
+    const options = { freshRead: { share: false } }
+    await Promise.all([shared.fetch(LIST, options), shared.fetch(LIST, options)])
+    expect(shared.queries()).toHaveLength(2)
+  })
+
+  it('do not answer a read that began after a later write or delete', async () => {
+    for (const method of ['POST', 'DELETE']) {
+      const { fetch, clock, queries } = setup([
+        { ...configMapList('7'), after: 100 },
+        method === 'POST' ? configMap('a', '8') : DELETED,
+        configMapList('9'),
+      ])
+      const early = fetch(LIST)
+      await fetch(method === 'POST' ? LIST : OBJECT, { method })
+      await fetch(LIST)
+      await after(clock, 100, early)
+      expect(queries()).toHaveLength(3)
+    }
+  })
+
+  it('that differ in method are not', async () => {
+    const { fetch, queries } = setup([configMap('a', '7')])
+    await Promise.all([fetch(OBJECT), fetch(OBJECT, { method: 'HEAD' })])
+    expect(queries()).toEqual(['', 'HEAD '])
+  })
+
+  it('give the others a body of their own when the one that led is aborted while it arrives', async () => {
+    const session = new FreshReadSession({ clock: new FakeClock(0) })
+    const leader = new AbortController()
+    let sent = 0
+    const fetch = wrapFetch(async (_, init) => {
+      if (sent++) return Response.json(configMapList('7').body)
+      const body = new ReadableStream<Uint8Array>({
+        start: (stream) => {
+          stream.enqueue(new TextEncoder().encode('{"kind":'))
+          init?.signal?.addEventListener('abort', () => stream.error(init.signal!.reason))
+        },
+      })
+      return new Response(body, { headers: { 'content-type': 'application/json' } })
+    }, session)
+    const first = fetch(LIST, { signal: leader.signal }).then((response) => response.text())
+    const second = fetch(LIST).then((response) => response.json())
+    first.catch(() => {})
+    await new Promise((resolve) => setImmediate(resolve))
+    leader.abort(new Error('enough'))
+    await expect(first).rejects.toThrow('enough')
+    expect(await second).toEqual(configMapList('7').body)
+  })
+
+  it('let one caller go without the others', async () => {
+    const { fetch, clock, queries } = setup([configMap('a', '7'), NOT_YET, configMapList('8')])
+    await fetch(LIST, write)
+    const leader = new AbortController()
+    const follower = new AbortController()
+    const first = fetch(LIST, { signal: leader.signal }).catch((error: unknown) => error)
+    const second = fetch(LIST, { signal: follower.signal }).catch((error: unknown) => error)
+    const third = fetch(LIST)
+    await clock.step(3500)
+    follower.abort(new Error('second'))
+    expect(await second).toEqual(new Error('second'))
+    leader.abort(new Error('first'))
+    expect(await first).toEqual(new Error('first'))
+    // What the first was told holds for the third: it does not ask before the hint has passed.
+    expect((await after(clock, 500, third)).status).toBe(200)
+    expect(queries()).toHaveLength(3)
+  })
+
+  it('share an error as well', async () => {
+    const { fetch, clock, queries } = setup([{ broken: true }])
+    const reads = Promise.allSettled([fetch(OBJECT), fetch(OBJECT)])
+    expect((await after(clock, 2000, reads)).map(({ status }) => status)).toEqual(['rejected', 'rejected'])
+    expect(queries()).toHaveLength(4)
+  })
+})

@@ -1,0 +1,364 @@
+import { describe, expect, it } from 'vitest'
+import { DELETED, configMap, configMapList } from '../../test/scripted.ts'
+import { BASE, LIST, OBJECT, PINNED_GET, PINNED_LIST, setup, write, after } from '../../test/scripted-session.ts'
+import type { FreshReadSession } from './fresh-read-session.ts'
+
+describe('pins', () => {
+  it.each([
+    ['create', 'POST', LIST, ''],
+    ['update', 'PUT', OBJECT, ''],
+    ['patch', 'PATCH', OBJECT, ''],
+    ['status', 'PUT', `${OBJECT}/status`, ''],
+    ['scale', 'PATCH', `${OBJECT}/scale`, ''],
+    ['delete', 'DELETE', OBJECT, ''],
+  ])('come from a %s', async (_, method, url) => {
+    const { fetch, session, queries } = setup([configMap('a', '7'), configMap('a', '8')])
+    await fetch(url, { method, body: '{}' })
+    expect(session.exportPins().servers).toEqual({ [BASE]: { configmaps: '7' } })
+    await fetch(OBJECT)
+    expect(queries()[1]).toBe(PINNED_GET)
+  })
+
+  it('keep the highest version written', async () => {
+    const { fetch, session } = setup([configMap('a', '99999'), configMap('a', '100000'), configMap('a', '99999')])
+    for (let i = 0; i < 3; i++) await fetch(LIST, write)
+    expect(session.exportPins().servers[BASE]).toEqual({ configmaps: '100000' })
+  })
+
+  it('hold beyond 2^53', async () => {
+    const { fetch, queries } = setup([configMap('a', '9007199254740993'), configMap('a', '9007199254740992')])
+    for (let i = 0; i < 2; i++) await fetch(LIST, write)
+    await fetch(OBJECT)
+    expect(queries()[2]).toBe('?resourceVersion=9007199254740993')
+  })
+
+  it('go on a list with its match, and not on what follows its first page', async () => {
+    const { fetch, queries } = setup([configMap('a', '7'), configMapList('8')])
+    await fetch(LIST, write)
+    await fetch(`${LIST}?limit=5`)
+    await fetch(`${LIST}?limit=5&continue=abc`)
+    expect(queries().slice(1)).toEqual([`?limit=5&${PINNED_LIST.slice(1)}`, '?limit=5&continue=abc'])
+  })
+
+  it('are shared by a resource’s versions and namespaces, not by resources or servers', async () => {
+    const { fetch, queries } = setup([configMap('a', '7'), configMap('a', '7')])
+    await fetch(`${BASE}/apis/apps/v1/namespaces/x/deployments`, write)
+    await fetch(`${BASE}/apis/apps/v1beta1/namespaces/y/deployments`)
+    await fetch(`${BASE}/apis/extensions/v1/namespaces/x/deployments`)
+    await fetch(`${BASE}/k8s/clusters/c/apis/apps/v1/namespaces/x/deployments`)
+    expect(queries().slice(1)).toEqual([PINNED_LIST, '', ''])
+  })
+
+  it('are one for core events and those of events.k8s.io', async () => {
+    const { fetch, queries } = setup([configMap('a', '7')])
+    await fetch(`${BASE}/apis/events.k8s.io/v1/namespaces/x/events`, write)
+    await fetch(`${BASE}/api/v1/namespaces/x/events`)
+    expect(queries()[1]).toBe(PINNED_LIST)
+  })
+
+  it.each(['MTIz', '', '0', '007', undefined])('are never %j', async (resourceVersion) => {
+    const { fetch, queries, session } = setup([{ body: { kind: 'Odd', metadata: { name: 'a', resourceVersion } } }])
+    await fetch(LIST, write)
+    await fetch(OBJECT)
+    expect(queries()[1]).toBe('')
+    expect(session.exportPins().servers).toEqual({})
+  })
+
+  it.each([
+    ['a dry run', 'POST', `${LIST}?dryRun=All`, '{}'],
+    ['a dry run asked for in the body', 'DELETE', OBJECT, '{"dryRun":["All"]}'],
+    ['a token', 'POST', `${BASE}/api/v1/namespaces/default/configmaps/sa/token`, '{}'],
+  ])('do not come from %s', async (_, method, url, body) => {
+    const { fetch, queries } = setup([configMap('a', '7')])
+    await fetch(url, { method, body })
+    await fetch(OBJECT)
+    expect(queries()[1]).toBe('')
+  })
+
+  it('come from what reads have shown', async () => {
+    const { fetch, queries } = setup([configMapList('7'), configMap('a', '6')])
+    await fetch(LIST)
+    await fetch(OBJECT)
+    await fetch(LIST)
+    expect(queries()).toEqual(['', PINNED_GET, PINNED_LIST])
+  })
+
+  it('of one object are not asked for when another is read', async () => {
+    const { fetch, queries } = setup([configMap('a', '7')])
+    await fetch(LIST, write)
+    await fetch(`${LIST}/b`)
+    expect(queries()[1]).toBe('')
+  })
+
+  it('survive a read that they were satisfied by', async () => {
+    const { fetch, queries } = setup([configMap('a', '7')])
+    await fetch(LIST, write)
+    await fetch(OBJECT)
+    await fetch(OBJECT)
+    expect(queries().slice(1)).toEqual([PINNED_GET, PINNED_GET])
+  })
+
+  it('end with clear()', async () => {
+    const { fetch, session, queries } = setup([configMap('a', '7')])
+    await fetch(LIST, write)
+    session.clear()
+    await fetch(OBJECT)
+    expect(queries()[1]).toBe('')
+  })
+
+  it('raise a caller’s 0 and leave any other version alone', async () => {
+    const { fetch, queries } = setup([configMap('a', '7')])
+    await fetch(LIST, write)
+    const asked = [
+      'resourceVersion=0',
+      'resourceVersion=5',
+      'resourceVersion=5&resourceVersionMatch=Exact',
+      'resourceVersion=00',
+    ]
+    for (const query of asked) await fetch(`${LIST}?${query}`)
+    expect(queries().slice(1)).toEqual([PINNED_LIST, ...asked.slice(1).map((query) => `?${query}`)])
+  })
+
+  it('leave a caller’s 0 alone with rv0: leave', async () => {
+    const { fetch, queries } = setup([configMap('a', '7')], { rv0: 'leave' })
+    await fetch(LIST, write)
+    await fetch(`${OBJECT}?resourceVersion=0`)
+    await fetch(OBJECT)
+    expect(queries().slice(1)).toEqual(['?resourceVersion=0', PINNED_GET])
+  })
+
+  it('stay off a request that says so', async () => {
+    const { fetch, queries } = setup([configMap('a', '7')])
+    await fetch(LIST, write)
+    await fetch(OBJECT, { freshRead: { pin: false } })
+    expect(queries()[1]).toBe('')
+  })
+
+  it('give way to resource version 0 where there are none, with unpinned: any', async () => {
+    const { fetch, queries } = setup(
+      [configMapList('5'), configMapList('5'), configMap('a', '7'), configMapList('7')],
+      { unpinned: 'any' },
+    )
+    await fetch(LIST)
+    await fetch(`${LIST}?watch=1`)
+    await fetch(LIST, write)
+    await fetch(LIST)
+    expect(queries()).toEqual(['?resourceVersion=0', '?watch=1', 'POST ', PINNED_LIST])
+  })
+
+  it.each(['log', 'exec', 'proxy', 'proxy/a/b'])('stay off %s', async (subresource) => {
+    const { fetch, queries } = setup([configMap('a', '7')])
+    await fetch(`${BASE}/api/v1/namespaces/default/pods`, write)
+    await fetch(`${BASE}/api/v1/namespaces/default/pods/p/${subresource}`)
+    expect(queries()[1]).toBe('')
+  })
+
+  it('go on a watch only with sendInitialEvents and resource version 0', async () => {
+    const { fetch, queries } = setup([configMap('a', '7')])
+    await fetch(LIST, write)
+    const match = 'resourceVersionMatch=NotOlderThan'
+    const initial = `watch=1&sendInitialEvents=true&${match}`
+    const asked = [
+      'watch=1',
+      'watch=1&resourceVersion=0',
+      initial,
+      `${initial}&resourceVersion=5`,
+      `${initial}&resourceVersion=0`,
+    ]
+    for (const query of asked) await fetch(`${LIST}?${query}`)
+    expect(queries().slice(1)).toEqual([
+      ...asked.slice(0, 4).map((query) => `?${query}`),
+      `?watch=1&sendInitialEvents=true&resourceVersion=7&${match}`,
+    ])
+  })
+
+  it('travel as JSON and as a token', async () => {
+    const { fetch, session } = setup([configMap('a', '7'), DELETED])
+    await fetch(LIST, write)
+    await fetch(`${BASE}/apis/apps/v1/namespaces/x/deployments/d`, { method: 'DELETE' })
+    const exported = session.exportPins()
+    expect(exported).toEqual({ version: 1, servers: { [BASE]: { configmaps: '7', 'deployments.apps': '!' } } })
+    expect(session.toToken()).toMatch(/^[\w+/=]+$/)
+
+    for (const restore of [
+      (other: FreshReadSession) => other.importPins(JSON.parse(JSON.stringify(exported)) as typeof exported),
+      (other: FreshReadSession) => other.fromToken(session.toToken()),
+    ]) {
+      const other = setup([configMap('a', '7'), { status: 404, body: { kind: 'Status' } }])
+      restore(other.session)
+      await other.fetch(OBJECT)
+      await other.fetch(`${BASE}/apis/apps/v1/namespaces/x/deployments/d?resourceVersion=0`)
+      expect(other.queries()).toEqual([PINNED_GET, ''])
+      expect(other.session.exportPins()).toEqual(exported)
+    }
+  })
+
+  it('take nothing but pins from a token that somebody made up', () => {
+    const { session } = setup([])
+    session.fromToken(btoa('{"__proto__":{"polluted":"7"},"h":{"__proto__":"8"}}'))
+    expect(({} as Record<string, unknown>)['polluted']).toBeUndefined()
+    const again = setup([]).session.importPins(session.exportPins())
+    expect(JSON.stringify(again.exportPins().servers)).toBe('{"__proto__":{"polluted":"7"},"h":{"__proto__":"8"}}')
+    expect(({} as Record<string, unknown>)['polluted']).toBeUndefined()
+  })
+
+  it('keep the newer when imported', () => {
+    const { session } = setup([])
+    const pins = (configmaps: string): Parameters<FreshReadSession['importPins']>[0] => ({
+      version: 1,
+      servers: { [BASE]: { configmaps } },
+    })
+    session.importPins(pins('100')).importPins(pins('99'))
+    expect(session.exportPins()).toEqual(pins('100'))
+  })
+
+  it.each([
+    undefined,
+    {},
+    { version: 2, servers: {} },
+    { version: 1, servers: { a: { pods: '1' }, b: { pods: 'x' } } },
+    { version: 1, servers: { a: { pods: 7 } } },
+    { version: 1, servers: { a: { pods: '7!<script>' } } },
+    { version: 1, servers: 'x' },
+  ])('refuse to import %j', (exported) => {
+    const { session } = setup([])
+    expect(() => session.importPins(exported as never)).toThrow(TypeError)
+    expect(session.exportPins().servers).toEqual({})
+  })
+
+  it.each(['', 'x', '!!!', btoa('7'), btoa('{"a":{"pods":"07"}}'), btoa('null')])('refuse the token %j', (token) => {
+    expect(() => setup([]).session.fromToken(token)).toThrow(TypeError)
+  })
+})
+
+describe('deletes', () => {
+  it('send reads unpinned until a list of the scope has succeeded, whose version is the next pin', async () => {
+    const { fetch, queries, session } = setup([
+      configMap('a', '7'),
+      DELETED,
+      { status: 404, body: { kind: 'Status', reason: 'NotFound' } },
+      configMapList('9'),
+      configMapList('9'),
+      configMapList('10'),
+      configMap('b', '10'),
+    ])
+    await fetch(LIST, write)
+    await fetch(OBJECT, { method: 'DELETE' })
+    expect((await fetch(OBJECT)).status).toBe(404)
+    await fetch(`${BASE}/api/v1/namespaces/other/configmaps`)
+    await fetch(`${LIST}?continue=x`)
+    await fetch(`${LIST}?resourceVersion=0&limit=1`)
+    await fetch(OBJECT)
+    expect(queries().slice(2)).toEqual(['', PINNED_LIST, '?continue=x', '?limit=1', '?resourceVersion=10'])
+    expect(session.exportPins().servers[BASE]).toEqual({ configmaps: '10' })
+  })
+
+  it('are confirmed only by a list sent after them', async () => {
+    const { fetch, queries, clock } = setup([
+      configMap('a', '7'),
+      { ...configMapList('7'), after: 100 },
+      DELETED,
+      configMapList('9'),
+    ])
+    await fetch(LIST, write)
+    const early = fetch(LIST, { freshRead: { pin: false } })
+    await fetch(OBJECT, { method: 'DELETE' })
+    await after(clock, 100, early)
+    await fetch(LIST)
+    await fetch(LIST)
+    expect(queries().slice(3)).toEqual(['', '?resourceVersion=9&resourceVersionMatch=NotOlderThan'])
+  })
+
+  it('in two namespaces need a list of each, or one of all', async () => {
+    const other = `${BASE}/api/v1/namespaces/other/configmaps`
+    const { fetch, session } = setup([DELETED, DELETED, configMapList('9'), configMapList('10')])
+    await fetch(OBJECT, { method: 'DELETE' })
+    await fetch(`${other}/b`, { method: 'DELETE' })
+    await fetch(LIST)
+    expect(session.exportPins().servers[BASE]).toEqual({ configmaps: '9!' })
+    await fetch(`${BASE}/api/v1/configmaps`)
+    expect(session.exportPins().servers[BASE]).toEqual({ configmaps: '10' })
+  })
+
+  it('of a collection count as well', async () => {
+    const { fetch, queries } = setup([configMap('a', '7'), configMapList('8'), configMap('a', '7')])
+    await fetch(LIST, write)
+    await fetch(LIST, { method: 'DELETE' })
+    await fetch(`${OBJECT}?resourceVersion=0`)
+    expect(queries().slice(1)).toEqual(['DELETE ', ''])
+  })
+
+  it('that were refused have shown something', async () => {
+    const { fetch, queries } = setup([
+      configMap('a', '7'),
+      { status: 404, body: { kind: 'Status' } },
+      configMap('a', '7'),
+    ])
+    await fetch(LIST, write)
+    await fetch(OBJECT, { method: 'DELETE' })
+    await fetch(OBJECT)
+    expect(queries()[2]).toBe('')
+  })
+
+  it.each(['exec', 'proxy/x', 'token'])('are not what a failing %s is', async (subresource) => {
+    const pods = `${BASE}/api/v1/namespaces/default/pods`
+    const { fetch, queries } = setup([configMap('a', '7'), { status: 500, body: 'oops' }, configMap('a', '7')])
+    await fetch(pods, write)
+    await fetch(`${pods}/a/${subresource}`, write)
+    await fetch(`${pods}/a`)
+    expect(queries()[2]).toBe(PINNED_GET)
+  })
+
+  it('by an update that takes the last finalizer off are read as they are now', async () => {
+    const { fetch, session, queries } = setup([
+      configMap('a', '8', { deletionTimestamp: '2026-01-01T00:00:00Z', finalizers: ['x/y'] }),
+      configMap('a', '8', { deletionTimestamp: '2026-01-01T00:00:00Z', finalizers: ['x/y'] }),
+      configMap('a', '8', { deletionTimestamp: '2026-01-01T00:00:00Z' }),
+      { status: 404, body: { kind: 'Status', code: 404 } },
+      configMapList('9'),
+    ])
+    await fetch(OBJECT, { method: 'DELETE' })
+    await fetch(OBJECT)
+    await fetch(OBJECT, { method: 'PATCH', body: '{}' })
+    await fetch(OBJECT)
+    await fetch(LIST)
+    expect(queries()).toEqual(['DELETE ', '?resourceVersion=8', 'PATCH ', '', ''])
+    expect(session.exportPins().servers[BASE]).toEqual({ configmaps: '9' })
+  })
+
+  it('by an eviction that may have happened are read as they are now', async () => {
+    const pods = `${BASE}/api/v1/namespaces/default/pods`
+    const { fetch, queries } = setup([configMap('a', '7'), { status: 503, body: '' }, configMap('a', '9')])
+    await fetch(pods, write)
+    await fetch(`${pods}/a/eviction`, write)
+    await fetch(`${pods}/a`)
+    expect(queries()[2]).toBe('')
+  })
+
+  it('by a binding that was created the old way count for the pod', async () => {
+    const pods = `${BASE}/api/v1/namespaces/default/pods`
+    const { fetch, queries } = setup([
+      configMap('a', '7'),
+      { status: 201, body: { kind: 'Status' } },
+      configMap('a', '9'),
+    ])
+    await fetch(pods, write)
+    await fetch(`${BASE}/api/v1/namespaces/default/bindings`, { method: 'POST', body: '{"metadata":{"name":"a"}}' })
+    await fetch(`${pods}/a`)
+    expect(queries()[2]).toBe('')
+  })
+
+  it('by eviction pin nothing, and reads ask for the newest', async () => {
+    const pods = `${BASE}/api/v1/namespaces/default/pods`
+    const { fetch, queries, session } = setup([
+      configMap('a', '7'),
+      { status: 201, body: { kind: 'Status', status: 'Success' } },
+      configMap('a', '9'),
+    ])
+    await fetch(pods, write)
+    await fetch(`${pods}/a/eviction`, write)
+    await fetch(`${pods}/a`)
+    expect(queries()[2]).toBe('')
+    expect(session.exportPins().servers[BASE]).toEqual({ pods: '9' })
+  })
+})
