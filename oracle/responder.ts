@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs'
 import { createServer } from 'node:https'
 import { join } from 'node:path'
 import { respond, RESPONDER, type Review } from '../conformance/engine/responder.ts'
-import { makeCertificate } from '../packages/mock-server/src/hosts/certificate.ts'
+import { makeCertificate } from '../packages/mock-server/src/hosts/node/certificate.ts'
 
 /**
  * Serves the webhooks of scenarios until it is disposed of. `authority` is the file of who has signed their certificate,

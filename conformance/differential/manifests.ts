@@ -1,5 +1,5 @@
 import type { KubeObject } from '@freshread/core'
-import { readSource } from '../../packages/mock-server/src/load-source.ts'
+import { readSource } from '../../packages/mock-server/src/server/load-source.ts'
 import { inParallel } from './fields.ts'
 import type { Asked, Pair } from './pair.ts'
 import type { Rules } from './rules.ts'

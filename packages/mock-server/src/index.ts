@@ -1,22 +1,33 @@
 export { MemoryKV, type Clock, type KubeObject, type KV } from '@freshread/core'
 export { FakeClock } from '@freshread/core/testing'
-export { createKubeServer, type KubeServer } from './kube-server.ts'
-export type { AuthorizationAttributes, Authorize } from './authorization/authorizer.ts'
-export type { AuditLog } from './audit/audit-log.ts'
-export type { AuditEvent, AuditLevel, AuditObjectReference, AuditStage } from './audit/event.ts'
-export type { AuditPolicy, AuditPolicyRule, AuditResources } from './audit/policy.ts'
-export type { KubeServerOptions } from './options.ts'
-export type { AdmissionResponse, AdmissionReview, ConversionReview, WebhookTarget } from './resources/webhook-target.ts'
-export type { LoadOptions } from './load.ts'
-export type { LoadInput, LoadSource, TypedObject } from './load-source.ts'
+export { createKubeServer, type KubeServer } from './server/kube-server.ts'
+export type { AuthorizationAttributes, Authorize } from './apiserver/filters/authorization/authorizer.ts'
+export type { AuditLog } from './apiserver/filters/audit/audit-log.ts'
+export type { AuditEvent, AuditLevel, AuditObjectReference, AuditStage } from './apiserver/filters/audit/event.ts'
+export type { AuditPolicy, AuditPolicyRule, AuditResources } from './apiserver/filters/audit/policy.ts'
+export type { KubeServerOptions } from './server/options.ts'
+export type {
+  AdmissionResponse,
+  AdmissionReview,
+  ConversionReview,
+  WebhookTarget,
+} from './apiserver/resources/webhook-target.ts'
+export type { LoadOptions } from './server/load.ts'
+export type { LoadInput, LoadSource, TypedObject } from './server/load-source.ts'
 export type { CacheStatus } from './control/cache-status.ts'
 export type { Control, ControlState, ResourceFilter, Snapshot } from './control/control.ts'
 export type { FaultMatch, FaultResponder, StatusFault } from './control/faults.ts'
 export type { ScheduleActors } from './control/schedule-control.ts'
 export type { KeptBody, KeptExchange } from './control/exchanges.ts'
-export type { Happening } from './control/happenings.ts'
+export type { Happening } from './control/server-events.ts'
 export { CONTROL_PREFIX } from './control/http.ts'
 export type { Journal, JournalEntry } from './control/journal.ts'
-export { MAX_BODY_BYTES, type BodySink, type BodyStream, type KubeRequest, type KubeResponse } from './wire/message.ts'
-export type { RequestInfo } from './wire/request-info.ts'
-export type { UserInfo } from './resources/strategy.ts'
+export {
+  MAX_BODY_BYTES,
+  type BodySink,
+  type BodyStream,
+  type KubeRequest,
+  type KubeResponse,
+} from './apiserver/endpoints/wire/message.ts'
+export type { RequestInfo } from './apiserver/endpoints/wire/request-info.ts'
+export type { UserInfo } from './apiserver/resources/strategy.ts'

@@ -1,10 +1,10 @@
 import { createWriteStream } from 'node:fs'
 import { messageOf, stringifyJSON } from '@freshread/core/apiserver'
-import type { AuditLog } from '../audit/audit-log.ts'
-import type { AuditPolicy } from '../audit/policy.ts'
-import { parseYAML } from '../go/yaml/index.ts'
-import type { KubeServerOptions } from '../options.ts'
-import type { UserInfo } from '../resources/strategy.ts'
+import type { AuditLog } from '../apiserver/filters/audit/audit-log.ts'
+import type { AuditPolicy } from '../apiserver/filters/audit/policy.ts'
+import { parseYAML } from '../lib/go/yaml/index.ts'
+import type { KubeServerOptions } from '../server/options.ts'
+import type { UserInfo } from '../apiserver/resources/strategy.ts'
 import { readFlagFile } from './flag-values.ts'
 
 /** The flags about who may do what; they are kube-apiserver's. */

@@ -6,7 +6,7 @@ import { messageOf } from '@freshread/core/apiserver'
 import { explore, type Fault, type RunContext } from '../explore/explore.ts'
 import { tellVerdict } from '../explore/story.ts'
 import { serve, type ServedKubeServer } from '../hosts/http.ts'
-import type { KubeServer } from '../kube-server.ts'
+import type { KubeServer } from '../server/kube-server.ts'
 import { execute, type Execution } from './execute.ts'
 
 /** What `freshread explore` is told. */

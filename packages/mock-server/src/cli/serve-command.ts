@@ -1,5 +1,5 @@
 import { resolve } from 'node:path'
-import { isLoopbackAddress } from '../hosts/loopback.ts'
+import { isLoopbackAddress } from '../hosts/node/loopback.ts'
 import { writeKubeconfig } from './kubeconfig-file.ts'
 import type { ServerFlags } from './server-flags.ts'
 import { startServer } from './start-server.ts'

@@ -2,7 +2,7 @@ import { emulatedVersions, parseFeatureGates, type CacherTuning } from '@freshre
 import { messageOf } from '@freshread/core/apiserver'
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import type { ServeOptions } from '../hosts/http.ts'
-import { CONTROLLERS, type ControllerName } from '../options.ts'
+import { CONTROLLERS, type ControllerName } from '../server/options.ts'
 import { ACCESS_FLAGS, type AccessFlags } from './access-flags.ts'
 import { ETCD_FLAGS, type EtcdFlags } from './etcd-flags.ts'
 import { oneEach, several, trueOrFalse, wholeNumber } from './flag-values.ts'

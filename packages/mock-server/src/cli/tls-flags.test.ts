@@ -2,7 +2,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
-import { makeCertificate } from '../hosts/certificate.ts'
+import { makeCertificate } from '../hosts/node/certificate.ts'
 import { readTls } from './tls-flags.ts'
 
 it('reads a certificate and its key, and says what is wrong with them', async () => {

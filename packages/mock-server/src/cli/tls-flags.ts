@@ -1,6 +1,6 @@
 import { createSecureContext } from 'node:tls'
 import { messageOf } from '@freshread/core/apiserver'
-import type { ServingCertificate } from '../hosts/certificate.ts'
+import type { ServingCertificate } from '../hosts/node/certificate.ts'
 import { readFlagFile } from './flag-values.ts'
 
 /** The flags about TLS; those with files are kube-apiserver's. */

@@ -1,6 +1,6 @@
 import type { CacherState } from '@freshread/core'
 import type { LaggedKV } from '@freshread/core/testing'
-import type { Resource } from '../resources/resource.ts'
+import type { Resource } from '../apiserver/resources/resource.ts'
 
 /** A resource's watch cache at this moment. */
 export interface CacheStatus {

@@ -9,11 +9,11 @@ import {
   type MemoryKVSnapshot,
 } from '@freshread/core'
 import { untilAborted } from '@freshread/core/apiserver'
-import type { Resource } from '../resources/resource.ts'
+import type { Resource } from '../apiserver/resources/resource.ts'
 import { cacheStatusOf, qualifiedName, storagePrefixOf, type CacheStatus } from './cache-status.ts'
 import { checkDelay, type FaultMatch, type FaultResponder, type Faults, type StatusFault } from './faults.ts'
-import type { KubeRequest, KubeResponse } from '../wire/message.ts'
-import type { Stage } from './moments.ts'
+import type { KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
+import type { Stage } from './fault-points.ts'
 import { orderSchedule, type ScheduleActors, type Replica } from './schedule-control.ts'
 import type { LaggedKV } from '@freshread/core/testing'
 

@@ -1,5 +1,5 @@
-import { concatBytes } from '../wire/body-stream.ts'
-import type { BodySink, BodyStream, KubeRequest, KubeResponse } from '../wire/message.ts'
+import { concatBytes } from '../apiserver/endpoints/wire/body-stream.ts'
+import type { BodySink, BodyStream, KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
 
 /** The beginning of a body. */
 export interface KeptBody {

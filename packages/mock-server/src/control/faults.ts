@@ -1,6 +1,6 @@
 import { StatusError } from '@freshread/core'
-import type { KubeRequest, KubeResponse } from '../wire/message.ts'
-import type { RequestInfo } from '../wire/request-info.ts'
+import type { KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
+import type { RequestInfo } from '../apiserver/endpoints/wire/request-info.ts'
 
 /** Which requests a fault hits: all given fields must be equal, or the function must say so. */
 export type FaultMatch =

@@ -1,8 +1,8 @@
 import { MemoryKV } from '@freshread/core'
 import { FakeClock } from '@freshread/core/testing'
 import { afterEach, describe, expect, it } from 'vitest'
-import type { Happening } from './happenings.ts'
-import { createKubeServer, type KubeServer } from '../kube-server.ts'
+import type { Happening } from './server-events.ts'
+import { createKubeServer, type KubeServer } from '../server/kube-server.ts'
 
 let kube: KubeServer
 const start = (): KubeServer => (kube = createKubeServer())

@@ -1,13 +1,13 @@
 import { messageOf, stringifyJSON } from '@freshread/core/apiserver'
 import { KVError, type Clock, type KubeObject } from '@freshread/core'
-import type { AuditLog } from '../audit/audit-log.ts'
-import type { AuditEvent } from '../audit/event.ts'
-import { encodeBase64 } from '../go/base64.ts'
-import { MAX_BODY_BYTES, type KubeRequest, type KubeResponse } from '../wire/message.ts'
+import type { AuditLog } from '../apiserver/filters/audit/audit-log.ts'
+import type { AuditEvent } from '../apiserver/filters/audit/event.ts'
+import { encodeBase64 } from '../lib/go/base64.ts'
+import { MAX_BODY_BYTES, type KubeRequest, type KubeResponse } from '../apiserver/endpoints/wire/message.ts'
 import { Arguments } from './arguments.ts'
 import type { Control, Snapshot } from './control.ts'
 import type { KeptBody } from './exchanges.ts'
-import { Happenings } from './happenings.ts'
+import { Happenings } from './server-events.ts'
 import type { Journal } from './journal.ts'
 
 /** Where the control operations are, over HTTP. Hosts decide who may use them. */

@@ -1,4 +1,4 @@
-import type { RequestAttributes } from '../wire/request-info.ts'
+import type { RequestAttributes } from '../apiserver/endpoints/wire/request-info.ts'
 import type { Exchanges, KeptExchange } from './exchanges.ts'
 
 /** One request and how it was served. */

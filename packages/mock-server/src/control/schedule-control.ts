@@ -1,6 +1,6 @@
-import type { KubeRequest, KubeResponse } from '../wire/message.ts'
+import type { KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
 import type { Faults } from './faults.ts'
-import { moments, type Fate, type Stage } from './moments.ts'
+import { moments, type Fate, type Stage } from './fault-points.ts'
 import { parseSchedule } from './schedule.ts'
 
 /** Another server before the same storage, which can fall behind. */

@@ -1,6 +1,6 @@
 import { printSchedule, type Schedule } from '../control/schedule.ts'
 import { fetchFrom } from '../hosts/fetch.ts'
-import type { KubeRequest, KubeResponse } from '../wire/message.ts'
+import type { KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
 import type { CodeCall, Life } from './life.ts'
 import type { Piece, RunContext } from './piece.ts'
 import type { RememberedWorld } from './remembered-world.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { KubeServer } from '../kube-server.ts'
+import type { KubeServer } from '../server/kube-server.ts'
 import { setTimeout as wait } from 'node:timers/promises'
 import { explore, type Failure, type RunContext } from './explore.ts'
 

@@ -1,4 +1,4 @@
-import type { BodySink, BodyStream, KubeRequest, KubeResponse } from '../wire/message.ts'
+import type { BodySink, BodyStream, KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
 import { Trail } from './trail.ts'
 
 /** A call of the code under test. */

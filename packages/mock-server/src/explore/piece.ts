@@ -1,6 +1,6 @@
-import type { Moment } from '../control/moments.ts'
-import type { KubeServer } from '../kube-server.ts'
-import type { KubeRequest } from '../wire/message.ts'
+import type { Moment } from '../control/fault-points.ts'
+import type { KubeServer } from '../server/kube-server.ts'
+import type { KubeRequest } from '../apiserver/endpoints/wire/message.ts'
 import type { Check, Story } from './story.ts'
 
 /** What the code under test is called with. */

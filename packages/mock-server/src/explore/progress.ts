@@ -1,4 +1,4 @@
-import type { KubeRequest } from '../wire/message.ts'
+import type { KubeRequest } from '../apiserver/endpoints/wire/message.ts'
 import type { VirtualTime } from './virtual-time.ts'
 
 /** Tells code that gets anywhere from code that only waits. */

@@ -1,6 +1,6 @@
-import type { KubeRequest } from '../wire/message.ts'
-import { parseQuery } from '../wire/query.ts'
-import { newRequestInfo, type RequestInfo } from '../wire/request-info.ts'
+import type { KubeRequest } from '../apiserver/endpoints/wire/message.ts'
+import { parseQuery } from '../apiserver/endpoints/wire/query.ts'
+import { newRequestInfo, type RequestInfo } from '../apiserver/endpoints/wire/request-info.ts'
 import { tellRequest } from './story.ts'
 
 /** What a request is for. */

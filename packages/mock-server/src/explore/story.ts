@@ -1,7 +1,7 @@
 import type { JournalEntry } from '../control/journal.ts'
-import { firstValue, parseQuery } from '../wire/query.ts'
-import type { KubeRequest } from '../wire/message.ts'
-import type { RequestInfo } from '../wire/request-info.ts'
+import { firstValue, parseQuery } from '../apiserver/endpoints/wire/query.ts'
+import type { KubeRequest } from '../apiserver/endpoints/wire/message.ts'
+import type { RequestInfo } from '../apiserver/endpoints/wire/request-info.ts'
 
 /** What can find a fault: the code itself, or one of the checks. */
 export type Check = 'run' | 'always' | 'eventually'

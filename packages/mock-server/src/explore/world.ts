@@ -1,10 +1,10 @@
 import { MemoryKV, type Clock, type MemoryKVSnapshot } from '@freshread/core'
-import type { Scene } from '../control/moments.ts'
-import { kubeServerOver, type KubeServer } from '../kube-server.ts'
+import type { Scene } from '../control/fault-points.ts'
+import { kubeServerOver, type KubeServer } from '../server/kube-server.ts'
 import type { JournalEntry } from '../control/journal.ts'
-import type { KubeServerOptions } from '../options.ts'
-import { Server } from '../server.ts'
-import type { KubeRequest, KubeResponse } from '../wire/message.ts'
+import type { KubeServerOptions } from '../server/options.ts'
+import { Server } from '../server/server.ts'
+import type { KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
 
 /** Options of the servers that code is explored on. */
 export type WorldOptions = Omit<KubeServerOptions, 'storage' | 'clock' | 'journalLimit'>

@@ -1,12 +1,12 @@
-import { kubeHandlers, type KubeHandlersOptions } from './handlers.ts'
-import { interceptWith, type Intercept, type InterceptedServer } from './interception.ts'
-import { setUp, type SetupOptions } from './setup.ts'
-import { onUnhandledFrame } from './unhandled.ts'
+import { kubeHandlers, type KubeHandlersOptions } from './msw/handlers.ts'
+import { interceptWith, type Intercept, type InterceptedServer } from './msw/interception.ts'
+import { setUp, type SetupOptions } from './msw/setup.ts'
+import { onUnhandledFrame } from './msw/unhandled.ts'
 
 export { kubeHandlers, type KubeHandlersOptions }
-export type { InterceptedServer as InterceptedKubeBrowser } from './interception.ts'
-export type { ServerAddress } from './match.ts'
-export type { UnhandledRequest } from './unhandled.ts'
+export type { InterceptedServer as InterceptedKubeBrowser } from './msw/interception.ts'
+export type { ServerAddress } from './msw/match.ts'
+export type { UnhandledRequest } from './msw/unhandled.ts'
 
 /** How {@link setupKubeBrowser} intercepts. */
 export interface SetupKubeBrowserOptions extends SetupOptions {

@@ -1,4 +1,4 @@
-import type { KubeServer } from '../kube-server.ts'
+import type { KubeServer } from '../server/kube-server.ts'
 
 /** @throws TypeError when `options` is no object */
 export function checkHostOptions(caller: string, options: unknown): void {

@@ -1,6 +1,6 @@
 import { setImmediate } from 'node:timers/promises'
 import { expect, it } from 'vitest'
-import { createKubeServer } from '../kube-server.ts'
+import { createKubeServer } from '../server/kube-server.ts'
 
 it('ends a watch when its caller aborts, though nobody has the request any more', async () => {
   const server = createKubeServer()

@@ -1,7 +1,13 @@
 import { CONTROL_PREFIX } from '../control/http.ts'
-import { unsentAnswer } from '../wire/status.ts'
-import { concatBytes } from '../wire/body-stream.ts'
-import { MAX_BODY_BYTES, type BodySink, type BodyStream, type KubeRequest, type KubeResponse } from '../wire/message.ts'
+import { unsentAnswer } from '../apiserver/endpoints/wire/status.ts'
+import { concatBytes } from '../apiserver/endpoints/wire/body-stream.ts'
+import {
+  MAX_BODY_BYTES,
+  type BodySink,
+  type BodyStream,
+  type KubeRequest,
+  type KubeResponse,
+} from '../apiserver/endpoints/wire/message.ts'
 
 /** What answers requests: a server. */
 export interface RequestHandler {

@@ -3,8 +3,8 @@ import { connect } from 'node:net'
 import { FakeClock } from '@freshread/core/testing'
 import * as fc from 'fast-check'
 import { afterEach, describe, expect, it } from 'vitest'
-import { MAX_BODY_BYTES } from '../wire/message.ts'
-import { createKubeServer } from '../kube-server.ts'
+import { MAX_BODY_BYTES } from '../apiserver/endpoints/wire/message.ts'
+import { createKubeServer } from '../server/kube-server.ts'
 import { serve, type ServedKubeServer, type ServeOptions } from './http.ts'
 
 let served: ServedKubeServer | undefined

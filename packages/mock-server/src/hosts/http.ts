@@ -1,14 +1,14 @@
 import type { AddressInfo } from 'node:net'
 import { createSecureContext } from 'node:tls'
-import { createKubeServer, type KubeServer, type KubeServerOptions } from '../kube-server.ts'
-import type { BodyStream } from '../wire/message.ts'
-import { authoritiesOf, makeCertificate, namesOf, type ServingCertificate } from './certificate.ts'
+import { createKubeServer, type KubeServer, type KubeServerOptions } from '../server/kube-server.ts'
+import type { BodyStream } from '../apiserver/endpoints/wire/message.ts'
+import { authoritiesOf, makeCertificate, namesOf, type ServingCertificate } from './node/certificate.ts'
 import { checkGivenServer, checkHostOptions } from './check-server.ts'
-import type { ControlAccess } from './control-guard.ts'
-import { receive } from './exchange.ts'
-import { isOrigin, type Guests } from './gate.ts'
+import type { ControlAccess } from './node/control-guard.ts'
+import { receive } from './node/exchange.ts'
+import { isOrigin, type Guests } from './node/gate.ts'
 import { kubeconfigFor } from './kubeconfig.ts'
-import { Listener } from './listener.ts'
+import { Listener } from './node/listener.ts'
 
 /** How to put a server on a port. */
 export interface ServeOptions extends KubeServerOptions {

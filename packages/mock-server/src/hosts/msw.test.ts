@@ -6,7 +6,7 @@ import { http as mswHttp, HttpResponse } from 'msw'
 import { setupServer } from 'msw/node'
 import { fetch as undiciFetch } from 'undici'
 import { afterEach, describe, expect, it } from 'vitest'
-import { createKubeServer, type KubeServer } from '../kube-server.ts'
+import { createKubeServer, type KubeServer } from '../server/kube-server.ts'
 import { kubeHandlers, setupKubeServer, type InterceptedKubeServer, type SetupKubeServerOptions } from './msw.ts'
 
 const CLUSTER = 'https://any.cluster'

@@ -1,13 +1,13 @@
-import { kubeHandlers, type KubeHandlersOptions } from './handlers.ts'
-import { interceptWith, type InterceptedServer } from './interception.ts'
+import { kubeHandlers, type KubeHandlersOptions } from './msw/handlers.ts'
+import { interceptWith, type InterceptedServer } from './msw/interception.ts'
 import { checkRuntime } from './runtime.ts'
-import { setUp, type SetupOptions } from './setup.ts'
+import { setUp, type SetupOptions } from './msw/setup.ts'
 
 export { kubeHandlers, type KubeHandlersOptions }
-export type { InterceptedServer as InterceptedKubeServer } from './interception.ts'
-export type { ServerAddress } from './match.ts'
-export type { SetupOptions as SetupKubeServerOptions } from './setup.ts'
-export type { UnhandledRequest } from './unhandled.ts'
+export type { InterceptedServer as InterceptedKubeServer } from './msw/interception.ts'
+export type { ServerAddress } from './msw/match.ts'
+export type { SetupOptions as SetupKubeServerOptions } from './msw/setup.ts'
+export type { UnhandledRequest } from './msw/unhandled.ts'
 
 /**
  * Makes every HTTP client of this process talk to a Kubernetes API in memory: `@kubernetes/client-node`,

@@ -1,12 +1,12 @@
 import { MemoryKV } from '@freshread/core'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { WIDGETS, widgetDefinition } from '../../test/widgets.ts'
-import { kubeServerOver } from '../kube-server.ts'
-import type { HelperAnswer } from '../pipeline/helper.ts'
-import { ADMIN } from '../resources/users.ts'
-import { MutableRegistry } from '../resources/mutable-registry.ts'
-import type { KubeRequest } from '../wire/message.ts'
-import { Server } from '../server.ts'
+import { kubeServerOver } from '../server/kube-server.ts'
+import type { HelperAnswer } from '../server/pipeline/helper.ts'
+import { ADMIN } from '../apiserver/resources/users.ts'
+import { MutableRegistry } from '../apiserver/resources/mutable-registry.ts'
+import type { KubeRequest } from '../apiserver/endpoints/wire/message.ts'
+import { Server } from '../server/server.ts'
 import { HelperThread } from './helper-thread.ts'
 
 /** Ends at the first request it is asked to answer, and says at the others what number they have. */

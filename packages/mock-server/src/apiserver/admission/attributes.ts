@@ -1,0 +1,124 @@
+import type { KubeObject } from '@freshread/core'
+import type { Resource } from '../resources/resource.ts'
+import type { GroupVersionKind, RequestScope } from '../scope.ts'
+import { firstValue } from '../endpoints/wire/query.ts'
+
+export type Operation = 'CREATE' | 'UPDATE' | 'DELETE'
+
+/** What a verb tells admission of a write. Objects are in the version of the storage. */
+export interface Write {
+  readonly operation: Operation
+  /** What is to be stored; undefined for a deletion. */
+  readonly object: KubeObject | undefined
+  /** What is stored; undefined for a create. */
+  readonly current: KubeObject | undefined
+  readonly dryRun: boolean
+  /** Options of a deletion; those of others stand in the query. */
+  readonly options?: object
+}
+
+/** A write as policies see it (`apiserver: pkg/admission: Attributes`). */
+export interface Attributes extends Write {
+  readonly scope: RequestScope
+  readonly name: string
+  /** Of a Namespace its own name. */
+  readonly namespace: string
+  readonly subresource: string
+  /** The namespace that the object is in; undefined for those in none. */
+  readonly namespaceObject: KubeObject | undefined
+}
+
+/** The attributes of a write. */
+export async function attributesOf(write: Write & { readonly scope: RequestScope }): Promise<Attributes> {
+  const { scope } = write
+  const { host, resource } = scope
+  const isNamespace = isNamespaces(resource)
+  const name = scope.name || (write.object?.metadata.name ?? '')
+  const namespaceObject =
+    scope.namespace === '' || isNamespace ? undefined : await host.lookup('', 'namespaces', '', scope.namespace)
+  return {
+    ...write,
+    name,
+    namespace: isNamespace ? name : scope.namespace,
+    subresource: scope.subresource?.name ?? '',
+    namespaceObject,
+  }
+}
+
+export function isNamespaces({ group, resource }: Pick<Resource, 'group' | 'resource'>): boolean {
+  return group === '' && resource === 'namespaces'
+}
+
+/** What a write is about, in one of the versions that its resource is served in. */
+export interface VersionedWrite {
+  readonly resource: Resource
+  readonly kind: GroupVersionKind
+  readonly object: KubeObject | undefined
+  readonly current: KubeObject | undefined
+}
+
+/** A write in the version of a resource. */
+export function versioned({ scope, object, current }: Attributes, resource: Resource): VersionedWrite {
+  const { admission } = scope
+  const view = typeof admission === 'object' ? admission : { resource, show: resource.fromStorage }
+  const { group, version, kind } = view.resource
+  return {
+    resource,
+    kind: { group, version, kind },
+    object: object && view.show(object),
+    current: current && view.show(current),
+  }
+}
+
+/** The request as policies and webhooks are told of it (`admission.k8s.io/v1: AdmissionRequest`), without the objects. */
+export function admissionRequest(attributes: Attributes, { resource, kind }: VersionedWrite): Record<string, unknown> {
+  const { scope, operation, name, namespace, subresource, dryRun } = attributes
+  const { username, uid, groups, extra } = scope.user
+  const resourceOf = (of: Resource): object => ({ group: of.group, version: of.version, resource: of.resource })
+  const requested = versionedKind(scope)
+  return {
+    uid: '',
+    kind,
+    resource: resourceOf(resource),
+    ...(subresource !== '' && { subResource: subresource }),
+    requestKind: requested,
+    requestResource: resourceOf(scope.resource),
+    ...(subresource !== '' && { requestSubResource: subresource }),
+    ...(name !== '' && { name }),
+    ...(namespace !== '' && { namespace }),
+    operation,
+    userInfo: {
+      ...(username !== '' && { username }),
+      ...(uid !== undefined && uid !== '' && { uid }),
+      ...(groups.length > 0 && { groups }),
+      ...(extra !== undefined && Object.keys(extra).length > 0 && { extra }),
+    },
+    object: null,
+    oldObject: null,
+    dryRun,
+    options: optionsOf(attributes),
+  }
+}
+
+function versionedKind({ admission, resource }: RequestScope): GroupVersionKind {
+  const { group, version, kind } = typeof admission === 'object' ? admission.resource : resource
+  return { group, version, kind }
+}
+
+const OPTIONS: Readonly<Record<Operation, string>> = {
+  CREATE: 'CreateOptions',
+  UPDATE: 'UpdateOptions',
+  DELETE: 'DeleteOptions',
+}
+
+function optionsOf({ scope, operation, options }: Attributes): object {
+  const { query } = scope
+  const type = { kind: OPTIONS[operation], apiVersion: 'meta.k8s.io/v1' }
+  if (options !== undefined) return { ...type, ...options }
+  const dryRun = query.get('dryRun') ?? []
+  const texts = ['fieldManager', 'fieldValidation'].flatMap((name) => {
+    const value = firstValue(query, name) ?? ''
+    return value === '' ? [] : [[name, value] as const]
+  })
+  return { ...type, ...(dryRun.length > 0 && { dryRun }), ...Object.fromEntries(texts) }
+}

@@ -1,0 +1,12 @@
+import type { KubeObject } from '@freshread/core'
+import { compareUtf8 } from '@freshread/core/apiserver'
+import { annotationsOf } from '../registry/validation/labels.ts'
+
+/** The name of the class that an annotation marks as default, the newest of several; undefined where there is none. */
+export function defaultClassName(classes: readonly KubeObject[], annotation: string): string | undefined {
+  const time = ({ metadata }: KubeObject): number => Date.parse(String(metadata.creationTimestamp))
+  const [newest] = classes
+    .filter((candidate) => annotationsOf(candidate)[annotation] === 'true')
+    .sort((a, b) => time(b) - time(a) || compareUtf8(a.metadata.name ?? '', b.metadata.name ?? ''))
+  return newest?.metadata.name
+}

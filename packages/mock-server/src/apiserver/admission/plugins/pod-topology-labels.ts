@@ -1,0 +1,27 @@
+import { specOf } from '../../registry/common.ts'
+import { fieldsAt, stringAt } from '../../resources/fields.ts'
+import { labelsOf } from '../../registry/validation/labels.ts'
+import { subresourceOf, type AdmissionPlugin } from '../plugin.ts'
+
+const COPIED = ['topology.kubernetes.io/zone', 'topology.kubernetes.io/region']
+
+/** Pods are labelled with the zone and region of their node (`plugin/pkg/admission/podtopologylabels`). */
+export const podTopologyLabels: AdmissionPlugin = {
+  resources: ['pods'],
+  subresources: ['', 'binding'],
+  operations: ['CREATE'],
+  admit(write) {
+    const object = write.object!
+    const target = fieldsAt(object, 'target')
+    const isBinding = subresourceOf(write) === 'binding'
+    // A binding to something else than a node says so.
+    if (isBinding && stringAt(target, 'kind') !== 'Node') return undefined
+    const node = isBinding ? stringAt(target, 'name') : stringAt(specOf(object), 'nodeName')
+    if (node === '') return undefined
+    return write.scope.host.lookup('', 'nodes', '', node).then((found) => {
+      const labels = labelsOf(found)
+      const copied = COPIED.filter((name) => labels[name] !== undefined).map((name) => [name, labels[name]!] as const)
+      if (copied.length > 0) object.metadata.labels = { ...object.metadata.labels, ...Object.fromEntries(copied) }
+    })
+  },
+}

@@ -1,0 +1,174 @@
+import { goQuote } from '@freshread/core/apiserver'
+import type { KubeObject } from '@freshread/core'
+import { specOf } from '../../registry/common.ts'
+import { fieldsAt, isSet, listAt, stringAt, type Fields } from '../../resources/fields.ts'
+import { generateName } from '../../resources/system-fields.ts'
+import { annotationsOf } from '../../registry/validation/labels.ts'
+import { refusal, subresourceOf, type AdmissionPlugin, type AdmissionWrite } from '../plugin.ts'
+
+const DEFAULT = 'default'
+const MIRROR = 'kubernetes.io/config.mirror'
+const MOUNTABLE_SECRETS = 'kubernetes.io/enforce-mountable-secrets'
+const VOLUME_PREFIX = 'kube-api-access-'
+const MOUNT_PATH = '/var/run/secrets/kubernetes.io/serviceaccount'
+/** An hour and seven seconds: who uses a token for longer can be told by this number (`WarnOnlyBoundTokenExpirationSeconds`). */
+const TOKEN_SECONDS = 3607
+
+/** Gives pods an account that exists, and its token (`plugin/pkg/admission/serviceaccount`). */
+export const serviceAccount: AdmissionPlugin = {
+  resources: ['pods'],
+  subresources: ['', 'ephemeralcontainers'],
+  operations: ['CREATE', 'UPDATE'],
+  async admit(write) {
+    if (write.operation !== 'CREATE') return
+    const pod = write.object!
+    if (!isMirror(pod)) {
+      const spec = specOf(pod)
+      if (stringAt(spec, 'serviceAccountName') === '') {
+        spec['serviceAccountName'] = DEFAULT
+        spec['serviceAccount'] = DEFAULT
+      }
+      const account = await accountOf(write)
+      if (spec['automountServiceAccountToken'] ?? account['automountServiceAccountToken'] ?? true) mountToken(spec)
+      const secrets = listAt(account, 'imagePullSecrets').map((secret) => ({ name: stringAt(secret, 'name') }))
+      if (listAt(spec, 'imagePullSecrets').length === 0 && secrets.length > 0) spec['imagePullSecrets'] = secrets
+    }
+    await check(write)
+  },
+  validate: (write) => check(write),
+}
+
+const isMirror = (pod: KubeObject): boolean => annotationsOf(pod)[MIRROR] !== undefined
+
+async function check(write: AdmissionWrite): Promise<void> {
+  const pod = write.object!
+  const spec = specOf(pod)
+  const ephemeral = write.operation === 'UPDATE' && subresourceOf(write) === 'ephemeralcontainers'
+  if (!ephemeral && write.operation !== 'CREATE') return
+  if (!ephemeral && isMirror(pod)) {
+    checkMirror(write, spec)
+    return
+  }
+  if (stringAt(spec, 'serviceAccountName') === '') {
+    const name = `${write.scope.namespace}/${pod.metadata.name ?? ''}`
+    throw refusal(write, `no service account specified for pod ${name}`)
+  }
+  const account = await accountOf(write)
+  if (!/^(1|t|T|TRUE|true|True)$/.test(annotationsOf(account)[MOUNTABLE_SECRETS] ?? '')) return
+  const text = ephemeral ? ephemeralSecretError(spec, account) : secretError(spec, account)
+  if (text !== undefined) throw refusal(write, text)
+}
+
+async function accountOf(write: AdmissionWrite): Promise<KubeObject> {
+  const { host, namespace } = write.scope
+  const name = stringAt(specOf(write.object!), 'serviceAccountName')
+  const found = await host.lookup('', 'serviceaccounts', namespace, name)
+  if (found !== undefined) return found
+  const why = `serviceaccount ${goQuote(name)} not found`
+  throw refusal(write, `error looking up service account ${namespace}/${name}: ${why}`)
+}
+
+/** Static pods, as a kubelet reports them, have nothing of the cluster. */
+function checkMirror(write: AdmissionWrite, spec: Fields): void {
+  if (stringAt(spec, 'serviceAccountName') !== '')
+    throw refusal(write, 'a mirror pod may not reference service accounts')
+  if (mentionsSecret(spec)) throw refusal(write, 'a mirror pod may not reference secrets')
+  const tokens = listAt(spec, 'volumes').flatMap((volume) => listAt(fieldsAt(volume, 'projected'), 'sources'))
+  if (tokens.some((source) => isSet(source, 'serviceAccountToken')))
+    throw refusal(write, 'a mirror pod may not use ServiceAccountToken volume projections')
+}
+
+const SECRET_FIELDS: ReadonlySet<string> = new Set([
+  'secret',
+  'secretRef',
+  'secretKeyRef',
+  'imagePullSecrets',
+  'nodePublishSecretRef',
+])
+
+/** Whether anything in a spec names a secret (`pkg/api/pod: VisitPodSecretNames`). */
+function mentionsSecret(value: unknown): boolean {
+  if (Array.isArray(value)) return value.some(mentionsSecret)
+  if (typeof value !== 'object' || value === null) return false
+  return Object.entries(value).some(([name, part]) => (SECRET_FIELDS.has(name) && part != null) || mentionsSecret(part))
+}
+
+const namesIn = (list: readonly Fields[]): ReadonlySet<string> => new Set(list.map((entry) => stringAt(entry, 'name')))
+
+function secretError(spec: Fields, account: KubeObject): string | undefined {
+  const [secrets, by] = [namesIn(listAt(account, 'secrets')), `because service account ${account.metadata.name}`]
+  for (const volume of listAt(spec, 'volumes')) {
+    const name = stringAt(fieldsAt(volume, 'secret'), 'secretName')
+    if (isSet(volume, 'secret') && !secrets.has(name))
+      return `volume with secret.secretName="${name}" is not allowed ${by} does not reference that secret`
+  }
+  const inContainers =
+    containerSecretError(listAt(spec, 'initContainers'), 'init container', secrets, by) ??
+    containerSecretError(listAt(spec, 'containers'), 'container', secrets, by)
+  if (inContainers !== undefined) return inContainers
+  const pullSecrets = namesIn(listAt(account, 'imagePullSecrets'))
+  const wanted = [...listAt(spec, 'imagePullSecrets')].map((secret) => stringAt(secret, 'name'))
+  const wrong = wanted.findIndex((name) => !pullSecrets.has(name))
+  if (wrong < 0) return undefined
+  return `imagePullSecrets[${wrong}].name="${wanted[wrong]}" is not allowed ${by} does not reference that imagePullSecret`
+}
+
+function ephemeralSecretError(spec: Fields, account: KubeObject): string | undefined {
+  const by = `because service account ${account.metadata.name}`
+  const containers = listAt(spec, 'ephemeralContainers')
+  return containerSecretError(containers, 'ephemeral container', namesIn(listAt(account, 'secrets')), by)
+}
+
+/** What containers take from secrets that are not their account's. */
+function containerSecretError(
+  containers: readonly Fields[],
+  what: string,
+  secrets: ReadonlySet<string>,
+  by: string,
+): string | undefined {
+  for (const container of containers) {
+    const refused = (how: string, name: string): string =>
+      `${what} ${stringAt(container, 'name')} with ${how} referencing secret.secretName="${name}" is not allowed ${by} does not reference that secret`
+    for (const variable of listAt(container, 'env')) {
+      const reference = fieldsAt(fieldsAt(variable, 'valueFrom'), 'secretKeyRef')
+      const name = stringAt(reference, 'name')
+      if (reference !== undefined && !secrets.has(name)) return refused(`envVar ${stringAt(variable, 'name')}`, name)
+    }
+    for (const source of listAt(container, 'envFrom')) {
+      const reference = fieldsAt(source, 'secretRef')
+      const name = stringAt(reference, 'name')
+      if (reference !== undefined && !secrets.has(name)) return refused('envFrom', name)
+    }
+  }
+  return undefined
+}
+
+/** Every container that has nothing at the usual place finds the token there. */
+function mountToken(spec: Fields): void {
+  const volumes = listAt(spec, 'volumes')
+  const existing = volumes.map((volume) => stringAt(volume, 'name')).find((name) => name.startsWith(VOLUME_PREFIX))
+  const name = existing ?? generateName(VOLUME_PREFIX)
+  let mounted = false
+  for (const container of [...listAt(spec, 'initContainers'), ...listAt(spec, 'containers')]) {
+    const mounts = listAt(container, 'volumeMounts')
+    if (mounts.some((mount) => mount['mountPath'] === MOUNT_PATH)) continue
+    container['volumeMounts'] = [...mounts, { name, readOnly: true, mountPath: MOUNT_PATH }]
+    mounted = true
+  }
+  if (mounted && existing === undefined) spec['volumes'] = [...volumes, { name, projected: tokenSource() }]
+}
+
+function tokenSource(): Fields {
+  return {
+    sources: [
+      { serviceAccountToken: { expirationSeconds: TOKEN_SECONDS, path: 'token' } },
+      { configMap: { name: 'kube-root-ca.crt', items: [{ key: 'ca.crt', path: 'ca.crt' }] } },
+      {
+        downwardAPI: {
+          items: [{ path: 'namespace', fieldRef: { apiVersion: 'v1', fieldPath: 'metadata.namespace' } }],
+        },
+      },
+    ],
+    defaultMode: 420,
+  }
+}

@@ -1,0 +1,41 @@
+import type { AuditContext } from '../filters/audit/audit-context.ts'
+import type { Denial, PolicyAnnotation } from './policy.ts'
+
+/** Most failures that are told, and most characters of an annotation. */
+const MAX_FAILURES = 50
+const MAX_VALUE = 10 * 1024
+
+/** What the policies say of a write in the audit log (`apiserver: pkg/admission/plugin/policy/validating: dispatcher.go`). */
+export class PolicyNotes {
+  readonly #audit: AuditContext | undefined
+  readonly #annotations = new Map<string, Set<string>>()
+  readonly #failures: object[] = []
+
+  constructor(audit: AuditContext | undefined) {
+    this.#audit = audit
+  }
+
+  /** Takes what a policy says with one of its bindings. */
+  annotate(policy: string, annotations: readonly PolicyAnnotation[]): void {
+    for (const { key, value } of annotations) {
+      const name = `${policy}/${key}`
+      const values = this.#annotations.get(name) ?? new Set()
+      this.#annotations.set(name, values.add(value.slice(0, MAX_VALUE)))
+    }
+  }
+
+  /** Takes a validation that has failed, of a binding that wants it to be told. */
+  fail(
+    { message, policy, binding, index }: Denial & { readonly policy: string; readonly binding: string },
+    validationActions: readonly string[],
+  ): void {
+    if (this.#failures.length === MAX_FAILURES) return
+    this.#failures.push({ message, policy, binding, expressionIndex: index, validationActions })
+  }
+
+  publish(): void {
+    for (const [name, values] of this.#annotations) this.#audit?.annotate(name, [...values].join(', '))
+    if (this.#failures.length === 0) return
+    this.#audit?.annotate('validation.policy.admission.k8s.io/validation_failure', JSON.stringify(this.#failures))
+  }
+}

@@ -1,0 +1,83 @@
+import { StatusError, type KubeObject } from '@freshread/core'
+import { newForbidden } from '@freshread/core/apiserver'
+import { onceForEach } from '../../lib/memoize.ts'
+import { fieldsAt, stringAt, stringsAt } from '../resources/fields.ts'
+import { withAuthorizer } from './asking.ts'
+import { attributesOf, type Attributes } from './attributes.ts'
+import { boundPolicies, type BoundPolicy } from './bound-policies.ts'
+import { isExempt } from './matching.ts'
+import type { AdmissionPlugin } from './plugin.ts'
+import { PolicyNotes } from './policy-notes.ts'
+import { CompiledPolicy, type Denial } from './policy.ts'
+import { variablesOf } from './variables.ts'
+
+/** Why a write is refused, and by whom. */
+interface Refusal extends Denial {
+  readonly policy: string
+  readonly binding: string | undefined
+}
+
+const KINDS = { policies: 'validatingadmissionpolicies', bindings: 'validatingadmissionpolicybindings' } as const
+
+const compiled = onceForEach((policy: KubeObject) => new CompiledPolicy(policy))
+
+/**
+ * Holds writes against the ValidatingAdmissionPolicies that are bound
+ * (`apiserver: pkg/admission/plugin/policy/validating: dispatcher.go`). The first that refuses one has its say.
+ */
+export const validatingAdmissionPolicy: AdmissionPlugin = {
+  validate(write) {
+    const { host, resource } = write.scope
+    if (host.admissionObjects.of(KINDS.bindings).size === 0 || isExempt(resource)) return undefined
+    return attributesOf(write).then(checkPolicies)
+  },
+}
+
+async function checkPolicies(attributes: Attributes): Promise<void> {
+  const refusals: Refusal[] = []
+  const notes = new PolicyNotes(attributes.scope.audit)
+  for (const bound of await boundPolicies(attributes, KINDS)) {
+    if (!('problem' in bound)) refusals.push(...(await checkPolicy(attributes, bound, notes)))
+    else if (stringAt(fieldsAt(bound.policy, 'spec'), 'failurePolicy') !== 'Ignore') {
+      const { policy, binding, problem } = bound
+      const by = { policy: policy.metadata.name ?? '', binding: binding?.metadata.name }
+      refusals.push({ ...by, message: problem, reason: '', index: 0 })
+    }
+  }
+  notes.publish()
+  if (refusals.length > 0) throw refused(attributes, refusals[0]!)
+}
+
+async function checkPolicy(
+  attributes: Attributes,
+  { policy, binding, resource, param }: BoundPolicy,
+  notes: PolicyNotes,
+): Promise<readonly Refusal[]> {
+  const by = { policy: policy.metadata.name ?? '', binding: binding.metadata.name ?? '' }
+  const actions = stringsAt(fieldsAt(binding, 'spec'), 'validationActions')
+  const { denials, errors, annotations } = await withAuthorizer(attributes.scope.host, (authorizer) =>
+    compiled(policy).evaluate(variablesOf(attributes, resource, param, authorizer)),
+  )
+  notes.annotate(by.policy, annotations)
+  if (actions.includes('Audit')) for (const denial of denials) notes.fail({ ...by, ...denial }, actions)
+  if (actions.includes('Warn')) {
+    const whose = `ValidatingAdmissionPolicy '${by.policy}' with binding '${by.binding}'`
+    for (const { message } of denials) attributes.scope.warnings.add(`Validation failed for ${whose}: ${message}`)
+  }
+  // Annotations that cannot be made refuse whatever the binding says.
+  return [...(actions.includes('Deny') ? denials : []), ...errors].map((denial) => ({ ...by, ...denial }))
+}
+
+const CODES: Readonly<Record<string, number>> = { Forbidden: 403, Unauthorized: 401, RequestEntityTooLarge: 413 }
+
+function refused({ scope, name }: Attributes, { policy, binding, message, reason }: Refusal): StatusError {
+  const by = binding === undefined ? '' : ` with binding '${binding}'`
+  const text = `ValidatingAdmissionPolicy '${policy}'${by} denied request: ${message}`
+  const { status } = newForbidden(scope.resource, name === '' ? 'Unknown' : name, text)
+  return new StatusError({
+    ...status,
+    reason: reason === '' ? 'Invalid' : reason,
+    code: CODES[reason] ?? 422,
+    details: { ...status.details, causes: [{ message: text }] },
+  })
+}

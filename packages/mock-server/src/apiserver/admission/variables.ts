@@ -1,0 +1,47 @@
+import type { KubeObject } from '@freshread/core'
+import type { AuthorizationAttributes } from '../filters/authorization/authorizer.ts'
+import { AccessValue, type Authorizer } from '../../lib/cel/authorizer-values.ts'
+import type { Value } from '../../lib/cel/values.ts'
+import { untypedValue } from './expressions/json-value.ts'
+import type { Fields } from '../resources/fields.ts'
+import type { Resource } from '../resources/resource.ts'
+import { admissionRequest, versioned, type Attributes } from './attributes.ts'
+
+/** What expressions can name (`apiserver: pkg/admission/plugin/cel: activation.go`). */
+export function variablesOf(
+  attributes: Attributes,
+  resource: Resource,
+  params: KubeObject | undefined,
+  authorizer: Authorizer,
+): ReadonlyMap<string, Value> {
+  const { scope, name, namespace, subresource, namespaceObject } = attributes
+  const write = versioned(attributes, resource)
+  const question: AuthorizationAttributes = {
+    user: scope.user,
+    verb: '',
+    group: '',
+    version: '*',
+    resource: '',
+    subresource: '',
+    namespace: '',
+    name: '',
+    path: '',
+  }
+  const { group, resource: plural } = scope.resource
+  const own = { ...question, group, resource: plural, subresource, namespace, name }
+  return new Map<string, Value>([
+    ['object', untypedValue(write.object)],
+    ['oldObject', untypedValue(write.current)],
+    ['request', untypedValue(admissionRequest(attributes, write))],
+    ['namespaceObject', untypedValue(namespaceObject && visibleNamespace(namespaceObject))],
+    ['params', untypedValue(params)],
+    ['authorizer', new AccessValue('Authorizer', question, authorizer)],
+    ['authorizer.requestResource', new AccessValue('ResourceCheck', own, authorizer)],
+  ])
+}
+
+/** Of a namespace's metadata expressions see less than there is. */
+function visibleNamespace(namespace: KubeObject): Fields {
+  const { managedFields: _managed, ownerReferences: _owners, ...metadata } = namespace.metadata
+  return { metadata, spec: namespace['spec'], status: namespace['status'] }
+}

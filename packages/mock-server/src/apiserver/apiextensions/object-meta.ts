@@ -1,0 +1,153 @@
+import type { ObjectMeta } from '@freshread/core'
+import { compareUtf8, setOwn, type FieldError } from '@freshread/core/apiserver'
+import { decodeGoType } from '../../lib/go/decode-object.ts'
+import { isDNS1035Label, isPathSegmentName } from '../registry/validation/names.ts'
+import { validateObjectMeta } from '../registry/validation/object-meta.ts'
+import { child, index, invalid, key, required, type FieldPath } from './field-errors.ts'
+import { additionalSchema, asResourceRoot, hasPart, propertySchema, type JsonSchemaProps } from './types.ts'
+import { isJsonObject, type JsonObject } from '../../lib/go/json-object.ts'
+
+/** Metadata of a custom resource, or of an object embedded in one, or why it cannot be that. */
+export interface DecodedMeta {
+  readonly meta: ObjectMeta
+  /** Fields that ObjectMeta does not have, relative to it. */
+  readonly unknownFields: readonly string[]
+  /** Go's text for the first field of a wrong type. */
+  readonly error: string | undefined
+}
+
+/** Few schemas have any. */
+const hasEmbedded = hasPart((schema) => schema['x-kubernetes-embedded-resource'] === true)
+
+const OBJECT_META = 'apimachinery.pkg.apis.meta.v1.ObjectMeta'
+
+/** Reads `metadata` as every object's is read (`pkg/apiserver/schema/objectmeta: GetObjectMetaWithOptions`). */
+export function decodeMeta(metadata: unknown): DecodedMeta {
+  const { object, unknown, error } = decodeGoType<ObjectMeta>(metadata ?? {}, OBJECT_META, { mode: 'Strict' })
+  return { meta: object, unknownFields: error === undefined ? unknown : [], error }
+}
+
+/** The metadata without the fields that cannot be read. */
+function withoutMalformed(metadata: unknown): unknown {
+  if (!isJsonObject(metadata)) return metadata
+  const fields = Object.entries(metadata)
+  return decodeMeta(Object.fromEntries(fields.filter(([name, value]) => !decodeMeta({ [name]: value }).error))).meta
+}
+
+export interface CoerceOptions {
+  /** The object is a resource itself, not only embedded ones below it. */
+  readonly isResourceRoot: boolean
+  /** Leaves malformed fields out instead of refusing them. */
+  readonly dropInvalidFields?: boolean
+}
+
+/**
+ * Checks types of embedded `apiVersion`, `kind` and `metadata`, and cleans the latter, in place
+ * (`pkg/apiserver/schema/objectmeta: CoerceWithOptions`). Returns the first error and the unknown fields.
+ */
+export function coerceMeta(
+  path: FieldPath,
+  object: unknown,
+  schema: JsonSchemaProps | undefined,
+  options: CoerceOptions,
+): { readonly error: FieldError | undefined; readonly unknownFields: string[] } {
+  const unknownFields: string[] = []
+  const root = options.isResourceRoot ? asResourceRoot(schema) : schema
+  if (root === undefined || !hasEmbedded(root)) return { error: undefined, unknownFields }
+  const drop = options.dropInvalidFields === true
+  const visit = (at: FieldPath, x: unknown, node: JsonSchemaProps | undefined): FieldError | undefined => {
+    if (node === undefined) return undefined
+    if (Array.isArray(x)) {
+      for (const [i, item] of x.entries()) {
+        const error = visit(index(at, i), item, node.items)
+        if (error !== undefined) return error
+      }
+      return undefined
+    }
+    if (!isJsonObject(x)) return undefined
+    for (const name of Object.keys(x)) {
+      if (node['x-kubernetes-embedded-resource'] === true) {
+        if (name === 'apiVersion' || name === 'kind') {
+          if (typeof x[name] !== 'string') {
+            if (!drop) return invalid(child(at, name), x[name], 'must be a string')
+            delete x[name]
+            continue
+          }
+        } else if (name === 'metadata') {
+          const { meta, unknownFields: unknown, error } = decodeMeta(x[name])
+          if (error !== undefined && !drop) return invalid(child(at, name), x[name], error)
+          unknownFields.push(...unknown.map((field) => `${child(at, name)}.${field}`))
+          setOwn(x, name, error === undefined ? meta : withoutMalformed(x[name]))
+        }
+      }
+      const property = propertySchema(node, name)
+      const error =
+        property !== undefined
+          ? visit(child(at, name), x[name], property)
+          : node.additionalProperties !== undefined
+            ? visit(key(at, name), x[name], additionalSchema(node))
+            : undefined
+      if (error !== undefined) return error
+    }
+    return undefined
+  }
+  const error = visit(path, object, root)
+  return { error, unknownFields: unknownFields.sort(compareUtf8) }
+}
+
+/** Validates embedded `apiVersion`, `kind` and `metadata` (`pkg/apiserver/schema/objectmeta: Validate`). */
+export function validateMeta(
+  path: FieldPath,
+  object: unknown,
+  schema: JsonSchemaProps | undefined,
+  isResourceRoot: boolean,
+): FieldError[] {
+  const errors: FieldError[] = []
+  const root = isResourceRoot ? asResourceRoot(schema) : schema
+  if (root === undefined || !hasEmbedded(root)) return errors
+  const visit = (at: FieldPath, x: unknown, node: JsonSchemaProps | undefined): void => {
+    if (node === undefined) return
+    if (Array.isArray(x)) return x.forEach((item, i) => visit(index(at, i), item, node.items))
+    if (!isJsonObject(x)) return
+    if (node['x-kubernetes-embedded-resource'] === true) errors.push(...validateEmbedded(at, x))
+    for (const [name, value] of Object.entries(x)) {
+      const property = propertySchema(node, name)
+      if (property !== undefined) visit(child(at, name), value, property)
+      else if (node.additionalProperties !== undefined) visit(key(at, name), value, additionalSchema(node))
+    }
+  }
+  visit(path, object, root)
+  return errors
+}
+
+function validateEmbedded(path: FieldPath, object: JsonObject): FieldError[] {
+  const errors: FieldError[] = []
+  if (!Object.hasOwn(object, 'apiVersion')) errors.push(required(child(path, 'apiVersion')))
+  if (!Object.hasOwn(object, 'kind')) errors.push(required(child(path, 'kind')))
+  for (const [name, value] of Object.entries(object)) {
+    const at = child(path, name)
+    if (name === 'apiVersion') {
+      if (typeof value !== 'string') errors.push(invalid(at, value, 'must be a string'))
+      else if (value === '') errors.push(invalid(at, value, 'must not be empty'))
+      else if (value.split('/').length > 2) errors.push(invalid(at, value, `unexpected GroupVersion string: ${value}`))
+    } else if (name === 'kind') {
+      if (typeof value !== 'string') errors.push(invalid(at, value, 'must be a string'))
+      else if (value === '') errors.push(invalid(at, value, 'must not be empty'))
+      else {
+        const problems = isDNS1035Label(value.toLowerCase())
+        if (problems.length > 0) {
+          errors.push(invalid(at, value, `may have mixed case, but should otherwise match: ${problems.join(',')}`))
+        }
+      }
+    } else if (name === 'metadata') {
+      const { meta, error } = decodeMeta(value)
+      if (error !== undefined) errors.push(invalid(at, value, error))
+      else {
+        // It needs no name, and a namespace only if it wants one.
+        const named = { ...meta, name: meta.name || 'fakename' }
+        errors.push(...validateObjectMeta(named, (meta.namespace ?? '') !== '', isPathSegmentName, at))
+      }
+    }
+  }
+  return errors
+}

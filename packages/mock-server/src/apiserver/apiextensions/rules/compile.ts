@@ -1,0 +1,130 @@
+import { validFieldPath } from '../field-path.ts'
+import type { JsonSchemaProps, ValidationRule } from '../types.ts'
+import { compileExpression } from '../../../lib/cel/compile.ts'
+import { estimateCost } from '../../../lib/cel/cost.ts'
+import { assignTypeNames, maxRequestSizeBytes, structTypes, type DeclType } from '../../../lib/cel/decl-type.ts'
+import { environmentFor, type Preexisting } from '../../../lib/cel/environment.ts'
+import type { Program } from '../../../lib/cel/evaluator.ts'
+import { boolType, optionalType, stringType, type CelType } from '../../../lib/cel/types.ts'
+import { sameType } from '../../../lib/cel/unify.ts'
+
+/*
+ * Compiles the rules of a schema node (`pkg/apiserver/schema/cel: compilation.go`).
+ */
+
+/** What one rule has become. */
+export interface CompilationResult {
+  readonly rule: ValidationRule
+  /** Why the rule is no good. */
+  readonly error?: string
+  /** Undefined for an empty rule, and for one that is no good. */
+  readonly program?: Program
+  /** The rule looks at the value that is replaced. */
+  readonly usesOldSelf: boolean
+  /** Most that one evaluation can cost. */
+  readonly maxCost: bigint
+  /** How often the node can be in an object. */
+  readonly maxCardinality: bigint
+  readonly messageExpression?: Program
+  readonly messageExpressionError?: string
+  readonly messageExpressionMaxCost: bigint
+  /** `.a.b`, from the node. */
+  readonly fieldPath: string
+}
+
+let typeCount = 0
+
+/** Compiles the rules of a node. */
+export function compileRules(
+  schema: JsonSchemaProps,
+  declType: DeclType,
+  preexisting: Preexisting,
+): CompilationResult[] {
+  const rules = schema['x-kubernetes-validations'] ?? []
+  if (rules.length === 0) return []
+  // Nobody can rely on a type's name that is never the same.
+  const self = assignTypeNames(declType, `selfType${Date.now() % 1_000_000}${typeCount++ % 1000}`)
+  const structs = structTypes(self)
+  const maxCardinality = BigInt(Math.trunc(maxRequestSizeBytes / (declType.minSerializedSize + 1)))
+  return rules.map((rule) => {
+    const oldSelf = rule.optionalOldSelf === true ? optionalType(self.celType) : self.celType
+    const variables = new Map([
+      ['self', self.celType],
+      ['oldSelf', oldSelf],
+    ])
+    const compileText = (text: string): CompiledText => {
+      const compiled = compileExpression(text, { environment: environmentFor(text, preexisting), variables, structs })
+      if (compiled.issues !== undefined) return { issues: compiled.issues }
+      const { checked, outputType, program, instantiation } = compiled
+      const usesOldSelf = checked.variables.has('oldSelf')
+      if (program === undefined) return { outputType, usesOldSelf, instantiation }
+      return { outputType, usesOldSelf, program, maxCost: estimateCost(checked, self).max }
+    }
+    return compileRule(schema, rule, maxCardinality, compileText)
+  })
+}
+
+/** One text of a rule; without a program when it is no good. */
+interface CompiledText {
+  /** What the compiler says. */
+  readonly issues?: string
+  readonly instantiation?: string
+  readonly outputType?: CelType
+  readonly usesOldSelf?: boolean
+  readonly program?: Program
+  readonly maxCost?: bigint
+}
+
+function compileRule(
+  schema: JsonSchemaProps,
+  rule: ValidationRule,
+  maxCardinality: bigint,
+  compileText: (text: string) => CompiledText,
+): CompilationResult {
+  const base = {
+    rule,
+    usesOldSelf: false,
+    maxCost: 0n,
+    maxCardinality: 0n,
+    messageExpressionMaxCost: 0n,
+    fieldPath: '',
+  }
+  const text = rule.rule ?? ''
+  if (text.trim() === '') return base
+  const compiled = compileText(text)
+  if (compiled.issues !== undefined) return { ...base, error: `compilation failed: ${compiled.issues}` }
+  if (!sameType(compiled.outputType!, boolType)) return { ...base, error: 'cel expression must evaluate to a bool' }
+  const { usesOldSelf = false } = compiled
+  if (compiled.instantiation !== undefined) {
+    return { ...base, usesOldSelf, error: `program instantiation failed: ${compiled.instantiation}` }
+  }
+  const result = { ...base, usesOldSelf, program: compiled.program!, maxCost: compiled.maxCost!, maxCardinality }
+  const message = compileMessage(rule.messageExpression ?? '', compileText)
+  if (message.messageExpressionError !== undefined) return { ...result, ...message }
+  return { ...result, ...message, fieldPath: normalizedPath(schema, rule.fieldPath ?? '') }
+}
+
+type MessagePart = Partial<
+  Pick<CompilationResult, 'messageExpression' | 'messageExpressionError' | 'messageExpressionMaxCost'>
+>
+
+function compileMessage(text: string, compileText: (text: string) => CompiledText): MessagePart {
+  if (text === '') return {}
+  const compiled = compileText(text)
+  if (compiled.issues !== undefined) {
+    return { messageExpressionError: `messageExpression compilation failed: ${compiled.issues}` }
+  }
+  if (!sameType(compiled.outputType!, stringType)) {
+    return { messageExpressionError: 'messageExpression must evaluate to a string' }
+  }
+  if (compiled.instantiation !== undefined) {
+    return { messageExpressionError: `messageExpression instantiation failed: ${compiled.instantiation}` }
+  }
+  return { messageExpression: compiled.program!, messageExpressionMaxCost: compiled.maxCost! }
+}
+
+function normalizedPath(schema: JsonSchemaProps, path: string): string {
+  if (path === '') return ''
+  const valid = validFieldPath(path, schema)
+  return 'error' in valid ? '' : valid.path
+}

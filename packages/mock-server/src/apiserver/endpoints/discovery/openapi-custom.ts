@@ -1,0 +1,213 @@
+import { sortedByKey, sortedThroughout } from '../../../lib/go/order.ts'
+import type { Resource } from '../../resources/resource.ts'
+import type { RawSchema } from '../../../lib/schema/schema-node.ts'
+import type { Json } from './json.ts'
+import type { Published } from '../../../lib/schema/published.ts'
+
+/** What custom resources add to a document. */
+export interface CustomParts {
+  readonly paths: Readonly<Record<string, Json>>
+  readonly schemas: Readonly<Record<string, Json>>
+}
+
+const capital = (text: string): string => text.slice(0, 1).toUpperCase() + text.slice(1)
+
+/** `com.example.stable.v1.CronTab`: the group's labels the other way round. */
+const definitionName = ({ group, version }: Pick<Resource, 'group' | 'version'>, kind: string): string =>
+  [...group.split('.').toReversed(), version, kind].join('.')
+
+/** `StableExampleCom`: how tags and ids of operations name a group. */
+const groupWords = (group: string): string => group.split(/[.-]/).map(capital).join('')
+
+/** The two resources that were published to see what is said of any; `oracle/generators/openapi.ts` makes them. */
+const template = { group: 'openapi.freshread', version: 'v9alpha9' }
+
+const templateKind = ({ namespaced }: Resource): string => (namespaced ? 'NamespacedTemplate' : 'ClusterTemplate')
+const templatePlural = (resource: Resource): string => `${templateKind(resource).toLowerCase()}s`
+
+/** What the real server says of a resource's template, with the names of another. */
+function renamed(parts: Json, resource: Resource): Json {
+  const { group, version, kind, listKind, resource: plural } = resource
+  const own = templateKind(resource)
+  const words = groupWords(group)
+  const names: readonly (readonly [string, string])[] = [
+    [definitionName(template, `${own}List`), definitionName(resource, listKind)],
+    [definitionName(template, own), definitionName(resource, kind)],
+    [`${own}List`, listKind],
+    [own, kind],
+    [templatePlural(resource), plural],
+    [template.group, group],
+    [groupWords(template.group), words],
+    [
+      groupWords(template.group).replace(/^./, (first) => first.toLowerCase()),
+      words.replace(/^./, (first) => first.toLowerCase()),
+    ],
+    [template.version, version],
+    [capital(template.version), capital(version)],
+  ]
+  const text = names.reduce((all, [from, to]) => all.replaceAll(from, to), JSON.stringify(parts))
+  return JSON.parse(text) as Json
+}
+
+/** The paths of a resource: those of its template that it has, too. */
+function pathsOf(all: Json, resource: Resource): Record<string, Json> {
+  const plural = templatePlural(resource)
+  const paths = Object.entries(all).filter(([path]) => {
+    const [, subresource] = /\/\{name\}\/(\w+)$/.exec(path) ?? []
+    return path.includes(`/${plural}`) && (subresource === undefined || resource.subresources.has(subresource))
+  })
+  return renamed(Object.fromEntries(paths), resource) as Record<string, Json>
+}
+
+/** The fields of a template's objects. */
+function fieldsOf(all: Json, resource: Resource): Readonly<Record<string, Json>> {
+  const object = all[definitionName(template, templateKind(resource))] as { readonly properties: Record<string, Json> }
+  return object.properties
+}
+
+/** The template's schema of a list, and the fields that every object has. */
+function schemasOf(all: Json, resource: Resource): { readonly list: Json; readonly fields: Json } {
+  const list = all[definitionName(template, `${templateKind(resource)}List`)] as Json
+  const { apiVersion, kind, metadata } = fieldsOf(all, resource)
+  return { list: renamed(list, resource), fields: { apiVersion, kind, metadata } }
+}
+
+/** The fields that every embedded resource has, as v3 tells them. */
+function embeddedIn({ customV3: document }: Published, resource: Resource): Json {
+  const { schemas } = document['components'] as { readonly schemas: Json }
+  return fieldsOf(schemas, resource)['embedded']!['properties'] as Json
+}
+
+/** What the v3 document of their group version has for these resources (`apiextensions: pkg/controller/openapi/builder`). */
+export function customV3(published: Published, resources: readonly Resource[]): CustomParts {
+  const { paths, components } = published.customV3 as { paths: Json; components: { schemas: Json } }
+  return join(resources, (resource) => {
+    const { list, fields } = schemasOf(components.schemas, resource)
+    const schema = publishedV3(resource.schema?.raw ?? { type: 'object' }, embeddedIn(published, resource))
+    return { paths: pathsOf(paths, resource), list, schema: withFields(schema, fields) }
+  })
+}
+
+/** What the v2 document has for them. */
+export function customV2(published: Published, resources: readonly Resource[]): CustomParts {
+  const { paths, definitions } = published.customV2 as { paths: Json; definitions: Json }
+  return join(resources, (resource) => {
+    const { list, fields } = schemasOf(definitions, resource)
+    const raw = resource.schema?.raw
+    // kubectl would complain about every field but these.
+    const open = raw === undefined || raw['x-kubernetes-preserve-unknown-fields'] === true
+    const schema = open
+      ? { type: 'object' }
+      : withFields(publishedV2(raw, toV2References(embeddedIn(published, resource))), fields)
+    return { paths: pathsOf(paths, resource), list, schema }
+  })
+}
+
+function join(
+  resources: readonly Resource[],
+  partsOf: (resource: Resource) => { readonly paths: Record<string, Json>; readonly list: Json; readonly schema: Json },
+): CustomParts {
+  const paths: Record<string, Json> = {}
+  const schemas: Record<string, Json> = {}
+  for (const resource of resources) {
+    const { group, version, kind, listKind } = resource
+    const { paths: own, list, schema } = partsOf(resource)
+    Object.assign(paths, own)
+    schemas[definitionName(resource, kind)] = inOrder({
+      ...schema,
+      'x-kubernetes-group-version-kind': [{ group, kind, version }],
+    })
+    schemas[definitionName(resource, listKind)] = list
+  }
+  return { paths, schemas }
+}
+
+const withFields = (schema: Json, fields: Json): Json => ({
+  ...schema,
+  type: 'object',
+  properties: sortedByKey({ ...(schema['properties'] as Json | undefined), ...fields }),
+})
+
+/** Applies `change` to the schemas within a schema. */
+function mapInner(schema: RawSchema, change: (inner: RawSchema) => Json): Record<string, unknown> {
+  const out: Record<string, unknown> = { ...schema }
+  const { properties, items, additionalProperties } = schema
+  if (properties !== undefined) {
+    out['properties'] = sortedByKey(
+      Object.fromEntries(Object.entries(properties).map(([name, inner]) => [name, change(inner)])),
+    )
+  }
+  if (items !== undefined) out['items'] = change(items)
+  if (typeof additionalProperties === 'object') out['additionalProperties'] = change(additionalProperties)
+  return out
+}
+
+function embeddedFields(out: Record<string, unknown>, embedded: Json): void {
+  if (out['x-kubernetes-embedded-resource'] !== true) return
+  out['properties'] = sortedByKey({ ...(out['properties'] as Json | undefined), ...embedded })
+  out['required'] = [...new Set([...((out['required'] as string[] | undefined) ?? []), 'kind', 'apiVersion'])]
+}
+
+function publishedV3(schema: RawSchema, embedded: Json): Json {
+  const out = mapInner(schema, (inner) => publishedV3(inner, embedded))
+  if (schema['x-kubernetes-int-or-string'] === true) out['anyOf'] ??= [{ type: 'integer' }, { type: 'string' }]
+  embeddedFields(out, embedded)
+  return inOrder(out)
+}
+
+/** What v2, or kubectl when it reads v2, does not know is left out (`apiextensions: pkg/controller/openapi/v2/conversion.go`). */
+function publishedV2(schema: RawSchema, embedded: Json): Json {
+  const out = mapInner(schema, (inner) => publishedV2(inner, embedded))
+  for (const keyword of ['allOf', 'anyOf', 'oneOf', 'not', 'default', 'nullable']) delete out[keyword]
+  const open = schema['x-kubernetes-preserve-unknown-fields'] === true
+  if (schema.nullable === true) delete out['type']
+  if (schema.nullable === true || open) {
+    delete out['items']
+    delete out['properties']
+  }
+  if (out['type'] === 'array' && out['items'] === undefined) delete out['type']
+  if (open && out['type'] === 'object') delete out['type']
+  const { additionalProperties, properties = {}, required } = schema
+  if (typeof additionalProperties === 'object' && additionalProperties.nullable === true) delete out['required']
+  else if (required !== undefined) {
+    const kept =
+      out['properties'] === undefined ? required : required.filter((name) => properties[name]?.nullable !== true)
+    if (kept.length > 0) out['required'] = kept
+    else delete out['required']
+  }
+  if (!open) embeddedFields(out, embedded)
+  // Go has these as structs in v3, and as maps here.
+  for (const [keyword, value] of Object.entries(out))
+    if (keyword.startsWith('x-')) out[keyword] = sortedThroughout(value)
+  return inOrder(out)
+}
+
+/** A reference to a schema stands alone in v2. */
+function toV2References(fields: Json): Json {
+  return Object.fromEntries(
+    Object.entries(fields as Record<string, Json>).map(([name, { allOf, ...rest }]) => {
+      const [reference] = (allOf as readonly { readonly $ref: string }[] | undefined) ?? []
+      if (reference === undefined) return [name, rest]
+      return [name, { ...rest, $ref: reference.$ref.replace('#/components/schemas/', '#/definitions/') }]
+    }),
+  )
+}
+
+/** Keywords in the order of Go's struct (`kube-openapi: pkg/validation/spec/schema.go: SchemaProps`). */
+const KEYWORDS = `
+  description type nullable format title default maximum exclusiveMaximum minimum exclusiveMinimum
+  maxLength minLength pattern maxItems minItems uniqueItems multipleOf enum maxProperties
+  minProperties required items allOf oneOf anyOf not properties additionalProperties example
+  externalDocs
+`
+  .trim()
+  .split(/\s+/)
+
+function inOrder(schema: Json): Json {
+  const rank = (keyword: string): number => {
+    const index = KEYWORDS.indexOf(keyword)
+    return index < 0 ? KEYWORDS.length : index
+  }
+  const entries = Object.entries(schema).filter(([, value]) => value !== undefined)
+  return Object.fromEntries(entries.sort(([a], [b]) => rank(a) - rank(b) || (a < b ? -1 : 1)))
+}

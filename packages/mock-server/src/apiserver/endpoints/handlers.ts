@@ -1,0 +1,68 @@
+import { createBinding } from './subresources/binding.ts'
+import { getComponentStatus, listComponentStatuses } from './virtual/component-status.ts'
+import { podConnect, podLog, proxy } from './subresources/connect.ts'
+import { createEviction } from './subresources/eviction.ts'
+import {
+  createSelfSubjectAccessReview,
+  createSelfSubjectRulesReview,
+  createSubjectAccessReview,
+} from './virtual/access-reviews.ts'
+import { createSelfSubjectReview, createTokenReview } from './virtual/identity-reviews.ts'
+import { getScale, patchScale, updateScale } from './subresources/scale.ts'
+import { createToken } from './subresources/token-request.ts'
+import { create } from './verbs/create.ts'
+import { deleteCollection } from './verbs/delete-collection.ts'
+import { remove } from './verbs/delete.ts'
+import { get } from './verbs/get.ts'
+import { list } from './verbs/list.ts'
+import { patch } from './verbs/patch.ts'
+import type { RequestScope, VerbResult } from '../scope.ts'
+import { update } from './verbs/update.ts'
+import type { Route } from './routing.ts'
+
+/** Serves a verb of an object. */
+export type VerbHandler = (scope: RequestScope) => Promise<VerbResult>
+type Handlers = Readonly<Record<string, VerbHandler>>
+
+const verbs: Handlers = {
+  get,
+  list,
+  watch: list,
+  create,
+  update,
+  patch,
+  delete: remove,
+  deletecollection: deleteCollection,
+}
+
+/** Verbs of subresources that are more than a part of their object. */
+const subresources: Readonly<Record<string, Handlers>> = {
+  attach: { connect: podConnect },
+  binding: { create: createBinding },
+  eviction: { create: createEviction },
+  exec: { connect: podConnect },
+  log: { get: podLog },
+  portforward: { connect: podConnect },
+  proxy: { connect: proxy },
+  scale: { get: getScale, update: updateScale, patch: patchScale },
+  token: { create: createToken },
+}
+
+/** Verbs of resources that are not stored, by group and name. */
+const virtual: Readonly<Record<string, Handlers>> = {
+  '/bindings': { create: createBinding },
+  '/componentstatuses': { get: getComponentStatus, list: listComponentStatuses },
+  'authentication.k8s.io/selfsubjectreviews': { create: createSelfSubjectReview },
+  'authentication.k8s.io/tokenreviews': { create: createTokenReview },
+  'authorization.k8s.io/localsubjectaccessreviews': { create: createSubjectAccessReview },
+  'authorization.k8s.io/selfsubjectaccessreviews': { create: createSelfSubjectAccessReview },
+  'authorization.k8s.io/selfsubjectrulesreviews': { create: createSelfSubjectRulesReview },
+  'authorization.k8s.io/subjectaccessreviews': { create: createSubjectAccessReview },
+}
+
+/** What serves a route: the verb itself, or what a subresource or a kind without storage has in its place. */
+export function handlerOf({ resource, subresource, verb }: Route): VerbHandler {
+  const special =
+    subresource === undefined ? virtual[`${resource.group}/${resource.resource}`] : subresources[subresource.name]
+  return special?.[verb] ?? verbs[verb]!
+}

@@ -1,0 +1,56 @@
+import type { KubeObject, ObjectMeta } from '@freshread/core'
+import { errorsOf, newInvalid, type FieldError } from '@freshread/core/apiserver'
+import type { StrategyContext } from '../../resources/strategy.ts'
+import { isDNSSubdomain, isPathSegmentName } from '../../registry/validation/names.ts'
+import { validateAdmission } from '../../admission/chain.ts'
+import { confirmCreate } from './confirm-grant.ts'
+import type { Resource } from '../../resources/resource.ts'
+import { ensureNamespace } from './object-meta.ts'
+import {
+  isKubeKind,
+  validateKubeFinalizers,
+  validateObjectMeta,
+  validateObjectName,
+} from '../../registry/validation/object-meta.ts'
+import type { RequestScope } from '../../scope.ts'
+import { withoutDuplicates } from './validation-errors.ts'
+
+/**
+ * Makes an object ready to be stored for the first time (`pkg/registry/rest/create.go: BeforeCreate`): the kind
+ * prepares it, then everything is validated. Changes `object`; throws the 422.
+ */
+export async function beforeCreate(scope: RequestScope, object: KubeObject, context: StrategyContext): Promise<void> {
+  const { resource } = scope
+  const { strategy } = resource
+  ensureNamespace(object.metadata, resource.namespaced ? scope.namespace : '')
+  const preparing = strategy.prepareForCreate?.(object, context)
+  if (preparing !== undefined) await preparing
+  if (resource.builtIn && typeof strategy.generation === 'function') object.metadata.generation = 1
+
+  const found = [
+    ...errorsOf(() => [
+      ...(strategy.metadataLast === true
+        ? []
+        : validateObjectMeta(object.metadata, resource.namespaced, strategy.validateName ?? isDNSSubdomain)),
+      ...(isKubeKind(resource) ? validateKubeFinalizers(object.metadata) : []),
+    ]),
+    ...(strategy.confirm === undefined ? [] : await strategy.confirm(object, undefined, context)),
+    ...errorsOf(() => strategy.validate?.(object, context) ?? []),
+  ]
+  const errors = withoutDuplicates(found, strategy)
+  if (errors.length === 0) errors.push(...validateAsStored(resource, object.metadata))
+  if (errors.length > 0) throw newInvalid(strategy.errorKind ?? resource, object.metadata.name ?? '', errors)
+  strategy.canonicalize?.(object)
+  for (const text of strategy.warnings?.(object, undefined, context) ?? []) scope.warnings.add(text)
+  if (scope.request.method !== 'POST') await confirmCreate(scope)
+  const { dryRun } = context
+  const validating = validateAdmission(scope, { operation: 'CREATE', object, current: undefined, dryRun })
+  if (validating !== undefined) await validating
+}
+
+/** Whatever a kind demands of names, each becomes a part of a path. */
+function validateAsStored({ namespaced, strategy }: Resource, meta: ObjectMeta): FieldError[] {
+  if (strategy.metadataLast === true) return validateObjectMeta(meta, namespaced, isPathSegmentName)
+  // All else was found to be right.
+  return validateObjectName(meta, isPathSegmentName)
+}

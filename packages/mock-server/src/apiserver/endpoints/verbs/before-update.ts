@@ -1,0 +1,111 @@
+import type { KubeObject, ObjectMeta } from '@freshread/core'
+import { copyJSON, deepEqual, errorsOf, newInvalid, setOwn, withPartsOf } from '@freshread/core/apiserver'
+import { validateAdmission } from '../../admission/chain.ts'
+import type { StrategyContext } from '../../resources/strategy.ts'
+import { isPathSegmentName } from '../../registry/validation/names.ts'
+import { ensureNamespace } from './object-meta.ts'
+import {
+  isKubeKind,
+  validateKubeFinalizers,
+  validateObjectMeta,
+  validateObjectMetaUpdate,
+} from '../../registry/validation/object-meta.ts'
+import type { RequestScope } from '../../scope.ts'
+import { withoutDuplicates } from './validation-errors.ts'
+
+/**
+ * Makes a new version of an object ready to be stored (`pkg/registry/rest/update.go: BeforeUpdate`): what an
+ * update cannot change is put back, the kind prepares it, then everything is validated. Changes `object`; throws
+ * the 422.
+ */
+export async function beforeUpdate(
+  scope: RequestScope,
+  object: KubeObject,
+  current: KubeObject,
+  context: StrategyContext,
+): Promise<void> {
+  const { resource } = scope
+  const { strategy } = resource
+  const meta = object.metadata
+  const before = current.metadata
+  ensureNamespace(meta, resource.namespaced ? scope.namespace : '')
+  if (before.generation === undefined) delete meta.generation
+  else meta.generation = before.generation
+  keepOtherParts(scope, object, current)
+  const preparing = strategy.prepareForUpdate?.(object, current, context)
+  if (preparing !== undefined) await preparing
+  shareParts(object, current)
+  // Status strategies know of no generation.
+  const counts = scope.subresource?.name !== 'status'
+  if (counts && typeof strategy.generation === 'function' && strategy.generation(object, current, context)) {
+    meta.generation = (before.generation ?? 0) + 1
+  }
+
+  if ((meta.uid ?? '') === '' && before.uid !== undefined) meta.uid = before.uid
+  if (before.creationTimestamp != null) meta.creationTimestamp = before.creationTimestamp
+  if (before.deletionTimestamp != null) meta.deletionTimestamp = before.deletionTimestamp
+  if (before.deletionGracePeriodSeconds !== undefined)
+    meta.deletionGracePeriodSeconds ??= before.deletionGracePeriodSeconds
+
+  const found = [
+    ...errorsOf(() => {
+      const inMeta = validateObjectMeta(meta, resource.namespaced, isPathSegmentName)
+      const isRight = inMeta.length === 0
+      return [
+        ...inMeta,
+        ...validateObjectMetaUpdate(meta, before, isRight),
+        // Custom resources do it once more, and tell what they find again.
+        ...(resource.builtIn ? [] : validateObjectMetaUpdate(meta, before, isRight)),
+        ...(isKubeKind(resource) ? validateKubeFinalizers(meta) : []),
+      ]
+    }),
+    ...(strategy.confirm === undefined ? [] : await strategy.confirm(object, current, context)),
+    ...errorsOf(() => strategy.validateUpdate?.(object, current, context) ?? []),
+  ]
+  const errors = resource.builtIn ? withoutDuplicates(found, strategy) : found
+  if (errors.length > 0) throw newInvalid(strategy.errorKind ?? resource, meta.name ?? '', errors)
+  strategy.canonicalize?.(object, current)
+  for (const text of strategy.warnings?.(object, current, context) ?? []) scope.warnings.add(text)
+  const validating = validateAdmission(scope, { operation: 'UPDATE', object, current, dryRun: context.dryRun })
+  if (validating !== undefined) await validating
+}
+
+/** What stays as it was is looked at no more, and kept once: from here on it belongs to the current object, too. */
+function shareParts(object: KubeObject, current: KubeObject): void {
+  for (const name in object) if (name !== 'metadata') setOwn(object, name, withPartsOf(object[name], current[name]))
+}
+
+/**
+ * What the other endpoint is for stays as it is: a write to the object does not touch its status, a write to the
+ * status nothing else of the object.
+ */
+function keepOtherParts(scope: RequestScope, object: KubeObject, current: KubeObject): void {
+  if (!scope.resource.subresources.has('status') && scope.resource.strategy.hasStatus !== true) return
+  if (scope.subresource === undefined) copyField(object, current, 'status')
+  else if (scope.subresource.name === 'status') {
+    copyField(object, current, 'spec')
+    if (scope.resource.strategy.statusKeepsMetadata === true) keepMetadata(object.metadata, current.metadata)
+  }
+}
+
+const KEPT_METADATA = [
+  'labels',
+  'annotations',
+  'finalizers',
+  'ownerReferences',
+  'deletionTimestamp',
+  'selfLink',
+] as const
+
+function keepMetadata(meta: ObjectMeta, before: ObjectMeta): void {
+  for (const name of KEPT_METADATA) {
+    delete meta[name]
+    if (before[name] !== undefined) setOwn(meta, name, copyJSON(before[name]))
+  }
+}
+
+function copyField(object: KubeObject, current: KubeObject, field: string): void {
+  if (deepEqual(object[field], current[field])) return
+  if (current[field] === undefined) delete object[field]
+  else setOwn(object, field, copyJSON(current[field]))
+}

@@ -1,0 +1,31 @@
+import type { KubeObject } from '@freshread/core'
+import { alwaysAllow } from '../../filters/authorization/authorizer.ts'
+import { forbidden } from '../../filters/authorization/forbidden.ts'
+import type { RequestScope } from '../../scope.ts'
+
+/** Throws the 403 for a role or a binding that gives more than its writer has. */
+export async function confirmGrant(
+  { host, resource, user, namespace, name }: RequestScope,
+  object: KubeObject,
+  current: KubeObject | undefined,
+): Promise<void> {
+  const { group, resource: plural } = resource
+  await host.escalation?.confirm({ user, group, resource: plural, namespace, name, object, current })
+}
+
+/** Throws the 403 for an update or a patch that creates its object, by somebody who may not create (`pkg/endpoints/handlers/update.go: withAuthorization`). */
+export async function confirmCreate({
+  host,
+  resource,
+  user,
+  namespace,
+  name,
+  subresource,
+}: RequestScope): Promise<void> {
+  if (host.authorizer === alwaysAllow) return
+  const { group, version, resource: plural } = resource
+  const what = { group, version, resource: plural, subresource: subresource?.name ?? '', namespace, name, path: '' }
+  const attributes = { user, verb: 'create', ...what }
+  const { allowed, reason } = await host.authorizer.authorize(attributes)
+  if (!allowed) throw forbidden(attributes, reason)
+}

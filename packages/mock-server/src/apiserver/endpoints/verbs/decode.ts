@@ -1,0 +1,134 @@
+import type { KubeObject } from '@freshread/core'
+import { goJSON, goQuote, newBadRequest } from '@freshread/core/apiserver'
+import {
+  DecodeError,
+  kindWithDefaults,
+  limitedBody,
+  newDecodeError,
+  parseBody,
+  strictDecodingMessage,
+  strictWarnings,
+  type BodyKind,
+  type ParsedBody,
+} from '../wire/decode-body.ts'
+import { groupVersion } from '../wire/object-bytes.ts'
+import { isUnserved, schemaOfKind } from '../../../lib/schema/built-in.ts'
+import { strictErrorsOf } from '../../../lib/go/json.ts'
+import { decodeObject, type FieldValidation } from '../../../lib/go/decode-object.ts'
+import type { Resource } from '../../resources/resource.ts'
+import { isTooLargeToStore } from '../../patch/too-large-to-store.ts'
+import { findEmpty, type RequestScope } from '../../scope.ts'
+import { decodeAs, defaulted } from '../wire/decode-as.ts'
+
+/**
+ * Decodes the object of a create or update into the version of the storage, with defaults
+ * (`pkg/endpoints/handlers/create.go`). What strict validation dislikes becomes warnings or a 400, as the request
+ * wants it.
+ */
+export function decodeRequestObject(scope: RequestScope, fieldValidation: FieldValidation): KubeObject {
+  const { resource, request, own } = scope
+  if (own !== undefined) {
+    const known = { ...own, metadata: { ...own.metadata }, status: undefined }
+    const { object } = decodeAs(resource, own, { mode: 'Ignore', known })
+    return defaulted(resource, object, scope.host.clock)
+  }
+  let gvk: BodyKind | undefined
+  try {
+    const body = parseBody(request, fieldValidation !== 'Ignore', resource.builtIn)
+    gvk = resource.builtIn ? kindWithDefaults(body.gvk, resource) : body.gvk
+    // Without validation a custom resource is read as JSON, and errors tell of the kind it should have been.
+    if (!resource.builtIn && gvk.kind === '' && fieldValidation === 'Ignore') {
+      gvk = { group: resource.group, version: resource.version, kind: resource.kind }
+      throw missingKind(goJSON(body.value))
+    }
+    checkKind(scope, gvk, body.value)
+    const object = decodeTyped(scope, body.value, body, fieldValidation)
+    scope.audit?.requestObject(object, resource.fromStorage)
+    return object
+  } catch (error) {
+    if (!(error instanceof DecodeError)) throw error
+    throw newDecodeError(error, gvk ?? error.gvk, resource.kind, limitedBody(request))
+  }
+}
+
+function decodeTyped(
+  scope: RequestScope,
+  value: unknown,
+  body: ParsedBody,
+  fieldValidation: FieldValidation,
+): KubeObject {
+  const { resource } = scope
+  const { object, strict, empty, error } = decodeAs(resource, value, { mode: fieldValidation })
+  findEmpty(scope, empty)
+  if (error !== undefined) throw new DecodeError(error)
+  noteStrict(scope, inOrder(scope, body, strict), fieldValidation)
+  // Throws for one that has very many values, before its defaults make it several times as large.
+  isTooLargeToStore(scope.request, object)
+  return defaulted(resource, object, scope.host.clock)
+}
+
+/** What strict validation dislikes, in the order of the text; YAML becomes JSON first, whose keys are sorted. */
+function inOrder({ request, resource }: RequestScope, body: ParsedBody, unknown: readonly string[]): readonly string[] {
+  if (body.mediaType === 'application/yaml') {
+    return [...body.strictErrors, ...(resource.builtIn ? unknown.toSorted() : unknown)]
+  }
+  if (!resource.builtIn || body.strictErrors.length === 0 || unknown.length === 0)
+    return [...body.strictErrors, ...unknown]
+  const fields = new Set(unknown.map((text) => JSON.parse(text.slice('unknown field '.length)) as string))
+  return strictErrorsOf(new TextDecoder().decode(limitedBody(request)), fields)
+}
+
+/** Makes warnings of what strict validation dislikes, or throws it. */
+function noteStrict(scope: RequestScope, strict: readonly string[], fieldValidation: FieldValidation): void {
+  if (strict.length === 0) return
+  if (fieldValidation === 'Strict') throw new DecodeError(strictDecodingMessage(strict))
+  for (const text of strictWarnings(strict)) scope.warnings.add(text)
+}
+
+/** Refuses a body of a kind that cannot be made the resource's. Throws a {@link DecodeError}, or a 400. */
+export function checkKind(scope: RequestScope, gvk: BodyKind, value: unknown): void {
+  const { resource } = scope
+  const sameVersion = gvk.group === resource.group && gvk.version === resource.version
+  if (sameVersion && gvk.kind === resource.kind) return
+  const apiVersion = groupVersion(gvk)
+  const otherVersion = newBadRequest(
+    `the API version in the data (${apiVersion}) does not match the expected API version (${groupVersion(resource)})`,
+  )
+  if (!resource.builtIn) {
+    if (gvk.kind === '') throw missingKind(new TextDecoder().decode(limitedBody(scope.request)))
+    // Another kind is left to validation.
+    if (!sameVersion) throw otherVersion
+    return
+  }
+  const schema = schemaOfKind(gvk.group, gvk.version, gvk.kind)
+  if (schema === undefined) {
+    if (isUnserved(apiVersion, gvk.kind)) {
+      throw gvk.kind === resource.kind ? otherVersion : unknownConversion(gvk, resource)
+    }
+    if (apiVersion === 'v1' && gvk.kind === 'List') throw unknownConversion(gvk, resource)
+    throw notRegistered(gvk.kind, apiVersion)
+  }
+  // It is decoded as what it says it is, before anybody sees that this is not wanted here.
+  const { error } = decodeObject(value ?? {}, schema, { mode: 'Ignore' })
+  if (error !== undefined) throw new DecodeError(error)
+  const other = scope.host.registry.findKind(gvk.group, gvk.version, gvk.kind)
+  if (other?.storageKey === resource.storageKey) throw otherVersion
+  throw unknownConversion(gvk, resource)
+}
+
+function missingKind(text: string): DecodeError {
+  return new DecodeError(`Object 'Kind' is missing in '${text}'`)
+}
+
+/** A kind that nobody here has heard of. */
+export function notRegistered(kind: string, apiVersion: string): DecodeError {
+  return new DecodeError(
+    `no kind ${goQuote(kind)} is registered for version ${goQuote(apiVersion)} in scheme "pkg/runtime/scheme.go:111"`,
+  )
+}
+
+/** A kind that is known, and not what the resource has. */
+export function unknownConversion({ version, kind }: BodyKind, resource: Resource): DecodeError {
+  const goPackage = resource.group === '' ? 'core' : resource.group.split('.')[0]!
+  return new DecodeError(`converting (${version}.${kind}) to (${goPackage}.${resource.kind}): unknown conversion`)
+}

@@ -1,0 +1,52 @@
+import { StoredObject, type KubeObject, type Status } from '@freshread/core'
+import type { Resource } from '../../resources/resource.ts'
+import { deleteFromStore, type Deletion } from './delete-object.ts'
+import { deleteOptions, type DeleteOptions } from './delete-options.ts'
+import type { RequestScope, VerbResult } from '../../scope.ts'
+import { deleteInTwoSteps } from './two-step-deletion.ts'
+
+/** Deletes an object (`pkg/endpoints/handlers/delete.go: DeleteResource`). */
+export async function remove(scope: RequestScope): Promise<VerbResult> {
+  const options = deleteOptions(scope)
+  warnOfDependents(scope, options)
+  const deletion = await deleteObject(scope, scope.name, options)
+  const code = !deletion.deleted && options.orphanDependents === false ? 202 : 200
+  return deletionResult(scope.resource, deletion, code)
+}
+
+/** Warns where nothing is said of dependents and the kind has something to say of that. */
+export function warnOfDependents(scope: RequestScope, { propagationPolicy, orphanDependents }: DeleteOptions): void {
+  if (propagationPolicy !== undefined || orphanDependents !== undefined) return
+  for (const text of scope.resource.strategy.deleteWarnings ?? []) scope.warnings.add(text)
+}
+
+function deletionResult(resource: Resource, { object, showObject }: Deletion, code: number): VerbResult {
+  if (!showObject && (resource.strategy.answersDeleted ?? false) === false) {
+    const plain = object instanceof StoredObject ? object.object : object
+    return { type: 'status', code, status: deletedStatus(resource, plain) }
+  }
+  if (object instanceof StoredObject) return { type: 'object', code, object }
+  return { type: 'value', code, object: resource.fromStorage(object) }
+}
+
+function deletedStatus(resource: Resource, object: KubeObject): Status {
+  const { name, uid } = object.metadata
+  return {
+    kind: 'Status',
+    apiVersion: 'v1',
+    metadata: {},
+    status: 'Success',
+    details: {
+      ...(name !== undefined && { name }),
+      ...(resource.group !== '' && { group: resource.group }),
+      kind: resource.resource,
+      ...(uid !== undefined && { uid }),
+    },
+  }
+}
+
+/** Deletes one object, in the way of its kind. */
+export function deleteObject(scope: RequestScope, name: string, options: DeleteOptions): Promise<Deletion> {
+  const steps = scope.resource.strategy.twoStepDeletion
+  return steps === undefined ? deleteFromStore(scope, name, options) : deleteInTwoSteps(scope, name, options, steps)
+}

@@ -1,0 +1,56 @@
+import { SelectionPredicate } from '@freshread/core'
+import { defaultFieldLabelConversion, type RequestListOptions } from '@freshread/core/apiserver'
+import type { Resource } from '../../resources/resource.ts'
+import { keyOf, keyRootOf } from '../../resources/storage-key.ts'
+import { attributesOf } from '../../resources/selectable-attributes.ts'
+import type { RequestScope } from '../../scope.ts'
+import { parseShardSelector } from './shard-selector.ts'
+import { isDNSLabel, isPathSegmentName } from '../../registry/validation/names.ts'
+
+/** Turns field labels of requests into those of {@link attributesOf}, or throws with the kind's text. */
+export function fieldLabelConversion(resource: Resource): (label: string, value: string) => readonly [string, string] {
+  const labels = resource.strategy.fieldLabels
+  if (labels === undefined && (resource.builtIn || resource.namespaced)) return defaultFieldLabelConversion
+  return (label, value) => {
+    if (label === 'metadata.name' || (label === 'metadata.namespace' && resource.namespaced)) return [label, value]
+    const field = labels !== undefined && Object.hasOwn(labels, label) ? labels[label] : undefined
+    if (field === undefined)
+      throw new Error(resource.strategy.fieldLabelError?.(label) ?? `field label not supported: ${label}`)
+    return [field, value]
+  }
+}
+
+/** The predicate of a list or watch. */
+export function predicateOf({ resource, host }: RequestScope, options: RequestListOptions): SelectionPredicate {
+  const sharded = options.shardSelector !== '' && host.enabled('ShardedListAndWatch')
+  return new SelectionPredicate({
+    label: options.labelSelector,
+    field: options.fieldSelector,
+    getAttributes: attributesOf(resource),
+    indexFields: resource.strategy.indexedFields ?? [],
+    ...(sharded && { shard: parseShardSelector(options.shardSelector) }),
+  })
+}
+
+/** Where to look for what a predicate selects (`pkg/registry/generic/registry/store.go: ListPredicate, WatchPredicate`). */
+export function rangeOf(
+  resource: Resource,
+  requestNamespace: string,
+  predicate: SelectionPredicate,
+): { readonly key: string; readonly recursive: boolean; readonly namespace: string } {
+  let namespace = requestNamespace
+  if (namespace === '' && resource.namespaced) {
+    const single = predicate.matchesSingleNamespace()
+    if (single !== undefined && isDNSLabel(single).length === 0) namespace = single
+  }
+  const name = predicate.matchesSingle()
+  if (
+    name !== undefined &&
+    name !== '' &&
+    isPathSegmentName(name).length === 0 &&
+    (!resource.namespaced || namespace !== '')
+  ) {
+    return { key: keyOf(resource, namespace, name), recursive: false, namespace }
+  }
+  return { key: keyRootOf(resource, namespace), recursive: true, namespace }
+}

@@ -1,0 +1,170 @@
+import {
+  interpretCreateError,
+  interpretUpdateError,
+  StoredObject,
+  type GuaranteedUpdateOptions,
+  type KubeObject,
+  type Preconditions,
+} from '@freshread/core'
+import { copyJSON, invalid, newConflict, newInvalid, newNotFound, parseUint64 } from '@freshread/core/apiserver'
+import { limitedBody } from '../wire/decode-body.ts'
+import { managerOrUserAgent } from '../../patch/managed-fields/manager-name.ts'
+import { keyOf } from '../../resources/storage-key.ts'
+import { beforeCreate } from './before-create.ts'
+import { beforeUpdate } from './before-update.ts'
+import { confirmGrant } from './confirm-grant.ts'
+import { decodeRequestObject } from './decode.ts'
+import { finalizeUpdateDeletion, shouldDeleteDuringUpdate } from './delete-object.ts'
+import { dryUpdate } from './dry-run.ts'
+import { ignoreManagedFieldsTimes, noteUpdate } from '../../patch/field-owners.ts'
+import { admit } from '../../admission/chain.ts'
+import {
+  checkName,
+  dedupOwnerReferences,
+  ensureNamespace,
+  fillSystemFields,
+  requestNamespace,
+  wipeSystemFields,
+} from './object-meta.ts'
+import { find, findingsOf, strategyContext, type RequestScope, type VerbResult } from '../../scope.ts'
+import { isTooLarge } from './too-large.ts'
+import { writeOptions } from './write-options.ts'
+
+const OPTIMISTIC_LOCK = 'the object has been modified; please apply your changes to the latest version and try again'
+
+/** Replaces an object by the request's body (`pkg/endpoints/handlers/update.go: UpdateResource`). */
+export async function update(scope: RequestScope): Promise<VerbResult> {
+  limitedBody(scope.request)
+  const options = writeOptions(scope.query, 'UpdateOptions')
+  const object = decodeRequestObject(scope, options.fieldValidation)
+  ensureNamespace(object.metadata, requestNamespace(scope))
+  checkName(object.metadata, scope.name, scope.namespace)
+  const warn = (text: string): void => scope.warnings.add(text)
+  dedupOwnerReferences(object, false, warn)
+  const manager = managerOrUserAgent(options.fieldManager, scope.request.headers['user-agent'])
+  const { uid } = object.metadata
+  return updateOrShrink(scope, {
+    dryRun: options.dryRun,
+    preconditions: uid === undefined || uid === '' ? undefined : { uid },
+    forceAllowCreate: false,
+    newObject: (current) => noteUpdate(scope, current, copyJSON(object), manager),
+  })
+}
+
+/** How an object is to be changed. */
+export interface ObjectUpdate {
+  readonly dryRun: boolean
+  readonly preconditions: Preconditions | undefined
+  /** An object that does not exist is created, whatever its kind says. */
+  readonly forceAllowCreate: boolean
+  /**
+   * The new object, in the version of the storage, owners noted; the caller's own copy. May be called again with a
+   * newer current object.
+   */
+  readonly newObject: (current: KubeObject | undefined) => KubeObject | Promise<KubeObject>
+}
+
+/** Thrown within an update to say that it deletes the object instead. */
+class EmptiedFinalizers extends Error {
+  readonly object: KubeObject
+
+  constructor(object: KubeObject) {
+    super('emptied finalizers')
+    this.object = object
+  }
+}
+
+/** Like {@link updateObject}; an object that is too large is tried again without its managed fields. */
+export async function updateOrShrink(scope: RequestScope, change: ObjectUpdate): Promise<VerbResult> {
+  try {
+    return await updateObject(scope, change)
+  } catch (error) {
+    if (!isTooLarge(error) || findingsOf(scope).withoutOwners === true) throw error
+    find(scope, { withoutOwners: true })
+    return updateObject(scope, change)
+  }
+}
+
+/** Changes or creates an object (`pkg/registry/generic/registry/store.go: Update`). */
+export async function updateObject(scope: RequestScope, change: ObjectUpdate): Promise<VerbResult> {
+  const { resource, host, name } = scope
+  const key = keyOf(resource, scope.namespace, name)
+  const storage = host.storageOf(resource)
+  const allowCreate =
+    scope.subresource === undefined && (resource.strategy.allowCreateOnUpdate === true || change.forceAllowCreate)
+  const context = strategyContext(scope, { dryRun: change.dryRun })
+  let creating = false
+  let changed: KubeObject | undefined
+  const options: GuaranteedUpdateOptions<KubeObject> = {
+    ignoreNotFound: allowCreate,
+    preconditions: change.preconditions,
+    signal: scope.signal,
+    tryUpdate: async (current, { resourceVersion }) => {
+      if (changed !== undefined) resource.strategy.afterWrite?.(changed, false, context)
+      changed = undefined
+      const existing = current?.object
+      const exists = existing !== undefined && resourceVersion !== 0
+      if (!exists && !allowCreate) throw newNotFound(resource, name)
+      let object = await change.newObject(exists ? existing : undefined)
+      const given = parseUint64(object.metadata.resourceVersion || '0')
+      creating = !exists
+      if (!exists) {
+        object = await admitted(scope, object, undefined, change.dryRun)
+        changed = object
+        wipeSystemFields(object.metadata)
+        fillSystemFields(object.metadata, host.clock)
+        await beforeCreate(scope, object, context)
+        return { object, ttlSeconds: resource.strategy.ttlSeconds ?? 0 }
+      }
+      object = await admitted(scope, object, existing, change.dryRun)
+      changed = object
+      checkResourceVersion(scope, object, given, resourceVersion)
+      await beforeUpdate(scope, object, existing, context)
+      const restored = ignoreManagedFieldsTimes(object, existing)
+      if (shouldDeleteDuringUpdate(resource, restored, existing)) throw new EmptiedFinalizers(restored)
+      return { object: restored, ttlSeconds: resource.strategy.ttlSeconds ?? 0 }
+    },
+  }
+  let stored: StoredObject | KubeObject
+  try {
+    stored = change.dryRun ? await dryUpdate(storage, key, options) : await storage.guaranteedUpdate(key, options)
+  } catch (error) {
+    if (error instanceof EmptiedFinalizers) return finalizeUpdateDeletion(scope, error.object, change)
+    if (changed !== undefined) resource.strategy.afterWrite?.(changed, false, context)
+    throw creating ? interpretCreateError(error, resource, name) : interpretUpdateError(error, resource, name)
+  }
+  if (changed !== undefined) resource.strategy.afterWrite?.(changed, !change.dryRun, context)
+  const code = creating ? 201 : 200
+  if (!(stored instanceof StoredObject)) return { type: 'value', code, object: resource.fromStorage(stored) }
+  await host.afterWrite(resource, stored.object, false)
+  return { type: 'object', code, object: stored }
+}
+
+async function admitted(
+  scope: RequestScope,
+  object: KubeObject,
+  current: KubeObject | undefined,
+  dryRun: boolean,
+): Promise<KubeObject> {
+  // What subresources have of a kind of their own has been admitted as such.
+  if (scope.admission !== undefined) return object
+  const result = await admit(scope, { operation: current === undefined ? 'CREATE' : 'UPDATE', object, current, dryRun })
+  dedupOwnerReferences(result, true, (text) => scope.warnings.add(text))
+  if (scope.host.escalation !== undefined) await confirmGrant(scope, result, current)
+  return result
+}
+
+/** The optimistic lock: without a resourceVersion an update overwrites, where the kind allows that. */
+function checkResourceVersion(scope: RequestScope, object: KubeObject, given: bigint, current: number): void {
+  const { resource, name } = scope
+  if (given === 0n) {
+    if (resource.strategy.allowUnconditionalUpdate !== false) {
+      object.metadata.resourceVersion = String(current)
+      return
+    }
+    // The resource stands where the kind should: that is how upstream tells it.
+    const kind = { group: resource.group, kind: resource.resource }
+    throw newInvalid(kind, name, [invalid('metadata.resourceVersion', 0, 'must be specified for an update')])
+  }
+  if (given !== BigInt(current)) throw newConflict(resource, name, OPTIMISTIC_LOCK)
+}

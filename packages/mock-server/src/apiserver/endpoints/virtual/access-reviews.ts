@@ -1,0 +1,143 @@
+import type { KubeObject } from '@freshread/core'
+import { invalid, newBadRequest, newInvalid, type FieldError } from '@freshread/core/apiserver'
+import type { AuthorizationAttributes } from '../../filters/authorization/authorizer.ts'
+import type { Fields } from '../../resources/fields.ts'
+import type { UserInfo } from '../../resources/strategy.ts'
+import type { RequestScope, VerbResult } from '../../scope.ts'
+import { review, withStatus } from './review.ts'
+import { selectorErrors, validateSelectors } from './review-selectors.ts'
+
+interface ResourceAttributes {
+  readonly namespace?: string
+  readonly verb?: string
+  readonly group?: string
+  readonly version?: string
+  readonly resource?: string
+  readonly subresource?: string
+  readonly name?: string
+  readonly fieldSelector?: Fields
+  readonly labelSelector?: Fields
+}
+
+interface AccessReviewSpec {
+  readonly resourceAttributes?: ResourceAttributes
+  readonly nonResourceAttributes?: { readonly path?: string; readonly verb?: string }
+  readonly user?: string
+  readonly uid?: string
+  readonly groups?: readonly string[]
+  readonly extra?: Readonly<Record<string, readonly string[]>>
+}
+
+const AUTHORIZATION = 'authorization.k8s.io'
+
+/** May somebody do something? (`pkg/registry/authorization/subjectaccessreview`; also the local one, for one namespace) */
+export function createSubjectAccessReview(scope: RequestScope): Promise<VerbResult> {
+  return review(scope, async (object) => {
+    const spec = (object['spec'] ?? {}) as AccessReviewSpec
+    const errors = validateAttributes(spec)
+    if ((spec.user ?? '') === '' && (spec.groups?.length ?? 0) === 0) {
+      errors.push(invalid('spec.user', spec.user ?? '', 'at least one of user or group must be specified'))
+    }
+    errors.push(...validateSelectors(spec.resourceAttributes), ...validateMetadata(object, scope.namespace))
+    const { namespace } = scope
+    if (namespace !== '') errors.push(...validateLocal(spec, namespace))
+    refuse(errors)
+    const { user = '', uid, groups = [], extra } = spec
+    const subject: UserInfo = {
+      username: user,
+      groups,
+      ...(uid !== undefined && { uid }),
+      ...(extra !== undefined && { extra }),
+    }
+    return answered(scope, object, subject, spec)
+  })
+}
+
+/** May I do something? (`pkg/registry/authorization/selfsubjectaccessreview`) */
+export function createSelfSubjectAccessReview(scope: RequestScope): Promise<VerbResult> {
+  return review(scope, async (object) => {
+    const spec = (object['spec'] ?? {}) as AccessReviewSpec
+    refuse([
+      ...validateAttributes(spec),
+      ...validateSelectors(spec.resourceAttributes),
+      ...validateMetadata(object, ''),
+    ])
+    return answered(scope, object, scope.user, spec)
+  })
+}
+
+async function answered(
+  scope: RequestScope,
+  object: KubeObject,
+  user: UserInfo,
+  spec: AccessReviewSpec,
+): Promise<KubeObject> {
+  const { allowed, reason } = await scope.host.authorizer.authorize(attributesOf(user, spec))
+  const evaluationError = selectorErrors(spec.resourceAttributes)
+  return withStatus(object, {
+    allowed,
+    ...(reason !== '' && { reason }),
+    ...(evaluationError !== '' && { evaluationError }),
+  })
+}
+
+function attributesOf(user: UserInfo, spec: AccessReviewSpec): AuthorizationAttributes {
+  const { resourceAttributes, nonResourceAttributes } = spec
+  const none = { group: '', version: '', resource: '', subresource: '', namespace: '', name: '' }
+  if (resourceAttributes === undefined) {
+    const { path = '', verb = '' } = nonResourceAttributes ?? {}
+    return { user, ...none, verb, path }
+  }
+  const { fieldSelector: _fields, labelSelector: _labels, version, ...given } = resourceAttributes
+  return { user, verb: '', ...none, ...given, version: version || '*', path: '' }
+}
+
+/** Of one namespace's review. */
+function validateLocal(
+  { resourceAttributes, nonResourceAttributes }: AccessReviewSpec,
+  namespace: string,
+): FieldError[] {
+  const errors: FieldError[] = []
+  if (resourceAttributes !== undefined && (resourceAttributes.namespace ?? '') !== namespace) {
+    const field = 'spec.resourceAttributes.namespace'
+    errors.push(invalid(field, resourceAttributes.namespace ?? '', 'must match metadata.namespace'))
+  }
+  if (nonResourceAttributes !== undefined) {
+    const field = 'spec.nonResourceAttributes'
+    errors.push(invalid(field, internalPath(nonResourceAttributes), 'disallowed on this kind of request'))
+  }
+  return errors
+}
+
+/** Printed as Go's internal type, whose fields have no JSON names. */
+function internalPath({ path = '', verb = '' }: NonNullable<AccessReviewSpec['nonResourceAttributes']>): unknown {
+  return { Path: path, Verb: verb }
+}
+
+function validateAttributes({ resourceAttributes, nonResourceAttributes: path }: AccessReviewSpec): FieldError[] {
+  if ((resourceAttributes === undefined) !== (path === undefined)) return []
+  const shown = path === undefined ? null : internalPath(path)
+  return [invalid('spec', shown, 'exactly one of nonResourceAttributes or resourceAttributes must be specified')]
+}
+
+function validateMetadata(object: KubeObject, namespace: string): FieldError[] {
+  const { managedFields: _managed, namespace: own, ...rest } = object.metadata
+  const isEmpty = (own === undefined || own === namespace) && Object.keys(rest).length === 0
+  return isEmpty ? [] : [invalid('metadata', object.metadata, 'must be empty')]
+}
+
+function refuse(errors: readonly FieldError[]): void {
+  // Upstream tells no kind here.
+  if (errors.length > 0) throw newInvalid({ group: AUTHORIZATION, kind: '' }, '', errors)
+}
+
+/** What may I do? (`pkg/registry/authorization/selfsubjectrulesreview`) */
+export function createSelfSubjectRulesReview(scope: RequestScope): Promise<VerbResult> {
+  return review(scope, (object) => {
+    const { namespace = '' } = (object['spec'] ?? {}) as { namespace?: string }
+    if (namespace === '') throw newBadRequest('no namespace on request')
+    const { error, ...rules } = scope.host.authorizer.rulesFor(scope.user, namespace)
+    const status = { ...rules, ...(error !== '' && { evaluationError: error }) }
+    return { kind: object.kind!, apiVersion: object.apiVersion!, metadata: {}, spec: {}, status }
+  })
+}

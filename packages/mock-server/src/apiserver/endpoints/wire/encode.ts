@@ -1,0 +1,293 @@
+import type { KubeObject, ListResult, ReadTrace, StoredObject } from '@freshread/core'
+import { yieldMacrotask } from '@freshread/core/apiserver'
+import type { Resource } from '../../resources/resource.ts'
+import { scalePrinter } from '../../registry/tables/scale.ts'
+import { CHUNK_BYTES, ChunkedBody } from './body-stream.ts'
+import { GZIP_THRESHOLD_BYTES, GzipBody } from './compression.ts'
+import { newNotAcceptableTransform } from './errors.ts'
+import { listBody, partialListBody, prettyListBody, protobufListBody, yamlBody, yamlListBody } from './list-body.ts'
+import type { BodyStream, KubeResponse } from './message.ts'
+import {
+  allCodecs,
+  allowsMetadataOnly,
+  allowsTransform,
+  negotiateOutput,
+  type ConvertTarget,
+  type Negotiated,
+  type TransformRestriction,
+} from './negotiation.ts'
+import {
+  groupVersion,
+  internalObject,
+  isEncoded,
+  objectLine,
+  versionedObject,
+  type EncodedPart,
+} from './object-bytes.ts'
+import { acceptsGzip, answerHeaders, type ResponseContext } from './response-context.ts'
+import { hasProtobuf } from './protobuf/envelope.ts'
+import { encodeObject } from './serialize.ts'
+import { serverTiming } from './server-timing.ts'
+import { tableBody } from './table-body.ts'
+import { includeObjectOption, partialObjectMetadata, tableOf, type ListMeta, type ShownObject } from './table.ts'
+
+/** How the answers to one request are written: negotiated once, before anything is read or changed. */
+export interface OutputFormat extends Negotiated {
+  readonly includeObject: ReturnType<typeof includeObjectOption>
+}
+
+/** Negotiates how a resource request is answered; throws the 406 Status. */
+export function negotiateFormat(context: ResponseContext, resource: Resource): OutputFormat {
+  const { accept, 'user-agent': userAgent } = context.requestHeaders
+  const transforms = resource.verbs.includes('list') ? allowsTransform : allowsMetadataOnly
+  // The metadata of any object has a message, custom resources have none.
+  const allows: TransformRestriction = (mediaType, convert) =>
+    transforms(mediaType, convert) &&
+    (mediaType !== 'application/vnd.kubernetes.protobuf' ||
+      convert !== undefined ||
+      hasProtobuf(groupVersion(resource), resource.kind))
+  const options = { allows, codecs: allCodecs }
+  const negotiated = negotiateOutput({ accept, 'user-agent': userAgent }, context.query, options)
+  return { ...negotiated, includeObject: 'Metadata' }
+}
+
+/** Options that the answer's transformation takes from the query; a bad one is refused only when it is needed. */
+function withTransformOptions(context: ResponseContext, format: OutputFormat): OutputFormat {
+  return format.convert?.kind === 'Table' ? { ...format, includeObject: includeObjectOption(context.query) } : format
+}
+
+function ok(
+  context: ResponseContext,
+  status: number,
+  format: Negotiated,
+  body: Uint8Array | BodyStream,
+  options: { readonly bytes: number; readonly trace?: ReadTrace | undefined },
+): KubeResponse {
+  const timing = options.trace && serverTiming(options.trace)
+  const headers = { 'content-type': format.mediaType, ...(timing !== undefined && { 'server-timing': timing }) }
+  if (options.bytes <= GZIP_THRESHOLD_BYTES || !acceptsGzip(context)) {
+    return { status, headers: answerHeaders(context, headers), body }
+  }
+  return {
+    status,
+    headers: answerHeaders(context, { ...headers, 'content-encoding': 'gzip', vary: 'Accept-Encoding' }),
+    body: new GzipBody(ArrayBuffer.isView(body) ? new ChunkedBody([body]) : body),
+  }
+}
+
+/** Answers with one stored object, in the version of the resource. */
+export function respondObject(
+  context: ResponseContext,
+  status: number,
+  stored: StoredObject,
+  resource: Resource,
+  options: { readonly format: OutputFormat; readonly trace?: ReadTrace | undefined },
+): KubeResponse {
+  const { format, trace } = options
+  if (format.convert === undefined && format.mediaType === 'application/json' && !format.pretty) {
+    const body = objectLine(stored, resource)
+    return ok(context, status, format, body, { bytes: body.length, trace })
+  }
+  const object = versionedObject(stored, resource)
+  return respondValue(context, status, object, resource, { ...options, internal: internalObject(stored, resource) })
+}
+
+/** Answers with an object that is not stored as it is: a dry run's, a subresource's, a review's. */
+export function respondValue(
+  context: ResponseContext,
+  status: number,
+  object: KubeObject,
+  resource: Resource,
+  options: {
+    readonly format: OutputFormat
+    readonly trace?: ReadTrace | undefined
+    /** The object as it is stored, where that is known. */
+    readonly internal?: KubeObject
+  },
+): KubeResponse {
+  const format = withTransformOptions(context, options.format)
+  const { internal = storedForm(object, resource) } = options
+  const shown = transformObject({ object, internal }, resource, format, context.clock.now())
+  if (format.mediaType === 'application/yaml') {
+    const { body, bytes } = yamlBody(shown, context.local === true ? Infinity : CHUNK_BYTES)
+    return ok(context, status, format, body, { bytes, trace: options.trace })
+  }
+  const body = encodeObject(shown, format)
+  return ok(context, status, format, body, { bytes: body.length, trace: options.trace })
+}
+
+/** The stored form of an object of the resource's kind; others have none. */
+function storedForm(object: KubeObject, resource: Resource): KubeObject {
+  return resource.builtIn && object.kind === resource.kind ? resource.toStorage(object) : object
+}
+
+/** What an object becomes on its way out (`pkg/endpoints/handlers/response.go: doTransformObject`). */
+export function transformObject(
+  shown: ShownObject,
+  resource: Resource,
+  format: OutputFormat,
+  now: number,
+  noHeaders = false,
+): unknown {
+  const { convert, includeObject } = format
+  const { object } = shown
+  if (convert === undefined) return object
+  const isScale = object.kind === 'Scale' && resource.kind !== 'Scale'
+  if (convert.kind === 'PartialObjectMetadata') return partialObjectMetadata(shown.internal, convert.version, resource)
+  if (convert.kind === 'Table') {
+    const { resourceVersion } = object.metadata
+    const metadata = resourceVersion === undefined ? {} : { resourceVersion }
+    const printer = isScale ? scalePrinter(resource.builtIn) : undefined
+    return tableOf([shown], metadata, { resource, target: convert, includeObject, noHeaders, now, printer })
+  }
+  if (!resource.builtIn && !isScale) throw new Error('content is not a list')
+  const type = isScale ? `*${resource.builtIn ? 'autoscaling' : 'v1'}.Scale` : goType(resource, '')
+  throw newNotAcceptableTransform(`you requested ${convert.kind}, but the requested object is not a list (${type})`)
+}
+
+/** The type that upstream's texts name: an internal one for the built-in kinds. */
+function goType(resource: Resource, suffix: string): string {
+  return resource.builtIn
+    ? `*${internalPackage(resource.group)}.${resource.kind}${suffix}`
+    : `*unstructured.Unstructured${suffix}`
+}
+
+function internalPackage(group: string): string {
+  return group === '' ? 'core' : group.split('.')[0]!
+}
+
+function listMeta(list: ListResult): ListMeta {
+  return {
+    ...(list.resourceVersion !== '' && { resourceVersion: list.resourceVersion }),
+    ...(list.continue !== '' && { continue: list.continue }),
+    ...(list.remainingItemCount !== undefined && { remainingItemCount: list.remainingItemCount }),
+  }
+}
+
+/** Only whole lists of built-in kinds say which shards they are of (`apimachinery: meta/v1: ShardedListInterface`). */
+function typedListMeta(list: ListResult): ListMeta {
+  const { shardSelector } = list
+  return { ...listMeta(list), ...(shardSelector !== undefined && { shardInfo: { selector: shardSelector } }) }
+}
+
+/** Lists without a Go type always say where they continue. */
+function customListMeta(list: ListResult): ListMeta {
+  const { continue: token, remainingItemCount, resourceVersion } = list
+  return { continue: token, ...(remainingItemCount !== undefined && { remainingItemCount }), resourceVersion }
+}
+
+/** What a list in this format has of its items; `undefined` where they are made when they are sent, or all at once. */
+function encodedPart({ convert, mediaType, pretty }: OutputFormat): EncodedPart | undefined {
+  if (pretty) return undefined
+  if (mediaType === 'application/json') {
+    if (convert === undefined) return 'line'
+    return convert.kind === 'Table' ? 'row' : 'metadata'
+  }
+  return mediaType === 'application/yaml' || convert !== undefined ? undefined : 'message'
+}
+
+/** Items that are encoded before others get a turn. */
+export const AT_ONCE: number = 1000
+
+/**
+ * Encodes the items of a long list in turns with other requests; {@link respondList} then finds them done. What is made
+ * when it is sent is left out.
+ */
+export async function encodeItems(
+  context: ResponseContext,
+  list: ListResult,
+  resource: Resource,
+  format: OutputFormat,
+): Promise<void> {
+  const { items } = list
+  const part = encodedPart(format)
+  if (part === undefined || isEncoded(items.at(-1)!, resource, part, context.clock.now())) return
+  for (let at = 0; at < items.length; at += AT_ONCE) {
+    const some = { ...list, items: items.slice(at, at + AT_ONCE) }
+    respondList({ ...context, requestHeaders: {} }, some, resource, { format })
+    await yieldMacrotask()
+  }
+}
+
+/**
+ * Answers with a list: its head, then the bytes that each item was encoded to once, in large chunks.
+ */
+export function respondList(
+  context: ResponseContext,
+  list: ListResult,
+  resource: Resource,
+  options: { readonly format: OutputFormat; readonly trace?: ReadTrace | undefined },
+): KubeResponse {
+  const format = withTransformOptions(context, options.format)
+  const { trace } = options
+  const { convert } = format
+  // Who keeps the body in memory anyway gets it as one piece.
+  const most = context.local === true ? Infinity : CHUNK_BYTES
+  if (convert === undefined && format.mediaType === 'application/json' && !format.pretty) {
+    const metadata = resource.builtIn ? typedListMeta(list) : customListMeta(list)
+    const { body, bytes } = listBody(list.items, resource, metadata, most)
+    return ok(context, 200, format, body, { bytes, trace })
+  }
+  if (convert === undefined && format.mediaType === 'application/vnd.kubernetes.protobuf') {
+    const { body, bytes } = protobufListBody(list.items, resource, typedListMeta(list), most)
+    return ok(context, 200, format, body, { bytes, trace })
+  }
+  if (convert === undefined && list.items.length > 0) {
+    const metadata = resource.builtIn ? typedListMeta(list) : customListMeta(list)
+    const make = format.mediaType === 'application/yaml' ? yamlListBody : prettyListBody
+    const { body, bytes } = make(list.items, resource, metadata, most)
+    return ok(context, 200, format, body, { bytes, trace })
+  }
+  if (convert?.kind === 'PartialObjectMetadataList' && format.mediaType === 'application/json' && !format.pretty) {
+    const { body, bytes } = partialListBody(list.items, resource, listMeta(list), convert.version, most)
+    return ok(context, 200, format, body, { bytes, trace })
+  }
+  if (convert?.kind === 'Table' && format.mediaType === 'application/json' && !format.pretty) {
+    const options = { resource, target: convert, includeObject: format.includeObject, now: context.clock.now() }
+    const { body, bytes } = tableBody(list.items, listMeta(list), options, most)
+    return ok(context, 200, format, body, { bytes, trace })
+  }
+  const body = encodeObject(transformList(list, resource, convert, format, context.clock.now()), format)
+  return ok(context, 200, format, body, { bytes: body.length, trace })
+}
+
+function transformList(
+  list: ListResult,
+  resource: Resource,
+  convert: ConvertTarget | undefined,
+  format: OutputFormat,
+  now: number,
+): unknown {
+  const metadata = listMeta(list)
+  const shown = list.items.map((stored) => ({
+    object: versionedObject(stored, resource),
+    internal: internalObject(stored, resource),
+  }))
+  if (convert?.kind === 'PartialObjectMetadata') {
+    throw newNotAcceptableTransform(
+      `you requested PartialObjectMetadata, but the requested object is a list (${goType(resource, 'List')})`,
+    )
+  }
+  if (convert?.kind === 'PartialObjectMetadataList') {
+    const items = shown.map(({ internal }) => partialObjectMetadata(internal, convert.version, resource))
+    return {
+      kind: 'PartialObjectMetadataList',
+      apiVersion: `meta.k8s.io/${convert.version}`,
+      metadata,
+      items: items.length === 0 ? null : items,
+    }
+  }
+  if (convert)
+    return tableOf(shown, metadata, {
+      resource,
+      target: convert,
+      includeObject: format.includeObject,
+      list: true,
+      now,
+    })
+  const objects = shown.map(({ object }) => object)
+  const head = { kind: resource.listKind, apiVersion: groupVersion(resource), metadata: typedListMeta(list) }
+  if (!resource.builtIn)
+    return { apiVersion: head.apiVersion, items: objects, kind: head.kind, metadata: customListMeta(list) }
+  return { ...head, items: objects.map(({ kind: _kind, apiVersion: _apiVersion, ...rest }) => rest) }
+}

@@ -1,0 +1,150 @@
+import { goQuote, isErrorNamed, messageOf } from '@freshread/core/apiserver'
+import { BinaryWriter, WireType } from '@bufbuild/protobuf/wire'
+import { concatBytes } from '../body-stream.ts'
+import { readFields } from './custom-types.ts'
+import { messageTypeOf } from './message-types.ts'
+import { readMessage } from './read-message.ts'
+import { writeMessage } from './write-message.ts'
+import type { JsonObject } from '../../../../lib/go/json-object.ts'
+
+/** `k8s` and a zero byte, before every message (`apimachinery: pkg/runtime/serializer/protobuf`). */
+const PREFIX = Uint8Array.of(0x6b, 0x38, 0x73, 0x00)
+
+/** What an envelope holds that is not JSON or a message of a known kind. */
+export class ProtobufError extends Error {
+  override readonly name = 'ProtobufError'
+}
+
+/** Whether bytes claim to be protobuf. */
+export function isProtobuf(bytes: Uint8Array): boolean {
+  return PREFIX.every((byte, i) => bytes[i] === byte)
+}
+
+/** Whether a kind can be written in protobuf: all built-in ones can, custom resources cannot. */
+export function hasProtobuf(apiVersion: string, kind: string): boolean {
+  return messageTypeOf(apiVersion, kind) !== undefined
+}
+
+/**
+ * Writes an object as `runtime.Unknown {1 TypeMeta, 2 raw, 3 contentEncoding, 4 contentType}` behind its prefix.
+ *
+ * @throws ProtobufError when there is no message for the object's kind
+ */
+export function encodeProtobuf(object: JsonObject): Uint8Array {
+  return concatBytes(protobufEnvelope(object, []))
+}
+
+/**
+ * What {@link encodeProtobuf} writes, for a message that has more fields than `object` says: what comes before them, and
+ * after.
+ *
+ * @param rest the fields, encoded
+ */
+export function protobufEnvelope(
+  object: JsonObject,
+  rest: readonly Uint8Array[],
+): [head: Uint8Array, tail: Uint8Array] {
+  const apiVersion = String(object['apiVersion'] ?? '')
+  const kind = String(object['kind'] ?? '')
+  const message = protobufMessage(apiVersion, kind, object)
+  let length = message.length
+  for (const field of rest) length += field.length
+  const writer = new BinaryWriter().raw(PREFIX)
+  writer.tag(1, WireType.LengthDelimited).fork()
+  writer.tag(1, WireType.LengthDelimited).string(apiVersion)
+  writer.tag(2, WireType.LengthDelimited).string(kind)
+  writer.join()
+  writer.tag(2, WireType.LengthDelimited).uint32(length).raw(message)
+  return [writer.finish(), NO_ENCODING]
+}
+
+/** Fields 3 and 4, empty. */
+const NO_ENCODING = Uint8Array.of(0x1a, 0, 0x22, 0)
+
+function protobufMessage(apiVersion: string, kind: string, object: JsonObject): Uint8Array {
+  const writer = new BinaryWriter()
+  writeMessage(writer, protobufType(apiVersion, kind), object)
+  return writer.finish()
+}
+
+function protobufType(apiVersion: string, kind: string): string {
+  const type = messageTypeOf(apiVersion, kind)
+  if (type === undefined) throw new ProtobufError(`no protobuf message for ${apiVersion} ${kind}`)
+  return type
+}
+
+/** One for all items, which are many: a new one would have to grow each time. */
+const itemWriter = new BinaryWriter()
+
+/** An object as an item of a list: field 2 of its message. */
+export function encodeProtobufItem(apiVersion: string, kind: string, object: JsonObject): Uint8Array {
+  try {
+    itemWriter.tag(2, WireType.LengthDelimited).fork()
+    writeMessage(itemWriter, protobufType(apiVersion, kind), object)
+    return itemWriter.join().finish()
+  } catch (error) {
+    // What was begun must not stand before the next item.
+    itemWriter.finish()
+    throw error
+  }
+}
+
+/**
+ * Reads what {@link encodeProtobuf} or Go wrote. `fallback` names the kind where the envelope does not, as in the
+ * options of a delete.
+ *
+ * @throws ProtobufError when the prefix is missing, the message is cut off, or its kind is unknown
+ */
+export function decodeProtobuf(
+  bytes: Uint8Array,
+  fallback?: { readonly apiVersion: string; readonly kind: string },
+): Record<string, unknown> {
+  if (bytes.length === 0) throw new ProtobufError('empty data')
+  if (!isProtobuf(bytes))
+    throw new ProtobufError(
+      `provided data does not appear to be a protobuf message, expected prefix [${PREFIX.join(' ')}]`,
+    )
+  let apiVersion = ''
+  let kind = ''
+  let raw = new Uint8Array(0)
+  try {
+    readFields(bytes.subarray(PREFIX.length), (number, reader) => {
+      if (number === 1) {
+        readFields(reader.bytes(), (field, inner) => {
+          if (field === 1) apiVersion = inner.string()
+          else if (field === 2) kind = inner.string()
+          else return false
+          return true
+        })
+      } else if (number === 2) raw = reader.bytes() as Uint8Array<ArrayBuffer>
+      else return false
+      return true
+    })
+    apiVersion ||= fallback?.apiVersion ?? ''
+    kind ||= fallback?.kind ?? ''
+    const type = messageTypeOf(apiVersion, kind)
+    if (type === undefined)
+      throw new ProtobufError(
+        `no kind ${goQuote(kind)} is registered for version ${goQuote(apiVersion)} in scheme "pkg/runtime/scheme.go:111"`,
+      )
+    return { apiVersion, kind, ...readMessage(type, raw) }
+  } catch (error) {
+    if (error instanceof ProtobufError) throw error
+    // As Go's generated code has it.
+    if (isErrorNamed(error, 'RangeError')) throw new ProtobufError('unexpected EOF')
+    throw new ProtobufError(messageOf(error))
+  }
+}
+
+/** One watch event: a length of four bytes, then `WatchEvent {1 type, 2 RawExtension {1 raw}}`, the object in its own envelope. */
+export function encodeProtobufFrame(type: string, object: Uint8Array): Uint8Array {
+  const writer = new BinaryWriter()
+  writer.tag(1, WireType.LengthDelimited).string(type)
+  writer.tag(2, WireType.LengthDelimited).fork()
+  writer.tag(1, WireType.LengthDelimited).bytes(object)
+  writer.join()
+  const event = writer.finish()
+  const length = new Uint8Array(4)
+  new DataView(length.buffer).setUint32(0, event.length)
+  return concatBytes([length, event])
+}

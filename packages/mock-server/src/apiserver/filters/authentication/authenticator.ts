@@ -1,0 +1,149 @@
+import type { Clock } from '@freshread/core'
+import { messageOf, newUnauthorized } from '@freshread/core/apiserver'
+import type { UserInfo } from '../../resources/strategy.ts'
+import { encodeHex } from '../../../lib/go/hex.ts'
+import { ADMIN } from '../../resources/users.ts'
+import type { WarningRecorder } from '../../endpoints/wire/headers.ts'
+import type { KubeRequest } from '../../endpoints/wire/message.ts'
+import { ISSUER, readToken, UnknownToken, validateClaims, type Lookup } from './service-account-tokens.ts'
+
+/** Who comes without credentials where others have some (`apiserver: pkg/authentication/request/anonymous`). */
+const ANONYMOUS: UserInfo = { username: 'system:anonymous', groups: ['system:unauthenticated'] }
+
+/** Says who a request comes from. */
+export type UserOf = (request: KubeRequest) => UserInfo
+
+/** What an {@link Authenticator} goes by. */
+export interface AuthenticatorOptions {
+  readonly clock: Clock
+  readonly lookup: Lookup
+  /** Who comes without credentials; default the admin, and anonymous where there are `tokens`. */
+  readonly user: UserInfo | UserOf | undefined
+  /** Who has which bearer token. Without it, tokens that nobody knows are as good as none. */
+  readonly tokens: Readonly<Record<string, UserInfo>> | undefined
+  /** Whether somebody without credentials may come where there are `tokens`. */
+  readonly anonymousAuth: boolean
+}
+
+/** Who has a token, and for whom it is meant. */
+export interface TokenOwner {
+  readonly user: UserInfo
+  readonly audiences: readonly string[]
+}
+
+const SPACE_WARNING = 'the provided Authorization header contains extra space before the bearer token, and is ignored'
+
+/** Finds out who asks (`pkg/kubeapiserver/authenticator: config.go`): certificates first, then tokens. */
+export class Authenticator {
+  /** A token of the admin; where any will do, one that says so. */
+  readonly adminToken: string
+  readonly #options: AuthenticatorOptions
+  readonly #tokens: ReadonlyMap<string, UserInfo> | undefined
+  /** Who has no credentials; undefined when nobody may come without. */
+  readonly #user: UserInfo | UserOf | undefined
+
+  constructor(options: AuthenticatorOptions) {
+    this.#options = options
+    const { user, tokens, anonymousAuth } = options
+    this.adminToken = tokens === undefined ? 'freshread' : encodeHex(crypto.getRandomValues(new Uint8Array(16)))
+    const owners = tokens && Object.entries({ ...tokens, [this.adminToken]: ADMIN })
+    this.#tokens = owners && new Map(owners.map(([token, owner]) => [token, authenticated(owner)]))
+    this.#user = user ?? (tokens === undefined ? ADMIN : anonymousAuth ? ANONYMOUS : undefined)
+  }
+
+  /**
+   * Whom a request comes from. Throws the 401 for credentials that are no good.
+   *
+   * @param warnings take what the client is to be told
+   */
+  authenticateRequest(request: KubeRequest, warnings: WarningRecorder): UserInfo | Promise<UserInfo> {
+    const { clientCertificate, headers } = request
+    if (clientCertificate !== undefined && clientCertificate !== 'invalid') return authenticated(clientCertificate)
+    const token = bearerToken(headers['authorization'], warnings)
+    if (token !== undefined) {
+      const known = this.#tokens?.get(token)
+      if (known !== undefined) return known
+    }
+    if (this.#mayExpire(token)) return this.#authenticateBearer(request, token)
+    if (clientCertificate === 'invalid') throw unauthorized()
+    return this.#withoutCredentials(request)
+  }
+
+  /** Whether all requests with the same headers come from the same user. */
+  knows({ clientCertificate, headers }: KubeRequest): boolean {
+    if (clientCertificate !== undefined) return false
+    const token = bearerToken(headers['authorization'])
+    if (token !== undefined && this.#tokens?.has(token)) return true
+    return typeof this.#user !== 'function' && !this.#mayExpire(token)
+  }
+
+  /** Tokens of service accounts are JSON objects in base64. */
+  #mayExpire(token: string | undefined): token is string {
+    return token !== undefined && (this.#tokens !== undefined || token.startsWith('ey'))
+  }
+
+  /**
+   * Who has a token that is meant for one of these audiences.
+   *
+   * @throws Error that says why it is no good
+   */
+  async authenticateToken(token: string, audiences: readonly string[] = [ISSUER]): Promise<TokenOwner> {
+    const owner = this.#tokens?.get(token)
+    if (owner !== undefined && audiences.includes(ISSUER)) return { user: owner, audiences: [ISSUER] }
+    const claims = readToken(token)
+    const accepted = claims.aud.filter((audience) => audiences.includes(audience))
+    if (accepted.length === 0) {
+      throw new Error(
+        `[invalid bearer token, token audiences ${quoted(claims.aud)} is invalid for the target audiences ${quoted(audiences)}]`,
+      )
+    }
+    try {
+      const user = await validateClaims(claims, this.#options.clock, this.#options.lookup)
+      return { user, audiences: accepted }
+    } catch (error) {
+      throw new Error(`[invalid bearer token, ${messageOf(error)}]`, { cause: error })
+    }
+  }
+
+  async #authenticateBearer(request: KubeRequest, token: string): Promise<UserInfo> {
+    try {
+      return (await this.authenticateToken(token)).user
+    } catch (error) {
+      if (this.#tokens === undefined && error instanceof UnknownToken) return this.#withoutCredentials(request)
+      throw unauthorized(error)
+    }
+  }
+
+  #withoutCredentials(request: KubeRequest): UserInfo {
+    const user = this.#user
+    if (user === undefined) throw unauthorized()
+    return typeof user === 'function' ? user(request) : user
+  }
+}
+
+/** `pkg/authentication/request/bearertoken`. */
+function bearerToken(header: string | undefined, warnings?: WarningRecorder): string | undefined {
+  if (header === undefined) return undefined
+  const [scheme = '', token = '', ...rest] = header.trim().split(' ')
+  if (scheme.toLowerCase() !== 'bearer') return undefined
+  if (token !== '') return token
+  if (rest.length > 0) warnings?.add(SPACE_WARNING)
+  return undefined
+}
+
+function authenticated(user: UserInfo): UserInfo {
+  const { username, groups } = user
+  if (username === ANONYMOUS.username || groups.some((group) => /^system:(un)?authenticated$/.test(group))) return user
+  return { ...user, groups: [...groups, 'system:authenticated'] }
+}
+
+function quoted(texts: readonly string[]): string {
+  return `[${texts.map((text) => JSON.stringify(text)).join(' ')}]`
+}
+
+/** Why is told to nobody who may not come in. */
+function unauthorized(cause?: unknown): Error {
+  const error = newUnauthorized('Unauthorized')
+  error.cause = cause
+  return error
+}

@@ -1,0 +1,32 @@
+import { newBadRequest } from '@freshread/core/apiserver'
+import { parseGoDuration } from '../../lib/go/duration.ts'
+import { firstValue, type Query } from '../endpoints/wire/query.ts'
+import type { RequestInfo } from '../endpoints/wire/request-info.ts'
+
+const LONG_RUNNING_VERBS: ReadonlySet<string> = new Set(['watch', 'proxy'])
+const LONG_RUNNING_SUBRESOURCES: ReadonlySet<string> = new Set(['attach', 'exec', 'proxy', 'log', 'portforward'])
+
+/** Whether a request may take as long as it likes (`pkg/server/filters/longrunning.go`). */
+export function isLongRunning({ verb, isResourceRequest, subresource }: RequestInfo): boolean {
+  return LONG_RUNNING_VERBS.has(verb) || (isResourceRequest && LONG_RUNNING_SUBRESOURCES.has(subresource))
+}
+
+/** Default of `--request-timeout`, in milliseconds. */
+export const DEFAULT_REQUEST_TIMEOUT_MS = 60_000
+
+/**
+ * How long a request may take, in milliseconds (`pkg/endpoints/filters/request_deadline.go`): what
+ * `?timeout=` asks for, at most the server's own limit. Throws the 400 Status for a value that is no
+ * duration. Not for what is {@link isLongRunning}.
+ */
+export function requestTimeout(query: Query, maxMs: number = DEFAULT_REQUEST_TIMEOUT_MS): number {
+  const value = firstValue(query, 'timeout') ?? ''
+  if (value === '') return maxMs
+  let ms: number
+  try {
+    ms = Number(parseGoDuration(value)) / 1e6
+  } catch (error) {
+    throw newBadRequest(`invalid timeout specified in the request URL - ${(error as Error).message}`)
+  }
+  return ms <= 0 || ms > maxMs ? maxMs : ms
+}

@@ -1,0 +1,124 @@
+import type { KubeObject } from '@freshread/core'
+import { deepEqual, stringifyJSON } from '@freshread/core/apiserver'
+import type { KubeRequest } from '../endpoints/wire/message.ts'
+import { groupVersion } from '../endpoints/wire/object-bytes.ts'
+import { applyServerSide, TypedErrors, updateManagedFields, type WriteContext } from './managed-fields/index.ts'
+import { find, findingsOf, type RequestScope } from '../scope.ts'
+import { isTooLargeToStore } from './too-large-to-store.ts'
+
+/** An object in another version, or why there is none. */
+export type Converted = { readonly object: KubeObject } | { readonly problem: string }
+
+/** Thrown where it takes a webhook to know an object in another version: with the answer, the write is tried again. */
+export class ConversionNeeded extends Error {
+  readonly object: KubeObject
+  readonly apiVersion: string
+  readonly answer: (converted: Converted) => void
+
+  constructor(object: KubeObject, apiVersion: string, answer: ConversionNeeded['answer']) {
+    super(`${object.kind} is needed in ${apiVersion}`)
+    this.object = object
+    this.apiVersion = apiVersion
+    this.answer = answer
+  }
+}
+
+/** What webhooks have converted for a request. */
+const conversions = new WeakMap<KubeRequest, Map<string, Converted>>()
+
+function converted({ request }: RequestScope, object: KubeObject, apiVersion: string): KubeObject {
+  const known = conversions.get(request) ?? new Map<string, Converted>()
+  conversions.set(request, known)
+  const key = `${apiVersion} ${stringifyJSON(object)}`
+  const answer = known.get(key)
+  if (answer === undefined) throw new ConversionNeeded(object, apiVersion, (given) => known.set(key, given))
+  if ('problem' in answer) throw new TypedErrors([answer.problem])
+  return answer.object
+}
+
+function writeContext(scope: RequestScope, manager: string, live: KubeObject | undefined): WriteContext {
+  const { resource, host } = scope
+  return {
+    resource,
+    subresource: scope.subresource?.name ?? '',
+    manager,
+    now: host.clock.now(),
+    // Before there is an object, nobody owns anything of it in another version.
+    ...(live !== undefined &&
+      resource.conversion !== undefined && {
+        convert: (object: KubeObject, apiVersion: string) => converted(scope, object, apiVersion),
+      }),
+    versions: (apiVersion) => {
+      const slash = apiVersion.indexOf('/')
+      const group = apiVersion.slice(0, Math.max(0, slash))
+      // What two groups share, as events, is owned in the group that wrote last.
+      if (group !== resource.group) return undefined
+      return host.registry.find(group, apiVersion.slice(slash + 1), resource.resource)
+    },
+  }
+}
+
+/**
+ * Notes who wrote what. Objects are in the version of the storage; neither is changed.
+ *
+ * @param live the current object, `undefined` on a create
+ */
+export function noteUpdate(
+  scope: RequestScope,
+  live: KubeObject | undefined,
+  object: KubeObject,
+  manager: string,
+): KubeObject {
+  const { resource, request, query } = scope
+  // It is tried without its owners before it is refused.
+  if (isTooLargeToStore(request, object) && !query.has('dryRun')) find(scope, { withoutOwners: true })
+  const { withoutOwners, empty } = findingsOf(scope)
+  if (withoutOwners === true) {
+    const { managedFields: _managedFields, ...metadata } = object.metadata
+    return { ...object, metadata }
+  }
+  const noted = updateManagedFields({
+    ...writeContext(scope, manager, live),
+    live: live === undefined ? undefined : resource.fromStorage(live),
+    // What is stored of a custom resource loses only when it is read what its version does not know.
+    object: resource.builtIn ? resource.fromStorage(object) : { ...object, apiVersion: groupVersion(resource) },
+    empty,
+  })
+  return resource.toStorage(noted)
+}
+
+/**
+ * The current object with a configuration applied, in the version of the request. Built-in kinds have no defaults yet.
+ */
+export function applyConfiguration(
+  scope: RequestScope,
+  live: KubeObject | undefined,
+  applied: KubeObject,
+  options: { readonly manager: string; readonly force: boolean },
+): KubeObject {
+  // Throws for one whose owners would take seconds to find.
+  isTooLargeToStore(scope.request, applied)
+  return applyServerSide({
+    ...writeContext(scope, options.manager, live),
+    live: live === undefined ? undefined : scope.resource.fromStorage(live),
+    applied,
+    force: options.force,
+    setDefaults: scope.resource.builtIn ? undefined : scope.resource.strategy.setDefaults,
+  })
+}
+
+/**
+ * Takes back new times of managers when nothing else changed, so that a write without effect stays one
+ * (`fieldmanager.IgnoreManagedFieldsTimestampsTransformer`).
+ */
+export function ignoreManagedFieldsTimes(object: KubeObject, current: KubeObject): KubeObject {
+  const entries = object.metadata.managedFields
+  const before = current.metadata.managedFields
+  if (entries === undefined || before === undefined || entries.length !== before.length) return object
+  const withTimes = entries.map((entry, index) => ({ ...entry, time: before[index]!.time }))
+  const restored: KubeObject = {
+    ...object,
+    metadata: { ...object.metadata, managedFields: withTimes as typeof entries },
+  }
+  return deepEqual(restored, current) ? restored : object
+}

@@ -1,0 +1,319 @@
+import {
+  compareUtf8,
+  deepEqual,
+  goJSON,
+  goQuote,
+  newBadRequest,
+  newGenericServerResponse,
+  newRequestEntityTooLarge,
+  setOwn,
+  utf8Length,
+} from '@freshread/core/apiserver'
+import type { FieldValidation } from '../../lib/go/decode-object.ts'
+import { jsonKind } from './patch-type.ts'
+import { isJsonObject } from '../../lib/go/json-object.ts'
+
+/** More operations than this are refused with 413 (`pkg/endpoints/handlers/patch.go: maxJSONPatchOperations`). */
+export const MAX_JSON_PATCH_OPERATIONS = 10_000
+
+/** As many bytes may be copied as a body may have (`pkg/server/config.go: jsonpatch.AccumulatedCopySizeLimit`). */
+const MAX_COPIED_BYTES = 3 * 1024 * 1024
+
+/** An operation; which fields it needs is only known when it is done. */
+interface Operation {
+  readonly [field: string]: unknown
+}
+
+const knownFields: ReadonlySet<string> = new Set(['op', 'path', 'from', 'value'])
+
+/**
+ * Applies an RFC 6902 patch as the API's own library does, which is more lenient than the RFC: `replace` sets
+ * what is not there, `copy` of nothing sets null, negative indices count from the end, and `test` takes a
+ * missing value for null. The object is not changed. Throws the 400, 413 or 422 that a wrong patch gets.
+ */
+export function applyJsonPatch(object: unknown, patch: unknown, validation: FieldValidation): unknown {
+  const operations = checkOperations(patch, validation)
+  if (operations.length > MAX_JSON_PATCH_OPERATIONS) {
+    throw newRequestEntityTooLarge(
+      `The allowed maximum operations in a JSON patch is ${MAX_JSON_PATCH_OPERATIONS}, got ${operations.length}`,
+    )
+  }
+  try {
+    return patchJson(object, operations)
+  } catch (error) {
+    if (error instanceof DoesNotApply) throw newGenericServerResponse(422)
+    throw error
+  }
+}
+
+/**
+ * Applies a patch that nobody has sent: one of a webhook or a policy. The object is not changed.
+ *
+ * @throws {@link DoesNotApply}
+ */
+export function patchJson(object: unknown, operations: readonly Operation[]): unknown {
+  const document = new Document(object)
+  for (const operation of operations) document.run(operation)
+  return document.finish()
+}
+
+/** Fields that operations do not have, as strict decoding tells them: `json patch unknown field "[0].foo"`. */
+export function unknownOperationFields(patch: unknown): string[] {
+  if (!Array.isArray(patch)) return []
+  return patch.flatMap((operation: unknown, i) =>
+    isJsonObject(operation)
+      ? Object.keys(operation)
+          .filter((field) => !knownFields.has(field))
+          .map((field) => `unknown field "[${i}].${field}"`)
+      : [],
+  )
+}
+
+/** The operations of a patch; throws the 400 for what is no list of them. */
+export function checkOperations(patch: unknown, validation: FieldValidation): readonly Operation[] {
+  // With validation the patch is decoded strictly first, into another type.
+  const [prefix, list, item] =
+    validation === 'Ignore'
+      ? ['', 'jsonpatch.Patch', 'jsonpatch.Operation']
+      : ['error decoding patch: ', '[]handlers.jsonPatchOp', 'handlers.jsonPatchOp']
+  const mismatch = (value: unknown, where: string): never => {
+    throw newBadRequest(`${prefix}json: cannot unmarshal ${jsonKind(value)} into Go ${where}`)
+  }
+  if (patch === null) return []
+  if (!Array.isArray(patch)) return mismatch(patch, `value of type ${list}`)
+  for (const operation of patch as unknown[]) {
+    if (operation === null) continue
+    if (!isJsonObject(operation)) return mismatch(operation, `value of type ${item}`)
+    if (validation === 'Ignore') continue
+    for (const field of ['op', 'path', 'from']) {
+      const value = operation[field]
+      if (value !== undefined && value !== null && typeof value !== 'string') {
+        mismatch(value, `struct field jsonPatchOp.${field} of type string`)
+      }
+    }
+  }
+  return (patch as (Operation | null)[]).map((operation) => operation ?? {})
+}
+
+/** Thrown for a patch that cannot be applied, with the words of its library. */
+export class DoesNotApply extends Error {}
+
+/** Thrown for a patch whose test does not hold. */
+export class TestFailed extends DoesNotApply {}
+
+type Container = Record<string, unknown> | unknown[]
+
+/** A document that is changed bit by bit: containers are copied when an operation first goes through them. */
+class Document {
+  #root: unknown
+  readonly #copies = new Set<unknown>()
+  /** JSON bytes that copies have brought in. */
+  #copied = 0
+
+  constructor(root: unknown) {
+    this.#root = root
+  }
+
+  run(operation: Operation): void {
+    const kind = operation['op']
+    const path = textAt(operation, 'path')
+    const from = textAt(operation, 'from')
+    const value = operation['value'] ?? null
+    switch (kind) {
+      case 'add':
+      case 'remove': {
+        if (path === undefined) throw new DoesNotApply(`${kind} operation failed to decode path: ${MISSING}`)
+        const missing = `${kind} operation does not apply: doc is missing path: "${path}": ${MISSING}`
+        const [container, key] = this.#container(path, missing)
+        return within(`error in ${kind} for path: '${path}'`, () =>
+          kind === 'add' ? add(container, key, value) : remove(container, key),
+        )
+      }
+      case 'replace':
+        return this.#replace(decoded(kind, path), value)
+      case 'move':
+        return this.#move(decoded(kind, from, 'from'), decoded(kind, path))
+      case 'copy':
+        return this.#copy(decoded(kind, from, 'from'), decoded(kind, path))
+      case 'test':
+        return this.#test(decoded(kind, path), value)
+      default:
+        throw new DoesNotApply(`Unexpected kind: ${typeof kind === 'string' ? kind : 'unknown'}`)
+    }
+  }
+
+  /** Objects that operations went through have their keys in order, as when Go writes a map. */
+  finish(): unknown {
+    return this.#sorted(this.#own(this.#root))
+  }
+
+  #sorted(value: unknown): unknown {
+    if (!this.#copies.has(value)) return value
+    if (Array.isArray(value)) return value.map((item) => this.#sorted(item))
+    const out: Record<string, unknown> = {}
+    for (const key of Object.keys(value as object).sort(compareUtf8)) {
+      setOwn(out, key, this.#sorted((value as Record<string, unknown>)[key]))
+    }
+    return out
+  }
+
+  /** A copy that may be changed; scalars are themselves. */
+  #own(value: unknown): unknown {
+    if (!isContainer(value) || this.#copies.has(value)) return value
+    const copy: unknown = Array.isArray(value) ? [...(value as unknown[])] : { ...value }
+    this.#copies.add(copy)
+    return copy
+  }
+
+  /** Where a path's last part is to be found; throws `missing` where there is no such place. */
+  #container(path: string, missing: string): [container: Container, key: string] {
+    const parts = pointer(path)
+    if (parts.length === 0) throw new DoesNotApply(missing)
+    let here = (this.#root = this.#own(this.#root)) as Container
+    for (const part of parts.slice(0, -1)) {
+      const key = Array.isArray(here) ? validIndex(here, part) : part
+      const next = key === undefined ? undefined : this.#own(read(here, key))
+      if (!isContainer(next)) throw new DoesNotApply(missing)
+      setOwn(here, String(key), next)
+      here = next
+    }
+    return [here, parts.at(-1)!]
+  }
+
+  #move(from: string, path: string): void {
+    const missing = `move operation does not apply: doc is missing`
+    const [source, key] = this.#container(from, `${missing} from path: ${from}: ${MISSING}`)
+    const value = within(`error in move for path: '${key}'`, () => {
+      const moved = get(source, key)
+      remove(source, key)
+      return moved
+    })
+    const [target, name] = this.#container(path, `${missing} destination path: ${path}: ${MISSING}`)
+    within(`error in move for path: '${path}'`, () => add(target, name, value))
+  }
+
+  #copy(from: string, path: string): void {
+    const missing = `copy operation does not apply: doc is missing`
+    const [source, key] = this.#container(from, `${missing} from path: ${from}: ${MISSING}`)
+    within(`error in copy for from: '${from}'`, () => get(source, key))
+    // The way to the copy may lead through what is copied, which then counts as gone through.
+    const [target, name] = this.#container(path, `${missing} destination path: ${path}: ${MISSING}`)
+    const value = this.#sorted(get(source, key)) ?? null
+    this.#copied += utf8Length(goJSON(value))
+    if (this.#copied > MAX_COPIED_BYTES) {
+      const size = `the accumulated size increase of copy is ${this.#copied}, exceeding the limit ${MAX_COPIED_BYTES}`
+      throw new DoesNotApply(`Unable to complete the copy, ${size}`)
+    }
+    within('error while adding value during copy', () => add(target, name, value))
+  }
+
+  #replace(path: string, value: unknown): void {
+    if (path === '') {
+      if (!isContainer(value)) throw new DoesNotApply('replace operation value must be object or array: %!w(<nil>)')
+      this.#root = value
+      return
+    }
+    const missing = 'replace operation does not apply: doc is missing'
+    const [container, key] = this.#container(path, `${missing} path: ${path}: ${MISSING}`)
+    if (!Array.isArray(container)) {
+      setOwn(container, key, value)
+      return
+    }
+    const at = validIndex(container, key)
+    if (at === undefined) throw new DoesNotApply(`${missing} key: ${path}: ${MISSING}`)
+    container[at] = value
+  }
+
+  #test(path: string, expected: unknown): void {
+    const compare = (actual: unknown): void => {
+      if (!deepEqual(actual, expected)) throw new TestFailed(`testing value ${path} failed: test failed`)
+    }
+    if (path === '') {
+      compare(this.#root)
+      return
+    }
+    const missing = `test operation does not apply: is missing path: ${path}: ${MISSING}`
+    const [container, key] = this.#container(path, missing)
+    compare(within(`error in test for path: '${path}'`, () => get(container, key)) ?? null)
+  }
+}
+
+const MISSING = 'missing value'
+
+function textAt(operation: Operation, name: string): string | undefined {
+  const value = operation[name]
+  return typeof value === 'string' ? value : undefined
+}
+
+function decoded(kind: string, path: string | undefined, field: 'path' | 'from' = 'path'): string {
+  if (path !== undefined) return path
+  const what = field === 'path' ? 'operation missing path field' : 'operation, missing from field'
+  throw new DoesNotApply(`${kind} operation failed to decode ${field}: ${what}: ${MISSING}`)
+}
+
+/** Says of an error where it was. */
+function within<T>(where: string, run: () => T): T {
+  try {
+    return run()
+  } catch (error) {
+    throw error instanceof DoesNotApply ? new DoesNotApply(`${where}: ${error.message}`) : error
+  }
+}
+
+function get(container: Container, key: string): unknown {
+  return read(container, Array.isArray(container) ? index(container, key) : key)
+}
+
+function add(container: Container, key: string, value: unknown): void {
+  if (!Array.isArray(container)) setOwn(container, key, value)
+  else if (key === '-') container.push(value)
+  else {
+    const at = within(`value was not a proper array index: '${key}'`, () => integer(key))
+    container.splice(checkedIndex(at, container.length + 1), 0, value)
+  }
+}
+
+function remove(container: Container, key: string): void {
+  if (Array.isArray(container)) container.splice(index(container, key), 1)
+  else if (Object.hasOwn(container, key)) delete container[key]
+  else throw new DoesNotApply(`Unable to remove nonexistent key: ${key}: ${MISSING}`)
+}
+
+function isContainer(value: unknown): value is Container {
+  return Array.isArray(value) || isJsonObject(value)
+}
+
+function read(container: Container, key: string | number): unknown {
+  return Object.hasOwn(container, key) ? (container as Record<string | number, unknown>)[key] : undefined
+}
+
+/** Splits a JSON pointer; the whole document is `[]`. */
+function pointer(path: string): string[] {
+  // What is before the first slash does not matter.
+  return path
+    .split('/')
+    .slice(1)
+    .map((part) => part.replace(/~[01]/g, (escaped) => (escaped === '~1' ? '/' : '~')))
+}
+
+function integer(part: string): number {
+  if (!/^[+-]?\d+$/.test(part)) throw new DoesNotApply(`strconv.Atoi: parsing ${goQuote(part)}: invalid syntax`)
+  return Number(part)
+}
+
+/** An index of a list as it is, negative ones from the end. */
+function checkedIndex(given: number, length: number): number {
+  const at = given < 0 ? given + length : given
+  if (at >= 0 && at < length) return at
+  throw new DoesNotApply(`Unable to access invalid index: ${given}: invalid array index`)
+}
+
+const index = (list: readonly unknown[], part: string): number => checkedIndex(integer(part), list.length)
+
+function validIndex(list: readonly unknown[], part: string): number | undefined {
+  try {
+    return index(list, part)
+  } catch {
+    return undefined
+  }
+}

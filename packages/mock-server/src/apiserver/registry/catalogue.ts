@@ -1,0 +1,141 @@
+import columnsByPath from '../../../data/tables.json' with { type: 'json' }
+import resourceLists from '../../../data/resources.json' with { type: 'json' }
+import type { Resource, SubresourceInfo, TableColumn, TablePrinter } from '../resources/resource.ts'
+import type { Strategy } from '../resources/strategy.ts'
+import { schemaOfKind } from '../../lib/schema/built-in.ts'
+import type { SchemaNode } from '../../lib/schema/schema-node.ts'
+import { builtInKinds } from './index.ts'
+import type { ApiResource, Conversion, KindRecord } from './kind.ts'
+import { printerOf } from './printer-of.ts'
+import { strategyOf } from './strategy-of.ts'
+
+const data = resourceLists as unknown as {
+  readonly groups: readonly { readonly name: string; readonly versions: readonly { readonly version: string }[] }[]
+  readonly lists: Readonly<Record<string, { readonly resources: readonly ApiResource[] }>>
+}
+
+/** API groups in the order the real server lists them, the core group first. */
+export const builtInGroups: readonly { readonly name: string; readonly versions: readonly string[] }[] = [
+  { name: '', versions: ['v1'] },
+  ...data.groups.map((group) => ({ name: group.name, versions: group.versions.map((v) => v.version) })),
+]
+
+const pathOf = (group: string, version: string): string =>
+  group === '' ? `/api/${version}` : `/apis/${group}/${version}`
+
+let builtIn: readonly Resource[] | undefined
+
+/**
+ * The {@link Resource}s of all built-in kinds, in discovery's order; those that `data/` does not know come last. All
+ * servers share them.
+ *
+ * @param kinds records to make others of
+ */
+export function builtInResources(kinds?: readonly KindRecord[]): readonly Resource[] {
+  return kinds === undefined ? (builtIn ??= makeResources(builtInKinds)) : makeResources(kinds)
+}
+
+function makeResources(kinds: readonly KindRecord[]): Resource[] {
+  const records = new Map(kinds.map((kind) => [`${kind.group}/${kind.resource}`, kind]))
+  const known = builtInGroups.flatMap(({ name, versions }) =>
+    versions.flatMap((version) =>
+      resourcesOf(name, version, data.lists[pathOf(name, version)]?.resources ?? [], records),
+    ),
+  )
+  const own = kinds.flatMap(({ group, facts }) =>
+    facts === undefined ? [] : resourcesOf(group, facts.version, facts.resources, records),
+  )
+  return [...known, ...own]
+}
+
+function resourcesOf(
+  group: string,
+  version: string,
+  entries: readonly ApiResource[],
+  records: ReadonlyMap<string, KindRecord>,
+): Resource[] {
+  const subresources = new Map<string, Map<string, SubresourceInfo>>()
+  for (const entry of entries) {
+    const [parent, name] = entry.name.split('/') as [string, string?]
+    if (name === undefined) continue
+    const info: SubresourceInfo = {
+      name,
+      kind: entry.kind,
+      group: entry.group ?? (entry.version === undefined ? group : ''),
+      version: entry.version ?? version,
+      verbs: entry.verbs,
+    }
+    let of = subresources.get(parent)
+    if (of === undefined) subresources.set(parent, (of = new Map()))
+    of.set(name, info)
+  }
+  return entries
+    .filter((entry) => !entry.name.includes('/'))
+    .map((entry) => {
+      const kind = records.get(`${group}/${entry.name}`) ?? { group, resource: entry.name }
+      return makeResource(kind, version, entry, subresources.get(entry.name) ?? new Map())
+    })
+}
+
+function makeResource(
+  kind: KindRecord,
+  version: string,
+  entry: ApiResource,
+  subresources: ReadonlyMap<string, SubresourceInfo>,
+): Resource {
+  const { group, facts } = kind
+  const apiVersion = group === '' ? version : `${group}/${version}`
+  const stored = kind.storedAs ?? kind
+  const storageApiVersion = stored.storageApiVersion ?? apiVersion
+  const schemaOf = (): SchemaNode | undefined => facts?.schema ?? schemaOfKind(group, version, entry.kind)
+  // Strategies and printers are looked at when a kind is first used: a server starts before it needs them all.
+  let strategy: Strategy | undefined
+  let printer: TablePrinter | undefined
+  return {
+    group,
+    version,
+    resource: entry.name,
+    kind: entry.kind,
+    listKind: `${entry.kind}List`,
+    singular: entry.singularName,
+    shortNames: entry.shortNames ?? [],
+    categories: entry.categories ?? [],
+    namespaced: entry.namespaced,
+    verbs: entry.verbs,
+    subresources,
+    storageVersionHash: entry.storageVersionHash,
+    storagePrefix: stored.storagePrefix ?? `/${stored.resource}`,
+    storageKey: `${stored.group}/${stored.resource}`,
+    storageApiVersion,
+    builtIn: true,
+    ...(kind.deprecation !== undefined && { requestWarnings: [kind.deprecation] }),
+    ...conversionBetween(kind, apiVersion, storageApiVersion),
+    get schema(): SchemaNode | undefined {
+      return schemaOf()
+    },
+    get strategy(): Strategy {
+      return (strategy ??= strategyOf(kind, schemaOf()))
+    },
+    get printer(): TablePrinter {
+      return (printer ??= printerOf(
+        kind.table,
+        facts?.columns ??
+          (columnsByPath as Readonly<Record<string, readonly TableColumn[]>>)[
+            `${pathOf(group, version)}/${entry.name}`
+          ],
+      ))
+    },
+  }
+}
+
+const identity: Conversion = { fromStorage: (object) => object, toStorage: (object) => object }
+
+function conversionBetween({ conversions }: KindRecord, apiVersion: string, storageApiVersion: string): Conversion {
+  if (apiVersion === storageApiVersion) return identity
+  return (
+    conversions?.[apiVersion] ?? {
+      fromStorage: (object) => ({ ...object, apiVersion }),
+      toStorage: (object) => ({ ...object, apiVersion: storageApiVersion }),
+    }
+  )
+}

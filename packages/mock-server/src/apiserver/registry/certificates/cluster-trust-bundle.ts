@@ -1,0 +1,64 @@
+import type { KubeObject } from '@freshread/core'
+import { invalid, tooLong, utf8Length, type FieldError } from '@freshread/core/apiserver'
+import { pemBlocks, type PEMBlock } from '../../../lib/go/pem.ts'
+import { stringAt } from '../../resources/fields.ts'
+import { nameOf } from '../tables/cell-parts.ts'
+import { certificateOf } from '../validation/certificates.ts'
+import { immutable } from '../validation/common.ts'
+import { checked } from '../validation/names.ts'
+import { trustBundleNameProblems, validateSignerName } from '../validation/signer-name.ts'
+import { selectable, specOf } from '../common.ts'
+import type { KindRecord } from '../kind.ts'
+
+const MAX_BUNDLE = 1024 * 1024
+
+/** ClusterTrustBundles, which are named after their signer (`pkg/apis/certificates/validation`). */
+export const clusterTrustBundle: KindRecord = {
+  group: 'certificates.k8s.io',
+  resource: 'clustertrustbundles',
+  table: { cells: (bundle) => [nameOf(bundle), bundle.at('spec', 'signerName').nonEmpty('<none>')] },
+  validateName: () => [],
+  validate: (object) => validateTrustBundle(object, undefined),
+  validateUpdate(object, current) {
+    const [signer, before] = [object, current].map((bundle) => stringAt(specOf(bundle), 'signerName'))
+    return [...validateTrustBundle(object, current), ...immutable('spec.signerName', signer, before)]
+  },
+  ...selectable((object) => ({ 'spec.signerName': stringAt(specOf(object), 'signerName') }), ['spec.signerName']),
+}
+
+/** Anchors are looked at when they change. */
+function validateTrustBundle(object: KubeObject, current: KubeObject | undefined): FieldError[] {
+  const { name = '' } = object.metadata
+  const [signer, bundle] = ['signerName', 'trustBundle'].map((field) => stringAt(specOf(object), field)) as [
+    string,
+    string,
+  ]
+  const errors = name === '' ? [] : checked('metadata.name', name, () => trustBundleNameProblems(name, signer))
+  if (signer !== '') errors.push(...validateSignerName('spec.signerName', signer))
+  if (current !== undefined && stringAt(specOf(current), 'trustBundle') === bundle) return errors
+  return [...errors, ...validateAnchors('spec.trustBundle', bundle)]
+}
+
+function validateAnchors(path: string, bundle: string): FieldError[] {
+  if (utf8Length(bundle) > MAX_BUNDLE) return [tooLong(path, MAX_BUNDLE)]
+  const blocks = [...pemBlocks(new TextEncoder().encode(bundle))]
+  const refuse = (text: string): FieldError => invalid(path, '<value omitted>', text)
+  const errors = blocks.flatMap((block, i) => {
+    const problem = anchorProblem(block)
+    return problem === undefined ? [] : [refuse(`entry ${i} ${problem}`)]
+  })
+  if (errors.length > 0) return errors
+  if (blocks.length === 0) return [refuse('at least one trust anchor must be provided')]
+  const same = Map.groupBy(blocks.keys(), (i) => blocks[i]!.bytes.join())
+  return [...same.values()]
+    .filter((indices) => indices.length > 1)
+    .map((indices) => refuse(`duplicate trust anchor (indices [${indices.join(' ')}])`))
+}
+
+function anchorProblem({ type, hasHeaders, bytes }: PEMBlock): string | undefined {
+  if (type !== 'CERTIFICATE') return `has bad block type: ${type}`
+  if (hasHeaders) return 'has PEM block headers'
+  const certificate = certificateOf(bytes)
+  if (certificate === undefined) return 'does not parse as X.509'
+  return certificate.isCA ? undefined : 'does not have the CA bit set'
+}

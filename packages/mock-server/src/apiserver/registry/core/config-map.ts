@@ -1,0 +1,82 @@
+import type { KubeObject } from '@freshread/core'
+import { forbidden, invalid, setOwn, tooLong, utf8Length, type FieldError } from '@freshread/core/apiserver'
+import { isTrueAt, mapAt, semanticEqual } from '../../resources/fields.ts'
+import { ageOf, nameOf } from '../tables/cell-parts.ts'
+import { checked, isConfigMapKey } from '../validation/names.ts'
+import type { KindRecord } from '../kind.ts'
+import { countedAs } from '../quota.ts'
+
+/** Largest sum of the values of a ConfigMap or Secret, in bytes. */
+export const MAX_DATA_SIZE: number = 1024 * 1024
+const IMMUTABLE_WHEN_SET = 'field is immutable when `immutable` is set'
+
+/** ConfigMaps (`pkg/registry/core/configmap/strategy.go`). */
+export const configMap: KindRecord = {
+  group: '',
+  resource: 'configmaps',
+  quota: countedAs('configmaps'),
+  table: {
+    cells: (map, now) => [
+      nameOf(map),
+      map.at('data').keys().length + map.at('binaryData').keys().length,
+      ageOf(map, now),
+    ],
+  },
+  setDefaults: (object) => emptyForNull(object, 'binaryData'),
+  validate: validateData,
+  validateUpdate: (object, current, context) => [
+    // Upstream fills in empty data where there is none.
+    ...immutableData(object, current, { data: false, binaryData: context.givesEmpty('binaryData') }),
+    ...validateData(object),
+  ],
+}
+
+function validateData(object: KubeObject): FieldError[] {
+  const errors: FieldError[] = []
+  const [data, binary] = [mapAt(object, 'data'), mapAt(object, 'binaryData')]
+  let size = 0
+  for (const key in data) {
+    errors.push(...checked(`data[${key}]`, key, isConfigMapKey))
+    if (Object.hasOwn(binary, key)) errors.push(invalid(`data[${key}]`, key, 'duplicate of key present in binaryData'))
+    size += utf8Length(data[key]!)
+  }
+  for (const key in binary) {
+    errors.push(...checked(`binaryData[${key}]`, key, isConfigMapKey))
+    size += decodedLength(binary[key]!)
+  }
+  if (size > MAX_DATA_SIZE) errors.push(tooLong('[]', MAX_DATA_SIZE))
+  return errors
+}
+
+/** Bytes that are `null` are none. */
+export function emptyForNull(object: KubeObject, name: string): void {
+  const map = object[name] as Record<string, string | null> | null | undefined
+  if (map == null) return
+  for (const key in map) if (map[key] === null) setOwn(map, key, '')
+}
+
+/** How many bytes a base64 text holds. */
+export function decodedLength(base64: string): number {
+  const padding = base64.endsWith('==') ? 2 : base64.endsWith('=') ? 1 : 0
+  return (base64.length / 4) * 3 - padding
+}
+
+/**
+ * Once `immutable` is set, it and the data stay.
+ *
+ * @param fields those that hold data; `true` where the request gives an empty one, which is another than none
+ */
+export function immutableData(
+  object: KubeObject,
+  current: KubeObject,
+  fields: Readonly<Record<string, boolean>>,
+): FieldError[] {
+  if (!isTrueAt(current, 'immutable')) return []
+  const errors = isTrueAt(object, 'immutable') ? [] : [forbidden('immutable', IMMUTABLE_WHEN_SET)]
+  for (const [name, isEmptied] of Object.entries(fields)) {
+    if (isEmptied || !semanticEqual(mapAt(object, name), mapAt(current, name))) {
+      errors.push(forbidden(name, IMMUTABLE_WHEN_SET))
+    }
+  }
+  return errors
+}

@@ -1,0 +1,29 @@
+import { fieldsAt, isSet, listAt, mapAt, type Fields } from '../../resources/fields.ts'
+import { Quantity } from '../../../lib/go/quantity.ts'
+
+/** Quality of service of a pod, by what it and its containers request (`pkg/apis/core/helper/qos: ComputePodQOS`). */
+export function qosClass(spec: Fields): 'BestEffort' | 'Burstable' | 'Guaranteed' {
+  const own = fieldsAt(spec, 'resources')
+  if (isSet(own, 'requests') || isSet(own, 'limits')) return common([own])
+  const containers = [...listAt(spec, 'initContainers'), ...listAt(spec, 'containers')]
+  return common(containers.map((container) => fieldsAt(container, 'resources')))
+}
+
+/** The class that all amounts have. */
+function common(owners: readonly (Fields | undefined)[]): ReturnType<typeof qosClass> {
+  let found: ReturnType<typeof qosClass> | undefined
+  for (const resources of owners) {
+    for (const name of ['cpu', 'memory']) {
+      const one = classOf(resources, name)
+      if (one !== (found ??= one)) return 'Burstable'
+    }
+  }
+  return found ?? 'BestEffort'
+}
+
+function classOf(resources: Fields | undefined, name: string): ReturnType<typeof qosClass> {
+  const request = Quantity.parse(mapAt(resources, 'requests')[name] ?? '0').nano
+  const limit = Quantity.parse(mapAt(resources, 'limits')[name] ?? '0').nano
+  if (request !== limit) return 'Burstable'
+  return request === 0n ? 'BestEffort' : 'Guaranteed'
+}

@@ -1,0 +1,120 @@
+import type { KubeObject } from '@freshread/core'
+import { Quantity } from '../../../lib/go/quantity.ts'
+import { fieldsAt, int64At, isSet, listAt, mapAt, stringAt, stringsAt, type Fields } from '../../resources/fields.ts'
+import type { QuotaEvaluator, QuotaUsage } from '../../resources/strategy.ts'
+import { isExtendedResource, isHugePages, isNativeResource } from '../validation/resource-names.ts'
+import { specOf } from '../common.ts'
+import { podTotal } from './pod-total.ts'
+import { qosClass } from './pod-qos.ts'
+import { ONE, valueInScope } from '../quota.ts'
+
+/** Devices of a class that are asked for as a resource. */
+const DEVICE_CLASS = 'requests.deviceclass.resource.kubernetes.io/'
+const COMPUTE = ['cpu', 'memory', 'ephemeral-storage']
+/** What every container must say when there is a quota on it. */
+const CONSTRAINED = ['cpu', 'limits.cpu', 'limits.memory', 'memory', 'requests.cpu', 'requests.memory']
+
+/** How quotas see pods (`pkg/quota/v1/evaluator/core/pods.go`). */
+export const podQuota: QuotaEvaluator = {
+  usage: (pod, now) => (isOver(pod, now) ? {} : computeUsage(totalOf(pod, 'requests'), totalOf(pod, 'limits'))),
+  limits: (name) =>
+    name === 'pods' ||
+    /^((requests|limits)\.)?(cpu|memory|ephemeral-storage)$/.test(name) ||
+    /^(requests\.)?hugepages-/.test(name) ||
+    (name.startsWith('requests.') && (!isNativeResource(name) || name.startsWith(DEVICE_CLASS))),
+  changes: (object, current, subresource) =>
+    subresource === 'resize' ||
+    (subresource === '' && isTerminating(specOf(object)) !== isTerminating(specOf(current))),
+  inScope: (object, scope) => podInScope(specOf(object), scope),
+  missing: missingOfContainers,
+}
+
+/** Whether a pod has ended, or should have long since: its node may be lost. */
+function isOver({ metadata, status }: KubeObject, now: number): boolean {
+  if (['Failed', 'Succeeded'].includes(stringAt(status as Fields | undefined, 'phase'))) return true
+  const { deletionTimestamp, deletionGracePeriodSeconds } = metadata
+  if (deletionTimestamp == null || deletionGracePeriodSeconds === undefined) return false
+  return now > Date.parse(deletionTimestamp) + Number(deletionGracePeriodSeconds) * 1000
+}
+
+/** Requests or limits of a pod with its overhead, which adds to limits that there are. */
+function totalOf(pod: KubeObject, kind: 'requests' | 'limits'): Readonly<Record<string, string>> {
+  const spec = specOf(pod)
+  const total = { ...podTotal(spec, kind) }
+  for (const [name, amount] of Object.entries(mapAt(spec, 'overhead'))) {
+    if (total[name] === undefined && kind === 'limits') continue
+    total[name] = Quantity.parse(total[name] ?? '0')
+      .add(Quantity.parse(amount))
+      .toString()
+  }
+  return total
+}
+
+const isTerminating = (spec: Fields): boolean => (int64At(spec, 'activeDeadlineSeconds') ?? -1) >= 0
+
+function computeUsage(
+  requests: Readonly<Record<string, string>>,
+  limits: Readonly<Record<string, string>>,
+): QuotaUsage {
+  const usage: Record<string, Quantity> = { pods: ONE }
+  for (const [name, amount] of Object.entries(requests)) {
+    const value = Quantity.parse(amount)
+    if (COMPUTE.includes(name) || isHugePages(name)) usage[name] = value
+    if (COMPUTE.includes(name) || isHugePages(name) || isExtendedResource(name)) usage[`requests.${name}`] = value
+  }
+  for (const name of COMPUTE) if (limits[name] !== undefined) usage[`limits.${name}`] = Quantity.parse(limits[name])
+  return usage
+}
+
+function podInScope(spec: Fields, scope: Fields): boolean {
+  switch (scope['scopeName']) {
+    case 'Terminating':
+      return isTerminating(spec)
+    case 'NotTerminating':
+      return !isTerminating(spec)
+    case 'BestEffort':
+      return qosClass(spec) === 'BestEffort'
+    case 'NotBestEffort':
+      return qosClass(spec) !== 'BestEffort'
+    case 'PriorityClass':
+      return valueInScope([stringAt(spec, 'priorityClassName')], scope)
+    case 'CrossNamespacePodAffinity':
+      return crossesNamespaces(spec)
+    default:
+      return false
+  }
+}
+
+function crossesNamespaces(spec: Fields): boolean {
+  const affinity = fieldsAt(spec, 'affinity')
+  return ['podAffinity', 'podAntiAffinity'].some((name) => {
+    const terms = fieldsAt(affinity, name)
+    const all = [
+      ...listAt(terms, 'requiredDuringSchedulingIgnoredDuringExecution'),
+      ...listAt(terms, 'preferredDuringSchedulingIgnoredDuringExecution').map(
+        (term) => fieldsAt(term, 'podAffinityTerm') ?? {},
+      ),
+    ]
+    return all.some((term) => stringsAt(term, 'namespaces').length > 0 || isSet(term, 'namespaceSelector'))
+  })
+}
+
+/** What containers leave out though there is a quota on it. */
+function missingOfContainers(object: KubeObject, hard: readonly string[]): string | undefined {
+  const spec = specOf(object)
+  if (isSet(spec, 'resources')) return undefined
+  const missing = new Map<string, Set<string>>()
+  for (const container of [...listAt(spec, 'containers'), ...listAt(spec, 'initContainers')]) {
+    const resources = fieldsAt(container, 'resources')
+    const said = computeUsage(mapAt(resources, 'requests'), mapAt(resources, 'limits'))
+    for (const name of CONSTRAINED) {
+      if (!hard.includes(name) || said[name] !== undefined) continue
+      missing.set(name, (missing.get(name) ?? new Set()).add(stringAt(container, 'name')))
+    }
+  }
+  if (missing.size === 0) return undefined
+  const parts = [...missing]
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .map(([name, containers]) => `${name} for: ${[...containers].sort().join(',')}`)
+  return `must specify ${parts.join('; ')}`
+}

@@ -1,0 +1,18 @@
+import { fieldsAt, listAt, mapAt, type Fields } from '../../resources/fields.ts'
+import { containerRequests } from '../validation/pod-resources.ts'
+
+/** Requests or limits of a whole pod, without its overhead (`component-helpers: resource: PodRequests, PodLimits`). */
+export function podTotal(spec: Fields, kind: 'requests' | 'limits'): Readonly<Record<string, string>> {
+  const view = kind === 'requests' ? spec : withLimitsAsRequests(spec)
+  const sums = Object.entries(containerRequests(view)).map(([name, amount]) => [name, amount.toString()])
+  return { ...Object.fromEntries(sums), ...mapAt(fieldsAt(spec, 'resources'), kind) }
+}
+
+function withLimitsAsRequests(spec: Fields): Fields {
+  const turned = (list: string): Fields[] =>
+    listAt(spec, list).map((container) => ({
+      ...container,
+      resources: { requests: mapAt(fieldsAt(container, 'resources'), 'limits') },
+    }))
+  return { containers: turned('containers'), initContainers: turned('initContainers') }
+}

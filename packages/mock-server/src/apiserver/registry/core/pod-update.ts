@@ -1,0 +1,166 @@
+import type { KubeObject } from '@freshread/core'
+import { forbidden, invalid, required, type FieldError } from '@freshread/core/apiserver'
+import { internalDiff } from '../../../lib/go/internal-diff.ts'
+import { internalValue } from '../../../lib/go/internal-value.ts'
+import {
+  assign,
+  fieldsAt,
+  int64At,
+  isSet,
+  listAt,
+  mapAt,
+  semanticEqual,
+  stringAt,
+  type Fields,
+} from '../../resources/fields.ts'
+import { imageWithoutBlanks } from '../validation/containers.ts'
+import { annotationsOf } from '../validation/labels.ts'
+import { inclusiveRange } from '../validation/names.ts'
+import { validateTolerations } from '../validation/scheduling.ts'
+import { specOf } from '../common.ts'
+
+const UPDATABLE = [
+  '`spec.containers[*].image`',
+  '`spec.initContainers[*].image`',
+  '`spec.activeDeadlineSeconds`',
+  '`spec.tolerations` (only additions to existing tolerations)',
+  '`spec.terminationGracePeriodSeconds` (allow it to be set to 1 if it was previously negative)',
+].join(',')
+const MAX_INT32 = 2 ** 31 - 1
+
+/** Only a few fields of a pod's spec can change (`ValidatePodUpdate`). */
+export function validateSpecUpdate(spec: Fields, before: Fields): FieldError[] {
+  const errors: FieldError[] = []
+  for (const list of ['containers', 'initContainers']) {
+    const containers = listAt(spec, list)
+    if (containers.length !== listAt(before, list).length) {
+      return [...errors, forbidden(`spec.${list}`, 'pod updates may not add or remove containers')]
+    }
+    containers.forEach((container, i) => {
+      if (stringAt(container, 'image') === '') errors.push(required(`spec.${list}[${i}].image`, ''))
+      errors.push(...imageWithoutBlanks(`spec.${list}[${i}]`, container))
+    })
+  }
+  const deadline = int64At(spec, 'activeDeadlineSeconds')
+  const oldDeadline = int64At(before, 'activeDeadlineSeconds')
+  const at = 'spec.activeDeadlineSeconds'
+  if (deadline !== undefined) {
+    if (deadline < 0 || deadline > MAX_INT32) return [...errors, invalid(at, deadline, inclusiveRange(0, MAX_INT32))]
+    if (oldDeadline !== undefined && oldDeadline < deadline) {
+      return [...errors, invalid(at, deadline, 'must be less than or equal to previous value')]
+    }
+  } else if (oldDeadline !== undefined) {
+    errors.push(invalid(at, null, 'must not update from a positive integer to nil value'))
+  }
+  errors.push(...onlyAddedTolerations(listAt(spec, 'tolerations'), listAt(before, 'tolerations')))
+  errors.push(...onlyDeletedGates(listAt(spec, 'schedulingGates'), listAt(before, 'schedulingGates')))
+  if (listAt(before, 'schedulingGates').length > 0) errors.push(...onlyFewerNodes(spec, before))
+  const munged = withoutUpdatable(spec, before)
+  if (!semanticEqual(munged, before)) {
+    const difference = internalDiff('core.PodSpec', before, munged)
+    errors.push(forbidden('spec', `pod updates may not change fields other than ${UPDATABLE}\n${difference}`))
+  }
+  return errors
+}
+
+/** The spec with what may change put back. */
+function withoutUpdatable(spec: Fields, before: Fields): Fields {
+  const munged = { ...spec }
+  for (const list of ['containers', 'initContainers']) {
+    if (!isSet(spec, list)) continue
+    const old = listAt(before, list)
+    munged[list] = listAt(spec, list).map((container, i) => ({ ...container, image: old[i]?.['image'] }))
+  }
+  for (const name of ['activeDeadlineSeconds', 'schedulingGates', 'tolerations']) assign(munged, name, before[name])
+  const grace = int64At(before, 'terminationGracePeriodSeconds')
+  if (grace !== undefined && grace < 0 && spec['terminationGracePeriodSeconds'] === 1)
+    munged['terminationGracePeriodSeconds'] = grace
+  if (listAt(before, 'schedulingGates').length > 0) {
+    assign(munged, 'nodeSelector', before['nodeSelector'])
+    assign(munged, 'affinity', withNodeAffinity(fieldsAt(spec, 'affinity'), fieldsAt(before, 'affinity')))
+  }
+  return munged
+}
+
+/** The affinity with that for nodes put back. */
+function withNodeAffinity(affinity: Fields | undefined, before: Fields | undefined): Fields | undefined {
+  const [nodes, old] = [affinity?.['nodeAffinity'], before?.['nodeAffinity']]
+  if (semanticEqual(nodes, old)) return affinity
+  const { nodeAffinity: _nodes, ...others } = affinity ?? {}
+  if (before === undefined && !isSet(others, 'podAffinity') && !isSet(others, 'podAntiAffinity')) return undefined
+  return { ...others, ...(isSet(before, 'nodeAffinity') && { nodeAffinity: old }) }
+}
+
+/** A pod that waits at its gates may ask more of its node, and not less. */
+function onlyFewerNodes(spec: Fields, before: Fields): FieldError[] {
+  const errors: FieldError[] = []
+  const [wanted, old] = [mapAt(spec, 'nodeSelector'), mapAt(before, 'nodeSelector')]
+  if (Object.entries(old).some(([key, value]) => wanted[key] !== value)) {
+    const text = 'only additions to spec.nodeSelector are allowed (no mutations or deletions)'
+    errors.push(invalid('spec.nodeSelector', internalValue('map[string]string', spec['nodeSelector']), text))
+  }
+  const path = 'spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms'
+  const [terms, oldTerms] = [nodeTerms(spec), nodeTerms(before)]
+  if (oldTerms.length > 0 && terms.length !== oldTerms.length) {
+    const text = 'no additions/deletions to non-empty NodeSelectorTerms list are allowed'
+    const shown = terms.length === 0 ? null : internalValue('[]core.NodeSelectorTerm', terms)
+    return [...errors, invalid(path, shown, text)]
+  }
+  for (const [i, oldTerm] of oldTerms.entries()) {
+    if (onlyAdds(terms[i]!, oldTerm)) continue
+    const text = 'only additions are allowed (no mutations or deletions)'
+    errors.push(invalid(`${path}[${i}]`, internalValue('core.NodeSelectorTerm', terms[i]), text))
+  }
+  return errors
+}
+
+function nodeTerms(spec: Fields): readonly Fields[] {
+  const nodes = fieldsAt(fieldsAt(spec, 'affinity'), 'nodeAffinity')
+  return listAt(fieldsAt(nodes, 'requiredDuringSchedulingIgnoredDuringExecution'), 'nodeSelectorTerms')
+}
+
+function onlyAdds(term: Fields, before: Fields): boolean {
+  const lists = ['matchExpressions', 'matchFields'] as const
+  // A term without anything matches no node: whatever is added matches more.
+  if (lists.every((name) => listAt(before, name).length === 0)) {
+    return lists.every((name) => listAt(term, name).length === 0)
+  }
+  return lists.every((name) => {
+    const old = listAt(before, name)
+    return semanticEqual(listAt(term, name).slice(0, old.length), old)
+  })
+}
+
+function onlyAddedTolerations(tolerations: readonly Fields[], before: readonly Fields[]): FieldError[] {
+  const same = (a: Fields, b: Fields): boolean =>
+    semanticEqual({ ...a, tolerationSeconds: null }, { ...b, tolerationSeconds: null })
+  if (!before.every((old) => tolerations.some((toleration) => same(old, toleration)))) {
+    return [forbidden('spec.tolerations', 'existing toleration can not be modified except its tolerationSeconds')]
+  }
+  return validateTolerations('spec.tolerations', tolerations)
+}
+
+function onlyDeletedGates(gates: readonly Fields[], before: readonly Fields[]): FieldError[] {
+  const old = new Set(before.map((gate) => gate['name']))
+  return gates.flatMap((gate, i) => {
+    const text = `only deletion is allowed, but found new scheduling gate '${stringAt(gate, 'name')}'`
+    if (old.has(gate['name'])) return []
+    old.add(gate['name'])
+    return [forbidden(`spec.schedulingGates[${i}].name`, text)]
+  })
+}
+
+/** Ephemeral containers can be added, and never change or go (`ValidatePodEphemeralContainersUpdate`). */
+export function validateEphemeralUpdate(object: KubeObject, current: KubeObject): FieldError[] {
+  if (annotationsOf(current)['kubernetes.io/config.mirror'] !== undefined) {
+    return [forbidden('[]', 'static pods do not support ephemeral containers')]
+  }
+  const now = new Map(listAt(specOf(object), 'ephemeralContainers').map((container) => [container['name'], container]))
+  return listAt(specOf(current), 'ephemeralContainers').flatMap((old) => {
+    const same = now.get(old['name'])
+    if (same !== undefined && semanticEqual(same, old)) return []
+    const what = same === undefined ? 'removed\n' : `changed\n${internalDiff('core.EphemeralContainer', old, same)}`
+    const text = `existing ephemeral containers "${stringAt(old, 'name')}" may not be ${what}`
+    return [forbidden('spec.ephemeralContainers', text)]
+  })
+}

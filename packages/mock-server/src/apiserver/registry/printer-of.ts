@@ -1,0 +1,45 @@
+import type { TableColumn, TablePrinter } from '../resources/resource.ts'
+import { createdAt, type CellMaker } from './tables/cell-parts.ts'
+import { since } from './tables/human-duration.ts'
+import { View } from './tables/view.ts'
+import type { KindTable } from './kind.ts'
+
+const defaultColumns: readonly TableColumn[] = [
+  { name: 'Name', type: 'string', format: 'name', priority: 0 },
+  { name: 'Age', type: 'string', format: '', priority: 0 },
+]
+
+/** How a built-in kind is shown as a Table: its own columns and cells, or name and age. */
+export function printerOf(
+  table: KindTable | undefined,
+  columns: readonly TableColumn[] = defaultColumns,
+): TablePrinter {
+  if (table === undefined) {
+    return { columns, cells: defaultCells(columns), emptyRowsAreNull: columns.at(-1)?.name === 'Created At' }
+  }
+  const { cells, conditions, forList, ...rest } = table
+  const shown =
+    (maker: CellMaker): TablePrinter['cells'] =>
+    (object, now) =>
+      maker(new View(object), now)
+  return {
+    ...rest,
+    columns,
+    cells: shown(cells),
+    ...(conditions !== undefined && { conditions: (object) => conditions(new View(object)) }),
+    ...(forList !== undefined && { forList: (objects) => shown(forList(objects)) }),
+  }
+}
+
+/** Cells of kinds that have nothing more to show than their name and when they were made. */
+function defaultCells(columns: readonly TableColumn[]): TablePrinter['cells'] {
+  const shows = columns.map(({ name }) => name)
+  return (object, now) => {
+    const view = new View(object)
+    const made = view.at('metadata', 'creationTimestamp')
+    return shows.map((name) => {
+      if (name === 'Age') return since(made, now)
+      return name === 'Created At' ? createdAt(view) : view.at('metadata', 'name').string()
+    })
+  }
+}

@@ -1,0 +1,95 @@
+import type { KubeObject } from '@freshread/core'
+import { forbidden, type FieldError } from '@freshread/core/apiserver'
+import { fieldsAt, isTrueAt, listAt, semanticEqual, stringAt, stringsAt, type Fields } from '../../resources/fields.ts'
+import type { StrategyContext } from '../../resources/strategy.ts'
+import { deviceId } from './claim-status.ts'
+import { isMain, specOf, statusOf } from '../common.ts'
+
+/*
+ * What users may do with claims beyond what roles say of their requests (`pkg/registry/resource/utils.go`).
+ */
+
+const ADMIN_LABEL = 'resource.kubernetes.io/admin-access'
+const NODE_NAME = 'authentication.kubernetes.io/node-name'
+
+/** Errors of a claim that its user may not write. */
+export async function confirmClaim(
+  claim: KubeObject,
+  current: KubeObject | undefined,
+  context: StrategyContext,
+): Promise<FieldError[]> {
+  if (current === undefined) return confirmRequests(specOf(claim), context)
+  if (isMain(context)) return []
+  const [status, before] = [statusOf(claim), statusOf(current)]
+  const isAdmin = (result: Fields): boolean => isTrueAt(result, 'adminAccess')
+  const results = resultsOf(status)
+  const given = resultsOf(before).some(isAdmin) ? -1 : results.findIndex(isAdmin)
+  return [
+    ...(await confirmAdmin(`status.allocation.devices.results[${given}]`, given, context)),
+    ...(await confirmBinding(status, before, context)),
+    ...(fieldsAt(status, 'allocation') === undefined ? [] : await confirmDrivers(status, before, context)),
+  ]
+}
+
+/** Errors of what a claim asks for, or a template; both are told alike. */
+export function confirmRequests(spec: Fields, context: StrategyContext): Promise<FieldError[]> {
+  const requests = listAt(fieldsAt(spec, 'devices'), 'requests')
+  const wanted = requests.findIndex((request) => isTrueAt(fieldsAt(request, 'exactly'), 'adminAccess'))
+  return confirmAdmin(`spec.devices.requests[${wanted}]`, wanted, context)
+}
+
+function resultsOf(status: Fields): readonly Fields[] {
+  return listAt(fieldsAt(fieldsAt(status, 'allocation'), 'devices'), 'results')
+}
+
+/** Devices that others use are only for namespaces that say so. */
+async function confirmAdmin(path: string, index: number, context: StrategyContext): Promise<FieldError[]> {
+  if (index < 0) return []
+  const namespace = await context.lookup('', 'namespaces', '', context.namespace)
+  if (namespace?.metadata.labels?.[ADMIN_LABEL] === 'true') return []
+  const text = `admin access to devices requires the \`${ADMIN_LABEL}: true\` label on the containing namespace`
+  return [forbidden(`${path}.adminAccess`, text)]
+}
+
+async function confirmBinding(status: Fields, before: Fields, context: StrategyContext): Promise<FieldError[]> {
+  if (['allocation', 'reservedFor'].every((name) => semanticEqual(status[name], before[name]))) return []
+  const refusal = await context.refusal({ subresource: 'binding' })
+  if (refusal === undefined) return []
+  const needed = `resource="resourceclaims/binding", verb="${context.verb}"`
+  const text = `changing status.allocation or status.reservedFor requires ${needed} permission: ${refusal}`
+  return [forbidden('status.allocation', text)]
+}
+
+/** Each driver tells of its own devices, those on the node of the allocation or any. */
+async function confirmDrivers(status: Fields, before: Fields, context: StrategyContext): Promise<FieldError[]> {
+  const [mine, theirs] = [status, before].map(
+    (of) => new Map(listAt(of, 'devices').map((device) => [deviceId(device), device])),
+  ) as [Map<string, Fields>, Map<string, Fields>]
+  const changed = [...mine, ...theirs].filter(([id]) => !semanticEqual(mine.get(id), theirs.get(id)))
+  const drivers = new Set(changed.map(([, device]) => stringAt(device, 'driver')))
+  const prefixes = [...(isOnNode(status, context) ? ['associated-node:'] : []), 'arbitrary-node:']
+  const errors: FieldError[] = []
+  for (const name of [...drivers].sort()) {
+    const refusals = await Promise.all(
+      prefixes.map((verbPrefix) =>
+        context.refusal({ verbPrefix, subresource: 'driver', namespace: context.namespace, name }),
+      ),
+    )
+    if (refusals.includes(undefined)) continue
+    const needed = `resource="resourceclaims/driver", verb="[${prefixes.map((prefix) => prefix + context.verb).join(' ')}]"`
+    errors.push(forbidden('status.devices', `changing status.devices requires ${needed} permission: ${refusals[0]}`))
+  }
+  return errors
+}
+
+/** Whether the user is a service account on the one node that the allocation is for. */
+function isOnNode(status: Fields, { user }: StrategyContext): boolean {
+  const terms = listAt(fieldsAt(fieldsAt(status, 'allocation'), 'nodeSelector'), 'nodeSelectorTerms')
+  const fields = listAt(terms[0], 'matchFields')
+  if (terms.length !== 1 || listAt(terms[0], 'matchExpressions').length > 0 || fields.length !== 1) return false
+  const [nodes, own] = [stringsAt(fields[0], 'values'), user.extra?.[NODE_NAME] ?? []]
+  if (stringAt(fields[0], 'key') !== 'metadata.name' || stringAt(fields[0], 'operator') !== 'In') return false
+  return (
+    user.username.startsWith('system:serviceaccount:') && nodes.length === 1 && own.length === 1 && nodes[0] === own[0]
+  )
+}

@@ -1,0 +1,280 @@
+import {
+  duplicate,
+  invalid,
+  isLabelValue,
+  notSupported,
+  required,
+  stringifyJSON,
+  tooLong,
+  tooMany,
+  utf8Length,
+  type FieldError,
+} from '@freshread/core/apiserver'
+import { validateSelectorExpression } from '../../admission/expressions/device-selector.ts'
+import { fieldsAt, int64At, isSet, listAt, stringAt, stringsAt, type Fields } from '../../resources/fields.ts'
+import { checked, declaredForm, isCIdentifier, isDNSLabel, isDNSSubdomain, qualifiedName } from '../validation/names.ts'
+import { OrderedErrors } from '../validation/ordered-errors.ts'
+import { declaredDriverName, validateDriverName } from '../validation/volume-sources.ts'
+import { repetitions } from '../validation/repetitions.ts'
+
+/*
+ * What claims ask of devices, and classes say of them (`pkg/apis/resource/validation`).
+ */
+
+/** Requests, constraints, configurations, selectors: so many of each. */
+const MAX_ITEMS = 32
+const MAX_ALTERNATIVES = 8
+const MAX_EXPRESSION = 10 * 1024
+const MAX_PARAMETERS = 10 * 1024
+const MAX_BINDING_CONDITIONS = 4
+const MODES = ['All', 'ExactCount']
+const EFFECTS = ['NoExecute', 'NoSchedule', 'None']
+const REFERENCE =
+  "must be the name of a request in the claim or the name of a request and a subrequest separated by '/'"
+
+type Validate = (path: string, item: Fields, errors: OrderedErrors) => void
+
+/** Checks the items of a list, unless it has too many. */
+export function validateItems(
+  path: string,
+  items: readonly Fields[],
+  most: number,
+  errors: OrderedErrors,
+  validate: Validate,
+): void {
+  if (items.length > most) errors.declared(tooMany(path, items.length, most))
+  else items.forEach((item, i) => validate(`${path}[${i}]`, item, errors))
+}
+
+/** The same where no two may have one key. */
+export function validateSet(
+  path: string,
+  items: readonly Fields[],
+  most: number,
+  key: string,
+  errors: OrderedErrors,
+  validate: Validate,
+): void {
+  if (items.length <= most) {
+    const keys = items.map((item) => stringAt(item, key))
+    const repeated = repetitions(keys)
+    items.forEach((item, i) => {
+      if (repeated.has(i)) errors.declared(duplicate(`${path}[${i}]`, item))
+    })
+  }
+  validateItems(path, items, most, errors, validate)
+}
+
+/** The devices that a claim is for. */
+export function validateDeviceClaim(path: string, devices: Fields | undefined): FieldError[] {
+  const errors = new OrderedErrors()
+  const requests = listAt(devices, 'requests')
+  const names = namesOfRequests(devices)
+  validateSet(`${path}.requests`, requests, MAX_ITEMS, 'name', errors, validateRequest)
+  validateItems(`${path}.constraints`, listAt(devices, 'constraints'), MAX_ITEMS, errors, (at, constraint) => {
+    validateReferences(`${at}.requests`, stringsAt(constraint, 'requests'), names, errors)
+    const attribute = ['matchAttribute', 'distinctAttribute'].find((name) => isSet(constraint, name))
+    if (attribute !== undefined) {
+      errors.declared(...validateAttributeName(`${at}.${attribute}`, stringAt(constraint, attribute)))
+    } else {
+      const text = 'exactly one of "matchAttribute" or "distinctAttribute" is required, but multiple fields are set'
+      errors.add(required(at, text))
+    }
+  })
+  const configs = listAt(devices, 'config')
+  configs.forEach((config, i) =>
+    validateReferences(`${path}.config[${i}].requests`, stringsAt(config, 'requests'), names, errors),
+  )
+  validateDeviceConfigs(`${path}.config`, configs, errors)
+  return errors.all
+}
+
+/** How the requests of a claim are referred to, and the alternatives that they name. */
+export function namesOfRequests(devices: Fields | undefined): ReadonlySet<string> {
+  return new Set(
+    listAt(devices, 'requests').flatMap((request) => {
+      const name = stringAt(request, 'name')
+      return [name, ...listAt(request, 'firstAvailable').map((each) => `${name}/${stringAt(each, 'name')}`)]
+    }),
+  )
+}
+
+function validateRequest(path: string, request: Fields, errors: OrderedErrors): void {
+  errors.add(...checked(`${path}.name`, stringAt(request, 'name'), isDNSLabel))
+  const exactly = fieldsAt(request, 'exactly')
+  const alternatives = listAt(request, 'firstAvailable')
+  const one = 'exactly one of `exactly` or `firstAvailable` is required'
+  if (exactly === undefined && alternatives.length === 0) errors.add(required(path, one))
+  else if (exactly !== undefined && alternatives.length > 0) {
+    errors.add(invalid(path, null, `${one}, but multiple fields are set`))
+    // What is declared of the alternatives is asked all the same.
+    alternatives.forEach((each, i) => errors.declared(...declaredOfWanted(`${path}.firstAvailable[${i}]`, each)))
+  } else if (exactly !== undefined) validateWanted(`${path}.exactly`, exactly, errors)
+  else {
+    validateSet(`${path}.firstAvailable`, alternatives, MAX_ALTERNATIVES, 'name', errors, (at, alternative) => {
+      errors.add(...checked(`${at}.name`, stringAt(alternative, 'name'), isDNSLabel))
+      validateWanted(at, alternative, errors)
+    })
+  }
+}
+
+function declaredOfWanted(path: string, wanted: Fields): FieldError[] {
+  const [name, mode] = [stringAt(wanted, 'deviceClassName'), stringAt(wanted, 'allocationMode')]
+  const at = `${path}.deviceClassName`
+  return [
+    ...(name === '' ? [required(at, '')] : declaredForm(at, name, isDNSSubdomain)),
+    ...(MODES.includes(mode) ? [] : [notSupported(`${path}.allocationMode`, mode, MODES)]),
+  ]
+}
+
+function validateWanted(path: string, wanted: Fields, errors: OrderedErrors): void {
+  errors.declared(...declaredOfWanted(path, wanted))
+  validateDeviceSelectors(`${path}.selectors`, listAt(wanted, 'selectors'), errors)
+  const mode = stringAt(wanted, 'allocationMode')
+  const count = int64At(wanted, 'count') ?? 0
+  if (mode === 'All' && count !== 0) {
+    errors.add(invalid(`${path}.count`, count, "must not be specified when allocationMode is 'All'"))
+  } else if (mode === 'ExactCount' && count <= 0) {
+    errors.add(invalid(`${path}.count`, count, 'must be greater than zero'))
+  }
+  listAt(wanted, 'tolerations').forEach((each, i) => validateToleration(`${path}.tolerations[${i}]`, each, errors))
+}
+
+/** A taint that a request puts up with. */
+export function validateToleration(path: string, toleration: Fields, errors: OrderedErrors): void {
+  const [key, operator, value, effect] = ['key', 'operator', 'value', 'effect'].map((name) =>
+    stringAt(toleration, name),
+  )
+  if (key !== '') errors.declared(...qualifiedName(`${path}.key`, key!))
+  if (operator === 'Exists') {
+    if (value !== '') errors.add(invalid(`${path}.value`, value, 'must be empty for operator `Exists`'))
+  } else if (operator === 'Equal') errors.add(...checked(`${path}.value`, value!, isLabelValue))
+  else errors.declared(notSupported(`${path}.operator`, operator, ['Equal', 'Exists']))
+  if (effect !== '') errors.declared(...validateEffect(`${path}.effect`, effect!))
+}
+
+/** A taint of devices, which has other effects than one of nodes. */
+export function validateDeviceTaint(path: string, taint: Fields | undefined, errors: OrderedErrors): void {
+  errors.add(
+    ...qualifiedName(`${path}.key`, stringAt(taint, 'key')),
+    ...checked(`${path}.value`, stringAt(taint, 'value'), isLabelValue),
+  )
+  errors.declared(...validateEffect(`${path}.effect`, stringAt(taint, 'effect')))
+}
+
+function validateEffect(path: string, effect: string): FieldError[] {
+  if (effect === '') return [required(path, '')]
+  return EFFECTS.includes(effect) ? [] : [notSupported(path, effect, EFFECTS)]
+}
+
+/** What is said of some of a claim's requests. */
+export function validateReferences(
+  path: string,
+  references: readonly string[],
+  names: ReadonlySet<string>,
+  errors: OrderedErrors,
+): void {
+  const repeated = repetitions(references)
+  references.forEach((reference, i) => {
+    const at = `${path}[${i}]`
+    validateReference(at, reference, names, errors)
+    if (repeated.has(i)) errors.declared(duplicate(at, reference))
+  })
+}
+
+/** The name of one of a claim's requests. */
+export function validateReference(
+  path: string,
+  reference: string,
+  names: ReadonlySet<string>,
+  errors: OrderedErrors,
+): void {
+  const segments = reference.split('/')
+  if (segments.length <= 2) errors.add(...segments.flatMap((segment) => checked(path, segment, isDNSLabel)))
+  if (!names.has(reference)) errors.add(invalid(path, reference, REFERENCE))
+}
+
+/** Conditions that a device must have, or must not, before pods are bound to their node. */
+export function validateBindingConditions(path: string, of: Fields, errors: OrderedErrors): void {
+  const lists = ['bindingConditions', 'bindingFailureConditions'].map((name) => stringsAt(of, name))
+  const paths = [`${path}.bindingConditions`, `${path}.bindingFailureConditions`]
+  lists.forEach((list, i) => {
+    if (list.length > MAX_BINDING_CONDITIONS) {
+      errors.declared(tooMany(paths[i]!, list.length, MAX_BINDING_CONDITIONS))
+    } else errors.add(...list.flatMap((name, at) => qualifiedName(`${paths[i]}[${at}]`, name)))
+  })
+  const [conditions, failures] = lists as [readonly string[], readonly string[]]
+  lists.forEach((list, i) => {
+    const repeated = repetitions(list)
+    list.forEach((name, at) => {
+      if (repeated.has(at)) errors.add(duplicate(`${paths[i]}[${at}]`, name))
+      if (i === 0 || !conditions.includes(name)) return
+      errors.add(
+        invalid(`${paths[i]}[${at}]`, name, 'bindingFailureConditions must not overlap with bindingConditions'),
+      )
+    })
+  })
+  if ((conditions.length === 0) === (failures.length === 0)) return
+  const [missing, given] = conditions.length === 0 ? [0, 1] : [1, 0]
+  const [needed, used] = [missing, given].map((i) => ['bindingConditions', 'bindingFailureConditions'][i])
+  errors.add(invalid(paths[missing]!, null, `${needed} are required to use ${used}`))
+}
+
+/** Expressions that choose devices. */
+export function validateDeviceSelectors(path: string, selectors: readonly Fields[], errors: OrderedErrors): void {
+  validateItems(path, selectors, MAX_ITEMS, errors, (at, selector) => {
+    const cel = fieldsAt(selector, 'cel')
+    if (cel === undefined) errors.add(required(`${at}.cel`, ''))
+    else if (utf8Length(stringAt(cel, 'expression')) > MAX_EXPRESSION) {
+      errors.add(tooLong(`${at}.cel.expression`, MAX_EXPRESSION))
+    } else errors.add(...validateSelectorExpression(`${at}.cel.expression`, stringAt(cel, 'expression')))
+  })
+}
+
+/** What drivers are told of devices. */
+export function validateDeviceConfigs(path: string, configs: readonly Fields[], errors: OrderedErrors): void {
+  validateItems(path, configs, MAX_ITEMS, errors, (at, config) => validateDeviceConfiguration(at, config, errors))
+}
+
+export function validateDeviceConfiguration(path: string, config: Fields, errors: OrderedErrors): void {
+  const opaque = fieldsAt(config, 'opaque')
+  if (opaque === undefined) return errors.add(required(`${path}.opaque`, ''))
+  errors.declared(...declaredDriverName(`${path}.opaque.driver`, stringAt(opaque, 'driver')))
+  errors.add(...validateParameters(`${path}.opaque.parameters`, opaque['parameters']))
+}
+
+/** An object whose fields only a driver knows. */
+export function validateParameters(path: string, parameters: unknown): FieldError[] {
+  if (parameters === undefined || parameters === null) return [required(path, '')]
+  if (utf8Length(stringifyJSON(parameters)) > MAX_PARAMETERS) return [tooLong(path, MAX_PARAMETERS)]
+  if (typeof parameters === 'object' && !Array.isArray(parameters)) return []
+  return [invalid(path, '<value omitted>', 'must be a valid JSON object')]
+}
+
+/** Names of pools have parts as paths do. */
+export function validatePoolName(path: string, name: string): FieldError[] {
+  if (name === '') return [required(path, '')]
+  const errors = utf8Length(name) > 253 ? [tooLong(path, 253)] : []
+  return [...errors, ...name.split('/').flatMap((part) => checked(path, part, isDNSSubdomain))]
+}
+
+/** The name of an attribute or a capacity of a device, with or without a domain. */
+export function validateDeviceQualifiedName(path: string, name: string): FieldError[] {
+  const parts = name.split('/')
+  if (parts.length > 2) return []
+  const id = parts.at(-1)!
+  const errors: FieldError[] = []
+  if (parts.length === 2) {
+    if (parts[0] === '') errors.push(invalid(path, '', 'the domain must not be empty'))
+    else errors.push(...validateDriverName(path, parts[0]!))
+    if (id === '') return [...errors, invalid(path, '', 'the name must not be empty')]
+  }
+  if (utf8Length(id) > 32) errors.push(tooLong(path, 32))
+  return [...errors, ...checked(path, id, isCIdentifier)]
+}
+
+function validateAttributeName(path: string, name: string): FieldError[] {
+  const errors = validateDeviceQualifiedName(path, name)
+  if (name.includes('/')) return errors
+  return [...errors, invalid(path, name, 'a fully qualified name must be a domain and a name separated by a slash')]
+}

@@ -1,0 +1,201 @@
+import type { KubeObject } from '@freshread/core'
+import { goQuote, tooMany, type FieldError } from '@freshread/core/apiserver'
+import { fieldsAt, isSet, listAt, stringAt, type Fields } from '../../resources/fields.ts'
+import { ageOf, nameAndAge, nameOf } from '../tables/cell-parts.ts'
+import { timestamp } from '../../resources/system-fields.ts'
+import { since } from '../tables/human-duration.ts'
+import type { View } from '../tables/view.ts'
+import { declaredImmutable, immutableInternal } from '../validation/common.ts'
+import { validateConditions } from '../validation/conditions.ts'
+import {
+  validateDeviceClaim,
+  validateDeviceConfigs,
+  validateDeviceSelectors,
+  validateDeviceTaint,
+  validatePoolName,
+} from './device-claim.ts'
+import { checked, declaredName, isDNSLabel } from '../validation/names.ts'
+import { OrderedErrors } from '../validation/ordered-errors.ts'
+import { validateClaimTemplateMeta } from '../validation/persistent-volume-claim.ts'
+import { declaredExtendedResource } from '../validation/resource-names.ts'
+import { validateResourceSlice } from './resource-slice.ts'
+import { validateDriverName } from '../validation/volume-sources.ts'
+import { isMain, resetStatus, selectable, specChanged, specOf, statusOf } from '../common.ts'
+import { confirmClaim, confirmRequests } from './claim-rights.ts'
+import { dropDeallocatedDevices, validateClaimStatus } from './claim-status.ts'
+import { dropDisabledClaimFields, dropDisabledSliceFields, dropDisabledStatusFields } from './disabled-device-fields.ts'
+import type { KindRecord } from '../kind.ts'
+import { deviceQuota } from './device-quota.ts'
+
+/*
+ * Devices that pods ask for (`pkg/registry/resource`). Their defaults are in `defaults/`, since claims and templates of
+ * claims share them.
+ */
+
+/** DeviceClasses. */
+export const deviceClass: KindRecord = {
+  group: 'resource.k8s.io',
+  resource: 'deviceclasses',
+  answersDeleted: true,
+  generation: specChanged,
+  table: { cells: nameAndAge },
+  validateName: () => [],
+  validate: (object) => [...declaredName(object), ...validateClass(object)],
+  validateUpdate: validateClass,
+}
+
+function validateClass(object: KubeObject): FieldError[] {
+  const spec = specOf(object)
+  const errors = new OrderedErrors()
+  validateDeviceSelectors('spec.selectors', listAt(spec, 'selectors'), errors)
+  validateDeviceConfigs('spec.config', listAt(spec, 'config'), errors)
+  const name = stringAt(spec, 'extendedResourceName')
+  if (isSet(spec, 'extendedResourceName')) {
+    errors.declared(...declaredExtendedResource('spec.extendedResourceName', name))
+  }
+  return errors.all
+}
+
+/** DeviceTaintRules. */
+export const deviceTaintRule: KindRecord = {
+  group: 'resource.k8s.io',
+  resource: 'devicetaintrules',
+  statusKeepsMetadata: true,
+  allowUnconditionalUpdate: false,
+  generation: specChanged,
+  // The time is that of the effect.
+  prepareForUpdate(object, current, context) {
+    const [taint, before] = [object, current].map((rule) => fieldsAt(specOf(rule), 'taint') ?? {}) as [Fields, Fields]
+    if (!isMain(context) || taint['effect'] === before['effect'] || taint['timeAdded'] !== before['timeAdded']) return
+    taint['timeAdded'] = timestamp(context.clock)
+  },
+  table: {
+    cells: (rule, now) => {
+      const taint = rule.at('spec', 'taint')
+      const added = taint.at('timeAdded')
+      return [
+        nameOf(rule),
+        taint.at('key').string(),
+        taint.at('value').string(),
+        taint.at('effect').string(),
+        added.exists ? since(added, now) : '',
+        ageOf(rule, now),
+      ]
+    },
+  },
+  validate: validateTaintRule,
+  validateUpdate: (object, _current, context) =>
+    isMain(context) ? validateTaintRule(object) : validateTaintRuleStatus(statusOf(object)),
+}
+
+function validateTaintRuleStatus(status: Fields): FieldError[] {
+  const path = 'status.conditions'
+  const { length } = listAt(status, 'conditions')
+  return [...validateConditions(path, status), ...(length > 8 ? [tooMany(path, length, 8)] : [])]
+}
+
+function validateTaintRule(object: KubeObject): FieldError[] {
+  const spec = specOf(object)
+  const selector = fieldsAt(spec, 'deviceSelector')
+  const path = 'spec.deviceSelector'
+  const errors = new OrderedErrors()
+  if (isSet(selector, 'driver')) errors.add(...validateDriverName(`${path}.driver`, stringAt(selector, 'driver')))
+  if (isSet(selector, 'pool')) errors.add(...validatePoolName(`${path}.pool`, stringAt(selector, 'pool')))
+  if (isSet(selector, 'device')) errors.add(...checked(`${path}.device`, stringAt(selector, 'device'), isDNSLabel))
+  validateDeviceTaint('spec.taint', fieldsAt(spec, 'taint'), errors)
+  return errors.all
+}
+
+const resetClaimStatus = resetStatus('api.resource.v1.ResourceClaimStatus')
+
+/** ResourceClaims, of which only the status changes. */
+export const resourceClaim: KindRecord = {
+  group: 'resource.k8s.io',
+  resource: 'resourceclaims',
+  answersDeleted: true,
+  quota: deviceQuota,
+  statusKeepsMetadata: true,
+  table: { cells: (claim, now) => [nameOf(claim), claimState(claim), ageOf(claim, now)] },
+  prepareForCreate(object) {
+    resetClaimStatus(object)
+    dropDisabledClaimFields(specOf(object))
+  },
+  prepareForUpdate(object, current, context) {
+    if (isMain(context)) return dropDisabledClaimFields(specOf(object))
+    dropDisabledStatusFields(statusOf(object))
+    dropDeallocatedDevices(statusOf(object), statusOf(current))
+  },
+  confirm: confirmClaim,
+  validate: (object) => validateDeviceClaim('spec.devices', fieldsAt(specOf(object), 'devices')),
+  validateUpdate: (object, current, context) =>
+    isMain(context) ? declaredImmutable('spec', object['spec'], current['spec']) : validateClaimStatus(object, current),
+}
+
+/** ResourceClaimTemplates. */
+export const resourceClaimTemplate: KindRecord = {
+  group: 'resource.k8s.io',
+  resource: 'resourceclaimtemplates',
+  answersDeleted: true,
+  confirm: async (object, current, context) =>
+    current === undefined ? confirmRequests(specOf(specOf(object)), context) : [],
+  prepareForCreate: (object) => dropDisabledClaimFields(fieldsAt(specOf(object), 'spec')),
+  prepareForUpdate: (object) => dropDisabledClaimFields(fieldsAt(specOf(object), 'spec')),
+  validate: (object) => [
+    ...validateClaimTemplateMeta('spec', specOf(object)),
+    ...validateDeviceClaim('spec.spec.devices', fieldsAt(specOf(specOf(object)), 'devices')),
+  ],
+  validateUpdate: (object, current) =>
+    immutableInternal('spec', 'resource.ResourceClaimTemplateSpec', object['spec'], current['spec']),
+}
+
+/** ResourceSlices. */
+export const resourceSlice: KindRecord = {
+  group: 'resource.k8s.io',
+  resource: 'resourceslices',
+  indexedFields: ['spec.nodeName'],
+  answersDeleted: true,
+  prepareForCreate(object) {
+    object.metadata.generation = 1
+    dropDisabledSliceFields(specOf(object))
+  },
+  // A change of a field that is then taken out counts.
+  prepareForUpdate(object, current) {
+    if (specChanged(object, current)) object.metadata.generation = (current.metadata.generation ?? 0) + 1
+    dropDisabledSliceFields(specOf(object))
+  },
+  validate: (object, context) => validateResourceSlice(object, undefined, context),
+  validateUpdate: validateResourceSlice,
+  warnings(object) {
+    const driver = stringAt(specOf(object), 'driver')
+    if (driver === driver.toLowerCase()) return []
+    return [`spec.driver: driver names should be lowercase; ${goQuote(driver)} contains uppercase characters`]
+  },
+  ...selectable(
+    (object) => ({
+      'spec.pool.name': stringAt(fieldsAt(specOf(object), 'pool'), 'name'),
+      'spec.driver': stringAt(specOf(object), 'driver'),
+      'spec.nodeName': stringAt(specOf(object), 'nodeName'),
+    }),
+    ['spec.driver', 'spec.nodeName', 'spec.pool.name'],
+  ),
+  fieldLabelError: (label) => `field label not supported for resource.k8s.io/v1, Kind=ResourceSlice: ${label}`,
+  table: {
+    cells: (slice, now) => [
+      nameOf(slice),
+      slice.at('spec', 'nodeName').string(),
+      slice.at('spec', 'driver').string(),
+      slice.at('spec', 'pool', 'name').string(),
+      ageOf(slice, now),
+    ],
+  },
+}
+
+function claimState(claim: View): string {
+  const deleted = claim.at('metadata', 'deletionTimestamp').exists
+  const states = deleted ? ['deleted'] : []
+  if (claim.at('status', 'allocation').exists) {
+    states.push('allocated')
+    if (claim.at('status', 'reservedFor').list().length > 0) states.push('reserved')
+  } else if (!deleted) states.push('pending')
+  return states.join(',')
+}

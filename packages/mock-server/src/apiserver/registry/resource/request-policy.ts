@@ -1,0 +1,93 @@
+import { forbidden, invalid, required, tooMany, duplicate, type FieldError } from '@freshread/core/apiserver'
+import { Quantity } from '../../../lib/go/quantity.ts'
+import { fieldsAt, isSet, stringAt, stringsAt, type Fields } from '../../resources/fields.ts'
+import { repetitions } from '../validation/repetitions.ts'
+
+const MAX_VALUES = 10
+const MAX_INT64 = new Quantity(((1n << 63n) - 1n) * 1_000_000_000n, 'DecimalSI')
+
+/**
+ * How much of a device's capacity one request may take, and takes when it does not say
+ * (`pkg/apis/resource/validation: validateRequestPolicy`).
+ *
+ * @param capacity all that there is
+ */
+export function validateRequestPolicy(path: string, capacity: Quantity, policy: Fields): FieldError[] {
+  const values = stringsAt(policy, 'validValues')
+  const range = fieldsAt(policy, 'validRange')
+  const kind = values.length > 0 ? 'validValues' : 'validRange'
+  if (values.length > 0 && range !== undefined) {
+    const text = 'exactly one policy can be specified, cannot specify "validValues" and "validRange" at the same time'
+    return [forbidden(path, text)]
+  }
+  if (values.length === 0 && range === undefined) return []
+  if (!isSet(policy, 'default')) return [required(`${path}.default`, `required when ${kind} is defined`)]
+  const preset = Quantity.parse(stringAt(policy, 'default'))
+  return range === undefined
+    ? validateValues(`${path}.validValues`, capacity, values, preset)
+    : validateRange(`${path}.validRange`, capacity, range, preset)
+}
+
+function validateValues(path: string, capacity: Quantity, texts: readonly string[], preset: Quantity): FieldError[] {
+  const values = texts.map((text) => Quantity.parse(text))
+  const errors: FieldError[] = []
+  values.forEach((value, i) => {
+    if (i > 0 && values[i - 1]!.compare(value) > 0) {
+      errors.push(invalid(`${path}[${i}]`, String(value), 'values must be sorted in ascending order'))
+    }
+  })
+  if (values.length > MAX_VALUES) errors.push(tooMany(path, values.length, MAX_VALUES))
+  else {
+    values.forEach((value, i) => {
+      if (value.compare(capacity) <= 0) return
+      errors.push(invalid(`${path}[${i}]`, String(value), `option is larger than capacity value: ${capacity}`))
+    })
+    const keys = values.map(({ value }) => String(value))
+    const repeated = repetitions(keys)
+    keys.forEach((key, i) => {
+      if (repeated.has(i)) errors.push(duplicate(`${path}[${i}]`, key))
+    })
+  }
+  if (values.length > MAX_VALUES || !values.some((value) => value.compare(preset) === 0)) {
+    errors.push(invalid(path, String(preset), 'default value is not valid according to the requestPolicy'))
+  }
+  return errors
+}
+
+function validateRange(path: string, capacity: Quantity, range: Fields, preset: Quantity): FieldError[] {
+  const [min, max, step] = ['min', 'max', 'step'].map((name) =>
+    isSet(range, name) ? Quantity.parse(stringAt(range, name)) : undefined,
+  )
+  if (min === undefined) return [required(`${path}.min`, 'required when validRange is defined')]
+  const errors: FieldError[] = []
+  const refuse = (name: string, value: Quantity, text: string): void => {
+    errors.push(invalid(`${path}.${name}`, String(value), text))
+  }
+  if (min.compare(capacity) > 0) refuse('min', min, `min is larger than capacity value: ${capacity}`)
+  if (preset.compare(min) < 0) refuse('default', preset, `default is less than min: ${min}`)
+  if (max !== undefined) {
+    if (min.compare(max) > 0) refuse('max', min, `min is larger than max: ${max}`)
+    if (max.compare(capacity) > 0) refuse('max', max, `max is larger than capacity value: ${capacity}`)
+    if (preset.compare(max) > 0) refuse('default', preset, `default is more than max: ${max}`)
+  }
+  if (step === undefined) return errors
+  if (step.nano <= 0n) {
+    refuse('step', step, 'must be greater than zero')
+    return errors
+  }
+  const next = min.add(step)
+  if (next.compare(capacity) > 0) refuse('step', step, `one step ${next} is larger than capacity value: ${capacity}`)
+  const told = errors.length
+  for (const [name, value] of Object.entries({ default: preset, min, max, step })) {
+    if (value === undefined) continue
+    if (value.nano < 0n) refuse(name, value, 'must be greater than or equal to 0')
+    else if (value.compare(MAX_INT64) > 0) refuse(name, value, 'must not be larger than 9223372036854775807')
+  }
+  if (errors.length > told) return errors
+  for (const value of max === undefined ? [preset] : [preset, max]) {
+    if ((value.value - min.value) % step.value !== 0n) {
+      refuse('step', value, `value is not a multiple of a given step (${step}) from (${min})`)
+    }
+  }
+  return errors
+}

@@ -1,0 +1,84 @@
+import { emptyObjectOf } from '../../lib/go/zero-value.ts'
+import { ensureFields, type Fields } from '../resources/fields.ts'
+import type { Strategy } from '../resources/strategy.ts'
+import type { SchemaNode } from '../../lib/schema/schema-node.ts'
+import { isMain } from './common.ts'
+import { applyDefaults } from './defaults/apply-defaults.ts'
+import { dropDisabledPodFields } from './disabled-fields.ts'
+import type { KindRecord } from './kind.ts'
+
+/** The strategy of a kind in the version of `schema`: what its record says, and what follows from that. */
+export function strategyOf(kind: KindRecord, schema: SchemaNode | undefined): Strategy {
+  return {
+    ...kind,
+    ...withRequiredFields(kind),
+    ...withoutDisabledFields(kind),
+    ...(kind.storedAsJson !== true && { canonicalize: forgetEmptyLists }),
+    ...(schema !== undefined && {
+      defaultRequest: (object, clock, isComplete) =>
+        applyDefaults(object, schema, { own: kind.defaults, clock, isComplete }),
+      emptyObject: () => emptyFields(schema, kind),
+    }),
+  }
+}
+
+function withRequiredFields({ requiredFields, validate, validateUpdate }: KindRecord): Partial<Strategy> {
+  if (requiredFields === undefined) return {}
+  return {
+    validate: (object, context) => [...requiredFields(object), ...(validate?.(object, context) ?? [])],
+    validateUpdate(object, current, context) {
+      const errors = validateUpdate?.(object, current, context) ?? []
+      return isMain(context) ? [...requiredFields(object), ...errors] : errors
+    },
+  }
+}
+
+function withoutDisabledFields({ podSpec, prepareForCreate, prepareForUpdate }: KindRecord): Partial<Strategy> {
+  if (podSpec === undefined) return {}
+  return {
+    prepareForCreate(object, context) {
+      dropDisabledPodFields(object, podSpec)
+      return prepareForCreate?.(object, context)
+    },
+    prepareForUpdate(object, current, context) {
+      dropDisabledPodFields(object, podSpec)
+      return prepareForUpdate?.(object, current, context)
+    },
+  }
+}
+
+/** What is inside of these is JSON of any kind. */
+const FREE_FORM: ReadonlySet<string> = new Set(['data', 'metadata', 'parameters'])
+
+/**
+ * A list without items is stored as no list: protobuf knows no difference.
+ *
+ * @param stored of which `value` may have parts
+ */
+function forgetEmptyLists(value: object, stored?: object | null): void {
+  if (Array.isArray(value)) {
+    const before = stored as readonly unknown[] | null | undefined
+    for (let i = 0; i < value.length; i++) value[i] = withoutEmptyLists(value[i], before?.[i])
+    return
+  }
+  const before = stored as Fields | null | undefined
+  for (const name in value) {
+    const item = (value as Fields)[name]
+    if (typeof item !== 'object' || item === null || FREE_FORM.has(name)) continue
+    const settled = withoutEmptyLists(item, before?.[name])
+    if (settled !== item) (value as Fields)[name] = settled
+  }
+}
+
+function withoutEmptyLists(item: unknown, stored: unknown): unknown {
+  if (typeof item !== 'object' || item === null || item === stored) return item
+  if (Array.isArray(item) && item.length === 0) return null
+  forgetEmptyLists(item, stored as object | null | undefined)
+  return item
+}
+
+function emptyFields(schema: SchemaNode, { countsReplicas }: KindRecord): Record<string, unknown> {
+  const { metadata: _metadata, ...fields } = emptyObjectOf(schema) ?? {}
+  if (countsReplicas === true) fields['spec'] = { replicas: 0, ...ensureFields(fields, 'spec') }
+  return fields
+}

@@ -1,0 +1,12 @@
+import builtInColumns from '../../../../data/tables.json' with { type: 'json' }
+import type { TableColumn } from '../../resources/resource.ts'
+
+/** The columns that Tables of every kind begin and end with. */
+export function commonColumns(): { readonly name: TableColumn; readonly age: TableColumn } {
+  const [name, , age] = builtInColumns['/api/v1/configmaps'] as unknown as readonly [
+    TableColumn,
+    TableColumn,
+    TableColumn,
+  ]
+  return { name, age }
+}

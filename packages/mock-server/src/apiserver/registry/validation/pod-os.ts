@@ -1,0 +1,47 @@
+import { forbidden, notSupported, required, type FieldError } from '@freshread/core/apiserver'
+import { fieldsAt, isSet, stringAt, type Fields } from '../../resources/fields.ts'
+import { containersOf } from './pod-containers.ts'
+
+/** Fields that only mean something on Linux. */
+const LINUX_SPEC = ['hostUsers', 'hostPID', 'hostIPC', 'shareProcessNamespace']
+const LINUX_CONTEXT = [
+  'appArmorProfile',
+  'seLinuxOptions',
+  'seccompProfile',
+  'fsGroup',
+  'fsGroupChangePolicy',
+  'sysctls',
+  'runAsUser',
+  'runAsGroup',
+  'supplementalGroups',
+  'supplementalGroupsPolicy',
+  'seLinuxChangePolicy',
+  'capabilities',
+  'readOnlyRootFilesystem',
+  'privileged',
+  'allowPrivilegeEscalation',
+  'procMount',
+]
+
+/** What a pod for one operating system cannot have (`validateLinux`, `validateWindows`). */
+export function validateOS(path: string, spec: Fields): FieldError[] {
+  const os = fieldsAt(spec, 'os')
+  if (os === undefined) return []
+  const name = stringAt(os, 'name')
+  if (name === '') return [required(`${path}.os.name`, '')]
+  if (name !== 'linux' && name !== 'windows') return [notSupported(`${path}.os`, name, ['linux', 'windows'])]
+  const contexts = [{ at: path, container: spec }, ...containersOf(path, spec)].map(({ at, container }) => ({
+    at: `${at}.securityContext`,
+    context: fieldsAt(container, 'securityContext'),
+  }))
+  if (name === 'linux') {
+    return contexts
+      .filter(({ context }) => isSet(context, 'windowsOptions'))
+      .map(({ at }) => forbidden(`${at}.windowsOptions`, 'windows options cannot be set for a linux pod'))
+  }
+  const ofPod = LINUX_SPEC.filter((field) => isSet(spec, field)).map((field) => `${path}.${field}`)
+  const ofContexts = contexts.flatMap(({ at, context }) =>
+    LINUX_CONTEXT.filter((field) => isSet(context, field)).map((field) => `${at}.${field}`),
+  )
+  return [...ofPod, ...ofContexts].map((field) => forbidden(field, 'cannot be set for a windows pod'))
+}

@@ -1,0 +1,97 @@
+import { duplicate, forbidden, invalid, required, type FieldError } from '@freshread/core/apiserver'
+import { internalValue } from '../../../lib/go/internal-value.ts'
+import { Quantity } from '../../../lib/go/quantity.ts'
+import { fieldsAt, isSet, listAt, mapAt, stringAt, type Fields } from '../../resources/fields.ts'
+import { validateResourceRequirements } from './container-resources.ts'
+import { checked, isDNSLabel, isDNSSubdomain } from './names.ts'
+import { validatePodResourceName } from './resource-names.ts'
+
+/** The claims for devices that a pod's containers can name (`validatePodResourceClaims`). */
+export function validateResourceClaims(path: string, claims: readonly Fields[]): FieldError[] {
+  if (claims.length === 0) return []
+  const errors: FieldError[] = []
+  const names = new Set<string>()
+  for (const [index, claim] of claims.entries()) {
+    const at = `${path}[${index}]`
+    const name = stringAt(claim, 'name')
+    if (name === '') errors.push(required(`${at}.name`, ''))
+    else if (names.has(name)) errors.push(duplicate(`${at}.name`, name))
+    else errors.push(...checked(`${at}.name`, name, isDNSLabel))
+    names.add(name)
+    const sources = ['resourceClaimName', 'resourceClaimTemplateName'].filter((source) => isSet(claim, source))
+    if (sources.length > 1) {
+      errors.push(
+        invalid(
+          at,
+          internalValue('core.PodResourceClaim', claim),
+          'at most one of `resourceClaimName` or `resourceClaimTemplateName` may be specified',
+        ),
+      )
+    } else if (sources.length === 0) {
+      errors.push(
+        invalid(
+          at,
+          internalValue('core.PodResourceClaim', claim),
+          'must specify one of: `resourceClaimName`, `resourceClaimTemplateName`',
+        ),
+      )
+    }
+    for (const source of sources) errors.push(...checked(`${at}.${source}`, stringAt(claim, source), isDNSSubdomain))
+  }
+  return errors
+}
+
+/** Resources of a pod as a whole, beside those of its containers (`validatePodResources`). */
+export function validatePodResources(path: string, spec: Fields, claimNames: ReadonlySet<string>): FieldError[] {
+  const resources = fieldsAt(spec, 'resources')
+  if (resources === undefined) return []
+  const errors: FieldError[] = []
+  if (isSet(resources, 'claims'))
+    errors.push(forbidden(`${path}.claims`, 'claims may not be set for Resources at pod-level'))
+  errors.push(...validateResourceRequirements(path, resources, claimNames, validatePodResourceName))
+  const requests = mapAt(resources, 'requests')
+  for (const [name, total] of Object.entries(containerRequests(spec))) {
+    const own = requests[name]
+    if (own !== undefined && total.compare(Quantity.parse(own)) > 0) {
+      const text = `must be greater than or equal to aggregate container requests of ${total.toString()}`
+      errors.push(invalid(`${path}.requests[${name}]`, own, text))
+    }
+  }
+  const limits = mapAt(resources, 'limits')
+  for (const [index, container] of listAt(spec, 'containers').entries()) {
+    for (const [name, text] of Object.entries(mapAt(fieldsAt(container, 'resources'), 'limits'))) {
+      const limit = limits[name]
+      if (limit !== undefined && Quantity.parse(text).compare(Quantity.parse(limit)) > 0) {
+        const where = `${path}.containers[${index}][${name}].limits`
+        errors.push(invalid(where, text, `must be less than or equal to pod limits of ${limit}`))
+      }
+    }
+  }
+  return errors
+}
+
+/** What the containers of a pod request together: init containers run before the others, sidecars beside them. */
+export function containerRequests(spec: Fields): Readonly<Record<string, Quantity>> {
+  const total: Record<string, Quantity> = {}
+  const add = (into: Record<string, Quantity>, container: Fields): void => {
+    for (const [name, text] of Object.entries(mapAt(fieldsAt(container, 'resources'), 'requests'))) {
+      into[name] = (into[name] ?? Quantity.zero()).add(Quantity.parse(text))
+    }
+  }
+  for (const container of listAt(spec, 'containers')) add(total, container)
+  const sidecars: Record<string, Quantity> = {}
+  const peak: Record<string, Quantity> = {}
+  for (const container of listAt(spec, 'initContainers')) {
+    const sidecar = container['restartPolicy'] === 'Always'
+    const now = { ...sidecars }
+    add(sidecar ? sidecars : now, container)
+    if (sidecar) add(total, container)
+    for (const [name, amount] of Object.entries(sidecar ? sidecars : now)) {
+      if (peak[name] === undefined || amount.compare(peak[name]) > 0) peak[name] = amount
+    }
+  }
+  for (const [name, amount] of Object.entries(peak)) {
+    if (total[name] === undefined || amount.compare(total[name]) > 0) total[name] = amount
+  }
+  return total
+}

@@ -1,0 +1,42 @@
+import { invalid, required, type FieldError } from '@freshread/core/apiserver'
+import { fieldsAt, int64At, numberAt, stringAt, type Fields } from '../../resources/fields.ts'
+import { validateFieldRef, validateResourceFieldRef, VOLUME_FIELDS } from './env.ts'
+import { isUnixId } from './names.ts'
+import { fileMode, nonReservedPath } from './paths.ts'
+
+/** An error for each field that is not set. */
+export function requiredFields(path: string, source: Fields, names: readonly string[]): FieldError[] {
+  const isMissing = (value: unknown): boolean =>
+    value === undefined || value === null || value === '' || (Array.isArray(value) && value.length === 0)
+  return names.filter((name) => isMissing(source[name])).map((name) => required(`${path}.${name}`, ''))
+}
+
+/** A key of a Secret or ConfigMap as a file. */
+export function validateKeyToPath(path: string, item: Fields): FieldError[] {
+  return [
+    ...requiredFields(path, item, ['key', 'path']),
+    ...nonReservedPath(`${path}.path`, stringAt(item, 'path')),
+    ...fileMode(`${path}.mode`, numberAt(item, 'mode')),
+    ...userId(`${path}.user`, int64At(item, 'user')),
+  ]
+}
+
+export function userId(path: string, user: number | bigint | undefined): FieldError[] {
+  return user === undefined ? [] : isUnixId(user).map((text) => invalid(path, user, text))
+}
+
+/** A field of the pod as a file. */
+export function validateDownwardFile(path: string, file: Fields): FieldError[] {
+  const errors = [...requiredFields(path, file, ['path']), ...nonReservedPath(`${path}.path`, stringAt(file, 'path'))]
+  const field = fieldsAt(file, 'fieldRef')
+  const resource = fieldsAt(file, 'resourceFieldRef')
+  if (field !== undefined) {
+    errors.push(...validateFieldRef(`${path}.fieldRef`, field, VOLUME_FIELDS))
+    if (resource !== undefined) {
+      errors.push(invalid(path, 'resource', 'fieldRef and resourceFieldRef can not be specified simultaneously'))
+    }
+  } else if (resource !== undefined)
+    errors.push(...validateResourceFieldRef(`${path}.resourceFieldRef`, resource, true))
+  else errors.push(required(path, 'one of fieldRef and resourceFieldRef is required'))
+  return [...errors, ...fileMode(`${path}.mode`, numberAt(file, 'mode'))]
+}

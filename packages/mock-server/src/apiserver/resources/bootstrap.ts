@@ -1,0 +1,78 @@
+import { StoredValue, type Clock, type KubeObject, type KV } from '@freshread/core'
+import data from '../../../data/bootstrap.json' with { type: 'json' }
+import { remembering } from '../../lib/memoize.ts'
+import type { MutableRegistry } from './mutable-registry.ts'
+import { keyOf } from './storage-key.ts'
+import { newUid, timestamp } from './system-fields.ts'
+
+/**
+ * Makes new objects of recorded ones, as if they had been stored now. Only their uids are new each time: what is in them
+ * must not be changed.
+ */
+export function newObjects(recorded: () => unknown): (clock: Clock) => KubeObject[] {
+  let template: string | undefined
+  const objectsAt = remembering(
+    (now) => {
+      template ??= JSON.stringify(recorded())
+      const text = template.replaceAll('"$now"', `"${now}"`).replaceAll('"$today"', `"${now.slice(0, 10)}"`)
+      return (JSON.parse(text) as KubeObject[]).map((object) => {
+        const managedFields = (object.metadata.managedFields ?? []).map(
+          ({ manager, operation, apiVersion, ...rest }) => ({
+            manager: manager!,
+            operation: operation!,
+            apiVersion: apiVersion!,
+            time: now,
+            ...rest,
+          }),
+        )
+        return { ...object, metadata: { ...object.metadata, uid: '', creationTimestamp: now, managedFields } }
+      })
+    },
+    { most: 1, longest: 20 },
+  )
+  return (clock) =>
+    objectsAt(timestamp(clock)).map((object) => ({ ...object, metadata: { ...object.metadata, uid: newUid() } }))
+}
+
+/**
+ * The objects a new server holds, in the order a real one writes them: the four namespaces, the `kubernetes`
+ * Service with its address, priority classes, flow schemas, API services.
+ */
+export const bootstrapObjects: (clock: Clock) => KubeObject[] = newObjects(() => data)
+
+/** Flow schemas and priority levels that the server cannot do without. */
+const MANDATORY = new Set(['exempt', 'catch-all'])
+
+/** The spec that a mandatory object of flow control has and keeps (`pkg/apis/flowcontrol/internalbootstrap`). */
+export function mandatorySpec(
+  kind: 'FlowSchema' | 'PriorityLevelConfiguration',
+  name: string,
+): Readonly<Record<string, unknown>> | undefined {
+  if (!MANDATORY.has(name)) return undefined
+  const found = (data as unknown as readonly KubeObject[]).find(
+    (object) => object.kind === kind && object.metadata.name === name,
+  )
+  return found?.['spec'] as Readonly<Record<string, unknown>> | undefined
+}
+
+/**
+ * Writes the objects of a new server into a storage that has none, straight into it: what they were made by was there
+ * before the API.
+ */
+export async function bootstrap(kv: KV, registry: MutableRegistry, clock: Clock): Promise<void> {
+  const { count } = await kv.range({ start: '/registry/namespaces/', end: '/registry/namespaces0', countOnly: true })
+  if (count > 0) return
+  await storeMissing(kv, registry, bootstrapObjects(clock))
+}
+
+/** Writes objects straight into a storage, but for those that it has. */
+export async function storeMissing(kv: KV, registry: MutableRegistry, objects: readonly KubeObject[]): Promise<void> {
+  for (const object of objects) {
+    const { apiVersion = '', kind = '', metadata } = object
+    const slash = apiVersion.indexOf('/')
+    const resource = registry.findKind(apiVersion.slice(0, Math.max(0, slash)), apiVersion.slice(slash + 1), kind)!
+    const key = `/registry${keyOf(resource, metadata.namespace ?? '', metadata.name!)}`
+    // A replica may be doing the same: whoever comes second leaves it.
+    await kv.txn({ key, expectedRevision: 0, put: StoredValue.fromObject(object) })
+  }
+}

@@ -1,0 +1,215 @@
+import {
+  StoredObject,
+  type GroupResource,
+  type KubeObject,
+  type Storage,
+  type Watch,
+  type WatchEvent,
+} from '@freshread/core'
+import {
+  CorruptObjectCollector,
+  CorruptObjectError,
+  messageOf,
+  newCorruptObjectError,
+  newInternalError,
+  toError,
+} from '@freshread/core/apiserver'
+import { ConversionNeeded } from '../patch/field-owners.ts'
+import type { Resource } from '../resources/resource.ts'
+import type { VerbHost } from '../scope.ts'
+import { groupVersion } from '../endpoints/wire/object-bytes.ts'
+import { convertObject } from './convert-object.ts'
+
+/** How the objects of a storage become those of a version, and the reverse. */
+export interface Converter extends GroupResource {
+  /** What conversions are remembered by. */
+  readonly apiVersion: string
+  readonly fromStorage: (object: KubeObject) => Promise<KubeObject>
+  readonly toStorage: (object: KubeObject) => Promise<KubeObject>
+  readonly convert: (object: KubeObject, apiVersion: string) => Promise<KubeObject>
+}
+
+/** The storage of a resource with its objects in the version of the resource, where a webhook has to convert them. */
+export function converting(host: Pick<VerbHost, 'clock' | 'webhooks'>, resource: Resource, storage: Storage): Storage {
+  const { conversion } = resource
+  if (conversion === undefined) return storage
+  const apiVersion = groupVersion(resource)
+  const convert = async (object: KubeObject, to: string): Promise<KubeObject> =>
+    object.apiVersion === to ? object : convertObject(host, conversion, object, to)
+  return new ConvertingStorage(storage, {
+    group: resource.group,
+    resource: resource.resource,
+    apiVersion,
+    fromStorage: (object) => convert(conversion.read(object), apiVersion),
+    toStorage: (object) => convert(object, conversion.storageApiVersion),
+    convert,
+  })
+}
+
+/** A storage whose objects are all in one version, whatever they are stored in, and however long that takes to find out. */
+export class ConvertingStorage implements Storage {
+  readonly #inner: Storage
+  readonly #converter: Converter
+
+  constructor(inner: Storage, converter: Converter) {
+    this.#inner = inner
+    this.#converter = converter
+  }
+
+  async create(...[key, object, options]: Parameters<Storage['create']>): Promise<StoredObject> {
+    return this.#read(await this.#inner.create(key, await this.#converter.toStorage(object), options))
+  }
+
+  get: Storage['get'] = async (key: string, options?: Parameters<Storage['get']>[1]) => {
+    const found: StoredObject | undefined = await this.#inner.get(key, options)
+    try {
+      return (found && (await this.#read(found)))!
+    } catch (error) {
+      throw newCorruptObjectError(key, undecodable(found, error))
+    }
+  }
+
+  async getList(...args: Parameters<Storage['getList']>): ReturnType<Storage['getList']> {
+    const list = await this.#inner.getList(...args)
+    const corrupt = new CorruptObjectCollector()
+    const items = await Promise.all(
+      list.items.map((item) =>
+        this.#read(item).catch((error: unknown) => {
+          corrupt.add(item.key, undecodable(item, error))
+          return item
+        }),
+      ),
+    )
+    corrupt.throwIfAny(this.#converter)
+    return { ...list, items }
+  }
+
+  async watch(...args: Parameters<Storage['watch']>): Promise<Watch> {
+    const watch = await this.#inner.watch(...args)
+    return new ConvertingWatch(watch, (object) => this.#read(object))
+  }
+
+  async delete(key: string, options: NonNullable<Parameters<Storage['delete']>[1]> = {}): Promise<StoredObject> {
+    const { validateDeletion } = options
+    const gone = await this.#inner.delete(key, {
+      ...options,
+      ...(validateDeletion && { validateDeletion: async (current) => validateDeletion(await this.#read(current)) }),
+    })
+    return this.#read(gone)
+  }
+
+  async guaranteedUpdate(...[key, options]: Parameters<Storage['guaranteedUpdate']>): Promise<StoredObject> {
+    const stored = await this.#inner.guaranteedUpdate(key, {
+      ...options,
+      tryUpdate: async (current, meta) => {
+        const before = current && (await this.#read(current))
+        const outcome = await this.#withConversions(async () => options.tryUpdate(before, meta))
+        return { ...outcome, object: await this.#converter.toStorage(outcome.object) }
+      },
+    })
+    return this.#read(stored)
+  }
+
+  currentResourceVersion: Storage['currentResourceVersion'] = (options) => this.#inner.currentResourceVersion(options)
+  requestWatchProgress: Storage['requestWatchProgress'] = () => this.#inner.requestWatchProgress()
+  compactRevision: Storage['compactRevision'] = () => this.#inner.compactRevision()
+  readinessCheck: Storage['readinessCheck'] = () => this.#inner.readinessCheck()
+  close: Storage['close'] = () => this.#inner.close()
+
+  async #withConversions<T>(run: () => Promise<T>): Promise<T> {
+    for (;;) {
+      try {
+        return await run()
+      } catch (error) {
+        if (!(error instanceof ConversionNeeded)) throw error
+        const { object, apiVersion, answer } = error
+        answer(
+          await this.#converter.convert(object, apiVersion).then(
+            (converted) => ({ object: converted }),
+            (problem: unknown) => ({ problem: messageOf(problem) }),
+          ),
+        )
+      }
+    }
+  }
+
+  /** Each state of an object is converted once, as where each version has a cache of its own. */
+  async #read(stored: StoredObject): Promise<StoredObject> {
+    const { apiVersion, fromStorage } = this.#converter
+    const known = stored.form(apiVersion) as StoredObject | undefined
+    if (known !== undefined) return known
+    const object = await fromStorage(stored.object)
+    const made = object === stored.object ? stored : new StoredObject(stored.key, stored.resourceVersion, object)
+    stored.keepForm(apiVersion, made)
+    return made
+  }
+}
+
+function undecodable({ resourceVersion }: StoredObject, error: unknown): CorruptObjectError {
+  return CorruptObjectError.undecodable(resourceVersion, toError(error))
+}
+
+/** Converts events one after the other, so that they keep their order. */
+class ConvertingWatch implements Watch {
+  readonly #inner: Watch
+  readonly #convert: (object: StoredObject) => Promise<StoredObject>
+  #next: WatchEvent | undefined
+  #busy = false
+  #failed = false
+  onReadable: (() => void) | undefined
+
+  constructor(inner: Watch, convert: (object: StoredObject) => Promise<StoredObject>) {
+    this.#inner = inner
+    this.#convert = convert
+    inner.onReadable = () => {
+      if (this.#inner.ended) this.onReadable?.()
+      this.#pull()
+    }
+  }
+
+  get ended(): boolean {
+    return this.#next === undefined && !this.#busy && (this.#failed || this.#inner.ended)
+  }
+
+  poll(): WatchEvent | undefined {
+    const event = this.#next
+    this.#next = undefined
+    this.#pull()
+    return event
+  }
+
+  stop(): void {
+    this.#inner.stop()
+  }
+
+  async *[Symbol.asyncIterator](): AsyncGenerator<WatchEvent> {
+    while (!this.ended) {
+      const event = this.poll()
+      if (event !== undefined) yield event
+      else await new Promise<void>((resolve) => (this.onReadable = resolve))
+    }
+  }
+
+  #pull(): void {
+    if (this.#busy || this.#failed || this.#next !== undefined) return
+    const event = this.#inner.poll()
+    if (event === undefined) return
+    this.#busy = true
+    void this.#converted(event).then((converted) => {
+      this.#next = converted
+      this.#busy = false
+      this.onReadable?.()
+    })
+  }
+
+  async #converted(event: WatchEvent): Promise<WatchEvent> {
+    if (event.type === 'BOOKMARK' || event.type === 'ERROR') return event
+    try {
+      return { ...event, object: await this.#convert(event.object) }
+    } catch (error) {
+      this.#failed = true
+      this.#inner.stop()
+      return { type: 'ERROR', status: newInternalError(messageOf(error)).status }
+    }
+  }
+}

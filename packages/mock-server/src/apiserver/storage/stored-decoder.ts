@@ -1,0 +1,75 @@
+import type { KubeObject, ObjectDecoder } from '@freshread/core'
+import { interpret, kindWithDefaults, type BodyKind } from '../endpoints/wire/decode-body.ts'
+import { groupVersion } from '../endpoints/wire/object-bytes.ts'
+import { decodeProtobuf, isProtobuf } from '../endpoints/wire/protobuf/envelope.ts'
+import { parseGoJson } from '../../lib/go/json.ts'
+import { schemaOfKind } from '../../lib/schema/built-in.ts'
+import type { MutableRegistry } from '../resources/mutable-registry.ts'
+import type { Resource } from '../resources/resource.ts'
+import { definitionFromV1beta1 } from './definition-v1beta1.ts'
+import { decodeAs, defaulted } from '../endpoints/wire/decode-as.ts'
+import { notRegistered, unknownConversion } from '../endpoints/verbs/decode.ts'
+
+const decoder = new TextDecoder('utf-8', { ignoreBOM: true })
+
+/**
+ * Makes a resource's objects of what is stored, be it by this server or by a real kube-apiserver on the same etcd:
+ * JSON, or protobuf for built-in kinds, in any version that is served (`apimachinery: serializer/versioning`).
+ * What is no such object is an error with Go's text.
+ */
+export function storedObjectDecoder(resource: Resource, registry: MutableRegistry): ObjectDecoder {
+  if (!resource.builtIn) {
+    return (value) =>
+      withMetadata(value.raw === undefined ? value.object : (parseGoJson(decoder.decode(value.raw)) as KubeObject))
+  }
+  const { storageKey, storageApiVersion, kind } = resource
+  return (value) => {
+    const { raw } = value
+    if (raw === undefined) return withMetadata(value.object)
+    const read = currentVersion(
+      isProtobuf(raw) ? decodeProtobuf(raw, { apiVersion: storageApiVersion, kind }) : parse(raw),
+    )
+    const gvk = kindWithDefaults(interpret(read), { ...versionOf(storageApiVersion), kind })
+    const versioned = registry.findKind(gvk.group, gvk.version, gvk.kind)
+    if (versioned?.storageKey !== storageKey) throw otherKind(gvk, resource)
+    const { object, error } = decodeAs(versioned, read, { mode: 'Ignore' })
+    if (error !== undefined) throw new TypeError(error)
+    return defaulted(versioned, object, undefined)
+  }
+}
+
+/** Versions that are stored and no longer served. */
+const OLD_VERSIONS: Readonly<Record<string, (object: Readonly<Record<string, unknown>>) => unknown>> = {
+  'apiextensions.k8s.io/v1beta1 CustomResourceDefinition': definitionFromV1beta1,
+}
+
+function currentVersion(value: unknown): unknown {
+  const { apiVersion, kind } = Object(value) as { readonly apiVersion?: unknown; readonly kind?: unknown }
+  const known = `${String(apiVersion)} ${String(kind)}`
+  return Object.hasOwn(OLD_VERSIONS, known) ? OLD_VERSIONS[known]!(value as Record<string, unknown>) : value
+}
+
+function parse(raw: Uint8Array): unknown {
+  // Go makes an empty object of nothing at all.
+  if (raw.length === 0) return {}
+  try {
+    return parseGoJson(decoder.decode(raw))
+  } catch (error) {
+    throw new SyntaxError(`couldn't get version/kind; json parse error: ${(error as Error).message}`, { cause: error })
+  }
+}
+
+function versionOf(apiVersion: string): { readonly group: string; readonly version: string } {
+  const slash = apiVersion.indexOf('/')
+  return { group: apiVersion.slice(0, Math.max(0, slash)), version: apiVersion.slice(slash + 1) }
+}
+
+function otherKind(gvk: BodyKind, resource: Resource): Error {
+  const isKnown = schemaOfKind(gvk.group, gvk.version, gvk.kind) !== undefined
+  return isKnown ? unknownConversion(gvk, resource) : notRegistered(gvk.kind, groupVersion(gvk))
+}
+
+function withMetadata(object: KubeObject): KubeObject {
+  if (typeof object?.metadata !== 'object' || object.metadata === null) throw new TypeError('no metadata')
+  return object
+}

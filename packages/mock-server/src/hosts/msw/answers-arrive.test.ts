@@ -1,0 +1,107 @@
+import { get, request } from 'node:http'
+import * as fc from 'fast-check'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { createKubeServer, type KubeServer } from '../../server/kube-server.ts'
+import { headerText } from '../../apiserver/endpoints/wire/header-text.ts'
+import { fetchThrough } from '../fetch.ts'
+import { serve, type ServedKubeServer } from '../http.ts'
+
+interface Answer {
+  readonly status: number
+  readonly warning: string
+  readonly body: string
+}
+
+/** By hand: fetch refuses some headers that can be sent. */
+function send(url: string, method: string, body: string, headers: Record<string, string> = {}): Promise<Answer> {
+  return new Promise((resolve, reject) => {
+    const sent = request(url, { method, headers: { 'content-type': 'application/json', ...headers } }, (response) => {
+      let text = ''
+      response.setEncoding('utf8').on('data', (chunk: string) => (text += chunk))
+      response.on('end', () =>
+        resolve({ status: response.statusCode!, warning: headerText(String(response.headers.warning)), body: text }),
+      )
+    })
+    sent.on('error', reject).end(body)
+  })
+}
+
+describe('an answer with any text in its headers', () => {
+  let served: ServedKubeServer
+  beforeAll(async () => void (served = await serve()))
+  afterAll(() => served.close())
+
+  const text = fc.string({ unit: 'binary', minLength: 1, maxLength: 40 })
+  const configMaps = (): string => `${served.url}/api/v1/namespaces/default/configmaps`
+  let made = 0
+  const name = (): string => `c${made++}`
+
+  it('arrives when a field is unknown, and tells of it', async () => {
+    const property = fc.asyncProperty(text, async (field) => {
+      const body = JSON.stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: name() }, [`x${field}`]: 1 })
+      const answer = await send(configMaps(), 'POST', body)
+      expect(answer.status).toBe(201)
+      if (/^[\p{L}\p{N}]+$/u.test(field)) expect(answer.warning).toContain(`unknown field \\"x${field}\\"`)
+    })
+    await fc.assert(property)
+  })
+
+  it('arrives when a finalizer or a label is odd, or a manager', async () => {
+    const property = fc.asyncProperty(text, async (value) => {
+      const metadata = { name: name(), finalizers: [value], labels: { [value]: value }, annotations: { a: value } }
+      const body = JSON.stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata })
+      const agent = encodeURIComponent(value.toWellFormed())
+      expect((await send(`${configMaps()}?fieldManager=${agent}`, 'POST', body)).status).toBeGreaterThan(200)
+      expect((await send(`${configMaps()}?fieldValidation=${agent}`, 'POST', body)).status).toBeGreaterThan(200)
+    })
+    await fc.assert(property)
+  })
+
+  it('arrives when a definition tells of its end in any words', async () => {
+    const property = fc.asyncProperty(text, async (warning) => {
+      const plural = `${name()}s`
+      const spec = {
+        group: 'example.com',
+        scope: 'Cluster',
+        names: { plural, kind: plural.toUpperCase() },
+        versions: [
+          {
+            name: 'v1',
+            served: true,
+            storage: true,
+            deprecated: true,
+            deprecationWarning: warning,
+            schema: { openAPIV3Schema: { type: 'object' } },
+          },
+        ],
+      }
+      const definition = { kind: 'CustomResourceDefinition', metadata: { name: `${plural}.example.com` }, spec }
+      await served.server.load([{ apiVersion: 'apiextensions.k8s.io/v1', ...definition }]).catch(() => undefined)
+      expect((await send(`${served.url}/apis/example.com/v1/${plural}`, 'GET', '')).status).toBeGreaterThan(0)
+    })
+    await fc.assert(property, { numRuns: 20 })
+  })
+})
+
+describe('an answer that cannot be sent', () => {
+  const inner = createKubeServer()
+  afterAll(() => inner.close())
+  const odd = Object.create(inner, {
+    handle: {
+      value: async (message: Parameters<KubeServer['handle']>[0]) => ({
+        ...(await inner.handle(message)),
+        headers: { 'x-odd': 'Ā' },
+      }),
+    },
+  }) as KubeServer
+
+  it('is a Status all the same: what was asked for is done', async () => {
+    const served = await serve({ server: odd })
+    const response = await new Promise<number>((resolve, reject) =>
+      get(`${served.url}/api/v1/namespaces`, (answer) => resolve(answer.resume().statusCode!)).on('error', reject),
+    )
+    expect(response).toBe(500)
+    await served.close()
+    expect(await fetchThrough(odd, new Request('http://kube.test/api/v1/namespaces'))).toHaveProperty('status', 500)
+  })
+})

@@ -1,0 +1,78 @@
+import { http, HttpResponse, type RequestHandler } from 'msw'
+import type { KubeServer } from '../../server/kube-server.ts'
+import { checkHostOptions, checkServer } from '../check-server.ts'
+import { corsHeaders } from '../node/cors.ts'
+import { fetchThrough, type ResponseClass } from '../fetch.ts'
+import { urlMatcher, type ServerAddress } from './match.ts'
+
+/** Where {@link kubeHandlers} listens. */
+export interface KubeHandlersOptions {
+  /**
+   * The cluster's URL, a pattern or a function. Default: every request with a path of the Kubernetes API
+   * (`/api`, `/api/v1/…`, `/apis/…`, `/openapi/…`, `/version`, health endpoints), on any host.
+   */
+  readonly baseUrl?: ServerAddress | undefined
+}
+
+/**
+ * Handlers for an MSW set-up of your own, msw 2 or 3: `setupServer(...kubeHandlers(server), ...yours)`.
+ * What is not for the server falls through to the handlers after them.
+ *
+ * End watches by aborting their request: in a set-up that logs, MSW keeps a clone of each response, and the cancel of
+ * a reader then never reaches the server.
+ *
+ * @throws TypeError when `server` is none, or an option is wrong or unknown
+ */
+export function kubeHandlers(server: KubeServer, options: KubeHandlersOptions = {}): RequestHandler[] {
+  checkServer('kubeHandlers: server', server)
+  checkHostOptions('kubeHandlers', options)
+  // Misspelt, it would mean every host.
+  const unknown = Object.keys(options).find((name) => name !== 'baseUrl')
+  if (unknown !== undefined) throw new TypeError(`kubeHandlers: unknown option ${unknown}; it takes baseUrl`)
+  const match = urlMatcher(options.baseUrl)
+  // One handler that decides by itself: MSW's own route matching costs more with each route.
+  const handler: RequestHandler = http.all('*', ({ request }) => {
+    const url = new URL(request.url)
+    return answer(server, request, url, match(url))
+  })
+  // Here, not by answering nothing: MSW takes that for an answer, and would never call a request unhandled.
+  handler.predicate = ({ request, parsedResult }) =>
+    (parsedResult as { match: { matches: boolean } }).match.matches && match(new URL(request.url)) !== undefined
+  const run = handler.run.bind(handler)
+  handler.run = async (args) => {
+    const { request, requestId, resolutionContext } = args
+    // Whoever logs needs the copies that MSW makes of each request; for others they cost more than the answer.
+    if (resolutionContext?.quiet !== true || request.method === 'CONNECT') return run(args)
+    const url = new URL(request.url)
+    const path = match(url)
+    if (path === undefined) return null
+    return { handler, request, requestId, response: await answer(server, request, url, path) }
+  }
+  return [handler]
+}
+
+/** Answers as a cluster that lets every page in: under jsdom and happy-dom, requests are those of a page. */
+async function answer(server: KubeServer, request: Request, url: URL, path: string | undefined): Promise<Response> {
+  // Tight loops of a client that never leaves the microtask queue would open a connection each.
+  await macrotask()
+  if (request.method === 'OPTIONS') {
+    const headers = corsOf(Object.fromEntries(request.headers))
+    if (headers !== undefined) return new Response(null, { status: 204, headers })
+  }
+  return fetchThrough(server, request, { url, path, headersFor: corsOf, Response: MswResponse })
+}
+
+/** MSW makes another one of any other. */
+const MswResponse = HttpResponse as ResponseClass
+
+function corsOf(headers: Readonly<Record<string, string | undefined>>): Record<string, string> | undefined {
+  // happy-dom's Request keeps to itself what a page may not set: there the page says where it is.
+  const origin = headers['origin'] ?? globalThis.location?.origin
+  return origin === undefined ? undefined : corsHeaders(origin, headers['access-control-request-headers'])
+}
+
+const macrotask = (): Promise<void> => new Promise((resolve) => realSetTimeout(resolve, 0))
+/** Taken at import: fake timers installed by a test must not stop the network. */
+const realSetTimeout = globalThis.setImmediate
+  ? (callback: () => void, _ms: number): unknown => globalThis.setImmediate(callback)
+  : globalThis.setTimeout

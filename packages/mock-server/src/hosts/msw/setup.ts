@@ -1,0 +1,62 @@
+import type { RequestHandler } from 'msw'
+import { createKubeServer, type KubeServer, type KubeServerOptions } from '../../server/kube-server.ts'
+import { checkGivenServer, checkHostOptions, checkServer } from '../check-server.ts'
+import { kubeHandlers, type KubeHandlersOptions } from './handlers.ts'
+import { interceptedServer, type Intercept, type InterceptedServer } from './interception.ts'
+import { checkUnhandled, type UnhandledRequest } from './unhandled.ts'
+
+/** How requests are intercepted, in Node and in a page alike. */
+export interface SetupOptions extends KubeServerOptions, KubeHandlersOptions {
+  /** A server to use instead of a new one; it is not closed with the interception. */
+  readonly server?: KubeServer
+  /** Further clusters, each at its own address. */
+  readonly clusters?: readonly {
+    readonly server: KubeServer
+    readonly baseUrl: NonNullable<KubeHandlersOptions['baseUrl']>
+  }[]
+  /** Handlers of your own. They are asked first: a route that they answer is theirs, also one of the cluster's. */
+  readonly handlers?: readonly RequestHandler[]
+  /** What happens to requests nobody handles: `bypass` (default) lets them out, `error` fails them, or a function decides. */
+  readonly onUnhandledRequest?: UnhandledRequest
+}
+
+/**
+ * Puts a server behind an interception.
+ *
+ * @param prepare finds what intercepts; rejects where nothing can
+ * @throws TypeError when an option is wrong, in the name of `caller`
+ */
+export async function setUp(
+  caller: string,
+  options: SetupOptions,
+  prepare: () => Promise<Intercept>,
+): Promise<InterceptedServer> {
+  checkHostOptions(caller, options)
+  const { server: existing, clusters = [], handlers = [], onUnhandledRequest = 'bypass', baseUrl, ...rest } = options
+  checkUnhandled(caller, onUnhandledRequest)
+  checkGivenServer(caller, existing, rest)
+  for (const [name, list] of Object.entries({ clusters, handlers })) {
+    if (!Array.isArray(list)) throw new TypeError(`${caller}: option ${name} must be a list`)
+  }
+  for (const [index, handler] of handlers.entries()) {
+    if (typeof handler === 'object' && handler !== null) continue
+    throw new TypeError(`${caller}: option handlers[${index}] must be a handler of msw, got ${String(handler)}`)
+  }
+  for (const [index, cluster] of clusters.entries()) {
+    checkServer(`${caller}: option clusters[${index}].server`, cluster.server)
+    if (cluster.baseUrl === undefined) throw new TypeError(`${caller}: option clusters[${index}].baseUrl is missing`)
+  }
+  const intercept = await prepare()
+  const server = existing ?? createKubeServer(rest)
+  const all = [
+    ...handlers,
+    ...clusters.flatMap((cluster) => kubeHandlers(cluster.server, { baseUrl: cluster.baseUrl })),
+    ...kubeHandlers(server, { baseUrl }),
+  ]
+  const kept = clusters.map((cluster) => cluster.server)
+  return interceptedServer(
+    server,
+    await intercept(all, onUnhandledRequest),
+    existing === undefined ? kept : [existing, ...kept],
+  )
+}

@@ -1,0 +1,56 @@
+import { readFile } from 'node:fs/promises'
+import { createRequire } from 'node:module'
+import { dirname, extname, join } from 'node:path'
+import { CONTROL_PREFIX } from '../../control/http.ts'
+import type { KubeResponse } from '../../apiserver/endpoints/wire/message.ts'
+
+const TYPES: Readonly<Record<string, string>> = {
+  '.html': 'text/html; charset=utf-8',
+  '.js': 'text/javascript; charset=utf-8',
+  '.css': 'text/css; charset=utf-8',
+  '.svg': 'image/svg+xml',
+}
+
+const HEADERS = {
+  // No other page may show this one and have its reader press the buttons. The editor makes its styles as it runs, and the
+  // lab runs the lines that its reader has written.
+  'content-security-policy':
+    "default-src 'self'; script-src 'self' 'unsafe-eval'; style-src 'self' 'unsafe-inline'; img-src 'self' data:; frame-ancestors 'none'; base-uri 'none'",
+  'x-content-type-options': 'nosniff',
+  'referrer-policy': 'no-referrer',
+}
+
+/** Whether a path is one of the page's, and not of a control operation. */
+export function isOfPage(method: string, path: string): boolean {
+  if (!path.startsWith('/_') || (method !== 'GET' && method !== 'HEAD')) return false
+  return PAGE.test(path) || `${path}/` === CONTROL_PREFIX
+}
+
+const PAGE = /^\/_freshread\/(assets\/[\w.-]+)?$/
+
+/** A file of the page that shows a server, read when it is asked for. */
+export async function respondPage(path: string): Promise<KubeResponse> {
+  const file = PAGE.exec(path)
+  if (file === null) return { status: 308, headers: { location: CONTROL_PREFIX } }
+  const name = file[1] ?? 'index.html'
+  try {
+    const body = await readFile(join(folder(), name))
+    const isNamedByContent = name !== 'index.html'
+    const headers = {
+      ...HEADERS,
+      'content-type': TYPES[extname(name)] ?? 'application/octet-stream',
+      'cache-control': isNamedByContent ? 'public, max-age=31536000, immutable' : 'no-cache',
+    }
+    return { status: 200, headers, body }
+  } catch {
+    const text =
+      name === 'index.html' ? 'The page is not built. In the sources of FreshRead: pnpm build:page' : 'no such file'
+    return { status: 404, headers: { 'content-type': TYPES['.html']! }, body: new TextEncoder().encode(`${text}\n`) }
+  }
+}
+
+/** The build of `packages/page`, beside that of this package: also when this runs from its sources. */
+function folder(): string {
+  const manifest = createRequire(import.meta.url).resolve('@freshread/mock-server/package.json')
+  return join(dirname(manifest), 'dist/page')
+}

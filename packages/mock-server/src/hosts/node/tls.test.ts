@@ -1,0 +1,185 @@
+import { connect, type ClientHttp2Session } from 'node:http2'
+import { get, request as httpsRequest } from 'node:https'
+import { connect as connectTcp } from 'node:net'
+import { text } from 'node:stream/consumers'
+import { KubeConfig, CoreV1Api } from '@kubernetes/client-node'
+import { afterEach, describe, expect, it } from 'vitest'
+import { WebSocket } from 'ws'
+import { makeCertificate } from './certificate.ts'
+import { serve, type ServedKubeServer, type ServeOptions } from '../http.ts'
+import { canChooseUpgrades } from './websocket.ts'
+
+let served: ServedKubeServer | undefined
+afterEach(async () => {
+  await served?.close()
+  served = undefined
+})
+
+async function start(options: ServeOptions = {}): Promise<ServedKubeServer> {
+  served = await serve({ tls: true, ...options })
+  return served
+}
+
+const MAPS = '/api/v1/namespaces/default/configmaps'
+
+interface Answer {
+  readonly status: number
+  readonly text: string
+}
+
+/** One request over HTTP/2. */
+function ask(session: ClientHttp2Session, path: string, method = 'GET', body?: string): Promise<Answer> {
+  const stream = session.request({ ':path': path, ':method': method }, { endStream: body === undefined })
+  if (body !== undefined) stream.end(body)
+  return new Promise((resolve, reject) => {
+    let [status, text] = [0, '']
+    stream.on('response', (headers) => (status = headers[':status'] ?? 0))
+    stream.on('data', (chunk) => (text += String(chunk)))
+    stream.on('error', reject)
+    stream.on('end', () => resolve({ status, text }))
+  })
+}
+
+/** A certificate that is its own authority, of jane among the developers. */
+async function janesCertificate(): Promise<{ readonly cert: string; readonly key: string }> {
+  await import('reflect-metadata')
+  const x509 = await import('@peculiar/x509')
+  const algorithm = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' }
+  const keys = await crypto.subtle.generateKey(algorithm, true, ['sign', 'verify'])
+  const certificate = await x509.X509CertificateGenerator.createSelfSigned({
+    name: 'CN=jane, O=developers, O=testers',
+    keys,
+    signingAlgorithm: algorithm,
+    extensions: [
+      new x509.BasicConstraintsExtension(true),
+      new x509.ExtendedKeyUsageExtension([x509.ExtendedKeyUsage.clientAuth]),
+    ],
+  })
+  const key = x509.PemConverter.encode(await crypto.subtle.exportKey('pkcs8', keys.privateKey), 'PRIVATE KEY')
+  return { cert: certificate.toString('pem'), key }
+}
+
+describe('a server with TLS', () => {
+  it('takes as many headers as come, over HTTP/1.1 and HTTP/2', async () => {
+    const { url, ca } = await start()
+    const path = '/apis/authentication.k8s.io/v1/selfsubjectreviews'
+    const groups = Array.from({ length: 1_500 }, (_, i) => `g${i}`)
+    const headers = { 'impersonate-user': 'jane', 'impersonate-group': groups, 'content-type': 'application/json' }
+    const session = connect(url, { ca })
+    const over2 = await text(session.request({ ...headers, ':path': path, ':method': 'POST' }).end('{}'))
+    session.close()
+    const over1 = await new Promise<string>((resolve, reject) => {
+      const request = httpsRequest(`${url}${path}`, { ca, headers, method: 'POST' }, (response) => {
+        text(response).then(resolve, reject)
+      })
+      request.on('error', reject).end('{}')
+    })
+    for (const answer of [over2, over1]) {
+      const { status } = JSON.parse(answer) as { readonly status: { readonly userInfo: unknown } }
+      expect(status.userInfo).toMatchObject({ username: 'jane', groups: [...groups, 'system:authenticated'] })
+    }
+  })
+
+  it('knows by their certificates who asks, over HTTP/1.1 and HTTP/2', async () => {
+    const jane = await janesCertificate()
+    const { url, ca } = await start({ clientCA: jane.cert })
+    const path = '/apis/authentication.k8s.io/v1/selfsubjectreviews'
+    const who = async (credentials: object): Promise<unknown> => {
+      const session = connect(url, { ca, ...credentials })
+      const { text } = await ask(session, path, 'POST', '{}')
+      session.close()
+      const answer = JSON.parse(text) as { readonly message?: string; readonly status: { readonly userInfo: unknown } }
+      return answer.message ?? answer.status.userInfo
+    }
+    const groups = ['developers', 'testers', 'system:authenticated']
+    expect(await who(jane)).toMatchObject({ username: 'jane', groups })
+    expect(await who({})).toMatchObject({ username: 'system:anonymous' })
+    expect(await who(await janesCertificate())).toBe('Unauthorized')
+    const first = await new Promise<string>((resolve, reject) => {
+      const options = { ca, ...jane, method: 'POST', headers: { 'content-type': 'application/json' } }
+      const request = httpsRequest(url + path, options, (response) => {
+        let text = ''
+        response.on('data', (chunk) => (text += String(chunk))).on('end', () => resolve(text))
+      })
+      request.on('error', reject).end('{}')
+    })
+    expect(first).toContain('"username":"jane"')
+  })
+
+  it.each([true, false])('is what its kubeconfig leads to, and so is one without: %s', async (tls) => {
+    const { kubeconfig } = await start({ tls })
+    const config = new KubeConfig()
+    config.loadFromString(kubeconfig)
+    const core = config.makeApiClient(CoreV1Api)
+    await core.createNamespace({ body: { metadata: { name: 'shop' } } })
+    expect((await core.readNamespace({ name: 'shop' })).status?.phase).toBe('Active')
+  })
+
+  it('speaks HTTP/2: writes, reads, lists, and a watch that the server ends', async () => {
+    const { url, ca, server } = await start()
+    const session = connect(url, { ca })
+    session.on('error', () => undefined)
+    const watching = ask(session, `${MAPS}?watch=true&resourceVersion=1`)
+    expect((await ask(session, MAPS, 'POST', '{"metadata":{"name":"a"}}')).status).toBe(201)
+    expect((await ask(session, `${MAPS}/a`)).text).toContain('"name":"a"')
+    expect((await ask(session, '/nowhere')).status).toBe(404)
+    await expect.poll(async () => (await server.control.state()).watches).toBe(1)
+    server.control.dropWatches({ clean: true })
+    expect((await watching).text).toContain('"type":"ADDED"')
+    expect((await server.control.state()).watches).toBe(0)
+    session.destroy()
+  })
+
+  it('keeps out whom it keeps out without TLS', async () => {
+    const { url, ca } = await start()
+    const session = connect(url, { ca })
+    const stream = session.request({ ':path': '/api', ':authority': 'evil.example' })
+    const headers = await new Promise<{ ':status'?: number }>((resolve) => stream.once('response', resolve))
+    expect(headers[':status']).toBe(403)
+    session.destroy()
+  })
+
+  it.runIf(canChooseUpgrades)('watches over WebSockets', async () => {
+    const { url, ca, server } = await start()
+    const client = new WebSocket(`${url.replace('https', 'wss')}${MAPS}?watch=true&resourceVersion=1`, {
+      ca,
+      origin: url,
+    })
+    const first = new Promise<string>((resolve) => client.once('message', (data) => resolve(String(data as Buffer))))
+    await server.load({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' } })
+    expect(await first).toContain('"type":"ADDED"')
+    client.terminate()
+  })
+
+  it('takes a certificate of one’s own, for a name of one’s own', async () => {
+    const certificate = await makeCertificate(['kube.example'])
+    const { port, ca, kubeconfig } = await start({ tls: certificate, hostNames: ['kube.example'] })
+    expect(kubeconfig).toContain('certificate-authority-data')
+    const status = await new Promise((resolve, reject) => {
+      const options = { port, host: '127.0.0.1', servername: 'kube.example', headers: { host: 'kube.example' }, ca }
+      get({ ...options, path: '/version' }, ({ statusCode }) => resolve(statusCode)).on('error', reject)
+    })
+    expect(status).toBe(200)
+  })
+
+  it.each([{ cert: 'x', key: 'y' }, 'yes', {}])('refuses %o for a certificate', async (tls) => {
+    await expect(serve({ tls } as ServeOptions)).rejects.toThrow('option tls must be a boolean or {cert, key} in PEM')
+  })
+
+  it('frees its port whoever is connected', async () => {
+    const { url, port, ca } = await start()
+    const session = connect(url, { ca })
+    session.on('error', () => undefined)
+    await ask(session, '/version')
+    const silent = connectTcp(port, '127.0.0.1')
+    silent.on('error', () => undefined)
+    await new Promise((resolve) => silent.once('connect', resolve))
+    const idle = httpsRequest({ port, host: '127.0.0.1', ca })
+    idle.on('error', () => undefined)
+    idle.flushHeaders()
+    await served!.close()
+    served = await serve({ port })
+    expect(served.port).toBe(port)
+    silent.destroy()
+  })
+})

@@ -1,0 +1,17 @@
+import { describe, expect, it } from 'vitest'
+import recorded from '../../../apiserver/apiextensions/rules/recorded-values.json' with { type: 'json' }
+import { extensionFunctions } from './extensions.ts'
+import { kubernetesFunctions } from './kubernetes.ts'
+import { standardFunctions } from './standard.ts'
+
+const expressions = Object.keys(recorded.expressions)
+const functions = [...standardFunctions, ...extensionFunctions, ...kubernetesFunctions].map(({ name }) => name)
+const named = new Set(functions.filter((name) => /^[a-z.]+$/i.test(name)))
+
+/** What they answer is in `crd/rules/evaluator.test.ts`. To add a case, see `oracle/README.md`. */
+describe('functions of CEL', () => {
+  it.each([...named])('%s has been asked of a real server', (name) => {
+    const call = new RegExp(`(?<![a-z])${name.replaceAll('.', '\\.')}\\(`, 'i')
+    expect(expressions.some((expression) => call.test(expression))).toBe(true)
+  })
+})

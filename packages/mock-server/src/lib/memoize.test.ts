@@ -1,0 +1,44 @@
+import { expect, it, vi } from 'vitest'
+import { Latest, onceForEach, remembering } from './memoize.ts'
+
+const setUp = () => {
+  const make = vi.fn((text: string) => ({ text }))
+  return { make, get: remembering(make, { most: 2, longest: 3 }) }
+}
+
+it('makes one value of each text', () => {
+  const { make, get } = setUp()
+  expect(get('a')).toBe(get('a'))
+  expect(get('b')).toEqual({ text: 'b' })
+  expect(make).toHaveBeenCalledTimes(2)
+})
+
+it('keeps no more texts, and no longer ones, than it may', () => {
+  const { make, get } = setUp()
+  for (const text of ['a', 'b', 'c', 'a', 'long', 'long']) get(text)
+  expect(make).toHaveBeenCalledTimes(6)
+})
+
+it('keeps no errors', () => {
+  const make = vi.fn((): object => {
+    throw new Error('no')
+  })
+  const get = remembering(make, { most: 2, longest: 3 })
+  for (let i = 0; i < 2; i++) expect(() => get('a')).toThrow('no')
+  expect(make).toHaveBeenCalledTimes(2)
+})
+
+it('makes one value of each object, be it undefined', () => {
+  const make = vi.fn(({ name }: { readonly name?: string }) => name)
+  const get = onceForEach(make)
+  const [named, nameless] = [{ name: 'a' }, {}]
+  for (let i = 0; i < 2; i++) expect([get(named), get(nameless)]).toEqual(['a', undefined])
+  expect(make).toHaveBeenCalledTimes(2)
+})
+
+it('finds the latest first, and keeps no more than it may', () => {
+  const latest = new Latest<string>(2)
+  for (const item of ['a1', 'b1', 'b2']) latest.add(item)
+  expect(latest.find((item) => item.startsWith('b'))).toBe('b2')
+  expect(latest.find((item) => item.startsWith('a'))).toBeUndefined()
+})

@@ -1,0 +1,36 @@
+import components from '../../../data/schemas.json' with { type: 'json' }
+import unservedKinds from '../../../data/unserved-kinds.json' with { type: 'json' }
+import { resolveSchema, type RawSchema, type SchemaNode } from './schema-node.ts'
+
+/** The component schemas of all built-in kinds, by name (`io.k8s.api.core.v1.Pod`). */
+export function builtInSchemas(): Readonly<Record<string, RawSchema>> {
+  return components as unknown as Readonly<Record<string, RawSchema>>
+}
+
+let kindSchemas: ReadonlyMap<string, SchemaNode> | undefined
+
+/** The schema of a built-in kind; `undefined` where the published data has none. */
+export function schemaOfKind(group: string, version: string, kind: string): SchemaNode | undefined {
+  kindSchemas ??= indexKinds()
+  return kindSchemas.get(`${group}/${version}/${kind}`)
+}
+
+/** Whether the server knows the kind in a version that it serves no more. */
+export function isUnserved(apiVersion: string, kind: string): boolean {
+  const unserved: Readonly<Record<string, readonly string[]>> = unservedKinds
+  return Object.hasOwn(unserved, apiVersion) && unserved[apiVersion]!.includes(kind)
+}
+
+function indexKinds(): ReadonlyMap<string, SchemaNode> {
+  const index = new Map<string, SchemaNode>()
+  for (const raw of Object.values(builtInSchemas())) {
+    const kinds = raw['x-kubernetes-group-version-kind'] as
+      | { group: string; version: string; kind: string }[]
+      | undefined
+    for (const gvk of kinds ?? []) {
+      const key = `${gvk.group}/${gvk.version}/${gvk.kind}`
+      if (!index.has(key)) index.set(key, resolveSchema(raw, builtInSchemas()))
+    }
+  }
+  return index
+}

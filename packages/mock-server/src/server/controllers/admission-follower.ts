@@ -1,0 +1,15 @@
+import type { Clock } from '@freshread/core'
+import {
+  ADMISSION_RESOURCES,
+  type AdmissionObjects,
+  type AdmissionResource,
+} from '../../apiserver/resources/admission-objects.ts'
+import type { MutableRegistry } from '../../apiserver/resources/mutable-registry.ts'
+import { ObjectFollower } from './object-follower.ts'
+
+/** Keeps the objects that admission works by. */
+export class AdmissionFollower extends ObjectFollower<AdmissionResource> implements AdmissionObjects {
+  constructor(clock: Clock, registry: MutableRegistry) {
+    super(clock, registry, ADMISSION_RESOURCES)
+  }
+}

@@ -1,0 +1,62 @@
+import type { KubeObject } from '@freshread/core'
+import { deepEqual } from '@freshread/core/apiserver'
+import type { PolicyRule } from '../../apiserver/filters/authorization/policy-rule.ts'
+import { RBAC_GROUP, type RbacObjects } from '../../apiserver/filters/authorization/rule-resolver.ts'
+import { InnerClient, type InnerDoor } from '../loopback-client.ts'
+import { fieldsAt, listAt } from '../../apiserver/resources/fields.ts'
+import type { Resource } from '../../apiserver/resources/resource.ts'
+import { serviceAccount } from '../../apiserver/resources/users.ts'
+import { labelsOf, selectorMatches } from '../../apiserver/registry/validation/labels.ts'
+
+/** Whose name managed fields carry. */
+export const AGGREGATION_MANAGER = 'clusterrole-aggregation-controller'
+
+const ROLES = `/apis/${RBAC_GROUP}/v1/clusterroles`
+
+/**
+ * Gives ClusterRoles with an `aggregationRule` the rules of those that they select, as kube-controller-manager does
+ * (`pkg/controller/clusterroleaggregation`).
+ */
+export class ClusterRoleAggregationController {
+  readonly #client: InnerClient
+  readonly #objects: RbacObjects
+
+  constructor(door: InnerDoor, objects: RbacObjects) {
+    this.#client = new InnerClient(door, AGGREGATION_MANAGER, serviceAccount('kube-system', AGGREGATION_MANAGER))
+    this.#objects = objects
+  }
+
+  /** Sees every write. Resolves when the roles are right: what it writes itself comes here, too. */
+  async afterWrite({ group, resource }: Resource): Promise<void> {
+    if (group !== RBAC_GROUP || resource !== 'clusterroles') return
+    const roles = this.#objects.of('clusterroles')
+    for (const role of roles.values()) {
+      const rules = aggregatedRules(role, roles.values())
+      if (rules === undefined || deepEqual(rules, role['rules'] ?? [])) continue
+      const { name = '' } = role.metadata
+      const url = `${ROLES}/${encodeURIComponent(name)}?fieldManager=${AGGREGATION_MANAGER}&force=true`
+      const body = { apiVersion: `${RBAC_GROUP}/v1`, kind: 'ClusterRole', metadata: { name }, rules }
+      await this.#client.send('PATCH', url, body, 'application/apply-patch+yaml')
+      // That write has seen to all the others.
+      return
+    }
+  }
+}
+
+/** The rules of a role that gathers them; undefined for any other. */
+export function aggregatedRules(role: KubeObject, roles: Iterable<KubeObject>): readonly PolicyRule[] | undefined {
+  const aggregation = fieldsAt(role, 'aggregationRule')
+  if (aggregation === undefined) return undefined
+  const all = [...roles]
+  const rules = new Map<string, PolicyRule>()
+  for (const selector of listAt(aggregation, 'clusterRoleSelectors')) {
+    for (const other of all) {
+      if (other.metadata.name === role.metadata.name || !selectorMatches(selector, labelsOf(other))) continue
+      for (const rule of (other['rules'] ?? []) as readonly PolicyRule[]) {
+        const text = JSON.stringify(rule)
+        if (!rules.has(text)) rules.set(text, rule)
+      }
+    }
+  }
+  return [...rules.values()]
+}

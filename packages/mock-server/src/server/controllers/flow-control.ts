@@ -1,0 +1,206 @@
+import type { Clock, Gauge, KubeObject, KV, MetricsRegistry } from '@freshread/core'
+import { goQuote } from '@freshread/core/apiserver'
+import { InnerClient, type InnerDoor } from '../loopback-client.ts'
+import { fieldsAt, listAt, numberAt, stringAt, stringsAt, type Fields } from '../../apiserver/resources/fields.ts'
+import type { UserInfo } from '../../apiserver/resources/strategy.ts'
+import { timestamp } from '../../apiserver/resources/system-fields.ts'
+import { API_SERVER } from '../../apiserver/resources/users.ts'
+import type { ResponseHeaders } from '../../apiserver/endpoints/wire/headers.ts'
+import type { RequestInfo } from '../../apiserver/endpoints/wire/request-info.ts'
+import { ObjectFollower } from './object-follower.ts'
+import { onceAtATime } from './once-at-a-time.ts'
+
+const GROUP = 'flowcontrol.apiserver.k8s.io'
+const MANAGER = 'api-priority-and-fairness-config-consumer-v1'
+const CATCH_ALL = 'catch-all'
+/** Requests that a server runs at once: `--max-requests-inflight` and `--max-mutating-requests-inflight` by default. */
+const SEATS = 600
+
+type FlowObjects = ObjectFollower<'flowschemas' | 'prioritylevelconfigurations'>
+
+/**
+ * Says which FlowSchema and which priority level each request belongs to, and tells each schema whether its level is
+ * there (`pkg/util/flowcontrol/apf_controller.go`). Nothing waits for it: every level has room.
+ */
+export class FlowControl {
+  readonly #objects: FlowObjects
+  readonly #client: InnerClient
+  readonly #clock: Clock
+  /** Those that are tried, in their order; made when a request comes after a change. */
+  #schemas: readonly KubeObject[] | undefined
+  #generation = 0
+  readonly #tell: () => void = onceAtATime(() => this.#tellAll())
+
+  constructor(door: InnerDoor, clock: Clock) {
+    this.#client = new InnerClient(door, 'kube-apiserver', API_SERVER)
+    this.#clock = clock
+    const resources = { flowschemas: { group: GROUP }, prioritylevelconfigurations: { group: GROUP } }
+    this.#objects = new ObjectFollower(clock, door.registry, resources, () => this.#changed())
+  }
+
+  async start(kv: KV): Promise<void> {
+    await this.#objects.start(kv)
+  }
+
+  stop(): void {
+    this.#objects.stop()
+  }
+
+  /** Headers of the answer to a request that is subject to flow control. */
+  headersOf(user: UserInfo, info: RequestInfo): ResponseHeaders {
+    const schemas = (this.#schemas ??= this.#inOrder())
+    const schema = schemas.find((one) => matches(one, user, info)) ?? this.#objects.of('flowschemas').get(CATCH_ALL)
+    const level = schema && this.#levelOf(schema)
+    return {
+      'x-kubernetes-pf-flowschema-uid': schema?.metadata.uid ?? '',
+      'x-kubernetes-pf-prioritylevel-uid': level?.metadata.uid ?? '',
+    }
+  }
+
+  #levelOf(schema: KubeObject): KubeObject | undefined {
+    return this.#objects.of('prioritylevelconfigurations').get(levelName(schema))
+  }
+
+  /** A schema whose level is missing is not used. */
+  #inOrder(): readonly KubeObject[] {
+    const usable = [...this.#objects.of('flowschemas').values()].filter((schema) => this.#levelOf(schema) !== undefined)
+    const precedence = (schema: KubeObject): number => numberAt(fieldsAt(schema, 'spec'), 'matchingPrecedence') ?? 0
+    return usable.sort((a, b) => precedence(a) - precedence(b))
+  }
+
+  /** Sets how many seats each level has, and may have by lending and borrowing (`finishQueueSetReconfigsLocked`). */
+  measure(metrics: MetricsRegistry): void {
+    const { nominal, lower, upper } = metrics.shared(limitMetrics)
+    const levels = [...this.#objects.of('prioritylevelconfigurations')].map(([name, level]) => {
+      const spec = fieldsAt(level, 'spec')
+      const limits = fieldsAt(spec, spec?.['type'] === 'Exempt' ? 'exempt' : 'limited')
+      return { name, limits, shares: numberAt(limits, 'nominalConcurrencyShares') ?? 0 }
+    })
+    const sum = levels.reduce((total, { shares }) => total + shares, 0)
+    for (const { name, limits, shares } of levels) {
+      const seats = Math.ceil((SEATS * shares) / Math.max(sum, 1))
+      const lent = Math.round((seats * (numberAt(limits, 'lendablePercent') ?? 0)) / 100)
+      const borrowing = numberAt(limits, 'borrowingLimitPercent')
+      const labels = { priority_level: name }
+      nominal.labels(labels).set(seats)
+      lower.labels(labels).set(seats - lent)
+      upper.labels(labels).set(seats + (borrowing === undefined ? SEATS : Math.round((seats * borrowing) / 100)))
+    }
+  }
+
+  /** Changes with what {@link FlowControl.headersOf} says. */
+  get generation(): number {
+    return this.#generation
+  }
+
+  #changed(): void {
+    this.#generation++
+    this.#schemas = undefined
+    this.#tell()
+  }
+
+  /** Writes the condition `Dangling` where it is not what it should be. */
+  async #tellAll(): Promise<void> {
+    for (const schema of this.#objects.of('flowschemas').values()) {
+      const wanted = dangling(levelName(schema), this.#levelOf(schema) !== undefined)
+      const current = listAt(fieldsAt(schema, 'status'), 'conditions').find(({ type }) => type === wanted.type)
+      if (current?.['status'] === wanted.status && current['message'] === wanted.message) continue
+      const { name } = schema.metadata
+      const condition = { ...wanted, lastTransitionTime: timestamp(this.#clock) }
+      const body = {
+        kind: 'FlowSchema',
+        apiVersion: `${GROUP}/v1`,
+        metadata: { name },
+        status: { conditions: [condition] },
+      }
+      const url = `/apis/${GROUP}/v1/flowschemas/${name}/status?fieldManager=${MANAGER}&force=true`
+      await this.#client.send('PATCH', url, body, 'application/apply-patch+yaml')
+    }
+  }
+}
+
+/** `pkg/util/flowcontrol/metrics/metrics.go: SetPriorityLevelConfiguration`. */
+function limitMetrics(metrics: MetricsRegistry): Readonly<Record<'nominal' | 'lower' | 'upper', Gauge>> {
+  const limit = (name: string, stability: 'ALPHA' | 'BETA', help: string): Gauge =>
+    metrics.gauge({
+      name: `apiserver_flowcontrol_${name}_limit_seats`,
+      help,
+      stability,
+      labelNames: ['priority_level'],
+    })
+  return {
+    nominal: limit('nominal', 'BETA', 'Requests that each priority level can run at once.'),
+    lower: limit('lower', 'ALPHA', 'The same, when it has lent what it may lend.'),
+    upper: limit('upper', 'ALPHA', 'The same, when it has borrowed what it may borrow.'),
+  }
+}
+
+function levelName(schema: KubeObject): string {
+  return stringAt(fieldsAt(fieldsAt(schema, 'spec'), 'priorityLevelConfiguration'), 'name')
+}
+
+function dangling(level: string, found: boolean): { readonly type: string; status: string; message: string } & Fields {
+  const text = `This FlowSchema references the PriorityLevelConfiguration object named ${goQuote(level)}`
+  return {
+    type: 'Dangling',
+    status: found ? 'False' : 'True',
+    reason: found ? 'Found' : 'NotFound',
+    message: found ? `${text} and it exists` : `${text} but there is no such object`,
+  }
+}
+
+/** `pkg/util/flowcontrol/rule.go: matchesFlowSchema`. */
+function matches(schema: KubeObject, user: UserInfo, info: RequestInfo): boolean {
+  return listAt(fieldsAt(schema, 'spec'), 'rules').some((rule) => {
+    if (!listAt(rule, 'subjects').some((subject) => isSubject(user, subject))) return false
+    return info.isResourceRequest
+      ? listAt(rule, 'resourceRules').some((one) => matchesResource(one, info))
+      : listAt(rule, 'nonResourceRules').some((one) => matchesPath(one, info))
+  })
+}
+
+function isSubject({ username, groups }: UserInfo, subject: Fields): boolean {
+  switch (subject['kind']) {
+    case 'User': {
+      const name = stringAt(fieldsAt(subject, 'user'), 'name')
+      return name === '*' || name === username
+    }
+    case 'Group': {
+      const name = stringAt(fieldsAt(subject, 'group'), 'name')
+      return name === '*' || groups.includes(name)
+    }
+    case 'ServiceAccount': {
+      const account = fieldsAt(subject, 'serviceAccount')
+      const [namespace, name] = [stringAt(account, 'namespace'), stringAt(account, 'name')]
+      const prefix = `system:serviceaccount:${namespace}:`
+      return name === '*' ? username.startsWith(prefix) : username === prefix + name
+    }
+    default:
+      return false
+  }
+}
+
+function matchesResource(rule: Fields, info: RequestInfo): boolean {
+  const resource = info.subresource === '' ? info.resource : `${info.resource}/${info.subresource}`
+  return (
+    has(rule, 'verbs', info.verb) &&
+    has(rule, 'resources', resource) &&
+    has(rule, 'apiGroups', info.apiGroup) &&
+    (info.namespace === '' ? rule['clusterScope'] === true : has(rule, 'namespaces', info.namespace))
+  )
+}
+
+function matchesPath(rule: Fields, { verb, path }: RequestInfo): boolean {
+  if (!has(rule, 'verbs', verb)) return false
+  return stringsAt(rule, 'nonResourceURLs').some((url) => {
+    if (url === '*' || url === path) return true
+    const prefix = url.replace(/\*$/, '')
+    return path.startsWith(prefix.endsWith('/') ? prefix : `${prefix}/`)
+  })
+}
+
+/** `*` means all only where it stands alone. */
+function has(rule: Fields, list: string, value: string): boolean {
+  const values = stringsAt(rule, list)
+  return (values.length === 1 && values[0] === '*') || values.includes(value)
+}

@@ -1,0 +1,46 @@
+import type { Clock, KubeObject } from '@freshread/core'
+import { typeWarnings } from '../../apiserver/admission/expressions/type-warnings.ts'
+import { collectionPath, InnerClient, type InnerDoor } from '../loopback-client.ts'
+import { fieldsAt, numberAt } from '../../apiserver/resources/fields.ts'
+import type { Resource } from '../../apiserver/resources/resource.ts'
+import { serviceAccount } from '../../apiserver/resources/users.ts'
+
+const MANAGER = 'validatingadmissionpolicy-status'
+const CONTROLLER = serviceAccount('kube-system', 'validatingadmissionpolicy-status-controller')
+
+/**
+ * Says in the status of ValidatingAdmissionPolicies which expressions do not fit the kinds that they are for, as
+ * kube-controller-manager does (`pkg/controller/validatingadmissionpolicystatus`).
+ */
+export class PolicyStatusController {
+  readonly #door: InnerDoor
+  readonly #client: InnerClient
+  readonly #clock: Clock
+
+  constructor(door: InnerDoor, clock: Clock) {
+    this.#door = door
+    this.#client = new InnerClient(door, MANAGER, CONTROLLER)
+    this.#clock = clock
+  }
+
+  /** Sees every write, of some only the metadata. */
+  async afterWrite(resource: Resource, { metadata: { name = '' } }: KubeObject, deleted: boolean): Promise<void> {
+    if (deleted || resource.resource !== 'validatingadmissionpolicies') return
+    const path = `${collectionPath(resource, '')}/${encodeURIComponent(name)}`
+    const { status, object } = await this.#client.send('GET', path)
+    if (status !== 200) return
+    const policy = object as KubeObject
+    const { generation = 0 } = policy.metadata
+    if (generation <= (numberAt(fieldsAt(policy, 'status'), 'observedGeneration') ?? 0)) return
+    const expressionWarnings = typeWarnings(policy, this.#door.registry.all(), `${this.#clock.now() % 1000}000000`)
+    const typeChecking = expressionWarnings.length === 0 ? {} : { expressionWarnings }
+    const applied = {
+      apiVersion: policy.apiVersion,
+      kind: policy.kind,
+      metadata: { name },
+      status: { observedGeneration: generation, typeChecking },
+    }
+    const query = `fieldManager=${MANAGER}&force=true`
+    await this.#client.send('PATCH', `${path}/status?${query}`, applied, 'application/apply-patch+yaml')
+  }
+}

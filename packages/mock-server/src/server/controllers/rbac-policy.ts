@@ -1,0 +1,30 @@
+import type { Clock, KubeObject } from '@freshread/core'
+import { deepEqual } from '@freshread/core/apiserver'
+import data from '../../../data/rbac-policy.json' with { type: 'json' }
+import { newObjects } from '../../apiserver/resources/bootstrap.ts'
+import { AGGREGATION_MANAGER, aggregatedRules } from './cluster-role-aggregation.ts'
+
+const policyObjects = newObjects(() => data)
+
+/**
+ * The roles and bindings that every cluster has (`plugin/pkg/auth/authorizer/rbac/bootstrappolicy`).
+ *
+ * @param aggregated whether roles such as `view` have gathered their rules already
+ */
+export function rbacPolicy(clock: Clock, aggregated: boolean): readonly KubeObject[] {
+  const objects = policyObjects(clock)
+  if (aggregated) while (objects.some((role) => gather(role, objects)));
+  return objects
+}
+
+/** Gives a role the rules that it gathers. Answers whether any of them is new. */
+function gather(role: KubeObject, objects: readonly KubeObject[]): boolean {
+  const rules = aggregatedRules(role, objects)
+  if (rules === undefined || deepEqual(rules, role['rules'])) return false
+  role['rules'] = rules
+  const { metadata } = role
+  const [own] = metadata.managedFields!
+  const gathered = { ...own!, manager: AGGREGATION_MANAGER, operation: 'Apply', fieldsV1: { 'f:rules': {} } }
+  metadata.managedFields = [gathered, own!]
+  return true
+}

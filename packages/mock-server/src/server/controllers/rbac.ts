@@ -1,0 +1,50 @@
+import type { Clock, KubeObject, KV } from '@freshread/core'
+import { alwaysAllow, functionAuthorizer, type Authorizer } from '../../apiserver/filters/authorization/authorizer.ts'
+import { EscalationCheck } from '../../apiserver/filters/authorization/escalation.ts'
+import { RBACAuthorizer } from '../../apiserver/filters/authorization/rbac-authorizer.ts'
+import { RBAC_GROUP, RuleResolver, type RbacResource } from '../../apiserver/filters/authorization/rule-resolver.ts'
+import type { KubeServerOptions } from '../options.ts'
+import { storeMissing } from '../../apiserver/resources/bootstrap.ts'
+import type { MutableRegistry } from '../../apiserver/resources/mutable-registry.ts'
+import { ObjectFollower, type Followed } from './object-follower.ts'
+
+const RBAC_RESOURCES: Readonly<Record<RbacResource, Followed>> = {
+  roles: { group: RBAC_GROUP },
+  clusterroles: { group: RBAC_GROUP },
+  rolebindings: { group: RBAC_GROUP },
+  clusterrolebindings: { group: RBAC_GROUP },
+}
+
+/** Keeps the roles and their bindings. */
+export class RbacFollower extends ObjectFollower<RbacResource> {
+  readonly #registry: MutableRegistry
+  readonly #policy: () => readonly KubeObject[]
+
+  /** @param policy roles and bindings that are made where they are missing, whenever the server starts */
+  constructor(clock: Clock, registry: MutableRegistry, policy: () => readonly KubeObject[]) {
+    super(clock, registry, RBAC_RESOURCES)
+    this.#registry = registry
+    this.#policy = policy
+  }
+
+  override async start(kv: KV): Promise<void> {
+    await storeMissing(kv, this.#registry, this.#policy())
+    await super.start(kv)
+  }
+}
+
+/** How a server decides who may do what. */
+export interface Authorization {
+  readonly authorizer: Authorizer
+  /** Only where the stored roles decide. */
+  readonly escalation?: EscalationCheck
+}
+
+/** Makes what the option `authorize` asks for. */
+export function createAuthorization(authorize: KubeServerOptions['authorize'], objects: RbacFollower): Authorization {
+  if (authorize === undefined) return { authorizer: alwaysAllow }
+  if (authorize !== 'rbac') return { authorizer: functionAuthorizer(authorize) }
+  const resolver = new RuleResolver(objects)
+  const authorizer = new RBACAuthorizer(resolver)
+  return { authorizer, escalation: new EscalationCheck(authorizer, resolver) }
+}

@@ -1,0 +1,101 @@
+import type { Clock, KubeObject } from '@freshread/core'
+import { deepEqual } from '@freshread/core/apiserver'
+import { Quantity } from '../../lib/go/quantity.ts'
+import { sortedByKey } from '../../lib/go/order.ts'
+import { collectionPath, InnerClient, type InnerDoor } from '../loopback-client.ts'
+import { countsAll, quotaCovers, quotaLimits, quotaUsage } from '../../apiserver/registry/quota.ts'
+import { fieldsAt, mapAt } from '../../apiserver/resources/fields.ts'
+import type { Resource } from '../../apiserver/resources/resource.ts'
+import { serviceAccount } from '../../apiserver/resources/users.ts'
+
+const USER_AGENT = 'resourcequota-controller'
+const CONTROLLER = serviceAccount('kube-system', 'resourcequota-controller')
+
+type Amounts = Readonly<Record<string, string>>
+
+/**
+ * Keeps the status of ResourceQuotas as kube-controller-manager does: what they limit, and what is used of it
+ * (`pkg/controller/resourcequota`). Admission only ever adds to that.
+ */
+export class ResourceQuotaController {
+  readonly #door: InnerDoor
+  readonly #client: InnerClient
+  readonly #clock: Clock
+  readonly #busy = new Map<string, 'once' | 'again'>()
+
+  constructor(door: InnerDoor, clock: Clock) {
+    this.#door = door
+    this.#client = new InnerClient(door, USER_AGENT, CONTROLLER)
+    this.#clock = clock
+  }
+
+  /** Sees every write. Resolves when the quotas of its namespace are right, unless they are being counted already. */
+  async afterWrite(resource: Resource, object: KubeObject): Promise<void> {
+    const { namespace = '' } = object.metadata
+    if (namespace === '' || resource.strategy.quota === false) return
+    // What admission has charged is on its way to be stored.
+    if (isQuota(resource) && deepEqual(hardOf(object, 'spec'), hardOf(object, 'status'))) return
+    if (this.#busy.has(namespace)) {
+      this.#busy.set(namespace, 'again')
+      return
+    }
+    try {
+      do {
+        this.#busy.set(namespace, 'once')
+        await this.#count(namespace)
+      } while (this.#busy.get(namespace) === 'again')
+    } finally {
+      this.#busy.delete(namespace)
+    }
+  }
+
+  async #count(namespace: string): Promise<void> {
+    const resource = this.#door.registry.find('', 'v1', 'resourcequotas')!
+    for (const quota of await this.#door.listStored(resource, namespace)) {
+      const hard = hardOf(quota, 'spec')
+      const counted = await this.#usage(quota, namespace)
+      const before = mapAt(fieldsAt(quota, 'status'), 'used')
+      const used = Object.fromEntries(
+        Object.keys(hard).flatMap((name) => {
+          const amount = counted[name] ?? before[name]
+          return amount === undefined ? [] : [[name, amount]]
+        }),
+      )
+      const status = { hard, used: sortedByKey(used) }
+      if (deepEqual(status, { hard: hardOf(quota, 'status'), used: before })) continue
+      const path = `${collectionPath(resource, namespace)}/${encodeURIComponent(quota.metadata.name!)}/status`
+      const answer = await this.#client.send('PUT', path, { ...quota, status })
+      if (answer.status === 409) this.#busy.set(namespace, 'again')
+    }
+  }
+
+  /** What the objects of a namespace use of a quota, of each thing that it limits. */
+  async #usage(quota: KubeObject, namespace: string): Promise<Amounts> {
+    const used: Record<string, Quantity> = {}
+    const seen = new Set<string>()
+    for (const resource of this.#door.registry.all()) {
+      if (!resource.namespaced || !resource.verbs.includes('list') || seen.has(resource.storageKey)) continue
+      seen.add(resource.storageKey)
+      const limits = resource.strategy.quota === false ? [] : quotaLimits(quota, resource, 'spec')
+      if (limits.length === 0) continue
+      for (const name of limits) used[name] ??= Quantity.zero()
+      if (countsAll(quota, resource, limits)) {
+        const count = Quantity.parse(String(await this.#door.countStored(resource, namespace)))
+        for (const name of limits) used[name] = used[name]!.add(count)
+        continue
+      }
+      for (const object of await this.#door.listStored(resource, namespace)) {
+        if (!quotaCovers(quota, resource, object)) continue
+        const usage = quotaUsage(resource, object, this.#clock.now())
+        for (const name of limits) if (usage[name] !== undefined) used[name] = used[name]!.add(usage[name])
+      }
+    }
+    return Object.fromEntries(Object.entries(used).map(([name, amount]) => [name, amount.toString()]))
+  }
+}
+
+const isQuota = ({ group, resource }: Resource): boolean => group === '' && resource === 'resourcequotas'
+
+function hardOf(quota: KubeObject, part: 'spec' | 'status'): Amounts {
+  return mapAt(fieldsAt(quota, part), 'hard')
+}

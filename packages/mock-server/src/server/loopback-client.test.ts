@@ -1,0 +1,80 @@
+import { FakeClock } from '@freshread/core/testing'
+import { afterEach, describe, expect, it } from 'vitest'
+import { widgetDefinition } from '../../test/widgets.ts'
+import { createKubeServer, type KubeServer, type KubeServerOptions } from './kube-server.ts'
+
+let server: KubeServer
+afterEach(() => server.close())
+
+function start(options?: KubeServerOptions): KubeServer {
+  server = createKubeServer({ clock: new FakeClock(), controllers: ['namespace'], ...options })
+  return server
+}
+
+const settings = {
+  apiVersion: 'v1',
+  kind: 'ConfigMap',
+  metadata: { name: 'settings', namespace: 'team' },
+  data: { level: 'info' },
+}
+const onlyAlice: KubeServerOptions = { authorize: ({ user }) => user.username === 'alice' }
+
+/** Names of the ConfigMaps of a namespace, as the storage knows them. */
+async function configMaps(namespace: string): Promise<(string | undefined)[]> {
+  const all = await server.dump('configmaps')
+  return all.filter(({ metadata }) => metadata.namespace === namespace).map(({ metadata }) => metadata.name)
+}
+
+/** Whether a namespace is still there, as the storage knows. */
+async function exists(name: string): Promise<boolean> {
+  return (await server.dump('namespaces')).some(({ metadata }) => metadata.name === name)
+}
+
+describe('the door of the server’s own parts', () => {
+  it('is open to load, whoever may do what', async () => {
+    await start(onlyAlice).load(settings)
+    expect(await configMaps('team')).toEqual(['settings'])
+    const asked = await server.fetch('/api/v1/namespaces/team/configmaps')
+    expect(asked.status).toBe(403)
+  })
+
+  it('is open to controllers, whoever may do what', async () => {
+    await start({ ...onlyAlice, user: { username: 'alice', groups: [] } }).load(settings)
+    const deleted = await server.fetch('/api/v1/namespaces/team', { method: 'DELETE' })
+    expect(deleted.status).toBe(200)
+    await expect.poll(() => exists('team')).toBe(false)
+    expect(await configMaps('team')).toEqual([])
+  })
+
+  it('serves definitions that only some may read', async () => {
+    await start(onlyAlice).load(widgetDefinition())
+    await server.load({ apiVersion: 'example.com/v1', kind: 'Widget', metadata: { name: 'a', namespace: 'default' } })
+    expect(await server.dump('widgets')).toHaveLength(1)
+  })
+
+  it('keeps faults for clients', async () => {
+    start().control.failNext({ status: 503, reason: 'ServiceUnavailable' })
+    await server.load(settings)
+    expect((await server.fetch('/api/v1/namespaces/team/configmaps/settings')).status).toBe(503)
+    expect((await server.fetch('/api/v1/namespaces/team/configmaps/settings')).status).toBe(200)
+  })
+
+  it('keeps latency for clients', async () => {
+    start().control.latency(60_000)
+    // The clock stands still: what had to wait would wait for ever.
+    await server.load(settings)
+    expect(await configMaps('team')).toEqual(['settings'])
+  })
+
+  it('leaves no trace in the journal', async () => {
+    await start().load(settings)
+    await server.fetch('/api/v1/namespaces/team', { method: 'DELETE' })
+    await expect.poll(() => exists('team')).toBe(false)
+    expect(server.journal.entries()).toMatchObject([{ method: 'DELETE', url: '/api/v1/namespaces/team' }])
+  })
+
+  it('does not spare its users validation', async () => {
+    const broken = { ...settings, metadata: { ...settings.metadata, name: 'Not a name' } }
+    await expect(start().load(broken)).rejects.toThrow('load ConfigMap team/Not a name')
+  })
+})

@@ -1,0 +1,186 @@
+import { emulatedVersions, type CacherTuning, type Clock, type KV } from '@freshread/core'
+import { LEVELS, type AuditLevel } from '../apiserver/filters/audit/event.ts'
+import { validatePolicy, type AuditPolicy } from '../apiserver/filters/audit/policy.ts'
+import type { Authorize } from '../apiserver/filters/authorization/authorizer.ts'
+import type { KubeRequest } from '../apiserver/endpoints/wire/message.ts'
+import { ADMISSION_PLUGINS, type AdmissionPluginName } from '../apiserver/resources/admission-plugins.ts'
+import type { UserInfo } from '../apiserver/resources/strategy.ts'
+import type { WebhookTarget } from '../apiserver/resources/webhook-target.ts'
+
+/** The controllers that the server can run itself. */
+export const CONTROLLERS = [
+  'namespace',
+  'resourcequota',
+  'clusterrole-aggregation',
+  'validatingadmissionpolicy-status',
+] as const
+
+/** A controller that the server can run itself, as kube-controller-manager calls it. */
+export type ControllerName = (typeof CONTROLLERS)[number]
+
+/** Options of `createKubeServer`. */
+export interface KubeServerOptions {
+  /** Where objects are kept. Default: a new store in memory. Servers that share one are replicas of one control plane. */
+  readonly storage?: KV
+  /** The source of time; default the machine's clock. */
+  readonly clock?: Clock
+  /** Feature gates that differ from their defaults, such as `{ ConsistentListFromCacheSkipTimeoutFallback: true }`. */
+  readonly featureGates?: Readonly<Record<string, boolean>>
+  /** Kubernetes version whose gate defaults hold: `1.34` to `1.37`, the default. */
+  readonly emulatedVersion?: string
+  /**
+   * Constants of the watch caches that differ from a real server's, times in milliseconds: `{ blockTimeout: 300 }` makes
+   * reads give up sooner, `{ history: { upperBoundCapacity: 100 } }` makes old watches 410 early.
+   */
+  readonly tuning?: CacherTuning
+  /**
+   * Controllers to run. `namespace` empties and ends namespaces that are deleted, `resourcequota` counts what is used of
+   * quotas, `validatingadmissionpolicy-status` says which expressions of policies do not fit the kinds that they are for,
+   * `clusterrole-aggregation` gathers the rules of roles such as `view`. Default: the last where stored roles decide, else
+   * none, as with envtest.
+   */
+  readonly controllers?: readonly ControllerName[]
+  /**
+   * Admission plugins that are on or off against their defaults, by upstream's names: `{ ServiceAccount: true }` gives pods
+   * an account that has to exist, and its token. Default: those of a real server, without ServiceAccount.
+   */
+  readonly admissionPlugins?: Partial<Readonly<Record<AdmissionPluginName, boolean>>>
+  /** Seconds that a watch without `timeoutSeconds` lasts at least (up to twice as long). Default 1800. */
+  readonly minRequestTimeoutSeconds?: number
+  /** Requests the journal keeps. Default 1000. */
+  readonly journalLimit?: number
+  /** The journal keeps headers and bodies too, of each body the first 64 KiB. Default false. */
+  readonly journalBodies?: boolean
+  /**
+   * Who requests without credentials come from. Default `admin` of the group `system:masters`; where there are `tokens`,
+   * `system:anonymous`.
+   */
+  readonly user?: UserInfo | ((request: KubeRequest) => UserInfo)
+  /**
+   * Who has which bearer token: `{ secret: { username: 'jane', groups: ['dev'] } }`. Any other token is then refused
+   * with 401, but for those of service accounts, which are known in any case. Default: other tokens count as none.
+   */
+  readonly tokens?: Readonly<Record<string, UserInfo>>
+  /** Whether a request may come without credentials where there are `tokens`. Default true. */
+  readonly anonymousAuth?: boolean
+  /**
+   * Where the webhooks for admission and conversion are, by `namespace/name` of their service or by the origin of their
+   * URL: a function that answers the review, or an origin such as `http://127.0.0.1:9443`. Others with a URL are called
+   * there. Default: no webhook is called, and versions of a custom resource differ in nothing but their `apiVersion`.
+   */
+  readonly webhooks?: Readonly<Record<string, WebhookTarget>>
+  /**
+   * Decides what is allowed: `rbac` lets the Roles and ClusterRoles that are stored decide, as a cluster does; a function
+   * answers true, or refuses, a text with that reason. Default: everything is allowed.
+   */
+  readonly authorize?: 'rbac' | Authorize
+  /**
+   * What the audit log keeps: a policy as kube-apiserver reads it, or one level for all requests. `KubeServer.audit` has
+   * the log. Default: nothing.
+   */
+  readonly audit?: AuditPolicy | Exclude<AuditLevel, 'None'>
+}
+
+type Check = (value: unknown) => string | undefined
+
+const isObject = (value: unknown): value is Record<string, unknown> => typeof value === 'object' && value !== null
+
+function hasMethods(value: unknown, names: readonly string[]): boolean {
+  return isObject(value) && names.every((name) => typeof value[name] === 'function')
+}
+
+const isOrigin = (value: unknown): boolean => typeof value === 'string' && /^https?:\/\/[^/]+$/.test(value)
+
+const isUser = (value: unknown): boolean =>
+  isObject(value) && typeof value['username'] === 'string' && Array.isArray(value['groups'])
+
+const isPositive: Check = (value) =>
+  typeof value === 'number' && Number.isFinite(value) && value > 0 ? undefined : 'a number > 0'
+
+const isBoolean: Check = (value) => (typeof value === 'boolean' ? undefined : 'a boolean')
+
+const pluginChecks = Object.fromEntries(ADMISSION_PLUGINS.map((name) => [name, isBoolean]))
+
+const tuningChecks: Readonly<Record<keyof CacherTuning, Check>> = {
+  blockTimeout: isPositive,
+  progressRequestPeriod: isPositive,
+  eagerProgress: isBoolean,
+  bookmarkFrequency: isPositive,
+  bookmarkTick: isPositive,
+  eventsHistoryWindow: isPositive,
+  history: (value) =>
+    wrongPart(value, { lowerBoundCapacity: isPositive, upperBoundCapacity: isPositive, capacity: isPositive }),
+  restartPause: isPositive,
+  compactorPeriod: isPositive,
+  pageSize: isPositive,
+  incomingQueueSize: isPositive,
+}
+
+/** What an object of options must be, by the first of its parts that is wrong. */
+function wrongPart(value: unknown, parts: Readonly<Record<string, Check>>): string | undefined {
+  if (!isObject(value)) return 'an object'
+  for (const [name, part] of Object.entries(value)) {
+    if (!Object.hasOwn(parts, name)) return `an object without ${name}, of ${Object.keys(parts).join(', ')}`
+    const expected = part === undefined ? undefined : parts[name]!(part)
+    if (expected !== undefined) return `an object whose ${name} is ${expected}`
+  }
+  return undefined
+}
+
+const checks: Readonly<Record<keyof KubeServerOptions, Check>> = {
+  storage: (value) => (hasMethods(value, ['get', 'range', 'txn', 'watch', 'compact']) ? undefined : 'a KV'),
+  clock: (value) =>
+    hasMethods(value, ['now', 'setTimeout', 'clearTimeout']) ? undefined : 'a clock {now, setTimeout, clearTimeout}',
+  featureGates: (value) =>
+    isObject(value) && Object.values(value).every((gate) => typeof gate === 'boolean')
+      ? undefined
+      : 'an object of booleans by gate name',
+  emulatedVersion: (value) =>
+    (emulatedVersions as readonly unknown[]).includes(value) ? undefined : `one of ${emulatedVersions.join(', ')}`,
+  tuning: (value) => wrongPart(value, tuningChecks),
+  controllers: (value) =>
+    Array.isArray(value) && value.every((name) => (CONTROLLERS as readonly unknown[]).includes(name))
+      ? undefined
+      : `a list of ${CONTROLLERS.join(', ')}`,
+  admissionPlugins: (value) => wrongPart(value, pluginChecks),
+  minRequestTimeoutSeconds: (value) =>
+    Number.isFinite(value) && (value as number) > 0 ? undefined : 'a number of seconds > 0',
+  journalLimit: (value) => (Number.isInteger(value) && (value as number) > 0 ? undefined : 'a positive integer'),
+  journalBodies: isBoolean,
+  user: (value) =>
+    typeof value === 'function' || isUser(value) ? undefined : 'a user {username, groups} or a function',
+  tokens: (value) =>
+    isObject(value) && Object.values(value).every(isUser)
+      ? undefined
+      : 'an object of users {username, groups} by token',
+  anonymousAuth: isBoolean,
+  audit: (value) => {
+    if (!isObject(value))
+      return (LEVELS as readonly unknown[]).includes(value) ? undefined : `a policy or one of ${LEVELS.join(', ')}`
+    const [error] = validatePolicy(value)
+    return error && `an audit policy (${error.message})`
+  },
+  webhooks: (value) =>
+    isObject(value) && Object.values(value).every((target) => typeof target === 'function' || isOrigin(target))
+      ? undefined
+      : 'an object of functions and origins by service',
+  authorize: (value) => (value === 'rbac' || typeof value === 'function' ? undefined : "'rbac' or a function"),
+}
+
+/** Throws a TypeError that names the first option that is wrong or unknown. */
+export function checkOptions(options: unknown): asserts options is KubeServerOptions {
+  if (!isObject(options)) throw new TypeError(`createKubeServer: options must be an object, got ${String(options)}`)
+  for (const [name, value] of Object.entries(options)) {
+    if (!Object.hasOwn(checks, name)) {
+      // Hosts take it as `baseUrl`, axios and the KubeClient of @freshread/client as this.
+      const meant = name === 'baseURL' ? ', which is baseUrl here' : ''
+      throw new TypeError(`createKubeServer: unknown option ${name}${meant}`)
+    }
+    const expected = value === undefined ? undefined : checks[name as keyof KubeServerOptions](value)
+    if (expected !== undefined) {
+      // Of an object `expected` says more, and it may hold tokens.
+      const got = isObject(value) && !Array.isArray(value) ? '' : `, got ${String(value)}`
+      throw new TypeError(`createKubeServer: option ${name} must be ${expected}${got}`)
+    }
+  }
+}

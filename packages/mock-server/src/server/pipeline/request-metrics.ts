@@ -1,0 +1,82 @@
+import type { Clock } from '@freshread/core'
+import type { RequestMetricLabels, RequestMetrics } from '@freshread/core/apiserver'
+import type { OpenStreams } from '../../control/open-streams.ts'
+import { isHealthPath } from '../../apiserver/endpoints/discovery/health.ts'
+import type { ResourceRegistry } from '../../apiserver/resources/registry.ts'
+import type { KubeRequest, KubeResponse } from '../../apiserver/endpoints/wire/message.ts'
+import type { Query } from '../../apiserver/endpoints/wire/query.ts'
+import type { RequestInfo } from '../../apiserver/endpoints/wire/request-info.ts'
+
+const CONNECT_SUBRESOURCES: ReadonlySet<string> = new Set(['log', 'exec', 'portforward', 'attach', 'proxy'])
+
+const METHODS: ReadonlySet<string> = new Set(['GET', 'HEAD', 'POST', 'PUT', 'PATCH', 'DELETE'])
+
+/**
+ * The labels of a request's metrics (`pkg/endpoints/metrics/metrics.go`); `undefined` for one that is not measured, such as
+ * those for what is not served: each name that a client makes up would be kept for good.
+ */
+export function requestMetricLabels(
+  request: KubeRequest,
+  info: RequestInfo,
+  registry: ResourceRegistry,
+): RequestMetricLabels | undefined {
+  if (!info.isResourceRequest) {
+    if (!isHealthPath(info.path)) return undefined
+    const none = { group: '', version: '', resource: '', scope: '', component: '' } as const
+    return { ...none, verb: 'GET', subresource: info.path }
+  }
+  const { apiGroup: group, apiVersion: version, resource, subresource } = info
+  const served = registry.find(group, version, resource)
+  if (served === undefined || !METHODS.has(request.method)) return undefined
+  if (subresource !== '' && !served.subresources.has(subresource)) return undefined
+  const scope = scopeOf(info)
+  return { verb: verbOf(request, info, scope), group, version, resource, subresource, scope, component: 'apiserver' }
+}
+
+function scopeOf({ name, namespace, verb }: RequestInfo): 'resource' | 'namespace' | 'cluster' {
+  if (name !== '' || verb === 'create') return 'resource'
+  return namespace === '' ? 'cluster' : 'namespace'
+}
+
+function verbOf({ method, headers }: KubeRequest, { verb, subresource }: RequestInfo, scope: string): string {
+  if (CONNECT_SUBRESOURCES.has(subresource)) return 'CONNECT'
+  if (verb === 'watch') return 'WATCH'
+  if (method === 'GET' || method === 'HEAD') return scope === 'resource' ? 'GET' : 'LIST'
+  return method === 'PATCH' && headers['content-type'] === 'application/apply-patch+yaml' ? 'APPLY' : method
+}
+
+/** What is told of the values that `dryRun` was given (`cleanDryRun`). */
+export function dryRunLabel(query: Query): string {
+  const values = query.get('dryRun')
+  if (values === undefined) return ''
+  return values.every((value) => value === 'All') ? 'All' : 'invalid'
+}
+
+/** How requests are counted. */
+export interface RequestMeasure {
+  readonly clock: Clock
+  readonly streams: OpenStreams
+  readonly metrics: RequestMetrics
+}
+
+/**
+ * Counts an answer: at once, or when it ends where it is a watch.
+ *
+ * @param began when the request came, in milliseconds of the server's clock
+ */
+export function measureAnswer(
+  { clock, streams, metrics }: RequestMeasure,
+  labels: RequestMetricLabels,
+  { dryRun, began, response }: { readonly dryRun: string; readonly began: number; readonly response: KubeResponse },
+): void {
+  const answered = (): void =>
+    metrics.answered(labels, { dryRun, code: response.status, seconds: (clock.now() - began) / 1000 })
+  const { body } = response
+  if (response.isWatch !== true || body === undefined || ArrayBuffer.isView(body)) return answered()
+  const open = metrics.longRunning(labels)
+  open.add(1)
+  streams.whenOver(body, () => {
+    open.add(-1)
+    answered()
+  })
+}
