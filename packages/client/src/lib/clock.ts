@@ -1,41 +1,60 @@
-/**
- * A source of time, so that tests step it instead of sleeping. The `Clock` and `FakeClock` of
- * `@freshread/core` fit.
- */
+/** A source of time, so that tests can step it. The `Clock` and `FakeClock` of `@freshread/core` fit. */
 export interface Clock {
-  /** Milliseconds since the Unix epoch. */
+  /** Wall-clock time in milliseconds since the Unix epoch. */
   now(): number
+  /** Milliseconds from any fixed origin, unaffected by changes to the wall clock. Default: `now()`. */
+  monotonic?(): number
   /** Calls `callback` once, `ms` milliseconds from now; never synchronously. */
   setTimeout(callback: () => void, ms: number): unknown
-  /** Takes a timer back; one that has run already is no error. */
+  /** Cancels a timer. Does nothing if it has already fired. */
   clearTimeout(handle: unknown): void
 }
 
-/** The machine's clock. It reads the globals at each call, so that fake timers installed later are obeyed. */
+/** The system clock. It reads the globals on each call, so fake timers installed later take effect. */
 export const systemClock: Clock = {
   now: () => Date.now(),
+  monotonic: () => performance.now(),
   setTimeout: (callback, ms) => setTimeout(callback, ms),
   clearTimeout: (handle) => clearTimeout(handle as number),
 }
 
-/** Longer than this a timer cannot be: it would fire at once. */
+/** The time to measure durations with. Use `clock.now()` only for timestamps that leave the process. */
+export function monotonicNow(clock: Clock): number {
+  return clock.monotonic ? clock.monotonic() : clock.now()
+}
+
+/** Platform timers overflow beyond this (24.8 days) and fire immediately. */
 const MAX_TIMER_MS = 2 ** 31 - 1
 
 /**
- * Waits `ms` milliseconds on `clock`. An abort rejects with the signal's reason at once.
- * No timer and no listener is left behind.
+ * `setTimeout` for any duration: zero or less fires in a later task, and `Infinity` never fires.
+ *
+ * @returns a function that cancels the timer
  */
+export function startTimer(clock: Clock, callback: () => void, ms: number): () => void {
+  if (ms === Infinity) return () => {}
+  let handle: unknown
+  const schedule = (remainingMs: number): void => {
+    handle =
+      remainingMs > MAX_TIMER_MS
+        ? clock.setTimeout(() => schedule(remainingMs - MAX_TIMER_MS), MAX_TIMER_MS)
+        : clock.setTimeout(callback, remainingMs)
+  }
+  schedule(ms > 0 ? ms : 0)
+  return () => clock.clearTimeout(handle)
+}
+
+/** Waits `ms` milliseconds, or rejects with the signal's reason when it aborts. Leaves no timer or listener behind. */
 export async function delay(clock: Clock, ms: number, signal?: AbortSignal | null): Promise<void> {
   signal?.throwIfAborted()
   await new Promise<void>((resolve) => {
-    const end = (): void => {
-      clock.clearTimeout(timer)
-      signal?.removeEventListener('abort', end)
+    const finish = (): void => {
+      cancelTimer()
+      signal?.removeEventListener('abort', finish)
       resolve()
     }
-    const timer = clock.setTimeout(end, Math.min(ms, MAX_TIMER_MS))
-    signal?.addEventListener('abort', end)
+    const cancelTimer = startTimer(clock, finish, ms)
+    signal?.addEventListener('abort', finish)
   })
   signal?.throwIfAborted()
-  if (ms > MAX_TIMER_MS) await delay(clock, ms - MAX_TIMER_MS, signal)
 }

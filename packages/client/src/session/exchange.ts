@@ -26,6 +26,12 @@ export interface Exchange<A extends Answered> {
    * and do not differ in it may be one request; without it, or with `false`, it is never shared.
    */
   readonly identity?: unknown
+  /** The request's headers, by lower-case name. They may select the cluster. */
+  readonly headers?: { get(name: string): unknown } | undefined
+  /** The transport may add credentials that `identity` does not show, so reads are shared only with `share: true`. */
+  readonly customTransport?: boolean | undefined
+  /** Gives each caller of a shared read its own copy, for clients that mutate responses. Called after `read`. */
+  copy?(answer: A): A
   /** Sends one try to `url`. */
   send(url: string): Promise<A>
   /**

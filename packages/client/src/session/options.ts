@@ -5,6 +5,8 @@ import { baseUrl } from '../protocol/request-path.ts'
 export interface RequestOptions {
   /** `false` sends this read without the session's pin. Default true. */
   readonly pin?: boolean
+  /** Reads the server's current state, whatever the session's options. Default false. */
+  readonly consistent?: boolean
   /** What to do when the pinned tries are used up: read unpinned, or surface. Default: the session's. */
   readonly fallback?: 'unpin' | 'error'
   /** Milliseconds from the call within which its waits must end. Default: the session's. */
@@ -60,6 +62,7 @@ export interface ResolvedOptions extends Required<Omit<SessionOptions, 'servers'
 
 const DEFAULTS: Omit<ResolvedOptions, 'servers'> & Required<RequestOptions> = {
   pin: true,
+  consistent: false,
   plainReads: 'pin',
   rv0: 'pin',
   unpinned: 'consistent',

@@ -205,7 +205,7 @@ export class Session extends Emitter<SessionEvents> implements Requester {
   /** How a try would be sent now, if its answer has to reflect what is `needed`. */
   protected plan<A extends Answered>({ request, exchange, options, unpinned }: Call<A>, needed?: string): Sent {
     const moment = this.knowledge.moment(request)
-    const plan = planRead(request, exchange.url, options, needed ?? (unpinned ? PRESENT : moment.needed))
+    const plan = planRead(request, exchange.url, options, needed ?? (unpinned || options.consistent ? PRESENT : moment.needed))
     return { ...plan, ...moment, isCurrent: !plan.resourceVersion && (isObjectRead(request) || !isRead(request)) }
   }
 }

@@ -1,0 +1,89 @@
+/** The values that an option accepts. */
+export interface Rule {
+  /** Completes the message `option "x" must be …`. */
+  readonly expected: string
+  test(value: unknown): boolean
+}
+
+/** One rule for each option of `T`. */
+export type Rules<T> = { readonly [Name in keyof T]-?: Rule }
+
+export const duration: Rule = {
+  expected: 'a number of milliseconds, 0 or more',
+  test: (value) => typeof value === 'number' && value >= 0,
+}
+
+export function atLeast(minimum: number): Rule {
+  return { expected: `a number, ${minimum} or more`, test: (value) => typeof value === 'number' && value >= minimum }
+}
+
+export function ofType(type: 'boolean' | 'function' | 'string'): Rule {
+  return { expected: `a ${type}`, test: (value) => typeof value === type }
+}
+
+export function oneOf(...values: readonly string[]): Rule {
+  return { expected: values.map(describeValue).join(' or '), test: (value) => values.includes(value as string) }
+}
+
+export function withMethods(...methods: readonly string[]): Rule {
+  return {
+    expected: `an object with the methods ${methods.join(', ')}`,
+    test: (value) => methods.every((name) => typeof (Object(value) as Record<string, unknown>)[name] === 'function'),
+  }
+}
+
+/**
+ * Returns the options whose value is not `undefined`, ready to be spread over defaults.
+ *
+ * @param owner the class or function that errors name
+ * @throws TypeError for an unknown option or an invalid value
+ */
+export function validateOptions<T extends object>(owner: string, options: T | undefined, rules: Rules<T>): T {
+  if (options && typeof options !== 'object') {
+    throw new TypeError(`${owner}: options must be an object, got ${describeValue(options)}`)
+  }
+  const given = Object.entries(options ?? {}).filter(([, value]) => value !== undefined)
+  for (const [name, value] of given) {
+    if (!Object.hasOwn(rules, name)) {
+      throw new TypeError(`${owner}: unknown option "${name}"; ${suggest(name, Object.keys(rules))}`)
+    }
+    checkOption(owner, name, value, rules[name as keyof T])
+  }
+  return Object.fromEntries(given) as T
+}
+
+/** Throws a TypeError unless `value` is `undefined` or satisfies `rule`. */
+export function checkOption(owner: string, name: string, value: unknown, rule: Rule): void {
+  if (value === undefined || rule.test(value)) return
+  throw new TypeError(`${owner}: option "${name}" must be ${rule.expected}, got ${describeValue(value)}`)
+}
+
+/** A short rendering for error messages. Objects are not printed, because they may hold credentials. */
+export function describeValue(value: unknown): string {
+  if (typeof value === 'string') return JSON.stringify(value.length > 60 ? `${value.slice(0, 60)}…` : value)
+  if (typeof value === 'function') return 'a function'
+  if (Array.isArray(value)) return 'an array'
+  return typeof value === 'object' && value !== null ? 'an object' : String(value)
+}
+
+function suggest(unknown: string, names: readonly string[]): string {
+  const distanceTo = (name: string): number => editDistance(unknown.toLowerCase(), name.toLowerCase())
+  const [closest] = names
+    .filter((name) => distanceTo(name) <= Math.max(unknown.length, name.length) / 2)
+    .sort((a, b) => distanceTo(a) - distanceTo(b))
+  return closest ? `did you mean "${closest}"?` : `the options are ${names.join(', ')}`
+}
+
+/** Levenshtein distance. */
+function editDistance(a: string, b: string): number {
+  let previous = Array.from({ length: b.length + 1 }, (_, column) => column)
+  for (let row = 0; row < a.length; row++) {
+    const current = [row + 1]
+    for (let column = 0; column < b.length; column++) {
+      const substitution = previous[column]! + (a[row] === b[column] ? 0 : 1)
+      current.push(Math.min(substitution, previous[column + 1]! + 1, current[column]! + 1))
+    }
+    previous = current
+  }
+  return previous[b.length]!
+}
