@@ -37,7 +37,7 @@ export const generated: readonly Generated[] = [
   { file: `${data}/internal-types.json`, make: internalTypes, format: 'compact' },
   { file: `${data}/unserved-kinds.json`, make: unservedKinds, format: 'compact' },
   { file: `${data}/protobuf.json`, make: protobufMessages, format: 'compact' },
-  { file: `${source}/lib/go/yaml/recorded.json`, make: from(yamlTexts), format: 'line for each item' },
+  { file: 'packages/core/src/apimachinery/yaml/recorded.json', make: from(yamlTexts), format: 'line for each item' },
   { file: `${source}/apiserver/endpoints/wire/protobuf/recorded.json`, make: from(encoded), format: 'indented' },
   { file: `${source}/apiserver/registry/recorded-rows.json`, make: from(tableRows), format: 'formatted' },
   { file: `${source}/apiserver/apiextensions/rules/recorded-errors.json`, make: from(celRules), format: 'indented' },

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { readDocuments } from '../../packages/mock-server/src/lib/go/yaml/index.ts'
+import { readDocuments } from '../../packages/core/src/apimachinery/yaml/index.ts'
 
 /** A pod, and what the standards of which minor versions say of it. */
 export interface Judged {

@@ -42,6 +42,9 @@ export {
 } from './apimachinery/field-error.ts'
 export { deepEqual, withPartsOf } from './apimachinery/deep-equal.ts'
 export { goFloat, goNumber, goQuote } from './apimachinery/go-text.ts'
+export { LETTER_ESCAPES } from './apimachinery/escapes.ts'
+export { parseYAML, readDocuments, YAMLSyntaxError, type ParsedYAML } from './apimachinery/yaml/index.ts'
+export { readManifestDocuments } from './apimachinery/manifest-documents.ts'
 export {
   copyJSON,
   copyMap,

@@ -1,6 +1,5 @@
-import { parseJSON, stringifyJSON } from '@freshread/core/apiserver'
+import { parseJSON, stringifyJSON, readDocuments, YAMLSyntaxError } from '@freshread/core/apiserver'
 import type { KubeObject } from '@freshread/core'
-import { readDocuments, YAMLSyntaxError } from '../lib/go/yaml/index.ts'
 
 /** An object of any type, such as `V1Pod` of `@kubernetes/client-node`, which has Dates. */
 export interface TypedObject {

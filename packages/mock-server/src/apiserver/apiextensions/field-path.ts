@@ -1,4 +1,4 @@
-import { LETTER_ESCAPES } from '../../lib/go/escapes.ts'
+import { LETTER_ESCAPES } from '@freshread/core/apiserver'
 import type { FieldError } from '@freshread/core/apiserver'
 import { child, invalid, key, nilPath, type FieldPath } from './field-errors.ts'
 import { additionalSchema, propertySchema, type JsonSchemaProps } from './types.ts'

@@ -1,5 +1,4 @@
-import { LETTER_ESCAPES } from '../../lib/go/escapes.ts'
-import { compareUtf8 } from '@freshread/core/apiserver'
+import { compareUtf8, LETTER_ESCAPES } from '@freshread/core/apiserver'
 import { goMapJSON, goValue } from '../../lib/go/text.ts'
 import { isJsonObject } from '../../lib/go/json-object.ts'
 

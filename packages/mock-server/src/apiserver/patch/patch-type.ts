@@ -1,9 +1,8 @@
 import type { KubeObject } from '@freshread/core'
-import { JSONNumber, newBadRequest, TooLargeNumber } from '@freshread/core/apiserver'
+import { JSONNumber, newBadRequest, TooLargeNumber, parseYAML } from '@freshread/core/apiserver'
 import { CUSTOM_PATCH_TYPES, PATCH_TYPES, type PatchType } from '../endpoints/wire/patch-types.ts'
 import type { FieldValidation } from '../../lib/go/decode-object.ts'
 import { duplicateFields, readGoJson } from '../../lib/go/json.ts'
-import { parseYAML } from '../../lib/go/yaml/index.ts'
 import { isJsonObject } from '../../lib/go/json-object.ts'
 
 /** What a resource takes; custom resources have no strategic merge patch. In the order errors list them. */

@@ -1,4 +1,4 @@
-import { LETTER_ESCAPES } from '../go/escapes.ts'
+import { LETTER_ESCAPES } from '@freshread/core/apiserver'
 import type { Token } from './lexer.ts'
 import { Uint, type Value } from './values.ts'
 

@@ -1,6 +1,13 @@
-import { goQuote, newBadRequest, newRequestEntityTooLarge, TooLargeNumber } from '@freshread/core/apiserver'
+import {
+  goQuote,
+  newBadRequest,
+  newRequestEntityTooLarge,
+  TooLargeNumber,
+  parseYAML,
+  YAMLSyntaxError,
+  type ParsedYAML,
+} from '@freshread/core/apiserver'
 import { duplicateFields, readGoJson, type GoJson } from '../../../lib/go/json.ts'
-import { parseYAML, YAMLSyntaxError, type ParsedYAML } from '../../../lib/go/yaml/index.ts'
 import { MAX_BODY_BYTES, type KubeRequest } from './message.ts'
 import { allCodecs, negotiateInput, type MediaType } from './negotiation.ts'
 import { decodeProtobuf, ProtobufError } from './protobuf/envelope.ts'

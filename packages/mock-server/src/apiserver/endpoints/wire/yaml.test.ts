@@ -1,6 +1,6 @@
+import { parseYAML } from '@freshread/core/apiserver'
 import { describe, expect, it } from 'vitest'
 import * as fc from 'fast-check'
-import { parseYAML } from '../../../lib/go/yaml/index.ts'
 import { toYAML } from './yaml.ts'
 
 describe('toYAML', () => {

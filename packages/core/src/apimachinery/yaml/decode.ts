@@ -1,4 +1,6 @@
-import { goNumber, goQuote, int64, JSONNumber, MAX_ERROR_TEXT, setOwn, untypedNumber } from '@freshread/core/apiserver'
+import { MAX_ERROR_TEXT } from '../api-errors.ts'
+import { goNumber, goQuote } from '../go-text.ts'
+import { int64, JSONNumber, setOwn, untypedNumber } from '../json.ts'
 import { newYAMLError, YAMLSyntaxError } from './cursor.ts'
 import { mapKey, type MapKey } from './map-key.ts'
 import type { YAMLNode } from './nodes.ts'

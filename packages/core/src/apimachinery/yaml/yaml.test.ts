@@ -1,4 +1,4 @@
-import { parseJSON } from '@freshread/core/apiserver'
+import { parseJSON } from '../json.ts'
 import { describe, expect, it } from 'vitest'
 import { parseYAML, readDocuments, YAMLSyntaxError } from './index.ts'
 import recorded from './recorded.json' with { type: 'json' }
