@@ -10,6 +10,8 @@ packages:
 verifyDepsBeforeRun: install
 # Packages run in that one, whatever pnpm runs in; else each that wants a later Node warns.
 nodeVersion: 24.21.0
+# The client's tests use the server, which may use the client. No build needs another package's output.
+ignoreWorkspaceCycles: true
 allowBuilds:
   node: true
   esbuild: true

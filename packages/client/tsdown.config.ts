@@ -1,7 +1,9 @@
 import { defineConfig } from 'tsdown'
+import { buildEntries } from '../../scripts/packaging/manifests.ts'
+import { readManifest } from '../../scripts/packaging/workspace.ts'
 
 export default defineConfig({
-  entry: ['src/{index,axios,fetch,client-node,tanstack-query}.ts'],
+  entry: buildEntries(readManifest(import.meta.dirname)),
   root: 'src',
   platform: 'neutral',
   fixedExtension: true,

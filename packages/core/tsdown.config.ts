@@ -1,7 +1,10 @@
 import { defineConfig } from 'tsdown'
+import { buildEntries } from '../../scripts/packaging/manifests.ts'
+import { readManifest } from '../../scripts/packaging/workspace.ts'
 
 export default defineConfig({
-  entry: ['src/index.ts', 'src/apiserver.ts', 'src/testing.ts', 'src/contract.ts', 'src/etcd.ts'],
+  entry: buildEntries(readManifest(import.meta.dirname)),
+  root: 'src',
   platform: 'neutral',
   fixedExtension: true,
   dts: true,

@@ -1,0 +1,16 @@
+import { execFileSync } from 'node:child_process'
+import { resolve } from 'node:path'
+import { packageDirectory, PUBLIC_PACKAGES, readManifest } from './workspace.ts'
+
+/** Packs the built packages into a directory. Returns the absolute path of each tarball by package name. */
+export function packTarballs(destination: string): Record<string, string> {
+  const tarballs: Record<string, string> = {}
+  for (const name of PUBLIC_PACKAGES) {
+    const directory = packageDirectory(name)
+    // Without a version in the name, `*.tgz` never matches an older build.
+    const file = resolve(destination, `freshread-${name}.tgz`)
+    execFileSync('pnpm', ['pack', '--out', file], { cwd: directory, encoding: 'utf8' })
+    tarballs[readManifest(directory).name] = file
+  }
+  return tarballs
+}
