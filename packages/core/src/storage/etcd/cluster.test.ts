@@ -157,7 +157,9 @@ describe.skipIf(binary === undefined)('EtcdKV on an etcd that asks (skipped with
     const user = { name: 'root', password: 'secret' }
     // Nobody asks yet.
     const early = await connect({ endpoints: etcd.endpoint, user })
-    await create(early, '/early')
+    const startRevision = await create(early, '/early')
+    const watching = await connect({ endpoints: etcd.endpoint, user })
+    const anonymous = await connect({ endpoints: etcd.endpoint })
     for (const [path, body] of [
       ['user/add', user],
       ['role/add', { name: 'root' }],
@@ -167,6 +169,12 @@ describe.skipIf(binary === undefined)('EtcdKV on an etcd that asks (skipped with
       const response = await fetch(`${etcd.endpoint}/v3/auth/${path}`, { method: 'POST', body: JSON.stringify(body) })
       expect(response.status).toBe(200)
     }
+    // Connections made before auth was enabled log in now, if they can.
+    const firstResponse = (of: EtcdKV) =>
+      new Promise((onResponse) => of.watch({ key: '/early', startRevision, onResponse }))
+    expect(await create(early, '/late')).toBeGreaterThan(startRevision)
+    expect(await firstResponse(watching)).toMatchObject({ type: 'events' })
+    expect(await firstResponse(anonymous)).toMatchObject({ type: 'error' })
     const kv = await connect({ endpoints: etcd.endpoint, user })
     const events: string[] = []
     kv.watch({

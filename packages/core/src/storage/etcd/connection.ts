@@ -57,6 +57,7 @@ interface Call {
 export class EtcdConnection {
   readonly #endpoints: Endpoints
   readonly #token: AuthToken
+  readonly #hasUser: boolean
   /** Ends what is under way. */
   readonly #running = new Set<AbortController>()
   #closed = false
@@ -64,6 +65,12 @@ export class EtcdConnection {
   constructor({ endpoints, tls, user }: ConnectionOptions) {
     this.#endpoints = new Endpoints(endpoints, tls)
     this.#token = new AuthToken(user && (() => this.#authenticate(user)))
+    this.#hasUser = user !== undefined
+  }
+
+  /** Whether logging in again may fix the error with this message. */
+  needsLogin(message: string): boolean {
+    return this.#hasUser && isStaleToken(message)
   }
 
   /**
@@ -76,7 +83,7 @@ export class EtcdConnection {
       try {
         return await this.#send<R>(endpoint, { service, name, request }, token, signal)
       } catch (error) {
-        if (!(error instanceof KVError && isStaleToken(error.message))) throw error
+        if (!(error instanceof KVError && this.needsLogin(error.message))) throw error
         await this.#token.forget(token)
         return await this.#send<R>(endpoint, { service, name, request }, await this.#token.get(signal), signal)
       }
@@ -94,7 +101,7 @@ export class EtcdConnection {
         if (details === noLeader) this.#endpoints.leave(endpoint)
       })
       stream.on('data', ({ cancel_reason: reason }: WatchResponse) => {
-        if (isStaleToken(etcdText(reason))) void this.#token.forget(token)
+        if (this.needsLogin(etcdText(reason))) void this.#token.forget(token)
       })
       return stream
     })

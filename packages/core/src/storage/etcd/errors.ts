@@ -28,8 +28,9 @@ export function isRefusal(error: unknown): boolean {
   return /^(No connection established|Name resolution failed)/.test(details)
 }
 
-/** The token is of a member that has started anew, or older than the last change of users and roles. */
+/** The token predates a member's restart or a change of roles, or is missing because auth was enabled later. */
 const staleTokens: ReadonlySet<string> = new Set([
+  'etcdserver: user name is empty',
   'etcdserver: invalid auth token',
   'etcdserver: revision of auth store is old',
 ])

@@ -16,7 +16,7 @@ import type { EtcdConnection } from './connection.ts'
 import type { EtcdTlsOptions } from './endpoints.ts'
 import { keyBytes, revisionOf, toKeyValue } from './key-values.ts'
 import type { LeaseGrantResponse, RangeResponse, StatusResponse, TxnResponse } from './proto.ts'
-import type { WatchStream } from './watch-stream.ts'
+import type { WatchPool } from './watch-pool.ts'
 
 /** Options of an {@link EtcdKV}. */
 export interface EtcdKVOptions {
@@ -40,10 +40,12 @@ export class EtcdKV implements KV {
   readonly version: string
   readonly #connection: EtcdConnection
   readonly #timeout: number
-  readonly #watches: WatchStream
+  readonly #watches: WatchPool
+  /** The highest revision seen in a response. */
+  #revision = 0
   #closed = false
 
-  private constructor(connection: EtcdConnection, watches: WatchStream, timeout: number, version: string) {
+  private constructor(connection: EtcdConnection, watches: WatchPool, timeout: number, version: string) {
     this.#connection = connection
     this.#timeout = timeout
     this.#watches = watches
@@ -102,8 +104,10 @@ export class EtcdKV implements KV {
     }
   }
 
-  #range(request: object, signal: AbortSignal | undefined): Promise<RangeResponse> {
-    return this.#read('KV', 'Range', request, signal)
+  async #range(request: object, signal: AbortSignal | undefined): Promise<RangeResponse> {
+    const response = await this.#read<RangeResponse>('KV', 'Range', request, signal)
+    this.#revision = Math.max(this.#revision, response.header.revision)
+    return response
   }
 
   async txn(request: TxnRequest): Promise<TxnResult> {
@@ -124,13 +128,14 @@ export class EtcdKV implements KV {
       signal,
     )
     const revision = revisionOf(response.header.revision)
+    this.#revision = Math.max(this.#revision, revision)
     if (response.succeeded) return { succeeded: true, revision, current: undefined }
     const kv = response.responses[0]?.response_range?.kvs[0]
     return { succeeded: false, revision, current: kv === undefined ? undefined : toKeyValue(kv) }
   }
 
   watch(options: KVWatchOptions): KVWatch {
-    return { cancel: this.#watches.watch(options) }
+    return { cancel: this.#watches.watch(options, this.#revision) }
   }
 
   async requestProgress(): Promise<void> {
@@ -171,10 +176,10 @@ export class EtcdKV implements KV {
 }
 
 /** Loads what speaks gRPC: only who has an etcd needs that installed. */
-async function loadGrpc(): Promise<{ Connection: typeof EtcdConnection; Watches: typeof WatchStream }> {
+async function loadGrpc(): Promise<{ Connection: typeof EtcdConnection; Watches: typeof WatchPool }> {
   try {
     const { EtcdConnection: Connection } = await import('./connection.ts')
-    const { WatchStream: Watches } = await import('./watch-stream.ts')
+    const { WatchPool: Watches } = await import('./watch-pool.ts')
     return { Connection, Watches }
   } catch (cause) {
     if ((cause as NodeJS.ErrnoException).code !== 'ERR_MODULE_NOT_FOUND') throw cause

@@ -4,6 +4,7 @@ import { FakeClock } from '../../testing/fake-clock.ts'
 import type { KVWatchResponse } from '../kv.ts'
 import type { EtcdConnection } from './connection.ts'
 import type { WatchResponse } from './proto.ts'
+import { WatchPool } from './watch-pool.ts'
 import { WatchStream } from './watch-stream.ts'
 
 /** A stream that does what the test says. */
@@ -38,7 +39,8 @@ function setUp() {
     streams.push(new FakeStream())
     return streams.at(-1) as unknown as Awaited<ReturnType<EtcdConnection['watchStream']>>
   }
-  const watches = new WatchStream({ watchStream }, clock)
+  const connection = { watchStream, needsLogin: () => false }
+  const watches = new WatchStream(connection, clock)
   const watch = async (startRevision: number) => {
     const responses: KVWatchResponse[] = []
     const cancel = watches.watch({
@@ -56,7 +58,7 @@ function setUp() {
     const kv = { key, create_revision: 1, mod_revision: revision, version: 1, value: Buffer.from('{}'), lease: 0 }
     return { type: 'PUT', kv, prev_kv: null }
   }
-  return { clock, streams, watches, watch, event }
+  return { connection, clock, streams, watches, watch, event }
 }
 
 describe('WatchStream', () => {
@@ -141,6 +143,34 @@ describe('WatchStream', () => {
     expect([future.responses, unknown.responses]).toEqual([[], []])
   })
 
+  it.each([50, 60])('sends a cancel request for a watch that is compacted at revision %i', async (revision) => {
+    const { streams, watch } = setUp()
+    await watch(50)
+    await watch(90)
+    streams[0]!.answer({ watch_id: 1, canceled: true, compact_revision: revision })
+    expect(streams[0]!.sent).toContainEqual({ cancel_request: { watch_id: 1 } })
+  })
+
+  it('delivers nothing after cancel() to a watch that was recreated', async () => {
+    const { streams, watch, event } = setUp()
+    const { responses, cancel } = await watch(50)
+    await watch(90)
+    streams[0]!.answer({ watch_id: 1, canceled: true, compact_revision: 50 })
+    cancel()
+    streams[0]!.answer({ watch_id: 3, events: [event(60)] })
+    expect(responses).toEqual([])
+    expect(streams[0]!.sent.at(-1)).toEqual({ cancel_request: { watch_id: 3 } })
+  })
+
+  it('delivers nothing to a watch that an earlier listener has just canceled', async () => {
+    const { streams, watch, watches } = setUp()
+    watches.watch({ key: '/a', startRevision: 50, onResponse: () => second.cancel() })
+    const second = await watch(50)
+    for (const id of [1, 2]) streams[0]!.answer({ watch_id: id, created: true })
+    streams[0]!.answer({ watch_id: -1 })
+    expect(second.responses).toEqual([])
+  })
+
   it('hangs up with its last watch', async () => {
     const { clock, streams, watch, watches } = setUp()
     const [one, two] = [await watch(50), await watch(50)]
@@ -158,5 +188,22 @@ describe('WatchStream', () => {
     expect(late.responses).toMatchObject([{ type: 'error', error: { code: 'closed' } }])
     await clock.step(0)
     expect(streams).toHaveLength(2)
+  })
+})
+
+describe('WatchPool', () => {
+  it('keeps client watches and future revisions off the stream of the caches', async () => {
+    const { connection, clock, streams } = setUp()
+    const pool = new WatchPool(connection, clock)
+    const watch = (startRevision: number, progressNotify: boolean) =>
+      pool.watch({ key: '/a', startRevision, progressNotify, onResponse: () => undefined }, 100)
+    watch(100, true)
+    watch(101, true)
+    watch(3, false)
+    const cancelFuture = watch(102, true)
+    await clock.step(0)
+    expect(streams.map(({ created }) => created.length)).toEqual([2, 1, 1])
+    cancelFuture()
+    expect(streams.map(({ canceled }) => canceled)).toEqual([false, false, true])
   })
 })

@@ -2,13 +2,13 @@ import type { ClientDuplexStream, ServiceError } from '@grpc/grpc-js'
 import type { Clock, TimerHandle } from '../../clock.ts'
 import { KVError, type KVWatchOptions, type KVWatchResponse } from '../kv.ts'
 import type { EtcdConnection } from './connection.ts'
-import { closedError, etcdText, isStaleToken, noLeader, toKVError } from './errors.ts'
+import { closedError, etcdText, noLeader, toKVError } from './errors.ts'
 import { keyBytes, prefixEndBytes, revisionOf, toEvent } from './key-values.ts'
 import type { WatchRequest, WatchResponse } from './proto.ts'
 
 /** A running watch and how far it is. */
 interface EtcdWatcher {
-  readonly id: number
+  id: number
   readonly options: KVWatchOptions
   /** The next revision to deliver. */
   nextRevision: number
@@ -16,7 +16,12 @@ interface EtcdWatcher {
   early: boolean
   /** The server has acknowledged it on this stream. */
   created: boolean
+  /** The caller has canceled it: nothing more is delivered. */
+  canceled: boolean
 }
+
+/** The part of a connection that watches use. */
+export type WatchConnection = Pick<EtcdConnection, 'watchStream' | 'needsLogin'>
 
 const firstBackoff = 100
 const maxBackoff = 5_000
@@ -25,11 +30,11 @@ const maxBackoff = 5_000
 const allWatches = -1
 
 /**
- * All watches of one KV on one stream, so that one request for progress is answered for all of them. A broken
- * stream is opened anew, and every watch goes on after what it has delivered (etcd: `client/v3/watch.go`).
+ * Watches that share one gRPC stream, so that one progress request covers them all. A broken stream is reopened,
+ * and each watch resumes after its last delivered revision (etcd: `client/v3/watch.go`).
  */
 export class WatchStream {
-  readonly #connection: Pick<EtcdConnection, 'watchStream'>
+  readonly #connection: WatchConnection
   readonly #clock: Clock
   readonly #watchers = new Map<number, EtcdWatcher>()
   #stream: ClientDuplexStream<WatchRequest, WatchResponse> | undefined
@@ -40,7 +45,7 @@ export class WatchStream {
   #reopening: TimerHandle | undefined
   #closed = false
 
-  constructor(connection: Pick<EtcdConnection, 'watchStream'>, clock: Clock) {
+  constructor(connection: WatchConnection, clock: Clock) {
     this.#connection = connection
     this.#clock = clock
   }
@@ -52,11 +57,14 @@ export class WatchStream {
       return () => undefined
     }
     const id = this.#nextId++
-    const watcher = { id, options, nextRevision: options.startRevision, early: true, created: false }
+    const watcher = { id, options, nextRevision: options.startRevision, early: true, created: false, canceled: false }
     this.#watchers.set(id, watcher)
     if (this.#stream !== undefined) this.#create(watcher)
     else if (this.#reopening === undefined && this.#opening === undefined) this.#open()
-    return () => this.#cancel(watcher)
+    return () => {
+      watcher.canceled = true
+      this.#remove(watcher)
+    }
   }
 
   /** Asks how far the watches are. Nothing happens without any. */
@@ -69,10 +77,11 @@ export class WatchStream {
     const watchers = [...this.#watchers.values()]
     this.#watchers.clear()
     this.#hangUp()
-    for (const { options } of watchers) options.onResponse({ type: 'error', error: closedError() })
+    for (const watcher of watchers) this.#tell(watcher, { type: 'error', error: closedError() })
   }
 
-  #cancel(watcher: EtcdWatcher): void {
+  /** etcd keeps even a compacted watch until it is canceled, and reports no progress on the stream meanwhile. */
+  #remove(watcher: EtcdWatcher): void {
     if (!this.#watchers.delete(watcher.id)) return
     if (this.#watchers.size === 0) this.#hangUp()
     else this.#stream?.write({ cancel_request: { watch_id: watcher.id } })
@@ -175,17 +184,18 @@ export class WatchStream {
     if (compactRevision > 0 && compactRevision <= watcher.nextRevision && watcher.early) {
       // Only the revision asked for in addition is gone. The number is still taken: use another.
       this.#watchers.delete(watcher.id)
-      const again = { ...watcher, id: this.#nextId++, early: false }
-      this.#watchers.set(again.id, again)
-      return this.#create(again)
+      this.#stream?.write({ cancel_request: { watch_id: watcher.id } })
+      watcher.id = this.#nextId++
+      watcher.early = false
+      this.#watchers.set(watcher.id, watcher)
+      return this.#create(watcher)
     }
-    if (isStaleToken(reason)) {
+    if (this.#connection.needsLogin(reason)) {
       // The token belongs to the stream.
       this.#stream?.cancel()
       return this.#broken(new KVError('other', reason))
     }
-    this.#watchers.delete(watcher.id)
-    if (this.#watchers.size === 0) this.#hangUp()
+    this.#remove(watcher)
     this.#tell(
       watcher,
       compactRevision > 0
@@ -209,6 +219,7 @@ export class WatchStream {
   }
 
   #tell(watcher: EtcdWatcher, response: KVWatchResponse): void {
+    if (watcher.canceled) return
     try {
       watcher.options.onResponse(response)
     } catch (error) {
