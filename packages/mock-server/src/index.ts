@@ -19,7 +19,7 @@ export type { Control, ControlState, ResourceFilter, Snapshot } from './control/
 export type { FaultMatch, FaultResponder, StatusFault } from './control/faults.ts'
 export type { ScheduleActors } from './control/schedule-control.ts'
 export type { KeptBody, KeptExchange } from './control/exchanges.ts'
-export type { Happening } from './control/server-events.ts'
+export type { Happening, ServerEvent } from './control/server-events.ts'
 export { CONTROL_PREFIX } from './control/http.ts'
 export type { Journal, JournalEntry } from './control/journal.ts'
 export {

@@ -1,4 +1,4 @@
-import type { Happening } from '@freshread/mock-server'
+import type { ServerEvent } from '@freshread/mock-server'
 
 /** What answers the page's requests: the network, or a server in the page itself. */
 export type Fetch = (path: string, init?: RequestInit) => Promise<Response>
@@ -34,9 +34,9 @@ export class Cluster {
   }
 
   /** What happens in the server, as it happens. */
-  async *happenings(signal: AbortSignal): AsyncIterable<Happening> {
+  async *happenings(signal: AbortSignal): AsyncIterable<ServerEvent> {
     const response = await told(this.fetch('/_freshread/happenings', { signal }))
-    yield* jsonLines<Happening>(response)
+    yield* jsonLines<ServerEvent>(response)
   }
 }
 

@@ -8,7 +8,7 @@ import type { Authenticator } from './filters/authentication/authenticator.ts'
 import { alwaysAllow, type Authorizer } from './filters/authorization/authorizer.ts'
 import { forbidden } from './filters/authorization/forbidden.ts'
 import type { EscalationCheck } from './filters/authorization/escalation.ts'
-import type { KubeServerOptions } from '../server/options.ts'
+import type { WebhookTarget } from './resources/webhook-target.ts'
 import type { AdmissionObjects } from './resources/admission-objects.ts'
 import type { AdmissionPluginName } from './resources/admission-plugins.ts'
 import type { MutableRegistry } from './resources/mutable-registry.ts'
@@ -39,7 +39,7 @@ export interface VerbHost {
   /** Admission plugins that are on. */
   readonly plugins: ReadonlySet<AdmissionPluginName>
   /** Where webhooks are; undefined when none is to be called. */
-  readonly webhooks: KubeServerOptions['webhooks']
+  readonly webhooks: Readonly<Record<string, WebhookTarget>> | undefined
   /** Whether a feature gate is on. */
   readonly enabled: (gate: string) => boolean
   /** Of Kubernetes 1, as which the server behaves. */

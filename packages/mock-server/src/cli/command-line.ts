@@ -5,17 +5,13 @@ import { createProgram } from './program.ts'
 import { runCommand } from './run-command.ts'
 import { serveCommand } from './serve-command.ts'
 
-/**
- * Reads the command line and does what it says.
- *
- * @param program what a thread of this program is started with
- */
-export async function main(program: URL): Promise<void> {
+/** Parses the command line and runs the command. */
+export async function main(): Promise<void> {
   try {
     await createProgram({
-      serve: (flags) => serveCommand(flags, program),
+      serve: serveCommand,
       explore: async (command, flags) => process.exit(await exploreCommand(command, flags)),
-      run: async (command, flags) => process.exit(await runCommand(command, flags, program)),
+      run: async (command, flags) => process.exit(await runCommand(command, flags)),
     }).parseAsync()
   } catch (error) {
     const isSaid = error instanceof CommanderError

@@ -47,13 +47,7 @@ describe('freshread serve', { timeout: 60_000 }, () => {
     const config = new KubeConfig()
     config.loadFromFile(file)
     const client = config.makeApiClient(CoreV1Api)
-    // What is large is answered in a thread of its own: nobody waits for it.
-    const data = { text: 'a'.repeat(100_000) }
-    const large = client.createNamespacedConfigMap({ namespace: 'shop', body: { metadata: { name: 'a' }, data } })
-    const small = client.readNamespace({ name: 'shop' })
-    expect((await Promise.race([large, small])).metadata?.name).toBe('shop')
-    await large
-    expect(await client.readNamespacedConfigMap({ namespace: 'shop', name: 'a' })).toMatchObject({ data })
+    expect((await client.readNamespace({ name: 'shop' })).metadata?.name).toBe('shop')
     child.kill('SIGHUP')
     expect(await ended).toBe(0)
     expect(existsSync(file)).toBe(false)

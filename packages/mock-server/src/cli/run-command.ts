@@ -23,11 +23,10 @@ const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
 /**
  * Runs a command with a server of its own, which every client finds by itself: from `KUBECONFIG`, or as in a pod.
  *
- * @param thread what a thread of this program is started with
  * @returns the command's exit code, as a shell tells it
  */
-export async function runCommand([program, ...args]: readonly string[], flags: RunFlags, thread: URL): Promise<number> {
-  const served = await startServer(flags, thread)
+export async function runCommand([program, ...args]: readonly string[], flags: RunFlags): Promise<number> {
+  const served = await startServer(flags)
   const folder = await mkdtemp(join(tmpdir(), 'freshread-'))
   let leavePod: (() => Promise<void>) | undefined
   try {

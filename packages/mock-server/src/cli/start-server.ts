@@ -1,22 +1,15 @@
 import { resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { serve, type ServedKubeServer } from '../hosts/http.ts'
-import { kubeServerOver } from '../server/kube-server.ts'
-import { checkOptions } from '../server/options.ts'
-import { Server } from '../server/server.ts'
-import { HelperThread } from '../thread/helper-thread.ts'
+import { createKubeServer } from '../server/kube-server.ts'
 import { accessOptions, readClientCa, writeAuditLog } from './access-flags.ts'
 import { connectEtcd } from './etcd-flags.ts'
 import { progressOn } from './progress.ts'
 import { portOptions, type ServerFlags } from './server-flags.ts'
 import { readTls } from './tls-flags.ts'
 
-/**
- * Starts the server that the flags tell of; its port opens when all objects are loaded.
- *
- * @param program what a thread of this program is started with: there requests are answered that take long
- */
-export async function startServer(flags: ServerFlags, program: URL): Promise<ServedKubeServer> {
+/** Starts the server described by the flags. The port opens after all objects are loaded. */
+export async function startServer(flags: ServerFlags): Promise<ServedKubeServer> {
   const { featureGates, emulatedVersion, tuning, controllers, minRequestTimeout: minRequestTimeoutSeconds } = flags
   const access = await accessOptions(flags)
   // Clients such as kubectl send their tokens over TLS only.
@@ -35,12 +28,7 @@ export async function startServer(flags: ServerFlags, program: URL): Promise<Ser
     ...(minRequestTimeoutSeconds !== undefined && { minRequestTimeoutSeconds }),
     ...access,
   }
-  checkOptions(options)
-  const made = new Server(
-    { ...options, ...(storage && { storage }), journalBodies: flags.control },
-    { helper: (helped) => new HelperThread(program, options, helped) },
-  )
-  const server = kubeServerOver(made)
+  const server = createKubeServer({ ...options, ...(storage && { storage }), journalBodies: flags.control })
   const files = (flags.load ?? []).map((file) => pathToFileURL(resolve(file)))
   await server.load(files, { onProgress: progressOn(process.stderr) })
   const endAuditLog = flags.auditLogPath === undefined ? undefined : writeAuditLog(server.audit, flags.auditLogPath)

@@ -1,7 +1,7 @@
 import { MemoryKV } from '@freshread/core'
 import { FakeClock } from '@freshread/core/testing'
 import { afterEach, describe, expect, it } from 'vitest'
-import type { Happening } from './server-events.ts'
+import type { ServerEvent } from './server-events.ts'
 import { createKubeServer, type KubeServer } from '../server/kube-server.ts'
 
 let kube: KubeServer
@@ -162,11 +162,11 @@ describe('control over HTTP', () => {
     await statusOf('/api/v1/pods')
     const { body } = await kube.fetch('/_freshread/happenings')
     const lines = body!.pipeThrough(new TextDecoderStream()).getReader()
-    const next = async (): Promise<Happening> => {
+    const next = async (): Promise<ServerEvent> => {
       await clock.step(100)
       for (;;) {
         const { value = '' } = await lines.read()
-        if (value !== '') return JSON.parse(value) as Happening
+        if (value !== '') return JSON.parse(value) as ServerEvent
       }
     }
     const first = await next()

@@ -7,7 +7,7 @@ import { MAX_BODY_BYTES, type KubeRequest, type KubeResponse } from '../apiserve
 import { Arguments } from './arguments.ts'
 import type { Control, Snapshot } from './control.ts'
 import type { KeptBody } from './exchanges.ts'
-import { Happenings } from './server-events.ts'
+import { ServerEventStream } from './server-events.ts'
 import type { Journal } from './journal.ts'
 
 /** Where the control operations are, over HTTP. Hosts decide who may use them. */
@@ -55,7 +55,7 @@ export function controlOverHttp(server: Controlled): (request: KubeRequest) => P
     }
     if (name === 'happenings' && request.method === 'GET') {
       const headers = { 'content-type': 'application/jsonl', 'cache-control': 'no-store' }
-      return { status: 200, headers, body: happeningsOf(server) }
+      return { status: 200, headers, body: streamEvents(server) }
     }
     const operation = Object.hasOwn(operations, name) ? operations[name]! : undefined
     if (operation === undefined) return text(404, `no such control operation: ${name}`)
@@ -81,11 +81,11 @@ const UNSEEN = 'unseen/'
 /** What stands before every path of the replica: `/_freshread/replica/api/v1/pods`, `/_freshread/replica/_freshread/freeze`. */
 const REPLICA = 'replica/'
 
-/** See {@link Happenings}; they end with the server. */
-function happeningsOf(server: Controlled): Happenings {
-  const happenings = new Happenings(server, () => forget())
-  const forget = server.onClose(() => happenings.end())
-  return happenings
+/** The stream ends when the server closes. */
+function streamEvents(server: Controlled): ServerEventStream {
+  const events = new ServerEventStream(server, () => forget())
+  const forget = server.onClose(() => events.end())
+  return events
 }
 
 type Run = (server: Controlled, given: Arguments, snapshots: Snapshots) => unknown

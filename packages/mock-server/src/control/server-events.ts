@@ -6,7 +6,7 @@ import type { Control, ControlState } from './control.ts'
 import type { Journal, JournalEntry } from './journal.ts'
 
 /** What has changed in a server since the last time this was told. */
-export interface Happening {
+export interface ServerEvent {
   /** The server's time, in milliseconds since the epoch. */
   readonly time: number
   readonly state: ControlState
@@ -16,8 +16,11 @@ export interface Happening {
   readonly journal?: readonly JournalEntry[]
 }
 
-/** What {@link Happenings} are told of. */
-export interface HappeningSources {
+/** @deprecated Use {@link ServerEvent}. */
+export type Happening = ServerEvent
+
+/** The state that a {@link ServerEventStream} reports. */
+export interface ServerEventSources {
   readonly clock: Clock
   readonly control: Control
   readonly journal: Journal
@@ -28,10 +31,10 @@ const PERIOD_MS = 100
 
 const encoder = new TextEncoder()
 
-/** Tells what happens in a server as it happens: a {@link Happening} a line, as JSON; nothing while nothing does. */
-export class Happenings implements BodyStream {
-  readonly #sources: HappeningSources
-  readonly #forget: (stream: Happenings) => void
+/** Streams server state changes as JSON lines, one {@link ServerEvent} per line. */
+export class ServerEventStream implements BodyStream {
+  readonly #sources: ServerEventSources
+  readonly #forget: (stream: ServerEventStream) => void
   #sink: BodySink | undefined
   #timer: TimerHandle | undefined
   /** What was told last. */
@@ -43,7 +46,7 @@ export class Happenings implements BodyStream {
   #over = false
 
   /** @param forget told when the stream is over */
-  constructor(sources: HappeningSources, forget: (stream: Happenings) => void) {
+  constructor(sources: ServerEventSources, forget: (stream: ServerEventStream) => void) {
     this.#sources = sources
     this.#forget = forget
   }
@@ -74,10 +77,10 @@ export class Happenings implements BodyStream {
   async #look(): Promise<void> {
     try {
       // Who reads slowly is told less often, and misses nothing but entries that the journal has forgotten.
-      const happening = this.#isFull ? undefined : await this.#happening()
+      const event = this.#isFull ? undefined : await this.#nextEvent()
       if (this.#over) return
-      if (happening !== undefined) {
-        this.#isFull = !this.#sink!.write(encoder.encode(`${JSON.stringify(happening)}\n`))
+      if (event !== undefined) {
+        this.#isFull = !this.#sink!.write(encoder.encode(`${JSON.stringify(event)}\n`))
       }
       this.#timer = this.#sources.clock.setTimeout(() => void this.#look(), PERIOD_MS)
     } catch (error) {
@@ -87,14 +90,14 @@ export class Happenings implements BodyStream {
     }
   }
 
-  async #happening(): Promise<Happening | undefined> {
+  async #nextEvent(): Promise<ServerEvent | undefined> {
     const { clock, control } = this.#sources
     const state = await control.state()
     const caches = control.caches()
     const journal = this.#news()
     const told = { state: JSON.stringify(state), caches: JSON.stringify(caches) }
     if (told.state === this.#state && told.caches === this.#caches && journal.length === 0) return undefined
-    const happening = {
+    const event = {
       time: clock.now(),
       state,
       ...(told.caches !== this.#caches && { caches }),
@@ -102,7 +105,7 @@ export class Happenings implements BodyStream {
     }
     this.#state = told.state
     this.#caches = told.caches
-    return happening
+    return event
   }
 
   #news(): readonly JournalEntry[] {

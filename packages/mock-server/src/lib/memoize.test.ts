@@ -1,9 +1,9 @@
 import { expect, it, vi } from 'vitest'
-import { Latest, onceForEach, remembering } from './memoize.ts'
+import { Latest, onceForEach, memoize } from './memoize.ts'
 
 const setUp = () => {
   const make = vi.fn((text: string) => ({ text }))
-  return { make, get: remembering(make, { most: 2, longest: 3 }) }
+  return { make, get: memoize(make, { most: 2, longest: 3 }) }
 }
 
 it('makes one value of each text', () => {
@@ -23,7 +23,7 @@ it('keeps no errors', () => {
   const make = vi.fn((): object => {
     throw new Error('no')
   })
-  const get = remembering(make, { most: 2, longest: 3 })
+  const get = memoize(make, { most: 2, longest: 3 })
   for (let i = 0; i < 2; i++) expect(() => get('a')).toThrow('no')
   expect(make).toHaveBeenCalledTimes(2)
 })

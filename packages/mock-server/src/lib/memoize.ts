@@ -1,21 +1,15 @@
-/** How much {@link remembering} keeps. */
-export interface RememberingOptions {
-  /** Most texts at a time. */
+/** Cache limits for {@link memoize}. */
+export interface MemoizeOptions {
+  /** Maximum number of entries. */
   readonly most: number
-  /**
-   * Most characters of a text. A part of a text that was cut out of it keeps all of it in memory, where it has more
-   * than twelve.
-   */
+  /** Maximum key length. In V8, a slice of more than 12 characters keeps its whole parent string alive. */
   readonly longest: number
 }
 
-/**
- * `make`, with what it made of the latest texts at hand, for texts that come again and again. What it makes must not be
- * changed.
- */
-export function remembering<V extends object | string | undefined>(
+/** Caches the results of `make` for recent strings. Results are shared and must not be mutated. */
+export function memoize<V extends object | string | undefined>(
   make: (text: string) => V,
-  { most, longest }: RememberingOptions,
+  { most, longest }: MemoizeOptions,
 ): (text: string) => V {
   const made = new Map<string, V>()
   return (text) => {
@@ -49,7 +43,7 @@ export class Latest<T> {
   }
 }
 
-/** `make`, with what it has made of each object at hand for as long as that object lives. It must not change. */
+/** Caches the result of `make` for as long as its argument is alive. The argument must not be mutated. */
 export function onceForEach<K extends object, V>(make: (of: K) => V): (of: K) => V {
   const made = new WeakMap<K, V>()
   return (of) => {

@@ -46,8 +46,6 @@ export interface BackendOptions {
   readonly registry: MutableRegistry
   /** Someone else's storage, which is left open in the end. Default: one of its own in memory. */
   readonly storage: KV | undefined
-  /** Keeps watch caches. Without them everything is read from the storage. */
-  readonly cached: boolean
   /** A number from 0 to 1 for the times of caches. Default: by chance. */
   readonly jitter: (() => number) | undefined
   /** What the server keeps in step with the storage, as its caches hear of it: each begins when the storage is ready. */
@@ -259,7 +257,7 @@ export class Backend {
     compactor: Compactor,
     { caches, idle }: Pick<RestartOptions, 'caches'> & Pick<ResourceStoragesOptions, 'idle'>,
   ): ResourceStorages {
-    const { clock, featureGates, tuning, registry, cached, jitter: random } = this.#options
+    const { clock, featureGates, tuning, registry, jitter: random } = this.#options
     const decoderOf = (resource: Resource): ObjectDecoder => storedObjectDecoder(resource, registry)
     const shared = {
       kv,
@@ -270,10 +268,9 @@ export class Backend {
       random,
       decoderOf,
       compactor,
-      cached,
       idle,
     }
-    const resources = registry.all().filter(({ storageKey }) => caches?.has(storageKey) ?? cached)
+    const resources = registry.all().filter(({ storageKey }) => caches?.has(storageKey) ?? true)
     return new ResourceStorages(shared, resources)
   }
 

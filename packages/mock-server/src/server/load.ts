@@ -1,7 +1,7 @@
 import { StatusError, type KubeObject, type Status } from '@freshread/core'
 import { copyJSON, yieldMacrotask } from '@freshread/core/apiserver'
 import { readSource, type LoadInput } from './load-source.ts'
-import { collectionPath, InnerClient, type InnerAnswer, type InnerDoor } from './loopback-client.ts'
+import { collectionPath, ComponentClient, type LoopbackResponse, type LoopbackClient } from './loopback-client.ts'
 import { ADMIN } from '../apiserver/resources/users.ts'
 import type { Resource } from '../apiserver/resources/resource.ts'
 
@@ -28,7 +28,7 @@ const FIRST = ['CustomResourceDefinition', 'Namespace']
  *   for an object that the API refuses, with its name in front
  */
 export async function loadObjects(
-  door: InnerDoor,
+  loopback: LoopbackClient,
   input: LoadInput,
   { onProgress }: LoadOptions = {},
 ): Promise<readonly KubeObject[]> {
@@ -40,7 +40,7 @@ export async function loadObjects(
   const ordered = objects.map((object, index) => ({ object, index })).sort((a, b) => rank(a.object) - rank(b.object))
   const stored: KubeObject[] = []
   for (const [done, { object, index }] of ordered.entries()) {
-    stored[index] = await loadOne(door, object)
+    stored[index] = await loadOne(loopback, object)
     onProgress?.(done + 1, ordered.length)
     if (done % OBJECTS_PER_TURN === OBJECTS_PER_TURN - 1) await yieldMacrotask()
   }
@@ -48,9 +48,9 @@ export async function loadObjects(
 }
 
 /** All objects of a server, or of one of its resources, as they are stored. */
-export async function dumpObjects(door: InnerDoor, resource?: string): Promise<readonly KubeObject[]> {
+export async function dumpObjects(loopback: LoopbackClient, resource?: string): Promise<readonly KubeObject[]> {
   const byKey = new Map<string, Resource>()
-  for (const candidate of door.registry.all()) {
+  for (const candidate of loopback.registry.all()) {
     if (!candidate.verbs.includes('list') || !candidate.verbs.includes('watch')) continue
     const name = candidate.group === '' ? candidate.resource : `${candidate.resource}.${candidate.group}`
     if (resource !== undefined && resource !== candidate.resource && resource !== name) continue
@@ -59,7 +59,7 @@ export async function dumpObjects(door: InnerDoor, resource?: string): Promise<r
   if (resource !== undefined && byKey.size === 0) throw new TypeError(`dump: no such resource: ${resource}`)
   const out: KubeObject[] = []
   for (const candidate of byKey.values()) {
-    for (const object of await door.listStored(candidate, '')) {
+    for (const object of await loopback.listStored(candidate, '')) {
       out.push(copyJSON(object))
       if (out.length % COPIES_PER_TURN === 0) await yieldMacrotask()
     }
@@ -67,11 +67,15 @@ export async function dumpObjects(door: InnerDoor, resource?: string): Promise<r
   return out
 }
 
-async function loadOne(door: InnerDoor, given: KubeObject): Promise<KubeObject> {
-  const client = new InnerClient(door, USER_AGENT, ADMIN)
+async function loadOne(loopback: LoopbackClient, given: KubeObject): Promise<KubeObject> {
+  const client = new ComponentClient(loopback, USER_AGENT, ADMIN)
   const { apiVersion = '', kind = '' } = given
   const slash = apiVersion.indexOf('/')
-  const resource = door.registry.findKind(apiVersion.slice(0, Math.max(0, slash)), apiVersion.slice(slash + 1), kind)
+  const resource = loopback.registry.findKind(
+    apiVersion.slice(0, Math.max(0, slash)),
+    apiVersion.slice(slash + 1),
+    kind,
+  )
   if (resource === undefined) throw new TypeError(`load: no resource serves kind ${kind} of ${apiVersion}`)
   const { resourceVersion: _rv, managedFields: _managed, uid: _uid, ...metadata } = given.metadata ?? {}
   const object: KubeObject = { ...given, metadata }
@@ -94,7 +98,7 @@ async function loadOne(door: InnerDoor, given: KubeObject): Promise<KubeObject> 
     const path = `${collection}/${encodeURIComponent(stored.metadata.name!)}/status`
     stored = expectObject(await client.send('PUT', path, { ...stored, status: object['status'] }), name)
   }
-  if (kind === 'CustomResourceDefinition') await door.settle(stored)
+  if (kind === 'CustomResourceDefinition') await loopback.settle(stored)
   return copyJSON(stored)
 }
 
@@ -102,14 +106,19 @@ async function loadOne(door: InnerDoor, given: KubeObject): Promise<KubeObject> 
 const MAX_ATTEMPTS = 5
 
 /** Custom resources and some other kinds are only replaced by who names the version that is there. */
-async function replace(client: InnerClient, item: string, object: KubeObject, attempt = 1): Promise<InnerAnswer> {
+async function replace(
+  client: ComponentClient,
+  item: string,
+  object: KubeObject,
+  attempt = 1,
+): Promise<LoopbackResponse> {
   const { metadata } = (await client.send('GET', item)).object as KubeObject
   const { resourceVersion } = metadata
   const answer = await client.send('PUT', item, { ...object, metadata: { ...object.metadata, resourceVersion } })
   return answer.status === 409 && attempt < MAX_ATTEMPTS ? replace(client, item, object, attempt + 1) : answer
 }
 
-function expectObject(answer: InnerAnswer, name: string): KubeObject {
+function expectObject(answer: LoopbackResponse, name: string): KubeObject {
   if (answer.status < 400) return answer.object as KubeObject
   const status = answer.object as Status
   throw new StatusError({ ...status, message: `load ${name}: ${status.message ?? ''}` })

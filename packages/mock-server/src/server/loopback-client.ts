@@ -5,41 +5,36 @@ import type { Resource } from '../apiserver/resources/resource.ts'
 import type { UserInfo } from '../apiserver/resources/strategy.ts'
 import type { KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
 
-/**
- * The door of the server's own parts, such as loading and controllers. It lies behind what is there for clients:
- * authentication, authorization, faults, latency and the journal. Admission and validation hold for them, too.
- */
-export interface InnerDoor {
+/** API access for internal components. Skips filters, faults and the journal, but not admission or validation. */
+export interface LoopbackClient {
   readonly registry: MutableRegistry
-  /** Answers a request of one of the server's own parts. */
   handle(request: KubeRequest, user: UserInfo): Promise<KubeResponse>
-  /** Objects straight from the storage, whatever the cache knows. */
+  /** Lists objects from storage, bypassing the watch cache. */
   listStored(resource: Resource, namespace: string): Promise<readonly KubeObject[]>
-  /** How many these are. */
+  /** Counts objects in storage. */
   countStored(resource: Resource, namespace: string): Promise<number>
-  /** Resolves when a stored CustomResourceDefinition is served, or refused, however far the caches are behind. */
+  /** Resolves once a stored CRD is served or rejected, even if the caches lag. */
   settle(definition: KubeObject): Promise<void>
 }
 
-/** What a server answered. */
-export interface InnerAnswer {
+export interface LoopbackResponse {
   readonly status: number
-  /** The body; `undefined` without one. A stored object is shared with others: it must not be changed. */
+  /** The decoded body, if any. Stored objects are shared and must not be mutated. */
   readonly object: unknown
 }
 
 const encoder = new TextEncoder()
 const decoder = new TextDecoder()
 
-/** One of the server's own parts, as it comes in by the {@link InnerDoor}. */
-export class InnerClient {
-  readonly #door: InnerDoor
+/** Sends loopback requests with the identity of one component. */
+export class ComponentClient {
+  readonly #loopback: LoopbackClient
   readonly #userAgent: string
   readonly #user: UserInfo
 
-  /** @param userAgent whose name managed fields carry */
-  constructor(door: InnerDoor, userAgent: string, user: UserInfo) {
-    this.#door = door
+  /** @param userAgent the field manager name */
+  constructor(loopback: LoopbackClient, userAgent: string, user: UserInfo) {
+    this.#loopback = loopback
     this.#userAgent = userAgent
     this.#user = user
   }
@@ -48,15 +43,15 @@ export class InnerClient {
    * @param url path and query
    * @param type of the body; default JSON
    */
-  async send(method: string, url: string, body?: unknown, type?: string): Promise<InnerAnswer> {
-    const request = { ...innerRequest(this.#userAgent, method, url, body, type), unencoded: true }
-    const { status, object, body: bytes } = await this.#door.handle(request, this.#user)
+  async send(method: string, url: string, body?: unknown, type?: string): Promise<LoopbackResponse> {
+    const request = { ...loopbackRequest(this.#userAgent, method, url, body, type), unencoded: true }
+    const { status, object, body: bytes } = await this.#loopback.handle(request, this.#user)
     return { status, object: object ?? (ArrayBuffer.isView(bytes) ? parseJSON(decoder.decode(bytes)) : undefined) }
   }
 }
 
-/** A request that never came over a wire. */
-export function innerRequest(
+/** Builds an in-process request. */
+export function loopbackRequest(
   userAgent: string,
   method: string,
   url: string,

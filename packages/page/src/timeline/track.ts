@@ -1,4 +1,4 @@
-import type { CacheStatus, Happening, JournalEntry } from '@freshread/mock-server'
+import type { CacheStatus, ServerEvent, JournalEntry } from '@freshread/mock-server'
 import { isRead, resourceOf, servedOf, type Served } from '../served.ts'
 
 /** A value from a time on, until the next one. */
@@ -42,7 +42,7 @@ export class Track {
   #caches: readonly CacheStatus[] = []
 
   /** Takes in what has happened. */
-  add({ time, state, caches = this.#caches, journal = [] }: Happening): void {
+  add({ time, state, caches = this.#caches, journal = [] }: ServerEvent): void {
     const last = this.storage.at(-1)
     // The storage went back: what was there is another history.
     if (last !== undefined && state.revision < last.value) this.#forget()

@@ -1,7 +1,7 @@
 import type { KubeObject } from '@freshread/core'
 import { messageOf } from '@freshread/core/apiserver'
 import { decodeManagedFields } from '../patch/managed-fields/index.ts'
-import { onceForEach, remembering } from '../../lib/memoize.ts'
+import { onceForEach, memoize } from '../../lib/memoize.ts'
 import { ADMISSION_PLUGINS, type AdmissionPluginName } from '../resources/admission-plugins.ts'
 import { assign } from '../resources/fields.ts'
 import type { Resource } from '../resources/resource.ts'
@@ -146,7 +146,7 @@ function run(phase: Phase, write: AdmissionWrite, first = 0): Promise<void> | un
 /** The plugins that are on and have something to say to writes of a resource, by `operation/subresource`. */
 const stepsOf = onceForEach((on: ReadonlySet<AdmissionPluginName>) =>
   onceForEach((resource: Resource) =>
-    remembering(
+    memoize(
       (write): Steps => {
         const [operation, subresource] = write.split('/') as [Operation, string]
         const id = resourceId(resource)

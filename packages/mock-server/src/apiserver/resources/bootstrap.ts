@@ -1,6 +1,6 @@
 import { StoredValue, type Clock, type KubeObject, type KV } from '@freshread/core'
 import data from '../../../data/bootstrap.json' with { type: 'json' }
-import { remembering } from '../../lib/memoize.ts'
+import { memoize } from '../../lib/memoize.ts'
 import type { MutableRegistry } from './mutable-registry.ts'
 import { keyOf } from './storage-key.ts'
 import { newUid, timestamp } from './system-fields.ts'
@@ -11,7 +11,7 @@ import { newUid, timestamp } from './system-fields.ts'
  */
 export function newObjects(recorded: () => unknown): (clock: Clock) => KubeObject[] {
   let template: string | undefined
-  const objectsAt = remembering(
+  const objectsAt = memoize(
     (now) => {
       template ??= JSON.stringify(recorded())
       const text = template.replaceAll('"$now"', `"${now}"`).replaceAll('"$today"', `"${now.slice(0, 10)}"`)

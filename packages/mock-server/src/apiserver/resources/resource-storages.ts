@@ -27,8 +27,6 @@ export interface ResourceStoragesOptions {
   readonly random?: (() => number) | undefined
   /** Makes objects of what is stored of a resource. */
   readonly decoderOf: (resource: Resource) => ObjectDecoder
-  /** Keeps watch caches before the storages. */
-  readonly cached: boolean
   /** Knows what is compacted in the KV. */
   readonly compactor: { compactRevision(): number }
   /** What caches know of resources that nobody has asked for yet; only where that can be told. */
@@ -163,7 +161,7 @@ export class ResourceStorages {
     const getAttributes = attributesOf(resource)
     const value = (object: KubeObject): string =>
       field === undefined ? '' : (getAttributes(object).fields[field] ?? '')
-    const { decoderOf, cached, idle: _idle, ...options } = this.#options
+    const { decoderOf, idle: _idle, ...options } = this.#options
     return createResourceStorage({
       ...options,
       decode: decoderOf(resource),
@@ -172,7 +170,7 @@ export class ResourceStorages {
       groupResource: { group: resource.group, resource: resource.resource },
       resourcePrefix: resource.storagePrefix,
       namespaced: resource.namespaced,
-      watchCache: cached && resource.strategy.watchCache !== false,
+      watchCache: resource.strategy.watchCache !== false,
       getAttributes,
       ...(field !== undefined && {
         indexers: { [fieldIndex(field)]: (object: KubeObject) => [value(object)] },

@@ -1,5 +1,5 @@
 import type { IncomingHttpHeaders, ServerHttp2Stream } from 'node:http2'
-import { remembering } from '../../lib/memoize.ts'
+import { memoize } from '../../lib/memoize.ts'
 import type { BodySink, KubeResponse } from '../../apiserver/endpoints/wire/message.ts'
 import { readBody } from './node-http.ts'
 import type { Arrival, Reply } from './reply.ts'
@@ -31,7 +31,7 @@ function headersOfStream(headers: IncomingHttpHeaders): Arrival['headers'] {
 }
 
 /** A client sends the same headers again and again. */
-const readFields: (text: string) => Arrival['headers'] = remembering(
+const readFields: (text: string) => Arrival['headers'] = memoize(
   (text) => {
     const headers: Record<string, string> = {}
     const parts = text.split(END)

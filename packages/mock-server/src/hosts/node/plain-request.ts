@@ -1,4 +1,4 @@
-import { remembering } from '../../lib/memoize.ts'
+import { memoize } from '../../lib/memoize.ts'
 import { MAX_BODY_BYTES } from '../../apiserver/endpoints/wire/message.ts'
 
 /** The head of a request that has nothing special about it. */
@@ -42,7 +42,7 @@ export function readPlainHead(bytes: Buffer): PlainHead | undefined {
 const NOT_PLAIN: PlainFields = { headers: {}, bodyLength: 0 }
 
 /** A client sends the same headers again and again. */
-const readFields: (text: string) => PlainFields = remembering(
+const readFields: (text: string) => PlainFields = memoize(
   (text) => {
     const headers: Record<string, string> = {}
     for (const line of text.split(END_OF_LINE)) {

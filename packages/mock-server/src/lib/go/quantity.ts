@@ -1,4 +1,4 @@
-import { remembering } from '../memoize.ts'
+import { memoize } from '../memoize.ts'
 
 /** Which suffixes a quantity was written with, and is printed with. */
 export type QuantityFormat = 'DecimalSI' | 'BinarySI' | 'DecimalExponent'
@@ -49,7 +49,7 @@ export class Quantity {
   }
 
   // The same few amounts are in every pod, and are looked at several times in each.
-  static readonly #parsed = remembering((text) => Quantity.#read(text), { most: 500, longest: 12 })
+  static readonly #parsed = memoize((text) => Quantity.#read(text), { most: 500, longest: 12 })
 
   static #read(text: string): Quantity {
     if (text.length > MOST_CHARACTERS) throw new QuantityError(`it has more than ${MOST_CHARACTERS} characters`)

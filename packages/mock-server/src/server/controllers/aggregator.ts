@@ -1,7 +1,7 @@
 import type { Clock, KubeObject, KV } from '@freshread/core'
 import { goQuote } from '@freshread/core/apiserver'
 import { compareKubeVersions } from '../../apiserver/apiextensions/kube-version.ts'
-import { InnerClient, type InnerDoor } from '../loopback-client.ts'
+import { ComponentClient, type LoopbackClient } from '../loopback-client.ts'
 import { fieldsAt, isSet, listAt, numberAt, stringAt, type Fields } from '../../apiserver/resources/fields.ts'
 import type { AggregatedGroup } from '../../apiserver/resources/registry.ts'
 import type { Resource } from '../../apiserver/resources/resource.ts'
@@ -25,18 +25,20 @@ interface Condition extends Fields {
  * (`kube-aggregator: pkg/controllers/status/remote`). There is no network here: in the end, none can.
  */
 export class Aggregator {
-  readonly #door: InnerDoor
-  readonly #client: InnerClient
+  readonly #loopback: LoopbackClient
+  readonly #client: ComponentClient
   readonly #clock: Clock
   readonly #objects: ObjectFollower<'apiservices'>
   readonly #tell: () => void = onceAtATime(() => this.#tellAll())
   #aggregates = false
 
-  constructor(door: InnerDoor, clock: Clock) {
-    this.#door = door
-    this.#client = new InnerClient(door, 'kube-apiserver', API_SERVER)
+  constructor(loopback: LoopbackClient, clock: Clock) {
+    this.#loopback = loopback
+    this.#client = new ComponentClient(loopback, 'kube-apiserver', API_SERVER)
     this.#clock = clock
-    this.#objects = new ObjectFollower(clock, door.registry, { apiservices: { group: GROUP } }, () => this.#changed())
+    this.#objects = new ObjectFollower(clock, loopback.registry, { apiservices: { group: GROUP } }, () =>
+      this.#changed(),
+    )
   }
 
   async start(kv: KV): Promise<void> {
@@ -53,7 +55,7 @@ export class Aggregator {
   }
 
   #changed(): void {
-    const { registry } = this.#door
+    const { registry } = this.#loopback
     const services = [...this.#objects.of('apiservices').values()].map(fieldsOf)
     const aggregates = services.some(
       ({ group, version, remote }) => remote || (group !== '' && registry.resources(group, version).length === 0),
@@ -110,7 +112,7 @@ export class Aggregator {
   }
 
   async #stored(group: string, resource: string, namespace: string): Promise<readonly KubeObject[]> {
-    return this.#door.listStored(this.#door.registry.preferred(group, resource)!, namespace)
+    return this.#loopback.listStored(this.#loopback.registry.preferred(group, resource)!, namespace)
   }
 }
 

@@ -2,7 +2,7 @@ import type { KubeObject } from '@freshread/core'
 import { deepEqual } from '@freshread/core/apiserver'
 import type { PolicyRule } from '../../apiserver/filters/authorization/policy-rule.ts'
 import { RBAC_GROUP, type RbacObjects } from '../../apiserver/filters/authorization/rule-resolver.ts'
-import { InnerClient, type InnerDoor } from '../loopback-client.ts'
+import { ComponentClient, type LoopbackClient } from '../loopback-client.ts'
 import { fieldsAt, listAt } from '../../apiserver/resources/fields.ts'
 import type { Resource } from '../../apiserver/resources/resource.ts'
 import { serviceAccount } from '../../apiserver/resources/users.ts'
@@ -18,11 +18,15 @@ const ROLES = `/apis/${RBAC_GROUP}/v1/clusterroles`
  * (`pkg/controller/clusterroleaggregation`).
  */
 export class ClusterRoleAggregationController {
-  readonly #client: InnerClient
+  readonly #client: ComponentClient
   readonly #objects: RbacObjects
 
-  constructor(door: InnerDoor, objects: RbacObjects) {
-    this.#client = new InnerClient(door, AGGREGATION_MANAGER, serviceAccount('kube-system', AGGREGATION_MANAGER))
+  constructor(loopback: LoopbackClient, objects: RbacObjects) {
+    this.#client = new ComponentClient(
+      loopback,
+      AGGREGATION_MANAGER,
+      serviceAccount('kube-system', AGGREGATION_MANAGER),
+    )
     this.#objects = objects
   }
 

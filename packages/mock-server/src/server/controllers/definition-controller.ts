@@ -1,7 +1,7 @@
 import type { Clock, KubeObject, KV, StoredValue, TimerHandle } from '@freshread/core'
 import { deepEqual, isConflict, isNotFound, yieldMacrotask } from '@freshread/core/apiserver'
 import { WarningRecorder } from '../../apiserver/endpoints/wire/headers.ts'
-import { innerRequest } from '../loopback-client.ts'
+import { loopbackRequest } from '../loopback-client.ts'
 import { API_SERVER } from '../../apiserver/resources/users.ts'
 import { create } from '../../apiserver/endpoints/verbs/create.ts'
 import { deleteCollection } from '../../apiserver/endpoints/verbs/delete-collection.ts'
@@ -27,8 +27,6 @@ export interface DefinitionControllerHost {
   readonly registry: MutableRegistry
   /** What verbs run in: the controller writes as any client does, but for the request. */
   readonly verbs: VerbHost
-  /** Only serves definitions as they are: another server brings their status to what it should be. */
-  readonly followsOnly: boolean
   /** Objects straight from the storage. */
   listStored(resource: Resource, namespace: string): Promise<readonly KubeObject[]>
   /** Takes the storage of objects out of use; the function returned ends it, with its watches. */
@@ -190,7 +188,6 @@ export class DefinitionController {
 
   /** Deals with one definition; at most once at a time, and again as long as it changes. */
   #process(name: string): Promise<void> {
-    if (this.#host.followsOnly) return Promise.resolve()
     const running = this.#running.get(name)
     if (running !== undefined) return running
     const epoch = this.#epoch
@@ -273,7 +270,7 @@ export class DefinitionController {
       readonly body?: unknown
     },
   ): RequestScope {
-    const request = innerRequest(userAgent, call.method, call.path, call.body)
+    const request = loopbackRequest(userAgent, call.method, call.path, call.body)
     return {
       host: this.#verbs,
       request,

@@ -1,6 +1,6 @@
 import type { Clock, Gauge, KubeObject, KV, MetricsRegistry } from '@freshread/core'
 import { goQuote } from '@freshread/core/apiserver'
-import { InnerClient, type InnerDoor } from '../loopback-client.ts'
+import { ComponentClient, type LoopbackClient } from '../loopback-client.ts'
 import { fieldsAt, listAt, numberAt, stringAt, stringsAt, type Fields } from '../../apiserver/resources/fields.ts'
 import type { UserInfo } from '../../apiserver/resources/strategy.ts'
 import { timestamp } from '../../apiserver/resources/system-fields.ts'
@@ -24,18 +24,17 @@ type FlowObjects = ObjectFollower<'flowschemas' | 'prioritylevelconfigurations'>
  */
 export class FlowControl {
   readonly #objects: FlowObjects
-  readonly #client: InnerClient
+  readonly #client: ComponentClient
   readonly #clock: Clock
   /** Those that are tried, in their order; made when a request comes after a change. */
   #schemas: readonly KubeObject[] | undefined
-  #generation = 0
   readonly #tell: () => void = onceAtATime(() => this.#tellAll())
 
-  constructor(door: InnerDoor, clock: Clock) {
-    this.#client = new InnerClient(door, 'kube-apiserver', API_SERVER)
+  constructor(loopback: LoopbackClient, clock: Clock) {
+    this.#client = new ComponentClient(loopback, 'kube-apiserver', API_SERVER)
     this.#clock = clock
     const resources = { flowschemas: { group: GROUP }, prioritylevelconfigurations: { group: GROUP } }
-    this.#objects = new ObjectFollower(clock, door.registry, resources, () => this.#changed())
+    this.#objects = new ObjectFollower(clock, loopback.registry, resources, () => this.#changed())
   }
 
   async start(kv: KV): Promise<void> {
@@ -88,13 +87,7 @@ export class FlowControl {
     }
   }
 
-  /** Changes with what {@link FlowControl.headersOf} says. */
-  get generation(): number {
-    return this.#generation
-  }
-
   #changed(): void {
-    this.#generation++
     this.#schemas = undefined
     this.#tell()
   }

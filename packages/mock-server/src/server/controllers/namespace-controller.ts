@@ -1,6 +1,6 @@
 import type { KubeObject } from '@freshread/core'
 import { isNotFound } from '@freshread/core/apiserver'
-import { collectionPath, InnerClient, type InnerDoor } from '../loopback-client.ts'
+import { collectionPath, ComponentClient, type LoopbackClient } from '../loopback-client.ts'
 import { serviceAccount } from '../../apiserver/resources/users.ts'
 import type { Resource } from '../../apiserver/resources/resource.ts'
 
@@ -12,13 +12,13 @@ const CONTROLLER = serviceAccount('kube-system', 'namespace-controller')
  * takes the finalizer that held them. A namespace whose objects have finalizers waits until those are gone.
  */
 export class NamespaceController {
-  readonly #door: InnerDoor
-  readonly #client: InnerClient
+  readonly #loopback: LoopbackClient
+  readonly #client: ComponentClient
   readonly #busy = new Map<string, 'once' | 'again'>()
 
-  constructor(door: InnerDoor) {
-    this.#door = door
-    this.#client = new InnerClient(door, USER_AGENT, CONTROLLER)
+  constructor(loopback: LoopbackClient) {
+    this.#loopback = loopback
+    this.#client = new ComponentClient(loopback, USER_AGENT, CONTROLLER)
   }
 
   /** Sees every write: a namespace that begins to end, or something in one that is ending. */
@@ -59,7 +59,7 @@ export class NamespaceController {
     if (namespace === undefined || namespace.metadata.deletionTimestamp == null) return
     let left = 0
     for (const resource of this.#contents()) {
-      for (const { metadata } of await this.#door.listStored(resource, name)) {
+      for (const { metadata } of await this.#loopback.listStored(resource, name)) {
         if (metadata.deletionTimestamp == null || (metadata.deletionGracePeriodSeconds ?? 0) > 0) {
           await this.#call(
             'DELETE',
@@ -67,7 +67,7 @@ export class NamespaceController {
           )
         }
       }
-      left += await this.#door.countStored(resource, name)
+      left += await this.#loopback.countStored(resource, name)
     }
     if (left > 0) return
     const spec = namespace['spec'] as { readonly finalizers?: readonly string[] } | undefined
@@ -77,7 +77,7 @@ export class NamespaceController {
 
   #contents(): Resource[] {
     const byKey = new Map<string, Resource>()
-    for (const resource of this.#door.registry.all()) {
+    for (const resource of this.#loopback.registry.all()) {
       if (resource.namespaced && resource.verbs.includes('delete') && !byKey.has(resource.storageKey)) {
         byKey.set(resource.storageKey, resource)
       }

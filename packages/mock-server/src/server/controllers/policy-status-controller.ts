@@ -1,6 +1,6 @@
 import type { Clock, KubeObject } from '@freshread/core'
 import { typeWarnings } from '../../apiserver/admission/expressions/type-warnings.ts'
-import { collectionPath, InnerClient, type InnerDoor } from '../loopback-client.ts'
+import { collectionPath, ComponentClient, type LoopbackClient } from '../loopback-client.ts'
 import { fieldsAt, numberAt } from '../../apiserver/resources/fields.ts'
 import type { Resource } from '../../apiserver/resources/resource.ts'
 import { serviceAccount } from '../../apiserver/resources/users.ts'
@@ -13,13 +13,13 @@ const CONTROLLER = serviceAccount('kube-system', 'validatingadmissionpolicy-stat
  * kube-controller-manager does (`pkg/controller/validatingadmissionpolicystatus`).
  */
 export class PolicyStatusController {
-  readonly #door: InnerDoor
-  readonly #client: InnerClient
+  readonly #loopback: LoopbackClient
+  readonly #client: ComponentClient
   readonly #clock: Clock
 
-  constructor(door: InnerDoor, clock: Clock) {
-    this.#door = door
-    this.#client = new InnerClient(door, MANAGER, CONTROLLER)
+  constructor(loopback: LoopbackClient, clock: Clock) {
+    this.#loopback = loopback
+    this.#client = new ComponentClient(loopback, MANAGER, CONTROLLER)
     this.#clock = clock
   }
 
@@ -32,7 +32,7 @@ export class PolicyStatusController {
     const policy = object as KubeObject
     const { generation = 0 } = policy.metadata
     if (generation <= (numberAt(fieldsAt(policy, 'status'), 'observedGeneration') ?? 0)) return
-    const expressionWarnings = typeWarnings(policy, this.#door.registry.all(), `${this.#clock.now() % 1000}000000`)
+    const expressionWarnings = typeWarnings(policy, this.#loopback.registry.all(), `${this.#clock.now() % 1000}000000`)
     const typeChecking = expressionWarnings.length === 0 ? {} : { expressionWarnings }
     const applied = {
       apiVersion: policy.apiVersion,

@@ -2,7 +2,7 @@ import type { Clock, KubeObject } from '@freshread/core'
 import { deepEqual } from '@freshread/core/apiserver'
 import { Quantity } from '../../lib/go/quantity.ts'
 import { sortedByKey } from '../../lib/go/order.ts'
-import { collectionPath, InnerClient, type InnerDoor } from '../loopback-client.ts'
+import { collectionPath, ComponentClient, type LoopbackClient } from '../loopback-client.ts'
 import { countsAll, quotaCovers, quotaLimits, quotaUsage } from '../../apiserver/registry/quota.ts'
 import { fieldsAt, mapAt } from '../../apiserver/resources/fields.ts'
 import type { Resource } from '../../apiserver/resources/resource.ts'
@@ -18,14 +18,14 @@ type Amounts = Readonly<Record<string, string>>
  * (`pkg/controller/resourcequota`). Admission only ever adds to that.
  */
 export class ResourceQuotaController {
-  readonly #door: InnerDoor
-  readonly #client: InnerClient
+  readonly #loopback: LoopbackClient
+  readonly #client: ComponentClient
   readonly #clock: Clock
   readonly #busy = new Map<string, 'once' | 'again'>()
 
-  constructor(door: InnerDoor, clock: Clock) {
-    this.#door = door
-    this.#client = new InnerClient(door, USER_AGENT, CONTROLLER)
+  constructor(loopback: LoopbackClient, clock: Clock) {
+    this.#loopback = loopback
+    this.#client = new ComponentClient(loopback, USER_AGENT, CONTROLLER)
     this.#clock = clock
   }
 
@@ -50,8 +50,8 @@ export class ResourceQuotaController {
   }
 
   async #count(namespace: string): Promise<void> {
-    const resource = this.#door.registry.find('', 'v1', 'resourcequotas')!
-    for (const quota of await this.#door.listStored(resource, namespace)) {
+    const resource = this.#loopback.registry.find('', 'v1', 'resourcequotas')!
+    for (const quota of await this.#loopback.listStored(resource, namespace)) {
       const hard = hardOf(quota, 'spec')
       const counted = await this.#usage(quota, namespace)
       const before = mapAt(fieldsAt(quota, 'status'), 'used')
@@ -73,18 +73,18 @@ export class ResourceQuotaController {
   async #usage(quota: KubeObject, namespace: string): Promise<Amounts> {
     const used: Record<string, Quantity> = {}
     const seen = new Set<string>()
-    for (const resource of this.#door.registry.all()) {
+    for (const resource of this.#loopback.registry.all()) {
       if (!resource.namespaced || !resource.verbs.includes('list') || seen.has(resource.storageKey)) continue
       seen.add(resource.storageKey)
       const limits = resource.strategy.quota === false ? [] : quotaLimits(quota, resource, 'spec')
       if (limits.length === 0) continue
       for (const name of limits) used[name] ??= Quantity.zero()
       if (countsAll(quota, resource, limits)) {
-        const count = Quantity.parse(String(await this.#door.countStored(resource, namespace)))
+        const count = Quantity.parse(String(await this.#loopback.countStored(resource, namespace)))
         for (const name of limits) used[name] = used[name]!.add(count)
         continue
       }
-      for (const object of await this.#door.listStored(resource, namespace)) {
+      for (const object of await this.#loopback.listStored(resource, namespace)) {
         if (!quotaCovers(quota, resource, object)) continue
         const usage = quotaUsage(resource, object, this.#clock.now())
         for (const name of limits) if (usage[name] !== undefined) used[name] = used[name]!.add(usage[name])

@@ -1,5 +1,5 @@
 import { trimRight } from '../../../lib/go/text.ts'
-import { remembering } from '../../../lib/memoize.ts'
+import { memoize } from '../../../lib/memoize.ts'
 
 /** One clause of an Accept header. */
 export interface AcceptClause {
@@ -20,7 +20,7 @@ function less(a: AcceptClause, b: AcceptClause): boolean {
  * is not a total one there: a clause without wildcards beats one with, whatever their q-values, so the same
  * sort (by insertion) is used.
  */
-export const parseAccept: (header: string) => readonly AcceptClause[] = remembering(readAccept, {
+export const parseAccept: (header: string) => readonly AcceptClause[] = memoize(readAccept, {
   most: 100,
   longest: 500,
 })
@@ -58,7 +58,7 @@ const TOKEN = /^[!#$%&'*+\-.^_`|~0-9A-Za-z]+$/
  * The media type of a Content-Type header, in lower case and without parameters (Go's
  * `mime.ParseMediaType`); `undefined` when the header is malformed.
  */
-export const parseMediaType: (header: string) => string | undefined = remembering(readMediaType, {
+export const parseMediaType: (header: string) => string | undefined = memoize(readMediaType, {
   most: 100,
   longest: 200,
 })

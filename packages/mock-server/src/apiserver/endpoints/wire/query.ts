@@ -1,4 +1,4 @@
-import { remembering } from '../../../lib/memoize.ts'
+import { memoize } from '../../../lib/memoize.ts'
 
 /** A query string's values by name, in the order sent. */
 export type Query = ReadonlyMap<string, readonly string[]>
@@ -36,7 +36,7 @@ export function percentDecode(text: string, plusIsSpace = false): string | undef
 }
 
 /** Reads a raw query string (without `?`) as Go does: pairs that hold a `;` or a broken escape are left out. */
-export const parseQuery: (raw: string) => Query = remembering(readQuery, { most: 100, longest: 200 })
+export const parseQuery: (raw: string) => Query = memoize(readQuery, { most: 100, longest: 200 })
 
 function readQuery(raw: string): Query {
   const query = new Map<string, string[]>()

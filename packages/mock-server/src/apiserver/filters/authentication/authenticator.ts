@@ -69,14 +69,6 @@ export class Authenticator {
     return this.#withoutCredentials(request)
   }
 
-  /** Whether all requests with the same headers come from the same user. */
-  knows({ clientCertificate, headers }: KubeRequest): boolean {
-    if (clientCertificate !== undefined) return false
-    const token = bearerToken(headers['authorization'])
-    if (token !== undefined && this.#tokens?.has(token)) return true
-    return typeof this.#user !== 'function' && !this.#mayExpire(token)
-  }
-
   /** Tokens of service accounts are JSON objects in base64. */
   #mayExpire(token: string | undefined): token is string {
     return token !== undefined && (this.#tokens !== undefined || token.startsWith('ey'))

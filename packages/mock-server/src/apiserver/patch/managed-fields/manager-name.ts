@@ -1,4 +1,4 @@
-import { remembering } from '../../../lib/memoize.ts'
+import { memoize } from '../../../lib/memoize.ts'
 import { headerText } from '../../endpoints/wire/header-text.ts'
 
 /** The most bytes that the name of a manager may have (`pkg/apis/meta/v1/validation: FieldManagerMaxLength`). */
@@ -17,7 +17,7 @@ export function managerOrUserAgent(fieldManager: string | undefined, userAgent: 
   return fieldManager || nameOfAgent(userAgent ?? '')
 }
 
-const nameOfAgent = remembering(readAgent, { most: 100, longest: 500 })
+const nameOfAgent = memoize(readAgent, { most: 100, longest: 500 })
 
 function readAgent(userAgent: string): string {
   const agent = headerText(userAgent.split('/', 1)[0]!)

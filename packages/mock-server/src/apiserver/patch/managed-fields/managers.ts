@@ -1,6 +1,6 @@
 import type { ManagedFieldsEntry } from '@freshread/core'
 import { compareUtf8, goJSON, goQuote } from '@freshread/core/apiserver'
-import { remembering } from '../../../lib/memoize.ts'
+import { memoize } from '../../../lib/memoize.ts'
 import type { FieldSet } from './field-set.ts'
 import { parseFieldsV1, serializeFieldsV1 } from './fields-v1.ts'
 
@@ -37,7 +37,7 @@ export function managerIdentifier(
   return identifierOf(JSON.stringify([manager, operation, operation === 'Apply' ? '' : apiVersion, subresource]))
 }
 
-const identifierOf = remembering(
+const identifierOf = memoize(
   (parts) => {
     const [manager, operation, apiVersion, subresource] = JSON.parse(parts) as readonly string[]
     return goJSON({
@@ -51,7 +51,7 @@ const identifierOf = remembering(
 )
 
 /** What {@link managerIdentifier} was made of. */
-export const parseIdentifier: (identifier: string) => Readonly<ManagedFieldsEntry> = remembering(
+export const parseIdentifier: (identifier: string) => Readonly<ManagedFieldsEntry> = memoize(
   (identifier) => JSON.parse(identifier) as ManagedFieldsEntry,
   { most: 200, longest: 500 },
 )

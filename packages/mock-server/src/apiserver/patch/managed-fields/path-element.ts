@@ -1,5 +1,5 @@
 import { compareUtf8, goJSON, goNumber, goQuote, parseJSON } from '@freshread/core/apiserver'
-import { remembering } from '../../../lib/memoize.ts'
+import { memoize } from '../../../lib/memoize.ts'
 
 /*
  * Path elements in the form that fieldsV1 writes them (`structured-merge-diff: fieldpath/serialize-pe.go`),
@@ -15,7 +15,7 @@ import { remembering } from '../../../lib/memoize.ts'
 export type PathElement = string
 
 /** The element of a field: mostly one of those that objects of all kinds have. */
-export const fieldElement: (name: string) => PathElement = remembering((name) => `f:${name}`, {
+export const fieldElement: (name: string) => PathElement = memoize((name) => `f:${name}`, {
   most: 5_000,
   longest: 100,
 })

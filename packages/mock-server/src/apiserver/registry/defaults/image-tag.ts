@@ -1,4 +1,4 @@
-import { remembering } from '../../../lib/memoize.ts'
+import { memoize } from '../../../lib/memoize.ts'
 
 const COMPONENT = '[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*'
 const DOMAIN =
@@ -22,7 +22,7 @@ export function imageTag(image: string): string {
 }
 
 /** When to pull an image whose container does not say. Few images are in most pods. */
-export const defaultPullPolicy: (image: string) => 'Always' | 'IfNotPresent' = remembering(
+export const defaultPullPolicy: (image: string) => 'Always' | 'IfNotPresent' = memoize(
   (image) => (imageTag(image) === 'latest' ? 'Always' : 'IfNotPresent'),
   { most: 500, longest: 200 },
 )

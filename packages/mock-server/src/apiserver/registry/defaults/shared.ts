@@ -1,5 +1,5 @@
 import { setOwn } from '@freshread/core/apiserver'
-import { remembering } from '../../../lib/memoize.ts'
+import { memoize } from '../../../lib/memoize.ts'
 import { defaultTo, defaultZero, ensureFields, fieldsAt, stringAt, type Fields } from '../../resources/fields.ts'
 import { timestamp } from '../../resources/system-fields.ts'
 import { Quantity } from '../../../lib/go/quantity.ts'
@@ -92,7 +92,7 @@ export const sharedDefaults: Defaulters = {
 }
 
 /** An amount without what is smaller than a thousandth, which is rounded up. */
-const inMillis = remembering(
+const inMillis = memoize(
   (text) => {
     const { nano, milliValue, format } = Quantity.parse(text)
     return nano % MILLI === 0n ? text : new Quantity(milliValue * MILLI, format).toString()

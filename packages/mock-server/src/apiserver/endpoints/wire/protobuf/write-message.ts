@@ -4,7 +4,7 @@ import { customTypes, unions } from './custom-types.ts'
 import { messageFields, type MessageField } from './message-types.ts'
 import { decodePlainBase64 } from '../../../../lib/go/base64.ts'
 import type { JsonObject } from '../../../../lib/go/json-object.ts'
-import { remembering } from '../../../../lib/memoize.ts'
+import { memoize } from '../../../../lib/memoize.ts'
 
 /** Writes a JSON object as the message `type`; fields that the message lacks are left out. */
 export function writeMessage(writer: BinaryWriter, type: string, value: JsonObject): void {
@@ -55,7 +55,7 @@ const scalars: Readonly<Record<string, FieldWriter>> = {
 const EVERY_TYPE = { most: 10_000, longest: 1_000 }
 
 /** What writes the values of a type, found once for all of them. */
-const writerOf = remembering((type: string): FieldWriter => {
+const writerOf = memoize((type: string): FieldWriter => {
   const scalar = scalars[type]
   if (scalar !== undefined) return scalar
   const custom = customTypes.get(type)

@@ -1,11 +1,11 @@
 import type { Clock } from '@freshread/core'
 import type { RequestMetricLabels, RequestMetrics } from '@freshread/core/apiserver'
-import type { OpenStreams } from '../../control/open-streams.ts'
-import { isHealthPath } from '../../apiserver/endpoints/discovery/health.ts'
-import type { ResourceRegistry } from '../../apiserver/resources/registry.ts'
-import type { KubeRequest, KubeResponse } from '../../apiserver/endpoints/wire/message.ts'
-import type { Query } from '../../apiserver/endpoints/wire/query.ts'
-import type { RequestInfo } from '../../apiserver/endpoints/wire/request-info.ts'
+import type { OpenStreams } from '../endpoints/open-streams.ts'
+import { isHealthPath } from '../endpoints/discovery/health.ts'
+import type { ResourceRegistry } from '../resources/registry.ts'
+import type { KubeRequest, KubeResponse } from '../endpoints/wire/message.ts'
+import type { Query } from '../endpoints/wire/query.ts'
+import type { RequestInfo } from '../endpoints/wire/request-info.ts'
 
 const CONNECT_SUBRESOURCES: ReadonlySet<string> = new Set(['log', 'exec', 'portforward', 'attach', 'proxy'])
 
@@ -64,7 +64,7 @@ export interface RequestMeasure {
  *
  * @param began when the request came, in milliseconds of the server's clock
  */
-export function measureAnswer(
+export function recordRequest(
   { clock, streams, metrics }: RequestMeasure,
   labels: RequestMetricLabels,
   { dryRun, began, response }: { readonly dryRun: string; readonly began: number; readonly response: KubeResponse },

@@ -1,5 +1,5 @@
-import type { BodySink, BodyStream } from '../apiserver/endpoints/wire/message.ts'
-import type { Resource } from '../apiserver/resources/resource.ts'
+import type { BodySink, BodyStream } from './wire/message.ts'
+import type { Resource } from '../resources/resource.ts'
 
 /** The bodies that are being streamed to clients, so that they can be ended. */
 export class OpenStreams {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { send } from '../../../test/requests.ts'
-import { createKubeServer } from '../kube-server.ts'
+import { createKubeServer } from '../../server/kube-server.ts'
 
 test('counts requests by what is served, and nothing that clients make up', async () => {
   const server = createKubeServer()

@@ -1,10 +1,10 @@
 import type { Clock } from '@freshread/core'
-import type { Journal, JournalEntry } from '../../control/journal.ts'
-import type { RequestTrace } from '../../apiserver/scope.ts'
-import type { KubeRequest, KubeResponse } from '../../apiserver/endpoints/wire/message.ts'
-import { firstValue } from '../../apiserver/endpoints/wire/query.ts'
-import type { RequestInfo } from '../../apiserver/endpoints/wire/request-info.ts'
-import type { ResponseContext } from '../../apiserver/endpoints/wire/response-context.ts'
+import type { Journal, JournalEntry } from './journal.ts'
+import type { RequestTrace } from '../apiserver/scope.ts'
+import type { KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
+import { firstValue } from '../apiserver/endpoints/wire/query.ts'
+import type { RequestInfo } from '../apiserver/endpoints/wire/request-info.ts'
+import type { ResponseContext } from '../apiserver/endpoints/wire/response-context.ts'
 
 /** Notes a request that has come in. */
 export function beginEntry(

@@ -1,0 +1,64 @@
+import { auditResult } from '../filters/audit/auditor.ts'
+import { LongLists } from '../filters/long-lists.ts'
+import type { RequestContext } from '../filters/request-context.ts'
+import type { UserInfo } from '../resources/strategy.ts'
+import type { RequestScope, VerbHost } from '../scope.ts'
+import { handlerOf } from './handlers.ts'
+import type { OpenStreams } from './open-streams.ts'
+import { respond } from './respond.ts'
+import type { Route } from './routing.ts'
+import { checkPatchType } from './verbs/patch.ts'
+import { AT_ONCE, encodeItems, negotiateFormat } from './wire/encode.ts'
+import type { KubeResponse } from './wire/message.ts'
+
+/** Runs the verb of an authorized resource request and encodes its result. */
+export class ResourceHandler {
+  readonly #host: VerbHost
+  readonly #streams: OpenStreams
+  readonly #longLists = new LongLists()
+
+  constructor(host: VerbHost, streams: OpenStreams) {
+    this.#host = host
+    this.#streams = streams
+  }
+
+  async handle(call: RequestContext, route: Route, user: UserInfo, signal: AbortSignal): Promise<KubeResponse> {
+    const { request, context, trace, audit } = call
+    const { resource, subresource, namespace, name, watchPath } = route
+    const { query, warnings } = context
+    const scope: RequestScope = {
+      host: this.#host,
+      request,
+      query,
+      resource,
+      subresource,
+      namespace,
+      name,
+      watchPath,
+      user,
+      trace,
+      warnings,
+      signal,
+      audit,
+    }
+    if (route.verb === 'patch') checkPatchType(scope)
+    for (const text of resource.requestWarnings ?? []) warnings.add(text)
+    const format = negotiateFormat(context, resource)
+    if (route.verb === 'list') await this.#longLists.turn(resource)
+    const began = this.#host.clock.now()
+    const result = await handlerOf(route)(scope)
+    if (result.type === 'list' && result.list.items.length > AT_ONCE) {
+      this.#longLists.note(resource)
+      await encodeItems(context, result.list, resource, format)
+    }
+    const response = respond(scope, context, format, result, began)
+    if (audit !== undefined) {
+      const inJson = { ...format, mediaType: 'application/json', pretty: false } as const
+      auditResult(audit, result, () => respond(scope, { ...context, local: true }, inJson, result, began))
+    }
+    const { body } = response
+    if (!(route.verb === 'watch' || watchPath || query.has('watch')) || body === undefined || ArrayBuffer.isView(body))
+      return response
+    return { ...response, body: this.#streams.track(body, resource) }
+  }
+}

@@ -1,0 +1,35 @@
+import type { UserInfo } from '../../resources/strategy.ts'
+import type { Auditor } from '../audit/auditor.ts'
+import { attributesOf } from '../authorization/authorizer.ts'
+import type { RequestContext } from '../request-context.ts'
+import type { Authenticator } from './authenticator.ts'
+import type { Impersonation } from './impersonation.ts'
+import { wantedUser } from './wanted-user.ts'
+
+/** Returns the caller or throws 401. The audit event starts in both cases (`filters: WithAuthentication`). */
+export async function authenticate(
+  call: RequestContext,
+  authenticator: Authenticator,
+  auditor: Auditor | undefined,
+): Promise<UserInfo> {
+  let user: UserInfo | undefined
+  try {
+    user = await authenticator.authenticateRequest(call.request, call.context.warnings)
+    return user
+  } finally {
+    auditor?.begin(call, user)
+  }
+}
+
+/** Returns the user named by the Impersonate-* headers, or the caller if there are none. Throws 403. */
+export async function impersonate(
+  { request, info, audit }: RequestContext,
+  impersonation: Impersonation,
+  caller: UserInfo,
+): Promise<UserInfo> {
+  const wanted = wantedUser(request.headers)
+  if (wanted === undefined) return caller
+  const { user, constraint } = await impersonation.impersonate(wanted, attributesOf(caller, info))
+  audit?.impersonated(user, constraint)
+  return user
+}

@@ -1,0 +1,69 @@
+import type { Clock, FeatureName } from '@freshread/core'
+import type { AuditContext } from './audit/audit-context.ts'
+import { newUid } from '../resources/system-fields.ts'
+import type { RequestTrace } from '../scope.ts'
+import { BASE_HEADERS, WarningRecorder } from '../endpoints/wire/headers.ts'
+import type { KubeRequest, KubeResponse } from '../endpoints/wire/message.ts'
+import { parseQuery } from '../endpoints/wire/query.ts'
+import { decodePath, newRequestInfo, RequestInfoError, type RequestInfo } from '../endpoints/wire/request-info.ts'
+import type { ResponseContext } from '../endpoints/wire/response-context.ts'
+import { respondError, respondUnreadable } from '../endpoints/wire/status.ts'
+
+/** A parsed request and the state that filters and endpoints attach to it. */
+export interface RequestContext {
+  readonly request: KubeRequest
+  readonly info: RequestInfo
+  readonly context: ResponseContext
+  readonly trace: RequestTrace
+  /** Undefined when the request is not audited. */
+  audit?: AuditContext | undefined
+}
+
+/** Resolves RequestInfo and assigns the audit ID (`filters: WithRequestInfo, WithAuditInit`). */
+export class RequestReader {
+  readonly #clock: Clock
+  readonly #enabled: (gate: FeatureName) => boolean
+  readonly #auditId: () => string = auditIds()
+
+  constructor(clock: Clock, enabled: (gate: FeatureName) => boolean) {
+    this.#clock = clock
+    this.#enabled = enabled
+  }
+
+  /** Returns an error response if the request cannot be parsed. */
+  read(request: KubeRequest): RequestContext | KubeResponse {
+    const context = this.newContext(request)
+    const path = decodePath(request.path)
+    if (path === undefined) return respondUnreadable(context, 400, '400 Bad Request')
+    try {
+      const info = newRequestInfo(request.method, path, context.query, uriOf(request))
+      return { request, info, context, trace: {} }
+    } catch (error) {
+      if (error instanceof RequestInfoError) return respondUnreadable(context, 500, `${error.message}\n`)
+      return respondError(context, error)
+    }
+  }
+
+  newContext({ headers, query, local }: Pick<KubeRequest, 'headers' | 'query' | 'local'>): ResponseContext {
+    return {
+      requestHeaders: headers,
+      query: parseQuery(query),
+      headers: { ...BASE_HEADERS, 'audit-id': headers['audit-id'] || this.#auditId() },
+      warnings: new WarningRecorder(),
+      clock: this.#clock,
+      local,
+      enabled: this.#enabled,
+    }
+  }
+}
+
+function uriOf({ path, query }: KubeRequest): string {
+  return query === '' ? path : `${path}?${query}`
+}
+
+/** Generates UUIDs with a counter in the last group, which is cheaper than a random UUID per request. */
+function auditIds(): () => string {
+  const prefix = newUid().slice(0, -12)
+  let next = 0
+  return () => prefix + (next++).toString(16).padStart(12, '0')
+}

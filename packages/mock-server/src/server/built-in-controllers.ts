@@ -1,0 +1,54 @@
+import { Aggregator } from './controllers/aggregator.ts'
+import { ClusterRoleAggregationController } from './controllers/cluster-role-aggregation.ts'
+import { DefinitionController } from './controllers/definition-controller.ts'
+import { FlowControl } from './controllers/flow-control.ts'
+import { NamespaceController } from './controllers/namespace-controller.ts'
+import { PolicyStatusController } from './controllers/policy-status-controller.ts'
+import type { RbacFollower } from './controllers/rbac.ts'
+import { ResourceQuotaController } from './controllers/resource-quota-controller.ts'
+import type { LoopbackClient } from './loopback-client.ts'
+import type { VerbHost } from '../apiserver/scope.ts'
+import type { ControllerName } from './options.ts'
+
+/** The controllers that run inside the API server. */
+export interface BuiltInControllers {
+  readonly definitions: DefinitionController
+  readonly flowControl: FlowControl
+  readonly aggregator: Aggregator
+  readonly afterWrite: VerbHost['afterWrite']
+}
+
+interface ControllerDependencies {
+  readonly verbs: VerbHost
+  readonly loopback: LoopbackClient
+  readonly roles: RbacFollower
+  readonly retireStorage: (storageKey: string) => (() => Promise<void>) | undefined
+}
+
+/** Creates the mandatory controllers and the enabled optional ones. */
+export function createControllers(
+  enabled: readonly ControllerName[],
+  { verbs, loopback, roles, retireStorage }: ControllerDependencies,
+): BuiltInControllers {
+  const { clock } = verbs
+  const { registry, listStored } = loopback
+  const definitions = new DefinitionController({ registry, verbs, listStored, retireStorage })
+  const flowControl = new FlowControl(loopback, clock)
+  const aggregator = new Aggregator(loopback, clock)
+  const running = [
+    definitions,
+    enabled.includes('namespace') && new NamespaceController(loopback),
+    enabled.includes('resourcequota') && new ResourceQuotaController(loopback, clock),
+    enabled.includes('validatingadmissionpolicy-status') && new PolicyStatusController(loopback, clock),
+    enabled.includes('clusterrole-aggregation') && new ClusterRoleAggregationController(loopback, roles),
+  ].filter((controller) => controller !== false)
+  return {
+    definitions,
+    flowControl,
+    aggregator,
+    async afterWrite(resource, object, deleted) {
+      aggregator.afterWrite(resource)
+      for (const controller of running) await controller.afterWrite(resource, object, deleted)
+    },
+  }
+}

@@ -1,0 +1,172 @@
+import { FeatureGates, MetricsRegistry, systemClock, type Clock, type FeatureName } from '@freshread/core'
+import { MemoryAuditLog } from '../apiserver/filters/audit/audit-log.ts'
+import { Authenticator } from '../apiserver/filters/authentication/authenticator.ts'
+import { Backend } from './backend.ts'
+import { Exchanges } from '../control/exchanges.ts'
+import { Faults } from '../control/faults.ts'
+import { Journal } from '../control/journal.ts'
+import { OpenStreams } from '../apiserver/endpoints/open-streams.ts'
+import { AdmissionFollower } from './controllers/admission-follower.ts'
+import { createAuthorization, RbacFollower } from './controllers/rbac.ts'
+import { rbacPolicy } from './controllers/rbac-policy.ts'
+import { HEALTH_CHECKS, RBAC_HEALTH_CHECKS } from '../apiserver/endpoints/discovery/health.ts'
+import { StorageHealth } from '../apiserver/endpoints/discovery/storage-health.ts'
+import { OpenApi } from '../apiserver/endpoints/discovery/openapi.ts'
+import type { DiscoverySources } from '../apiserver/endpoints/discovery/respond-discovery.ts'
+import { versionInfo } from '../apiserver/endpoints/discovery/version.ts'
+import type { LoopbackClient } from './loopback-client.ts'
+import { builtInResources } from '../apiserver/registry/catalogue.ts'
+import type { KindRecord } from '../apiserver/registry/kind.ts'
+import type { KubeServerOptions } from './options.ts'
+import { Auditor } from '../apiserver/filters/audit/auditor.ts'
+import { HandlerChain } from './handler-chain.ts'
+import { enabledPlugins } from '../apiserver/resources/admission-plugins.ts'
+import { MutableRegistry } from '../apiserver/resources/mutable-registry.ts'
+import type { VerbHost } from '../apiserver/scope.ts'
+import { converting } from '../apiserver/storage/converting-storage.ts'
+import { createControllers, type BuiltInControllers } from './built-in-controllers.ts'
+
+const DEFAULT_JOURNAL_LIMIT = 1000
+const DEFAULT_MIN_REQUEST_TIMEOUT_SECONDS = 1800
+
+/** Settings for tests and `explore` that are not public options. */
+export interface InternalOptions {
+  /** Replaces the built-in kinds. */
+  readonly kinds?: readonly KindRecord[] | undefined
+  /** Returns a number from 0 to 1 to jitter cache timers. Default: random. */
+  readonly jitter?: (() => number) | undefined
+}
+
+/** Builds and connects the parts of one API server. Parts that depend on each other do so through callbacks. */
+export class Components {
+  readonly clock: Clock
+  readonly registry: MutableRegistry
+  readonly journal: Journal
+  readonly audit: MemoryAuditLog
+  readonly faults: Faults
+  readonly streams: OpenStreams = new OpenStreams()
+  readonly verbs: VerbHost
+  readonly loopback: LoopbackClient
+  readonly backend: Backend
+  readonly handler: HandlerChain
+  readonly #gates: FeatureGates
+  readonly #controllers: BuiltInControllers
+
+  constructor(options: KubeServerOptions, { kinds, jitter }: InternalOptions) {
+    const usesRbac = options.authorize === 'rbac'
+    const { journalLimit = DEFAULT_JOURNAL_LIMIT, controllers = usesRbac ? ['clusterrole-aggregation'] : [] } = options
+    const clock = (this.clock = options.clock ?? systemClock)
+    const registry = (this.registry = new MutableRegistry(builtInResources(kinds)))
+    this.#gates = new FeatureGates({ emulatedVersion: options.emulatedVersion, overrides: options.featureGates })
+    for (const gate of this.#gates.withoutEffect) console.warn(`feature gate ${gate}: known, but without effect here`)
+
+    const exchanges = options.journalBodies === true ? new Exchanges(journalLimit) : undefined
+    this.journal = new Journal(journalLimit, exchanges)
+    this.audit = new MemoryAuditLog(journalLimit)
+    this.faults = new Faults(
+      (error) => this.handler.refuse({ headers: {}, query: '' }, error),
+      (name) => registry.all().some(({ resource }) => resource === name),
+    )
+
+    const aggregates = controllers.includes('clusterrole-aggregation')
+    const admission = new AdmissionFollower(clock, registry)
+    const roles = new RbacFollower(clock, registry, () => (usesRbac ? rbacPolicy(clock, aggregates) : []))
+    this.verbs = this.#createVerbHost(options, admission, roles)
+    this.loopback = this.#createLoopback()
+    this.#controllers = createControllers(controllers, {
+      verbs: this.verbs,
+      loopback: this.loopback,
+      roles,
+      retireStorage: (storageKey) => this.backend.storages.retire(storageKey),
+    })
+    const { definitions, flowControl, aggregator } = this.#controllers
+    this.backend = new Backend({
+      clock,
+      featureGates: this.#gates,
+      tuning: options.tuning,
+      registry,
+      storage: options.storage,
+      jitter,
+      followers: [definitions, admission, flowControl, aggregator, ...(usesRbac || aggregates ? [roles] : [])],
+      onReset: () => this.faults.clear(),
+    })
+    this.handler = this.#createHandler(options, exchanges)
+  }
+
+  metricsText(): string {
+    this.backend.storages.beginAll()
+    this.#controllers.flowControl.measure(this.backend.metrics)
+    return this.backend.metrics.toText()
+  }
+
+  #createVerbHost(options: KubeServerOptions, admission: AdmissionFollower, roles: RbacFollower): VerbHost {
+    const { clock, registry } = this
+    const { user, tokens, anonymousAuth = true } = options
+    const { authorizer, escalation } = createAuthorization(options.authorize, roles)
+    const lookup: VerbHost['lookup'] = (...args) => this.backend.lookup(...args)
+    return {
+      clock,
+      registry,
+      admissionObjects: admission,
+      plugins: enabledPlugins(options.admissionPlugins),
+      webhooks: options.webhooks,
+      storageOf: (resource) => converting(this.verbs, resource, this.backend.storages.of(resource)),
+      enabled: (gate) => this.#gates.enabled(gate as FeatureName),
+      emulatedMinor: Number(this.#gates.emulatedVersion.split('.')[1]),
+      watchMetrics: () => this.backend.watchMetrics,
+      minRequestTimeoutSeconds: options.minRequestTimeoutSeconds ?? DEFAULT_MIN_REQUEST_TIMEOUT_SECONDS,
+      lookup,
+      lookupAll: (group, resource, namespace) => this.backend.lookupAll(group, resource, namespace),
+      authenticator: new Authenticator({ clock, lookup, user, tokens, anonymousAuth }),
+      authorizer,
+      escalation,
+      afterWrite: (resource, object, deleted) => {
+        admission.afterWrite(resource, object, deleted)
+        roles.afterWrite(resource, object, deleted)
+        return this.#controllers.afterWrite(resource, object, deleted)
+      },
+    }
+  }
+
+  #createLoopback(): LoopbackClient {
+    return {
+      registry: this.registry,
+      listStored: (resource, namespace) => this.backend.listStored(resource, namespace),
+      countStored: (resource, namespace) => this.backend.countStored(resource, namespace),
+      handle: (request, user) => this.handler.handleLoopback(request, user),
+      settle: (definition) => this.#controllers.definitions.settle(definition),
+    }
+  }
+
+  #createHandler({ audit, authorize }: KubeServerOptions, exchanges: Exchanges | undefined): HandlerChain {
+    const { clock, registry, backend, journal, faults, streams, verbs } = this
+    const health = new StorageHealth({ clock, kv: () => backend.kv, ready: () => backend.ready() })
+    const discovery: DiscoverySources = {
+      registry,
+      openApi: new OpenApi(registry),
+      version: versionInfo(this.#gates.emulatedVersion),
+      serverAddress: 'kubernetes.default.svc:443',
+      metrics: () => this.metricsText(),
+      healthMetrics: new MetricsRegistry(),
+      health: health.probe,
+      healthChecks: authorize === 'rbac' ? RBAC_HEALTH_CHECKS : HEALTH_CHECKS,
+    }
+    const auditPolicy = typeof audit === 'string' ? { rules: [{ level: audit }] } : audit
+    const auditor = auditPolicy && new Auditor(auditPolicy, this.audit, clock, streams)
+    const { flowControl } = this.#controllers
+    return new HandlerChain({
+      auditor,
+      clock,
+      journal,
+      exchanges,
+      faults,
+      streams,
+      registry,
+      backend,
+      discovery,
+      flowControl,
+      health,
+      verbs,
+    })
+  }
+}

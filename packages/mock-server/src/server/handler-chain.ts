@@ -1,0 +1,170 @@
+import { StatusError, type Clock } from '@freshread/core'
+import type { Backend } from './backend.ts'
+import type { Exchanges } from '../control/exchanges.ts'
+import type { Faults } from '../control/faults.ts'
+import type { FlowControl } from './controllers/flow-control.ts'
+import type { Journal } from '../control/journal.ts'
+import type { OpenStreams } from '../apiserver/endpoints/open-streams.ts'
+import { asksForHealth } from '../apiserver/endpoints/discovery/health.ts'
+import { respondDiscovery, type DiscoverySources } from '../apiserver/endpoints/discovery/respond-discovery.ts'
+import type { StorageHealth } from '../apiserver/endpoints/discovery/storage-health.ts'
+import type { MutableRegistry } from '../apiserver/resources/mutable-registry.ts'
+import type { Resource } from '../apiserver/resources/resource.ts'
+import type { UserInfo } from '../apiserver/resources/strategy.ts'
+import type { VerbHost } from '../apiserver/scope.ts'
+import type { KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
+import { withServerTiming } from '../apiserver/endpoints/wire/server-timing.ts'
+import { respondError } from '../apiserver/endpoints/wire/status.ts'
+import { auditDocument, auditError, type Auditor } from '../apiserver/filters/audit/auditor.ts'
+import { beginEntry, endEntry } from '../control/journal-entry.ts'
+import { RequestReader, type RequestContext } from '../apiserver/filters/request-context.ts'
+import { RequestDeadline } from '../apiserver/filters/request-deadline.ts'
+import { dryRunLabel, recordRequest, requestMetricLabels } from '../apiserver/filters/request-metrics.ts'
+import { isLongRunning, requestTimeout } from '../apiserver/filters/request-timeout.ts'
+import { selectRoute } from '../apiserver/endpoints/routing.ts'
+import { ResourceHandler } from '../apiserver/endpoints/resource-handler.ts'
+import { authenticate, impersonate } from '../apiserver/filters/authentication/filter.ts'
+import { Impersonation } from '../apiserver/filters/authentication/impersonation.ts'
+import { authorize } from '../apiserver/filters/authorization/filter.ts'
+
+export interface HandlerChainParts {
+  readonly clock: Clock
+  readonly journal: Journal
+  /** Stores headers and bodies for the journal, if enabled. */
+  readonly exchanges: Exchanges | undefined
+  /** Undefined when nothing is audited. */
+  readonly auditor: Auditor | undefined
+  readonly faults: Faults
+  readonly streams: OpenStreams
+  readonly registry: MutableRegistry
+  readonly backend: Backend
+  readonly discovery: DiscoverySources
+  readonly flowControl: FlowControl
+  readonly health: StorageHealth
+  readonly verbs: VerbHost
+}
+
+/** The path of every request: journal, faults, deadline, filters, endpoint (`server: DefaultBuildHandlerChain`). */
+export class HandlerChain {
+  readonly #parts: HandlerChainParts
+  readonly #reader: RequestReader
+  readonly #impersonation: Impersonation
+  readonly #resources: ResourceHandler
+
+  constructor(parts: HandlerChainParts) {
+    this.#parts = parts
+    this.#reader = new RequestReader(parts.clock, (gate) => parts.verbs.enabled(gate))
+    this.#impersonation = new Impersonation(parts.verbs.authorizer)
+    this.#resources = new ResourceHandler(parts.verbs, parts.streams)
+  }
+
+  /** Handles a client request. Never rejects. */
+  async handle(request: KubeRequest): Promise<KubeResponse> {
+    const { clock, exchanges, faults, journal } = this.#parts
+    const call = this.#reader.read(request)
+    if (!('info' in call)) return call
+    const entry = beginEntry(journal, clock, call)
+    let response: KubeResponse
+    try {
+      const fault = faults.isIdle ? undefined : await this.#injectFaults(call)
+      response = fault ?? (await this.#withDeadline(call, (signal) => this.#dispatch(call, signal)))
+    } catch (error) {
+      response = withServerTiming(respondError(call.context, error), call.trace)
+      if (error instanceof StatusError) entry.reason = error.reason
+      if (call.audit !== undefined) auditError(call.audit, error)
+    }
+    this.#parts.auditor?.end(call, response)
+    endEntry(entry, clock, call.trace, response)
+    this.#measure(call, entry.time, response)
+    if (request.method === 'HEAD') response = { status: response.status, headers: response.headers }
+    return exchanges?.keep(entry.id, request, response) ?? response
+  }
+
+  /** Handles an internal request, without the journal, faults and filters. Never rejects. */
+  async handleLoopback(request: KubeRequest, user: UserInfo): Promise<KubeResponse> {
+    const call = this.#reader.read(request)
+    if (!('info' in call)) return call
+    try {
+      return await this.#withDeadline(call, (signal) => this.#dispatch(call, signal, user))
+    } catch (error) {
+      return respondError(call.context, error)
+    }
+  }
+
+  /** Applies injected latency, then returns the response of a matching fault, if any. */
+  async #injectFaults({ request, info }: RequestContext): Promise<KubeResponse | undefined> {
+    const { faults, clock } = this.#parts
+    const delayMs = faults.delayOf(request, info)
+    if (delayMs > 0) await pause(clock, delayMs, request.signal)
+    return faults.take(request, info)?.(request, info)
+  }
+
+  async #withDeadline(
+    call: RequestContext,
+    run: (signal: AbortSignal) => Promise<KubeResponse>,
+  ): Promise<KubeResponse> {
+    const { backend, clock } = this.#parts
+    const { request, info, context } = call
+    // In-memory storage never blocks, so it needs a timer only for an explicit timeout.
+    if (isLongRunning(info) || (backend.ownsStorage && !context.query.has('timeout'))) {
+      return await run(request.signal)
+    }
+    const deadline = new RequestDeadline(clock, context, info.verb, requestTimeout(context.query), request.signal)
+    return deadline.enforce(run(deadline.signal))
+  }
+
+  /** Routes to discovery or to a resource. */
+  async #dispatch(call: RequestContext, signal: AbortSignal, loopbackUser?: UserInfo): Promise<KubeResponse> {
+    const { backend, discovery, health, registry } = this.#parts
+    const { request, info, context } = call
+    // Health endpoints respond before the server is ready.
+    if (asksForHealth(info.path)) await health.look()
+    else if (!backend.isReady) await backend.ready()
+    const user = loopbackUser ?? (await this.#runFilters(call))
+    if (!info.isResourceRequest) {
+      const response = await respondDiscovery(context, request.method, info.path, discovery)
+      if (call.audit !== undefined) auditDocument(call.audit, call, response)
+      return response
+    }
+    const route = selectRoute(request.method, info, registry, request.headers, (text) => context.warnings.add(text))
+    // Wait for a cache that is starting. If it fails, the verb reports the error.
+    if (storesObjects(route.resource)) await backend.storages.starting(route.resource)?.catch(() => undefined)
+    return this.#resources.handle(call, route, user, signal)
+  }
+
+  /** Runs the access filters in upstream's order and returns the effective user. */
+  async #runFilters(call: RequestContext): Promise<UserInfo> {
+    const { verbs, auditor, flowControl } = this.#parts
+    const { info, context } = call
+    const caller = await authenticate(call, verbs.authenticator, auditor)
+    const user = await impersonate(call, this.#impersonation, caller)
+    if (!isLongRunning(info) || info.verb === 'watch') Object.assign(context.headers, flowControl.headersOf(user, info))
+    await authorize(call, verbs.authorizer, user)
+    return user
+  }
+
+  #measure({ request, info, context }: RequestContext, began: number, response: KubeResponse): void {
+    const { clock, streams, backend, registry } = this.#parts
+    const labels = requestMetricLabels(request, info, registry)
+    if (labels === undefined) return
+    const dryRun = dryRunLabel(context.query)
+    recordRequest({ clock, streams, metrics: backend.requestMetrics }, labels, { dryRun, began, response })
+  }
+
+  /** Encodes an error in the format that the request accepts. */
+  refuse(request: Pick<KubeRequest, 'headers' | 'query' | 'local'>, error: Error): KubeResponse {
+    return respondError(this.#reader.newContext(request), error)
+  }
+}
+
+/** Virtual resources, such as reviews, have no storage. */
+function storesObjects(resource: Resource): boolean {
+  return resource.verbs.includes('watch')
+}
+
+function pause(clock: Clock, ms: number, signal: AbortSignal): Promise<void> {
+  return new Promise((resolve) => {
+    const timer = clock.setTimeout(resolve, ms)
+    signal.addEventListener('abort', () => (clock.clearTimeout(timer), resolve()), { once: true })
+  })
+}
