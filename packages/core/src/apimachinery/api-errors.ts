@@ -19,7 +19,13 @@ export function groupKindText(gk: GroupKind): string {
   return gk.group === '' ? gk.kind : `${gk.kind}.${gk.group}`
 }
 
-function failure(code: number, reason: string, message: string, details?: StatusDetails, cause?: unknown): StatusError {
+export function failure(
+  code: number,
+  reason: string,
+  message: string,
+  details?: StatusDetails,
+  cause?: unknown,
+): StatusError {
   return new StatusError(
     {
       kind: 'Status',

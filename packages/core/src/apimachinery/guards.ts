@@ -36,7 +36,8 @@ export function findStatusError(error: unknown): StatusError | undefined {
   return undefined
 }
 
-function is(error: unknown, reason: string, code?: number): boolean {
+/** Whether the error has this reason or, if its reason is unknown, this code. */
+export function hasReason(error: unknown, reason: string, code?: number): boolean {
   const status = findStatusError(error)?.status
   if (status === undefined) return false
   return (
@@ -46,32 +47,32 @@ function is(error: unknown, reason: string, code?: number): boolean {
 
 /** 404: there is no such object, or no such resource. */
 export function isNotFound(error: unknown): boolean {
-  return is(error, 'NotFound', 404)
+  return hasReason(error, 'NotFound', 404)
 }
 
 /** 409 of a create: the name is taken. */
 export function isAlreadyExists(error: unknown): boolean {
-  return is(error, 'AlreadyExists')
+  return hasReason(error, 'AlreadyExists')
 }
 
 /** 409: the object is no longer the one that the update started from. Read it again and retry. */
 export function isConflict(error: unknown): boolean {
-  return is(error, 'Conflict', 409)
+  return hasReason(error, 'Conflict', 409)
 }
 
 /** A resource version or a continue token is too old: list or watch anew. */
 export function isResourceExpired(error: unknown): boolean {
-  return is(error, 'Expired')
+  return hasReason(error, 'Expired')
 }
 
 /** Any 504; {@link isTooLargeResourceVersion} tells the one that only needs patience. */
 export function isTimeout(error: unknown): boolean {
-  return is(error, 'Timeout', 504)
+  return hasReason(error, 'Timeout', 504)
 }
 
 /** 429: too many requests, or a budget that an eviction would overdraw; `details.retryAfterSeconds` says how long to wait. */
 export function isTooManyRequests(error: unknown): boolean {
-  return is(error, 'TooManyRequests') || findStatusError(error)?.status.code === 429
+  return hasReason(error, 'TooManyRequests') || findStatusError(error)?.status.code === 429
 }
 
 /** The cause of that reason among an error's details. */

@@ -137,7 +137,8 @@ export class Freshness {
   }
 
   /** Ends all waits with an error of `newError`, and every later one that would have to wait. Idempotent. */
-  close(newError: () => Error): void {
+  close(reason: Error | (() => Error)): void {
+    const newError = typeof reason === 'function' ? reason : (): Error => reason
     this.#closed ??= newError
     if (this.#oldest === undefined) return
     const error = newError()

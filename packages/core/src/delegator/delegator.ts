@@ -1,5 +1,5 @@
 import { Cacher } from '../cacher/cacher.ts'
-import type { CacherOptions } from '../cacher/cacher-options.ts'
+import type { CacherOptions, CacherState } from '../cacher/cacher-options.ts'
 import { resourceVersionTooHighRetrySeconds } from '../cacher/freshness.ts'
 import { systemClock } from '../clock.ts'
 import { newTooManyRequests } from '../apimachinery/api-errors.ts'
@@ -153,6 +153,21 @@ export class CacheDelegator<T extends KubeObject = KubeObject> implements Storag
     this.#checker?.stop()
     await this.cacher.close()
     await this.#storage.close()
+  }
+
+  /** @deprecated Use `cacher.ready.wait()`. */
+  ready(signal?: AbortSignal): Promise<void> {
+    return this.cacher.ready.wait(signal)
+  }
+
+  /** @deprecated Use `cacher.restart()`. */
+  restart(): void {
+    this.cacher.restart()
+  }
+
+  /** @deprecated Use `cacher.state()`. */
+  state(): CacherState {
+    return this.cacher.state()
   }
 
   #helper(): DelegateHelper {

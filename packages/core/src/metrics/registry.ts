@@ -74,7 +74,7 @@ export class MetricsRegistry {
   }
 }
 
-interface Series {
+export interface Series {
   readonly labelValues: readonly string[]
   /** It is exposed from its first use on. */
   touched: boolean

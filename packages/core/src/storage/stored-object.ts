@@ -1,7 +1,18 @@
+import { stringifyJSON } from '../apimachinery/json.ts'
 import type { KubeObject } from '../apimachinery/types.ts'
 
 /** So many forms of a version are kept: whoever asks under keys that are always new must not fill the memory. */
 const mostForms = 64
+
+/** Values of the deprecated getters. Kept outside the instances, so only their callers pay for the memory. */
+const deprecatedValues = new WeakMap<object, Map<string, unknown>>()
+
+function deprecatedValue<V>(owner: object, name: string, create: () => V): V {
+  const values = deprecatedValues.get(owner) ?? new Map<string, unknown>()
+  deprecatedValues.set(owner, values)
+  if (!values.has(name)) values.set(name, create())
+  return values.get(name) as V
+}
 
 /**
  * One version of one object: its key, its revision, and the object with `metadata.resourceVersion` set.
@@ -65,5 +76,20 @@ export class StoredObject<T extends KubeObject = KubeObject> {
     }
     this.#otherForms?.delete(key)
     if (this.#otherForms?.size === 0) this.#otherForms = undefined
+  }
+
+  /** @deprecated Encode `object` yourself, and cache the result with {@link StoredObject.keepForm}. */
+  get json(): Uint8Array {
+    return deprecatedValue(this, 'json', () => this.jsonLine.subarray(0, -1))
+  }
+
+  /** @deprecated Encode `object` yourself, and cache the result with {@link StoredObject.keepForm}. */
+  get jsonLine(): Uint8Array {
+    return deprecatedValue(this, 'jsonLine', () => new TextEncoder().encode(`${stringifyJSON(this.object)}\n`))
+  }
+
+  /** @deprecated Use {@link StoredObject.form} and {@link StoredObject.keepForm}. */
+  get forms(): Map<unknown, unknown> {
+    return deprecatedValue(this, 'forms', () => new Map())
   }
 }

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { messageOf } from '@freshread/core/apiserver'
+import { withFormatVersion } from '../control/schedule.ts'
 import { explore, type Fault, type RunContext } from '../explore/explore.ts'
 import { tellVerdict } from '../explore/story.ts'
 import { serve, type ServedKubeServer } from '../hosts/http.ts'
@@ -77,7 +78,7 @@ export async function exploreCommand([program, ...args]: readonly string[], flag
       patience: Infinity,
       outsideMs,
       onFailure: async ({ check, schedule, story, drawing, error }) => {
-        const again = `To play it again, and see what it prints: --only '${schedule}' --seed ${seed}`
+        const again = `To play it again, and see what it prints: --only '${withFormatVersion(schedule)}' --seed ${seed}`
         told = `${messageOf(error)}\n\n${tellVerdict(check, schedule)}:\n\n${story}\n\n${again}`
         if (file !== undefined) await writeFile(file, drawing)
       },

@@ -1,5 +1,6 @@
 import { Command } from 'commander'
 import packageJson from '../../package.json' with { type: 'json' }
+import { addDeprecatedFlags } from './deprecated-flags.ts'
 import type { ExploreFlags } from './explore-command.ts'
 import { objectKey, oneEach, several, wholeNumber } from './flag-values.ts'
 import type { RunFlags } from './run-command.ts'
@@ -59,5 +60,6 @@ export function createProgram(commands: Commands): Command {
     .action((command: readonly string[], flags: ExploreFlags) => commands.explore(command, flags))
   addServerFlags(serve, 8001).version(version)
   addServerFlags(run, 0).version(version)
+  addDeprecatedFlags(program, serve)
   return program
 }

@@ -14,6 +14,8 @@ export interface ServerFlags extends AccessFlags, EtcdFlags, TlsFlags {
   readonly bind: string
   readonly hostName?: readonly string[]
   readonly cors?: readonly string[]
+  /** Set by the deprecated `--no-cors`. */
+  readonly noCors?: boolean
   readonly load?: readonly string[]
   readonly featureGates?: Readonly<Record<string, boolean>>
   readonly emulatedVersion?: string
@@ -75,7 +77,7 @@ export function portOptions(flags: ServerFlags): ServeOptions {
     port: flags.port,
     host: flags.bind,
     control: flags.control ? flags.controlFrom : 'off',
-    ...(flags.cors && { cors: flags.cors }),
+    ...(flags.cors && { cors: flags.noCors === true ? false : flags.cors }),
     ...(flags.hostName && { hostNames: flags.hostName }),
   }
 }

@@ -14,8 +14,20 @@ export function printSchedule(schedule: Schedule): string {
   return schedule.map(({ request, name }) => `${request} ${name}`).join(', ')
 }
 
-/** Reads what {@link printSchedule} wrote; throws a TypeError that names the part that is wrong. */
-export function parseSchedule(text: string): Schedule {
+const FORMAT_VERSION = '1'
+
+/** Marks a printed schedule with its format version, for users to store: `v1: 2 stale, 4 crash`. */
+export function withFormatVersion(text: string): string {
+  return `v${FORMAT_VERSION}: ${text}`.trimEnd()
+}
+
+/** Parses a schedule; one without a format version is version 1. Throws a TypeError that names the invalid part. */
+export function parseSchedule(stored: string): Schedule {
+  const [marker = '', version = FORMAT_VERSION] = /^\s*v(\d+):/.exec(stored) ?? []
+  if (version !== FORMAT_VERSION) {
+    throw new TypeError(`Unsupported schedule format v${version} in '${stored}': upgrade @freshread/mock-server`)
+  }
+  const text = stored.slice(marker.length)
   if (text.trim() === '') return []
   return text.split(',').map((part) => {
     const [, request, name] = /^\s*([1-9]\d*) +(\S.*?)\s*$/.exec(part) ?? []

@@ -1,6 +1,6 @@
 import { isError } from '@freshread/core/apiserver'
 import { faults, moments, type Fault } from '../control/fault-points.ts'
-import { parseSchedule, printSchedule, type Schedule } from '../control/schedule.ts'
+import { parseSchedule, printSchedule, withFormatVersion, type Schedule } from '../control/schedule.ts'
 import type { KubeServer } from '../server/kube-server.ts'
 import { drawStory } from './drawing.ts'
 import { Unlike, type OtherActor, type Piece, type Played, type RunContext } from './piece.ts'
@@ -191,7 +191,7 @@ async function told(options: ExploreOptions, schedule: Schedule, { failure, stor
   await options.onFailure?.({ check, schedule: text, story: String(story), drawing: drawStory(story), error })
   const added = [
     `\n\n${tellVerdict(check, text)}:\n\n${String(story)}`,
-    `\n\nTo play it again: schedules: { only: '${text}', seed: ${options.schedules?.seed ?? 1} }\n`,
+    `\n\nTo play it again: schedules: { only: '${withFormatVersion(text)}', seed: ${options.schedules?.seed ?? 1} }\n`,
   ].join('')
   if (!isError(error)) return new Error(`${String(error)}${added}`, { cause: error })
   const { message, stack } = error

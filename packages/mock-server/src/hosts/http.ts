@@ -26,8 +26,10 @@ export interface ServeOptions extends KubeServerOptions {
   /**
    * Origins whose web pages may use the API, such as `https://app.example`; `*` lets in all, without their credentials.
    * Pages of this server and of this machine always may. Default none.
+   *
+   * Booleans are deprecated: `true` allows every origin, with credentials, and `false` sends no CORS headers at all.
    */
-  readonly cors?: readonly string[]
+  readonly cors?: readonly string[] | boolean
   /**
    * Names by which the server is reached. `localhost`, `host` and every address need none; a request for any other name
    * is refused, as a web page can give a name of its own to this server. Default none.
@@ -65,7 +67,7 @@ const options: Readonly<Record<string, (value: unknown) => string | undefined>> 
   host: (v) => (typeof v === 'string' && v !== '' ? undefined : 'an address to listen on'),
   control: (v) => (['loopback', 'anyone', 'off'].includes(v as string) ? undefined : "'loopback', 'anyone' or 'off'"),
   cors: (v) =>
-    isTexts(v) && v.every((origin) => origin === '*' || isOrigin(origin))
+    typeof v === 'boolean' || (isTexts(v) && v.every((origin) => origin === '*' || isOrigin(origin)))
       ? undefined
       : 'a list of origins such as https://app.example, or *',
   hostNames: (v) =>

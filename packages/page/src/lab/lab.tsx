@@ -30,10 +30,10 @@ export function Lab(): JSX.Element {
   }, [])
   const accounts = useSignal<Accounts | undefined>(undefined)
   const isRunning = useSignal(false)
-  const { scenario, client, code, meanwhile, schedule } = shown.value
+  const { scenario, client, code, meanwhile, schedule, linkError } = shown.value
   const { about } = SCENARIOS[scenario]!
 
-  const show = (next: Shown): void => {
+  const show = ({ linkError: _, ...next }: Shown): void => {
     shown.value = next
     isForeign.value = false
     history.replaceState(null, '', `#lab${toLink(next)}`)
@@ -95,6 +95,7 @@ export function Lab(): JSX.Element {
           {isRunning.value ? 'Runs…' : 'Run'}
         </button>
         <CopyLink />
+        {linkError !== undefined && <p role="alert">{linkError}</p>}
         <p>{isForeign.value ? 'These lines came with the link: read them before you run them.' : about}</p>
       </div>
       <div class="lines">

@@ -4,7 +4,12 @@ import { SCENARIOS, type Experiment } from './scenarios.ts'
 /** What the lab shows: an experiment, and the scenario it began with. */
 export interface Shown extends Experiment {
   readonly scenario: string
+  /** Why the link could not be opened. */
+  readonly linkError?: string
 }
+
+/** Links without a format version are version 1. */
+const FORMAT_VERSION = '1'
 
 /** A scenario as it comes, for a client. */
 export function shownOf(scenario: string, client: Client): Shown {
@@ -22,12 +27,16 @@ export function isChanged({ scenario, client, code, meanwhile, schedule }: Shown
 export function toLink(shown: Shown): string {
   const { scenario, client, code, meanwhile, schedule } = shown
   const lines = isChanged(shown) ? `/${encodeURIComponent(JSON.stringify({ code, meanwhile, schedule }))}` : ''
-  return `/${scenario}/${client}${lines}`
+  return `/v${FORMAT_VERSION}/${scenario}/${client}${lines}`
 }
 
 /** The other way round; what cannot be read is as if it were not there. */
 export function fromLink(link: string): Shown {
-  const [, scenario = '', client = '', changed] = link.split('/')
+  const [marker = '', version = FORMAT_VERSION] = /^\/v(\d+)(?=\/|$)/.exec(link) ?? []
+  if (version !== FORMAT_VERSION) {
+    return { ...fromLink(''), linkError: `Unsupported link format v${version}: upgrade FreshRead to open this link.` }
+  }
+  const [, scenario = '', client = '', changed] = link.slice(marker.length).split('/')
   const known = Object.hasOwn(SCENARIOS, scenario) ? scenario : Object.keys(SCENARIOS)[0]!
   const given = shownOf(known, Object.hasOwn(CLIENTS, client) ? (client as Client) : 'axios')
   try {

@@ -5,7 +5,7 @@ import { isLoopbackName, nameOf } from './loopback.ts'
 /** Whom a server on a port lets in, besides programs that reach it and pages of this machine. */
 export interface Guests {
   /** Origins whose pages may use the API: `https://app.example`, or `*` for all, which come without credentials. */
-  readonly cors: readonly string[]
+  readonly cors: readonly string[] | boolean
   /** Names that the server goes by, besides `localhost` and every address. */
   readonly hostNames: readonly string[]
 }
@@ -35,7 +35,7 @@ export function refusalOf({ cors, hostNames }: Guests, { host, origin }: Letterh
   if (host !== undefined && !isKnown(nameOf(host), hostNames)) {
     return `this server does not go by the name ${JSON.stringify(nameOf(host))}: give it with --host-name (option hostNames)`
   }
-  if (origin === undefined || isOfThisMachine(origin, host) || cors.includes(origin) || cors.includes('*')) {
+  if (origin === undefined || isOfThisMachine(origin, host) || allows(cors, origin) || allows(cors, '*')) {
     return undefined
   }
   return `pages of ${JSON.stringify(origin)} may not use this server: let them with --cors (option cors)`
@@ -44,9 +44,14 @@ export function refusalOf({ cors, hostNames }: Guests, { host, origin }: Letterh
 /** What lets a page that may come in read the answer; nothing for who is no page. */
 export function corsHeadersFor({ cors }: Guests, headers: Letterhead): Record<string, string> {
   const { host, origin, 'access-control-request-headers': requested } = headers
-  if (origin === undefined) return {}
-  const isNamed = isOfThisMachine(origin, host) || cors.includes(origin)
+  if (origin === undefined || cors === false) return {}
+  const isNamed = isOfThisMachine(origin, host) || allows(cors, origin)
   return corsHeaders(isNamed ? origin : '*', requested)
+}
+
+/** The deprecated `cors: true` names every origin, and `cors: false` none. */
+function allows(cors: readonly string[] | boolean, origin: string): boolean {
+  return typeof cors === 'boolean' ? cors : cors.includes(origin)
 }
 
 /** An address cannot be made to lead elsewhere, so every one is the server's own, behind a container's port too. */

@@ -22,6 +22,8 @@ export interface RequestInfo {
   readonly name: string
   /** See {@link splitPath}. */
   readonly segments: readonly string[]
+  /** @deprecated The path from the resource on. Use `resource`, `name` and `subresource`, or `segments`. */
+  readonly parts: readonly string[]
   /** `/watch/…` or `/proxy/…` came before the resource. */
   readonly verbViaPathPrefix: boolean
   readonly fieldSelector: string
@@ -119,6 +121,7 @@ export function newRequestInfo(method: string, path: string, query: Query, uri: 
     subresource: '',
     name: '',
     segments: splitPath(path),
+    parts: [] as readonly string[],
     verbViaPathPrefix: false,
     fieldSelector: '',
     labelSelector: '',
@@ -148,6 +151,7 @@ export function newRequestInfo(method: string, path: string, query: Query, uri: 
     info.namespace = parts[1]!
     if (parts.length > 2 && !NAMESPACE_SUBRESOURCES.has(parts[2]!)) parts = parts.slice(2)
   }
+  info.parts = parts
   info.resource = parts[0] ?? ''
   info.name = parts[1] ?? ''
   if (info.verb !== 'proxy') info.subresource = parts[2] ?? ''
