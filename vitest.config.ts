@@ -10,7 +10,7 @@ const together = [
   'packages/core/src/storage/*.test.ts',
   'packages/mock-server/src/{apiserver,control,lib,server/controllers,server/pipeline}/**/*.test.ts',
 ]
-const all = ['{packages,examples,conformance,consistency,oracle,scripts}/**/*.test.ts']
+const all = ['{packages,examples,compatibility,conformance,consistency,oracle,scripts}/**/*.test.ts']
 
 export default defineConfig({
   resolve: { conditions: [...conditions, 'module', 'import', 'default'] },

@@ -53,7 +53,7 @@ export function controlOverHttp(server: Controlled): (request: KubeRequest) => P
       if (request.method !== 'GET') return text(405, 'unseen requests can only GET', { allow: 'GET' })
       return server.handleUnseen({ ...request, path: request.path.slice(CONTROL_PREFIX.length + UNSEEN.length - 1) })
     }
-    if (name === 'happenings' && request.method === 'GET') {
+    if (name === EVENTS && request.method === 'GET') {
       const headers = { 'content-type': 'application/jsonl', 'cache-control': 'no-store' }
       return { status: 200, headers, body: streamEvents(server) }
     }
@@ -80,6 +80,7 @@ export function controlOverHttp(server: Controlled): (request: KubeRequest) => P
 const UNSEEN = 'unseen/'
 /** What stands before every path of the replica: `/_freshread/replica/api/v1/pods`, `/_freshread/replica/_freshread/freeze`. */
 const REPLICA = 'replica/'
+const EVENTS = 'happenings'
 
 /** The stream ends when the server closes. */
 function streamEvents(server: Controlled): ServerEventStream {
@@ -121,6 +122,17 @@ const operations: Readonly<Record<string, readonly [method: 'GET' | 'POST', run:
   clearJournal: ['POST', ({ journal }) => journal.clear()],
   load: ['POST', async (server, given) => listOf(await server.load(given.body))],
   dump: ['GET', async (server, given) => listOf(await server.dump(given.text('resource')))],
+}
+
+/** Every control route as `METHOD path`, for the compatibility snapshot. */
+export function controlRoutes(): string[] {
+  const named = Object.entries(operations).map(([name, [method]]) => [method, name])
+  const others = [
+    ['GET', EVENTS],
+    ['GET', `${UNSEEN}*`],
+    ['*', `${REPLICA}*`],
+  ]
+  return [...named, ...others].map(([method, name]) => `${method} ${CONTROL_PREFIX}${name}`)
 }
 
 /** What events of the audit log can be asked for by. */

@@ -33,8 +33,8 @@ export function Lab(): JSX.Element {
   const { scenario, client, code, meanwhile, schedule, linkError } = shown.value
   const { about } = SCENARIOS[scenario]!
 
-  const show = ({ linkError: _, ...next }: Shown): void => {
-    shown.value = next
+  const show = (next: Shown): void => {
+    shown.value = { ...next, linkError: undefined }
     isForeign.value = false
     history.replaceState(null, '', `#lab${toLink(next)}`)
   }

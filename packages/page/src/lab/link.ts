@@ -5,7 +5,7 @@ import { SCENARIOS, type Experiment } from './scenarios.ts'
 export interface Shown extends Experiment {
   readonly scenario: string
   /** Why the link could not be opened. */
-  readonly linkError?: string
+  readonly linkError?: string | undefined
 }
 
 /** Links without a format version are version 1. */
