@@ -1,0 +1,48 @@
+import type { IncomingMessage } from 'node:http'
+import type { Duplex } from 'node:stream'
+import { WebSocketServer } from 'ws'
+import type { WebSocketSession } from '../websocket.ts'
+
+/** Unsent bytes above which a session is asked to wait. */
+const HIGH_WATER_BYTES = 1024 * 1024
+/** The largest message accepted by a session that ignores messages. */
+const MAX_IGNORED_BYTES = 64 * 1024
+/** The largest message accepted otherwise (`x/net/websocket: DefaultMaxPayloadBytes`). */
+const MAX_MESSAGE_BYTES = 32 * 1024 * 1024
+
+/** Completes the WebSocket handshake on `socket` and runs `session` over it. */
+export function upgradeSocket(
+  request: Pick<IncomingMessage, 'method' | 'headers'>,
+  socket: Duplex,
+  head: Buffer,
+  session: WebSocketSession,
+): void {
+  if (socket.destroyed) return session.onClose()
+  socket.once('close', () => session.onClose())
+  const server = new WebSocketServer({
+    noServer: true,
+    clientTracking: false,
+    maxPayload: session.onMessage === undefined ? MAX_IGNORED_BYTES : MAX_MESSAGE_BYTES,
+    handleProtocols: () => session.protocol ?? false,
+  })
+  server.handleUpgrade(request as IncomingMessage, socket, head, (client) => {
+    // ws closes the connection after an error, which ends the session.
+    client.on('error', () => undefined)
+    client.on('message', (data) => session.onMessage?.(data as Buffer))
+    let isFull = false
+    const onSent = (): void => {
+      if (!isFull || client.bufferedAmount >= HIGH_WATER_BYTES) return
+      isFull = false
+      session.onDrain()
+    }
+    session.onOpen({
+      send(data, type) {
+        client.send(data, { binary: type === 'binary' }, onSent)
+        isFull = client.bufferedAmount >= HIGH_WATER_BYTES
+        return !isFull
+      },
+      close: () => client.close(1000),
+      terminate: () => client.terminate(),
+    })
+  })
+}

@@ -1,0 +1,97 @@
+import type { BodyStream, KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
+
+/** Browsers cannot set headers on a WebSocket, so they send the token as a subprotocol (`wsstream: bearerProtocolPrefix`). */
+const BEARER_PREFIX = 'base64url.bearer.authorization.k8s.io.'
+
+/** The server's end of an open WebSocket. Each host implements it over its own transport. */
+export interface WebSocketPeer {
+  /** Sends one message. Returns false if the sender should wait for `onDrain`. */
+  send(data: Uint8Array, type: 'text' | 'binary'): boolean
+  /** Closes normally. */
+  close(): void
+  /** Drops the connection without a close frame. */
+  terminate(): void
+}
+
+/** The server's side of one WebSocket conversation, independent of the host. */
+export interface WebSocketSession {
+  /** The negotiated subprotocol. */
+  readonly protocol: string | undefined
+  onOpen(peer: WebSocketPeer): void
+  /** Text messages arrive as UTF-8. */
+  onMessage?(data: Uint8Array): void
+  onDrain(): void
+  /** Also called if the handshake fails. Idempotent. */
+  onClose(): void
+}
+
+type RequestHeaders = KubeRequest['headers']
+
+/** Moves a bearer token from the offered subprotocols to the Authorization header. */
+export function withProtocolToken(headers: RequestHeaders): RequestHeaders {
+  const encoded = offeredProtocols(headers)
+    .find((name) => name.startsWith(BEARER_PREFIX))
+    ?.slice(BEARER_PREFIX.length)
+  return encoded === undefined ? headers : { authorization: `Bearer ${decodeToken(encoded)}`, ...headers }
+}
+
+function decodeToken(base64url: string): string {
+  try {
+    return atob(base64url.replaceAll('-', '+').replaceAll('_', '/'))
+  } catch {
+    // Authentication treats it as any other unknown token.
+    return base64url
+  }
+}
+
+function offeredProtocols(headers: RequestHeaders): string[] {
+  return headers['sec-websocket-protocol']?.split(/\s*,\s*/).filter((name) => name !== '') ?? []
+}
+
+/** Returns the session that continues `response` over a WebSocket, or undefined if it is a plain HTTP response. */
+export function webSocketSession(headers: RequestHeaders, response: KubeResponse): WebSocketSession | undefined {
+  const { body } = response
+  if (response.isWatch !== true || body === undefined || ArrayBuffer.isView(body)) return undefined
+  const protocol = offeredProtocols(headers).find((name) => !name.startsWith(BEARER_PREFIX))
+  return watchSession(body, String(response.headers['content-type']), protocol)
+}
+
+/** One message per event: text for JSON, binary for protobuf (`pkg/endpoints/handlers/watch.go: HandleWS`). */
+function watchSession(body: BodyStream, contentType: string, protocol: string | undefined): WebSocketSession {
+  const isJson = contentType.startsWith('application/json')
+  const split = isJson ? splitLines : splitLengthPrefixed
+  return {
+    protocol,
+    onOpen: (peer) =>
+      body.start({
+        write(chunk) {
+          let hasRoom = true
+          for (const event of split(chunk)) hasRoom = peer.send(event, isJson ? 'text' : 'binary')
+          return hasRoom
+        },
+        end: () => peer.close(),
+        fail: () => peer.terminate(),
+      }),
+    onDrain: () => body.drain(),
+    onClose: () => body.cancel(),
+  }
+}
+
+/** A chunk holds whole events. Each keeps its newline, as upstream's do. */
+function* splitLines(chunk: Uint8Array): Generator<Uint8Array> {
+  for (let start = 0; start < chunk.length;) {
+    const newline = chunk.indexOf(0x0a, start)
+    const end = newline < 0 ? chunk.length : newline + 1
+    yield chunk.subarray(start, end)
+    start = end
+  }
+}
+
+function* splitLengthPrefixed(chunk: Uint8Array): Generator<Uint8Array> {
+  const view = new DataView(chunk.buffer, chunk.byteOffset, chunk.byteLength)
+  for (let start = 0; start < chunk.length;) {
+    const end = start + 4 + view.getUint32(start)
+    yield chunk.subarray(start + 4, end)
+    start = end
+  }
+}
