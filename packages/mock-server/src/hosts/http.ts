@@ -5,8 +5,8 @@ import type { BodyStream } from '../apiserver/endpoints/wire/message.ts'
 import { authoritiesOf, makeCertificate, namesOf, type ServingCertificate } from './node/certificate.ts'
 import { checkGivenServer, checkHostOptions } from './check-server.ts'
 import type { ControlAccess } from './node/control-guard.ts'
-import { receive } from './node/exchange.ts'
-import { isOrigin, type Guests } from './node/gate.ts'
+import { createRouter } from './node/router.ts'
+import { isOrigin, type OriginPolicy } from './node/origin-policy.ts'
 import { kubeconfigFor } from './kubeconfig.ts'
 import { Listener } from './node/listener.ts'
 
@@ -16,6 +16,8 @@ export interface ServeOptions extends KubeServerOptions {
   readonly port?: number
   /** Address to listen on. Default `127.0.0.1`. */
   readonly host?: string
+  /** Serves everything under this path, such as `/api/kubernetes`. `url` and `kubeconfig` include it. Default: none. */
+  readonly pathPrefix?: string
   /** A server to put on the port, instead of a new one; it is not closed with the port. */
   readonly server?: KubeServer
   /**
@@ -65,6 +67,10 @@ const options: Readonly<Record<string, (value: unknown) => string | undefined>> 
   port: (v) =>
     Number.isInteger(v) && (v as number) >= 0 && (v as number) < 65536 ? undefined : 'a port number, 0 to 65535',
   host: (v) => (typeof v === 'string' && v !== '' ? undefined : 'an address to listen on'),
+  pathPrefix: (v) =>
+    typeof v === 'string' && /^(\/(?!\.\.?(\/|$))[\w.~:@-]+)*\/?$/.test(v)
+      ? undefined
+      : 'a URL path such as /api/kubernetes',
   control: (v) => (['loopback', 'anyone', 'off'].includes(v as string) ? undefined : "'loopback', 'anyone' or 'off'"),
   cors: (v) =>
     typeof v === 'boolean' || (isTexts(v) && v.every((origin) => origin === '*' || isOrigin(origin)))
@@ -112,16 +118,17 @@ export async function serve(given: ServeOptions = {}): Promise<ServedKubeServer>
     if (expected !== undefined) throw new TypeError(`serve: option ${name} must be ${expected}, got ${String(value)}`)
   }
   const { port = 0, host = '127.0.0.1', control = 'loopback', tls = false, server: existing, ...others } = given
-  const { cors = [], hostNames = [], clientCA, ...rest } = others
+  const { cors = [], hostNames = [], clientCA, pathPrefix: prefix = '', ...rest } = others
+  const pathPrefix = prefix.replace(/\/$/, '')
   if (clientCA !== undefined && tls === false) throw new TypeError('serve: option clientCA needs tls')
   checkGivenServer('serve', existing, rest)
   const names = hostNames.map((name) => name.toLowerCase())
   const certificate = tls === true ? await makeCertificate([...namesOf(host), ...names]) : tls || undefined
   const server = existing ?? createKubeServer({ ...(clientCA !== undefined && { tokens: {} }), ...rest })
   const streams = new Set<BodyStream>()
-  const guests: Guests = { cors, hostNames: [host.toLowerCase(), ...names] }
+  const origins: OriginPolicy = { cors, hostNames: [host.toLowerCase(), ...names] }
   const listener = new Listener(
-    receive({ server, control, guests, readsCertificates: clientCA !== undefined, streams, welcome: new WeakSet() }),
+    createRouter({ server, pathPrefix, control, origins, readsCertificates: clientCA !== undefined, streams }),
     certificate,
     clientCA,
   )
@@ -140,7 +147,7 @@ export async function serve(given: ServeOptions = {}): Promise<ServedKubeServer>
     await listener.close()
     if (existing === undefined) await server.close()
   }
-  const url = urlOf(address, certificate !== undefined)
+  const url = urlOf(address, certificate !== undefined) + pathPrefix
   const ca = certificate && authoritiesOf(certificate.cert)
   return {
     url,

@@ -4,72 +4,65 @@ import { createServer as createHttp2Server, type Http2Session, type ServerHttp2S
 import { createServer as createTcpServer, type AddressInfo, type Server, type Socket } from 'node:net'
 import type { Duplex } from 'node:stream'
 import { createServer as createTlsServer } from 'node:tls'
+import { yieldMacrotask } from '@freshread/core/apiserver'
 import type { ServingCertificate } from './certificate.ts'
-import { Connection, IDLE_MS } from './connection.ts'
-import { arrivalOfStream, StreamReply } from './http2.ts'
-import { arrivalOf, NodeReply } from './node-http.ts'
-import type { Arrival, Reply } from './reply.ts'
-import { Turns } from './turns.ts'
-import { asksForWebSocket, canChooseUpgrades } from './websocket.ts'
+import { isClosed, type IncomingRequest, type OutgoingResponse } from './adapter.ts'
+import { RequestPacer } from './request-pacer.ts'
+import { WebSocketOnlyRequest } from './websocket.ts'
 
-/** What becomes of those who come to a port. */
-export interface Reception {
-  readonly onRequest: (arrival: Arrival, reply: Reply) => void
+/** Handles the requests that arrive on a port. */
+export interface RequestListener {
+  readonly onRequest: (request: IncomingRequest, response: OutgoingResponse) => void
   readonly onWebSocket: (request: IncomingMessage, socket: Duplex, head: Buffer) => void
 }
 
-/** A port that speaks HTTP/1.1, and with a certificate TLS and HTTP/2 too, to those who ask for it (ALPN). */
+/** A port that serves HTTP/1.1 and, with a certificate, TLS and HTTP/2 (negotiated by ALPN). */
 export class Listener {
-  /** What has the port. */
+  /** Owns the port and hands each connection to the HTTP/1 or HTTP/2 server. */
   readonly #front: Server
-  /** Has the connections that are left to Node. */
   readonly #http1: HttpServer
-  /** Those over which HTTP/1 is spoken. */
-  readonly #connections = new Set<Connection>()
-  /** What lies below TLS, also of those who have not said a word. */
-  readonly #carriers = new Set<Socket>()
+  /** HTTP/1 connections. */
+  readonly #connections = new Set<Socket>()
+  /** The sockets under TLS, including those with no handshake yet. */
+  readonly #tcpSockets = new Set<Socket>()
   readonly #sessions = new Set<ServerHttp2Session>()
-  readonly #turns = new WeakMap<Http2Session, Turns>()
-  /** Answers over HTTP/1 that Node sends. */
-  readonly #answers = new Set<ServerResponse>()
-  /** By connection, the last of these that was asked for. */
+  readonly #pacers = new WeakMap<Http2Session, RequestPacer>()
+  /** HTTP/1 responses in flight. */
+  readonly #responses = new Set<ServerResponse>()
+  /** The latest response of each connection. */
   readonly #newest = new WeakMap<Socket, ServerResponse>()
 
-  /** @param clientCA authorities for the certificates of clients (PEM), where they are to show one */
+  /** @param clientCA PEM certificates that verify client certificates */
   constructor(
-    { onRequest, onWebSocket }: Reception,
+    { onRequest, onWebSocket }: RequestListener,
     certificate: ServingCertificate | undefined,
     clientCA: string | undefined,
   ) {
     const options = {
       keepAliveTimeout: IDLE_MS,
       maxHeaderSize: MAX_HEADER_BYTES,
-      shouldUpgradeCallback: asksForWebSocket,
+      IncomingMessage: WebSocketOnlyRequest,
     }
     const http1 = createServer(options, (request, response) => {
-      this.#afterOthers(request, response, () => {
-        remember(this.#answers, response)
-        onRequest(arrivalOf(request), new NodeReply(response))
+      this.#inOrder(request, response, () => {
+        trackUntilClosed(this.#responses, response)
+        onRequest(request, response)
       })
     })
-    // Who closes its own direction after a request (`nc`) waits for the answer. The size of headers has a limit, not
-    // their number: somebody may be in a thousand groups.
+    // A client such as `nc` half-closes and still expects a response. Impersonation can need thousands of headers.
     Object.assign(http1, { httpAllowHalfOpen: true, maxHeadersCount: 0 })
-    if (canChooseUpgrades) http1.on('upgrade', onWebSocket)
-    // It has no port of its own, and ends requests that take too long only from this event on.
+    http1.on('upgrade', onWebSocket)
+    // Node starts enforcing request timeouts on this event, and this server never listens itself.
     http1.emit('listening')
     this.#http1 = http1
-    const speakHttp1 = (socket: Socket): void => {
+    const acceptHttp1 = (socket: Socket): void => {
       socket.setNoDelay(true)
       socket.allowHalfOpen = true
-      // Each request that waits for its answer listens for the end of it.
-      socket.setMaxListeners(0)
-      const connection = new Connection(socket, onRequest, () => http1.emit('connection', socket))
-      this.#connections.add(connection)
-      socket.once('close', () => this.#connections.delete(connection))
+      trackUntilClosed(this.#connections, socket)
+      http1.emit('connection', socket)
     }
     if (certificate === undefined) {
-      this.#front = createTcpServer(speakHttp1)
+      this.#front = createTcpServer(acceptHttp1)
       return
     }
     const http2 = createHttp2Server({
@@ -77,39 +70,37 @@ export class Listener {
       settings: {
         maxHeaderListSize: MAX_HEADER_BYTES,
         maxConcurrentStreams: MAX_STREAMS,
-        initialWindowSize: MOST_BODIES_BYTES,
-        maxFrameSize: MOST_BODIES_BYTES,
+        initialWindowSize: WINDOW_BYTES,
+        maxFrameSize: WINDOW_BYTES,
       },
     })
-    http2.on('stream', (stream, headers) => {
-      const reply = new StreamReply(stream)
-      this.#turns.get(stream.session!)?.take(() => {
-        if (!reply.isOver) onRequest(arrivalOfStream(stream, headers), reply)
+    http2.on('request', (request, response) => {
+      this.#pacers.get(request.stream.session!)?.schedule(() => {
+        if (!isClosed(response)) onRequest(request, response)
       })
     })
     http2.on('session', (session) => {
-      remember(this.#sessions, session)
-      session.setLocalWindowSize(MOST_BODIES_BYTES * MAX_STREAMS)
-      this.#turns.set(session, new Turns())
+      trackUntilClosed(this.#sessions, session)
+      session.setLocalWindowSize(WINDOW_BYTES * MAX_STREAMS)
+      this.#pacers.set(session, new RequestPacer())
     })
-    // Who shows none, or a wrong one, may have a token.
+    // The client certificate is optional; fall back to the bearer token.
     const asked = clientCA === undefined ? {} : { ca: clientCA, requestCert: true, rejectUnauthorized: false }
     this.#front = createTlsServer({ ...certificate, ...asked, ALPNProtocols: ['h2', 'http/1.1'] }, (socket) => {
       if (socket.alpnProtocol === 'h2') http2.emit('connection', socket)
-      else speakHttp1(socket)
+      else acceptHttp1(socket)
     })
-    this.#front.on('connection', (socket: Socket) => remember(this.#carriers, socket))
+    this.#front.on('connection', (socket: Socket) => trackUntilClosed(this.#tcpSockets, socket))
   }
 
-  /** Answers one request of a connection after the other, as {@link Connection} does, also of who does not wait. */
-  #afterOthers({ socket }: IncomingMessage, response: ServerResponse, begin: () => void): void {
+  /** Runs pipelined requests one at a time, as Go does. Node would run them concurrently. */
+  #inOrder({ socket }: IncomingMessage, response: ServerResponse, begin: () => void): void {
     const before = this.#newest.get(socket)
     this.#newest.set(socket, response)
-    if (before === undefined || before.writableFinished) return begin()
-    before.once('close', () => setImmediate(() => socket.writable && begin()))
+    if (before === undefined || before.closed) return begin()
+    before.once('close', () => void yieldMacrotask().then(() => socket.writable && begin()))
   }
 
-  /** Opens the port; rejects when it cannot be had. */
   async listen(port: number, host: string): Promise<AddressInfo> {
     await new Promise<void>((resolve, reject) => {
       this.#front.once('error', reject)
@@ -121,42 +112,37 @@ export class Listener {
     return this.#front.address() as AddressInfo
   }
 
-  /** Ends all connections as a server does that shuts down: idle ones at once, the others after their answers. */
+  /** Closes idle connections now and the others after their responses, as in a graceful shutdown. */
   disconnect(): void {
     const busy = new Set<Socket | null>()
-    for (const response of this.#answers) {
+    for (const response of this.#responses) {
       const { socket } = response
       busy.add(socket)
       if (response.headersSent) response.once('close', () => socket?.end())
       else response.shouldKeepAlive = false
     }
-    for (const connection of this.#connections) {
-      if (!connection.isNodes) connection.finish()
-      else if (!busy.has(connection.socket)) connection.socket.destroy()
-    }
+    for (const socket of this.#connections) if (!busy.has(socket)) socket.destroy()
     for (const session of this.#sessions) session.close()
   }
 
-  /** Frees the port and breaks what is left of the connections. */
+  /** Frees the port and destroys the remaining connections. */
   async close(): Promise<void> {
     const closed = new Promise<void>((resolve) => this.#front.close(() => resolve()))
     this.#http1.close()
-    for (const { socket } of this.#connections) socket.destroy()
-    for (const socket of this.#carriers) socket.destroy()
+    for (const socket of this.#connections) socket.destroy()
+    for (const socket of this.#tcpSockets) socket.destroy()
     for (const session of this.#sessions) session.destroy()
     await closed
   }
 }
 
-/** Keeps what is open in `all` until it is closed. */
-function remember<T extends EventEmitter>(all: Set<T>, one: T): void {
+function trackUntilClosed<T extends EventEmitter>(all: Set<T>, one: T): void {
   all.add(one)
   one.once('close', () => all.delete(one))
 }
 
-/** Longer headers are answered 431 (`pkg/server/secure_serving.go: MaxHeaderBytes`, and what Go's server adds). */
+/** These limits are kube-apiserver's (`pkg/server/secure_serving.go`). */
+const IDLE_MS = 90_000
 const MAX_HEADER_BYTES = 1024 * 1024 + 4096
-/** Most requests that a connection over HTTP/2 may have open (`pkg/server/secure_serving.go: MaxConcurrentStreams`). */
 const MAX_STREAMS = 100
-/** Hardly a body is larger: each is sent without waiting (`pkg/server/secure_serving.go: resourceBody99Percentile`). */
-const MOST_BODIES_BYTES = 256 * 1024
+const WINDOW_BYTES = 256 * 1024

@@ -7,7 +7,6 @@ import { afterEach, describe, expect, it } from 'vitest'
 import { WebSocket } from 'ws'
 import { makeCertificate } from './certificate.ts'
 import { serve, type ServedKubeServer, type ServeOptions } from '../http.ts'
-import { canChooseUpgrades } from './websocket.ts'
 
 let served: ServedKubeServer | undefined
 afterEach(async () => {
@@ -139,7 +138,7 @@ describe('a server with TLS', () => {
     session.destroy()
   })
 
-  it.runIf(canChooseUpgrades)('watches over WebSockets', async () => {
+  it('watches over WebSockets', async () => {
     const { url, ca, server } = await start()
     const client = new WebSocket(`${url.replace('https', 'wss')}${MAPS}?watch=true&resourceVersion=1`, {
       ca,

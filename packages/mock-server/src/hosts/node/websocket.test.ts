@@ -3,7 +3,6 @@ import { afterEach, describe, expect, it } from 'vitest'
 import { WebSocket } from 'ws'
 import { decodeProtobuf } from '../../apiserver/endpoints/wire/protobuf/envelope.ts'
 import { serve, type ServedKubeServer } from '../http.ts'
-import { canChooseUpgrades } from './websocket.ts'
 
 let served: ServedKubeServer | undefined
 afterEach(async () => {
@@ -48,7 +47,7 @@ const refused = (client: WebSocket): Promise<number | undefined> =>
     client.once('unexpected-response', (_, response) => resolve(response.statusCode))
   })
 
-describe.runIf(canChooseUpgrades)('a watch over a WebSocket', () => {
+describe('a watch over a WebSocket', () => {
   it('has one message of text for each event, those of one burst too', async () => {
     await start()
     await create('a')
@@ -114,11 +113,16 @@ describe.runIf(canChooseUpgrades)('a watch over a WebSocket', () => {
   it('leaves other upgrades alone', async () => {
     const { url } = await start()
     const status = await new Promise<number | undefined>((resolve, reject) => {
-      const headers = { connection: 'Upgrade, HTTP2-Settings', upgrade: 'h2c', 'http2-settings': 'AAMAAABk' }
-      httpRequest(url + MAPS, { headers }, (response) => resolve(response.resume().statusCode))
+      const headers = {
+        connection: 'Upgrade, HTTP2-Settings',
+        upgrade: 'h2c',
+        'http2-settings': 'AAMAAABk',
+        'content-type': 'application/json',
+      }
+      httpRequest(url + MAPS, { method: 'POST', headers }, (response) => resolve(response.resume().statusCode))
         .on('error', reject)
-        .end()
+        .end('{"metadata":{"name":"a"}}')
     })
-    expect(status).toBe(200)
+    expect(status).toBe(201)
   })
 })

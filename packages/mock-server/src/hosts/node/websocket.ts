@@ -1,4 +1,4 @@
-import type { IncomingMessage } from 'node:http'
+import { IncomingMessage } from 'node:http'
 import type { Duplex } from 'node:stream'
 import { WebSocketServer } from 'ws'
 import type { BodyStream } from '../../apiserver/endpoints/wire/message.ts'
@@ -16,21 +16,27 @@ const handshakes = new WebSocketServer({
   handleProtocols: (offered) => [...offered].find((name) => !name.startsWith(BEARER_PREFIX)) ?? false,
 })
 
-/** Whether Node lets a server leave all other upgrades, such as `h2c`, alone; without that none are taken. */
-export const canChooseUpgrades: boolean = (() => {
-  const [major = 0, minor = 0] = process.versions.node.split('.').map(Number)
-  return major > 24 || (major === 24 && minor >= 9)
-})()
-
 /** The token that a browser has hidden, as an Authorization header has it. */
 export function bearerOf(protocols = ''): string | undefined {
   const hidden = protocols.split(/,\s*/).find((name) => name.startsWith(BEARER_PREFIX))
   return hidden && `Bearer ${Buffer.from(hidden.slice(BEARER_PREFIX.length), 'base64url').toString()}`
 }
 
-/** Whether a request asks for a WebSocket (`apimachinery: pkg/util/httpstream/wsstream: IsWebSocketRequest`). */
-export function asksForWebSocket(request: IncomingMessage): boolean {
-  return request.method === 'GET' && request.headers.upgrade?.toLowerCase() === 'websocket'
+/**
+ * Limits the `upgrade` event to WebSockets; a request that offers h2c or SPDY is served normally, with its body. Node
+ * sets and then reads `upgrade` to decide. Its `shouldUpgradeCallback` option does the same, but needs Node 22.21 or 24.9.
+ */
+export class WebSocketOnlyRequest extends IncomingMessage {
+  // No initializer: the base constructor already calls the setter.
+  declare private offersUpgrade: boolean
+
+  get upgrade(): boolean {
+    return this.offersUpgrade && this.method === 'GET' && this.headers.upgrade?.toLowerCase() === 'websocket'
+  }
+
+  set upgrade(offered: boolean) {
+    this.offersUpgrade = offered
+  }
 }
 
 /**

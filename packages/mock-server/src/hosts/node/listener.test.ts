@@ -1,8 +1,8 @@
 import { once } from 'node:events'
 import { connect as connectHttp2 } from 'node:http2'
 import { connect, type Socket } from 'node:net'
-import * as fc from 'fast-check'
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { WebSocket } from 'ws'
 import { countWrites } from '../../../test/count-writes.ts'
 import type { KubeServer } from '../../server/kube-server.ts'
 import type { BodySink, BodyStream } from '../../apiserver/endpoints/wire/message.ts'
@@ -59,14 +59,6 @@ async function talk(port: number, pieces: readonly string[], count = 1): Promise
   return answers
 }
 
-/** What of an answer does not differ from time to time, nor between Node's way and ours. */
-function same({ status, headers, body }: Answer): object {
-  const { date, connection, 'keep-alive': _, 'audit-id': id, ...rest } = headers
-  // Each write has its own.
-  const text = body.replaceAll(/"(uid|creationTimestamp|time)":"[^"]*"/g, '')
-  return { status, rest, text, date: date !== undefined, id: id !== undefined, last: connection === 'close' }
-}
-
 describe('a connection', () => {
   let served: ServedKubeServer
   beforeAll(async () => {
@@ -81,32 +73,35 @@ describe('a connection', () => {
   const post = (body: string, more = ''): string =>
     `POST ${MAPS}?dryRun=All HTTP/1.1\r\n${HOST}${JSON_TYPE}${more}Content-Length: ${body.length}\r\n\r\n${body}`
 
-  it.each<[string, string]>([
-    ['an object', `GET ${MAPS}/a HTTP/1.1\r\n${HOST}\r\n`],
-    ['a list that is streamed', `GET ${MAPS} HTTP/1.1\r\n${HOST}\r\n`],
+  it.each([
+    ['an object', 200, `GET ${MAPS}/a HTTP/1.1\r\n${HOST}\r\n`],
+    ['a list that is streamed', 200, `GET ${MAPS} HTTP/1.1\r\n${HOST}\r\n`],
     [
       'a list whose headers are no ASCII',
+      200,
       `GET ${MAPS} HTTP/1.1\r\n${HOST}Origin: http://localhost\r\nAccess-Control-Request-Headers: \xc3\xa9\r\n\r\n`,
     ],
-    ['a compressed list', `GET ${MAPS} HTTP/1.1\r\n${HOST}accept-ENCODING:\t gzip \r\n\r\n`],
-    ['what is not there', `GET ${MAPS}/%C3%A4?x=%zz HTTP/1.1\r\n${HOST}Accept: */*\r\nX-Empty:\r\n\r\n`],
-    ['a delete without a body', `DELETE ${MAPS}/none HTTP/1.1\r\n${HOST}\r\n`],
-    ['a write, and its warnings', post('{"metadata":{"name":"n"},"\xc4\x80":1}')],
-    ['a body that is no JSON', post('{')],
-    ['an empty body', post('')],
-    ['a header twice', `GET ${MAPS}/a HTTP/1.1\r\n${HOST}Accept: text/html\r\nAccept: application/json\r\n\r\n`],
-    ['a chunked body', `${post('').split('Content-Length')[0]}Transfer-Encoding: chunked\r\n\r\n2\r\n{}\r\n0\r\n\r\n`],
-    ['another name', `GET /api HTTP/1.1\r\nHost: evil.example\r\n\r\n`],
-    ['a page of another origin', `GET /api HTTP/1.1\r\n${HOST}Origin: https://evil.example\r\n\r\n`],
-    ['a page of this machine', `GET /api HTTP/1.1\r\n${HOST}Origin: http://localhost:3000\r\n\r\n`],
-    ['no name', `GET /api HTTP/1.1\r\n\r\n`],
-    ['no HTTP', `GET /api\r\nx\r\n\r\n`],
-    ['a space in a header’s name', `GET /api HTTP/1.1\r\n${HOST}a b: c\r\n\r\n`],
-  ])('answers %s as Node’s own server does', async (_what, request) => {
-    const [whole] = await talk(served.port, [request])
-    // A head in two pieces is left to Node.
-    const [split] = await talk(served.port, [request.slice(0, 9), request.slice(9)])
-    expect(same(whole!)).toEqual(same(split!))
+    ['a compressed list', 200, `GET ${MAPS} HTTP/1.1\r\n${HOST}accept-ENCODING:\t gzip \r\n\r\n`],
+    ['what is not there', 404, `GET ${MAPS}/%C3%A4?x=%zz HTTP/1.1\r\n${HOST}Accept: */*\r\nX-Empty:\r\n\r\n`],
+    ['a delete without a body', 404, `DELETE ${MAPS}/none HTTP/1.1\r\n${HOST}\r\n`],
+    ['a write, and its warnings', 201, post('{"metadata":{"name":"n"},"\xc4\x80":1}')],
+    ['a body that is no JSON', 400, post('{')],
+    ['an empty body', 400, post('')],
+    ['a header twice', 200, `GET ${MAPS}/a HTTP/1.1\r\n${HOST}Accept: text/html\r\nAccept: application/json\r\n\r\n`],
+    [
+      'a chunked body',
+      422,
+      `${post('').split('Content-Length')[0]}Transfer-Encoding: chunked\r\n\r\n2\r\n{}\r\n0\r\n\r\n`,
+    ],
+    ['another name', 403, `GET /api HTTP/1.1\r\nHost: evil.example\r\n\r\n`],
+    ['a page of another origin', 403, `GET /api HTTP/1.1\r\n${HOST}Origin: https://evil.example\r\n\r\n`],
+    ['a page of this machine', 200, `GET /api HTTP/1.1\r\n${HOST}Origin: http://localhost:3000\r\n\r\n`],
+    ['no name', 400, `GET /api HTTP/1.1\r\n\r\n`],
+    ['no HTTP', 400, `GET /api\r\nx\r\n\r\n`],
+    ['a space in a header’s name', 400, `GET /api HTTP/1.1\r\n${HOST}a b: c\r\n\r\n`],
+  ])('responds to %s with %i', async (_what, status, request) => {
+    const [response] = await talk(served.port, [request])
+    expect(response!.status).toContain(` ${status} `)
   })
 
   it('answers all who close their direction after several requests, however they came', async () => {
@@ -144,9 +139,9 @@ describe('a connection', () => {
   it.each<[string, string, string]>([
     ['a list', '', ''],
     ['a compressed list', '', 'Accept-Encoding: gzip\r\n'],
-    ['a compressed list by Node’s server', '', 'Accept-Encoding: gzip\r\nConnection: close\r\n'],
+    ['a compressed list with Connection: close', '', 'Accept-Encoding: gzip\r\nConnection: close\r\n'],
     ['the end of a watch', '?watch=1&resourceVersion=0', ''],
-    ['the end of a watch by Node’s server', '?watch=1&resourceVersion=0', 'Connection: close\r\n'],
+    ['the end of a watch with Connection: close', '?watch=1&resourceVersion=0', 'Connection: close\r\n'],
   ])('sends %s whole to who closes its own direction after the request', async (_what, query, more) => {
     const socket = connect({ port: served.port, host: '127.0.0.1', allowHalfOpen: true })
     socket.end(`GET ${MAPS}${query} HTTP/1.1\r\n${HOST}${more}\r\n`)
@@ -197,12 +192,9 @@ describe('who asks for much at once', () => {
     return { port, most: () => most }
   }
 
-  it.each([
-    ['', ''],
-    ['Node’s way', 'TE: trailers\r\n'],
-  ])('over HTTP/1.1 leaves others their turn after each request %s', async (_, more) => {
+  it('over HTTP/1.1 yields after each request', async () => {
     const { port, most } = await counting({})
-    const answers = await talk(port, [`GET /a HTTP/1.1\r\n${HOST}${more}\r\n`.repeat(50)], 50)
+    const answers = await talk(port, [`GET /a HTTP/1.1\r\n${HOST}\r\n`.repeat(50)], 50)
     expect([answers.length, most()]).toEqual([50, 1])
   })
 
@@ -259,70 +251,30 @@ describe('what is written to a connection', () => {
     ]
     expect(answer!.body).toBe(`${chunks.join('\r\n')}\r\n`)
     expect(sent).toBe(6)
-    // The headers, three turns, and the end.
-    expect(writes()).toBe(1 + 5)
+    // Three batches, the first with the headers, and the end.
+    expect(writes()).toBe(1 + 4)
     await close()
   })
 })
 
-describe('any request', () => {
-  const taken: object[] = []
-  const server: Pick<KubeServer, 'handle' | 'onRestart'> = {
-    handle: async ({ method, path, query, headers, body }) => {
-      taken.push({ method, path, query, headers, body: body && String(body) })
-      return { status: 200, headers: {} }
-    },
-    onRestart: () => () => undefined,
-  }
-  /** One of the good ones, and now and then one of the bad. */
-  const mostly = (good: readonly string[], ...bad: readonly string[]): fc.Arbitrary<string> =>
-    fc.oneof({ weight: 30, arbitrary: fc.constantFrom(...good) }, { weight: 1, arbitrary: fc.constantFrom(...bad) })
-  const text = (...parts: readonly fc.Arbitrary<string>[]): fc.Arbitrary<string> =>
-    fc.tuple(...parts).map((all) => all.join(''))
-  const end = mostly(['\r\n'], '\n', '\r', '\r\r\n', '\rX', '\r\n\r\n', '')
-  const colon = mostly([': ', ':', ':\t ', ':   '], ' : ', '', ':\r\n ')
-  const length = mostly(['0', '2', '02', '2 '], '+2', '-2', '2, 2', '0x2', '2 2', '1', '9', '', '9'.repeat(20))
-  const field = fc.oneof(
-    text(fc.constantFrom('Content-Length', 'content-length'), colon, length, end),
-    text(fc.constantFrom('Connection', 'Proxy-Connection'), colon, fc.constantFrom('Keep-Alive', 'close', 'x'), end),
-    text(fc.constant('Transfer-Encoding'), colon, mostly(['chunked', 'gzip, chunked'], 'identity', 'x'), end),
-    text(fc.constantFrom('Expect: 100-continue', 'Upgrade: h2c', 'Trailer: x', 'TE: trailers', 'Host: a'), end),
-    text(
-      mostly(['Accept', 'X', 'x', 'Cookie', '__proto__', "!#$%&'*+.^`|~-"], 'a b', 'a ', ' a', '', '\xfc', 'a\0'),
-      colon,
-      mostly(['', 'a', 'a, b', 'a ', '\xe4\xa0', 'a\tb'], 'a\0', 'a\x7f', 'a\rb', 'a\nb'),
-      end,
-    ),
-  )
-  const request = text(
-    mostly(['GET', 'POST', 'PUT', 'PATCH', 'DELETE', 'HEAD', 'OPTIONS'], 'get', 'PRI', '\r\nGET', ' GET', 'X'),
-    mostly([' '], '  ', '\t'),
-    mostly(['/a', '/a?b#c', '/a##"<>{}|\\^`?', '//a', 'http://localhost/a'], '/\xe4', '/\x7f', '/\0', '*', 'a', ''),
-    mostly([' HTTP/1.1'], ' HTTP/1.0', ' HTTP/2.0', ' http/1.1', ' HTTP/1.1 ', ''),
-    end,
-    mostly([HOST], ''),
-    fc.array(field, { maxLength: 3 }).map((fields) => fields.join('')),
-    end,
-    fc.constantFrom('', '', '{}', '2\r\n{}\r\n0\r\n\r\n'),
-  )
-  const LAST = `GET /last HTTP/1.1\r\n${HOST}Connection: close\r\n\r\n`
-
-  it('is taken as Node’s own server takes it, in whatever pieces it comes', async () => {
-    const { port, close } = await serve({ server: server as KubeServer })
-    const send = async (...pieces: string[]): Promise<object[]> => {
-      taken.length = 0
-      await talk(port, [...pieces.filter((piece) => piece !== ''), LAST], Infinity)
-      return [...taken]
+describe('pathPrefix', () => {
+  it('mounts the API, control routes, redirects and WebSockets under the prefix', async () => {
+    const { url, port, kubeconfig, close } = await serve({ pathPrefix: '/api/kubernetes/' })
+    onTestFinished(close)
+    const origin = `http://127.0.0.1:${port}`
+    expect(url).toBe(`${origin}/api/kubernetes`)
+    expect(kubeconfig).toContain(url)
+    for (const path of ['', MAPS, '/_freshread/state']) expect((await fetch(url + path)).status).toBe(200)
+    for (const outside of [origin + MAPS, `${url}x${MAPS}`]) {
+      expect(await (await fetch(outside)).text()).toBe('404 page not found: the API is served under /api/kubernetes\n')
     }
-    await fc.assert(
-      fc.asyncProperty(request, fc.nat({ max: 200 }), async (text, cut) => {
-        // Node has what comes after a head in pieces.
-        const expected = await send(text.slice(0, 1), text.slice(1))
-        expect(await send(text)).toEqual(expected)
-        expect(await send(text.slice(0, cut), text.slice(cut))).toEqual(expected)
-      }),
-      { seed: 1, numRuns: 120, examples: [[`GET /a HTTP/1.1\rX${HOST}\r\n`, 0]] },
-    )
-    await close()
+    const redirect = await fetch(`${url}/_freshread`, { redirect: 'manual' })
+    expect(redirect.headers.get('location')).toBe('/api/kubernetes/_freshread/')
+    const [event] = await once(new WebSocket(`${url}/api/v1/namespaces?watch=1`, { origin }), 'message')
+    expect(JSON.parse(String(event))).toMatchObject({ type: 'ADDED' })
+  })
+
+  it.each(['k8s', '//k8s', '/a b', '/a?b', '/a/../b'])('rejects %s', async (pathPrefix) => {
+    await expect(serve({ pathPrefix })).rejects.toThrow('option pathPrefix must be a URL path')
   })
 })

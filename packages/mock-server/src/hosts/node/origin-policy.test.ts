@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { corsHeadersFor, isOrigin, refusalOf, type Guests } from './gate.ts'
+import { corsHeadersFor, isOrigin, rejectionReason, type OriginPolicy } from './origin-policy.ts'
 
-const nobody: Guests = { cors: [], hostNames: [] }
-const some: Guests = { cors: ['https://app.example'], hostNames: ['kube.internal'] }
+const nobody: OriginPolicy = { cors: [], hostNames: [] }
+const some: OriginPolicy = { cors: ['https://app.example'], hostNames: ['kube.internal'] }
 const host = 'localhost:8001'
 
 describe('who gets in', () => {
@@ -20,7 +20,7 @@ describe('who gets in', () => {
     ['a page of another loopback name', { host, origin: 'https://app.localhost' }],
     ['a page of a loopback address', { host, origin: 'http://[::1]:3000' }],
   ])('is %s', (_, headers) => {
-    expect(refusalOf(nobody, headers)).toBeUndefined()
+    expect(rejectionReason(nobody, headers)).toBeUndefined()
   })
 
   it.each([
@@ -42,18 +42,18 @@ describe('who gets in', () => {
     ['a page with a name of this machine around its own', { host, origin: 'http://localhost:80@evil.example' }],
     ['a page among several', { host, origin: 'http://localhost:3000, https://evil.example' }],
   ])('is not %s', (_, headers) => {
-    expect(refusalOf(nobody, headers)).toMatch(/--host-name|--cors/)
+    expect(rejectionReason(nobody, headers)).toMatch(/--host-name|--cors/)
   })
 
   it('is whom the options name', () => {
-    expect(refusalOf(some, { host: 'Kube.internal.:80', origin: 'https://app.example' })).toBeUndefined()
-    expect(refusalOf(some, { host, origin: 'https://app.example:8443' })).toContain('--cors')
-    expect(refusalOf(some, { host: 'x.kube.internal' })).toContain('--host-name')
-    expect(refusalOf({ cors: ['*'], hostNames: [] }, { host, origin: 'null' })).toBeUndefined()
+    expect(rejectionReason(some, { host: 'Kube.internal.:80', origin: 'https://app.example' })).toBeUndefined()
+    expect(rejectionReason(some, { host, origin: 'https://app.example:8443' })).toContain('--cors')
+    expect(rejectionReason(some, { host: 'x.kube.internal' })).toContain('--host-name')
+    expect(rejectionReason({ cors: ['*'], hostNames: [] }, { host, origin: 'null' })).toBeUndefined()
   })
 
   it('comes with credentials when it was named, never as one of all', () => {
-    const all: Guests = { cors: ['*', 'https://app.example'], hostNames: [] }
+    const all: OriginPolicy = { cors: ['*', 'https://app.example'], hostNames: [] }
     const credentials = (origin: string) => {
       const headers = corsHeadersFor(all, { host, origin })
       return [headers['access-control-allow-origin'], headers['access-control-allow-credentials']]

@@ -1,0 +1,117 @@
+import type { IncomingMessage, ServerResponse } from 'node:http'
+import type { Http2ServerRequest, Http2ServerResponse } from 'node:http2'
+import type { Writable } from 'node:stream'
+import {
+  MAX_BODY_BYTES,
+  type BodyStream,
+  type KubeRequest,
+  type KubeResponse,
+} from '../../apiserver/endpoints/wire/message.ts'
+
+/** A request from node:http or from node:http2's compatibility API. */
+export type IncomingRequest = IncomingMessage | Http2ServerRequest
+export type OutgoingResponse = ServerResponse | Http2ServerResponse
+export type RequestHead = Pick<KubeRequest, 'method' | 'path' | 'query' | 'headers' | 'remoteAddress'>
+
+/** Clients that treat the server as a proxy send an absolute URL, whose authority replaces the Host header. */
+const REQUEST_TARGET = /^(?:https?:\/\/([^/?]*))?([^?]*)\??(.*)$/is
+
+export function readHead(request: IncomingRequest): RequestHead {
+  const [, authority, path, query = ''] = REQUEST_TARGET.exec(request.url ?? '')!
+  const headers: Record<string, string | undefined> = {}
+  for (const [name, value] of Object.entries(request.headers)) {
+    headers[name === ':authority' ? 'host' : name] = Array.isArray(value) ? value.join(', ') : value
+  }
+  if (authority !== undefined) headers['host'] = authority
+  const { method = 'GET', socket } = request
+  return { method, path: path || '/', query, headers, remoteAddress: socket.remoteAddress }
+}
+
+/** Keeps just enough of an oversized body for the server to return 413, and discards the rest. */
+export async function readBody(request: IncomingRequest): Promise<Uint8Array | undefined> {
+  if (!hasBody(request)) return undefined
+  const chunks: Uint8Array[] = []
+  let size = 0
+  await new Promise((resolve, reject) => {
+    request.on('data', (chunk: Uint8Array) => {
+      if (size <= MAX_BODY_BYTES) chunks.push(chunk)
+      size += chunk.length
+    })
+    request.on('end', resolve)
+    request.on('error', reject)
+  })
+  // A reset HTTP/2 stream ends without an error.
+  if (request.aborted) throw new Error('The client aborted the request')
+  return chunks.length === 1 ? chunks[0]! : Buffer.concat(chunks)
+}
+
+function hasBody(request: IncomingRequest): boolean {
+  if ('stream' in request) return !request.stream.endAfterHeaders
+  return 'content-length' in request.headers || 'transfer-encoding' in request.headers
+}
+
+/** Whether the client can no longer receive this response. */
+export function isClosed(response: OutgoingResponse): boolean {
+  return 'stream' in response ? response.stream.destroyed || response.stream.closed : response.destroyed
+}
+
+/** Aborts when the client disconnects before the response has ended. */
+export function disconnectSignal(response: OutgoingResponse): AbortSignal {
+  const controller = new AbortController()
+  response.on('close', () => {
+    if (!response.writableEnded) controller.abort()
+  })
+  return controller.signal
+}
+
+/** Sends a response. A streamed body stays in `streams` until it ends. */
+export function send(response: OutgoingResponse, result: KubeResponse, streams: Set<BodyStream>): void {
+  const { status, body = new Uint8Array(0) } = result
+  if (isClosed(response)) {
+    if (!ArrayBuffer.isView(body)) body.cancel()
+    return
+  }
+  const headers = { ...result.headers } as Record<string, string | string[]>
+  if (body.length !== undefined && status !== 204) headers['content-length'] = String(body.length)
+  // Both response classes have this overload, but TypeScript cannot call it on their union.
+  const writer: { writeHead(status: number, fields: typeof headers): unknown } = response
+  writer.writeHead(status, headers)
+  if (ArrayBuffer.isView(body)) return void response.end(body)
+  pipe(body, response, streams)
+  if (result.isWatch === true && !('stream' in response)) endOnHalfClose(response, body)
+}
+
+function pipe(body: BodyStream, response: Writable, streams: Set<BodyStream>): void {
+  streams.add(body)
+  response.on('close', () => {
+    if (streams.delete(body)) body.cancel()
+  })
+  response.on('drain', () => body.drain())
+  // An unhandled connection error would end the process.
+  response.on('error', () => undefined)
+  // Flushes the headers. flushHeaders() would encode their Latin-1 bytes as UTF-8.
+  response.write(new Uint8Array(0))
+  body.start({
+    write: (chunk, onSent) => response.write(chunk, onSent && ((error) => (error ? undefined : onSent()))),
+    end() {
+      streams.delete(body)
+      response.end()
+    },
+    fail(error) {
+      streams.delete(body)
+      response.destroy(error)
+    },
+  })
+}
+
+/** A client that closed its side of an HTTP/1 connection has most likely left, so its watch must not stay open. */
+function endOnHalfClose(response: ServerResponse, watch: BodyStream): void {
+  const { socket } = response.req
+  const end = (): void => {
+    watch.cancel()
+    response.end()
+  }
+  if (socket.readableEnded) return end()
+  socket.once('end', end)
+  response.once('close', () => socket.off('end', end))
+}

@@ -1,0 +1,161 @@
+import { ServerResponse, type IncomingMessage } from 'node:http'
+import type { Socket } from 'node:net'
+import type { Duplex } from 'node:stream'
+import { errorToStatus } from '@freshread/core'
+import { newForbidden, toError } from '@freshread/core/apiserver'
+import { CONTROL_PREFIX } from '../../control/http.ts'
+import type { KubeServer } from '../../server/kube-server.ts'
+import type { BodyStream, KubeResponse } from '../../apiserver/endpoints/wire/message.ts'
+import { clientCertificate } from './client-certificate.ts'
+import { mayControl, type ControlAccess } from './control-guard.ts'
+import { isPreflight } from './cors.ts'
+import {
+  disconnectSignal,
+  isClosed,
+  readBody,
+  readHead,
+  send,
+  type IncomingRequest,
+  type OutgoingResponse,
+  type RequestHead,
+} from './adapter.ts'
+import type { RequestListener } from './listener.ts'
+import { corsHeadersFor, rejectionReason, type OriginPolicy } from './origin-policy.ts'
+import { isOfPage, respondPage } from './page.ts'
+import { bearerOf, watchOverWebSocket } from './websocket.ts'
+
+export interface RouterOptions {
+  readonly server: KubeServer
+  readonly control: ControlAccess
+  readonly origins: OriginPolicy
+  /** Empty, or a path without a trailing slash. */
+  readonly pathPrefix: string
+  /** Whether client certificates authenticate requests. */
+  readonly readsCertificates: boolean
+  /** Response bodies in flight. */
+  readonly streams: Set<BodyStream>
+}
+
+/** Routes the requests of a port to the API, the control routes or the page. */
+export function createRouter(options: RouterOptions): RequestListener {
+  return {
+    onRequest: (request, response) => {
+      handleRequest(options, request, response).catch((error: unknown) => {
+        // The write may have happened, so respond if that is still possible.
+        if (response.headersSent || isClosed(response)) return void response.destroy(toError(error))
+        for (const name of response.getHeaderNames()) response.removeHeader(name)
+        send(response, failure(new Error('the response could not be sent')), options.streams)
+      })
+    },
+    onWebSocket: (request, socket, head) => {
+      handleUpgrade(options, request, socket, head).catch((error: unknown) => socket.destroy(toError(error)))
+    },
+  }
+}
+
+async function handleRequest(
+  options: RouterOptions,
+  request: IncomingRequest,
+  response: OutgoingResponse,
+): Promise<void> {
+  send(response, await respond(options, request, readHead(request), disconnectSignal(response)), options.streams)
+}
+
+/** Sends a watch over a WebSocket. Any other result is sent as an ordinary response. */
+async function handleUpgrade(
+  options: RouterOptions,
+  request: IncomingMessage,
+  socket: Duplex,
+  buffered: Buffer,
+): Promise<void> {
+  const { streams } = options
+  const abort = new AbortController()
+  socket.on('error', () => undefined)
+  socket.once('close', () => abort.abort())
+  const head = readHead(request)
+  const authorization = head.headers['authorization'] ?? bearerOf(head.headers['sec-websocket-protocol'])
+  // WebSocket messages are not compressed.
+  const headers = { ...head.headers, authorization, 'accept-encoding': undefined }
+  const result = await respond(options, request, { ...head, headers }, abort.signal)
+  const watch = result.isWatch === true ? (result.body as BodyStream) : undefined
+  if (watch !== undefined && head.headers['origin'] !== undefined && !socket.destroyed) {
+    streams.add(watch)
+    socket.once('close', () => streams.delete(watch))
+    watchOverWebSocket(request, socket, buffered, watch, String(result.headers['content-type']))
+    return
+  }
+  const response = new ServerResponse(request)
+  response.shouldKeepAlive = false
+  response.assignSocket(socket as Socket)
+  response.once('finish', () => socket.end())
+  socket.on('drain', () => response.emit('drain'))
+  watch?.cancel()
+  // Upstream rejects a handshake without an Origin (`golang.org/x/net/websocket: checkOrigin`).
+  send(response, watch === undefined ? result : { status: 403, headers: {} }, streams)
+}
+
+/** Applies the origin policy and the path prefix to a request and to its response. */
+async function respond(
+  options: RouterOptions,
+  request: IncomingRequest,
+  head: RequestHead,
+  signal: AbortSignal,
+): Promise<KubeResponse> {
+  const { origins, pathPrefix } = options
+  const reason = rejectionReason(origins, head.headers)
+  if (reason !== undefined) return forbidden(reason)
+  const cors = corsHeadersFor(origins, head.headers)
+  if (isPreflight(head.method, head.headers)) return { status: 204, headers: cors }
+  const result =
+    pathPrefix === '' || `${head.path}/`.startsWith(`${pathPrefix}/`)
+      ? await route(options, request, { ...head, path: head.path.slice(pathPrefix.length) || '/' }, signal)
+      : text(404, `404 page not found: the API is served under ${pathPrefix}`)
+  const headers = { ...result.headers, ...cors }
+  const { vary, location } = result.headers
+  if (vary !== undefined && 'vary' in cors) headers['vary'] = `${String(vary)}, ${cors['vary']}`
+  if (typeof location === 'string' && location.startsWith('/')) headers['location'] = pathPrefix + location
+  return { ...result, headers }
+}
+
+async function route(
+  { server, control, readsCertificates }: RouterOptions,
+  request: IncomingRequest,
+  head: RequestHead,
+  signal: AbortSignal,
+): Promise<KubeResponse> {
+  const { method, path, query, headers, remoteAddress = '' } = head
+  if (isOfPage(method, path)) {
+    // Any site may link to the page. The requests that the page sends are checked separately.
+    return mayControl(control, remoteAddress, { host: headers['host'] }) ? respondPage(path) : controlDenied(control)
+  }
+  const isControl = path.startsWith(CONTROL_PREFIX)
+  if (isControl && !mayControl(control, remoteAddress, headers)) return controlDenied(control)
+  const certificate = readsCertificates ? clientCertificate(request.socket) : undefined
+  const body = await readBody(request)
+  const message = { method, path, query, headers, body, remoteAddress, clientCertificate: certificate, signal }
+  return isControl ? server.handleControl(message) : server.handle(message)
+}
+
+const encoder = new TextEncoder()
+
+function forbidden(why: string): KubeResponse {
+  return failure(newForbidden({ group: '', resource: '' }, '', why))
+}
+
+function failure(error: Error): KubeResponse {
+  const status = errorToStatus(error)
+  const headers = { 'content-type': 'application/json' }
+  return { status: status.code ?? 500, headers, body: encoder.encode(`${JSON.stringify(status)}\n`) }
+}
+
+const text = (status: number, line: string): KubeResponse => ({
+  status,
+  headers: { 'content-type': 'text/plain; charset=utf-8' },
+  body: encoder.encode(`${line}\n`),
+})
+
+function controlDenied(control: ControlAccess): KubeResponse {
+  return control === 'off'
+    ? text(404, '404 page not found')
+    : text(403, 'control is open to this machine only, and not to web pages of another origin')
+}
