@@ -2,6 +2,10 @@
 import { setupKubeServer, type InterceptedKubeServer, type SetupKubeServerOptions } from '@freshread/mock-server/msw'
 import { test as base, type TestAPI } from 'vitest'
 
+if (base.extend === undefined) {
+  throw new Error('The kube fixture needs test.extend, which this vitest lacks: npm install --save-dev vitest@latest')
+}
+
 /** What the fixture adds to a test's context. */
 export interface KubeFixture {
   /** Options of the server, for `test.extend({ kubeOptions: … })` or `test.scoped`. */

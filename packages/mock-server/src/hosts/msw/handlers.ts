@@ -1,4 +1,6 @@
-import { http, HttpResponse, type RequestHandler } from 'msw'
+import type { RequestHandler } from 'msw'
+// Named imports would fail to link with msw 1, before kubeHandlers can report the version.
+import * as msw from 'msw'
 import type { KubeServer } from '../../server/kube-server.ts'
 import { checkHostOptions, checkServer } from '../check-server.ts'
 import { corsHeaders } from '../node/cors.ts'
@@ -21,9 +23,10 @@ export interface KubeHandlersOptions {
  * End watches by aborting their request: in a set-up that logs, MSW keeps a clone of each response, and the cancel of
  * a reader then never reaches the server.
  *
- * @throws TypeError when `server` is none, or an option is wrong or unknown
+ * @throws TypeError when `server` is none, or an option is wrong or unknown; Error when msw is older than 2
  */
 export function kubeHandlers(server: KubeServer, options: KubeHandlersOptions = {}): RequestHandler[] {
+  if (msw.http === undefined) throw new Error('kubeHandlers needs msw 2 or later: npm install --save-dev msw@3')
   checkServer('kubeHandlers: server', server)
   checkHostOptions('kubeHandlers', options)
   // Misspelt, it would mean every host.
@@ -31,7 +34,7 @@ export function kubeHandlers(server: KubeServer, options: KubeHandlersOptions = 
   if (unknown !== undefined) throw new TypeError(`kubeHandlers: unknown option ${unknown}; it takes baseUrl`)
   const match = urlMatcher(options.baseUrl)
   // One handler that decides by itself: MSW's own route matching costs more with each route.
-  const handler: RequestHandler = http.all('*', ({ request }) => {
+  const handler: RequestHandler = msw.http.all('*', ({ request }) => {
     const url = new URL(request.url)
     return answer(server, request, url, match(url))
   })
@@ -63,7 +66,7 @@ async function answer(server: KubeServer, request: Request, url: URL, path: stri
 }
 
 /** MSW makes another one of any other. */
-const MswResponse = HttpResponse as ResponseClass
+const MswResponse = msw.HttpResponse as ResponseClass
 
 function corsOf(headers: Readonly<Record<string, string | undefined>>): Record<string, string> | undefined {
   // happy-dom's Request keeps to itself what a page may not set: there the page says where it is.
