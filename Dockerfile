@@ -3,12 +3,9 @@
 FROM node:24-slim AS build
 WORKDIR /source
 COPY . .
-# The packages as npm would get them, with the page, and an etcd's client, which `--etcd` needs.
-RUN npx -y pnpm@12.21.0 install --frozen-lockfile \
- && npx -y pnpm@12.21.0 --filter '@freshread/page...' run build \
- && npx -y pnpm@12.21.0 --filter '@freshread/mock-server...' pack --pack-destination /packed
+RUN npx -y pnpm@12.21.0 tarballs /packed
 WORKDIR /packed
-RUN npm install --omit=dev --ignore-scripts ./*.tgz @grpc/grpc-js@1 @grpc/proto-loader@0.8
+RUN npm install --omit=dev --ignore-scripts ./*.tgz
 
 FROM gcr.io/distroless/nodejs24-debian13:nonroot
 COPY --from=build /packed/node_modules /app/node_modules

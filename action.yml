@@ -2,8 +2,8 @@ name: FreshRead
 description: A Kubernetes API server whose watch cache can fall behind, for the steps that follow
 inputs:
   version:
-    description: Version of @freshread/mock-server
-    default: latest
+    description: Ignored
+    deprecationMessage: The action runs the version that the ref in `uses` names.
   flags:
     description: Flags of `freshread serve`, such as --load objects.yaml
     default: ''
@@ -21,5 +21,4 @@ runs:
       shell: bash
       run: '"$GITHUB_ACTION_PATH/.ci/start-server"'
       env:
-        VERSION: ${{ inputs.version }}
         FLAGS: ${{ inputs.flags }}

@@ -211,9 +211,6 @@ importers:
         specifier: 2.9.1
         version: 2.9.1
     devDependencies:
-      '@sparticuz/chromium':
-        specifier: 153.0.0
-        version: 153.0.0(bare-buffer@3.7.3)
       '@types/express':
         specifier: ^5.0.6
         version: 5.0.6
@@ -391,9 +388,6 @@ importers:
       '@preact/signals':
         specifier: ^2.11.4
         version: 2.11.4(preact@11.3.0)
-      '@sparticuz/chromium':
-        specifier: 153.0.0
-        version: 153.0.0(bare-buffer@3.7.3)
       '@tanstack/virtual-core':
         specifier: ^3.22.2
         version: 3.22.2
@@ -415,6 +409,15 @@ importers:
       vite:
         specifier: ^8.4.0
         version: 8.4.0(@types/node@24.19.4)(esbuild@0.28.2)(jiti@2.7.0)(yaml@2.9.1)
+
+  scripts/browser:
+    devDependencies:
+      '@sparticuz/chromium':
+        specifier: 153.0.0
+        version: 153.0.0(bare-buffer@3.7.3)
+      p-retry:
+        specifier: ^7.1.1
+        version: 7.1.1
 
 packages:
 

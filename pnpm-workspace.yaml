@@ -4,6 +4,7 @@ packages:
   - conformance
   - benchmarks
   - consistency
+  - scripts/browser
 
 # The two commands of the README work on any Node >= 20: pnpm installs what is
 # missing before it runs a script, and the `node` package brings Node 24.

@@ -5,8 +5,9 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { isBuiltin } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { packTarballs } from './packaging/tarballs.ts'
+import { PUBLIC_PACKAGES } from './packaging/workspace.ts'
 
-const packages = ['core', 'client', 'mock-server']
 const IMPORT = /^(?:import|export) (?:[^"';]* from )?"([^."][^"]*)"|\bimport\("([^."][^"]*)"\)/gm
 
 /** Packages that built files import though only developers have them. */
@@ -55,7 +56,7 @@ function checkCommand(): void {
 /** Throws unless the types hold in programs for Node alone, which are compiled without those of the DOM. */
 function checkTypesWithoutDom(): void {
   const flags = '--ignoreConfig --noEmit --strict --target es2024 --lib es2024 --types node --module nodenext'
-  const entries = packages.map((name) => join('packages', name, 'dist', 'index.d.mts'))
+  const entries = PUBLIC_PACKAGES.map((name) => join('packages', name, 'dist', 'index.d.mts'))
   execFileSync('tsc', [...flags.split(' '), ...entries], { stdio: 'inherit' })
 }
 
@@ -63,18 +64,13 @@ checkCommand()
 checkTypesWithoutDom()
 const folder = mkdtempSync(join(tmpdir(), 'freshread-pack-'))
 try {
-  for (const name of packages) {
+  for (const name of PUBLIC_PACKAGES) {
     const missing = missingDependencies(name)
     if (missing.length > 0) throw new Error(`@freshread/${name} imports what it does not bring: ${missing.join(', ')}`)
     const problems = problemsOf(name)
     if (problems.length > 0) throw new Error(`@freshread/${name} ${problems.join(', ')}`)
-    execFileSync('npx', ['-y', 'pnpm@12.21.0', 'pack', '--pack-destination', folder], {
-      cwd: join('packages', name),
-      stdio: 'ignore',
-    })
   }
-  for (const file of readdirSync(folder).sort()) {
-    const tarball = join(folder, file)
+  for (const tarball of Object.values(packTarballs(folder))) {
     checkLegal(tarball)
     execFileSync('publint', [tarball, '--strict'], { stdio: 'inherit' })
     execFileSync('attw', [tarball], { stdio: 'inherit' })

@@ -1,19 +1,49 @@
-import { execFileSync } from 'node:child_process'
-import { existsSync } from 'node:fs'
+// Finds programs that some tests need and the repository does not include.
+import { accessSync, constants, statSync } from 'node:fs'
+import { delimiter, resolve } from 'node:path'
 
-/**
- * Path of a program that some tests need and the repository does not bring: `$FRESHREAD_<NAME>`, or the one on
- * PATH. Without it the tests are skipped and this prints why; when `$FRESHREAD_REQUIRE` lists it, that is an error.
- */
-export function externalTool(name: 'etcd' | 'kubectl'): string | undefined {
-  const given = process.env[`FRESHREAD_${name.toUpperCase()}`]
-  if (given !== undefined && existsSync(given)) return given
+type Tool = 'chromium' | 'etcd' | 'kubectl'
+
+/** The path of a tool, or undefined after {@link reportMissingTool}. */
+export function externalTool(name: Tool): string | undefined {
+  const path = findTool(name)
+  if (path === undefined) reportMissingTool(name)
+  return path
+}
+
+/** Returns `$FRESHREAD_<NAME>`, or else the first of `commands` that is an absolute path or on PATH. */
+export function findTool(name: Tool, commands: readonly string[] = [name]): string | undefined {
+  const setting = process.env[settingName(name)]
+  if (setting) {
+    const path = [resolve(setting), ...candidatesOnPath(setting)].find(isExecutable)
+    if (path !== undefined) return path
+    console.warn(`Ignoring ${settingName(name)}: ${setting} is not an executable file`)
+  }
+  return commands.flatMap(candidatesOnPath).find(isExecutable)
+}
+
+/** Logs why tests are skipped. Throws instead if `$FRESHREAD_REQUIRE` lists the tool. */
+export function reportMissingTool(name: Tool, reason = 'not found'): void {
+  const problem = `${reason} (set ${settingName(name)} or put it on PATH)`
+  const required = (process.env['FRESHREAD_REQUIRE'] ?? '').split(',')
+  if (required.includes(name)) throw new Error(`FRESHREAD_REQUIRE lists ${name}: ${problem}`)
+  console.log(`Skipping the tests that need ${name}: ${problem}`)
+}
+
+function settingName(name: Tool): string {
+  return `FRESHREAD_${name.toUpperCase()}`
+}
+
+function candidatesOnPath(command: string): string[] {
+  const paths = (process.env['PATH'] ?? '').split(delimiter).map((directory) => resolve(directory, command))
+  return paths.flatMap((path) => [path, `${path}.exe`])
+}
+
+function isExecutable(path: string): boolean {
   try {
-    return execFileSync('sh', ['-c', `command -v ${name}`], { encoding: 'utf8' }).trim()
+    accessSync(path, constants.X_OK)
+    return statSync(path).isFile()
   } catch {
-    const required = (process.env['FRESHREAD_REQUIRE'] ?? '').split(',').includes(name)
-    if (required) throw new Error(`${name} is required here and was not found`)
-    console.log(`skipped: no ${name} (set FRESHREAD_${name.toUpperCase()} or put it on PATH)`)
-    return undefined
+    return false
   }
 }

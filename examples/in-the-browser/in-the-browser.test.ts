@@ -1,22 +1,19 @@
 import { fileURLToPath } from 'node:url'
 import { serve } from '@freshread/mock-server/http'
-import chromium from '@sparticuz/chromium'
 import { build } from 'esbuild'
 import { chromium as playwright } from 'playwright-core'
 import { afterAll, beforeAll, expect, it } from 'vitest'
+import { findBrowser } from '../../scripts/browser/index.ts'
 import type { ClientOutcome } from './client.ts'
 import type { InformerOutcome } from './informer.ts'
 import type { Outcome } from './page.ts'
 
+const launchOptions = await findBrowser()
 let browser: Awaited<ReturnType<typeof playwright.launch>>
 let page: Awaited<ReturnType<typeof browser.newPage>>
 
 beforeAll(async () => {
-  browser = await playwright.launch({
-    executablePath: await chromium.executablePath(),
-    args: chromium.args,
-    headless: true,
-  })
+  browser = await playwright.launch(launchOptions)
   // One page for all: this Chromium ends with its page.
   page = await browser.newPage()
   // The page's own origin; no request for the cluster may get this far.
@@ -29,7 +26,7 @@ beforeAll(async () => {
 
 afterAll(() => browser?.close())
 
-it(
+it.skipIf(!launchOptions)(
   'reads its own write in a page once the frozen cache thaws, and a watch delivers it',
   { timeout: 60_000 },
   async () => {
@@ -39,7 +36,7 @@ it(
   },
 )
 
-it(
+it.skipIf(!launchOptions)(
   'pins, waits, watches and informs in a page, over xhr and fetch, and leaves nothing open',
   { timeout: 60_000 },
   async () => {
@@ -56,7 +53,7 @@ it(
   },
 )
 
-it('hears of each change on a cluster that has a port', { timeout: 60_000 }, async () => {
+it.skipIf(!launchOptions)('hears of each change on a cluster that has a port', { timeout: 60_000 }, async () => {
   const { url, close } = await serve({ port: 0 })
   const home = `${url}/`
   await page.route(`${url}/**`, (route) =>

@@ -1,11 +1,12 @@
 import { fileURLToPath } from 'node:url'
 import { createKubeServer } from '@freshread/mock-server'
-import chromium from '@sparticuz/chromium'
 import { build } from 'esbuild'
 import { type Page, chromium as playwright } from 'playwright-core'
 import { afterAll, beforeAll, expect, it } from 'vitest'
+import { findBrowser } from '../../scripts/browser/index.ts'
 
 const server = createKubeServer()
+const launchOptions = await findBrowser()
 let browser: Awaited<ReturnType<typeof playwright.launch>>
 let tabs: Page[]
 
@@ -19,11 +20,7 @@ beforeAll(async () => {
     conditions: ['@freshread/source', 'browser'],
     define: { 'process.env.NODE_ENV': '"production"' },
   })
-  browser = await playwright.launch({
-    executablePath: await chromium.executablePath(),
-    args: chromium.args,
-    headless: true,
-  })
+  browser = await playwright.launch(launchOptions)
   const context = await browser.newContext()
   await context.route('**/*', async (route) => {
     const request = route.request()
@@ -54,22 +51,26 @@ afterAll(async () => {
   await server.close()
 })
 
-it('shows a note in the list at once, and in the other tab, though the cache lags', { timeout: 60_000 }, async () => {
-  const [one, other] = tabs as [Page, Page]
-  const notes = (tab: Page): Promise<string[]> => tab.locator('li').allTextContents()
-  await one.locator('main').waitFor()
-  await other.locator('main').waitFor()
-  expect([await notes(one), await notes(other)]).toEqual([[], []])
+it.skipIf(!launchOptions)(
+  'shows a note in the list at once, and in the other tab, though the cache lags',
+  { timeout: 60_000 },
+  async () => {
+    const [one, other] = tabs as [Page, Page]
+    const notes = (tab: Page): Promise<string[]> => tab.locator('li').allTextContents()
+    await one.locator('main').waitFor()
+    await other.locator('main').waitFor()
+    expect([await notes(one), await notes(other)]).toEqual([[], []])
 
-  server.control.lag(500)
-  await one.getByLabel('Text').fill('first')
-  await one.getByRole('button').click()
-  // The button rests until the list has the note.
-  await one.locator('button:not([disabled])').waitFor()
-  expect(await notes(one)).toEqual(['first'])
-  await other.getByText('first').waitFor()
+    server.control.lag(500)
+    await one.getByLabel('Text').fill('first')
+    await one.getByRole('button').click()
+    // The button rests until the list has the note.
+    await one.locator('button:not([disabled])').waitFor()
+    expect(await notes(one)).toEqual(['first'])
+    await other.getByText('first').waitFor()
 
-  const lists = server.journal.reads({ verb: 'list', resource: 'configmaps' })
-  expect(new Set(lists.map(({ source }) => source))).toEqual(new Set(['cache']))
-  expect(lists.some(({ waitedMs }) => waitedMs)).toBe(true)
-})
+    const lists = server.journal.reads({ verb: 'list', resource: 'configmaps' })
+    expect(new Set(lists.map(({ source }) => source))).toEqual(new Set(['cache']))
+    expect(lists.some(({ waitedMs }) => waitedMs)).toBe(true)
+  },
+)

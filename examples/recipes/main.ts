@@ -1,15 +1,17 @@
 // Installs the packages as npm would get them into fresh folders, runs the same test there in each environment, and
 // writes what came of it into the table of docs/environments.md. Names as arguments run those environments only.
 import { execFileSync, spawnSync } from 'node:child_process'
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
-import chromium from '@sparticuz/chromium'
+import { findBrowser } from '../../scripts/browser/index.ts'
+import { packTarballs } from '../../scripts/packaging/tarballs.ts'
 import { environments, moduleModes, type Environment } from './environments.ts'
 
 const PARTS = ['server', 'client', 'watch', 'informer'] as const
 const root = join(import.meta.dirname, '../..')
 const docs = join(root, 'docs/environments.md')
+const browser = await findBrowser()
 
 /** A row of a table: its first cell, and the others. */
 type Row = readonly [name: string, ...cells: string[]]
@@ -19,14 +21,7 @@ class Recipes {
   readonly #tarballs: Record<string, string> = {}
 
   pack(): void {
-    for (const name of ['core', 'client', 'mock-server']) {
-      execFileSync('pnpm', ['pack', '--pack-destination', this.#folder], {
-        cwd: join(root, 'packages', name),
-        stdio: 'ignore',
-      })
-      const file = readdirSync(this.#folder).find((each) => each.startsWith(`freshread-${name}-`))
-      this.#tarballs[`@freshread/${name}`] = `file:${join(this.#folder, file!)}`
-    }
+    for (const [name, file] of Object.entries(packTarballs(this.#folder))) this.#tarballs[name] = `file:${file}`
   }
 
   /** A fresh folder with a recipe and all it needs. */
@@ -54,7 +49,7 @@ class Recipes {
   }
 
   /** Runs a command in a folder of ours; answers its exit code and all that it said. */
-  async run(folder: string, command: string): Promise<{ code: number | null; output: string }> {
+  run(folder: string, command: string): { code: number | null; output: string } {
     const { status, stdout, stderr } = spawnSync(command, {
       cwd: folder,
       shell: true,
@@ -64,8 +59,8 @@ class Recipes {
         ...process.env,
         NO_COLOR: '1',
         PATH: [join(folder, 'node_modules/.bin'), process.env['PATH']].join(delimiter),
-        CHROMIUM: await chromium.executablePath(),
-        CHROMIUM_ARGS: chromium.args.join(' '),
+        CHROMIUM: browser?.executablePath,
+        CHROMIUM_ARGS: browser?.args.join('\n'),
       },
     })
     return { code: status, output: stdout + stderr }
@@ -124,7 +119,7 @@ try {
   recipes.pack()
   for (const environment of environments.filter(({ name }) => isWanted(name))) {
     const { name, command } = environment
-    const { code, output } = await recipes.run(recipes.install(environment), command)
+    const { code, output } = recipes.run(recipes.install(environment), command)
     const cells = cellsOf(code, output)
     console.log(`${name}: ${cells?.join(' | ') ?? `FAILS\n${output}`}`)
     failed ||= cells === undefined
@@ -140,10 +135,7 @@ try {
     cpSync(join(folder, 'program.ts'), join(folder, 'program.mts'))
     const rows: Row[] = []
     for (const [mode, flags] of Object.entries(moduleModes)) {
-      const { code, output } = await recipes.run(
-        folder,
-        `tsc --noEmit --strict --skipLibCheck --target es2022 ${flags}`,
-      )
+      const { code, output } = recipes.run(folder, `tsc --noEmit --strict --skipLibCheck --target es2022 ${flags}`)
       console.log(`TypeScript, ${mode}: ${code === 0 ? 'works' : `FAILS\n${output}`}`)
       failed ||= code !== 0
       rows.push([mode, code === 0 ? 'works' : 'fails'])

@@ -3,8 +3,8 @@
 import { MemoryKV, StoredValue } from '@freshread/core'
 import { createKubeServer } from '@freshread/mock-server'
 import { serve } from '@freshread/mock-server/http'
-import chromium from '@sparticuz/chromium'
 import { type Page, chromium as playwright } from 'playwright-core'
+import { requireBrowser } from '../../scripts/browser/index.ts'
 import { buildIfChanged } from './build.ts'
 
 const MAPS = '/api/v1/namespaces/default/configmaps'
@@ -20,12 +20,7 @@ const INTERACTIONS: readonly (readonly [name: string, panel: string, selector: s
 ]
 
 await buildIfChanged()
-chromium.setGraphicsMode = false
-const browser = await playwright.launch({
-  executablePath: await chromium.executablePath(),
-  args: chromium.args,
-  headless: true,
-})
+const browser = await playwright.launch(await requireBrowser())
 const page = await browser.newPage({ viewport: { width: 1280, height: 900 }, locale: 'en-US' })
 const quiet = await measure(0, 2)
 const busy = await measure(10_000, 100)

@@ -1,8 +1,8 @@
 // Takes the pictures that the README shows: of the page, docs/page-light.png and -dark.png, and of its lab, docs/lab-….png.
 import { createKubeServer } from '@freshread/mock-server'
 import { serve } from '@freshread/mock-server/http'
-import chromium from '@sparticuz/chromium'
 import { type Locator, type Page, chromium as playwright } from 'playwright-core'
+import { requireBrowser } from '../../scripts/browser/index.ts'
 import { buildIfChanged } from './build.ts'
 
 const DEPLOYMENTS = '/apis/apps/v1/namespaces/default/deployments'
@@ -22,12 +22,7 @@ await server.load(
   })),
 )
 const served = await serve({ server })
-chromium.setGraphicsMode = false
-const browser = await playwright.launch({
-  executablePath: await chromium.executablePath(),
-  args: chromium.args,
-  headless: true,
-})
+const browser = await playwright.launch(await requireBrowser())
 const page = await browser.newPage({ viewport: { width: 1240, height: 690 }, locale: 'en-US', reducedMotion: 'reduce' })
 await page.goto(`${served.url}/_freshread/`)
 

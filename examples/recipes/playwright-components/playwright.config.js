@@ -7,7 +7,7 @@ export default defineConfig({
   reporter: 'line',
   use: {
     baseURL: 'http://localhost:5173',
-    launchOptions: { executablePath, args: args.split(' ').filter(Boolean) },
+    launchOptions: { executablePath, args: args.split('\n').filter(Boolean) },
   },
   webServer: { command: 'vite --strictPort', url: 'http://localhost:5173' },
 })

@@ -10,7 +10,7 @@ export default defineConfig({
       enabled: true,
       headless: true,
       screenshotFailures: false,
-      provider: playwright({ launchOptions: { executablePath, args: args.split(' ').filter(Boolean) } }),
+      provider: playwright({ launchOptions: { executablePath, args: args.split('\n').filter(Boolean) } }),
       instances: [{ browser: 'chromium' }],
     },
   },

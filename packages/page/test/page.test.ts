@@ -1,9 +1,9 @@
 import { MemoryKV, StoredValue } from '@freshread/core'
 import { serve, type ServedKubeServer } from '@freshread/mock-server/http'
-import chromium from '@sparticuz/chromium'
 import axe from 'axe-core'
 import { type Browser, type Locator, type Page, chromium as playwright } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
+import { findBrowser } from '../../../scripts/browser/index.ts'
 import { buildIfChanged } from '../build.ts'
 
 const SECRETS = '/api/v1/namespaces/default/secrets'
@@ -11,6 +11,7 @@ const SECRETS = '/api/v1/namespaces/default/secrets'
 const OBJECTS = 10_000
 
 let served: ServedKubeServer
+const launchOptions = await findBrowser()
 let browser: Browser
 let page: Page
 const errors: string[] = []
@@ -23,15 +24,9 @@ beforeAll(async () => {
     const put = StoredValue.fromText(JSON.stringify(object))
     await storage.txn({ key: `/registry/configmaps/default/${name}`, expectedRevision: 0, put })
   }
-  const [executablePath, server] = await Promise.all([
-    chromium.executablePath(),
-    serve({ storage, journalBodies: true }),
-    buildIfChanged(),
-  ])
+  const [server] = await Promise.all([serve({ storage, journalBodies: true }), buildIfChanged()])
   served = server
-  // Pictures are drawn without a graphics card in any case: plainly that costs less.
-  chromium.setGraphicsMode = false
-  browser = await playwright.launch({ executablePath, args: chromium.args, headless: true })
+  browser = await playwright.launch(launchOptions)
   // One page for all: this Chromium ends with its page.
   page = await browser.newPage({
     viewport: { width: 1280, height: 900 },
@@ -68,7 +63,7 @@ async function violations(part = 'html'): Promise<readonly string[]> {
   return found.violations.flatMap(({ id, nodes }) => nodes.map(({ html }) => `${id}: ${html}`))
 }
 
-describe('the page of a server', { timeout: 60_000 }, () => {
+describe.skipIf(!launchOptions)('the page of a server', { timeout: 60_000 }, () => {
   it('says how to begin, and begins', async () => {
     await page.getByText('Nobody has asked anything yet').waitFor()
     expect(await violations()).toEqual([])

@@ -175,16 +175,11 @@ export class EtcdKV implements KV {
   }
 }
 
-/** Loads what speaks gRPC: only who has an etcd needs that installed. */
+/** Loads gRPC on the first connection, so that importing this module stays cheap. */
 async function loadGrpc(): Promise<{ Connection: typeof EtcdConnection; Watches: typeof WatchPool }> {
-  try {
-    const { EtcdConnection: Connection } = await import('./connection.ts')
-    const { WatchPool: Watches } = await import('./watch-pool.ts')
-    return { Connection, Watches }
-  } catch (cause) {
-    if ((cause as NodeJS.ErrnoException).code !== 'ERR_MODULE_NOT_FOUND') throw cause
-    throw new Error('etcd needs gRPC, which is not installed: npm install @grpc/grpc-js @grpc/proto-loader', { cause })
-  }
+  const { EtcdConnection: Connection } = await import('./connection.ts')
+  const { WatchPool: Watches } = await import('./watch-pool.ts')
+  return { Connection, Watches }
 }
 
 /** Earlier ones answer too early, before all is delivered (`pkg/storage/feature: feature_support_checker.go`). */

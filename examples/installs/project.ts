@@ -1,0 +1,39 @@
+import { execFileSync } from 'node:child_process'
+import { cpSync, mkdtempSync, writeFileSync } from 'node:fs'
+import { delimiter, join } from 'node:path'
+
+const COMMAND_TIMEOUT_MS = 15 * 60_000
+
+/** Variables that a package manager sets for its scripts, and that a user's shell does not have. */
+const SCRIPT_VARIABLE =
+  /^(INIT_CWD$|NODE_PATH$|pnpm_config_verify|npm_(?!config_)|npm_config_(allow_scripts|local_prefix|user_agent|yes)$)/
+
+/** A new project outside the checkout, with the programs of project/ in it. */
+export class Project {
+  readonly directory: string
+  readonly #path: string
+
+  /** @param nodeDirectory contains the `node` that runs every command */
+  constructor(parent: string, nodeDirectory: string) {
+    this.directory = mkdtempSync(join(parent, 'project-'))
+    cpSync(join(import.meta.dirname, 'project'), this.directory, { recursive: true })
+    writeFileSync(join(this.directory, 'package.json'), JSON.stringify({ private: true, type: 'module' }))
+    // The checkout's tools must not hide a missing dependency.
+    const systemPath = (process.env['PATH'] ?? '').split(delimiter).filter((entry) => !entry.includes('node_modules'))
+    this.#path = [nodeDirectory, join(this.directory, 'node_modules/.bin'), ...systemPath].join(delimiter)
+  }
+
+  /** Runs a command in the project, and throws with its output if it fails. */
+  run(command: string, ...args: readonly string[]): void {
+    const line = [command, ...args].join(' ')
+    console.log(`  $ ${line}`)
+    const inherited = Object.entries(process.env).filter(([name]) => !SCRIPT_VARIABLE.test(name))
+    const env = { ...Object.fromEntries(inherited), PATH: this.#path }
+    try {
+      execFileSync(command, args, { cwd: this.directory, env, stdio: 'pipe', timeout: COMMAND_TIMEOUT_MS })
+    } catch (cause) {
+      const { message, stdout } = cause as Error & { stdout?: Buffer }
+      throw new Error(`${message}\n${stdout ?? ''}`, { cause })
+    }
+  }
+}
