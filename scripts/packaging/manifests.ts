@@ -13,11 +13,12 @@ interface EntryPoint {
 
 type Fields = Readonly<Record<string, unknown>>
 
-/** The source files that a package's build starts from. */
-export function buildEntries(manifest: Manifest): string[] {
+/** The source files that a package's build starts from, by output name. */
+export function buildEntries(manifest: Manifest): Record<string, string> {
   const modules = entryPoints(manifest).flatMap(({ file, browserFile }) => [file, browserFile ?? file])
-  const files = new Set([...modules, ...Object.values(manifest.bin ?? {})])
-  return [...files].map((file) => file.replace(/^\.\/dist\/(.*)\.mjs$/, 'src/$1.ts'))
+  const files = [...modules, ...Object.values(manifest.bin ?? {})]
+  const names = files.map((file) => file.slice('./dist/'.length, -'.mjs'.length))
+  return Object.fromEntries(names.map((name) => [name, `src/${name}.ts`]))
 }
 
 /** The fields that pnpm replaces when it packs a package. */
