@@ -5,7 +5,9 @@
 # false takes its check out: it then makes two.
 set -e
 folder=$(mktemp -d)
-npx freshread serve --port 0 --kubeconfig "$folder/kubeconfig" >"$folder/server.log" & server=$!
+root=$(dirname "$0")/../..
+"$root/node_modules/.bin/node" --conditions=@freshread/source "$root/packages/mock-server/src/cli/main.ts" \
+  serve --port 0 --kubeconfig "$folder/kubeconfig" >"$folder/server.log" & server=$!
 trap 'kill $server $manager 2>/dev/null; rm -r "$folder"' EXIT
 until [ -s "$folder/kubeconfig" ]; do sleep 1; done
 url=$(sed -n 's/ *server: *//p' "$folder/kubeconfig")
