@@ -17,9 +17,19 @@ export interface Clock {
 /** The machine's clock. It reads the globals at each call, so that fake timers installed later are obeyed. */
 export const systemClock: Clock = {
   now: () => Date.now(),
-  setTimeout: (callback, ms) => globalThis.setTimeout(callback, ms),
-  clearTimeout: (handle) => globalThis.clearTimeout(handle as number),
+  setTimeout(callback, ms) {
+    const handle: TimerHandle = globalThis.setTimeout(callback, ms)
+    if (typeof handle === 'object' && handle !== null) clearFunctions.set(handle, globalThis.clearTimeout)
+    return handle
+  },
+  clearTimeout(handle) {
+    const clear = clearFunctions.get(handle as object) ?? globalThis.clearTimeout
+    clear(handle as number)
+  },
 }
+
+/** A test may switch between real and fake timers while a timer runs, and neither can clear the other's. */
+const clearFunctions = new WeakMap<object, (handle: number) => void>()
 
 /**
  * Waits `ms` milliseconds on `clock`. Rejects with the signal's reason as soon as it aborts, and

@@ -3,6 +3,7 @@ import type { LabelSet } from '../apimachinery/label-selector.ts'
 import type { KubeObject } from '../apimachinery/types.ts'
 import { StoredObject } from '../storage/stored-object.ts'
 import type { WatchEvent } from '../storage/storage.ts'
+import { estimateBytes } from '../storage/value.ts'
 
 /** One object of the cache with what selectors look at, taken out of it once (`pkg/storage/cacher/store: Element`). */
 export interface StoreElement<T extends KubeObject = KubeObject> {
@@ -31,6 +32,8 @@ export class WatchCacheEvent<T extends KubeObject = KubeObject> {
   readonly recordTime: number
   /** When the cache got it. */
   readonly cacheReceived: number
+  /** Estimated size of the previous state. */
+  readonly retainedBytes: number
   /** Position among all changes of this cache; set when it enters the history. */
   index: number = -1
   #added: WatchEvent<T> | undefined
@@ -50,6 +53,7 @@ export class WatchCacheEvent<T extends KubeObject = KubeObject> {
     this.resourceVersion = resourceVersion
     this.current = current
     this.previous = previous
+    this.retainedBytes = previous === undefined ? 0 : estimateBytes(previous.object.object)
     this.recordTime = recordTime
     this.cacheReceived = cacheReceived
   }

@@ -20,6 +20,8 @@ export interface HistoryEvent {
   readonly resourceVersion: number
   /** Milliseconds since the epoch. */
   readonly recordTime: number
+  /** Estimated size of the old object version that only this event keeps in memory. */
+  readonly retainedBytes?: number
 }
 
 /** Options of {@link WatchCacheHistory}. */
@@ -30,6 +32,8 @@ export interface HistoryOptions {
   readonly upperBoundCapacity?: number
   /** Initial capacity; default the lower bound. */
   readonly capacity?: number
+  /** Drops the oldest events when they retain more than about this many bytes. Default: no limit, as upstream. */
+  readonly maxBytes?: number
   /** The capacity has changed, or (`from` 0) has been set for the first time. */
   readonly onResize?: (to: number, from: number) => void
 }
@@ -53,6 +57,8 @@ export class WatchCacheHistory<E extends HistoryEvent> {
   /** Grows to the capacity: most resources have few events. */
   #ring: (E | undefined)[] = []
   #capacity: number
+  readonly #maxBytes: number
+  #bytes = 0
   #start = 0
   #end = 0
   #removedSinceRelist = false
@@ -61,6 +67,7 @@ export class WatchCacheHistory<E extends HistoryEvent> {
     this.#fresh = options.eventFreshDuration ?? defaultEventFreshDuration
     this.#lower = options.lowerBoundCapacity ?? defaultLowerBoundCapacity
     this.#upper = options.upperBoundCapacity ?? capacityUpperBound(this.#fresh)
+    this.#maxBytes = options.maxBytes ?? Infinity
     this.#onResize = options.onResize
     this.#capacity = options.capacity ?? this.#lower
     this.#onResize?.(this.capacity, 0)
@@ -101,17 +108,22 @@ export class WatchCacheHistory<E extends HistoryEvent> {
   /** Adds an event and answers its index. */
   append(event: E): number {
     this.#resize(event.recordTime)
-    if (this.isFull) {
-      this.#start++
-      this.#removedSinceRelist = true
-    }
+    this.#bytes += event.retainedBytes ?? 0
+    while (this.isFull || (this.#bytes > this.#maxBytes && this.length > 0)) this.#dropOldest()
     this.#ring[this.#end % this.#capacity] = event
     return this.#end++
+  }
+
+  #dropOldest(): void {
+    this.#bytes -= this.at(this.#start).retainedBytes ?? 0
+    this.#ring[this.#start++ % this.#capacity] = undefined
+    this.#removedSinceRelist = true
   }
 
   /** Forgets everything, after the cache has been filled anew. Indexes go on. */
   reset(): void {
     this.#start = this.#end
+    this.#bytes = 0
     this.#removedSinceRelist = false
     this.#ring.fill(undefined)
   }
@@ -174,7 +186,7 @@ export class WatchCacheHistory<E extends HistoryEvent> {
     const from = this.capacity
     if (capacity === from) return
     const ring = Array.from<E | undefined>({ length: capacity })
-    if (capacity < from) this.#start = this.#end - capacity
+    while (this.length > capacity) this.#dropOldest()
     for (let index = this.#start; index < this.#end; index++) ring[index % capacity] = this.at(index)
     this.#ring = ring
     this.#capacity = capacity

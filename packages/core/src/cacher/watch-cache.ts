@@ -135,8 +135,10 @@ export class WatchCache<T extends KubeObject = KubeObject> {
     const { resourceVersion } = object
     const previous = this.storage.update(type, element, resourceVersion)
     const event = new WatchCacheEvent(type, element, previous, resourceVersion, received, received)
-    event.index = this.history.append(event)
-    if (this.history.isFull) this.storage.dropBelow(this.history.oldest!.resourceVersion)
+    const { history } = this
+    const { startIndex } = history
+    event.index = history.append(event)
+    if (history.isFull || history.startIndex > startIndex) this.storage.dropBelow(history.oldest!.resourceVersion)
     this.#advance(resourceVersion)
     this.#listener.onEvent(event)
   }

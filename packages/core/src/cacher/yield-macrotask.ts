@@ -4,7 +4,9 @@ const globals = globalThis as {
 }
 
 // Taken when the module is loaded: a test's fake timers must not stop what is not a matter of time.
-const { setImmediate: immediate, MessageChannel: Channel } = globals
+const { setImmediate: found, MessageChannel: Channel } = globals
+// They may be installed even earlier. Those of jest and vitest have a `clock` property.
+const immediate = found !== undefined && 'clock' in found && Channel !== undefined ? undefined : found
 
 /**
  * Lets the platform run what waits: input, output, other tasks. A zero timeout would do as well, were it not

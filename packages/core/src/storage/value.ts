@@ -63,6 +63,11 @@ export class StoredValue {
     return length > limit ? length : undefined
   }
 
+  /** Roughly the length of the text, without encoding it. */
+  get estimatedBytes(): number {
+    return this.#raw?.length ?? this.#text?.length ?? estimateBytes(this.#object)
+  }
+
   #fitsInto(limit: number): boolean {
     return this.#text === undefined ? fitsInto(limit, this.#object) : this.#text.length * 3 <= limit
   }
@@ -76,6 +81,11 @@ export function fitsInto(limit: number, value: unknown): boolean {
 /** Whether a value's JSON has more than `limit` bytes whatever its characters are; false when it only may have. */
 export function exceeds(limit: number, value: unknown): boolean {
   return sizeUpTo(limit, value, least) > limit
+}
+
+/** A lower bound of the length of a value's JSON. */
+export function estimateBytes(value: unknown): number {
+  return sizeUpTo(Infinity, value, least)
 }
 
 /** Bytes that parts of JSON are taken to have. */

@@ -2,6 +2,7 @@ import type { Clock, TimerHandle } from '../clock.ts'
 import type {
   GetResult,
   KV,
+  KVEvent,
   KVWatch,
   KVWatchOptions,
   KVWatchResponse,
@@ -37,6 +38,7 @@ export class LaggedKV implements KV {
   /** Rules of their own for keys below a prefix (`/registry/pods/`). */
   readonly #prefixRules = new Map<string, Rule>()
   readonly #watches = new Set<LaggedWatch>()
+  #hasLagged = false
 
   constructor(kv: KV, clock: Clock) {
     this.#kv = kv
@@ -132,12 +134,26 @@ export class LaggedKV implements KV {
     return sum
   }
 
+  /**
+   * Remembers the changes below `prefix` that are held back now. The returned function lists those of them that are
+   * still held back when it is called. Undefined if there are none.
+   */
+  backlog(prefix: string): (() => KVEvent[]) | undefined {
+    if (!this.#hasLagged) return undefined
+    for (const watch of this.#watches) {
+      const backlog = watch.key === prefix ? watch.backlog() : undefined
+      if (backlog !== undefined) return backlog
+    }
+    return undefined
+  }
+
   #ruleFor(key: string): Rule {
     for (const [prefix, rule] of this.#prefixRules) if (key.startsWith(prefix)) return rule
     return this.#rule
   }
 
   #change(prefix: string | undefined, change: (rule: Rule) => void): void {
+    this.#hasLagged = true
     if (prefix === undefined) for (const rule of [this.#rule, ...this.#prefixRules.values()]) change(rule)
     else {
       let rule = this.#prefixRules.get(prefix)
@@ -187,6 +203,16 @@ class LaggedWatch implements KVWatch {
   /** The revisions of the changes that are held back. */
   get heldRevisions(): number[] {
     return this.#held.flatMap(({ response }) => (response.type === 'events' ? response.revision : []))
+  }
+
+  backlog(): (() => KVEvent[]) | undefined {
+    const last = this.#held.at(-1)?.revision
+    // Only a cache's watch asks for previous versions.
+    if (last === undefined || this.#options.previous !== true) return undefined
+    return () =>
+      this.#held.flatMap(({ response, revision }) =>
+        response.type === 'events' && revision <= last ? response.events : [],
+      )
   }
 
   open(kv: KV): void {

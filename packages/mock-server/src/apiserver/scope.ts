@@ -1,4 +1,15 @@
-import type { Clock, KubeObject, ListResult, ReadTrace, Status, Storage, StoredObject, Watch } from '@freshread/core'
+import type {
+  Clock,
+  KubeObject,
+  KVEvent,
+  ObjectDecoder,
+  ListResult,
+  ReadTrace,
+  Status,
+  Storage,
+  StoredObject,
+  Watch,
+} from '@freshread/core'
 import type { WatchMetrics } from '@freshread/core/apiserver'
 import type { WarningRecorder } from './endpoints/wire/headers.ts'
 import type { KubeRequest } from './endpoints/wire/message.ts'
@@ -29,12 +40,23 @@ export interface AdmissionView {
   readonly show: (object: KubeObject) => KubeObject
 }
 
+/** The changes that were held back from a cache at one moment. */
+export interface CacheBacklog {
+  /** Those that the cache still has not received, oldest first. */
+  readonly remaining: () => readonly KVEvent[]
+  readonly decode: ObjectDecoder
+}
+
 /** What the verbs ask of the server they run in. */
 export interface VerbHost {
   readonly clock: Clock
   readonly registry: MutableRegistry
   /** The cached storage of a resource, shared by all its versions. */
   readonly storageOf: (resource: Resource) => Storage
+  /** Undefined if no change is held back from the resource's cache. */
+  readonly cacheBacklog: (resource: Resource) => CacheBacklog | undefined
+  /** The revision at which the storage was empty. */
+  readonly initialRevision: () => number
   readonly admissionObjects: AdmissionObjects
   /** Admission plugins that are on. */
   readonly plugins: ReadonlySet<AdmissionPluginName>
@@ -63,6 +85,8 @@ export interface VerbHost {
 export interface RequestTrace extends ReadTrace {
   /** The resourceVersion given: of the object or of the list. */
   givenResourceVersion?: string
+  /** The read missed a change that was committed before it began. */
+  stale?: boolean
 }
 
 /** One request on its way through a verb. */

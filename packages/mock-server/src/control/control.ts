@@ -16,6 +16,7 @@ import type { KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/mess
 import type { Stage } from './fault-points.ts'
 import { orderSchedule, type ScheduleActors, type Replica } from './schedule-control.ts'
 import type { LaggedKV } from '@freshread/core/testing'
+import { suggestion } from './filter-check.ts'
 
 /** Which caches an operation is for. */
 export interface ResourceFilter {
@@ -149,8 +150,9 @@ export function createControl(target: ControlTarget): Control {
     const name = filter?.resource
     if (name === undefined) return undefined
     const found = target.resources().find((resource) => name === resource.resource || name === qualifiedName(resource))
-    if (found === undefined) throw new TypeError(`${method}: no such resource: ${String(name)}`)
-    return found
+    if (found !== undefined) return found
+    const hint = suggestion('resource', { resource: String(name).split(/[./]/)[0] }, target.resources())
+    throw new TypeError(`${method}: no such resource: ${String(name)}${hint && `.${hint}`}`)
   }
   const prefix = (method: string, filter: ResourceFilter | undefined): string | undefined => {
     const resource = select(method, filter)

@@ -1,6 +1,8 @@
 import { StatusError } from '@freshread/core'
 import type { KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
 import type { RequestInfo } from '../apiserver/endpoints/wire/request-info.ts'
+import type { Resource } from '../apiserver/resources/resource.ts'
+import { filterProblems, suggestion, VERBS, type FieldTypes } from './filter-check.ts'
 
 /** Which requests a fault hits: all given fields must be equal, or the function must say so. */
 export type FaultMatch =
@@ -58,10 +60,7 @@ const FIELDS: Readonly<Record<string, (request: KubeRequest, info: RequestInfo) 
 /** Fields by which requests can be told apart. */
 export const MATCH_FIELDS: readonly string[] = Object.keys(FIELDS)
 
-/** Of requests for resources, and of others, whose verb is their method. */
-const VERBS: ReadonlySet<string> = new Set(
-  'get list watch create update patch delete deletecollection post put head options'.split(' '),
-)
+const FIELD_TYPES: FieldTypes = Object.fromEntries(MATCH_FIELDS.map((name) => [name, 'string']))
 
 /** The longest time that a timer can measure. */
 const MAX_DELAY_MS = 2 ** 31 - 1
@@ -79,15 +78,15 @@ export class Faults {
   #faults: Fault[] = []
   #latencies: Latency[] = []
   readonly #respond: (error: StatusError) => KubeResponse
-  readonly #isServed: (resource: string) => boolean
+  readonly #resources: () => readonly Resource[]
 
   /**
    * @param respond makes the answer that tells of an error
-   * @param isServed tells whether there is a resource of this name
+   * @param resources the served resources
    */
-  constructor(respond: (error: StatusError) => KubeResponse, isServed: (resource: string) => boolean) {
+  constructor(respond: (error: StatusError) => KubeResponse, resources: () => readonly Resource[]) {
     this.#respond = respond
-    this.#isServed = isServed
+    this.#resources = resources
   }
 
   /**
@@ -181,10 +180,12 @@ export class Faults {
       }
     }
     const { verb, resource } = match
-    if (verb !== undefined && !VERBS.has(verb)) throw new TypeError(`${method}: no such verb: ${verb}`)
-    if (resource !== undefined && resource !== '' && !this.#isServed(resource)) {
-      throw new TypeError(`${method}: no such resource: ${resource}`)
-    }
+    const resources = this.#resources()
+    const unknown = (field: 'verb' | 'resource'): TypeError =>
+      new TypeError(`${method}: no such ${field}: ${match[field]}.${suggestion(field, match, resources)}`)
+    if (verb !== undefined && !VERBS.includes(verb)) throw unknown('verb')
+    if (resource && !resources.some((served) => served.resource === resource)) throw unknown('resource')
+    for (const problem of filterProblems(match, FIELD_TYPES, resources)) console.warn(`${method}: ${problem}`)
   }
 }
 

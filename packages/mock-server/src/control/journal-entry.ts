@@ -33,6 +33,7 @@ export function beginEntry(
     source: undefined,
     waitedMs: undefined,
     fallback: undefined,
+    stale: false,
     durationMs: 0,
   })
 }
@@ -43,6 +44,7 @@ export function endEntry(entry: JournalEntry, clock: Clock, trace: RequestTrace,
   entry.durationMs = clock.now() - entry.time
   entry.source = trace.source
   entry.waitedMs = trace.waitedMs
+  entry.stale = trace.stale === true
   entry.fallback = trace.fallback
   entry.givenResourceVersion = trace.givenResourceVersion
 }

@@ -1,5 +1,8 @@
 import type { RequestAttributes } from '../apiserver/endpoints/wire/request-info.ts'
 import type { Exchanges, KeptExchange } from './exchanges.ts'
+import type { Resource } from '../apiserver/resources/resource.ts'
+import { filterProblems, VERBS, type FieldTypes } from './filter-check.ts'
+import { formatEntries } from './journal-format.ts'
 
 /** One request and how it was served. */
 export interface JournalEntry extends RequestAttributes {
@@ -26,8 +29,38 @@ export interface JournalEntry extends RequestAttributes {
   waitedMs: number | undefined
   /** A late consistent read that the storage answered instead (`true`), or that was refused with 429 (`skipped`). */
   fallback: 'true' | 'skipped' | undefined
+  /** A get or list whose result missed a change that was committed before the request, because the cache lagged. */
+  stale?: boolean
   /** Milliseconds from the request to the answer's headers. */
   durationMs: number
+}
+
+/** Selects entries: by fields that must be equal, or by a function. */
+export type JournalFilter = Partial<JournalEntry> | ((entry: JournalEntry) => boolean)
+
+const FIELD_TYPES: Readonly<Record<keyof JournalEntry, FieldTypes[string]>> = {
+  verb: 'string',
+  group: 'string',
+  version: 'string',
+  resource: 'string',
+  subresource: 'string',
+  namespace: 'string',
+  name: 'string',
+  method: 'string',
+  url: 'string',
+  resourceVersion: 'string',
+  resourceVersionMatch: 'string',
+  userAgent: 'string',
+  reason: 'string',
+  givenResourceVersion: 'string',
+  source: 'string',
+  fallback: 'string',
+  id: 'number',
+  time: 'number',
+  status: 'number',
+  waitedMs: 'number',
+  durationMs: 'number',
+  stale: 'boolean',
 }
 
 const READS: ReadonlySet<string> = new Set(['get', 'list', 'watch'])
@@ -38,12 +71,17 @@ export class Journal {
   readonly #exchanges: Exchanges | undefined
   #entries: JournalEntry[] = []
   #nextId = 1
+  #firstId = 1
+  readonly #resources: (() => readonly Resource[]) | undefined
+  readonly #warned = new Set<string>()
 
   /**
    * @param limit how many entries are kept
    * @param exchanges has headers and bodies, where they are kept
+   * @param resources the served resources, against which filters are checked
    */
-  constructor(limit: number, exchanges?: Exchanges) {
+  constructor(limit: number, exchanges?: Exchanges, resources?: () => readonly Resource[]) {
+    this.#resources = resources
     this.#limit = limit
     this.#exchanges = exchanges
   }
@@ -58,11 +96,30 @@ export class Journal {
     return added
   }
 
-  /** All entries, or those that `filter` lets through; a filter's fields must be equal to the entry's. */
-  entries(filter?: Partial<JournalEntry> | ((entry: JournalEntry) => boolean)): readonly JournalEntry[] {
+  /** How many requests since the last `clear()` no longer fit within `journalLimit`. */
+  get dropped(): number {
+    return Math.max(0, this.#nextId - this.#firstId - this.#limit)
+  }
+
+  /** All entries, or those that match `filter`. Warns once about a filter that can never match. */
+  entries(filter?: JournalFilter): readonly JournalEntry[] {
     const kept = this.#entries.slice(-this.#limit)
     if (filter === undefined) return kept
-    return kept.filter(typeof filter === 'function' ? filter : (entry) => matches(entry, filter))
+    if (typeof filter === 'function') return kept.filter(filter)
+    const found = kept.filter((entry) => matches(entry, filter))
+    if (found.length === 0) for (const problem of this.checkFilter(filter)) this.#warn(problem)
+    return found
+  }
+
+  /** Explains why `filter` can never match a valid request. Empty if it can. */
+  checkFilter(filter: JournalFilter): readonly string[] {
+    if (typeof filter === 'function' || this.#resources === undefined) return []
+    return filterProblems(filter, FIELD_TYPES, this.#resources())
+  }
+
+  /** The last `count` requests (default 20) as text, one per line. */
+  format(count?: number): string {
+    return formatEntries(this.entries(), count)
   }
 
   /** Entries after the one of that id. */
@@ -81,18 +138,33 @@ export class Journal {
   }
 
   /** Entries that are reads of a resource: get, list and watch. */
-  reads(filter?: Partial<JournalEntry> | ((entry: JournalEntry) => boolean)): readonly JournalEntry[] {
-    return this.entries(filter).filter((entry) => entry.resource !== '' && READS.has(entry.verb))
+  reads(filter?: JournalFilter): readonly JournalEntry[] {
+    return this.#ofKind('reads', filter)
   }
 
   /** Entries that are writes of a resource. */
-  writes(filter?: Partial<JournalEntry> | ((entry: JournalEntry) => boolean)): readonly JournalEntry[] {
-    return this.entries(filter).filter((entry) => entry.resource !== '' && !READS.has(entry.verb))
+  writes(filter?: JournalFilter): readonly JournalEntry[] {
+    return this.#ofKind('writes', filter)
+  }
+
+  #ofKind(kind: 'reads' | 'writes', filter: JournalFilter | undefined): readonly JournalEntry[] {
+    const kindOf = (verb: string): string => (READS.has(verb) ? 'reads' : 'writes')
+    const verb = typeof filter === 'object' ? filter.verb : undefined
+    if (verb !== undefined && VERBS.includes(verb) && kindOf(verb) !== kind) {
+      this.#warn(`verb: '${verb}' can never match in ${kind}(). Did you mean ${kindOf(verb)}()?`)
+    }
+    return this.entries(filter).filter((entry) => entry.resource !== '' && kindOf(entry.verb) === kind)
+  }
+
+  #warn(problem: string): void {
+    if (!this.#warned.has(problem)) console.warn(`journal filter: ${problem}`)
+    this.#warned.add(problem)
   }
 
   /** Forgets everything; numbers go on. */
   clear(): void {
     this.#entries = []
+    this.#firstId = this.#nextId
     this.#exchanges?.clear()
   }
 }

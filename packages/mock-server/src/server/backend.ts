@@ -28,6 +28,8 @@ import type { Resource } from '../apiserver/resources/resource.ts'
 import { keyOfAny, keyRootOf } from '../apiserver/resources/storage-key.ts'
 import { isPathSegmentName } from '../apiserver/registry/validation/names.ts'
 import { storedObjectDecoder } from '../apiserver/storage/stored-decoder.ts'
+import type { CacheBacklog } from '../apiserver/scope.ts'
+import { storagePrefixOf } from '../control/cache-status.ts'
 
 /** Follows objects as they are stored. */
 export interface Follower {
@@ -46,6 +48,8 @@ export interface BackendOptions {
   readonly registry: MutableRegistry
   /** Someone else's storage, which is left open in the end. Default: one of its own in memory. */
   readonly storage: KV | undefined
+  /** Returns the first revision of a new storage of its own, given the highest revision used so far (or 0). */
+  readonly nextRevision: (highest: number) => number
   /** A number from 0 to 1 for the times of caches. Default: by chance. */
   readonly jitter: (() => number) | undefined
   /** What the server keeps in step with the storage, as its caches hear of it: each begins when the storage is ready. */
@@ -53,6 +57,9 @@ export interface BackendOptions {
   /** Runs when a reset begins to empty the storage. */
   readonly onReset: () => void
 }
+
+/** The most that the storage, and each cache, keeps of replaced and deleted objects. */
+const DEFAULT_HISTORY_BYTES = 32 * 1024 * 1024
 
 /** Milliseconds before a storage that could not be reached is tried again. */
 const RETRY_MS = 1000
@@ -81,6 +88,8 @@ export class Backend {
   #watchMetrics = watchMetrics(this.#metrics)
   #requestMetrics = requestMetrics(this.#metrics)
   #current: Generation
+  #initialRevision = 1
+  #revisionBeforeRestore = 0
   #isReady = false
   #rebuilding: Promise<void> | undefined
   readonly #ended = new AbortController()
@@ -88,7 +97,7 @@ export class Backend {
 
   constructor(options: BackendOptions) {
     this.#options = options
-    this.#current = this.#start(options.storage ?? new MemoryKV({ clock: options.clock }))
+    this.#current = this.#start(options.storage ?? this.#createStorage(0))
   }
 
   /** Whether requests need not wait for {@link ready}. */
@@ -109,6 +118,20 @@ export class Backend {
   get lagged(): LaggedKV {
     this.#current.storages.beginAll()
     return this.#current.lagged
+  }
+
+  get initialRevision(): number {
+    return this.#initialRevision
+  }
+
+  /** The highest revision that a client can have seen; 0 for an external storage. */
+  get highestRevision(): number {
+    return this.ownsStorage ? Math.max(this.#revisionBeforeRestore, (this.kv as MemoryKV).revision) : 0
+  }
+
+  cacheBacklog(resource: Resource): CacheBacklog | undefined {
+    const remaining = this.#current.lagged.backlog(storagePrefixOf(resource))
+    return remaining && { remaining, decode: storedObjectDecoder(resource, this.#options.registry) }
   }
 
   get storages(): ResourceStorages {
@@ -174,6 +197,7 @@ export class Backend {
   restart({ snapshot, caches }: RestartOptions = {}): Promise<void> {
     return this.#rebuild(async () => {
       const current = this.#current
+      this.#revisionBeforeRestore = this.highestRevision
       // First, since it throws when it is given something else.
       if (snapshot !== undefined) (current.kv as MemoryKV).restore(snapshot)
       await current.storages.close()
@@ -204,7 +228,7 @@ export class Backend {
   reset(): Promise<void> {
     return this.#rebuild(async () => {
       const old = this.#current
-      const { clock, storage, onReset } = this.#options
+      const { storage, onReset } = this.#options
       onReset()
       this.#forgetDefinitions()
       this.#metrics = new MetricsRegistry()
@@ -214,7 +238,7 @@ export class Backend {
       await old.storages.close()
       if (storage === undefined) {
         await old.kv.close()
-        this.#current = this.#start(new MemoryKV({ clock }))
+        this.#current = this.#start(this.#createStorage(this.highestRevision))
       } else {
         // Others may use the storage too: it is emptied, and its revisions go on.
         await empty(old.kv)
@@ -236,6 +260,16 @@ export class Backend {
     this.#ended.abort(new Error('the server is closed'))
     this.#closing ??= this.#close()
     return this.#closing
+  }
+
+  get #historyBytes(): number {
+    return this.#options.tuning?.history?.maxBytes ?? DEFAULT_HISTORY_BYTES
+  }
+
+  #createStorage(highestRevision: number): MemoryKV {
+    const { clock, nextRevision } = this.#options
+    this.#initialRevision = nextRevision(highestRevision)
+    return new MemoryKV({ clock, initialRevision: this.#initialRevision, maxHistoryBytes: this.#historyBytes })
   }
 
   #start(kv: KV): Generation {
@@ -264,7 +298,7 @@ export class Backend {
       clock,
       metrics: this.#metrics,
       featureGates,
-      tuning,
+      tuning: { ...tuning, history: { ...tuning?.history, maxBytes: this.#historyBytes } },
       random,
       decoderOf,
       compactor,

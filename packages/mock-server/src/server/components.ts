@@ -25,6 +25,7 @@ import { MutableRegistry } from '../apiserver/resources/mutable-registry.ts'
 import type { VerbHost } from '../apiserver/scope.ts'
 import { converting } from '../apiserver/storage/converting-storage.ts'
 import { createControllers, type BuiltInControllers } from './built-in-controllers.ts'
+import { requestLogger } from '../control/journal-format.ts'
 
 const DEFAULT_JOURNAL_LIMIT = 1000
 const DEFAULT_MIN_REQUEST_TIMEOUT_SECONDS = 1800
@@ -35,6 +36,8 @@ export interface InternalOptions {
   readonly kinds?: readonly KindRecord[] | undefined
   /** Returns a number from 0 to 1 to jitter cache timers. Default: random. */
   readonly jitter?: (() => number) | undefined
+  /** The highest resourceVersion that clients may remember from other servers. A new storage starts above it. */
+  readonly versionFloor?: (() => number) | undefined
 }
 
 /** Builds and connects the parts of one API server. Parts that depend on each other do so through callbacks. */
@@ -52,7 +55,7 @@ export class Components {
   readonly #gates: FeatureGates
   readonly #controllers: BuiltInControllers
 
-  constructor(options: KubeServerOptions, { kinds, jitter }: InternalOptions) {
+  constructor(options: KubeServerOptions, { kinds, jitter, versionFloor }: InternalOptions) {
     const usesRbac = options.authorize === 'rbac'
     const { journalLimit = DEFAULT_JOURNAL_LIMIT, controllers = usesRbac ? ['clusterrole-aggregation'] : [] } = options
     const clock = (this.clock = options.clock ?? systemClock)
@@ -61,11 +64,11 @@ export class Components {
     for (const gate of this.#gates.withoutEffect) console.warn(`feature gate ${gate}: known, but without effect here`)
 
     const exchanges = options.journalBodies === true ? new Exchanges(journalLimit) : undefined
-    this.journal = new Journal(journalLimit, exchanges)
+    this.journal = new Journal(journalLimit, exchanges, () => registry.all())
     this.audit = new MemoryAuditLog(journalLimit)
     this.faults = new Faults(
       (error) => this.handler.refuse({ headers: {}, query: '' }, error),
-      (name) => registry.all().some(({ resource }) => resource === name),
+      () => registry.all(),
     )
 
     const aggregates = controllers.includes('clusterrole-aggregation')
@@ -86,6 +89,7 @@ export class Components {
       tuning: options.tuning,
       registry,
       storage: options.storage,
+      nextRevision: (highest) => options.initialResourceVersion ?? Math.max(highest, versionFloor?.() ?? 0) + 1,
       jitter,
       followers: [definitions, admission, flowControl, aggregator, ...(usesRbac || aggregates ? [roles] : [])],
       onReset: () => this.faults.clear(),
@@ -111,6 +115,8 @@ export class Components {
       plugins: enabledPlugins(options.admissionPlugins),
       webhooks: options.webhooks,
       storageOf: (resource) => converting(this.verbs, resource, this.backend.storages.of(resource)),
+      cacheBacklog: (resource) => this.backend.cacheBacklog(resource),
+      initialRevision: () => this.backend.initialRevision,
       enabled: (gate) => this.#gates.enabled(gate as FeatureName),
       emulatedMinor: Number(this.#gates.emulatedVersion.split('.')[1]),
       watchMetrics: () => this.backend.watchMetrics,
@@ -138,7 +144,7 @@ export class Components {
     }
   }
 
-  #createHandler({ audit, authorize }: KubeServerOptions, exchanges: Exchanges | undefined): HandlerChain {
+  #createHandler({ audit, authorize, debug }: KubeServerOptions, exchanges: Exchanges | undefined): HandlerChain {
     const { clock, registry, backend, journal, faults, streams, verbs } = this
     const health = new StorageHealth({ clock, kv: () => backend.kv, ready: () => backend.ready() })
     const discovery: DiscoverySources = {
@@ -159,6 +165,7 @@ export class Components {
       clock,
       journal,
       exchanges,
+      log: requestLogger(debug),
       faults,
       streams,
       registry,

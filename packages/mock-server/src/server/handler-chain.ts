@@ -3,7 +3,7 @@ import type { Backend } from './backend.ts'
 import type { Exchanges } from '../control/exchanges.ts'
 import type { Faults } from '../control/faults.ts'
 import type { FlowControl } from './controllers/flow-control.ts'
-import type { Journal } from '../control/journal.ts'
+import type { Journal, JournalEntry } from '../control/journal.ts'
 import type { OpenStreams } from '../apiserver/endpoints/open-streams.ts'
 import { asksForHealth } from '../apiserver/endpoints/discovery/health.ts'
 import { respondDiscovery, type DiscoverySources } from '../apiserver/endpoints/discovery/respond-discovery.ts'
@@ -32,6 +32,8 @@ export interface HandlerChainParts {
   readonly journal: Journal
   /** Stores headers and bodies for the journal, if enabled. */
   readonly exchanges: Exchanges | undefined
+  /** Logs each finished request, in debug mode. */
+  readonly log: ((entry: JournalEntry) => void) | undefined
   /** Undefined when nothing is audited. */
   readonly auditor: Auditor | undefined
   readonly faults: Faults
@@ -75,6 +77,7 @@ export class HandlerChain {
     }
     this.#parts.auditor?.end(call, response)
     endEntry(entry, clock, call.trace, response)
+    this.#parts.log?.(entry)
     this.#measure(call, entry.time, response)
     if (request.method === 'HEAD') response = { status: response.status, headers: response.headers }
     return exchanges?.keep(entry.id, request, response) ?? response

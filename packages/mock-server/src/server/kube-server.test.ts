@@ -264,7 +264,7 @@ describe('restart', () => {
 })
 
 describe('reset', () => {
-  test('leaves nothing of what was there, not even the revision', async () => {
+  test('removes all objects and lag, and continues the revisions', async () => {
     const { kube } = await setUp()
     const fresh = (await kube.control.state()).revision
     await send(kube, 'POST', CONFIG_MAPS, configMap('a'))
@@ -272,7 +272,7 @@ describe('reset', () => {
     kube.control.failNext({ status: 500 })
     await kube.reset()
     expect((await send(kube, 'GET', `${CONFIG_MAPS}/a`)).status).toBe(404)
-    expect(await kube.control.state()).toMatchObject({ frozen: false, revision: fresh })
+    expect(await kube.control.state()).toMatchObject({ frozen: false, revision: 2 * fresh + 1 })
   })
 })
 

@@ -22,6 +22,13 @@ export type ControllerName = (typeof CONTROLLERS)[number]
 export interface KubeServerOptions {
   /** Where objects are kept. Default: a new store in memory. Servers that share one are replicas of one control plane. */
   readonly storage?: KV
+  /**
+   * The resourceVersion of the empty storage, at the start and after every reset. By default `createKubeServer` starts at
+   * 1, and versions keep rising across resets, `setupKubeServer()` calls and fixtures, so that a client can be reused.
+   */
+  readonly initialResourceVersion?: number
+  /** Logs each request to stderr. Default: whether the environment variable `FRESHREAD_DEBUG` is set. */
+  readonly debug?: boolean
   /** The source of time; default the machine's clock. */
   readonly clock?: Clock
   /** Feature gates that differ from their defaults, such as `{ ConsistentListFromCacheSkipTimeoutFallback: true }`. */
@@ -109,7 +116,12 @@ const tuningChecks: Readonly<Record<keyof CacherTuning, Check>> = {
   bookmarkTick: isPositive,
   eventsHistoryWindow: isPositive,
   history: (value) =>
-    wrongPart(value, { lowerBoundCapacity: isPositive, upperBoundCapacity: isPositive, capacity: isPositive }),
+    wrongPart(value, {
+      lowerBoundCapacity: isPositive,
+      upperBoundCapacity: isPositive,
+      capacity: isPositive,
+      maxBytes: isPositive,
+    }),
   restartPause: isPositive,
   compactorPeriod: isPositive,
   pageSize: isPositive,
@@ -147,6 +159,11 @@ const checks: Readonly<Record<keyof KubeServerOptions, Check>> = {
     Number.isFinite(value) && (value as number) > 0 ? undefined : 'a number of seconds > 0',
   journalLimit: (value) => (Number.isInteger(value) && (value as number) > 0 ? undefined : 'a positive integer'),
   journalBodies: isBoolean,
+  debug: isBoolean,
+  initialResourceVersion: (value) =>
+    Number.isInteger(value) && (value as number) > 0 && (value as number) <= 2 ** 52
+      ? undefined
+      : 'an integer from 1 to 2^52',
   user: (value) =>
     typeof value === 'function' || isUser(value) ? undefined : 'a user {username, groups} or a function',
   tokens: (value) =>
@@ -170,6 +187,11 @@ const checks: Readonly<Record<keyof KubeServerOptions, Check>> = {
 /** Throws a TypeError that names the first option that is wrong or unknown. */
 export function checkOptions(options: unknown): asserts options is KubeServerOptions {
   if (!isObject(options)) throw new TypeError(`createKubeServer: options must be an object, got ${String(options)}`)
+  if (options['storage'] !== undefined && options['initialResourceVersion'] !== undefined) {
+    throw new TypeError(
+      'createKubeServer: option initialResourceVersion cannot be combined with storage; use new MemoryKV({ initialRevision })',
+    )
+  }
   for (const [name, value] of Object.entries(options)) {
     if (!Object.hasOwn(checks, name)) {
       // Hosts take it as `baseUrl`, axios and the KubeClient of @freshread/client as this.

@@ -109,6 +109,11 @@ export class Server {
     return this.#parts.backend.lagged.pending
   }
 
+  /** The highest resourceVersion issued by the server's own storage; 0 with an external one. */
+  get highestRevision(): number {
+    return this.#parts.backend.highestRevision
+  }
+
   /** Open watches of clients. */
   get openWatches(): number {
     return this.#parts.streams.size

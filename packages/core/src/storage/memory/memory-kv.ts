@@ -26,6 +26,10 @@ export interface MemoryKVOptions {
   readonly progressNotifyInterval?: number
   /** Bytes that one write may have (etcd: `--max-request-bytes`). Default 1.5 MiB. */
   readonly maxRequestBytes?: number
+  /** The revision of the empty store. Default 1. */
+  readonly initialRevision?: number
+  /** Compacts automatically when replaced and deleted versions exceed about this many bytes. Default: no limit. */
+  readonly maxHistoryBytes?: number
 }
 
 /** A copy of all that a {@link MemoryKV} holds. */
@@ -47,14 +51,15 @@ export class MemoryKV implements KV {
   readonly #clock: Clock
   readonly #progressNotifyInterval: number
   readonly #maxRequestBytes: number
-  readonly #mvcc = new Mvcc()
+  readonly #maxHistoryBytes: number
+  readonly #mvcc: Mvcc
   readonly #leases: Leases
   readonly #watchers = new WatcherGroup()
   /** Commits still to be told: a listener may write, and everyone must hear of its own commit first. */
   readonly #undelivered: Commit[] = []
   #delivering = false
   /** The last revision that every watch was told of. */
-  #delivered = 1
+  #delivered: number
   #progressTimer: TimerHandle | undefined
   #closed = false
 
@@ -69,6 +74,14 @@ export class MemoryKV implements KV {
     if (!(this.#maxRequestBytes > 0)) {
       throw new TypeError(`maxRequestBytes must be above 0, not ${this.#maxRequestBytes}`)
     }
+    const { initialRevision = 1, maxHistoryBytes = Infinity } = options
+    if (!Number.isSafeInteger(initialRevision) || initialRevision < 1) {
+      throw new TypeError(`initialRevision must be a positive integer, not ${initialRevision}`)
+    }
+    if (!(maxHistoryBytes > 0)) throw new TypeError(`maxHistoryBytes must be above 0, not ${maxHistoryBytes}`)
+    this.#maxHistoryBytes = maxHistoryBytes
+    this.#mvcc = new Mvcc(initialRevision)
+    this.#delivered = initialRevision
     this.#leases = new Leases(this.#clock, (keys) => this.#commit(keys.map((key) => ({ key, value: undefined }))))
   }
 
@@ -126,6 +139,7 @@ export class MemoryKV implements KV {
     }
     this.#undelivered.push(commit)
     if (!this.#delivering) this.#deliver()
+    this.#mvcc.limitHistory(this.#maxHistoryBytes)
     return commit.revision
   }
 

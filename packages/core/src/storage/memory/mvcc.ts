@@ -23,6 +23,8 @@ export interface Change {
 export interface Commit {
   readonly revision: number
   readonly events: readonly KVEvent[]
+  /** Estimated size of all versions that this commit and earlier ones replaced or deleted. */
+  readonly supersededBytes: number
 }
 
 /** What {@link Mvcc.range} finds. */
@@ -44,8 +46,8 @@ interface MvccState {
  * empty one is at revision 1; each transaction that changes something is one revision on.
  */
 export class Mvcc {
-  #revision = 1
-  #compactRevision = 0
+  #revision: number
+  #compactRevision: number
   readonly #histories = new Map<string, KeyHistory>()
   /** The histories in order. */
   #index: OrderedMap<KeyHistory> = OrderedMap.empty()
@@ -55,6 +57,12 @@ export class Mvcc {
   readonly #owner: Owner = {}
   /** Every commit from the compaction on, oldest first. */
   #commits: Commit[] = []
+
+  /** @param revision of the empty store; anything before it counts as compacted */
+  constructor(revision: number = 1) {
+    this.#revision = revision
+    this.#compactRevision = revision > 1 ? revision : 0
+  }
 
   get revision(): number {
     return this.#revision
@@ -110,8 +118,10 @@ export class Mvcc {
     }
     if (events.length === 0) return undefined
     this.#revision = revision
+    let supersededBytes = this.#commits.at(-1)?.supersededBytes ?? 0
+    for (const { previous } of events) supersededBytes += previous?.value.estimatedBytes ?? 0
     // A copy has no room for more: there are as many of these lists as commits.
-    const commit: Commit = { revision, events: events.slice() }
+    const commit: Commit = { revision, events: events.slice(), supersededBytes }
     this.#commits.push(commit)
     return commit
   }
@@ -173,6 +183,14 @@ export class Mvcc {
       else high = middle
     }
     return low
+  }
+
+  /** When old versions take more than `maxBytes`, compacts the older half of them. */
+  limitHistory(maxBytes: number): void {
+    const last = this.#commits.at(-1)
+    if (last === undefined || last.supersededBytes - this.#commits[0]!.supersededBytes <= maxBytes) return
+    const dropped = this.#commits.findLast((commit) => last.supersededBytes - commit.supersededBytes > maxBytes / 2)!
+    if (dropped.revision > this.#compactRevision) this.compact(dropped.revision)
   }
 
   /** Drops what only revisions below `revision` show. */

@@ -42,7 +42,7 @@ let steps = 0
  * end it upstream, where it may take minutes.
  */
 export function matchString(pattern: RE2JS, text: string): boolean {
-  if (steps === 0) queueMicrotask(() => (steps = 0))
+  if (steps === 0) void Promise.resolve().then(() => (steps = 0))
   steps += pattern.programSize() * (text.length + 1)
   if (steps > MAX_STEPS) {
     throw newTimeoutError('request did not complete within requested timeout - context deadline exceeded', 0)

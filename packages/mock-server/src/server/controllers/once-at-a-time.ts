@@ -10,7 +10,7 @@ export function onceAtATime(run: () => Promise<void>): () => void {
     state = 'idle'
   }
   return () => {
-    if (state === 'idle') queueMicrotask(() => void work())
+    if (state === 'idle') void Promise.resolve().then(work)
     state = state === 'idle' ? 'running' : 'again'
   }
 }

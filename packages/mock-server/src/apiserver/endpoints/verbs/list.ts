@@ -4,6 +4,7 @@ import { requestListOptions } from './list-options.ts'
 import { predicateOf, rangeOf } from './predicate.ts'
 import type { RequestScope, VerbResult } from '../../scope.ts'
 import { watch } from './watch.ts'
+import { beginStaleCheck } from './stale-read.ts'
 
 /** Reads a collection (`pkg/endpoints/handlers/get.go: ListResource`); with `watch=true` it is watched instead. */
 export async function list(scope: RequestScope): Promise<VerbResult> {
@@ -24,11 +25,25 @@ export async function listObjects(
   const predicate = predicateOf(scope, options).with({ limit: options.limit, continue: options.continue })
   const { key, recursive } = rangeOf(resource, scope.namespace, predicate)
   const { resourceVersion, resourceVersionMatch } = options
+  const checkStale = acceptsAnyNewer(options) ? beginStaleCheck(scope, { key, recursive, predicate }) : undefined
   try {
-    return await scope.host
+    const result = await scope.host
       .storageOf(resource)
       .getList(key, { resourceVersion, resourceVersionMatch, predicate, recursive, trace, signal })
+    checkStale?.()
+    return result
   } catch (error) {
     throw interpretListError(error, resource)
   }
+}
+
+/** Only these lists can be stale. The others are consistent, or ask for one exact state. */
+function acceptsAnyNewer({
+  resourceVersion,
+  resourceVersionMatch,
+  limit,
+  continue: token,
+}: RequestListOptions): boolean {
+  if (resourceVersion === '' || token !== '') return false
+  return resourceVersionMatch === '' ? resourceVersion === '0' || limit <= 0 : resourceVersionMatch !== 'Exact'
 }

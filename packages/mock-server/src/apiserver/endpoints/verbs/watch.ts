@@ -16,7 +16,8 @@ export async function watch(scope: RequestScope, options: RequestListOptions): P
   if (signal.aborted) abort()
   signal.addEventListener('abort', abort)
   const starting = host.storageOf(resource).watch(key, {
-    resourceVersion: options.resourceVersion,
+    // Tests watch from 1 to replay everything, whichever version the storage started at.
+    resourceVersion: options.resourceVersion === '1' ? String(host.initialRevision()) : options.resourceVersion,
     resourceVersionMatch: options.resourceVersionMatch,
     predicate,
     recursive,

@@ -1,0 +1,38 @@
+import type { KeyValue, SelectionPredicate } from '@freshread/core'
+import type { RequestScope } from '../../scope.ts'
+
+/** The objects that a read asks for. */
+interface ReadRange {
+  readonly key: string
+  readonly recursive: boolean
+  readonly predicate?: SelectionPredicate
+}
+
+/**
+ * Call before a read that names a resourceVersion, and call the result once the read has data (or a 404). It marks the
+ * read as stale if the cache still lacks a change that was committed before the read began and would alter its result.
+ * Returns undefined if the cache lacks nothing.
+ */
+export function beginStaleCheck({ host, resource, trace }: RequestScope, range: ReadRange): (() => void) | undefined {
+  const backlog = host.cacheBacklog(resource)
+  if (backlog === undefined) return undefined
+  const key = `/registry${range.key}`
+  const isInRange = (other: string): boolean => (range.recursive ? other.startsWith(`${key}/`) : other === key)
+  const isSelected = (version: KeyValue | undefined): boolean => {
+    try {
+      return version !== undefined && (range.predicate?.matches(backlog.decode(version.value)) ?? true)
+    } catch {
+      // An object that cannot be decoded would have failed the read, which also alters its result.
+      return true
+    }
+  }
+  return () => {
+    if (trace.source !== 'cache') return
+    const changes = new Map<string, { cached: KeyValue | undefined; stored: KeyValue | undefined }>()
+    for (const { type, kv, previous } of backlog.remaining()) {
+      if (!isInRange(kv.key)) continue
+      changes.set(kv.key, { cached: previous, ...changes.get(kv.key), stored: type === 'delete' ? undefined : kv })
+    }
+    trace.stale = [...changes.values()].some(({ cached, stored }) => isSelected(cached) || isSelected(stored))
+  }
+}

@@ -1,0 +1,96 @@
+import type { Resource } from '../apiserver/resources/resource.ts'
+
+const METHODS = ['GET', 'HEAD', 'POST', 'PUT', 'PATCH', 'DELETE', 'OPTIONS']
+const RESOURCE_VERBS = ['get', 'list', 'watch', 'create', 'update', 'patch', 'delete', 'deletecollection']
+/** The verb of a non-resource request is its method in lower case. */
+export const VERBS: readonly string[] = [...RESOURCE_VERBS, 'post', 'put', 'head', 'options']
+
+/** Words that people use for a value, by field. */
+const SYNONYMS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  verb: { post: 'create', put: 'update', replace: 'update', apply: 'patch', read: 'get' },
+  method: { create: 'POST', update: 'PUT', list: 'GET', watch: 'GET' },
+  group: { core: '', v1: '' },
+}
+
+type Filter = Readonly<Record<string, unknown>>
+
+/** The type of each field that a filter may have. */
+export type FieldTypes = Readonly<Record<string, 'string' | 'number' | 'boolean'>>
+
+/** Explains each field of a request filter that no valid request can match. */
+export function filterProblems(filter: Filter, types: FieldTypes, resources: readonly Resource[]): string[] {
+  return Object.entries(filter).flatMap(([field, value]) => {
+    if (!Object.hasOwn(types, field))
+      return `there is no field '${field}'. Use one of ${Object.keys(types).join(', ')}.`
+    if (value === undefined) return []
+    if (typeof value !== types[field])
+      return `${field} must be a ${types[field]}, got the ${typeof value} ${String(value)}.`
+    if (possibleValues(field, filter, resources)?.includes(value as string) !== false) return []
+    return `${field}: '${value as string}' can never match.${suggestion(field, filter, resources)}`
+  })
+}
+
+/** Undefined if the field can have any value. */
+function possibleValues(field: string, filter: Filter, all: readonly Resource[]): readonly string[] | undefined {
+  const named = all.filter(({ resource }) => resource === filter['resource'])
+  const valuesOf = (read: (resource: Resource) => string | string[]): string[] =>
+    named.length > 0 ? named.flatMap(read) : ['', ...all.flatMap(read)]
+  switch (field) {
+    case 'method':
+      return METHODS
+    case 'verb':
+      return filter['resource'] ? RESOURCE_VERBS : VERBS
+    case 'source':
+      return ['cache', 'storage']
+    case 'fallback':
+      return ['true', 'skipped']
+    case 'resource':
+      return ['', ...all.map(({ resource }) => resource)]
+    case 'group':
+      return valuesOf(({ group }) => group)
+    case 'version':
+      return valuesOf(({ version }) => version)
+    case 'subresource':
+      return valuesOf(({ subresources }) => ['', ...subresources.keys()])
+    default:
+      return undefined
+  }
+}
+
+/** A sentence, with a leading space, that names the value probably meant for `field`. Empty if there is none. */
+export function suggestion(field: string, filter: Filter, resources: readonly Resource[]): string {
+  const given = String(filter[field]).toLowerCase()
+  if (field === 'resource') return resourceSuggestion(given, resources)
+  const possible = [...new Set(possibleValues(field, filter, resources))]
+  const guesses = [SYNONYMS[field]?.[given], given, given.toUpperCase(), ...given.split('/')]
+  const meant =
+    guesses.find((guess) => guess !== undefined && possible.includes(guess)) ??
+    possible.find((value) => isTypoOf(given, value) || value.startsWith(`${given}.`))
+  return meant === undefined ? ` Use one of '${possible.join("', '")}'.` : ` Did you mean ${field}: '${meant}'?`
+}
+
+/** Understands kinds, singular and short names, `deployments.apps` and `pods/status`. */
+function resourceSuggestion(given: string, resources: readonly Resource[]): string {
+  const [qualified = '', subresource] = given.split('/')
+  const [name = '', group] = qualified.split('.')
+  const meant =
+    resources.find((one) => [one.resource, one.singular, one.kind.toLowerCase(), ...one.shortNames].includes(name)) ??
+    resources.find(({ resource }) => isTypoOf(name, resource))
+  if (meant === undefined) return ''
+  const fields = [
+    `resource: '${meant.resource}'`,
+    group && `group: '${meant.group}'`,
+    subresource && `subresource: '${subresource}'`,
+  ]
+  return ` Did you mean ${fields.filter(Boolean).join(', ')}?`
+}
+
+/** Whether two words differ in one stretch of at most two letters. */
+function isTypoOf(a: string, b: string): boolean {
+  const shorter = Math.min(a.length, b.length)
+  let head = 0
+  while (head < shorter && a[head] === b[head]) head++
+  let tail = 0
+  while (head + tail < shorter && a.at(-1 - tail) === b.at(-1 - tail)) tail++
+  return shorter > 2 && Math.max(a.length, b.length) - head - tail <= (shorter > 4 ? 2 : 1)
+}

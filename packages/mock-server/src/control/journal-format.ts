@@ -1,0 +1,27 @@
+import type { JournalEntry } from './journal.ts'
+
+/** `#3 GET /api/v1/pods?resourceVersion=0 -> 200 (from cache, resourceVersion 52, STALE)`. */
+export function formatEntry(entry: JournalEntry): string {
+  const { id, method, url, status, reason, source, givenResourceVersion, waitedMs, stale } = entry
+  const outcome = status === 0 ? 'pending' : `${status} ${reason ?? ''}`.trim()
+  const details = [
+    source && `from ${source}`,
+    givenResourceVersion && `resourceVersion ${givenResourceVersion}`,
+    waitedMs && `waited ${Math.round(waitedMs)} ms`,
+    stale && 'STALE',
+  ].filter(Boolean)
+  return `#${id} ${method} ${url} -> ${outcome}${details.length > 0 ? ` (${details.join(', ')})` : ''}`
+}
+
+/** The last `count` entries, one per line. */
+export function formatEntries(entries: readonly JournalEntry[], count: number = 20): string {
+  const omitted = Math.max(0, entries.length - count)
+  const lines = entries.slice(omitted).map(formatEntry)
+  return [...(omitted > 0 ? [`(${omitted} earlier not shown)`] : []), ...lines].map((line) => `  ${line}`).join('\n')
+}
+
+/** The logger for the `debug` option, which defaults to the environment variable `FRESHREAD_DEBUG`. */
+export function requestLogger(debug: boolean | undefined): ((entry: JournalEntry) => void) | undefined {
+  const isOn = debug ?? !['', '0', 'false'].includes(globalThis.process?.env?.['FRESHREAD_DEBUG'] ?? '')
+  return isOn ? (entry) => console.error(`[freshread] ${formatEntry(entry)}`) : undefined
+}
