@@ -13,7 +13,7 @@ const server = {
 
 describe('buildEntries', () => {
   it('lists the source of each export, browser variant and command', () => {
-    expect(buildEntries(server)).toEqual({ msw: 'src/msw.ts', web: 'src/web.ts', 'cli/main': 'src/cli/main.ts' })
+    expect(buildEntries(server)).toEqual({ msw: './src/msw.ts', web: './src/web.ts', 'cli/main': './src/cli/main.ts' })
   })
 
   it('names an export that has no default target', () => {

@@ -18,7 +18,8 @@ export function buildEntries(manifest: Manifest): Record<string, string> {
   const modules = entryPoints(manifest).flatMap(({ file, browserFile }) => [file, browserFile ?? file])
   const files = [...modules, ...Object.values(manifest.bin ?? {})]
   const names = files.map((file) => file.slice('./dist/'.length, -'.mjs'.length))
-  return Object.fromEntries(names.map((name) => [name, `src/${name}.ts`]))
+  // Without `./` the path matches `neverBundle`, and the declarations lose their directory.
+  return Object.fromEntries(names.map((name) => [name, `./src/${name}.ts`]))
 }
 
 /** The fields that pnpm replaces when it packs a package. */
