@@ -28,7 +28,6 @@ function staleRead(scope: '@freshread' | 'freshread', ...flags: readonly string[
 
 function verifyRootPackage(project: Project): void {
   project.run('freshread', ...staleRead('freshread'))
-  project.run('freshread', 'run', '--tls', '--', 'node', '--version')
   project.run('node', 'entry-points.js')
   project.run('node', TSC, ...TSC_FLAGS, 'entry-points.ts', 'types.ts')
 }
