@@ -92,7 +92,7 @@ function isGood(name: string, value: unknown): boolean {
   if (typeof usual === 'string') return value === usual || value === OTHERS[name]
   if (typeof value !== typeof usual) return false
   // A clock has to have what the machine's has.
-  return typeof value === 'number' ? value >= 0 : Object.keys(usual).every((key) => key in Object(value))
+  return typeof value === 'number' ? value >= 0 : Object.keys(usual).every((key) => key === 'monotonic' || key in Object(value))
 }
 
 /** The options that were given a value. Throws a TypeError naming one that is wrong or unknown. */
