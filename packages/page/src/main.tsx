@@ -7,9 +7,10 @@ import './styles.css'
 
 // A page that is served shows its own server; a site has one in the visitor's browser.
 const isSite = import.meta.env.MODE === 'site'
+const pathPrefix = location.pathname.replace(/\/_freshread\/$/, '')
 const cluster = isSite
   ? await (await import('./server-in-page.ts')).startCluster()
-  : new Cluster((path, init) => fetch(path, init))
+  : new Cluster((path, init) => fetch(pathPrefix + path, init))
 
 const page = new Page(cluster)
 render(

@@ -24,6 +24,7 @@ export function createProgram(commands: Commands): Command {
   const serve = program
     .command('serve')
     .description('Serve a Kubernetes API on a port')
+    .option('--path-prefix <path>', 'Serve everything under this path, such as /api/kubernetes')
     .option('--kubeconfig <file>', 'Write a kubeconfig that leads to the server; it is taken away at the end')
     .option('--json', 'Tell in one line of JSON when the server is ready: url, port, pid, kubeconfig, ca')
     .option(

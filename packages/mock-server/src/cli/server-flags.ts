@@ -12,6 +12,8 @@ import { TLS_FLAGS, type TlsFlags } from './tls-flags.ts'
 export interface ServerFlags extends AccessFlags, EtcdFlags, TlsFlags {
   readonly port: number
   readonly bind: string
+  /** Only `serve` has it: in-cluster configuration cannot express a path. */
+  readonly pathPrefix?: string
   readonly hostName?: readonly string[]
   readonly cors?: readonly string[]
   /** Set by the deprecated `--no-cors`. */
@@ -76,6 +78,7 @@ export function portOptions(flags: ServerFlags): ServeOptions {
   return {
     port: flags.port,
     host: flags.bind,
+    ...(flags.pathPrefix !== undefined && { pathPrefix: flags.pathPrefix }),
     control: flags.control ? flags.controlFrom : 'off',
     ...(flags.cors && { cors: flags.noCors === true ? false : flags.cors }),
     ...(flags.hostName && { hostNames: flags.hostName }),
