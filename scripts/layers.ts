@@ -10,6 +10,8 @@ export interface LayeredPackage {
    * a layer below, or stays within its own folder.
    */
   readonly layers: readonly (readonly string[])[]
+  /** Files that may import from any layer. They are still checked for cycles. */
+  readonly exempt?: readonly string[]
 }
 
 /** An import that leads where none may. */
@@ -61,10 +63,11 @@ function placeOf(
 }
 
 /** Says which imports of a package lead upwards, sideways or round in a circle. */
-export function checkLayers({ root, layers }: LayeredPackage): Offence[] {
+export function checkLayers({ root, layers, exempt = [] }: LayeredPackage): Offence[] {
   const graph = readGraph(root)
   const offences: Offence[] = []
   for (const [file, targets] of graph) {
+    if (exempt.includes(file)) continue
     const from = placeOf(file, layers)
     if (from === undefined) {
       offences.push({ file, message: 'stands in no layer' })

@@ -162,40 +162,18 @@ function goJsonError(bytes: Uint8Array): string {
   return `invalid character '${shown}' looking for beginning of value`
 }
 
-const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_'
-
 function encodeBase64Url(bytes: Uint8Array): string {
-  let out = ''
-  for (let i = 0; i < bytes.length; i += 3) {
-    const left = bytes.length - i
-    const bits = (bytes[i]! << 16) | ((bytes[i + 1] ?? 0) << 8) | (bytes[i + 2] ?? 0)
-    out += alphabet[bits >> 18]! + alphabet[(bits >> 12) & 63]!
-    if (left > 1) out += alphabet[(bits >> 6) & 63]!
-    if (left > 2) out += alphabet[bits & 63]!
-  }
-  return out
+  const binary = Array.from(bytes, (byte) => String.fromCharCode(byte)).join('')
+  return btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')
 }
 
 /** Without padding, line breaks left out, and with Go's error, which names the byte where it stopped. */
 function decodeBase64Url(text: string): Uint8Array {
-  const bytes = encoder.encode(text)
-  const out: number[] = []
-  let bits = 0
-  let digits = 0
-  for (const [i, byte] of bytes.entries()) {
-    if (byte === 10 || byte === 13) continue
-    const digit = alphabet.indexOf(String.fromCharCode(byte))
-    if (digit < 0) throw illegalBase64(i)
-    bits = (bits << 6) | digit
-    if (++digits === 4) {
-      out.push(bits >> 16, (bits >> 8) & 255, bits & 255)
-      bits = digits = 0
-    }
-  }
-  if (digits === 1) throw illegalBase64(bytes.length - 1)
-  if (digits === 2) out.push(bits >> 4)
-  if (digits === 3) out.push(bits >> 10, (bits >> 2) & 255)
-  return Uint8Array.from(out)
+  const illegal = text.search(/[^\w\r\n-]/)
+  if (illegal >= 0) throw illegalBase64(illegal)
+  const digits = text.replaceAll(/[\r\n]/g, '')
+  if (digits.length % 4 === 1) throw illegalBase64(text.length - 1)
+  return Uint8Array.from(atob(digits.replaceAll('-', '+').replaceAll('_', '/')), (char) => char.charCodeAt(0))
 }
 
 function illegalBase64(at: number): SyntaxError {

@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest'
-import { Latest, onceForEach, memoize } from './memoize.ts'
+import { onceForEach, memoize } from './memoize.ts'
 
 const setUp = () => {
   const make = vi.fn((text: string) => ({ text }))
@@ -34,11 +34,4 @@ it('makes one value of each object, be it undefined', () => {
   const [named, nameless] = [{ name: 'a' }, {}]
   for (let i = 0; i < 2; i++) expect([get(named), get(nameless)]).toEqual(['a', undefined])
   expect(make).toHaveBeenCalledTimes(2)
-})
-
-it('finds the latest first, and keeps no more than it may', () => {
-  const latest = new Latest<string>(2)
-  for (const item of ['a1', 'b1', 'b2']) latest.add(item)
-  expect(latest.find((item) => item.startsWith('b'))).toBe('b2')
-  expect(latest.find((item) => item.startsWith('a'))).toBeUndefined()
 })

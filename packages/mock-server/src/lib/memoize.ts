@@ -23,26 +23,6 @@ export function memoize<V extends object | string | undefined>(
   }
 }
 
-/** The latest few of something, to be looked through; the very latest first. */
-export class Latest<T> {
-  readonly #most: number
-  readonly #items: T[] = []
-
-  constructor(most: number) {
-    this.#most = most
-  }
-
-  find(isWanted: (item: T) => boolean): T | undefined {
-    for (const item of this.#items) if (isWanted(item)) return item
-    return undefined
-  }
-
-  add(item: T): void {
-    this.#items.unshift(item)
-    if (this.#items.length > this.#most) this.#items.pop()
-  }
-}
-
 /** Caches the result of `make` for as long as its argument is alive. The argument must not be mutated. */
 export function onceForEach<K extends object, V>(make: (of: K) => V): (of: K) => V {
   const made = new WeakMap<K, V>()

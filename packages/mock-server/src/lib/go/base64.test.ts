@@ -19,9 +19,13 @@ describe('base64', () => {
   it.each([
     ['YQ', 0],
     ['!', 0],
+    ['YQ=', 3],
+    ['YQ=a', 2],
+    ['YQ==\nYQ==', 5],
+    ['YWI ', 3],
+    ['YWI=a', 4],
     ['YWJ?', 3],
   ])('refuses %s at byte %i', (text, at) => {
-    expect(() => decodeBase64(text)).toThrow(/illegal base64 data at input byte/)
-    expect(at).toBeGreaterThanOrEqual(0)
+    expect(() => decodeBase64(text)).toThrow(`illegal base64 data at input byte ${at}`)
   })
 })

@@ -1,69 +1,59 @@
-const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/'
-const VALUES: ReadonlyMap<string, number> = new Map([...ALPHABET].map((char, value) => [char, value]))
-
-/** Decodes standard base64 as Go does: line breaks are skipped, padding is required. Throws with Go's text. */
+/** Decodes standard base64 as Go does: line breaks are skipped and padding is required. Throws Go's error text. */
 export function decodeBase64(text: string): Uint8Array<ArrayBuffer> {
-  const bytes: number[] = []
-  let at = 0
-  const corrupt = (offset: number): never => {
-    throw new Error(`illegal base64 data at input byte ${offset}`)
-  }
-  const skip = (): void => {
-    while (text[at] === '\n' || text[at] === '\r') at++
-  }
-  for (;;) {
-    const quantum: number[] = []
-    let padded = false
-    for (let j = 0; j < 4; j++) {
-      skip()
-      if (at >= text.length) {
-        if (j === 0) return Uint8Array.from(bytes)
-        corrupt(at - j)
-      }
-      const char = text[at++]!
-      const value = VALUES.get(char)
-      if (value !== undefined) {
-        quantum.push(value)
-        continue
-      }
-      if (char !== '=' || j < 2) corrupt(at - 1)
-      if (j === 2) {
-        skip()
-        if (at === text.length) corrupt(text.length)
-        if (text[at] !== '=') corrupt(at - 1)
-        at++
-      }
-      skip()
-      if (at < text.length) corrupt(at)
-      padded = true
-      break
-    }
-    const [a, b, c = 0, d = 0] = quantum as [number, number, number?, number?]
-    const word = (a << 18) | (b << 12) | (c << 6) | d
-    bytes.push((word >> 16) & 255)
-    if (quantum.length > 2) bytes.push((word >> 8) & 255)
-    if (quantum.length > 3) bytes.push(word & 255)
-    if (padded) return Uint8Array.from(bytes)
-  }
+  return toBytes(strictAtob(text))
 }
 
-/** Decodes base64 that may be in one line only, much faster. Throws where it is wrong. */
+/** Decodes base64 as `atob` does: whitespace is skipped and padding is optional. */
 export function decodePlainBase64(text: string): Uint8Array<ArrayBuffer> {
-  const letters = atob(text)
-  const bytes = new Uint8Array(letters.length)
-  for (let i = 0; i < letters.length; i++) bytes[i] = letters.charCodeAt(i)
-  return bytes
+  return toBytes(atob(text))
 }
+
+/** Returns the string that Go produces by decoding and encoding `text`. Throws like {@link decodeBase64}. */
+export function normalizeBase64(text: string): string {
+  return btoa(strictAtob(text))
+}
+
+/** Stays below the engine's limit on the number of arguments. */
+const CHUNK_BYTES = 8192
 
 /** Encodes bytes as standard base64 with padding. */
 export function encodeBase64(bytes: Uint8Array): string {
-  let out = ''
-  for (let i = 0; i < bytes.length; i += 3) {
-    const left = bytes.length - i
-    const word = (bytes[i]! << 16) | ((bytes[i + 1] ?? 0) << 8) | (bytes[i + 2] ?? 0)
-    out += ALPHABET[word >> 18]! + ALPHABET[(word >> 12) & 63]!
-    out += left > 1 ? ALPHABET[(word >> 6) & 63]! : '='
-    out += left > 2 ? ALPHABET[word & 63]! : '='
+  let binary = ''
+  for (let at = 0; at < bytes.length; at += CHUNK_BYTES) {
+    binary += Reflect.apply(String.fromCharCode, undefined, bytes.subarray(at, at + CHUNK_BYTES)) as string
   }
-  return out
+  return btoa(binary)
+}
+
+function toBytes(binary: string): Uint8Array<ArrayBuffer> {
+  const bytes = new Uint8Array(binary.length)
+  for (let i = 0; i < binary.length; i++) bytes[i] = binary.charCodeAt(i)
+  return bytes
+}
+
+const withoutLineBreaks = (text: string): string => text.replaceAll('\r', '').replaceAll('\n', '')
+
+function strictAtob(text: string): string {
+  const line = withoutLineBreaks(text)
+  const padding = line.endsWith('==') ? 2 : line.endsWith('=') ? 1 : 0
+  try {
+    const binary = atob(line)
+    // Unlike Go, atob accepts spaces and missing padding. Both show up as a different length.
+    if (binary.length === (line.length / 4) * 3 - padding) return binary
+  } catch {
+    // Reported below, with Go's offset.
+  }
+  throw new Error(`illegal base64 data at input byte ${errorOffset(text)}`)
+}
+
+/** The offset that Go reports for invalid input (`encoding/base64: decodeQuantum`). */
+function errorOffset(text: string): number {
+  const end = text.search(/[^A-Za-z\d+/\r\n]|$/)
+  const digits = withoutLineBreaks(text.slice(0, end)).length % 4
+  if (end === text.length) return end - digits
+  if (text[end] !== '=' || digits < 2) return end
+  const after = (at: number): number => at + 1 + text.slice(at + 1).search(/[^\r\n]|$/)
+  const next = after(end)
+  if (digits === 3 || next === text.length) return next
+  return text[next] === '=' ? after(next) : next - 1
 }

@@ -1,5 +1,5 @@
+import { BinaryReader, BinaryWriter, WireType } from '@bufbuild/protobuf/wire'
 import { yieldMacrotask } from '@freshread/core/apiserver'
-import { concatBytes } from '../wire/body-stream.ts'
 import { toYAML, type YAMLStyle } from '../wire/yaml.ts'
 import type { Json } from './json.ts'
 
@@ -8,19 +8,8 @@ import type { Json } from './json.ts'
  * is told by its fields: their names in JSON, their numbers and how they are written.
  */
 
-/** Writes the value of a field: its wire type and its bytes. */
-type Write = (value: never) => Written
-
-/** A value that was written before what it is in. */
-class Written {
-  readonly wire: number
-  readonly bytes: Uint8Array
-
-  constructor(wire: number, bytes: Uint8Array) {
-    this.wire = wire
-    this.bytes = bytes
-  }
-}
+/** Writes one field, including its tag. */
+type Write = (writer: BinaryWriter, number: number, value: never) => void
 
 interface Field {
   readonly number: number
@@ -31,33 +20,37 @@ interface Field {
 
 type Message = Readonly<Record<string, Field>>
 
-const utf8 = new TextEncoder()
+const text: Write = (writer, number, value: string) =>
+  writer.tag(number, WireType.LengthDelimited).string(String(value))
+const int: Write = (writer, number, value: number | bigint | boolean) =>
+  writer.tag(number, WireType.Varint).int64(BigInt(value))
+const double: Write = (writer, number, value: number | bigint) =>
+  writer.tag(number, WireType.Bit64).double(Number(value))
+/** A message that {@link encodeValues} has already encoded. */
+const encoded: Write = (writer, number, value: Uint8Array) => writer.tag(number, WireType.LengthDelimited).bytes(value)
 
-function varint(value: number): number[] {
-  const bytes: number[] = []
-  let rest = value
-  while (rest > 0x7f) {
-    bytes.push((rest & 0x7f) | 0x80)
-    rest = Math.floor(rest / 128)
+/** Converts a value before writing it. */
+const converted =
+  <T>(write: Write, convert: (value: T) => unknown): Write =>
+  (writer, number, value) =>
+    write(writer, number, convert(value) as never)
+
+/** Selects the writer by the value. */
+const oneOf =
+  <T>(select: (value: T) => Write): Write =>
+  (writer, number, value) =>
+    select(value)(writer, number, value)
+
+/** A message with a single field. */
+const within =
+  (inner: number, write: Write): Write =>
+  (writer, number, value) => {
+    write(writer.tag(number, WireType.LengthDelimited).fork(), inner, value)
+    writer.join()
   }
-  bytes.push(rest)
-  return bytes
-}
 
-function fieldBytes(number: number, write: Write, value: unknown): Uint8Array[] {
-  const { wire, bytes } = value instanceof Written ? value : write(value as never)
-  const head = wire === 2 ? [...varint(number * 8 + wire), ...varint(bytes.length)] : varint(number * 8 + wire)
-  return [Uint8Array.from(head), bytes]
-}
-
-const text: Write = (value: string) => ({ wire: 2, bytes: utf8.encode(value) })
-const int: Write = (value: number | boolean) => ({ wire: 0, bytes: Uint8Array.from(varint(Number(value))) })
-const double: Write = (value: number) => ({ wire: 1, bytes: new Uint8Array(new Float64Array([value]).buffer) })
 /** `Any`: the value as YAML, which the two versions write with different libraries of Go. */
-const anyOf =
-  (style: YAMLStyle): Write =>
-  (value: unknown) =>
-    message({ yaml: one(2, text) })({ yaml: toYAML(value, style) } as never)
+const anyOf = (style: YAMLStyle): Write => converted(within(2, text), (value) => toYAML(value, style))
 const anyV2 = anyOf({ keepOrder: true })
 const anyV3 = anyOf({ keepOrder: true, doubleQuotes: true })
 
@@ -72,45 +65,38 @@ function message(
   fields: Message | (() => Message),
   extensions?: { readonly number: number; readonly any: Write },
 ): Write {
-  return (object: Json) => {
-    const parts: Uint8Array[] = []
-    const known = typeof fields === 'function' ? fields() : fields
-    for (const [name, { number, write, how }] of Object.entries(known)) {
+  let entries: [string, Field][] | undefined
+  return (writer, outer, object: Json) => {
+    entries ??= Object.entries(typeof fields === 'function' ? fields() : fields)
+    writer.tag(outer, WireType.LengthDelimited).fork()
+    for (const [name, { number, write, how }] of entries) {
       const value = object[name]
-      if (how === 'repeated')
-        for (const item of (value ?? []) as readonly unknown[]) parts.push(...fieldBytes(number, write, item))
-      else if (how === 'chosen' ? value !== undefined : !isZero(value)) parts.push(...fieldBytes(number, write, value))
+      if (how === 'repeated') for (const item of (value ?? []) as readonly never[]) write(writer, number, item)
+      else if (how === 'chosen' ? value !== undefined : !isZero(value)) write(writer, number, value as never)
     }
     if (extensions !== undefined) {
-      for (const name of Object.keys(object)) {
-        if (name.startsWith('x-'))
-          parts.push(...fieldBytes(extensions.number, named(extensions.any), [name, object[name]]))
+      for (const entry of Object.entries(object)) {
+        if (entry[0].startsWith('x-')) named(extensions.any)(writer, extensions.number, entry as never)
       }
     }
-    return { wire: 2, bytes: concatBytes(parts) }
+    writer.join()
   }
 }
 
-const named = (write: Write): Write => {
-  const pair = message({ name: one(1, text), value: one(2, write) })
-  return ([name, value]: readonly [string, unknown]) => pair({ name, value } as never)
-}
+const named = (write: Write): Write =>
+  converted(message({ name: one(1, text), value: one(2, write) }), ([name, value]: [string, unknown]) => ({
+    name,
+    value,
+  }))
 
 /** A map: a message with its entries. */
-const map = (write: Write, number = 1): Write => {
-  const entries = message({ entries: many(number, named(write)) })
-  return (value: Json) => entries({ entries: Object.entries(value) } as never)
-}
-
-/** A message around one field of another. */
-const within =
-  (number: number, write: Write): Write =>
-  (value: unknown) => ({ wire: 2, bytes: concatBytes(fieldBytes(number, write, value)) })
+const map = (write: Write, number = 1): Write =>
+  converted(message({ entries: many(number, named(write)) }), (value: Json) => ({ entries: Object.entries(value) }))
 
 /** One of two: a thing itself, or a reference to one. */
 const orReference = (write: Write): Write => {
   const [itself, reference] = [within(1, write), within(2, message({ $ref: one(1, text), description: one(3, text) }))]
-  return (value: Json) => (value['$ref'] === undefined ? itself : reference)(value as never)
+  return oneOf((value: Json) => (value['$ref'] === undefined ? itself : reference))
 }
 
 const strings = (number: number): Field => many(number, text)
@@ -118,7 +104,7 @@ const strings = (number: number): Field => many(number, text)
 // Both versions number the keywords of schemas in their own way.
 const additional = (schema: Write): Write => {
   const [isSchema, isBoolean] = [within(1, schema), within(2, int)]
-  return (value: unknown) => (typeof value === 'object' ? isSchema : isBoolean)(value as never)
+  return oneOf((value) => (typeof value === 'object' ? isSchema : isBoolean))
 }
 
 /** The keywords that bound a value, which have numbers in a row. */
@@ -185,10 +171,10 @@ const pathV2 = message({
   type: one(5, text),
   uniqueItems: one(19, int),
 })
-const parameterV2: Write = (value: Json) => {
+const parameterV2 = oneOf((value: Json) => {
   const kind = { body: within(1, bodyV2), query: within(2, within(3, queryV2)), path: within(2, within(4, pathV2)) }
-  return kind[value['in'] as keyof typeof kind](value as never)
-}
+  return kind[value['in'] as keyof typeof kind]
+})
 const responseV2 = message({ description: one(1, text), schema: one(2, within(1, schemaV2)) })
 const operationV2 = message(
   {
@@ -211,13 +197,10 @@ const apiKeyV2 = message({ type: one(1, text), name: one(2, text), in: one(3, te
 const documentV2 = message({
   swagger: one(1, text),
   info: one(2, message({ title: one(1, text), version: one(2, text) })),
-  paths: one(8, map(pathItemV2, 2)),
-  definitions: one(9, map(schemaV2)),
+  paths: one(8, map(encoded, 2)),
+  definitions: one(9, map(encoded)),
   parameters: one(10, map(parameterV2)),
-  security: many(
-    12,
-    map((values: readonly string[]) => message({ value: strings(1) })({ value: values } as never)),
-  ),
+  security: many(12, map(converted(message({ value: strings(1) }), (value) => ({ value })))),
   securityDefinitions: one(13, map(within(2, apiKeyV2))),
 })
 
@@ -243,11 +226,11 @@ const schemaV3: Write = message(
   { number: 36, any: anyV3 },
 )
 /** Defaults of other types are not told. */
-const defaultV3: Write = (value: unknown) => {
+const defaultV3 = oneOf((value: unknown) => {
   const write = { number: within(1, double), boolean: within(2, int), string: within(3, text) }
   const kind = typeof value as keyof typeof write
-  return Object.hasOwn(write, kind) ? write[kind](value as never) : { wire: 2, bytes: new Uint8Array() }
-}
+  return Object.hasOwn(write, kind) ? write[kind] : converted(encoded, () => new Uint8Array())
+})
 const mediaV3 = map(message({ schema: one(1, orReference(schemaV3)) }))
 const parameterV3 = message({
   name: one(1, text),
@@ -278,39 +261,45 @@ const schemeV3 = message({ type: one(1, text), description: one(2, text), name: 
 const documentV3 = message({
   openapi: one(1, text),
   info: one(2, message({ title: one(1, text), version: one(6, text) })),
-  paths: one(4, map(pathItemV3)),
-  components: one(
-    5,
-    message({ schemas: one(1, map(orReference(schemaV3))), securitySchemes: one(7, map(orReference(schemeV3))) }),
-  ),
+  paths: one(4, map(encoded)),
+  components: one(5, message({ schemas: one(1, map(encoded)), securitySchemes: one(7, map(orReference(schemeV3))) })),
 })
 
 /** Writes an OpenAPI v2 document. */
 export async function encodeOpenApiV2(document: Json): Promise<Uint8Array> {
-  const paths = await written(document['paths'] as Json, pathItemV2)
-  const definitions = await written(document['definitions'] as Json, schemaV2)
-  return documentV2({ ...document, paths, definitions } as never).bytes
+  const paths = await encodeValues(document['paths'] as Json, pathItemV2)
+  const definitions = await encodeValues(document['definitions'] as Json, schemaV2)
+  return encode(documentV2, { ...document, paths, definitions })
 }
 
 /** Writes an OpenAPI v3 document. */
 export async function encodeOpenApiV3(document: Json): Promise<Uint8Array> {
   const components = document['components'] as Json | undefined
-  const paths = await written(document['paths'] as Json, pathItemV3)
-  const schemas = await written(components?.['schemas'] as Json | undefined, orReference(schemaV3))
-  return documentV3({ ...document, paths, components: components && { ...components, schemas } } as never).bytes
+  const paths = await encodeValues(document['paths'] as Json, pathItemV3)
+  const schemas = await encodeValues(components?.['schemas'] as Json | undefined, orReference(schemaV3))
+  return encode(documentV3, { ...document, paths, components: components && { ...components, schemas } })
 }
 
-/** Bytes that are written before others get a turn. */
+/** Encodes a message without its tag and length. */
+function encode(write: Write, value: unknown): Uint8Array {
+  const writer = new BinaryWriter()
+  write(writer, 1, value as never)
+  const reader = new BinaryReader(writer.finish())
+  reader.tag()
+  return reader.bytes()
+}
+
+/** Bytes to encode before yielding to other requests. */
 const PIECE_BYTES = 200_000
 
-/** The same map with its values written. That takes long for all of them. */
-async function written(map: Json | undefined, write: Write): Promise<Json | undefined> {
+/** Encodes a map's values, yielding in between. */
+async function encodeValues(map: Json | undefined, write: Write): Promise<Json | undefined> {
   if (map === undefined) return undefined
-  const entries: [string, Written][] = []
+  const entries: [string, Uint8Array][] = []
   let length = 0
   for (const [name, value] of Object.entries(map)) {
-    const { wire, bytes } = write(value as never)
-    entries.push([name, new Written(wire, bytes)])
+    const bytes = encode(write, value)
+    entries.push([name, bytes])
     length += bytes.length
     if (length < PIECE_BYTES) continue
     length = 0

@@ -174,7 +174,7 @@ function toVersioned({ resource }: WriteContext, object: KubeObject | undefined)
   const apiVersion = apiVersionOf(resource)
   const atom = atomFor(resource)
   if (object !== undefined) return { value: withoutManagedFields(object), apiVersion, atom }
-  return { value: emptyOf(resource), apiVersion, atom, isEmpty: true }
+  return { value: emptyOf(resource), apiVersion, atom }
 }
 
 /** What a create is compared with. */

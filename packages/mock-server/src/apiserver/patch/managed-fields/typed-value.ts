@@ -115,7 +115,7 @@ function keyedElement(list: ListAtom, item: unknown): PathElement {
 }
 
 /** What an item has in a field that it goes by; `undefined` where it has nothing. */
-export function keyValue(item: JsonObject, { name, default: byDefault }: KeyField): unknown {
+function keyValue(item: JsonObject, { name, default: byDefault }: KeyField): unknown {
   return Object.hasOwn(item, name) ? item[name] : byDefault
 }
 

@@ -6,7 +6,6 @@ import { ConflictsError } from './conflict.ts'
 import { FieldSet } from './field-set.ts'
 import type { ManagedSets } from './managers.ts'
 import { mergeTyped } from './merge-typed.ts'
-import { compareWithEmpty } from './new-objects.ts'
 import { ensureNamedFieldsAreMembers, reconcileWithSchema, removeItems } from './remove-items.ts'
 import { toFieldSet } from './to-field-set.ts'
 import { TypedErrors } from './typed-value.ts'
@@ -16,8 +15,6 @@ export interface Versioned {
   readonly value: unknown
   readonly apiVersion: string
   readonly atom: Atom
-  /** Stands for an object that is not there, and is the same one for all of its kind. */
-  readonly isEmpty?: true
 }
 
 /** Sets as they must be under a schema, which most are. */
@@ -127,8 +124,7 @@ export class Updater {
   }
 
   #compare(before: Versioned, after: Versioned): Comparison {
-    const compare = before.isEmpty === true ? compareWithEmpty : compareTyped
-    const { changed, removed } = compare(before.value, after.value, after.atom)
+    const { changed, removed } = compareTyped(before.value, after.value, after.atom)
     return { changed: this.#filter(changed), removed: this.#filter(removed) }
   }
 

@@ -20,8 +20,7 @@ import { podCells, podRowConditions } from '../tables/pod-cells.ts'
 import { nonNegative } from '../validation/common.ts'
 import { imageWithoutBlanks } from '../validation/containers.ts'
 import { annotationsOf, labelsOf } from '../validation/labels.ts'
-import { PlainSpecs } from '../validation/plain-specs.ts'
-import { hasOldAnnotations, validateAppArmorMatch, validatePodAnnotations } from '../validation/pod-annotations.ts'
+import { validateAppArmorMatch, validatePodAnnotations } from '../validation/pod-annotations.ts'
 import { containerRequests } from '../validation/pod-resources.ts'
 import { validatePodSpec } from '../validation/pod-spec.ts'
 import { hostNameWarning, podWarnings } from '../validation/pod-warnings.ts'
@@ -108,7 +107,7 @@ export const pod: KindRecord = {
   generation: specChanged,
   validate(object) {
     const spec = specOf(object)
-    const errors = validateNewPod(object)
+    const errors = validatePod(object)
     if (listAt(spec, 'ephemeralContainers').length > 0) {
       errors.push(forbidden('spec.ephemeralContainers', 'cannot be set on create'))
     }
@@ -132,7 +131,7 @@ export const pod: KindRecord = {
   },
   warnings(object, current) {
     if (current !== undefined) return []
-    return [...hostNameWarning(object.metadata.name ?? '', "the Pod's hostname"), ...newPodWarnings(object)]
+    return [...hostNameWarning(object.metadata.name ?? '', "the Pod's hostname"), ...podWarnings(object)]
   },
   checkGracefulDelete(object, requested) {
     const spec = specOf(object)
@@ -174,25 +173,6 @@ function validatePod(object: KubeObject): FieldError[] {
     ...validatePodAnnotations('metadata.annotations', annotationsOf(object), spec),
     ...validateOwnSpec(spec, object.metadata),
   ]
-}
-
-/** What most new pods are like. */
-const plainSpecs = new PlainSpecs()
-
-function validateNewPod(object: KubeObject): FieldError[] {
-  const spec = specOf(object)
-  if (plainSpecs.has(spec)) return validatePodAnnotations('metadata.annotations', annotationsOf(object), spec)
-  return validatePod(object)
-}
-
-/** Warnings of a pod that is right. */
-function newPodWarnings(object: KubeObject): string[] {
-  const spec = specOf(object)
-  const isPlain = plainSpecs.has(spec)
-  if (isPlain && !hasOldAnnotations(annotationsOf(object))) return []
-  const warnings = podWarnings(object)
-  if (!isPlain && warnings.length === 0) plainSpecs.add(spec)
-  return warnings
 }
 
 function validateOwnSpec(spec: Fields, metadata: ObjectMeta): FieldError[] {

@@ -1,4 +1,5 @@
 import { invalid, type FieldError } from '@freshread/core/apiserver'
+import { isIpv4Mapped, parseIp, printIp } from '../../../lib/go/net.ts'
 
 /** An IP address, parsed. */
 export interface IPAddress {
@@ -13,48 +14,12 @@ export interface IPAddress {
  * `undefined` for what is none.
  */
 export function parseIP(text: string): IPAddress | undefined {
-  if (!text.includes(':')) {
-    const value = parseV4(text)
-    return value === undefined ? undefined : { family: 'IPv4', value, mapped: false }
-  }
-  const value = parseV6(text)
-  if (value === undefined) return undefined
-  const mapped = value >> 32n === 0xffffn
-  return mapped ? { family: 'IPv4', value: value & 0xffffffffn, mapped } : { family: 'IPv6', value, mapped }
-}
-
-function parseV4(text: string): bigint | undefined {
-  const parts = text.split('.')
-  if (parts.length !== 4) return undefined
-  let value = 0n
-  for (const part of parts) {
-    if (!/^\d+$/.test(part) || Number(part) > 255) return undefined
-    value = (value << 8n) | BigInt(Number(part))
-  }
-  return value
-}
-
-function parseV6(text: string): bigint | undefined {
-  const lastColon = text.lastIndexOf(':')
-  if (text.includes('.')) {
-    const tail = parseV4(text.slice(lastColon + 1))
-    if (tail === undefined) return undefined
-    text = `${text.slice(0, lastColon + 1)}${(tail >> 16n).toString(16)}:${(tail & 0xffffn).toString(16)}`
-  }
-  const halves = text.split('::')
-  if (halves.length > 2) return undefined
-  const groups = (half: string): string[] => (half === '' ? [] : half.split(':'))
-  const head = groups(halves[0]!)
-  const tail = halves.length === 2 ? groups(halves[1]!) : []
-  const missing = 8 - head.length - tail.length
-  if (halves.length === 2 ? missing < 1 : missing !== 0) return undefined
-  const all = [...head, ...Array.from({ length: missing }, () => '0'), ...tail]
-  let value = 0n
-  for (const group of all) {
-    if (!/^[0-9a-fA-F]{1,4}$/.test(group)) return undefined
-    value = (value << 16n) | BigInt(`0x${group}`)
-  }
-  return value
+  const parsed = parseIp(text, true)
+  if (parsed === undefined) return undefined
+  const mapped = isIpv4Mapped(parsed)
+  const bytes = mapped ? parsed.slice(12) : parsed
+  const value = bytes.reduce((sum, byte) => (sum << 8n) | BigInt(byte), 0n)
+  return { family: bytes.length === 4 ? 'IPv4' : 'IPv6', value, mapped }
 }
 
 function hasLeadingZeros(text: string): boolean {
@@ -63,18 +28,8 @@ function hasLeadingZeros(text: string): boolean {
 
 /** Prints an address in its canonical form (RFC 5952). */
 export function formatIP(address: IPAddress): string {
-  if (address.family === 'IPv4') {
-    return [24n, 16n, 8n, 0n].map((shift) => String((address.value >> shift) & 255n)).join('.')
-  }
-  const groups = Array.from({ length: 8 }, (_, i) => ((address.value >> BigInt(112 - 16 * i)) & 0xffffn).toString(16))
-  let best = { start: -1, length: 1 }
-  for (let i = 0; i < 8; i++) {
-    let end = i
-    while (end < 8 && groups[end] === '0') end++
-    if (end - i > best.length) best = { start: i, length: end - i }
-  }
-  if (best.start < 0) return groups.join(':')
-  return `${groups.slice(0, best.start).join(':')}::${groups.slice(best.start + best.length).join(':')}`
+  const length = bitsOf(address) / 8
+  return printIp(Array.from({ length }, (_, i) => Number((address.value >> BigInt(8 * (length - 1 - i))) & 255n)))
 }
 
 export function isIPv6(text: string): boolean {

@@ -41,12 +41,6 @@ export function validatePodAnnotations(
   return errors
 }
 
-/** Whether there is an annotation in the place of what became a field. */
-export function hasOldAnnotations(annotations: Readonly<Record<string, string>>): boolean {
-  for (const key in annotations) if (/\.(alpha|beta)\.kubernetes\.io\//.test(key)) return true
-  return false
-}
-
 /** Whether there is an annotation for a profile of AppArmor. */
 export function namesAppArmor(annotations: Readonly<Record<string, string>>): boolean {
   for (const key in annotations) if (key.startsWith(APP_ARMOR_ANNOTATION)) return true

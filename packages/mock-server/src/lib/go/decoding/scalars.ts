@@ -1,4 +1,4 @@
-import { decodeBase64, encodeBase64 } from '../base64.ts'
+import { encodeBase64, normalizeBase64 } from '../base64.ts'
 import type { GoType } from '../types.ts'
 import { integerOf, isJsonNumber } from './numbers.ts'
 import type { Decode, Progress } from './progress.ts'
@@ -36,7 +36,7 @@ export function scalarDecoder({ kind, name, bits }: GoType): Decode {
         // Only the first error is told, and an error for each of many takes long.
         if (at.error !== undefined) return ''
         try {
-          return encodeBase64(decodeBase64(value))
+          return normalizeBase64(value)
         } catch (error) {
           at.error ??= (error as Error).message
           return ''

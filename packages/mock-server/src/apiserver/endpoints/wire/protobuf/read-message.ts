@@ -2,6 +2,7 @@ import type { BinaryReader } from '@bufbuild/protobuf/wire'
 import { int64, setOwn } from '@freshread/core/apiserver'
 import { customTypes, readFields, unions } from './custom-types.ts'
 import { messageFields, type MessageField } from './message-types.ts'
+import { encodeBase64 } from '../../../../lib/go/base64.ts'
 
 /** Reads the message `type` as the JSON object that Go would print of it. Fields not known are skipped. */
 export function readMessage(type: string, bytes: Uint8Array): Record<string, unknown> {
@@ -60,7 +61,7 @@ function readValue(reader: BinaryReader, type: string): unknown {
     case 'float64':
       return reader.double()
     case 'bytes':
-      return toBase64(reader.bytes())
+      return encodeBase64(reader.bytes())
     default:
   }
   const custom = customTypes.get(type)
@@ -69,10 +70,4 @@ function readValue(reader: BinaryReader, type: string): unknown {
   const message = readMessage(type, reader.bytes())
   const union = unions.get(type)
   return union === undefined ? message : union.toJson(message)
-}
-
-function toBase64(bytes: Uint8Array): string {
-  let binary = ''
-  for (const byte of bytes) binary += String.fromCharCode(byte)
-  return btoa(binary)
 }
