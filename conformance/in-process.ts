@@ -16,10 +16,14 @@ export async function inProcessTarget({
   admissionPlugins,
   authorization,
   auditPolicy,
-}: Pick<Scenario, 'gates' | 'admissionPlugins' | 'authorization' | 'auditPolicy'>): Promise<Target & AsyncDisposable> {
+  allowPrivileged = false,
+  clientCA,
+}: Partial<Scenario>): Promise<Target & AsyncDisposable> {
   const clock = new FakeClock(Date.now())
   const server = createKubeServer({
     clock,
+    allowPrivileged,
+    ...(clientCA && { clientCA }),
     webhooks: { [RESPONDER]: (review, path) => respond(review, path) as AdmissionReview },
     ...(gates && { featureGates: gates }),
     ...(admissionPlugins && { admissionPlugins }),

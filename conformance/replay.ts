@@ -43,8 +43,10 @@ function rank(group: string): number {
 }
 
 /** Whether a scenario wants a server that was started for it. */
-function needsItsOwn({ admissionPlugins, authorization, auditPolicy }: Scenario): boolean {
-  return admissionPlugins !== undefined || authorization !== undefined || auditPolicy !== undefined
+function needsItsOwn({ admissionPlugins, authorization, auditPolicy, allowPrivileged, clientCA }: Scenario): boolean {
+  return [admissionPlugins, authorization, auditPolicy, allowPrivileged, clientCA].some(
+    (option) => option !== undefined,
+  )
 }
 
 function gatesText({ gates = {} }: Scenario): string {

@@ -18,6 +18,9 @@ export interface RealServerOptions {
   readonly authorization?: 'RBAC' | undefined
   /** What it keeps in its audit log. Default: nothing. */
   readonly auditPolicy?: object | undefined
+  readonly allowPrivileged?: boolean
+  /** The contents of `--client-ca-file`. */
+  readonly clientCA?: string
   /** More flags of kube-apiserver. */
   readonly flags?: readonly string[]
 }
@@ -65,6 +68,7 @@ export class RealServer {
   readonly #plugins: Readonly<Record<string, boolean>>
   readonly #authorization: string
   readonly #auditPolicy: object | undefined
+  readonly #clientCA: string | undefined
   readonly #flags: readonly string[]
 
   constructor(options: RealServerOptions = {}) {
@@ -78,7 +82,8 @@ export class RealServer {
     this.#plugins = { ServiceAccount: false, ...admissionPlugins }
     this.#authorization = options.authorization ?? 'AlwaysAllow'
     this.#auditPolicy = options.auditPolicy
-    this.#flags = flags
+    this.#clientCA = options.clientCA
+    this.#flags = [`--allow-privileged=${options.allowPrivileged ?? false}`, ...flags]
   }
 
   /**
@@ -166,6 +171,19 @@ export class RealServer {
     return [`--audit-log-path=${this.#auditLog}`, `--audit-policy-file=${file}`]
   }
 
+  #clientCAFlags(): string[] {
+    if (this.#clientCA === undefined) return []
+    const file = join(this.#folder, 'client-ca.crt')
+    writeFileSync(file, this.#clientCA)
+    return [`--client-ca-file=${file}`]
+  }
+
+  #pluginNames(enabled: boolean): string {
+    return Object.keys(this.#plugins)
+      .filter((name) => this.#plugins[name] === enabled)
+      .join(',')
+  }
+
   #process(name: string): Started {
     return { folder: this.#folder, name }
   }
@@ -186,9 +204,8 @@ export class RealServer {
       '--service-cluster-ip-range=10.0.0.0/24',
       `--authorization-mode=${this.#authorization}`,
       `--token-auth-file=${join(this.#folder, 'tokens.csv')}`,
-      `--disable-admission-plugins=${Object.keys(this.#plugins)
-        .filter((name) => !this.#plugins[name])
-        .join(',')}`,
+      `--enable-admission-plugins=${this.#pluginNames(true)}`,
+      `--disable-admission-plugins=${this.#pluginNames(false)}`,
       '--endpoint-reconciler-type=none',
       // Compaction is a step of a scenario, nothing that happens by itself.
       '--etcd-compaction-interval=0',
@@ -197,6 +214,7 @@ export class RealServer {
         .map(([gate, on]) => `${gate}=${on}`)
         .join(',')}`,
       ...this.#auditFlags(),
+      ...this.#clientCAFlags(),
       ...this.#flags,
     ])
   }

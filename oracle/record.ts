@@ -101,8 +101,7 @@ async function record(scenario: Scenario, known: Answers | undefined, port: numb
 }
 
 async function answersOf(scenario: Scenario, port: number): Promise<Answers> {
-  const { gates = {}, admissionPlugins = {}, authorization, auditPolicy } = scenario
-  const server = new RealServer({ port, gates, admissionPlugins, authorization, auditPolicy })
+  const server = new RealServer({ ...scenario, port })
   await server.start()
   try {
     const answers = await runScenario(scenario, {
@@ -124,8 +123,8 @@ function differencesBetween(want: Answers, got: Answers): Difference[] {
 
 function write(file: string, scenario: Scenario, answers: Answers): void {
   const { name, about, gates, admissionPlugins, authorization, auditPolicy } = scenario
-  const { keepBookmarks, generatedNames, steps } = scenario
-  const server = { gates, admissionPlugins, authorization, auditPolicy }
+  const { allowPrivileged, clientCA, keepBookmarks, generatedNames, steps } = scenario
+  const server = { gates, admissionPlugins, authorization, auditPolicy, allowPrivileged, clientCA }
   const recording = { name, about, ...server, keepBookmarks, generatedNames, steps, expect: answers }
   mkdirSync(dirname(file), { recursive: true })
   writeFileSync(file, `${JSON.stringify(recording, null, 1)}\n`)

@@ -1,13 +1,13 @@
 import type { KubeObject } from '@freshread/core'
-import { readSource } from '../../packages/mock-server/src/server/load-source.ts'
+import { readEntries } from '../../packages/mock-server/src/server/load/source.ts'
 import { inParallel } from './fields.ts'
 import type { Asked, Pair } from './pair.ts'
 import type { Rules } from './rules.ts'
 
 /** The objects of YAML or JSON texts, each once; what holds no objects is passed over. */
 export async function manifestsIn(texts: readonly string[]): Promise<readonly KubeObject[]> {
-  const objects = await Promise.all(texts.map((text) => readSource(text).catch(() => [])))
-  const once = new Map(objects.flat().map((object) => [JSON.stringify(object), object]))
+  const entries = await Promise.all(texts.map((text) => readEntries(text).catch(() => [])))
+  const once = new Map(entries.flat().map(({ object }) => [JSON.stringify(object), object]))
   return [...once.values()].filter(({ metadata }) => typeof metadata === 'object' && metadata !== null)
 }
 

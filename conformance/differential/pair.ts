@@ -72,7 +72,7 @@ function isSettled(held: Held): boolean {
 /** A real server and one of ours, which are asked the same. */
 export class Pair implements AsyncDisposable {
   readonly #real: string
-  readonly #ours: KubeServer = createKubeServer({ webhooks: {} })
+  readonly #ours: KubeServer = createKubeServer({ webhooks: {}, allowPrivileged: false })
 
   /** @param real where the real one is: nothing may be stored there that is not here */
   constructor(real: string) {

@@ -13,6 +13,10 @@ export interface Scenario {
   readonly authorization?: 'RBAC'
   /** What the server keeps in its audit log (`audit.k8s.io/v1: Policy`). Default: nothing. */
   readonly auditPolicy?: AuditPolicy
+  /** `--allow-privileged`. Default false, as for the bare binary. */
+  readonly allowPrivileged?: boolean
+  /** The contents of `--client-ca-file`. */
+  readonly clientCA?: string
   /** Whether every bookmark counts, not only the one that ends the initial events. */
   readonly keepBookmarks?: boolean
   /** Prefixes of names that the server completes with five random letters. */

@@ -12,8 +12,9 @@ export type {
   ConversionReview,
   WebhookTarget,
 } from './apiserver/resources/webhook-target.ts'
-export type { LoadOptions } from './server/load.ts'
-export type { LoadInput, LoadSource, TypedObject } from './server/load-source.ts'
+export { isLoadError, type LoadError, type LoadFailure } from './server/load/errors.ts'
+export type { LoadOptions } from './server/load/load.ts'
+export type { LoadInput, LoadSource, TypedObject } from './server/load/source.ts'
 export type { CacheStatus } from './control/cache-status.ts'
 export type { Control, ControlState, ResourceFilter, Snapshot } from './control/control.ts'
 export type { FaultMatch, FaultResponder, StatusFault } from './control/faults.ts'

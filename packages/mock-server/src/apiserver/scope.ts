@@ -62,6 +62,8 @@ export interface VerbHost {
   readonly plugins: ReadonlySet<AdmissionPluginName>
   /** Where webhooks are; undefined when none is to be called. */
   readonly webhooks: Readonly<Record<string, WebhookTarget>> | undefined
+  /** Whether privileged containers are valid. Default true. */
+  readonly allowPrivileged?: boolean | undefined
   /** Whether a feature gate is on. */
   readonly enabled: (gate: string) => boolean
   /** Of Kubernetes 1, as which the server behaves. */
@@ -167,6 +169,7 @@ export function strategyContext(
     name: options.name ?? scope.name,
     dryRun: options.dryRun ?? false,
     user: scope.user,
+    allowPrivileged: scope.host.allowPrivileged,
     subresource: scope.subresource?.name ?? '',
     verb: verbOf(scope),
     warn: (text) => scope.warnings.add(text),

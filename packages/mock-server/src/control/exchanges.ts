@@ -1,9 +1,10 @@
 import { concatBytes } from '../apiserver/endpoints/wire/body-stream.ts'
 import type { BodySink, BodyStream, KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
+import { redactBody, redactHeaders } from './redact.ts'
 
 /** The beginning of a body. */
 export interface KeptBody {
-  /** At most {@link KEPT_BYTES}, as they went over the wire: `content-encoding` holds for them. */
+  /** At most {@link KEPT_BYTES}, as they went over the wire, with tokens masked: `content-encoding` holds for them. */
   readonly bytes: Uint8Array
   /** How long the whole body is; of one that is still being sent, so far. */
   readonly size: number
@@ -21,6 +22,7 @@ export const KEPT_BYTES: number = 64 * 1024
 /** What is kept of an exchange: as little as can be, since every request leaves one. */
 interface Kept {
   readonly id: number
+  readonly path: string
   readonly asked: KubeRequest['headers']
   readonly body: Uint8Array | KeptBody | undefined
   readonly answered: KubeResponse['headers']
@@ -41,11 +43,9 @@ export class Exchanges {
   get(id: number): KeptExchange | undefined {
     const kept = this.#kept[id % this.#limit]
     if (kept?.id !== id) return undefined
-    const [body, answer] = [kept.body, kept.answer].map((one) =>
-      ArrayBuffer.isView(one) ? { bytes: one, size: one.length } : one,
-    )
+    const [body, answer] = [kept.body, kept.answer].map((one) => one && redacted(kept.path, one))
     return {
-      request: { headers: withoutSecrets(kept.asked), ...(body && { body }) },
+      request: { headers: redactHeaders(kept.asked), ...(body && { body }) },
       response: { headers: kept.answered, ...(answer && { body: answer }) },
     }
   }
@@ -55,13 +55,13 @@ export class Exchanges {
   }
 
   /** Keeps an exchange; the response that it answers is the one to send. */
-  keep(id: number, { headers, body }: KubeRequest, response: KubeResponse): KubeResponse {
+  keep(id: number, { path, headers, body }: KubeRequest, response: KubeResponse): KubeResponse {
     const place = id % this.#limit
     // One that took long has none left.
     if ((this.#kept[place]?.id ?? 0) > id) return response
     const sent = response.body
     const answer = sent === undefined || ArrayBuffer.isView(sent) ? beginningOf(sent) : new KeptStream(sent)
-    this.#kept[place] = { id, asked: headers, body: beginningOf(body), answered: response.headers, answer }
+    this.#kept[place] = { id, path, asked: headers, body: beginningOf(body), answered: response.headers, answer }
     return answer instanceof KeptStream ? { ...response, body: answer } : response
   }
 }
@@ -72,14 +72,9 @@ function beginningOf(body: Uint8Array | undefined): Uint8Array | KeptBody | unde
   return { bytes: body.slice(0, KEPT_BYTES), size: body.length }
 }
 
-/** Who may see the journal need not be who may use a token. */
-function withoutSecrets(headers: KubeRequest['headers']): KubeRequest['headers'] {
-  const { authorization, cookie } = headers
-  return {
-    ...headers,
-    ...(authorization !== undefined && { authorization: authorization.replace(/(?<=^\S+ ).*|^\S+$/, '<masked>') }),
-    ...(cookie !== undefined && { cookie: '<masked>' }),
-  }
+function redacted(path: string, body: Uint8Array | KeptBody): KeptBody {
+  const { bytes, size } = ArrayBuffer.isView(body) ? { bytes: body, size: body.length } : body
+  return { bytes: redactBody(path, bytes), size }
 }
 
 /** A body that is sent in pieces, whose beginning is kept as it goes. */

@@ -4,6 +4,8 @@ import type { AuditLog } from '../apiserver/filters/audit/audit-log.ts'
 import type { AuditEvent } from '../apiserver/filters/audit/event.ts'
 import { encodeBase64 } from '../lib/go/base64.ts'
 import { MAX_BODY_BYTES, type KubeRequest, type KubeResponse } from '../apiserver/endpoints/wire/message.ts'
+import { WarningRecorder } from '../apiserver/endpoints/wire/headers.ts'
+import { needsAdmin, rejectUnlessAdmin, type AccessControl } from './access.ts'
 import { Arguments } from './arguments.ts'
 import type { Control, Snapshot } from './control.ts'
 import type { KeptBody } from './exchanges.ts'
@@ -19,7 +21,11 @@ export interface Controlled {
   readonly control: Control
   readonly journal: Journal
   readonly audit: AuditLog
-  load(text: string): Promise<readonly KubeObject[]>
+  readonly access: AccessControl
+  load(
+    file: Blob,
+    options: { readonly strict: boolean; readonly onWarning: (message: string) => void },
+  ): Promise<readonly KubeObject[]>
   dump(resource?: string): Promise<readonly KubeObject[]>
   handle(request: KubeRequest): Promise<KubeResponse>
   /** Answers a request that nobody is to notice: without the journal, faults and authorization. */
@@ -33,7 +39,7 @@ export interface Controlled {
 /**
  * Answers control requests, for tests in other languages: everything of {@link Control}, under the same names, and the
  * journal. Arguments are in the query, or in a JSON object as body. What has no answer of its own answers the state
- * afterwards; errors are 400, 404, 405 and 413 with a text, and 503 while the storage does not answer.
+ * afterwards; errors are 400, 401, 403, 404, 405 and 413 with a text, and 503 while the storage does not answer.
  */
 export function controlOverHttp(server: Controlled): (request: KubeRequest) => Promise<KubeResponse> {
   const snapshots = new Snapshots(server)
@@ -49,6 +55,9 @@ export function controlOverHttp(server: Controlled): (request: KubeRequest) => P
       if (!replicas.has(replica)) replicas.set(replica, controlOverHttp(replica))
       return replicas.get(replica)!({ ...request, path })
     }
+    const rejection = needsAdmin(server.access, name) ? await rejectUnlessAdmin(server.access, request) : undefined
+    if (rejection !== undefined)
+      return text(rejection, `${request.path} needs admin credentials, such as those in the server's kubeconfig`)
     if (name.startsWith(UNSEEN)) {
       if (request.method !== 'GET') return text(405, 'unseen requests can only GET', { allow: 'GET' })
       return server.handleUnseen({ ...request, path: request.path.slice(CONTROL_PREFIX.length + UNSEEN.length - 1) })
@@ -64,10 +73,15 @@ export function controlOverHttp(server: Controlled): (request: KubeRequest) => P
     if ((request.body?.length ?? 0) > MAX_BODY_BYTES)
       return text(413, `the body is longer than ${MAX_BODY_BYTES} bytes`)
     try {
-      const answer = await run(server, new Arguments(request), snapshots)
+      const warnings = new WarningRecorder()
+      const answer = await run(server, new Arguments(request), { snapshots, request, warnings })
       return {
         status: 200,
-        headers: { 'content-type': 'application/json', 'cache-control': 'no-store' },
+        headers: {
+          'content-type': 'application/json',
+          'cache-control': 'no-store',
+          ...(!warnings.isEmpty && { warning: warnings.headers() }),
+        },
         body: encoder.encode(`${stringifyJSON(answer ?? (await server.control.state()))}\n`),
       }
     } catch (error) {
@@ -89,7 +103,13 @@ function streamEvents(server: Controlled): ServerEventStream {
   return events
 }
 
-type Run = (server: Controlled, given: Arguments, snapshots: Snapshots) => unknown
+interface RunContext {
+  readonly snapshots: Snapshots
+  readonly request: KubeRequest
+  readonly warnings: WarningRecorder
+}
+
+type Run = (server: Controlled, given: Arguments, context: RunContext) => unknown
 
 const operations: Readonly<Record<string, readonly [method: 'GET' | 'POST', run: Run]>> = {
   state: ['GET', ({ control }) => control.state()],
@@ -105,8 +125,8 @@ const operations: Readonly<Record<string, readonly [method: 'GET' | 'POST', run:
   ],
   restart: ['POST', ({ control }, given) => control.restart(given.filter())],
   reset: ['POST', ({ control }) => control.reset()],
-  snapshot: ['POST', (_, __, snapshots) => snapshots.take()],
-  restore: ['POST', (_, given, snapshots) => snapshots.restore(given.text('snapshot'))],
+  snapshot: ['POST', (_, __, { snapshots }) => snapshots.take()],
+  restore: ['POST', (_, given, { snapshots }) => snapshots.restore(given.text('snapshot'))],
   failNext: ['POST', ({ control }, given) => control.failNext(given.fault())],
   schedule: ['POST', ({ control }, given) => control.schedule(given.text('schedule') ?? '')],
   latency: ['POST', ({ control }, given) => control.latency(given.needed('ms'), given.match())],
@@ -120,7 +140,7 @@ const operations: Readonly<Record<string, readonly [method: 'GET' | 'POST', run:
   clearAudit: ['POST', ({ audit }) => audit.clear()],
   exchange: ['GET', ({ journal }, given) => exchangeOf(journal, given.needed('id'))],
   clearJournal: ['POST', ({ journal }) => journal.clear()],
-  load: ['POST', async (server, given) => listOf(await server.load(given.body))],
+  load: ['POST', (server, _, context) => load(server, context)],
   dump: ['GET', async (server, given) => listOf(await server.dump(given.text('resource')))],
 }
 
@@ -133,6 +153,13 @@ export function controlRoutes(): string[] {
     ['*', `${REPLICA}*`],
   ]
   return [...named, ...others].map(([method, name]) => `${method} ${CONTROL_PREFIX}${name}`)
+}
+
+/** The body is the file to load, so `strict` can only be in the query. */
+async function load(server: Controlled, { request, warnings }: RunContext): Promise<object> {
+  const strict = new Arguments({ ...request, body: undefined }).flag('strict') === true
+  const file = new File([new Uint8Array(request.body ?? [])], 'the request body')
+  return listOf(await server.load(file, { strict, onWarning: (message) => warnings.add(message) }))
 }
 
 /** What events of the audit log can be asked for by. */

@@ -224,9 +224,11 @@ export class Backend {
     return rewound
   }
 
-  /** Empties the storage and begins anew. */
-  reset(): Promise<void> {
+  /** Empties the storage and starts again, unless `prepared` rejects. Requests wait in either case. */
+  reset(prepared: Promise<void>): Promise<void> {
+    const settled = Promise.allSettled([prepared])
     return this.#rebuild(async () => {
+      if ((await settled)[0].status === 'rejected') return
       const old = this.#current
       const { storage, onReset } = this.#options
       onReset()

@@ -7,6 +7,8 @@ import { Faults } from '../control/faults.ts'
 import { Journal } from '../control/journal.ts'
 import { OpenStreams } from '../apiserver/endpoints/open-streams.ts'
 import { AdmissionFollower } from './controllers/admission-follower.ts'
+import { AuthenticationTrustController } from './controllers/authentication-trust.ts'
+import { SkippedWebhooks } from './skipped-webhooks.ts'
 import { createAuthorization, RbacFollower } from './controllers/rbac.ts'
 import { rbacPolicy } from './controllers/rbac-policy.ts'
 import { HEALTH_CHECKS, RBAC_HEALTH_CHECKS } from '../apiserver/endpoints/discovery/health.ts'
@@ -83,6 +85,8 @@ export class Components {
       retireStorage: (storageKey) => this.backend.storages.retire(storageKey),
     })
     const { definitions, flowControl, aggregator } = this.#controllers
+    const trust =
+      options.clientCA === undefined ? [] : [new AuthenticationTrustController(clock, registry, options.clientCA)]
     this.backend = new Backend({
       clock,
       featureGates: this.#gates,
@@ -91,7 +95,14 @@ export class Components {
       storage: options.storage,
       nextRevision: (highest) => options.initialResourceVersion ?? Math.max(highest, versionFloor?.() ?? 0) + 1,
       jitter,
-      followers: [definitions, admission, flowControl, aggregator, ...(usesRbac || aggregates ? [roles] : [])],
+      followers: [
+        definitions,
+        admission,
+        flowControl,
+        aggregator,
+        ...trust,
+        ...(usesRbac || aggregates ? [roles] : []),
+      ],
       onReset: () => this.faults.clear(),
     })
     this.handler = this.#createHandler(options, exchanges)
@@ -107,6 +118,7 @@ export class Components {
     const { clock, registry } = this
     const { user, tokens, anonymousAuth = true } = options
     const { authorizer, escalation } = createAuthorization(options.authorize, roles)
+    const skippedWebhooks = options.webhooks === undefined ? new SkippedWebhooks() : undefined
     const lookup: VerbHost['lookup'] = (...args) => this.backend.lookup(...args)
     return {
       clock,
@@ -114,6 +126,7 @@ export class Components {
       admissionObjects: admission,
       plugins: enabledPlugins(options.admissionPlugins),
       webhooks: options.webhooks,
+      allowPrivileged: options.allowPrivileged,
       storageOf: (resource) => converting(this.verbs, resource, this.backend.storages.of(resource)),
       cacheBacklog: (resource) => this.backend.cacheBacklog(resource),
       initialRevision: () => this.backend.initialRevision,
@@ -123,10 +136,18 @@ export class Components {
       minRequestTimeoutSeconds: options.minRequestTimeoutSeconds ?? DEFAULT_MIN_REQUEST_TIMEOUT_SECONDS,
       lookup,
       lookupAll: (group, resource, namespace) => this.backend.lookupAll(group, resource, namespace),
-      authenticator: new Authenticator({ clock, lookup, user, tokens, anonymousAuth }),
+      authenticator: new Authenticator({
+        clock,
+        lookup,
+        user,
+        tokens,
+        anonymousAuth,
+        authorizes: options.authorize !== undefined,
+      }),
       authorizer,
       escalation,
       afterWrite: (resource, object, deleted) => {
+        if (!deleted) skippedWebhooks?.afterWrite(resource, object)
         admission.afterWrite(resource, object, deleted)
         roles.afterWrite(resource, object, deleted)
         return this.#controllers.afterWrite(resource, object, deleted)

@@ -674,7 +674,7 @@ test('an error of load is a StatusError', async () => {
   const { kube } = await setUp()
   await kube.load({ apiVersion: 'v1', kind: 'Secret', metadata: { name: 's' }, type: 'a', immutable: true })
   const refused = await kube
-    .load({ apiVersion: 'v1', kind: 'Secret', metadata: { name: 's' }, type: 'b' })
+    .load({ apiVersion: 'v1', kind: 'Secret', metadata: { name: 's' }, type: 'kubernetes.io/tls' })
     .catch((error: unknown) => error)
   expect(isConflict(refused)).toBe(false)
   expect(refused).toMatchObject({ code: 422 })

@@ -4,8 +4,8 @@ import type { Control } from '../control/control.ts'
 import { controlOverHttp } from '../control/http.ts'
 import type { Journal } from '../control/journal.ts'
 import { fetchFrom } from '../hosts/fetch.ts'
-import type { LoadOptions } from './load.ts'
-import type { LoadInput } from './load-source.ts'
+import type { LoadOptions } from './load/load.ts'
+import type { LoadInput } from './load/source.ts'
 import { checkOptions, type KubeServerOptions } from './options.ts'
 import { Server } from './server.ts'
 import type { KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
@@ -29,11 +29,10 @@ export interface KubeServer {
   /** The audit log, where the option `audit` asks for one. */
   readonly audit: AuditLog
   /**
-   * Puts objects into the storage: YAML or JSON text (several documents, lists), objects, files (a `file:` URL in Node,
-   * a Blob or File anywhere), or a list of these. Existing ones are replaced, missing namespaces made. Answers them as
-   * they are stored.
+   * Loads YAML or JSON text, objects, files, directories or globs, and returns the stored objects. Objects with a uid
+   * are restored as they are; others go through admission. Existing objects are replaced and missing namespaces created.
    *
-   * @throws TypeError for what are no objects; StatusError for an object that the API refuses
+   * @throws TypeError for unreadable input; a `LoadError` that lists every rejected object
    */
   load(input: LoadInput, options?: LoadOptions): Promise<readonly KubeObject[]>
   /** All objects as they are stored, or those of one resource (`pods`, `deployments.apps`). */

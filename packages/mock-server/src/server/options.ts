@@ -29,6 +29,12 @@ export interface KubeServerOptions {
   readonly initialResourceVersion?: number
   /** Logs each request to stderr. Default: whether the environment variable `FRESHREAD_DEBUG` is set. */
   readonly debug?: boolean
+  /** Lets `reset()` erase objects that a real kube-apiserver wrote to `storage`. Default false. */
+  readonly allowForeignReset?: boolean
+  /** Accepts privileged and hostProcess containers, as kubeadm and envtest clusters do. Default true. */
+  readonly allowPrivileged?: boolean
+  /** Client certificate CAs (PEM) to publish in the ConfigMap `kube-system/extension-apiserver-authentication`. */
+  readonly clientCA?: string
   /** The source of time; default the machine's clock. */
   readonly clock?: Clock
   /** Feature gates that differ from their defaults, such as `{ ConsistentListFromCacheSkipTimeoutFallback: true }`. */
@@ -159,6 +165,10 @@ const checks: Readonly<Record<keyof KubeServerOptions, Check>> = {
     Number.isFinite(value) && (value as number) > 0 ? undefined : 'a number of seconds > 0',
   journalLimit: (value) => (Number.isInteger(value) && (value as number) > 0 ? undefined : 'a positive integer'),
   journalBodies: isBoolean,
+  allowForeignReset: isBoolean,
+  allowPrivileged: isBoolean,
+  clientCA: (value) =>
+    typeof value === 'string' && value.includes('-----BEGIN CERTIFICATE-----') ? undefined : 'certificates in PEM',
   debug: isBoolean,
   initialResourceVersion: (value) =>
     Number.isInteger(value) && (value as number) > 0 && (value as number) <= 2 ** 52

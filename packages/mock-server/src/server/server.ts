@@ -3,8 +3,11 @@ import type { MemoryAuditLog } from '../apiserver/filters/audit/audit-log.ts'
 import type { RestartOptions } from './backend.ts'
 import { createControl, type Control } from '../control/control.ts'
 import type { Journal } from '../control/journal.ts'
-import { dumpObjects, loadObjects, type LoadOptions } from './load.ts'
-import type { LoadInput } from './load-source.ts'
+import type { AccessControl } from '../control/access.ts'
+import { assertNoForeignData } from './foreign-data.ts'
+import { dumpObjects } from './load/dump.ts'
+import { loadObjects, type LoadOptions } from './load/load.ts'
+import type { LoadInput } from './load/source.ts'
 import type { KubeServerOptions } from './options.ts'
 import { ADMIN } from '../apiserver/resources/users.ts'
 import type { KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
@@ -17,6 +20,7 @@ export class Server {
   readonly audit: MemoryAuditLog
   readonly adminToken: string
   readonly control: Control
+  readonly access: AccessControl
   readonly #parts: Components
   readonly #makeReplica: () => Server
   #replica: Server | undefined
@@ -29,6 +33,7 @@ export class Server {
     this.clock = clock
     this.journal = journal
     this.audit = audit
+    this.access = verbs
     this.adminToken = verbs.authenticator.adminToken
     this.#makeReplica = () => {
       const tokens = options.tokens && { ...options.tokens, [this.adminToken]: ADMIN }
@@ -44,8 +49,9 @@ export class Server {
       restart: (snapshot) => this.restart({ snapshot }),
       restartCache: (resource) => this.#parts.backend.storages.restart(resource),
       reset: async () => {
-        this.#disconnect()
-        await Promise.all([this.#endReplica(), this.#parts.backend.reset()])
+        const prepared = this.#prepareReset(options)
+        await this.#parts.backend.reset(prepared)
+        await prepared
       },
       openWatches: () => this.openWatches,
       replica: () => this.replica,
@@ -66,6 +72,12 @@ export class Server {
   /** A second API server on the same storage. Created on first use; closed when this one is reset or closed. */
   get replica(): Server {
     return (this.#replica ??= this.#makeReplica())
+  }
+
+  async #prepareReset({ storage, allowForeignReset }: KubeServerOptions): Promise<void> {
+    if (storage !== undefined && allowForeignReset !== true) await assertNoForeignData(storage)
+    this.#disconnect()
+    await this.#endReplica()
   }
 
   async #endReplica(): Promise<void> {
@@ -119,11 +131,13 @@ export class Server {
     return this.#parts.streams.size
   }
 
-  load(input: LoadInput, options?: LoadOptions): Promise<readonly KubeObject[]> {
-    return loadObjects(this.#parts.loopback, input, options)
+  async load(input: LoadInput, options?: LoadOptions): Promise<readonly KubeObject[]> {
+    await this.ready()
+    return loadObjects(this.#parts, input, options)
   }
 
-  dump(resource?: string): Promise<readonly KubeObject[]> {
+  async dump(resource?: string): Promise<readonly KubeObject[]> {
+    await this.ready()
     return dumpObjects(this.#parts.loopback, resource)
   }
 

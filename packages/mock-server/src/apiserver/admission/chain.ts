@@ -19,6 +19,7 @@ import { defaultTolerationSeconds } from './plugins/default-toleration-seconds.t
 import { limitRanger } from './plugins/limit-ranger.ts'
 import { namespaceLifecycle } from './plugins/namespace-lifecycle.ts'
 import { nodeDeclaredFeatureValidator } from './plugins/node-declared-feature-validator.ts'
+import { ownerReferencesPermissionEnforcement } from './plugins/owner-references-permission-enforcement.ts'
 import { persistentVolumeClaimResize } from './plugins/persistent-volume-claim-resize.ts'
 import { podResizeValidator } from './plugins/pod-resize-validator.ts'
 import { podTopologyLabels } from './plugins/pod-topology-labels.ts'
@@ -43,6 +44,7 @@ const CHAIN: Readonly<Record<AdmissionPluginName, AdmissionPlugin>> = {
   DefaultTolerationSeconds: defaultTolerationSeconds,
   DefaultStorageClass: defaultStorageClass,
   StorageObjectInUseProtection: storageObjectInUseProtection,
+  OwnerReferencesPermissionEnforcement: ownerReferencesPermissionEnforcement,
   PersistentVolumeClaimResize: persistentVolumeClaimResize,
   RuntimeClass: runtimeClass,
   CertificateApproval: certificateApproval,

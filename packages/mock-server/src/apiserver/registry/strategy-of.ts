@@ -6,12 +6,14 @@ import { isMain } from './common.ts'
 import { applyDefaults } from './defaults/apply-defaults.ts'
 import { dropDisabledPodFields } from './disabled-fields.ts'
 import type { KindRecord } from './kind.ts'
+import { withCapabilities } from './validation/capabilities.ts'
 
 /** The strategy of a kind in the version of `schema`: what its record says, and what follows from that. */
 export function strategyOf(kind: KindRecord, schema: SchemaNode | undefined): Strategy {
+  const validated = { ...kind, ...withRequiredFields(kind) }
   return {
-    ...kind,
-    ...withRequiredFields(kind),
+    ...validated,
+    ...(kind.podSpec !== undefined && withPodCapabilities(validated)),
     ...withoutDisabledFields(kind),
     ...(kind.storedAsJson !== true && { canonicalize: forgetEmptyLists }),
     ...(schema !== undefined && {
@@ -30,6 +32,14 @@ function withRequiredFields({ requiredFields, validate, validateUpdate }: KindRe
       const errors = validateUpdate?.(object, current, context) ?? []
       return isMain(context) ? [...requiredFields(object), ...errors] : errors
     },
+  }
+}
+
+function withPodCapabilities({ validate, validateUpdate }: Strategy): Partial<Strategy> {
+  return {
+    validate: (object, context) => withCapabilities(context, () => validate?.(object, context) ?? []),
+    validateUpdate: (object, current, context) =>
+      withCapabilities(context, () => validateUpdate?.(object, current, context) ?? []),
   }
 }
 

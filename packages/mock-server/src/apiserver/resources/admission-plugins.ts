@@ -1,6 +1,6 @@
 /**
  * Admission plugins, in the order in which they see a write (`pkg/kubeapiserver/options: AllOrderedPlugins`). All but
- * ServiceAccount are on by default. Of the real server's defaults PodGroupProtection is missing: it does nothing unless the
+ * `OFF_BY_DEFAULT` are on by default. Of the real server's defaults PodGroupProtection is missing: it does nothing unless the
  * feature GenericWorkload is on.
  */
 export const ADMISSION_PLUGINS = [
@@ -13,6 +13,7 @@ export const ADMISSION_PLUGINS = [
   'DefaultTolerationSeconds',
   'DefaultStorageClass',
   'StorageObjectInUseProtection',
+  'OwnerReferencesPermissionEnforcement',
   'PersistentVolumeClaimResize',
   'RuntimeClass',
   'CertificateApproval',
@@ -33,9 +34,12 @@ export const ADMISSION_PLUGINS = [
 /** An admission plugin, as `kube-apiserver --enable-admission-plugins` has it. */
 export type AdmissionPluginName = (typeof ADMISSION_PLUGINS)[number]
 
+/** The plugins that must be enabled explicitly. */
+export const OFF_BY_DEFAULT: readonly AdmissionPluginName[] = ['ServiceAccount', 'OwnerReferencesPermissionEnforcement']
+
 /** The plugins that are on, for those that are told to be on or off. */
 export function enabledPlugins(
   wanted: Partial<Readonly<Record<AdmissionPluginName, boolean>>> = {},
 ): ReadonlySet<AdmissionPluginName> {
-  return new Set(ADMISSION_PLUGINS.filter((name) => wanted[name] ?? name !== 'ServiceAccount'))
+  return new Set(ADMISSION_PLUGINS.filter((name) => wanted[name] ?? !OFF_BY_DEFAULT.includes(name)))
 }

@@ -10,6 +10,8 @@ export interface StrategyContext {
   readonly name: string
   readonly dryRun: boolean
   readonly user: UserInfo
+  /** Whether privileged containers are valid. Default true. */
+  readonly allowPrivileged?: boolean | undefined
   /** `''` for the object itself, else `status`, `scale`, … */
   readonly subresource: string
   /** Of an update: `update` or `patch`. */
@@ -75,6 +77,8 @@ export interface Strategy {
   readonly setDefaults?: (object: KubeObject) => void
   /** Clears and sets what only the server may (status, generation …) before a create. */
   readonly prepareForCreate?: (object: KubeObject, context: StrategyContext) => void | Promise<void>
+  /** Replaces `prepareForCreate` in a load: reserves the object's addresses and ports, whatever their range. */
+  readonly restore?: (object: KubeObject, current: KubeObject | undefined, context: StrategyContext) => Promise<void>
   readonly prepareForUpdate?: (
     object: KubeObject,
     current: KubeObject,

@@ -27,6 +27,23 @@ export async function beforeCreate(scope: RequestScope, object: KubeObject, cont
   if (preparing !== undefined) await preparing
   if (resource.builtIn && typeof strategy.generation === 'function') object.metadata.generation = 1
 
+  const errors = await validateCreate(scope, object, context)
+  if (errors.length > 0) throw newInvalid(strategy.errorKind ?? resource, object.metadata.name ?? '', errors)
+  strategy.canonicalize?.(object)
+  for (const text of strategy.warnings?.(object, undefined, context) ?? []) scope.warnings.add(text)
+  if (scope.request.method !== 'POST') await confirmCreate(scope)
+  const { dryRun } = context
+  const validating = validateAdmission(scope, { operation: 'CREATE', object, current: undefined, dryRun })
+  if (validating !== undefined) await validating
+}
+
+/** The validation errors of a new object that its kind has prepared. */
+export async function validateCreate(
+  { resource }: RequestScope,
+  object: KubeObject,
+  context: StrategyContext,
+): Promise<FieldError[]> {
+  const { strategy } = resource
   const found = [
     ...errorsOf(() => [
       ...(strategy.metadataLast === true
@@ -39,13 +56,7 @@ export async function beforeCreate(scope: RequestScope, object: KubeObject, cont
   ]
   const errors = withoutDuplicates(found, strategy)
   if (errors.length === 0) errors.push(...validateAsStored(resource, object.metadata))
-  if (errors.length > 0) throw newInvalid(strategy.errorKind ?? resource, object.metadata.name ?? '', errors)
-  strategy.canonicalize?.(object)
-  for (const text of strategy.warnings?.(object, undefined, context) ?? []) scope.warnings.add(text)
-  if (scope.request.method !== 'POST') await confirmCreate(scope)
-  const { dryRun } = context
-  const validating = validateAdmission(scope, { operation: 'CREATE', object, current: undefined, dryRun })
-  if (validating !== undefined) await validating
+  return errors
 }
 
 /** Whatever a kind demands of names, each becomes a part of a path. */

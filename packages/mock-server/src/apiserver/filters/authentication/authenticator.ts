@@ -23,6 +23,8 @@ export interface AuthenticatorOptions {
   readonly tokens: Readonly<Record<string, UserInfo>> | undefined
   /** Whether somebody without credentials may come where there are `tokens`. */
   readonly anonymousAuth: boolean
+  /** Whether permissions depend on the user. */
+  readonly authorizes: boolean
 }
 
 /** Who has a token, and for whom it is meant. */
@@ -49,6 +51,11 @@ export class Authenticator {
     const owners = tokens && Object.entries({ ...tokens, [this.adminToken]: ADMIN })
     this.#tokens = owners && new Map(owners.map(([token, owner]) => [token, authenticated(owner)]))
     this.#user = user ?? (tokens === undefined ? ADMIN : anonymousAuth ? ANONYMOUS : undefined)
+  }
+
+  /** Whether requests without credentials are rejected. */
+  get requiresCredentials(): boolean {
+    return this.#user === undefined
   }
 
   /**
@@ -80,7 +87,7 @@ export class Authenticator {
    * @throws Error that says why it is no good
    */
   async authenticateToken(token: string, audiences: readonly string[] = [ISSUER]): Promise<TokenOwner> {
-    const owner = this.#tokens?.get(token)
+    const owner = this.#staticOwner(token)
     if (owner !== undefined && audiences.includes(ISSUER)) return { user: owner, audiences: [ISSUER] }
     const claims = readToken(token)
     const accepted = claims.aud.filter((audience) => audiences.includes(audience))
@@ -101,9 +108,24 @@ export class Authenticator {
     try {
       return (await this.authenticateToken(token)).user
     } catch (error) {
-      if (this.#tokens === undefined && error instanceof UnknownToken) return this.#withoutCredentials(request)
+      if (error instanceof UnknownToken && this.#ignoresUnknown(token)) return this.#withoutCredentials(request)
       throw unauthorized(error)
     }
+  }
+
+  #staticOwner(token: string): UserInfo | undefined {
+    if (this.#tokens !== undefined) return this.#tokens.get(token)
+    if (token !== this.adminToken) return undefined
+    return typeof this.#user === 'object' ? authenticated(this.#user) : ADMIN
+  }
+
+  /**
+   * Without `tokens`, an unknown token counts as none. If permissions matter, an unknown JWT must not: a stale service
+   * account token would get the admin's rights. A `user` function decides for itself.
+   */
+  #ignoresUnknown(token: string): boolean {
+    if (this.#tokens !== undefined) return false
+    return !this.#options.authorizes || typeof this.#user === 'function' || !token.startsWith('eyJ')
   }
 
   #withoutCredentials(request: KubeRequest): UserInfo {

@@ -93,6 +93,29 @@ export async function allocateForUpdate(
   allocateChangedPorts(object, current, taken)
 }
 
+/** For a load: keeps the given addresses, whatever their range, and allocates what is missing. */
+export async function restoreAllocations(
+  object: KubeObject,
+  current: KubeObject | undefined,
+  context: StrategyContext,
+): Promise<void> {
+  const [spec, before] = [specOf(object), current === undefined ? {} : specOf(current)]
+  if (stringAt(spec, 'clusterIP') !== '' && !isSet(spec, 'clusterIPs')) spec['clusterIPs'] = [spec['clusterIP']]
+  keepAllocated(spec, before)
+  if (!isSet(spec, 'ipFamilies') || !isSet(spec, 'ipFamilyPolicy')) initFamilies(object, undefined)
+  const all = await takenBy(object, context)
+  const released = new Set(keysOf(before))
+  const taken: Taken = { ...all, has: (key) => !released.delete(key) && all.has(key) }
+  const addresses = stringsAt(spec, 'clusterIPs')
+  if (addresses.length === 0) allocateAddresses(object, taken)
+  const used = addresses.filter((ip) => ip !== 'None' && taken.has(`ip/${ip}`))
+  refuse(
+    object,
+    used.map((ip) => invalid('spec.clusterIPs', ip, 'provided IP is already allocated')),
+  )
+  allocatePorts(object, taken)
+}
+
 const hasAddress = (spec: Fields): boolean => spec['type'] !== 'ExternalName'
 const hasNodePorts = (spec: Fields): boolean => spec['type'] === 'NodePort' || spec['type'] === 'LoadBalancer'
 

@@ -32,7 +32,7 @@ import {
 import { isMain, resetStatus, selectable, specOf, statusOf } from '../common.ts'
 import type { KindRecord } from '../kind.ts'
 import { ONE } from '../quota.ts'
-import { allocateForCreate, allocateForUpdate, releaseReservations } from './service-allocation.ts'
+import { allocateForCreate, allocateForUpdate, releaseReservations, restoreAllocations } from './service-allocation.ts'
 
 const reset = resetStatus('api.core.v1.ServiceStatus')
 
@@ -65,6 +65,10 @@ export const service: KindRecord = {
   allowCreateOnUpdate: true,
   async prepareForCreate(object, context) {
     await allocateForCreate(object, context)
+    reset(object)
+  },
+  async restore(object, current, context) {
+    await restoreAllocations(object, current, context)
     reset(object)
   },
   async prepareForUpdate(object, current, context) {

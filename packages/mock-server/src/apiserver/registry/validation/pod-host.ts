@@ -1,5 +1,6 @@
 import { forbidden, invalid, type FieldError } from '@freshread/core/apiserver'
 import { fieldsAt, isTrueAt, listAt, numberAt, type Fields } from '../../resources/fields.ts'
+import { allowsPrivileged } from './capabilities.ts'
 import { containersOf } from './pod-containers.ts'
 
 /** On the host's network, a container's port is the host's. */
@@ -59,5 +60,6 @@ export function validateHostProcesses(path: string, spec: Fields): FieldError[] 
     const text = 'hostNetwork must be true if pod contains any hostProcess containers'
     errors.push(invalid(`${path}.hostNetwork`, false, text))
   }
+  if (allowsPrivileged()) return errors
   return [...errors, forbidden(path, 'hostProcess containers are disallowed by cluster policy')]
 }

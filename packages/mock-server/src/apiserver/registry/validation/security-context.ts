@@ -10,6 +10,7 @@ import {
 } from '@freshread/core/apiserver'
 import { internalValue } from '../../../lib/go/internal-value.ts'
 import { fieldsAt, isSet, isTrueAt, listAt, int64At, stringAt, stringsAt, type Fields } from '../../resources/fields.ts'
+import { allowsPrivileged } from './capabilities.ts'
 import { checked, isDNSSubdomain, isUnixId } from './names.ts'
 import { descendingPath } from './paths.ts'
 
@@ -28,7 +29,7 @@ const IPC_SYSCTLS = /^(kernel[./](shm|msg|sem)|fs[./]mqueue[./])/
 export function validateSecurityContext(path: string, context: Fields | undefined, hostUsers: boolean): FieldError[] {
   if (context === undefined) return []
   const errors: FieldError[] = []
-  if (isTrueAt(context, 'privileged') && !PRIVILEGED_ALLOWED)
+  if (isTrueAt(context, 'privileged') && !allowsPrivileged())
     errors.push(forbidden(`${path}.privileged`, 'disallowed by cluster policy'))
   errors.push(...ids(path, context, ['runAsUser', 'runAsGroup']))
   if (isSet(context, 'procMount')) {
@@ -57,9 +58,6 @@ export function validateSecurityContext(path: string, context: Fields | undefine
   }
   return [...errors, ...validateAppArmor(`${path}.appArmorProfile`, fieldsAt(context, 'appArmorProfile'))]
 }
-
-/** kube-apiserver's `--allow-privileged`, whose default refuses privileged containers. */
-const PRIVILEGED_ALLOWED = false
 
 /** `securityContext` of a pod. */
 export function validatePodSecurityContext(path: string, context: Fields | undefined, spec: Fields): FieldError[] {

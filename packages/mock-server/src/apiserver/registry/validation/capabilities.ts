@@ -1,0 +1,23 @@
+/** Cluster-wide limits on pods (`pkg/capabilities`). */
+interface Capabilities {
+  /** kube-apiserver's `--allow-privileged`. Default true. */
+  readonly allowPrivileged?: boolean | undefined
+}
+
+let active: Capabilities = {}
+
+/** Runs a synchronous validation with one server's capabilities. Upstream uses a global; here servers share a process. */
+export function withCapabilities<T>(capabilities: Capabilities, validate: () => T): T {
+  const outer = active
+  active = capabilities
+  try {
+    return validate()
+  } finally {
+    active = outer
+  }
+}
+
+/** Whether the running validation accepts privileged and hostProcess containers. */
+export function allowsPrivileged(): boolean {
+  return active.allowPrivileged ?? true
+}

@@ -1,0 +1,57 @@
+import { StatusError } from '@freshread/core'
+import { WarningRecorder } from '../apiserver/endpoints/wire/headers.ts'
+import type { KubeRequest } from '../apiserver/endpoints/wire/message.ts'
+import { alwaysAllow } from '../apiserver/filters/authorization/authorizer.ts'
+import type { VerbHost } from '../apiserver/scope.ts'
+
+/** Control routes that neither reveal nor change objects. Any route that is not listed is protected. */
+const OPEN_ROUTES: ReadonlySet<string> = new Set([
+  'state',
+  'caches',
+  'freeze',
+  'hold',
+  'deliver',
+  'thaw',
+  'lag',
+  'compact',
+  'restart',
+  'snapshot',
+  'failNext',
+  'latency',
+  'clearFaults',
+  'dropWatches',
+])
+
+const EVERYTHING = {
+  verb: '*',
+  group: '*',
+  version: '*',
+  resource: '*',
+  subresource: '',
+  namespace: '',
+  name: '',
+  path: '',
+}
+
+/** How a server authenticates and authorizes requests. */
+export type AccessControl = Pick<VerbHost, 'authenticator' | 'authorizer'>
+
+/** Whether a control route needs admin credentials, which it does only if the API rejects anonymous requests. */
+export function needsAdmin({ authenticator }: AccessControl, route: string): boolean {
+  return authenticator.requiresCredentials && !OPEN_ROUTES.has(route)
+}
+
+/** Returns the status to reject a request with, or `undefined` if it comes from a cluster admin. */
+export async function rejectUnlessAdmin(
+  { authenticator, authorizer }: AccessControl,
+  request: KubeRequest,
+): Promise<401 | 403 | undefined> {
+  try {
+    const user = await authenticator.authenticateRequest(request, new WarningRecorder())
+    if (user.groups.includes('system:masters')) return undefined
+    return authorizer !== alwaysAllow && (await authorizer.authorize({ user, ...EVERYTHING })).allowed ? undefined : 403
+  } catch (error) {
+    if (error instanceof StatusError && error.code === 401) return 401
+    throw error
+  }
+}

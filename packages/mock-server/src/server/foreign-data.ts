@@ -1,0 +1,29 @@
+import type { KV, StoredValue } from '@freshread/core'
+
+const PAGE_SIZE = 500
+const OPEN_BRACE = 0x7b
+const CLOSE_BRACE = 0x7d
+
+/** Throws if a reset would erase anything that FreshRead did not write. */
+export async function assertNoForeignData(kv: KV): Promise<void> {
+  for (let start = '/registry/'; ;) {
+    const { kvs, more } = await kv.range({ start, end: '/registry0', limit: PAGE_SIZE })
+    const foreign = kvs.find(({ value }) => isForeign(value))
+    if (foreign !== undefined) {
+      throw new Error(
+        `Refusing to reset: ${foreign.key} was written by another server, probably a real kube-apiserver. ` +
+          'To erase everything under /registry/ anyway, pass --allow-foreign-reset (option allowForeignReset).',
+      )
+    }
+    if (!more) return
+    start = `${kvs.at(-1)!.key}\0`
+  }
+}
+
+/**
+ * Every FreshRead release stores bare JSON, so no marker key is needed. kube-apiserver stores protobuf, CBOR,
+ * ciphertext, or JSON followed by a newline.
+ */
+function isForeign({ raw }: StoredValue): boolean {
+  return raw !== undefined && (raw[0] !== OPEN_BRACE || raw.at(-1) !== CLOSE_BRACE)
+}

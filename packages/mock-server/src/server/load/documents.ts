@@ -1,0 +1,54 @@
+import { parseJSON, readDocuments, YAMLSyntaxError } from '@freshread/core/apiserver'
+import { strictErrorsOf } from '../../lib/go/json.ts'
+import { RENDER_CHART } from './files.ts'
+
+/** One YAML or JSON document. */
+export interface Document {
+  readonly value: unknown
+  /** A message for each duplicate key. */
+  readonly duplicates: readonly string[]
+}
+
+/** The boundary between two JSON documents: within one, a line never starts with `{` after a line ending in `}`. */
+const NEXT_JSON = /(?<=\})[^\S\n]*\n\s*(?=\{)/
+const TEMPLATE_ACTION = /\{\{-?\s*(?:[.$]\w|\/\*|(?:if|range|with|include|template|define|toYaml)\b)/
+
+/** Parses a YAML or JSON stream. Syntax errors in a file, which is given as bytes, do not quote its contents. */
+export function parseDocuments(input: string | Uint8Array): Document[] {
+  const text = typeof input === 'string' ? input : decode(input)
+  try {
+    return parseJSONStream(text) ?? [...readDocuments(text)]
+  } catch (cause) {
+    if (!(cause instanceof YAMLSyntaxError)) throw cause
+    const message = typeof input === 'string' ? cause.message : withoutContents(cause.message)
+    const isTemplate = typeof text === 'string' && TEMPLATE_ACTION.test(text)
+    throw new TypeError(isTemplate ? `${message}; this looks like a template: ${RENDER_CHART}` : message, { cause })
+  }
+}
+
+function withoutContents(message: string): string {
+  return message.replace(/ `.*`|(?<=map key)( of type)?: .*/s, '')
+}
+
+/** Much faster than the YAML parser on a large dump. Returns `undefined` for anything but JSON. */
+function parseJSONStream(text: string | Uint8Array): Document[] | undefined {
+  if (typeof text !== 'string' || !/^\s*[{[]/.test(text)) return undefined
+  try {
+    const parts = text.trimStart().split(NEXT_JSON)
+    return parts.map((part) => ({ value: parseJSON(part), duplicates: strictErrorsOf(part, new Set()) }))
+  } catch {
+    return undefined
+  }
+}
+
+/** Invalid bytes are left to the YAML parser, which reports what is wrong with them. */
+function decode(bytes: Uint8Array): string | Uint8Array {
+  let encoding = 'utf-8'
+  if (bytes[0] === 0xff && bytes[1] === 0xfe) encoding = 'utf-16le'
+  if (bytes[0] === 0xfe && bytes[1] === 0xff) encoding = 'utf-16be'
+  try {
+    return new TextDecoder(encoding, { fatal: true }).decode(bytes)
+  } catch {
+    return bytes
+  }
+}

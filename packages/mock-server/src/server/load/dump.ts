@@ -1,0 +1,28 @@
+import type { KubeObject } from '@freshread/core'
+import { copyJSON, yieldMacrotask } from '@freshread/core/apiserver'
+import { resourceId } from '../../apiserver/admission/plugin.ts'
+import type { Resource } from '../../apiserver/resources/resource.ts'
+import type { LoopbackClient } from '../loopback-client.ts'
+
+/** Objects copied before other tasks get a turn. */
+const COPIES_PER_TURN = 10_000
+
+/** Returns copies of all stored objects, or those of one resource (`pods`, `deployments.apps`). */
+export async function dumpObjects(loopback: LoopbackClient, name?: string): Promise<readonly KubeObject[]> {
+  const byStorage = new Map<string, Resource>()
+  for (const resource of loopback.registry.all()) {
+    if (!resource.verbs.includes('watch') || byStorage.has(resource.storageKey)) continue
+    if (name === undefined || name === resource.resource || name === resourceId(resource)) {
+      byStorage.set(resource.storageKey, resource)
+    }
+  }
+  if (name !== undefined && byStorage.size === 0) throw new TypeError(`dump: no such resource: ${name}`)
+  const objects: KubeObject[] = []
+  for (const resource of byStorage.values()) {
+    for (const object of await loopback.listStored(resource, '')) {
+      objects.push(copyJSON(object))
+      if (objects.length % COPIES_PER_TURN === 0) await yieldMacrotask()
+    }
+  }
+  return objects
+}

@@ -1,0 +1,48 @@
+import { StatusError, type KubeObject } from '@freshread/core'
+
+/** An object that could not be loaded. */
+export interface LoadFailure {
+  /** The rejected object. */
+  readonly object: KubeObject
+  readonly file: string | undefined
+  readonly error: Error
+}
+
+/** Thrown by `load` when it rejected some objects. A StatusError or a TypeError, like the first failure. */
+export interface LoadError extends Error {
+  readonly failures: readonly LoadFailure[]
+  /** The other objects, which were stored. */
+  readonly loaded: readonly KubeObject[]
+}
+
+/** Whether an error lists the objects that `load` rejected and stored. */
+export function isLoadError(error: unknown): error is LoadError {
+  const { failures, loaded } = Object(error) as Partial<LoadError>
+  return Array.isArray(failures) && Array.isArray(loaded)
+}
+
+/** Names an object in a message: `Pod default/web in file:///pods.yaml`. */
+export function describeObject({ kind, metadata }: KubeObject, file?: string): string {
+  const name = [metadata?.namespace, metadata?.name ?? metadata?.generateName].filter(Boolean).join('/')
+  return `${kind} ${name}${file === undefined ? '' : ` in ${file}`}`
+}
+
+const MAX_LISTED = 20
+
+export function newLoadError(
+  failures: readonly LoadFailure[],
+  loaded: readonly KubeObject[],
+  total: number,
+): LoadError {
+  const names = loaded.slice(0, MAX_LISTED).map((object) => describeObject(object))
+  if (loaded.length > MAX_LISTED) names.push(`and ${loaded.length - MAX_LISTED} more`)
+  const message = [
+    ...failures.map(({ object, file, error }) => `load ${describeObject(object, file)}: ${error.message}`),
+    loaded.length === 0 ? 'Nothing was loaded.' : `Loaded ${loaded.length} of ${total} objects: ${names.join(', ')}.`,
+  ].join('\n')
+  const cause = failures[0]!.error
+  const error =
+    cause instanceof StatusError ? new StatusError({ ...cause.status, message }) : new TypeError(message, { cause })
+  // Not enumerable: test runners print an error's properties, and these may hold Secrets.
+  return Object.defineProperties(error, { failures: { value: failures }, loaded: { value: loaded } }) as LoadError
+}

@@ -1,0 +1,130 @@
+import { KVError, type KubeObject } from '@freshread/core'
+import { copyJSON, newBadRequest, toError, yieldMacrotask } from '@freshread/core/apiserver'
+import { fieldsAt } from '../../apiserver/resources/fields.ts'
+import type { VerbHost } from '../../apiserver/scope.ts'
+import type { LoopbackClient } from '../loopback-client.ts'
+import { describeObject, newLoadError, type LoadFailure } from './errors.ts'
+import { isComputed, resourceOf } from './resource-of.ts'
+import { readEntries, type Entry, type LoadInput } from './source.ts'
+import { storeObject } from './store-object.ts'
+
+/** Options of `load`. */
+export interface LoadOptions {
+  /** Called after each object with the number processed so far and the total. */
+  readonly onProgress?: (stored: number, all: number) => void
+  /** Rejects objects that would cause a warning, such as those with unknown or duplicate fields. Default false. */
+  readonly strict?: boolean
+  /** Receives each warning. Default: `console.warn`. */
+  readonly onWarning?: (message: string) => void
+}
+
+/** The parts of a server that loading needs. */
+interface LoadTarget {
+  readonly verbs: VerbHost
+  readonly loopback: LoopbackClient
+}
+
+/** Objects loaded before other tasks get a turn. */
+const OBJECTS_PER_TURN = 200
+
+const CRD = 'CustomResourceDefinition'
+/** Kinds that other objects depend on, in load order. */
+const FIRST = [CRD, 'Namespace', 'ServiceCIDR', 'PriorityClass', 'RuntimeClass', 'ServiceAccount']
+
+/**
+ * Stores objects, replacing those that exist, and returns them in input order.
+ *
+ * @throws TypeError for unreadable input, before anything is stored; a LoadError after all valid objects are stored
+ */
+export async function loadObjects(
+  target: LoadTarget,
+  input: LoadInput,
+  options: LoadOptions = {},
+): Promise<readonly KubeObject[]> {
+  const entries = await readEntries(input)
+  const loader = new Loader(target, options)
+  const ordered = entries.toSorted((a, b) => rankOf(a.object) - rankOf(b.object))
+  // A terminating CRD or Namespace is removed once it is empty, so it is marked after its contents are loaded.
+  const terminating = new Set(ordered.filter(({ object }) => isTerminatingParent(object)))
+  for (const [index, entry] of ordered.entries()) {
+    await loader.load(entry, terminating.has(entry) ? withoutDeletion(entry.object) : entry.object)
+    options.onProgress?.(index + 1, ordered.length)
+    if ((index + 1) % OBJECTS_PER_TURN === 0) await yieldMacrotask()
+  }
+  for (const entry of terminating) if (loader.stored.has(entry)) await loader.load(entry, entry.object)
+  const loaded = entries.flatMap((entry) => loader.stored.get(entry) ?? [])
+  if (loader.failures.length > 0) throw newLoadError(loader.failures, loaded, entries.length)
+  return loaded
+}
+
+class Loader {
+  readonly stored = new Map<Entry, KubeObject>()
+  readonly failures: LoadFailure[] = []
+  readonly #target: LoadTarget
+  readonly #options: LoadOptions
+  readonly #warned = new Set<string>()
+
+  constructor(target: LoadTarget, options: LoadOptions) {
+    this.#target = target
+    this.#options = options
+  }
+
+  async load(entry: Entry, given: KubeObject): Promise<void> {
+    const { verbs, loopback } = this.#target
+    const { file } = entry
+    if (isComputed(given)) return this.#warn(describeObject(given, file), 'skipped: clusters do not store this kind')
+    let object = given
+    try {
+      const resource = await resourceOf(verbs, object)
+      if (resource.namespaced) {
+        object = { ...object, metadata: { ...object.metadata, namespace: object.metadata?.namespace || 'default' } }
+        await this.#ensureNamespace(String(object.metadata.namespace))
+      }
+      const warn = (problems: readonly string[]): void => this.#report(describeObject(object, file), problems)
+      warn(entry.warnings)
+      const stored = await storeObject(verbs, resource, object, warn)
+      if (object.kind === CRD) await loopback.settle(stored)
+      this.stored.set(entry, copyJSON(stored))
+    } catch (error) {
+      // If storage is down, every other object would wait for its own timeout.
+      if (error instanceof KVError && error.code !== 'too-large') throw error
+      this.failures.push({ object, file, error: toError(error) })
+    }
+  }
+
+  async #ensureNamespace(name: string): Promise<void> {
+    const { verbs } = this.#target
+    if ((await verbs.lookup('', 'namespaces', '', name)) !== undefined) return
+    const namespace = { apiVersion: 'v1', kind: 'Namespace', metadata: { name } }
+    await storeObject(verbs, await resourceOf(verbs, namespace), namespace, () => undefined)
+  }
+
+  #report(subject: string, problems: readonly string[]): void {
+    if (this.#options.strict === true && problems.length > 0) throw newBadRequest(problems.join(', '))
+    for (const problem of problems) this.#warn(subject, problem)
+  }
+
+  #warn(subject: string, problem: string): void {
+    const { onWarning = console.warn } = this.#options
+    const message = `load ${subject}: ${problem}`
+    if (!this.#warned.has(message)) onWarning(message)
+    this.#warned.add(message)
+  }
+}
+
+function rankOf(object: KubeObject): number {
+  const index = FIRST.indexOf(object.kind!)
+  if (index >= 0) return index - FIRST.length - 1
+  // Fixed addresses are reserved before any is allocated, and dumped IPAddresses replace those just created.
+  if (object.kind === 'Service' && fieldsAt(object, 'spec')?.['clusterIP']) return -1
+  return object.kind === 'IPAddress' ? 1 : 0
+}
+
+function isTerminatingParent({ kind, metadata }: KubeObject): boolean {
+  return (kind === CRD || kind === 'Namespace') && metadata?.deletionTimestamp != null
+}
+
+function withoutDeletion({ status: _status, ...object }: KubeObject): KubeObject {
+  const { deletionTimestamp: _timestamp, ...metadata } = object.metadata
+  return { ...object, metadata }
+}

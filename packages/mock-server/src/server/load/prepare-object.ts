@@ -1,0 +1,157 @@
+import { StatusError, type KubeObject } from '@freshread/core'
+import { copyJSON, errorsOf, newInvalid, type FieldError } from '@freshread/core/apiserver'
+import { admit, validateAdmission } from '../../apiserver/admission/chain.ts'
+import { validateCreate } from '../../apiserver/endpoints/verbs/before-create.ts'
+import { beforeUpdate } from '../../apiserver/endpoints/verbs/before-update.ts'
+import { dedupOwnerReferences } from '../../apiserver/endpoints/verbs/object-meta.ts'
+import { ignoreManagedFieldsTimes, noteUpdate } from '../../apiserver/patch/field-owners.ts'
+import { assign } from '../../apiserver/resources/fields.ts'
+import type { StrategyContext } from '../../apiserver/resources/strategy.ts'
+import { newUid, timestamp } from '../../apiserver/resources/system-fields.ts'
+import { find, findingsOf, strategyContext, type RequestScope } from '../../apiserver/scope.ts'
+
+export const FIELD_MANAGER = 'freshread-load'
+
+/** Reports problems that do not prevent loading. Throws in strict mode. */
+export type Warn = (problems: readonly string[]) => void
+
+/** One attempt to store an object. */
+export interface Attempt {
+  readonly scope: RequestScope
+  readonly context: StrategyContext
+  /** The object to replace. */
+  readonly current: KubeObject | undefined
+  /** Whether the input has a status; decoding always adds an empty one. */
+  readonly hasStatus: boolean
+  readonly warn: Warn
+  /** Reserves the addresses and ports of a kind that has them. */
+  readonly reserve: ((object: KubeObject) => Promise<void>) | undefined
+}
+
+/** Prepares an object that has a uid. A server has admitted it before, so it is validated but not admitted again. */
+export async function prepareDump(object: KubeObject, attempt: Attempt): Promise<KubeObject> {
+  const { scope, current, reserve, warn } = attempt
+  const { metadata } = object
+  const isWhole = Boolean(metadata.resourceVersion && metadata.creationTimestamp)
+  const previous = current?.metadata.uid === metadata.uid ? current : undefined
+  metadata.creationTimestamp ??= previous?.metadata.creationTimestamp ?? timestamp(scope.host.clock)
+  delete metadata.resourceVersion
+  if (findingsOf(scope).withoutOwners === true) delete metadata.managedFields
+  let restored =
+    isWhole && reserve === undefined ? await withInitialStatus(object, attempt) : await complete(object, attempt)
+  const errors = await validateStored(restored, attempt)
+  if (errors.length > 0) {
+    const completed = reserve === undefined ? await complete(copyJSON(object), attempt) : object
+    if ((await validateStored(completed, attempt)).length === 0) restored = completed
+    // Rules and schemas may have become stricter since the object was stored.
+    else if (isWhole) warn(errors.map(({ message }) => message))
+    else assertValid(scope, errors)
+  }
+  scope.resource.strategy.canonicalize?.(restored)
+  return restored
+}
+
+async function withInitialStatus(object: KubeObject, attempt: Attempt): Promise<KubeObject> {
+  if (attempt.hasStatus || !attempt.scope.resource.builtIn) return object
+  assign(object, 'status', (await initialize(copyJSON(object), attempt))['status'])
+  return object
+}
+
+/** A trimmed dump or a handwritten fixture may lack fields that the server sets on create. */
+async function complete(object: KubeObject, attempt: Attempt): Promise<KubeObject> {
+  const status = copyJSON(object['status'])
+  await initialize(object, attempt)
+  if (attempt.hasStatus && !isCRD(attempt.scope)) assign(object, 'status', status)
+  return object
+}
+
+/** Prepares an object without a uid as a create would. It takes over the identity of the object that it replaces. */
+export async function prepareManifest(given: KubeObject, attempt: Attempt): Promise<KubeObject> {
+  const { scope, context, hasStatus } = attempt
+  const current = attempt.current?.metadata.deletionTimestamp == null ? attempt.current : undefined
+  const { generation, creationTimestamp } = given.metadata
+  const status = copyJSON(given['status'])
+  delete given.metadata.managedFields
+  delete given.metadata.resourceVersion
+  dedupOwnerReferences(given, false, () => undefined)
+
+  const owned = noteUpdate(scope, current, given, FIELD_MANAGER)
+  let object = await admit(scope, { operation: 'CREATE', object: owned, current: undefined, dryRun: false })
+  object.metadata.uid = current?.metadata.uid ?? newUid()
+  object.metadata.creationTimestamp ??= current?.metadata.creationTimestamp ?? timestamp(scope.host.clock)
+  await initialize(object, attempt)
+  assertValid(scope, await validateCreate(scope, object, context))
+  scope.resource.strategy.canonicalize?.(object)
+  if (current !== undefined) object = await replace(object, current, attempt)
+  await validateAdmission(scope, { operation: current ? 'UPDATE' : 'CREATE', object, current, dryRun: false })
+
+  if (hasStatus && !isCRD(scope)) object = await withStatus(object, status, attempt)
+  Object.assign(object.metadata, generation && { generation }, creationTimestamp && { creationTimestamp })
+  return current === undefined ? object : ignoreManagedFieldsTimes(object, current)
+}
+
+/** Sets the fields that the server sets on create, but keeps a given generation. */
+async function initialize(object: KubeObject, { scope, context, reserve }: Attempt): Promise<KubeObject> {
+  const { strategy } = scope.resource
+  const { generation = typeof strategy.generation === 'function' ? 1 : undefined } = object.metadata
+  await (reserve ?? strategy.prepareForCreate)?.(object, context)
+  if (generation !== undefined) object.metadata.generation = generation
+  return object
+}
+
+/** Clusters hold objects that could not be created as they are, such as Pods with ephemeral containers. */
+async function validateStored(object: KubeObject, { scope, context }: Attempt): Promise<readonly FieldError[]> {
+  const { builtIn, strategy } = scope.resource
+  const errors = await validateCreate(scope, object, context)
+  const mayBeCreateOnly = builtIn && !isCRD(scope) && !errors.some(({ field }) => field.startsWith('metadata'))
+  if (errors.length === 0 || !mayBeCreateOnly) return errors
+  return errorsOf(() => strategy.validateUpdate?.(object, copyJSON(object), context) ?? errors)
+}
+
+/** A legal update keeps the current status. A change to an immutable field starts again from the initial status. */
+async function replace(object: KubeObject, current: KubeObject, { scope, reserve }: Attempt): Promise<KubeObject> {
+  if (reserve !== undefined) return { ...object, status: current['status'] }
+  const updated = copyJSON(object)
+  const error = await tryUpdate(scope, updated, current)
+  if (error === undefined) return updated
+  // Changing a CRD's scope or stored versions would strand its objects.
+  if (isCRD(scope)) throw error
+  if (current.metadata.generation !== undefined) object.metadata.generation = current.metadata.generation + 1
+  return object
+}
+
+async function withStatus(object: KubeObject, status: unknown, attempt: Attempt): Promise<KubeObject> {
+  const subresource = attempt.scope.resource.subresources.get('status')
+  if (subresource === undefined) return object
+  const scope = { ...attempt.scope, subresource }
+  find(scope, findingsOf(attempt.scope))
+  const updated = noteUpdate(scope, object, { ...copyJSON(object), status }, FIELD_MANAGER)
+  // The status is validated on its own, not as a transition from the status that it replaces.
+  const isInitial = attempt.current === undefined || attempt.reserve !== undefined
+  const initial = isInitial ? object : { ...object, status: (await initialize(copyJSON(object), attempt))['status'] }
+  const error = await tryUpdate(scope, updated, initial)
+  if (error !== undefined) attempt.warn([error.message])
+  return updated
+}
+
+/** Applies the kind's update rules to `object`, without admission. Returns the validation error, if any. */
+async function tryUpdate(scope: RequestScope, object: KubeObject, current: KubeObject): Promise<Error | undefined> {
+  // Update validation requires one; storage assigns the real one.
+  object.metadata.resourceVersion = current.metadata.resourceVersion ?? '1'
+  try {
+    await beforeUpdate({ ...scope, admission: 'admitted' }, object, current, strategyContext(scope))
+    return undefined
+  } catch (error) {
+    if (error instanceof StatusError && error.reason === 'Invalid') return error
+    throw error
+  }
+}
+
+function assertValid({ resource, name }: RequestScope, errors: readonly FieldError[]): void {
+  if (errors.length > 0) throw newInvalid(resource.strategy.errorKind ?? resource, name, errors)
+}
+
+/** The status of a CRD is the server's to write; generators emit a placeholder. */
+function isCRD({ resource }: RequestScope): boolean {
+  return resource.builtIn && resource.kind === 'CustomResourceDefinition'
+}

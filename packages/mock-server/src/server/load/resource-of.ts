@@ -1,0 +1,47 @@
+import type { KubeObject } from '@freshread/core'
+import { customResources } from '../../apiserver/apiextensions/resource.ts'
+import type { CustomResourceDefinition } from '../../apiserver/apiextensions/types.ts'
+import { groupVersion } from '../../apiserver/endpoints/wire/object-bytes.ts'
+import type { Resource } from '../../apiserver/resources/resource.ts'
+import type { VerbHost } from '../../apiserver/scope.ts'
+
+/** Whether an object is of a kind that `kubectl get` prints, but that is computed for each request. */
+export function isComputed({ apiVersion, kind }: KubeObject): boolean {
+  return (apiVersion === 'v1' && kind === 'ComponentStatus') || /^(\w+\.)?metrics\.k8s\.io\//.test(apiVersion!)
+}
+
+/** The resource that stores an object. Throws a TypeError if there is none. */
+export async function resourceOf(
+  host: VerbHost,
+  { apiVersion = '', kind = '', metadata }: KubeObject,
+): Promise<Resource> {
+  const [version = '', group = ''] = apiVersion.split('/').toReversed()
+  const served = host.registry.findKind(group, version, kind)
+  if (served?.verbs.includes('get') === false) throw new TypeError(`${kind} is a request and cannot be stored`)
+  if (served !== undefined) return served
+  const others = host.registry.all().filter((resource) => resource.kind === kind)
+  const sibling = others.find((resource) => resource.group === group)
+  const unserved = metadata?.uid && sibling && (await unservedVersion(host, sibling, version))
+  if (unserved) return unserved
+  const remedy =
+    others.length > 0 ? `use ${others.map(groupVersion).join(' or ')}` : 'check the spelling, or load its CRD too'
+  throw new TypeError(`no resource serves kind ${kind} of ${apiVersion}; ${remedy}`)
+}
+
+/** A dump has custom resources in their stored version, which the CRD need not serve. */
+async function unservedVersion(
+  host: VerbHost,
+  { group, resource }: Resource,
+  version: string,
+): Promise<Resource | undefined> {
+  const name = `${resource}.${group}`
+  const crd: CustomResourceDefinition | undefined = await host.lookup(
+    'apiextensions.k8s.io',
+    'customresourcedefinitions',
+    '',
+    name,
+  )
+  if (crd?.spec?.versions == null) return undefined
+  const versions = crd.spec.versions.map((one) => ({ ...one, served: one.name === version }))
+  return customResources({ ...crd, spec: { ...crd.spec, versions } }, host.webhooks !== undefined)[0]
+}

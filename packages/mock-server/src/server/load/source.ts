@@ -1,0 +1,122 @@
+import type { KubeObject } from '@freshread/core'
+import { messageOf, stringifyJSON } from '@freshread/core/apiserver'
+import { parseDocuments } from './documents.ts'
+import { readFiles, RENDER_KUSTOMIZATION } from './files.ts'
+
+/** An object of any type, such as `V1Pod` of `@kubernetes/client-node`, which has Dates. */
+export interface TypedObject {
+  readonly apiVersion?: string
+  readonly kind?: string
+  readonly metadata?: object
+}
+
+/**
+ * YAML or JSON text, an object, a List, a Blob or File, or (in Node) the `file:` URL of a file, a directory or a glob.
+ * A string is always text, never a path.
+ */
+export type LoadSource = string | KubeObject | TypedObject | URL | Blob
+
+/** The input of `load`: one {@link LoadSource} or an array of them. */
+export type LoadInput = LoadSource | readonly LoadSource[]
+
+/** An object to load. */
+export interface Entry {
+  readonly object: KubeObject
+  readonly file: string | undefined
+  /** Problems found while parsing its document. */
+  readonly warnings: readonly string[]
+}
+
+/** Reads all objects of the input. Throws one TypeError that lists everything that is unreadable. */
+export async function readEntries(input: unknown): Promise<Entry[]> {
+  const reader = new SourceReader()
+  for (const source of [input].flat()) await reader.read(source)
+  if (reader.problems.length === 0) return reader.entries
+  throw new TypeError([...reader.problems.map((problem) => `load: ${problem}`), 'Nothing was loaded.'].join('\n'))
+}
+
+// Not `instanceof`: jsdom has its own URL and Blob classes.
+const isUrl = (source: unknown): source is URL => typeof (source as URL | undefined)?.href === 'string'
+const isBlob = (source: unknown): source is Blob => typeof (source as Blob | undefined)?.text === 'function'
+
+/** Where a value was found. */
+interface Location {
+  readonly file?: string | undefined
+  /** Such as `['document 2', 'item 1']`. */
+  readonly position: readonly string[]
+}
+
+class SourceReader {
+  readonly entries: Entry[] = []
+  readonly problems: string[] = []
+  /** Warnings of the current document, until its first object takes them. */
+  #warnings: readonly string[] = []
+
+  async read(source: unknown): Promise<void> {
+    try {
+      if (isUrl(source)) {
+        for (const { bytes, name } of await readFiles(source)) this.#addText(bytes, name)
+      } else if (isBlob(source)) {
+        this.#addText(new Uint8Array(await source.arrayBuffer()), 'name' in source ? String(source.name) : 'a Blob')
+      } else if (typeof source === 'string') this.#addText(source, undefined)
+      else if (Array.isArray(source)) for (const item of source) await this.read(item)
+      else this.#addValue(source, { position: [] })
+    } catch (error) {
+      this.problems.push(messageOf(error))
+    }
+  }
+
+  #addText(text: string | Uint8Array, file: string | undefined): void {
+    try {
+      const documents = parseDocuments(text)
+      for (const [index, { value, duplicates }] of documents.entries()) {
+        this.#warnings = duplicates
+        if (value !== null)
+          this.#addValue(value, { file, position: documents.length > 1 ? [`document ${index + 1}`] : [] })
+      }
+    } catch (error) {
+      this.#report({ file, position: [] }, messageOf(error))
+    }
+  }
+
+  #addValue(value: unknown, { file, position }: Location): void {
+    const items = itemsOf(value)
+    if (items !== undefined) {
+      items.forEach((item, index) => this.#addValue(item, { file, position: [...position, `item ${index + 1}`] }))
+      return
+    }
+    const problem = problemOf(value, file === undefined)
+    if (problem === undefined) this.entries.push({ object: value as KubeObject, file, warnings: this.#warnings })
+    else this.#report({ file, position }, problem)
+    this.#warnings = []
+  }
+
+  #report({ file, position }: Location, problem: string): void {
+    this.problems.push([file, position.join(', '), problem].filter(Boolean).join(': '))
+  }
+}
+
+/** The items of an array, a List or a typed list such as PodList. */
+function itemsOf(value: unknown): readonly unknown[] | undefined {
+  if (Array.isArray(value)) return value
+  const { apiVersion, kind, items = kind === 'List' ? null : undefined } = Object(value) as Record<string, unknown>
+  if (typeof kind !== 'string' || !kind.endsWith('List') || !(items === null || Array.isArray(items))) return undefined
+  const itemKind = kind.slice(0, -'List'.length) || undefined
+  return (items ?? []).map((item: object) => ({ apiVersion, kind: itemKind, ...item }))
+}
+
+/** @param mayQuote false for files, which may be anything and hold secrets */
+function problemOf(value: unknown, mayQuote: boolean): string | undefined {
+  if (typeof value !== 'object' || value === null) {
+    if (!mayQuote) return `expected a Kubernetes object, got ${value === null ? 'null' : `a ${typeof value}`}`
+    const remedy = typeof value === 'string' ? '; to load a file, pass new URL(path, import.meta.url)' : ''
+    return `expected YAML, objects or files, got ${String(value).slice(0, 100)}${remedy}`
+  }
+  const { apiVersion, kind } = value as TypedObject
+  if (typeof apiVersion !== 'string' || typeof kind !== 'string') {
+    return `an object needs apiVersion and kind${mayQuote ? `: ${stringifyJSON(value).slice(0, 100)}` : ''}`
+  }
+  return apiVersion.startsWith('kustomize.config.k8s.io/')
+    ? `this is a kustomization; ${RENDER_KUSTOMIZATION}`
+    : undefined
+}

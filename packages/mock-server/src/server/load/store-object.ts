@@ -1,0 +1,99 @@
+import type { KubeObject } from '@freshread/core'
+import { copyJSON, newBadRequest, newInvalid, parseJSON, required } from '@freshread/core/apiserver'
+import { ensureNamespace } from '../../apiserver/endpoints/verbs/object-meta.ts'
+import { isTooLarge } from '../../apiserver/endpoints/verbs/too-large.ts'
+import { decodeAs, defaulted } from '../../apiserver/endpoints/wire/decode-as.ts'
+import { WarningRecorder } from '../../apiserver/endpoints/wire/headers.ts'
+import type { Resource } from '../../apiserver/resources/resource.ts'
+import { keyOf } from '../../apiserver/resources/storage-key.ts'
+import { generateName } from '../../apiserver/resources/system-fields.ts'
+import { ADMIN } from '../../apiserver/resources/users.ts'
+import { find, strategyContext, type RequestScope, type VerbHost } from '../../apiserver/scope.ts'
+import { collectionPath, loopbackRequest } from '../loopback-client.ts'
+import { FIELD_MANAGER, prepareDump, prepareManifest, type Warn } from './prepare-object.ts'
+
+const decoder = new TextDecoder()
+
+/** Stores one object, status included, in a single write that replaces any object of the same name. */
+export async function storeObject(
+  host: VerbHost,
+  resource: Resource,
+  given: KubeObject,
+  warn: Warn,
+): Promise<KubeObject> {
+  const namespace = resource.namespaced ? given.metadata.namespace! : ''
+  const request = loopbackRequest(FIELD_MANAGER, 'POST', collectionPath(resource, namespace), given)
+  const {
+    object: decoded,
+    strict,
+    error,
+  } = decodeAs(resource, parseJSON(decoder.decode(request.body)), { mode: 'Warn' })
+  if (error !== undefined) throw newBadRequest(error)
+  warn(strict)
+  const object = defaulted(resource, decoded, host.clock)
+  ensureNamespace(object.metadata, namespace)
+  object.metadata.name ||= await unusedName(host, resource, object)
+  const scope: RequestScope = {
+    host,
+    request,
+    query: new Map(),
+    resource,
+    subresource: undefined,
+    namespace,
+    name: object.metadata.name,
+    watchPath: false,
+    user: ADMIN,
+    trace: {},
+    warnings: new WarningRecorder(),
+    signal: request.signal,
+  }
+  const hasStatus = Object.keys(given['status'] ?? {}).length > 0
+  const stored = await write(scope, object, hasStatus, warn).catch((cause: unknown) => {
+    if (!isTooLarge(cause)) throw cause
+    // As in a create, an object that is too large is tried again without managed fields.
+    find(scope, { withoutOwners: true })
+    return write(scope, object, hasStatus, warn)
+  })
+  await host.afterWrite(resource, stored, false)
+  return resource.fromStorage(stored)
+}
+
+async function write(scope: RequestScope, object: KubeObject, hasStatus: boolean, warn: Warn): Promise<KubeObject> {
+  const { host, resource, namespace, name } = scope
+  const context = strategyContext(scope)
+  const prepare = object.metadata.uid ? prepareDump : prepareManifest
+  const { restore, afterWrite, ttlSeconds = 0 } = resource.strategy
+  let reserved: KubeObject | undefined
+  const endReservation = async (isStored: boolean): Promise<void> => {
+    if (reserved !== undefined) await afterWrite?.(reserved, isStored, context)
+    reserved = undefined
+  }
+  try {
+    const stored = await host.storageOf(resource).guaranteedUpdate(keyOf(resource, namespace, name), {
+      ignoreNotFound: true,
+      tryUpdate: async (existing, { resourceVersion }) => {
+        await endReservation(false)
+        const current = resourceVersion === 0 ? undefined : existing?.object
+        const reserve = restore && ((target: KubeObject) => restore((reserved = target), current, context))
+        return {
+          object: await prepare(copyJSON(object), { scope, context, current, hasStatus, warn, reserve }),
+          ttlSeconds,
+        }
+      },
+    })
+    await endReservation(true)
+    return stored.object
+  } finally {
+    await endReservation(false)
+  }
+}
+
+async function unusedName(host: VerbHost, resource: Resource, { metadata }: KubeObject): Promise<string> {
+  if (!metadata.generateName)
+    throw newInvalid(resource, '', [required('metadata.name', 'name or generateName is required')])
+  for (;;) {
+    const name = generateName(metadata.generateName)
+    if ((await host.lookup(resource.group, resource.resource, metadata.namespace ?? '', name)) === undefined)
+      return name
+  }
+}

@@ -1,0 +1,25 @@
+import type { KubeObject } from '@freshread/core'
+import { fieldsAt, listAt, stringAt } from '../apiserver/resources/fields.ts'
+import type { Resource } from '../apiserver/resources/resource.ts'
+
+/** For a server that calls no webhooks: warns about the first one that is configured, so that no test passes by mistake. */
+export class SkippedWebhooks {
+  #warned = false
+
+  afterWrite(resource: Resource, object: KubeObject): void {
+    if (this.#warned || !resource.builtIn || !configuresWebhook(resource, object)) return
+    this.#warned = true
+    console.warn(
+      `freshread: ${resource.kind} ${object.metadata.name} configures a webhook, but webhooks are disabled and it ` +
+        'will not be called. Enable them with the webhooks option, --call-webhooks or --webhook-service.',
+    )
+  }
+}
+
+function configuresWebhook({ kind }: Resource, object: KubeObject): boolean {
+  if (kind.endsWith('WebhookConfiguration')) return listAt(object, 'webhooks').length > 0
+  return (
+    kind === 'CustomResourceDefinition' &&
+    stringAt(fieldsAt(fieldsAt(object, 'spec'), 'conversion'), 'strategy') === 'Webhook'
+  )
+}
