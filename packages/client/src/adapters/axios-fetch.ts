@@ -1,69 +1,101 @@
-import { isBlob, isBytes, isWebStream } from '../lib/platform.ts'
+import { isBlob, isBytes, isWebStream, jsonOf } from '../lib/platform.ts'
+import { isPassedOn, parseRequest } from '../protocol/request-path.ts'
+import { type ResponseHead, createResponse } from './fetch-response.ts'
+import { describeTransport } from './fetch.ts'
+import { isNetworkFailure } from './network-error.ts'
+import { isStream, toWebStream } from './streams.ts'
 
-/** What is needed of an axios instance: any copy of axios 1, its types from ESM or CommonJS. */
+/** An instance of any copy of axios 1, with its ESM or CommonJS types. */
 export interface AxiosLike {
-  readonly defaults: { readonly baseURL?: string | undefined; readonly adapter?: unknown }
+  readonly defaults: {
+    readonly baseURL?: string | undefined
+    readonly adapter?: unknown
+    readonly params?: unknown
+    readonly headers?: unknown
+  }
   request(config: object): Promise<unknown>
 }
 
-interface AxiosAnswer {
-  readonly status: number
-  readonly statusText: string
-  readonly headers: Readonly<Record<string, string | readonly string[] | null | undefined>>
+interface RawResponse extends ResponseHead {
   readonly data: unknown
 }
 
-/** Statuses whose answers have no body, which `Response` insists on. */
-const BODILESS = [101, 204, 205, 304]
-
 /**
- * Makes a `fetch` of an axios instance, with its interceptors, agents and defaults. The instance stays as it is;
- * a session it may be attached to is not asked.
+ * Returns a `fetch` that uses an axios instance's interceptors, agents and defaults. It does not change the instance,
+ * and bypasses a session attached to it.
  */
 export function fetchOfAxios(instance: AxiosLike): (url: string, init: RequestInit) => Promise<Response> {
-  return async (url, { method, headers, body, signal }) => {
-    const { adapter } = instance.defaults
-    const {
-      status,
-      statusText,
-      headers: given,
-      data,
-    } = (await instance.request({
-      url,
+  const fetch = async (url: string, { method = 'GET', headers, body, signal }: RequestInit): Promise<Response> => {
+    const response = await requestRaw(instance, {
+      ...urlConfig(instance, url),
+      ...(isLongRunning(method, url) ? streamConfig(instance) : { responseType: 'text' }),
       method,
-      headers,
+      headers: Object.fromEntries(new Headers(headers)),
       data: body ?? undefined,
       ...(signal && { signal }),
-      responseType: 'stream',
-      // Of axios' own choices, xhr cannot stream.
-      ...(Array.isArray(adapter) && { adapter: ['http', 'fetch'] }),
-      validateStatus: () => true,
       freshRead: false,
-    })) as AxiosAnswer
-    const answered = new Headers()
-    for (const [name, value] of Object.entries(given)) {
-      for (const one of [value ?? []].flat()) answered.append(name, one)
-    }
-    return new Response(BODILESS.includes(status) ? null : bodyOf(data), { status, statusText, headers: answered })
+      'axios-retry': { retries: 0 },
+    }).finally(() => signal?.throwIfAborted())
+    return createResponse(toBody(await response.data), response)
+  }
+  return describeTransport(fetch, { defaultHeader: (name) => defaultHeader(instance, name) })
+}
+
+/** Returns the server's last response, even if interceptors unwrap it or replace its error with their own. */
+async function requestRaw(instance: AxiosLike, config: object): Promise<RawResponse> {
+  let last: RawResponse | undefined
+  const transformResponse = (body: unknown, headers: RawResponse['headers'], status: number): unknown => {
+    // An interceptor that resends the request would leave an unread stream holding its connection.
+    const data = status >= 400 && isStream(body) ? new Response(toBody(body)).text().catch(() => '') : body
+    if (status) last = { status, headers, data }
+    return jsonOf(data) ?? data
+  }
+  try {
+    const result = (await instance.request({ ...config, transformResponse })) as RawResponse
+    // An interceptor may have recovered from an error with a response from elsewhere.
+    const isReplacement = typeof result?.status === 'number' && result.headers && result.status !== last?.status
+    return isReplacement || !last ? result : last
+  } catch (error) {
+    const response = last ?? (Object(error) as { response?: RawResponse }).response
+    if (!response || response.status < 300 || isNetworkFailure(error)) throw error
+    return response
   }
 }
 
-/** A body as `Response` takes it: Node's streams, and what adapters of the caller's answer with, are none. */
-function bodyOf(data: unknown): BodyInit | null {
+function urlConfig({ defaults }: AxiosLike, url: string): object {
+  const baseURL = defaults.baseURL?.replace(/\/+$/, '')
+  const target = baseURL && url.startsWith(`${baseURL}/`) ? { url: url.slice(baseURL.length) } : { url, baseURL: '' }
+  return defaults.params ? { ...target, params: remainingParams(defaults.params, url) } : target
+}
+
+/** The default params, without those in the URL and those that would undo the session's choice of version. */
+function remainingParams(params: object, url: string): object {
+  const query = new URLSearchParams(/\?.*/.exec(url)?.[0])
+  const isKept = ([name]: [string, unknown]): boolean => !query.has(name) && !/^resourceVersion(Match)?$/.test(name)
+  if (Symbol.iterator in params) return new URLSearchParams([...(params as URLSearchParams)].filter(isKept))
+  // axios merges a plain object with the defaults; one with another prototype replaces them.
+  return Object.assign(Object.create({}) as object, Object.fromEntries(Object.entries(params).filter(isKept)))
+}
+
+function isLongRunning(method: string, url: string): boolean {
+  const request = parseRequest(method, url)
+  return !!request && (request.verb === 'watch' || isPassedOn(request))
+}
+
+/** Limits meant for ordinary responses would cut a watch short, and the xhr adapter cannot stream. */
+function streamConfig({ defaults: { adapter } }: AxiosLike): object {
+  const streaming = [adapter].flat().includes('xhr') && { adapter: ['http', 'fetch'] }
+  return { responseType: 'stream', timeout: 0, maxContentLength: -1, ...streaming }
+}
+
+function defaultHeader({ defaults }: AxiosLike, name: string): unknown {
+  const { common, ...own } = Object(defaults.headers) as { common?: object }
+  return Object.entries({ ...common, ...own }).findLast(([key]) => key.toLowerCase() === name)?.[1]
+}
+
+/** Converts Node streams, and the parsed objects that custom adapters return. */
+function toBody(data: unknown): BodyInit | null {
   if (data === undefined || data === null) return null
   if (typeof data !== 'object' || isWebStream(data) || isBlob(data) || isBytes(data)) return data as BodyInit
-  if (!(Symbol.asyncIterator in data)) return JSON.stringify(data)
-  const chunks = (data as AsyncIterable<Uint8Array>)[Symbol.asyncIterator]()
-  return new ReadableStream<Uint8Array>({
-    async pull(stream) {
-      const { done, value } = await chunks.next()
-      if (done) stream.close()
-      else stream.enqueue(value)
-    },
-    async cancel() {
-      // The iterator itself would wait for the next chunk before it lets go of the connection.
-      ;(data as { destroy?(): void }).destroy?.()
-      await chunks.return?.()
-    },
-  })
+  return isStream(data) ? toWebStream(data as AsyncIterable<Uint8Array>) : JSON.stringify(data)
 }

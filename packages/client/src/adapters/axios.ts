@@ -1,17 +1,12 @@
 import type { AxiosError, AxiosResponse, InternalAxiosRequestConfig } from 'axios'
-import { type Requester, triesOf } from '../session/exchange.ts'
+import { type Requester, rememberTries, triesOf } from '../session/exchange.ts'
 import type { RequestOptions } from '../session/options.ts'
-import { isBytes } from '../lib/platform.ts'
-import { type Answer, hearBody, readBody } from './axios-body.ts'
+import { type AxiosResult, copyError, copyResult, observeBody, readBody } from './axios-response.ts'
+import { checkSession } from './check-session.ts'
+import { isNetworkFailure } from './network-error.ts'
+import { isStream } from './streams.ts'
 
-declare module 'axios' {
-  interface AxiosRequestConfig {
-    /** How this request differs from its FreshRead session; `false`: it does not go through it. */
-    freshRead?: RequestOptions | false
-  }
-}
-
-/** What is needed of an axios instance. Told by its shape: axios has other types for CommonJS than for ESM. */
+/** An axios instance, described structurally because axios has different types for CommonJS and ESM. */
 export interface AxiosAttachable {
   readonly interceptors: {
     readonly request: {
@@ -21,110 +16,144 @@ export interface AxiosAttachable {
   }
 }
 
+type Config = InternalAxiosRequestConfig & { freshRead?: RequestOptions | false; 'axios-retry'?: object }
+
+/** An axios instance without interceptors or defaults, which sends single attempts. */
+interface BareInstance {
+  readonly defaults: object
+  getUri(config: object): string
+  request(config: object): Promise<AxiosResult['response']>
+}
+
+const UNSUPPORTED = 'attachFreshRead: not an axios 1 instance; install axios 1.0 or later and pass axios.create()'
+
 const attached = new WeakSet<object>()
 
 /**
- * Sends an axios instance's requests through a session, with any of its adapters. Interceptors,
- * `validateStatus`, `transformResponse`, `signal` and `timeout` (of each try) work as before.
+ * Sends an axios instance's requests through a session. Interceptors and transforms run once per request; `timeout`
+ * applies to each attempt.
  *
- * @returns a function that takes it off again; calling it twice is no error
- * @throws TypeError when the instance is attached to a session already: each would wait for the other's waits
- * @throws TypeError for anything else than an instance of axios 1 and a session
+ * @returns an idempotent function that detaches the session
+ * @throws TypeError if the instance is not from axios 1 or already has a session
  */
 export function attachFreshRead(instance: AxiosAttachable, session: Requester): () => void {
-  if (!session?.request) throw new TypeError('FreshRead: not a session')
-  const own = copyOf(instance)
-  if (attached.has(instance)) throw new TypeError('FreshRead: already attached')
-  attached.add(instance)
-  // Whatever other interceptors do to the request, before or after this one, the adapter comes last.
-  const id = instance.interceptors.request.use(((config: InternalAxiosRequestConfig) => {
-    const { adapter, freshRead } = config
-    if (freshRead === false) return config
-    session.checkTimeout(config.timeout)
-    config.adapter = (final) => send({ ...final, adapter } as typeof final, own, session)
+  checkSession('attachFreshRead', session)
+  const bare = createBareInstance(instance)
+  if (attached.has(instance)) {
+    throw new TypeError('attachFreshRead: this instance is already attached to a session; detach that one first')
+  }
+  // The adapter runs after every request interceptor, so it sees the final config.
+  const wrapAdapter = (config: Config): Config => {
+    // The last 0.x releases have the defaults of 1.x, but not its AxiosHeaders.
+    if (config.headers && 'common' in config.headers && !config.headers.toJSON) throw new TypeError(UNSUPPORTED)
+    const { adapter } = config
+    config.adapter = (final) => send({ ...final, adapter } as Config, bare, session)
     return config
-  }) as never)
+  }
+  const id = instance.interceptors.request.use(...([wrapAdapter, null, { synchronous: true }] as never[]))
+  attached.add(instance)
+  let detached = false
   return () => {
+    if (detached) return
+    detached = true
     instance.interceptors.request.eject(id)
     attached.delete(instance)
   }
 }
 
-async function send(config: InternalAxiosRequestConfig, own: Sender, session: Requester): Promise<AxiosResponse> {
-  const { data, headers, cancelToken } = config
-  const url = own.getUri(config)
-  // Transformations are the instance's. Plain headers: before 1.2 it took no others.
-  const plain = { ...config, headers: { ...headers }, transformRequest: [], transformResponse: [] }
-  // One signal for both of the caller's ways to cancel, of which axios has just seen that neither was used.
-  const caller = config.signal as AbortSignal | undefined
-  const controller = new AbortController()
-  const abort = (): void => controller.abort()
-  caller?.addEventListener('abort', abort)
-  cancelToken?.subscribe(abort)
+/** Derived from the caller's instance, so that adapters and error classes come from the same copy of axios. */
+function createBareInstance(instance: AxiosAttachable): BareInstance {
+  const { create, defaults } = Object(instance) as { create?(): BareInstance; defaults?: { env?: { Blob?: unknown } } }
+  // An instance does not expose its version.
+  if (!create || !defaults?.env?.Blob) throw new TypeError(UNSUPPORTED)
+  const bare = create()
+  // Each config already includes the defaults. Merging them again would restore what an interceptor removed.
+  for (const name of Object.keys(bare.defaults)) Reflect.deleteProperty(bare.defaults, name)
+  return bare
+}
+
+async function send(config: Config, bare: BareInstance, session: Requester): Promise<AxiosResponse> {
   try {
-    const { response, error } = await session.request<Answer>({
-      // axios has filled it in.
-      method: config.method!,
-      url,
-      contentType: headers.getContentType() as string | null,
-      body: data,
-      replayable: !data || typeof data === 'string' || isBytes(data),
-      signal: controller.signal,
-      options: config.freshRead as RequestOptions,
-      identity: config.responseType !== 'stream' && [own, config],
-      send: (target) =>
-        // The session's URL has the query in it.
-        own.request(target === url ? plain : { ...plain, url: target, baseURL: '', params: undefined }).then(
-          (response) => ({ response }),
-          (error: AxiosError & Partial<Answer>) => {
-            // Not one with the session's pin in its URL: callers send it again.
-            Object(error).config = config
-            if (!error.response) throw error
-            return { response: error.response, error }
-          },
-        ),
-      read: readBody,
-      heard: hearBody,
-      isBroken,
-    })
+    const { response, error } =
+      config.freshRead === false ? await sendAttempt(config, bare) : await sendThroughSession(config, bare, session)
     response.config = config
-    if (error) throw error
+    if (error) throw Object.assign(error, { config })
     return response
   } catch (error) {
-    // What the session has given up is not to begin anew: each try of axios-retry's would be several of ours.
-    if (triesOf(error)) (config as { 'axios-retry'?: object })['axios-retry'] = { retries: 0 }
-    throw error
+    // The session has used up its retries; axios-retry would multiply them.
+    if (triesOf(error)) config['axios-retry'] = { retries: 0 }
+    throw withConfig(error as AxiosError, config)
+  }
+}
+
+async function sendThroughSession(config: Config, bare: BareInstance, session: Requester): Promise<AxiosResult> {
+  // The identity leaves out what is already in the URL and what applies to each caller separately.
+  const { signal, cancelToken, params: _, transformResponse: _transform, 'axios-retry': _retry, ...identity } = config
+  const url = bare.getUri(config)
+  session.checkTimeout(config.timeout)
+  const controller = new AbortController()
+  const abort = (): void => controller.abort()
+  signal?.addEventListener?.('abort', abort)
+  cancelToken?.subscribe(abort)
+  try {
+    return await session.request<AxiosResult>({
+      method: config.method!,
+      url,
+      headers: config.headers,
+      contentType: config.headers.getContentType() as string | null,
+      body: config.data,
+      replayable: !isStream(config.data),
+      signal: controller.signal,
+      options: config.freshRead || undefined,
+      identity: config.responseType !== 'stream' && [bare, identity],
+      customTransport: hasCustomTransport(config),
+      send: (target) => sendAttempt(target === url ? config : withUrl(config, target, bare), bare),
+      read: readBody,
+      heard: observeBody,
+      copy: copyResult,
+      isBroken: isNetworkFailure,
+    })
   } finally {
-    caller?.removeEventListener('abort', abort)
+    signal?.removeEventListener?.('abort', abort)
     cancelToken?.unsubscribe(abort)
   }
 }
 
-/** Sends a request without interceptors and default headers. */
-interface Sender {
-  getUri(config: object): string
-  request(config: object): Promise<Answer['response']>
-}
-
-/**
- * What sends by the instance's own copy of axios, so that its adapters, errors and headers are that copy's: a project may
- * have several, and has two where some of it is CommonJS.
- */
-function copyOf(instance: AxiosAttachable): Sender {
-  const { create, defaults } = instance as unknown as {
-    create: () => Sender & { defaults: { headers?: unknown } }
-    defaults?: { env?: { Blob?: unknown } }
+async function sendAttempt(config: Config, bare: BareInstance): Promise<AxiosResult> {
+  // The caller's instance runs the transforms. axios before 1.2 accepts only plain headers.
+  const attempt = { ...config, headers: { ...config.headers }, transformRequest: [], transformResponse: [] }
+  try {
+    return { response: await bare.request(attempt) }
+  } catch (error) {
+    const { response } = Object(error) as Partial<AxiosResult>
+    // The error for a truncated body has a response too.
+    if (!response || isNetworkFailure(error)) throw error
+    return { response, error: error as AxiosError }
   }
-  // It does not tell its version, but 0.x knows no blobs.
-  if (!defaults?.env?.Blob) throw new TypeError('FreshRead: not an axios 1 instance')
-  const own = create()
-  delete own.defaults.headers
-  return own
 }
 
-/** Broken connections, by axios' code or the system's. Its own `timeout` is the caller's wish. */
-function isBroken(error: unknown): boolean {
-  const { code, message, config } = Object(error) as AxiosError
-  if (message === config?.timeoutErrorMessage) return false
-  return /^(ERR_NETWORK|E[A-Z]+) (?!timeout of)|^ERR.*aborted/.test(`${code} ${message}`)
+/** Puts the pin in `params` where that yields the same URL, because mock adapters match on `config.url`. */
+function withUrl(config: Config, url: string, bare: BareInstance): Config {
+  const query = new URLSearchParams(url.slice(url.indexOf('?') + 1))
+  const params = { ...config.params } as Record<string, unknown>
+  for (const name of ['resourceVersion', 'resourceVersionMatch']) {
+    delete params[name]
+    if (query.has(name)) params[name] = query.get(name)
+  }
+  const pinned = { ...config, params }
+  return bare.getUri(pinned) === url ? pinned : { ...config, url, baseURL: '', params: undefined }
+}
+
+/** Interceptors resend `error.config`, so it must be the caller's own: unpinned, and not shared with other callers. */
+function withConfig(error: AxiosError, config: Config): AxiosError {
+  if (!error?.config || error.config === config) return error
+  const copy = Object.assign(copyError(error), { config })
+  if (error.response) copy.response = { ...error.response, config }
+  rememberTries(copy, triesOf(error))
+  return copy
+}
+
+function hasCustomTransport({ adapter, env, transport, fetchOptions }: Config): boolean {
+  const hasCustomAdapter = [adapter].flat().some((candidate) => typeof candidate === 'function')
+  return hasCustomAdapter || !!env?.fetch || !!transport || 'dispatcher' in Object(fetchOptions)
 }

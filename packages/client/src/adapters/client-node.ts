@@ -12,7 +12,7 @@ import {
 import type { Answered } from '../session/exchange.ts'
 import { KubeClient, type KubeClientOptions } from '../api/kube-client.ts'
 import type { FreshReadSession } from '../session/fresh-read-session.ts'
-import { isNetworkFailure } from './fetch.ts'
+import { isNetworkFailure } from './network-error.ts'
 
 /** A response, and what a session has to know of it. */
 type Answer = ResponseContext & Answered

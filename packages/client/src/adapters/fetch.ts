@@ -1,94 +1,73 @@
-import isNetworkError from 'is-network-error'
-import { type Requester, rememberTries, triesOf } from '../session/exchange.ts'
-import type { Listener } from '../session/observe-stream.ts'
-import type { RequestOptions } from '../session/options.ts'
-import { isWebStream } from '../lib/platform.ts'
+import type { Requester } from '../session/exchange.ts'
+import { checkSession } from './check-session.ts'
+import { FetchRequest, type FreshRequestInit } from './fetch-request.ts'
+import { type FetchResult, readBytes, responseForCaller } from './fetch-response.ts'
+import { isNetworkFailure } from './network-error.ts'
 
-/** What `fetch` takes, and `freshRead` besides: how this request differs from its session, or `false`: not through it. */
-export interface FreshRequestInit extends RequestInit {
-  readonly freshRead?: RequestOptions | false
-}
+export type { FreshRequestInit }
 
 /** `fetch`, with a `freshRead` option. */
 export type Fetch = (input: string | URL | Request, init?: FreshRequestInit) => Promise<Response>
 
-/** A response, its body where the session has read it, and who is to hear it. */
-interface Answer {
-  readonly response: Response
-  bytes?: ArrayBuffer
-  readonly listener?: Listener
+/** What a session may assume about a fetch function that this package created. */
+interface TransportTraits {
+  /** It sends every caller's request with the same credentials. */
+  readonly shareable?: boolean
+  /** Looks up a header that it adds, which may select the cluster. */
+  defaultHeader?(name: string): unknown
 }
 
+const transports = new WeakMap<object, TransportTraits>()
+
+export function describeTransport<F extends object>(fetch: F, traits: TransportTraits): F {
+  transports.set(fetch, traits)
+  return fetch
+}
+
+/** The global `fetch`, looked up on each call so that mocks installed later take effect. */
+export const globalFetch: Fetch = (input, init) => globalThis.fetch(input, init)
+
 /**
- * `fetch` through a session. Requests that are not to a Kubernetes API pass untouched. Bodies are only read
- * where the session must know them.
+ * Returns a `fetch` that sends Kubernetes requests through a session. Other requests pass through unchanged.
  *
- * @throws TypeError for anything else than a session
+ * @throws TypeError if `fetch` is not a function or `session` is not a session
  */
 export function wrapFetch(
   fetch: (input: string | URL | Request, init?: RequestInit) => Promise<Response>,
   session: Requester,
-): Fetch {
-  if (!session?.request) throw new TypeError('FreshRead: not a session')
-  return async (input, { freshRead, ...given } = {}) => {
-    // A fetch that goes through a session of its own would wait for the other's waits.
-    const init = { ...given, freshRead: false }
-    if (freshRead === false) return fetch(input, init)
-    const request = typeof input === 'object' && 'method' in input ? input : undefined
-    const url = request?.url ?? String(input)
-    const { body, signal = request?.signal, method = request?.method ?? 'GET', ...parts } = given
-    const headers = new Headers(given.headers ?? request?.headers)
-    const answer = await session.request<Answer>({
-      method,
+): Fetch
+/** Wraps a fetch that has its own Request and Response types, such as undici's or node-fetch. */
+export function wrapFetch<Input, Init, Result extends { readonly status: number }>(
+  fetch: (input: Input, init?: Init) => Promise<Result>,
+  session: Requester,
+): (input: Input, init?: Init & Pick<FreshRequestInit, 'freshRead'>) => Promise<Result>
+export function wrapFetch(fetch: Fetch, session: Requester): Fetch {
+  if (typeof fetch !== 'function') throw new TypeError('wrapFetch: the first argument must be a fetch function')
+  checkSession('wrapFetch', session)
+  const { shareable = fetch === globalFetch || fetch === globalThis.fetch, defaultHeader } = transports.get(fetch) ?? {}
+  return async (input, given) => {
+    const options = given?.freshRead
+    if (options === false) return fetch(input, given)
+    const request = new FetchRequest(input, given)
+    const { url, headers, init, identity } = request
+    // A read without a resourceVersion is consistent as it is, so it need not risk its dispatcher for a pin.
+    const keepUrl = !/[?&]resourceVersion=[^&]/.test(url) && request.mayHideDispatcher
+    const result = await session.request<FetchResult>({
+      method: request.method,
       url,
+      headers: { get: (name) => headers.get(name) ?? defaultHeader?.(name) },
       contentType: headers.get('content-type'),
-      body,
-      // A Request is cloned for each try; a stream or a generator given by itself is gone after one.
-      replayable: !(isWebStream(body) || Symbol.asyncIterator in Object(body)),
-      signal,
-      options: freshRead,
-      // Not all that sets a Request apart can be seen everywhere.
-      identity: !body && !request && [fetch, parts, [...headers]],
-      async send(target) {
-        const again = request?.clone()
-        if (target === url) return { response: await fetch(again ?? input, init) }
-        return { response: await fetch(again ? new Request(target, again) : target, init) }
-      },
-      async read(answer) {
-        if (answer.response.body) answer.bytes ??= await answer.response.arrayBuffer()
-        return answer.bytes
-      },
-      heard: (answer, listener) => ({ ...answer, listener }),
+      body: init.body,
+      replayable: request.replayable,
+      signal: request.signal,
+      options: keepUrl ? { ...options, consistent: true } : options,
+      identity: identity && [fetch, identity],
+      customTransport: !shareable || !!(init.dispatcher ?? init.agent),
+      send: async (target) => ({ response: await fetch(request.inputFor(target), init) }),
+      read: readBytes,
+      heard: (result, listener) => ({ ...result, listener }),
       isBroken: isNetworkFailure,
     })
-    return responseOf(answer)
+    return responseForCaller(result)
   }
-}
-
-/**
- * Whether the network is to blame for what `fetch` threw. Browsers and Node say so by a TypeError, as for a caller's
- * mistakes; other clients by a code of the system's.
- */
-export function isNetworkFailure(error: unknown): boolean {
-  const { code, cause } = Object(error) as { code?: unknown; cause?: { code?: unknown } }
-  return isNetworkError(error) || /^(E[A-Z]+|UND_ERR_\w+)$/.test(String(code ?? cause?.code))
-}
-
-/** What the caller is given: the response itself where nobody has read of it, or is to. */
-function responseOf({ response, bytes, listener }: Answer): Response {
-  const body = bytes ? new Response(bytes).body : listener && response.body
-  // Other implementations of fetch have other streams.
-  if (!isWebStream(body)) return response
-  return withOrigin(new Response(listener ? body.pipeThrough(new TransformStream(listener)) : body, response), response)
-}
-
-/** A made Response does not know where it came from, nor what was tried before it. */
-function withOrigin(made: Response, origin: Response): Response {
-  rememberTries(made, triesOf(origin))
-  return Object.defineProperties(made, {
-    url: { value: origin.url },
-    redirected: { value: origin.redirected },
-    type: { value: origin.type },
-    clone: { value: () => withOrigin(Response.prototype.clone.call(made), made) },
-  })
 }

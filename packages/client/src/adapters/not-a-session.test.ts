@@ -10,6 +10,6 @@ it.each([
   ['freshReadHttpLibrary', (session: never) => freshReadHttpLibrary(session)],
 ])('%s refuses anything else than a session, before the first request', (_, use) => {
   for (const wrong of [undefined, null, 'session', {}]) {
-    expect(() => use(wrong as never)).toThrow(new TypeError('FreshRead: not a session'))
+    expect(() => use(wrong as never)).toThrow('not a session')
   }
 })

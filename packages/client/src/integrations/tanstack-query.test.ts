@@ -107,3 +107,48 @@ it('does not take back what a query has shown when the informer is behind', asyn
   expect(seen.filter((shown) => JSON.stringify(shown) !== '["a","b"]')).toEqual([])
   informer.stop()
 })
+
+const mutate = (write: () => Promise<unknown>) =>
+  queryClient
+    .getMutationCache()
+    .build(queryClient, freshMutation(queryClient, maps, write))
+    .execute(undefined)
+
+it('resolves a fetchQuery that was in flight during a mutation, with the write', async () => {
+  vi.spyOn(maps, 'list').mockReturnValueOnce({ all: () => new Promise(() => {}) } as never)
+  const fetched = Promise.all([1, 2].map(() => queryClient.fetchQuery(listQuery(maps, selection))))
+  await run(mutate(() => maps.create(map('a'))))
+  expect((await fetched).map(names)).toEqual([['a'], ['a']])
+})
+
+it("does not retry a deleted object's 404, but keeps the retry policy for other errors", async () => {
+  await run(maps.create(map('a')))
+  await run(queryClient.fetchQuery(objectQuery(maps, 'a')))
+  const observer = new QueryObserver(queryClient, { ...objectQuery(maps, 'a'), retry: 3, retryDelay: 0 })
+  const unsubscribe = observer.subscribe(() => {})
+  const get = vi.spyOn(maps, 'get').mockRejectedValueOnce(new Error('unavailable'))
+  await run(mutate(() => maps.delete('a')))
+  expect(get).toHaveBeenCalledTimes(2)
+  expect(observer.getCurrentResult().error).toMatchObject({ code: 404 })
+  expect(observer.getCurrentQuery().options.retry).toBe(3)
+  unsubscribe()
+})
+
+it('recovers a query from its 404 when the informer sees the object', async () => {
+  const observer = new QueryObserver(queryClient, objectQuery(maps, 'a'))
+  expect((await run(observer.refetch())).status).toBe('error')
+  observer.setOptions({ ...objectQuery(maps, 'a'), retryOnMount: false })
+  const found = new Promise((resolve) => observer.subscribe(({ data }) => data && resolve(data)))
+  const informer = new Informer(maps, selection).start()
+  followInformer(queryClient, informer)
+  await run(maps.create(map('a')))
+  expect(await run(found)).toMatchObject(map('a'))
+  informer.stop()
+  observer.destroy()
+})
+
+it('names the required version when given a QueryClient of version 4', () => {
+  expect(() => freshMutation(Object.assign(queryClient, { getLogger() {} }), maps, async () => {})).toThrow(
+    '5 or later',
+  )
+})

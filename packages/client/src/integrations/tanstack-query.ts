@@ -3,12 +3,13 @@ import type { Informer } from '../runtime/informer.ts'
 import type { KubeList, KubeObject } from '../protocol/kube-types.ts'
 import type { ResourceClient, Selection } from '../api/resource-client.ts'
 import { isOlder } from '../protocol/resource-version.ts'
+import { checkQueryClient, refetch } from './tanstack-refetch.ts'
 
-/** What begins the keys of all queries of a resource, of whichever namespace. */
+/** The key prefix of every query for a resource, in any namespace. */
 export type ResourceKey = readonly ['kubernetes', server: string, apiVersion: string, resource: string]
 
-/** A key of one query: an object's name, or what a list selects. */
-export type KubeQueryKey = readonly [...ResourceKey, namespace: string, what: { readonly name: string } | Selection]
+/** The key of one query. It ends with an object's name or a list's selectors. */
+export type KubeQueryKey = readonly [...ResourceKey, namespace: string, target: { readonly name: string } | Selection]
 
 /** Options for `useQuery`, `fetchQuery` and the like. */
 export interface KubeQuery<Data> {
@@ -22,7 +23,6 @@ export interface KubeMutation<Data, Variables> {
   readonly onSettled: () => Promise<void>
 }
 
-/** A resource, whatever its objects are. */
 type Resource = Pick<ResourceClient, 'client' | 'apiVersion' | 'name' | 'namespace'>
 
 /** The key that all queries of a resource begin with, to invalidate or remove them. */
@@ -30,9 +30,9 @@ export function resourceKey({ client, apiVersion, name }: Omit<Resource, 'namesp
   return ['kubernetes', client.server, apiVersion, name]
 }
 
-/** The key of one query, by which the query client knows the type of its data. */
-function keyOf<Data>(resource: Resource, namespace: string, what: KubeQueryKey[5]): DataTag<KubeQueryKey, Data> {
-  return [...resourceKey(resource), namespace, what] as const as DataTag<KubeQueryKey, Data>
+/** The tag lets the query client infer the type of the data. */
+function keyOf<Data>(resource: Resource, namespace: string, target: KubeQueryKey[5]): DataTag<KubeQueryKey, Data> {
+  return [...resourceKey(resource), namespace, target] as const as DataTag<KubeQueryKey, Data>
 }
 
 /** A query for one object. */
@@ -55,65 +55,63 @@ export function listQuery<T extends KubeObject>(
 }
 
 /**
- * A mutation after which the queries of the resource are fetched again, and, through the same session, show what was
- * written. It is pending until they do. After a failure too: it may tell that what is shown is old.
+ * A mutation that stays pending until the resource's active queries have been refetched and show the write. They are
+ * also refetched after a failure, because a conflict means that they are out of date.
  */
 export function freshMutation<Data, Variables>(
   queryClient: QueryClient,
   resource: Resource,
   mutationFn: (variables: Variables) => Promise<Data>,
 ): KubeMutation<Data, Variables> {
-  return {
-    mutationFn,
-    onSettled: async () => {
-      const filters = { queryKey: resourceKey(resource) }
-      // A query's first fetch would go on, though it may have been answered from before the write.
-      await queryClient.cancelQueries(filters)
-      await queryClient.invalidateQueries(filters)
-    },
-  }
+  checkQueryClient('freshMutation', queryClient)
+  return { mutationFn, onSettled: () => refetch(queryClient, { queryKey: resourceKey(resource) }) }
 }
 
 /**
- * Keeps queries up to date from an informer: the list that the informer selects, and the objects in it. Returns what
- * ends that; the informer goes on.
+ * Updates the list query that an informer selects, and the queries of its objects, from the informer's events.
+ *
+ * @returns a function that stops the updates. The informer keeps running
  */
 export function followInformer<T extends KubeObject>(queryClient: QueryClient, informer: Informer<T>): () => void {
+  checkQueryClient('followInformer', queryClient)
   const { resource, selection, store } = informer
   const { queryKey } = listQuery(resource, selection)
   const keyOfObject = ({ metadata: { namespace = '', name = '' } = {} }: T): DataTag<KubeQueryKey, T> =>
     keyOf(resource, namespace, { name })
-  let isPlanned = false
+  let isScheduled = false
   let hasEnded = false
-  const tellList = (): void => {
-    isPlanned = false
+  const updateList = (): void => {
+    isScheduled = false
     const known = queryClient.getQueryData(queryKey)
-    // A list that was fetched meanwhile may know more.
+    // A list that was fetched meanwhile may be newer.
     if (hasEnded || !informer.synced || isOlder(store.resourceVersion, known?.metadata.resourceVersion)) return
     const metadata = { resourceVersion: store.resourceVersion }
     queryClient.setQueryData(queryKey, { ...known, metadata, items: store.list() })
   }
-  const planList = (): void => {
-    // Once for all that came together.
-    if (!isPlanned) queueMicrotask(tellList)
-    isPlanned = true
+  const scheduleListUpdate = (): void => {
+    // One update for a batch of events.
+    if (!isScheduled) queueMicrotask(updateList)
+    isScheduled = true
   }
   const change = (object: T): void => {
     const key = keyOfObject(object)
     const known = queryClient.getQueryData(key)
-    if (known && !isOlder(object.metadata?.resourceVersion, known.metadata?.resourceVersion)) {
+    if (queryClient.getQueryState(key)?.status === 'error') {
+      // A 404 has no version, so only the server knows whether this event is newer.
+      void refetch(queryClient, { queryKey: key, exact: true })
+    } else if (known && !isOlder(object.metadata?.resourceVersion, known.metadata?.resourceVersion)) {
       queryClient.setQueryData<T>(key, object)
     }
-    planList()
+    scheduleListUpdate()
   }
   const remove = (object: T): void => {
-    void queryClient.invalidateQueries({ queryKey: keyOfObject(object), exact: true })
-    planList()
+    void refetch(queryClient, { queryKey: keyOfObject(object), exact: true })
+    scheduleListUpdate()
   }
-  informer.on('add', change).on('update', change).on('delete', remove).on('synced', planList)
-  planList()
+  informer.on('add', change).on('update', change).on('delete', remove).on('synced', scheduleListUpdate)
+  scheduleListUpdate()
   return () => {
     hasEnded = true
-    informer.off('add', change).off('update', change).off('delete', remove).off('synced', planList)
+    informer.off('add', change).off('update', change).off('delete', remove).off('synced', scheduleListUpdate)
   }
 }

@@ -1,0 +1,52 @@
+import type { AxiosError, AxiosHeaders, AxiosResponse } from 'axios'
+import { isBlob, isBytes, isWebStream } from '../lib/platform.ts'
+import type { Listener } from '../session/observe-stream.ts'
+import { isNodeStream, observeNodeStream, observeWebStream } from './streams.ts'
+
+/** A response, and the error that holds it if `validateStatus` rejected it. */
+export interface AxiosResult {
+  readonly response: AxiosResponse<unknown> & { readonly headers: AxiosHeaders }
+  readonly error?: AxiosError | undefined
+}
+
+/** Reads a body of any `responseType`. A stream is replaced by one that the caller can still read. */
+export async function readBody({ response }: AxiosResult): Promise<unknown> {
+  const { data } = response
+  if (isBlob(data)) return data.text()
+  const isNode = isNodeStream(data)
+  if (!isNode && !isWebStream(data)) return data
+  const bytes = new Uint8Array(await new Response(data as BodyInit).arrayBuffer())
+  response.data = isNode ? data.constructor.from([bytes], { objectMode: false }) : new Response(bytes).body
+  return bytes
+}
+
+/** Reports the body to `listener`: immediately if it is complete, otherwise as the caller reads it. */
+export function observeBody(result: AxiosResult, listener: Listener): AxiosResult {
+  const { data } = result.response
+  if (isWebStream(data)) result.response.data = observeWebStream(data, listener)
+  else if (isNodeStream(data)) observeNodeStream(data, listener)
+  else if (data) {
+    listener.transform(typeof data === 'string' || isBytes(data) ? data : JSON.stringify(data))
+    listener.flush()
+  }
+  return result
+}
+
+/** axios and its interceptors mutate responses and errors, so each caller of a shared read needs its own. */
+export function copyResult({ response, error }: AxiosResult): AxiosResult {
+  const HeadersClass = response.headers.constructor as typeof AxiosHeaders
+  const headers = new HeadersClass({ ...response.headers } as AxiosHeaders)
+  const copy = { ...response, headers, data: copyData(response.data) } as AxiosResult['response']
+  return { response: copy, error: error && Object.assign(copyError(error), { response: copy }) }
+}
+
+export function copyError(error: AxiosError): AxiosError {
+  const copy = Object.setPrototypeOf(new Error(), Object.getPrototypeOf(error) as object) as AxiosError
+  return Object.defineProperties(copy, Object.getOwnPropertyDescriptors(error))
+}
+
+function copyData(data: unknown): unknown {
+  if (typeof data !== 'object' || isBlob(data)) return data
+  // Unlike structuredClone, this keeps a Buffer a Buffer.
+  return ArrayBuffer.isView(data) ? Uint8Array.prototype.slice.call(data) : structuredClone(data)
+}

@@ -1,0 +1,69 @@
+import { isWebStream } from '../lib/platform.ts'
+import { rememberTries, triesOf } from '../session/exchange.ts'
+import type { Listener } from '../session/observe-stream.ts'
+import { isNodeStream, observeNodeStream, observeWebStream } from './streams.ts'
+
+/** A response, with its body if the session has read it, or a listener if the session needs to observe it. */
+export interface FetchResult {
+  readonly response: Response
+  bytes?: ArrayBuffer
+  readonly listener?: Listener
+}
+
+/** The status line and headers of a response from another HTTP client. */
+export interface ResponseHead {
+  readonly status: number
+  readonly statusText?: string | undefined
+  readonly headers: Readonly<Record<string, unknown>>
+}
+
+const NULL_BODY_STATUSES = [204, 205, 304]
+
+/** Converts another client's response to that of fetch. */
+export function createResponse(body: BodyInit | null, head: ResponseHead): Response {
+  const { status, statusText = '' } = head
+  const headers = new Headers()
+  for (const [name, values] of Object.entries(head.headers)) {
+    for (const value of [values ?? []].flat()) headers.append(name, String(value))
+  }
+  return new Response(NULL_BODY_STATUSES.includes(status) ? null : body, { status, statusText, headers })
+}
+
+export async function readBytes(result: FetchResult): Promise<ArrayBuffer | undefined> {
+  if (result.response.body) result.bytes ??= await result.response.arrayBuffer()
+  return result.bytes
+}
+
+/** The response that the caller receives, with an unread body. */
+export function responseForCaller({ response, bytes, listener }: FetchResult): Response {
+  if (bytes) {
+    listener?.transform(bytes)
+    listener?.flush()
+    return withBody(response, bytes)
+  }
+  const body: unknown = response.body
+  if (listener && isWebStream(body)) return withBody(response, observeWebStream(body, listener))
+  if (listener && isNodeStream(body)) observeNodeStream(body, listener)
+  return response
+}
+
+function withBody(original: Response, body: BodyInit): Response {
+  // undici and node-fetch have Response classes of their own.
+  const ResponseClass = (original.constructor === Object ? Response : original.constructor) as typeof Response
+  const { status, statusText, headers } = original
+  // Servers can send statuses that the constructor rejects.
+  return withMetadata(new ResponseClass(body, { status: Math.min(status, 599), statusText, headers }), original)
+}
+
+/** Copies the properties that the Response constructor cannot set. */
+function withMetadata(copy: Response, original: Response): Response {
+  rememberTries(copy, triesOf(original))
+  const clone = copy.clone.bind(copy)
+  return Object.defineProperties(copy, {
+    url: { value: original.url, configurable: true },
+    redirected: { value: original.redirected, configurable: true },
+    status: { value: original.status, configurable: true },
+    type: { value: original.type, configurable: true },
+    clone: { value: () => withMetadata(clone(), copy), configurable: true, writable: true },
+  })
+}

@@ -1,0 +1,56 @@
+import isNetworkError from 'is-network-error'
+
+/** Codes of Node, undici and Bun for failures that another attempt may not have. */
+const TRANSIENT_CODES: ReadonlySet<string> = new Set([
+  'EADDRNOTAVAIL',
+  'EAI_AGAIN',
+  'ECONNABORTED',
+  'ECONNREFUSED',
+  'ECONNRESET',
+  'EHOSTDOWN',
+  'EHOSTUNREACH',
+  'ENETDOWN',
+  'ENETRESET',
+  'ENETUNREACH',
+  'ENOTFOUND',
+  'EPIPE',
+  'ETIMEDOUT',
+  'ERR_HTTP2_GOAWAY_SESSION',
+  'ERR_HTTP2_INVALID_SESSION',
+  'ERR_HTTP2_SESSION_ERROR',
+  'ERR_HTTP2_STREAM_CANCEL',
+  'ERR_HTTP2_STREAM_ERROR',
+  'ERR_SOCKET_CONNECTION_TIMEOUT',
+  'ERR_STREAM_PREMATURE_CLOSE',
+  'UND_ERR_CONNECT_TIMEOUT',
+  'UND_ERR_INFO',
+  'UND_ERR_RES_CONTENT_LENGTH_MISMATCH',
+  'UND_ERR_SOCKET',
+  'ConnectionClosed',
+  'ConnectionRefused',
+  'FailedToOpenSocket',
+])
+
+/** Node reports these as "fetch failed" too, although the request itself is at fault. */
+const FETCH_POLICY_ERROR = /redirect|integrity|bad port|scheme/
+
+interface ErrorLike {
+  readonly code?: unknown
+  readonly message?: string
+  readonly cause?: ErrorLike
+  readonly isAxiosError?: boolean
+  readonly config?: { readonly timeoutErrorMessage?: string }
+}
+
+/** Whether the connection failed. Invalid requests, untrusted certificates and the caller's own timeout do not count. */
+export function isNetworkFailure(error: unknown): boolean {
+  const { code, message = '', cause, isAxiosError, config } = Object(error) as ErrorLike
+  if (isAxiosError) {
+    if (message === config?.timeoutErrorMessage || /^timeout .*exceeded/.test(message)) return false
+    if (message === 'stream has been aborted') return true
+  }
+  // axios' fetch adapter wraps the error of fetch, which wraps that of the socket.
+  const rootCode = cause?.cause?.code ?? cause?.code ?? code
+  if (typeof rootCode === 'string' && rootCode !== 'ERR_NETWORK') return TRANSIENT_CODES.has(rootCode)
+  return (code === 'ERR_NETWORK' || isNetworkError(error)) && !FETCH_POLICY_ERROR.test(cause?.message ?? '')
+}

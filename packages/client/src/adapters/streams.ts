@@ -1,0 +1,67 @@
+import { isWebStream } from '../lib/platform.ts'
+import type { Listener } from '../session/observe-stream.ts'
+
+/** The part of Node's `Readable` that is used here, so that browser bundles need not import it. */
+export interface NodeStream extends AsyncIterable<Uint8Array> {
+  readonly constructor: { from(source: Iterable<Uint8Array>, options: { objectMode: false }): NodeStream }
+  emit(event: string, ...args: unknown[]): boolean
+  destroy(): void
+}
+
+export function isNodeStream(value: unknown): value is NodeStream {
+  return typeof (Object(value) as { pipe?: unknown }).pipe === 'function'
+}
+
+/** Whether a body can be read only once. */
+export function isStream(body: unknown): boolean {
+  return isWebStream(body) || isNodeStream(body) || Symbol.asyncIterator in Object(body)
+}
+
+/** Returns an equivalent stream that reports each chunk to `listener` when the caller reads it. */
+export function observeWebStream(source: ReadableStream<Uint8Array>, listener: Listener): ReadableStream {
+  const reader = source.getReader()
+  return new ReadableStream({
+    // A fetch body supports BYOB readers wherever the platform has byte streams.
+    type: ('ReadableByteStreamController' in globalThis ? 'bytes' : undefined) as 'bytes',
+    async pull(controller: ReadableByteStreamController) {
+      let next = await reader.read()
+      while (next.value?.length === 0) next = await reader.read()
+      if (next.done) {
+        listener.flush()
+        controller.close()
+        controller.byobRequest?.respond(0)
+      } else {
+        listener.transform(next.value)
+        // A byte stream detaches the buffer it is given, which the source may still be using.
+        controller.enqueue(new Uint8Array(next.value))
+      }
+    },
+    cancel: (reason) => reader.cancel(reason),
+  })
+}
+
+/** Reports chunks to `listener` as the caller reads them. A `data` listener would start the flow too early. */
+export function observeNodeStream(stream: NodeStream, listener: Listener): void {
+  const emit = stream.emit.bind(stream)
+  stream.emit = (event, ...args) => {
+    if (event === 'data') listener.transform(args[0] as Uint8Array)
+    if (event === 'end') listener.flush()
+    return emit(event, ...args)
+  }
+}
+
+export function toWebStream(source: AsyncIterable<Uint8Array>): ReadableStream<Uint8Array> {
+  const chunks = source[Symbol.asyncIterator]()
+  return new ReadableStream({
+    async pull(controller) {
+      const { done, value } = await chunks.next()
+      if (done) controller.close()
+      else controller.enqueue(value)
+    },
+    async cancel() {
+      // The iterator alone would keep the connection until the next chunk arrives.
+      if (isNodeStream(source)) source.destroy()
+      await chunks.return?.()
+    },
+  })
+}
