@@ -9,5 +9,7 @@ export default defineConfig({
   fixedExtension: true,
   dts: true,
   sourcemap: true,
-  deps: { neverBundle: [/^[a-z@]/] },
+  // Core's manifest reader is bundled from source, so that production installs do not need core.
+  deps: { neverBundle: [/^(?!@freshread\/core)[a-z@]/] },
+  inputOptions: { resolve: { conditionNames: ['@freshread/source', 'import', 'default'] } },
 })

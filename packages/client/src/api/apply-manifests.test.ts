@@ -116,8 +116,8 @@ it.each([
   ['a: [1', /document 1: /],
   ['kind: ConfigMap\n---\n', /document 1: apiVersion is missing/],
   [[{ apiVersion: 'v1', kind: 'ConfigMap', metadata: {} }], /document 1: metadata.name is missing/],
-  [[null], /document 1: apiVersion is missing: null/],
-  ['just text', /document 1: apiVersion is missing: just text/],
+  [[null], /document 1: expected an object .* got null/],
+  ['just text', /document 1: expected an object .* got "just text"/],
 ])('refuses %j before anything is sent', async (input, message) => {
   await expect(apply(input)).rejects.toThrow(message)
   await expect(apply(input)).rejects.toBeInstanceOf(TypeError)

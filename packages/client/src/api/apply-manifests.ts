@@ -1,20 +1,21 @@
-import { delay } from '../lib/clock.ts'
+import { delay, monotonicNow } from '../lib/clock.ts'
 import { messageOf } from '../lib/platform.ts'
-import { isNotFound } from './kube-error.ts'
+import { type KubeError, isNotFound } from './kube-error.ts'
 import type { CallOptions, KubeSender } from './kube-request.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
 import { type Manifest, readManifests } from './manifests.ts'
 import { backoff } from '../retry/policy.ts'
 import type { ResourceClient } from './resource-client.ts'
-import { waitFor } from './wait-for.ts'
+import { type CustomResourceDefinition, waitUntilEstablished } from './crd-established.ts'
+import { sessionOptions } from './transport.ts'
 
-/** Options of `KubeClient.apply`. `timeoutMs` is for each request. */
+/** Options of `KubeClient.apply`. `timeoutMs` applies to each request. */
 export interface ApplyOptions extends CallOptions {
-  /** Who owns the fields that are applied. Default `freshread`. */
+  /** The manager of the applied fields. Default `freshread`. */
   readonly fieldManager?: string
   /** Whether to take over fields that others manage. Default false: that is a conflict. */
   readonly force?: boolean
-  /** Where objects go that do not say. Default `default`. */
+  /** For objects without a namespace. Default: the client's, or `default`. */
   readonly namespace?: string
   readonly dryRun?: 'All'
 }
@@ -22,34 +23,34 @@ export interface ApplyOptions extends CallOptions {
 /** An object that was not applied, and why. */
 export interface ApplyFailure {
   readonly object: KubeObject
-  /** Where it stood among the objects given, from 1. */
+  /** Its position among the input's objects, from 1. */
   readonly position: number
   readonly error: unknown
 }
 
-/** Some of the objects were not applied. `errors` are theirs. */
+/** Some of the objects were not applied. `errors` holds one error for each. */
 export class ApplyError extends AggregateError {
   override readonly name = 'ApplyError'
   readonly failures: readonly ApplyFailure[]
-  /** What was applied all the same, as the server has it. */
+  /** The objects that were applied, as stored. */
   readonly applied: readonly KubeObject[]
 
   constructor(failures: readonly ApplyFailure[], applied: readonly KubeObject[]) {
-    const told = failures.slice(0, 10).map(({ object, position, error }) => {
+    const lines = failures.slice(0, 10).map(({ object, position, error }) => {
       const { namespace, name } = object.metadata ?? {}
       return `${position}. ${object.kind} ${namespace ? `${namespace}/` : ''}${name}: ${messageOf(error)}`
     })
-    if (failures.length > told.length) told.push(`and ${failures.length - told.length} more`)
+    if (failures.length > lines.length) lines.push(`and ${failures.length - lines.length} more`)
     super(
       failures.map(({ error }) => error),
-      `${failures.length} of ${failures.length + applied.length} objects were not applied\n${told.join('\n')}`,
+      `${failures.length} of ${failures.length + applied.length} objects were not applied\n${lines.join('\n')}`,
     )
     this.failures = failures
     this.applied = applied
   }
 }
 
-/** What is needed of a `KubeClient`. */
+/** The part of a `KubeClient` that is used. */
 interface Client extends KubeSender {
   kind(
     apiVersion: string,
@@ -59,105 +60,89 @@ interface Client extends KubeSender {
   resource<T extends KubeObject>(apiVersion: string, name: string): ResourceClient<T>
 }
 
-/** How long a custom resource may take to be served. */
-const SERVED_MS = 60_000
+/** How long a new CRD may take to be established, and then to be served. */
+const CRD_TIMEOUT_MS = 60_000
 
 /** See `KubeClient.apply`. */
 export async function applyManifests(client: Client, input: unknown, options: ApplyOptions): Promise<KubeObject[]> {
+  const { fieldManager = 'freshread', force, namespace, dryRun, ...call } = options
+  sessionOptions(call)
+  const { signal } = call
   const manifests = await readManifests(input)
-  const { signal } = options
-  const applied: KubeObject[] = []
+  const applied = new Map<Manifest, KubeObject>()
   const failures: ApplyFailure[] = []
-  /** `group/kind` of custom resources that have only just been defined. */
-  const defined = new Set<string>()
+  /** `group/kind` of the CRDs in this manifest. */
+  const newKinds = new Set<string>()
 
-  const attempt = async ({ object, position }: Manifest, work: () => Promise<void>): Promise<void> => {
-    signal?.throwIfAborted()
-    try {
-      await work()
-    } catch (error) {
+  const send = async (object: KubeObject): Promise<KubeObject> => {
+    const resource = await client.kind(object.apiVersion!, object.kind!, {
+      ...call,
+      namespace: object.metadata!.namespace || namespace || client.namespace || 'default',
+    })
+    const patchOptions = { ...call, fieldManager, ...(force && { force }), ...(dryRun && { dryRun }) }
+    return resource.patch(object.metadata!.name!, object, 'apply', patchOptions)
+  }
+  const apply = async (manifest: Manifest): Promise<void> => {
+    const timeoutMs = newKinds.has(groupKind(manifest)) ? CRD_TIMEOUT_MS : 0
+    applied.set(manifest, await retryNotFound(client, timeoutMs, signal, () => send(manifest.object)))
+  }
+  const establish = async (manifest: Manifest): Promise<void> => {
+    const crd = applied.get(manifest) as CustomResourceDefinition | undefined
+    if (!crd) return
+    const crds = client.resource<CustomResourceDefinition>(manifest.object.apiVersion!, 'customresourcedefinitions')
+    await waitUntilEstablished(crds, crd, { signal, timeoutMs: CRD_TIMEOUT_MS })
+    newKinds.add(`${crd.spec.group}/${crd.spec.names.kind}`)
+  }
+  const runPhase = async (selects: (manifest: Manifest) => boolean, step: typeof apply): Promise<void> => {
+    for (const manifest of manifests.filter(selects)) {
       signal?.throwIfAborted()
-      failures.push({ object, position, error })
+      try {
+        await step(manifest)
+      } catch (error) {
+        signal?.throwIfAborted()
+        failures.push({ ...manifest, error })
+      }
     }
   }
-  const applyOne = async (manifest: Manifest): Promise<void> => {
-    const isNew = defined.has(groupKind(manifest.object))
-    applied[manifest.position] = await whileMissing(client, isNew ? SERVED_MS : 0, options, () =>
-      send(client, manifest, options),
-    )
-  }
 
-  const isDefinition = ({ object }: Manifest): boolean =>
-    object.kind === 'CustomResourceDefinition' && !!object.apiVersion?.startsWith('apiextensions.k8s.io/')
-  const isNamespace = ({ object }: Manifest): boolean => object.kind === 'Namespace' && object.apiVersion === 'v1'
-  for (const manifest of manifests.filter(isNamespace)) await attempt(manifest, () => applyOne(manifest))
-  const definitions = manifests.filter(isDefinition)
-  for (const manifest of definitions) await attempt(manifest, () => applyOne(manifest))
-  if (!options.dryRun) {
-    for (const manifest of definitions.filter(({ position }) => applied[position])) {
-      await attempt(manifest, async () => {
-        defined.add(await established(client, manifest.object, options))
-      })
-    }
-  }
-  for (const manifest of manifests) {
-    if (!isNamespace(manifest) && !isDefinition(manifest)) await attempt(manifest, () => applyOne(manifest))
-  }
+  await runPhase(isNamespace, apply)
+  await runPhase(isCrd, apply)
+  if (!dryRun) await runPhase(isCrd, establish)
+  await runPhase((manifest) => !isNamespace(manifest) && !isCrd(manifest), apply)
 
-  const done = applied.filter(Boolean)
-  if (failures.length) throw new ApplyError(failures, done)
-  return done
+  const stored = manifests.flatMap((manifest) => applied.get(manifest) ?? [])
+  if (failures.length) throw new ApplyError(failures, stored)
+  return stored
 }
 
-async function send(client: Client, { object, body }: Manifest, options: ApplyOptions): Promise<KubeObject> {
-  const { fieldManager = 'freshread', force, namespace = 'default', dryRun, ...call } = options
-  const resource = await client.kind(object.apiVersion!, object.kind!, {
-    ...call,
-    namespace: object.metadata?.namespace ?? namespace,
-  })
-  return resource.patch(object.metadata!.name!, body, 'apply', {
-    ...call,
-    fieldManager,
-    ...(force && { force }),
-    ...(dryRun && { dryRun }),
-  })
+function isNamespace({ object }: Manifest): boolean {
+  return object.apiVersion === 'v1' && object.kind === 'Namespace'
 }
 
-/** Waits until a definition is established, and answers what it defines. */
-async function established(client: Client, { apiVersion, metadata }: KubeObject, call: ApplyOptions): Promise<string> {
-  interface Definition extends KubeObject {
-    spec: { group: string; names: { kind: string } }
-    status?: { conditions?: { type: string; status: string }[] }
-  }
-  const definitions = client.resource<Definition>(apiVersion!, 'customresourcedefinitions')
-  const isEstablished = (definition: Definition | undefined): boolean =>
-    !!definition?.status?.conditions?.some(({ type, status }) => type === 'Established' && status === 'True')
-  const { spec } = (await waitFor(definitions, metadata!.name!, isEstablished, {
-    signal: call.signal,
-    timeoutMs: SERVED_MS,
-  }))!
-  return `${spec.group}/${spec.names.kind}`
+function isCrd(manifest: Manifest): boolean {
+  return groupKind(manifest) === 'apiextensions.k8s.io/CustomResourceDefinition'
 }
 
-function groupKind({ apiVersion, kind }: KubeObject): string {
-  return `${apiVersion!.split('/')[0]}/${kind}`
+function groupKind({ object }: Manifest): string {
+  return `${object.apiVersion!.split('/')[0]}/${object.kind}`
 }
 
-/** Tries again for up to `ms` milliseconds what fails with 404: a new resource is established before it is served. */
-async function whileMissing<T>(
+/** Retries on 404, because a CRD is established shortly before it is served. */
+async function retryNotFound<T>(
   client: Client,
-  ms: number,
-  { signal }: ApplyOptions,
-  work: () => Promise<T>,
+  timeoutMs: number,
+  signal: AbortSignal | undefined,
+  call: () => Promise<T>,
 ): Promise<T> {
   const { clock } = client.session.options
-  const until = clock.now() + ms
-  for (let tries = 0; ; tries++) {
+  const deadline = monotonicNow(clock) + timeoutMs
+  for (let attempt = 0; ; attempt++) {
     try {
-      return await work()
+      return await call()
     } catch (error) {
-      if (!isNotFound(error) || clock.now() >= until) throw error
+      const isNamespaceMissing = (error as KubeError).status?.details?.kind === 'namespaces'
+      if (!isNotFound(error) || isNamespaceMissing || monotonicNow(clock) >= deadline) throw error
     }
-    await delay(clock, backoff(50, tries), signal)
+    await delay(clock, backoff(50, attempt), signal)
   }
 }

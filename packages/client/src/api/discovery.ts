@@ -1,7 +1,8 @@
 import { KubeError, isNotFound } from './kube-error.ts'
 import type { CallOptions, KubeSender } from './kube-request.ts'
+import { apiVersionPath } from './paths.ts'
 
-/** A resource as the server's discovery tells it. */
+/** A resource as listed by discovery. */
 export interface DiscoveredResource {
   /** The plural, as in URLs. */
   readonly name: string
@@ -9,7 +10,7 @@ export interface DiscoveredResource {
   readonly namespaced: boolean
 }
 
-/** Knows which kinds an API server has, and what their resources are called. Asked once for each group and version. */
+/** Maps kinds to resources, with a cache per group version. */
 export class Discovery {
   readonly #client: Pick<KubeSender, 'request'>
   readonly #known = new Map<string, readonly DiscoveredResource[]>()
@@ -19,9 +20,9 @@ export class Discovery {
   }
 
   /**
-   * The resource of a kind. What is not known yet is asked for anew: a custom resource may have come meanwhile.
+   * The resource of a kind. A cache miss queries the server again, because a CRD may have been installed since.
    *
-   * @throws KubeError with the code 404 where the server has no such kind
+   * @throws KubeError with code 404 if the server has no such kind
    */
   byKind(apiVersion: string, kind: string, options: CallOptions = {}): Promise<DiscoveredResource> {
     return this.#find(apiVersion, (resource) => resource.kind === kind, `kind ${kind}`, options)
@@ -35,12 +36,12 @@ export class Discovery {
   async #find(
     apiVersion: string,
     matches: (resource: DiscoveredResource) => boolean,
-    what: string,
+    description: string,
     options: CallOptions,
   ): Promise<DiscoveredResource> {
     const known = this.#known.get(apiVersion)?.find(matches)
     if (known) return known
-    const resources = await this.#ask(apiVersion, options)
+    const resources = await this.#fetch(apiVersion, options)
     if (resources) this.#known.set(apiVersion, resources)
     const found = resources?.find(matches)
     if (found) return found
@@ -48,19 +49,19 @@ export class Discovery {
     throw new KubeError(404, {
       kind: 'Status',
       reason: 'NotFound',
-      message: `the server has no ${what} in ${apiVersion}: ${has}`,
+      message: `the server has no ${description} in ${apiVersion}: ${has}`,
     })
   }
 
   /** All resources of a version, without subresources; `undefined` where the server does not have it. */
-  async #ask(apiVersion: string, options: CallOptions): Promise<readonly DiscoveredResource[] | undefined> {
-    const path = `/${apiVersion.includes('/') ? 'apis' : 'api'}/${apiVersion.split('/').map(encodeURIComponent).join('/')}`
+  async #fetch(apiVersion: string, options: CallOptions): Promise<readonly DiscoveredResource[] | undefined> {
+    const path = apiVersionPath(apiVersion)
     try {
-      const { resources } = await this.#client.request<{ resources: DiscoveredResource[] }>(
+      const { resources } = await this.#client.request<{ resources?: DiscoveredResource[] | null }>(
         { method: 'GET', path },
         options,
       )
-      return resources
+      return (resources ?? [])
         .filter(({ name }) => !name.includes('/'))
         .map(({ name, kind, namespaced }) => ({ name, kind, namespaced }))
     } catch (error) {

@@ -8,7 +8,7 @@ import type { KubeObject } from '../protocol/kube-types.ts'
 import type { Page, ResourceClient } from './resource-client.ts'
 import { retryOnConflict } from './retry-on-conflict.ts'
 import { FreshReadSession } from '../session/fresh-read-session.ts'
-import { waitFor } from './wait-for.ts'
+import { waitFor } from '../runtime/wait-for.ts'
 
 let cluster: Cluster
 let kube: KubeClient
@@ -33,11 +33,11 @@ async function collect<T>(iterable: AsyncIterable<T>, count = Infinity): Promise
 
 describe('KubeClient', () => {
   it('refuses wrong options by name', () => {
-    expect(() => new KubeClient({ baseURL: 'https://c', baseUrl: 'https://c' } as never)).toThrow('option baseUrl')
+    expect(() => new KubeClient({ baseURL: 'https://c', baseUrl: 'https://c' } as never)).toThrow('option "baseUrl"')
     expect(() => new KubeClient({})).toThrow('option baseURL is missing')
-    expect(() => new KubeClient({ baseUrl: 'http://h' } as never)).toThrow('unknown option baseUrl, it takes baseURL')
-    expect(() => new KubeClient({ baseURL: 'https://c', session: {} as never })).toThrow('option session')
-    expect(() => kube.resource('v1', 'pods', { ns: 'default' } as never)).toThrow('unknown option ns')
+    expect(() => new KubeClient({ baseUrl: 'http://h' } as never)).toThrow('did you mean "baseURL"?')
+    expect(() => new KubeClient({ baseURL: 'https://c', session: {} as never })).toThrow('option "session"')
+    expect(() => kube.resource('v1', 'pods', { ns: 'default' } as never)).toThrow('unknown option "ns"')
     expect(() => kube.resource('', 'pods')).toThrow("apiVersion: must be like v1 or apps/v1, got ''")
     expect(() => kube.resource('apps', 'deployments')).toThrow("must be like v1 or apps/v1, got 'apps'")
     expect(() => maps.patch('a', {}, 'replace' as never)).toThrow('type must be one of')
@@ -273,8 +273,8 @@ describe('KubeClient', () => {
         return Response.json({ metadata: {} })
       },
     })
-    await own.resource('apps/v1', 'deployments', { namespace: 'a b' }).get('x/y')
-    expect(seen[0]!.url).toBe('https://h/k8s/clusters/c/apis/apps/v1/namespaces/a%20b/deployments/x%2Fy')
+    await own.resource('apps/v1', 'deployments', { namespace: 'a b' }).get('x?y')
+    expect(seen[0]!.url).toBe('https://h/k8s/clusters/c/apis/apps/v1/namespaces/a%20b/deployments/x%3Fy')
     expect(seen[0]!.headers.get('authorization')).toBe('Bearer t')
   })
 

@@ -1,101 +1,118 @@
 import { type AxiosLike, fetchOfAxios } from '../adapters/axios-fetch.ts'
 import { type Fetch, wrapFetch } from '../adapters/fetch.ts'
-import { type ApplyOptions, applyManifests } from './apply-manifests.ts'
-import { asStatus } from '../retry/classify.ts'
-import { withDeadline } from '../lib/deadline.ts'
-import { Discovery } from './discovery.ts'
+import { type Rules, ofType, oneOf, validateOptions, withMethods } from '../lib/validate.ts'
 import type { ByteStream } from '../protocol/json-lines.ts'
-import { KubeError } from './kube-error.ts'
-import type { CallOptions, KubeRequest, KubeSender } from './kube-request.ts'
-import type { KubeObject, Status } from '../protocol/kube-types.ts'
-import { type RequestOptions, checkOptions } from '../session/options.ts'
-import { jsonOf } from '../lib/platform.ts'
+import type { KubeObject } from '../protocol/kube-types.ts'
 import { parseRequest } from '../protocol/request-path.ts'
-import { ResourceClient } from './resource-client.ts'
 import { FreshReadSession } from '../session/fresh-read-session.ts'
+import { type ApplyOptions, applyManifests } from './apply-manifests.ts'
+import { Credentials, type HeaderValues, type HeadersProvider } from './credentials.ts'
+import { Discovery } from './discovery.ts'
+import type { CallOptions, KubeRequest, KubeSender } from './kube-request.ts'
+import { explainOmittedNamespace } from './missing-namespace.ts'
+import { ResourceClient } from './resource-client.ts'
+import { Transport, sessionOptions } from './transport.ts'
+import { type WebSocketConnection, type WebSocketFactory, globalWebSocket } from './websocket.ts'
 
-/** Where a {@link KubeClient} sends, and how. */
+/** Options of a {@link KubeClient}. */
 export interface KubeClientOptions {
-  /** The API server, with a path prefix if it has one. Needed unless `axios` has one. */
+  /** The API server, with its path prefix if it has one. Required unless `axios` has one. */
   readonly baseURL?: string
-  /** Default: a session of its own. */
+  /** Default: a new session. */
   readonly session?: FreshReadSession
-  /** Sent with every request, `{authorization: 'Bearer ...'}`. */
-  readonly headers?: Readonly<Record<string, string>>
-  /** What sends a single try. Default: the global `fetch`, looked up at each call. */
+  /** The default namespace of `kind()`, `apply()` and the pod functions. */
+  readonly namespace?: string
+  /**
+   * Headers for every request, or a function that is called for each. After a 401, the function is called with
+   * `refresh: true` and the request is sent once more.
+   */
+  readonly headers?: HeaderValues | HeadersProvider
+  /** Sends one attempt. Default: the global `fetch`, looked up on each call. */
   readonly fetch?: (url: string, init: RequestInit) => Promise<Response>
-  /** An axios instance to send with instead: its interceptors, agents and defaults count, and it stays as it is. */
+  /** An axios instance to send with instead. Its interceptors, agents and defaults apply, and it is not modified. */
   readonly axios?: AxiosLike
+  /** Creates the sockets for exec and WebSocket watches. Default: the global `WebSocket`. */
+  readonly webSocket?: WebSocketFactory
+  /** `websocket` avoids the browser limit of six HTTP/1.1 connections per origin. Default `fetch`. */
+  readonly watchTransport?: 'fetch' | 'websocket'
 }
 
-const OPTIONS: readonly string[] = ['baseURL', 'session', 'headers', 'fetch', 'axios']
+const RULES: Rules<KubeClientOptions> = {
+  baseURL: ofType('string'),
+  session: { expected: 'a FreshReadSession', test: (value) => value instanceof FreshReadSession },
+  namespace: ofType('string'),
+  headers: { expected: 'an object or a function', test: (value) => ['object', 'function'].includes(typeof value) },
+  fetch: ofType('function'),
+  axios: withMethods('request'),
+  webSocket: ofType('function'),
+  watchTransport: oneOf('fetch', 'websocket'),
+}
 
 /**
- * A small client for any Kubernetes resource, built-in or custom, in Node and in browsers. All it reads goes
- * through its session. What the server refuses is thrown as a {@link KubeError}.
+ * A client for any Kubernetes resource, built-in or custom, in Node and in browsers. Every request goes through its
+ * session. Error responses are thrown as {@link KubeError}.
  */
 export class KubeClient implements KubeSender {
   readonly session: FreshReadSession
-  readonly #baseURL: string
-  readonly #headers: Readonly<Record<string, string>>
-  readonly #fetch: Fetch
+  /** The default namespace, if one is configured. */
+  readonly namespace: string | undefined
+  readonly #server: string
+  readonly #transport: Transport
   readonly #discovery = new Discovery(this)
 
   constructor(options: KubeClientOptions) {
-    for (const name of Object.keys(options)) {
-      if (!OPTIONS.includes(name))
-        throw new TypeError(`KubeClient: unknown option ${name}, it takes ${OPTIONS.join(', ')}`)
-    }
-    const { axios, session = new FreshReadSession(), headers = {} } = options
-    const { baseURL = axios?.defaults.baseURL, fetch = axios && fetchOfAxios(axios) } = options
-    if (!baseURL) throw new TypeError('KubeClient: option baseURL is missing')
-    if (!(session instanceof FreshReadSession))
-      throw new TypeError('KubeClient: option session must be a FreshReadSession')
+    const { axios, session = new FreshReadSession(), ...given } = validateOptions('KubeClient', options, RULES)
+    const { baseURL: url = axios?.defaults.baseURL, fetch = axios && fetchOfAxios(axios) } = given
+    if (!url) throw new TypeError('KubeClient: option baseURL is missing; pass the URL of the API server')
+    const baseURL = url.replace(/\/+$/, '')
     this.session = session
-    this.#baseURL = baseURL.replace(/\/+$/, '')
-    this.#headers = headers
-    this.#fetch = fetch ? wrapFetch((url, init = {}) => fetch(String(url), init), session) : session.fetch
+    this.namespace = given.namespace
+    this.#server = parseRequest('GET', `${baseURL}/api/v1/pods`, null, session.options.servers)?.server ?? baseURL
+    this.#transport = new Transport({
+      baseURL,
+      session,
+      credentials: new Credentials(given.headers ?? {}),
+      fetch: fetch ? wrapFetch(fetch as Fetch, session) : session.fetch,
+      webSocket: given.webSocket ?? globalWebSocket,
+      watchTransport: given.watchTransport ?? 'fetch',
+    })
   }
 
-  /** The API server, as events of the session name it: its origin and path prefix, or the id that it was given. */
+  /** The API server as the session's events name it: its origin and path prefix, or its configured id. */
   get server(): string {
-    const { servers } = this.session.options
-    return parseRequest('GET', `${this.#baseURL}/api/v1/pods`, null, servers)?.server ?? this.#baseURL
+    return this.#server
   }
 
   /**
-   * A client for one resource.
+   * Returns a client for one resource, without contacting the server.
    *
    * @param apiVersion `v1`, `apps/v1`
    * @param resource the plural, as in URLs: `pods`
-   * @param options `namespace`: where; absent for cluster-scoped resources and for all namespaces
+   * @param options omit `namespace` for a cluster-scoped resource, or for all namespaces
    */
   resource<T extends KubeObject = KubeObject>(
     apiVersion: string,
     resource: string,
     options: { readonly namespace?: string } = {},
   ): ResourceClient<T> {
-    // Misspelt, it would mean all namespaces.
-    for (const name of Object.keys(options)) {
-      if (name !== 'namespace') throw new TypeError(`KubeClient.resource: unknown option ${name}`)
-    }
-    return new ResourceClient<T>(this, apiVersion, resource, options.namespace ?? '')
+    const { namespace = '' } = validateOptions('KubeClient.resource', options, { namespace: ofType('string') })
+    return new ResourceClient<T>(this, apiVersion, resource, namespace)
   }
 
   /**
-   * A client for the resource of a kind, found by discovery.
+   * Returns a client for the resource of a kind, found by discovery.
    *
-   * @param options `namespace`: as for {@link resource}; it does not matter to cluster-scoped kinds
-   * @throws KubeError with the code 404 where the server has no such kind
+   * @param options `namespace` defaults to the client's, and `''` means all. Cluster-scoped kinds ignore it
+   * @throws KubeError with code 404 if the server has no such kind
    */
   async kind<T extends KubeObject = KubeObject>(
     apiVersion: string,
     kind: string,
     options: CallOptions & { readonly namespace?: string } = {},
   ): Promise<ResourceClient<T>> {
-    const { namespace = '', ...call } = options
-    // Misspelt, it would mean all namespaces.
-    ofSession(call)
+    const { namespace = this.namespace ?? '', ...call } = options
+    // Validate even when discovery is cached: a misspelt "namespace" would select all namespaces.
+    sessionOptions(call)
     const { name, namespaced } = await this.#discovery.byKind(apiVersion, kind, call)
     return new ResourceClient<T>(this, apiVersion, name, namespaced ? namespace : '', kind)
   }
@@ -105,65 +122,32 @@ export class KubeClient implements KubeSender {
   }
 
   /**
-   * Applies all of a manifest, server-side: namespaces first, then definitions of custom resources, which it waits for,
-   * then the others in their order. Answers what the server has, in the order of the input.
+   * Applies a manifest server-side: Namespaces first, then CRDs, which it waits for, then the rest in order. Returns the
+   * stored objects in input order.
    *
-   * @param input YAML or JSON text of one or many documents, an object, or a list of objects; Lists are taken apart
-   * @throws TypeError, before anything is sent, for what is no object; ApplyError when some were not applied
+   * @param input YAML or JSON documents (text or bytes), an object, or an array of objects. Lists are flattened
+   * @throws TypeError for invalid input, before anything is sent; ApplyError if some objects were not applied
    */
-  apply(input: string | KubeObject | readonly KubeObject[], options: ApplyOptions = {}): Promise<KubeObject[]> {
+  apply(
+    input: string | Uint8Array | KubeObject | readonly KubeObject[],
+    options: ApplyOptions = {},
+  ): Promise<KubeObject[]> {
     return applyManifests(this, input, options)
   }
 
   async request<R>(request: KubeRequest, options: CallOptions = {}): Promise<R> {
-    const data = await withDeadline(this.session.options.clock, options, async (signal) =>
-      jsonOf(await (await this.#send(request, options, signal)).text()),
-    )
-    // A proxy may answer 200 with something else.
-    if (typeof data !== 'object' || data === null) throw new TypeError('the answer is not a Kubernetes object')
-    return data as R
+    try {
+      return (await this.#transport.request(request, options)) as R
+    } catch (error) {
+      throw await explainOmittedNamespace(error, request, this.#discovery, options)
+    }
   }
 
-  async stream(request: KubeRequest, options: CallOptions = {}): Promise<ByteStream> {
-    const { body } = await withDeadline(this.session.options.clock, options, (signal) =>
-      this.#send(request, options, signal),
-    )
-    return body ?? new ReadableStream({ start: (stream) => stream.close() })
+  stream(request: KubeRequest, options: CallOptions = {}): Promise<ByteStream> {
+    return this.#transport.stream(request, options)
   }
 
-  async #send(request: KubeRequest, options: CallOptions, signal: AbortSignal | undefined): Promise<Response> {
-    const { query, body, contentType = 'application/json' } = request
-    const freshRead = ofSession(options)
-    this.session.checkTimeout(options.timeoutMs)
-    const response = await this.#fetch(this.#baseURL + request.path + searchOf(query), {
-      method: request.method,
-      headers: {
-        ...this.#headers,
-        accept: 'application/json',
-        ...(body !== undefined && { 'content-type': contentType }),
-      },
-      ...(body !== undefined && { body: typeof body === 'string' ? body : JSON.stringify(body) }),
-      ...(signal && { signal }),
-      freshRead,
-    })
-    if (response.ok) return response
-    signal?.throwIfAborted()
-    throw new KubeError(response.status, asStatus(jsonOf(await response.text())) as Status | undefined, response, {
-      method: request.method,
-      url: this.#baseURL + request.path,
-    })
+  upgrade(request: KubeRequest, protocols: readonly string[], signal?: AbortSignal): Promise<WebSocketConnection> {
+    return this.#transport.upgrade(request, protocols, signal)
   }
-}
-
-/** What a call's options ask of the session. Throws a TypeError naming one that is wrong or unknown. */
-function ofSession(options: CallOptions): RequestOptions {
-  const { signal: _, timeoutMs, ...own } = options
-  return checkOptions({ ...(timeoutMs !== undefined && { maxWaitMs: timeoutMs }), ...own })
-}
-
-/** A query as it stands in a URL, without what is empty. */
-function searchOf(query: KubeRequest['query'] = {}): string {
-  const given = Object.entries(query).filter(([, value]) => value !== undefined && value !== '')
-  const search = new URLSearchParams(given.map(([name, value]) => [name, String(value)]))
-  return search.size ? `?${search}` : ''
 }

@@ -1,23 +1,25 @@
-import { asStatus } from '../retry/classify.ts'
+import { jsonOf } from '../lib/platform.ts'
 import type { Status } from '../protocol/kube-types.ts'
+import { asStatus } from '../retry/classify.ts'
 
-/** A Kubernetes API server refused. {@link triesOf} tells what was tried before. */
+/** An error response from a Kubernetes API server or a proxy. {@link triesOf} returns the attempts before it. */
 export class KubeError extends Error {
   override readonly name = 'KubeError'
   /** The HTTP status code. */
   readonly code: number
-  /** The machine-readable reason, `''` when there is none. */
+  /** The machine-readable reason, or `''`. */
   readonly reason: string
-  /** What the server said; absent when it was not Kubernetes that answered. */
+  /** The response body, if it is a Kubernetes Status. */
   readonly status: Status | undefined
-  /** The client's own answer or error, whatever it is. */
+  /** The underlying client's response or error. */
   readonly response: unknown
-  /** What was asked, without its query. */
+  /** The request, without its query. */
   readonly request: { readonly method: string; readonly url: string } | undefined
 
-  constructor(code: number, status: Status | undefined, response?: unknown, request?: KubeError['request']) {
-    const message = status?.message ?? `the server answered ${code}`
-    // Where no object is named, the place may be wrong: a plural that does not exist, or a namespace left out.
+  /** @param body the response text, quoted in the message if there is no Status */
+  constructor(code: number, status: Status | undefined, response?: unknown, request?: KubeError['request'], body = '') {
+    const message = status?.message || `The server responded with ${code}${body.trim() && `: ${excerpt(body)}`}`
+    // If the server names no object, the URL may be the mistake.
     super(request && !status?.details?.name ? `${message} (${request.method} ${request.url})` : message)
     this.code = code
     this.status = status
@@ -27,46 +29,61 @@ export class KubeError extends Error {
   }
 }
 
-/** The HTTP status code and the Status of an error of this package, of axios or of client-node. */
-function told(error: unknown): { readonly code: number | undefined; readonly reason: string | undefined } {
+export async function responseError(
+  response: Response,
+  { method, url }: NonNullable<KubeError['request']>,
+): Promise<KubeError> {
+  const text = await response.text()
+  const status = asStatus(jsonOf(text)) as Status | undefined
+  return new KubeError(response.status, status, response, { method, url: url.replace(/\?.*/, '') }, text)
+}
+
+const MAX_EXCERPT_LENGTH = 500
+
+/** The start of a response body, on one line and without control characters. */
+export function excerpt(text: string): string {
+  const start = text
+    .slice(0, MAX_EXCERPT_LENGTH)
+    .replace(/[\s\p{Cc}]+/gu, ' ')
+    .trim()
+  return text.length > MAX_EXCERPT_LENGTH ? `${start}…` : start
+}
+
+/** The status code and reason of an error from this package, axios or client-node. */
+function statusOf(error: unknown): { readonly code: number | undefined; readonly reason: string | undefined } {
   const { code, reason, body, response } = (error ?? {}) as {
     code?: unknown
     reason?: string
     body?: unknown
     response?: { status?: number; data?: unknown }
   }
-  let status = body ?? response?.data
-  try {
-    if (typeof status === 'string') status = JSON.parse(status)
-  } catch {
-    // Not JSON: the code must do.
-  }
+  const status = jsonOf(body ?? response?.data)
   return {
     code: typeof code === 'number' ? code : response?.status,
     reason: reason || asStatus(status)?.reason,
   }
 }
 
-/** Whether someone else changed the object since it was read. An object that exists already is no conflict. */
+/** Whether someone else changed the object since it was read. AlreadyExists is not a conflict. */
 export function isConflict(error: unknown): boolean {
-  const { code, reason } = told(error)
+  const { code, reason } = statusOf(error)
   return code === 409 && reason !== 'AlreadyExists'
 }
 
 /** Whether the object does not exist. */
 export function isNotFound(error: unknown): boolean {
-  return told(error).code === 404
+  return statusOf(error).code === 404
 }
 
 /** Whether the resource version, or the continue token, is too old. */
 export function isGone(error: unknown): boolean {
-  return told(error).code === 410
+  return statusOf(error).code === 410
 }
 
-/** Codes of reasons that matter, for a Status without a code. */
+/** Status codes by reason, for a Status without a code. */
 const CODES: Readonly<Record<string, number>> = { Expired: 410, Gone: 410, TooManyRequests: 429, Timeout: 504 }
 
-/** An ERROR event of a watch as an error. */
+/** Converts a watch's ERROR event. */
 export function watchError(status: Status): KubeError {
   return new KubeError(status.code ?? CODES[status.reason ?? ''] ?? 500, status)
 }

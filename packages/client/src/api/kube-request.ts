@@ -1,29 +1,39 @@
 import type { CallLimits } from '../lib/deadline.ts'
 import type { ByteStream } from '../protocol/json-lines.ts'
-import type { RequestOptions } from '../session/options.ts'
 import type { FreshReadSession } from '../session/fresh-read-session.ts'
+import type { RequestOptions } from '../session/options.ts'
+import type { WebSocketConnection } from './websocket.ts'
 
-/** How a call may differ from others. */
+/** Options that every call accepts. */
 export interface CallOptions extends CallLimits, RequestOptions {}
 
 /** One request to a Kubernetes API. */
 export interface KubeRequest {
   readonly method: string
+  /** Relative to the client's `baseURL`, and already escaped. */
   readonly path: string
   readonly query?: Readonly<Record<string, string | number | boolean | undefined>>
+  /** A string is sent as it is; anything else as JSON. */
   readonly body?: unknown
+  /** Default `application/json`. */
   readonly contentType?: string
+  /** Default `application/json`. */
+  readonly accept?: string | undefined
 }
 
-/** What sends requests: a {@link KubeClient}, as its resources see it. */
+/** The part of a {@link KubeClient} that resource clients use. */
 export interface KubeSender {
   readonly session: FreshReadSession
-  /** The API server, as events of the session name it: its origin and path prefix, or the id that it was given. */
+  /** The API server as the session's events name it: its origin and path prefix, or its configured id. */
   readonly server: string
-  /** The kind of a resource's objects, by discovery. */
+  /** The default namespace, if one is configured. */
+  readonly namespace?: string | undefined
+  /** Looks up the kind of a resource by discovery. */
   kindOf(apiVersion: string, resource: string, options?: CallOptions): Promise<string>
-  /** Sends a request and answers its body. */
+  /** Sends a request and returns its parsed body. */
   request<R>(request: KubeRequest, options?: CallOptions): Promise<R>
-  /** Sends a request and answers its body as a stream, as soon as it begins; `timeoutMs` is until then. */
+  /** Sends a request and returns its body as a stream. `timeoutMs` applies until the response headers arrive. */
   stream(request: KubeRequest, options?: CallOptions): Promise<ByteStream>
+  /** Upgrades a GET request to a WebSocket. `signal` also closes the open connection. */
+  upgrade?(request: KubeRequest, protocols: readonly string[], signal?: AbortSignal): Promise<WebSocketConnection>
 }

@@ -1,56 +1,63 @@
+import { isBytes } from '../lib/platform.ts'
+import { describeValue } from '../lib/validate.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
 
-/** An object to apply, as it was given. */
+/** An object to apply. */
 export interface Manifest {
   readonly object: KubeObject
-  /** What is sent: text stays as it is, for the server to read by its own rules. */
-  readonly body: unknown
-  /** Where it stood, from 1. */
+  /** Its position among the input's objects, from 1. */
   readonly position: number
 }
 
-/** Readings of YAML 1.1 that Kubernetes does not know: `12:30` and `2001-01-01` stay strings. */
-const NOT_IN_GO = /timestamp|time/i
-
-/** Reads YAML or JSON text (several documents too), objects and Lists. Throws a TypeError naming what is none. */
+/** Reads YAML or JSON, objects and Lists. Throws a TypeError that names the invalid document. */
 export async function readManifests(input: unknown): Promise<Manifest[]> {
-  const documents = typeof input === 'string' ? await readText(input) : [input].flat().map((value) => ({ value }))
+  const source = isBytes(input) ? decodeFile(input as Uint8Array) : input
+  // Loaded on demand: most programs never parse YAML.
+  const documents =
+    typeof source === 'string' ? (await import('./manifest-text.ts')).parseManifestText(source) : [source].flat()
   return documents
-    .flatMap((document, i) => flatten(document.value, i + 1, 'text' in document ? document.text : undefined))
-    .map((manifest, i) => ({ ...manifest, position: i + 1 }))
+    .flatMap((document, index) => flatten(document, `document ${index + 1}`))
+    .map((object, index) => ({ object, position: index + 1 }))
 }
 
-async function readText(text: string): Promise<{ readonly value: unknown; readonly text: string }[]> {
-  // Loaded when there is YAML to read: most who use this package have none.
-  const { parseAllDocuments } = await import('yaml')
-  const documents = parseAllDocuments(text, {
-    version: '1.1',
-    customTags: (tags) =>
-      tags.filter((tag) => typeof tag === 'string' || !NOT_IN_GO.test(`${tag.tag} ${String(tag.format ?? '')}`)),
-  })
-  return [documents].flat().flatMap((document, i) => {
-    const [error] = document.errors
-    if (error) throw new TypeError(`apply: document ${i + 1}: ${error.message}`, { cause: error })
-    const value: unknown = document.toJS()
-    const [from, , to] = document.range
-    return value === null || value === undefined ? [] : [{ value, text: text.slice(from, to) }]
-  })
-}
-
-function flatten(value: unknown, document: number, text?: string): Omit<Manifest, 'position'>[] {
-  const object = value as KubeObject & { readonly items?: unknown }
-  if (Array.isArray(object?.items) && object.kind?.endsWith('List')) {
-    return object.items.flatMap((item: unknown) => flatten(item, document))
+/** Like kubectl, accepts UTF-16 with a byte order mark, which Windows PowerShell writes. */
+function decodeFile(bytes: Uint8Array): string {
+  const encoding = bytes[0] === 0xff ? 'utf-16le' : bytes[0] === 0xfe ? 'utf-16be' : 'utf-8'
+  try {
+    return new TextDecoder(encoding, { fatal: true }).decode(bytes)
+  } catch (cause) {
+    throw new TypeError(`apply: the manifest is not valid ${encoding}; save it as UTF-8`, { cause })
   }
-  for (const [name, is] of [
-    ['apiVersion', object?.apiVersion],
-    ['kind', object?.kind],
-    ['metadata.name', object?.metadata?.name],
-  ]) {
-    if (typeof is !== 'string' || !is) {
-      const shown = typeof value === 'object' ? JSON.stringify(value) : String(value)
-      throw new TypeError(`apply: document ${document}: ${name} is missing: ${shown.slice(0, 100)}`)
+}
+
+function flatten(value: unknown, location: string): KubeObject[] {
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) {
+    throw new TypeError(
+      `apply: ${location}: expected an object with apiVersion, kind and metadata.name, got ${describeValue(value)}`,
+    )
+  }
+  const {
+    apiVersion,
+    kind,
+    metadata,
+    items = kind === 'List' ? null : undefined,
+  } = value as KubeObject & { items?: unknown }
+  if (typeof kind === 'string' && kind.endsWith('List') && (Array.isArray(items) || items === null)) {
+    // The items of a typed list, such as a ConfigMapList, inherit its type.
+    const itemType = { apiVersion, kind: kind.slice(0, -'List'.length) }
+    return (items ?? []).flatMap((item: KubeObject | null, index) =>
+      flatten(
+        item?.metadata && !item.kind && !item.apiVersion ? { ...item, ...itemType } : item,
+        `${location}, item ${index + 1}`,
+      ),
+    )
+  }
+  const identity = { apiVersion, kind, 'metadata.name': metadata?.name, 'metadata.namespace': metadata?.namespace }
+  for (const [field, text] of Object.entries(identity)) {
+    if (typeof (text ?? '') !== 'string') {
+      throw new TypeError(`apply: ${location}: ${field} must be a string, got ${describeValue(text)}; quote it in YAML`)
     }
+    if (!text && field !== 'metadata.namespace') throw new TypeError(`apply: ${location}: ${field} is missing`)
   }
-  return [{ object, body: text ?? object }]
+  return [value]
 }

@@ -1,16 +1,23 @@
-import { createOrUpdate } from './create-or-update.ts'
+import { checkOption, ofType } from '../lib/validate.ts'
 import { jsonLines } from '../protocol/json-lines.ts'
-import { isGone } from './kube-error.ts'
-import type { CallOptions, KubeSender } from './kube-request.ts'
 import type { KubeList, KubeObject, Status, WatchEvent } from '../protocol/kube-types.ts'
+import { createOrUpdate } from './create-or-update.ts'
+import type { CallOptions, KubeSender } from './kube-request.ts'
+import { type Listing, paginate } from './pager.ts'
+import { collectionPath, objectPath } from './paths.ts'
+import { readStream } from './read-stream.ts'
+
+export type { Listing, Page } from './pager.ts'
 
 /** Options of a read of one object. */
 export interface GetOptions extends CallOptions {
   /** `''` for the most recent, `'0'` for any, else at least that. The session pins only the first two. */
   readonly resourceVersion?: string
+  /** Asks the server for `PartialObjectMetadata`: objects without their spec, status or data. */
+  readonly metadataOnly?: boolean
 }
 
-/** What a list or a watch selects. */
+/** Selectors of a list or watch. Build them from user input with `matchLabels` and `matchFields`. */
 export interface Selection {
   readonly labelSelector?: string
   readonly fieldSelector?: string
@@ -26,7 +33,7 @@ export interface ListOptions extends GetOptions, Selection {
 /** Options of a watch. */
 export interface WatchOptions extends GetOptions, Selection {
   readonly resourceVersionMatch?: 'NotOlderThan'
-  /** Not for browsers: they read only the first part of what kube-apiserver 1.37 answers. */
+  /** Not for browsers: they read only the first part of what kube-apiserver 1.37 compresses. */
   readonly sendInitialEvents?: boolean
   readonly allowWatchBookmarks?: boolean
   readonly timeoutSeconds?: number
@@ -57,31 +64,16 @@ const PATCH_TYPES: Readonly<Record<PatchType, string>> = {
   apply: 'application/apply-patch+yaml',
 }
 
-/** How often a list begins anew when its continue token has grown too old. */
-const MAX_RESTARTS = 3
-
 /** `spec.replicas` and more of a Deployment, ReplicaSet, StatefulSet or custom resource. */
 export interface Scale extends KubeObject {
   spec?: { replicas?: number }
   readonly status?: { readonly replicas?: number; readonly selector?: string }
 }
 
-/** A page of a list, as its iterator gives it. */
-export interface Page<T> extends KubeList<T> {
-  /** The continue token had grown too old, and the list began anew: what earlier pages held is void. */
-  readonly restarted: boolean
-}
-
-/** A list: its pages one after the other, or all of it at once. Nothing is sent before it is asked for. */
-export interface Listing<T> extends AsyncIterable<Page<T>> {
-  /** All objects, of one consistent state. */
-  all(): Promise<KubeList<T>>
-}
-
 /** A subresource that is read and written like an object. */
 export interface SubresourceClient<T> {
   get(name: string, options?: GetOptions): Promise<T>
-  /** Replaces it; `metadata.name` says where. */
+  /** Replaces the subresource of the object named by `metadata.name`. */
   update(object: T, options?: WriteOptions): Promise<T>
   patch(
     name: string,
@@ -91,7 +83,7 @@ export interface SubresourceClient<T> {
   ): Promise<T>
 }
 
-/** What one can do with a resource. Made by `KubeClient.resource`. */
+/** Reads and writes one resource. Created by `KubeClient.resource` and `KubeClient.kind`. */
 export class ResourceClient<T extends KubeObject = KubeObject> {
   readonly client: KubeSender
   readonly apiVersion: string
@@ -103,12 +95,10 @@ export class ResourceClient<T extends KubeObject = KubeObject> {
   readonly scale: SubresourceClient<Scale>
   #kind: string | undefined
 
-  /** @param kind of the objects, where it is known already */
+  /** @param kind the kind of the objects, if known */
   constructor(client: KubeSender, apiVersion: string, name: string, namespace: string, kind?: string) {
-    // A group without its version would lead to a path that is no Kubernetes API's.
-    if (!/^([^/]+\/[^/]+|v\d+)$/.test(apiVersion))
-      throw new TypeError(`apiVersion: must be like v1 or apps/v1, got '${apiVersion}'`)
-    if (!name) throw new TypeError('resource: must not be empty')
+    // Validates the arguments.
+    collectionPath({ apiVersion, name }, namespace)
     this.client = client
     this.apiVersion = apiVersion
     this.name = name
@@ -118,7 +108,7 @@ export class ResourceClient<T extends KubeObject = KubeObject> {
     this.scale = this.#subresource<Scale>('scale')
   }
 
-  /** The same in one namespace. */
+  /** Returns a client for the same resource in another namespace. */
   in(namespace: string): ResourceClient<T> {
     return new ResourceClient<T>(this.client, this.apiVersion, this.name, namespace, this.#kind)
   }
@@ -128,41 +118,28 @@ export class ResourceClient<T extends KubeObject = KubeObject> {
     return this.#get<T>(this.#item(name), options)
   }
 
-  /** Lists, page by page. When a continue token has grown too old, the list begins anew. */
+  /** Lists page by page, starting over if a continue token expires. */
   list(options: ListOptions = {}): Listing<T> {
-    const pages = (): AsyncGenerator<Page<T>> => this.#pages(options)
-    return {
-      [Symbol.asyncIterator]: pages,
-      async all() {
-        let items: T[] = []
-        let first: Page<T> | undefined
-        for await (const page of pages()) {
-          if (!first || page.restarted) {
-            first = page
-            items = []
-          }
-          // One by one: as arguments of one call, a hundred thousand are too many.
-          for (const item of page.items) items.push(item)
-        }
-        const { restarted: _, ...list } = first!
-        return {
-          ...list,
-          metadata: { ...(list.metadata.resourceVersion && { resourceVersion: list.metadata.resourceVersion }) },
-          items,
-        }
-      },
-    }
+    const { labelSelector, fieldSelector, limit, resourceVersion, resourceVersionMatch, metadataOnly, ...call } =
+      options
+    const path = this.#path()
+    const accept = metadataOnly ? acceptAs('PartialObjectMetadataList') : undefined
+    return paginate<T>(path, (token) => {
+      const position = token ? { continue: token } : { resourceVersion, resourceVersionMatch }
+      const query = { labelSelector, fieldSelector, limit, ...position }
+      return this.client.request({ method: 'GET', path, query, accept }, call)
+    })
   }
 
   /**
-   * One watch, until the server ends it or the iteration does. Every event is passed on as it came: BOOKMARK and
-   * ERROR too. An Informer is what goes on after those.
+   * Runs one watch until the server or the caller ends it. BOOKMARK and ERROR events are passed on too. Use an
+   * `Informer` to reconnect automatically.
    */
   async *watch(options: WatchOptions = {}): AsyncGenerator<WatchEvent<T>, void, undefined> {
     for await (const events of this.watchBatches(options)) yield* events
   }
 
-  /** As {@link watch}, with the events that arrived together together. */
+  /** Like {@link watch}, but yields events that arrived together as one array. */
   async *watchBatches(options: WatchOptions = {}): AsyncGenerator<WatchEvent<T>[], void, undefined> {
     const {
       labelSelector,
@@ -172,6 +149,7 @@ export class ResourceClient<T extends KubeObject = KubeObject> {
       sendInitialEvents,
       allowWatchBookmarks,
       timeoutSeconds,
+      metadataOnly,
       ...call
     } = options
     const query = {
@@ -184,24 +162,8 @@ export class ResourceClient<T extends KubeObject = KubeObject> {
       allowWatchBookmarks,
       timeoutSeconds,
     }
-    // The iteration may end while a chunk is awaited: then the connection has to go.
-    const end = new AbortController()
-    const signal = options.signal ? AbortSignal.any([options.signal, end.signal]) : end.signal
-    let batches: AsyncGenerator<WatchEvent<T>[]> | undefined
-    try {
-      const stream = await this.client.stream({ method: 'GET', path: this.#path(), query }, { ...call, signal })
-      batches = jsonLines<WatchEvent<T>>(stream)
-      for (let next = await batches.next(); !next.done; next = await batches.next()) yield next.value
-      // Some streams end where others break.
-      options.signal?.throwIfAborted()
-    } catch (error) {
-      options.signal?.throwIfAborted()
-      throw error
-    } finally {
-      // First the connection: axios' streams do not let go of a quiet one by themselves.
-      end.abort()
-      batches?.return(undefined).catch(() => {})
-    }
+    const accept = metadataOnly ? acceptAs('PartialObjectMetadata') : undefined
+    yield* readStream(this.client, { method: 'GET', path: this.#path(), query, accept }, call, jsonLines<WatchEvent<T>>)
   }
 
   /** Creates an object. */
@@ -210,12 +172,16 @@ export class ResourceClient<T extends KubeObject = KubeObject> {
   }
 
   /**
-   * Reads the object that is called as `object` is, has `mutate` change it, and writes it, again and again where others
-   * get in between; creates it, from `object`, where there is none. Nothing is written when nothing has changed.
+   * Reads the object consistently, calls `mutate` and writes the result if it differs, retrying on conflict. If the
+   * object does not exist, `mutate` receives a copy of `object` and the result is created.
    *
-   * @param mutate changes its argument, or answers another; called anew for each try
+   * @param mutate changes its argument or returns a replacement; called once per attempt
    */
-  createOrUpdate(object: T, mutate: (object: T) => T | void, options: CallOptions = {}): Promise<T> {
+  createOrUpdate(
+    object: T,
+    mutate: (object: T) => T | void | Promise<T | void>,
+    options: CallOptions = {},
+  ): Promise<T> {
     return createOrUpdate(this.in(this.#namespaceOf(object)), object, mutate, options)
   }
 
@@ -244,40 +210,18 @@ export class ResourceClient<T extends KubeObject = KubeObject> {
     return this.#writeObject('PATCH', path, object, { ...options, fieldManager }, PATCH_TYPES.apply)
   }
 
-  /** Deletes an object. Answers a Status, or the object where it lives on for a while. */
+  /** Deletes an object. Returns a Status, or the object if its deletion is pending. */
   delete(name: string, options: DeleteOptions = {}): Promise<T | Status> {
     return this.#delete<T | Status>(this.#item(name), {}, options)
   }
 
-  /** Deletes all that are selected. Answers what was listed. */
+  /** Deletes the selected objects and returns them. */
   deleteCollection(options: DeleteOptions & Selection = {}): Promise<KubeList<T>> {
     const { labelSelector, fieldSelector, ...rest } = options
+    // An empty array, for example, would become an empty selector and delete everything.
+    checkOption('deleteCollection', 'labelSelector', labelSelector, ofType('string'))
+    checkOption('deleteCollection', 'fieldSelector', fieldSelector, ofType('string'))
     return this.#delete<KubeList<T>>(this.#path(), { labelSelector, fieldSelector }, rest)
-  }
-
-  async *#pages(options: ListOptions): AsyncGenerator<Page<T>> {
-    const { labelSelector, fieldSelector, limit, resourceVersion, resourceVersionMatch, ...call } = options
-    let next: string | undefined
-    let restarts = 0
-    let restarted = false
-    do {
-      const query = next
-        ? { labelSelector, fieldSelector, limit, continue: next }
-        : { labelSelector, fieldSelector, limit, resourceVersion, resourceVersionMatch }
-      let page: KubeList<T>
-      try {
-        page = await this.client.request<KubeList<T>>({ method: 'GET', path: this.#path(), query }, call)
-      } catch (error) {
-        if (!next || !isGone(error) || ++restarts > MAX_RESTARTS) throw error
-        next = undefined
-        restarted = true
-        continue
-      }
-      if (!Array.isArray(page.items)) throw new TypeError('the answer is not a list', { cause: page })
-      yield { ...page, items: page.items.map((item) => withKindOf(page, item)), restarted }
-      restarted = false
-      next = page.metadata.continue
-    } while (next || restarted)
   }
 
   #subresource<S extends KubeObject>(subresource: string): SubresourceClient<S> {
@@ -285,7 +229,7 @@ export class ResourceClient<T extends KubeObject = KubeObject> {
       get: (name, options = {}) => this.#get<S>(`${this.#item(name)}/${subresource}`, options),
       update: (object, options = {}) => {
         const path = `${this.#item(nameOf(object), this.#namespaceOf(object))}/${subresource}`
-        // A Scale is a kind of the server's own, whatever is scaled.
+        // A Scale has its own apiVersion and kind, not those of the scaled resource.
         return subresource === 'scale'
           ? this.#write('PUT', path, object, options)
           : this.#writeObject('PUT', path, object, options)
@@ -295,8 +239,9 @@ export class ResourceClient<T extends KubeObject = KubeObject> {
     }
   }
 
-  #get<R>(path: string, { resourceVersion, ...call }: GetOptions): Promise<R> {
-    return this.client.request<R>({ method: 'GET', path, query: { resourceVersion } }, call)
+  #get<R>(path: string, { resourceVersion, metadataOnly, ...call }: GetOptions): Promise<R> {
+    const accept = metadataOnly ? acceptAs('PartialObjectMetadata') : undefined
+    return this.client.request<R>({ method: 'GET', path, query: { resourceVersion }, accept }, call)
   }
 
   /** Writes an object, whose apiVersion and kind may be missing. */
@@ -307,12 +252,15 @@ export class ResourceClient<T extends KubeObject = KubeObject> {
     options: WriteOptions,
     contentType?: string,
   ): Promise<O> {
-    // The server knows the kinds of its own objects, except when they are applied. Groups of others have a dot.
+    // Apply patches and custom resources, whose groups contain a dot, need an explicit kind.
     if (!object.kind && (contentType === PATCH_TYPES.apply || /\..*\//.test(this.apiVersion))) {
       const { signal, timeoutMs } = options
       this.#kind ??= await this.client.kindOf(this.apiVersion, this.name, { signal, timeoutMs })
     }
-    const typed = { apiVersion: this.apiVersion, ...(this.#kind && { kind: this.#kind }), ...object }
+    const typed =
+      object.apiVersion && object.kind
+        ? object
+        : { ...object, apiVersion: object.apiVersion ?? this.apiVersion, kind: object.kind ?? this.#kind }
     return this.#write(method, path, typed, options, contentType)
   }
 
@@ -329,40 +277,41 @@ export class ResourceClient<T extends KubeObject = KubeObject> {
   }
 
   #delete<R>(path: string, query: Record<string, string | undefined>, options: DeleteOptions): Promise<R> {
-    const { dryRun, gracePeriodSeconds, propagationPolicy, preconditions, ...call } = options
-    const body = {
-      kind: 'DeleteOptions',
-      apiVersion: 'v1',
-      gracePeriodSeconds,
-      propagationPolicy,
-      preconditions,
-      ...(dryRun && { dryRun: [dryRun] }),
-    }
+    const { body, call } = splitDeleteOptions(options)
     return this.client.request<R>({ method: 'DELETE', path, query, body }, call)
   }
 
-  /** An empty name would stand for the collection, and its deletion delete all. */
   #item(name: string, namespace: string = this.namespace): string {
-    if (typeof name !== 'string' || !name)
-      throw new TypeError(`name: must be the name of an object, got '${String(name)}'`)
-    return `${this.#path(namespace)}/${encodeURIComponent(name)}`
+    return objectPath(this, namespace, name)
   }
 
   #path(namespace: string = this.namespace): string {
-    const parts = [...this.apiVersion.split('/'), ...(namespace ? ['namespaces', namespace] : []), this.name]
-    return `/${this.apiVersion.includes('/') ? 'apis' : 'api'}/${parts.map(encodeURIComponent).join('/')}`
+    return collectionPath(this, namespace)
   }
 
-  /** Clients of all namespaces write where the object says. */
+  /** A client for all namespaces writes to the object's own. */
   #namespaceOf(object: KubeObject): string {
     return this.namespace || (object.metadata?.namespace ?? '')
   }
 }
 
-/** Servers leave out of a list's items what the list's own kind says. */
-function withKindOf<T extends KubeObject>({ apiVersion, kind }: KubeList<T>, item: T): T {
-  if (item.kind || !apiVersion || !kind?.endsWith('List') || kind === 'List') return item
-  return { apiVersion, kind: kind.slice(0, -'List'.length), ...item }
+/** Separates the `DeleteOptions` request body from the options of the call. */
+export function splitDeleteOptions(options: DeleteOptions): { readonly body: object; readonly call: CallOptions } {
+  const { dryRun, gracePeriodSeconds, propagationPolicy, preconditions, ...call } = options
+  const body = {
+    kind: 'DeleteOptions',
+    apiVersion: 'v1',
+    gracePeriodSeconds,
+    propagationPolicy,
+    preconditions,
+    ...(dryRun && { dryRun: [dryRun] }),
+  }
+  return { body, call }
+}
+
+/** Falls back to whole objects, for aggregated APIs that cannot convert. */
+function acceptAs(kind: string): string {
+  return `application/json;as=${kind};g=meta.k8s.io;v=v1,application/json`
 }
 
 function contentTypeOf(type: PatchType): string {

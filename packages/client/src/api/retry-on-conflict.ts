@@ -3,9 +3,9 @@ import { type Clock, delay, systemClock } from '../lib/clock.ts'
 import { isConflict } from './kube-error.ts'
 import { backoff, withJitter } from '../retry/policy.ts'
 
-/** How {@link retryOnConflict} goes about it. */
+/** Options of {@link retryOnConflict}. */
 export interface RetryOnConflictOptions {
-  /** How often to try. Default 5. */
+  /** The maximum number of attempts. Default 5. */
   readonly tries?: number
   readonly signal?: AbortSignal
   readonly clock?: Clock
@@ -13,20 +13,19 @@ export interface RetryOnConflictOptions {
 }
 
 /**
- * Reads, changes and writes again while others get in between: `fn` does all three, and anything but a
- * conflict ends it. After a conflict, a session sends the next read of that object without a resource
- * version: a pinned or cached one may return the same stale object for ever. With another client, `fn` must
- * do so itself.
+ * Retries a read-modify-write function while it fails with a conflict. After a conflict, a session reads that object
+ * consistently, because a cached read could return the same stale object forever. Without a session, `fn` must do so.
  */
 export function retryOnConflict<T>(
   fn: (attempt: number) => Promise<T>,
   options: RetryOnConflictOptions = {},
 ): Promise<T> {
   const { tries = 5, signal, clock = systemClock, random = Math.random } = options
-  if (!Number.isInteger(tries) || tries < 1) throw new TypeError(`retryOnConflict: bad option tries: ${String(tries)}`)
+  if (!Number.isInteger(tries) || tries < 1)
+    throw new TypeError(`retryOnConflict: option "tries" must be an integer, 1 or more, got ${String(tries)}`)
   return pRetry(fn, {
     retries: tries - 1,
-    // The waits are ours: p-retry's are on the machine's clock.
+    // p-retry's own delays would ignore the injected clock.
     minTimeout: 0,
     ...(signal && { signal }),
     async onFailedAttempt({ error, attemptNumber, retriesLeft }) {

@@ -1,8 +1,13 @@
-/** A body in pieces: a web stream, or what Node's HTTP client gives. */
+import { parseJson } from './json.ts'
+
+/** A streamed body: a web stream, or a Node stream. */
 export type ByteStream = ReadableStream<Uint8Array> | AsyncIterable<Uint8Array | string>
 
-/** Reads a stream chunk by chunk; ending the iteration lets go of it. Safari's streams are not iterable. */
-async function* chunksOf(stream: ByteStream): AsyncGenerator<Uint8Array | string> {
+/** In characters. etcd stores objects of up to 1.5 MiB by default. */
+const MAX_LINE_LENGTH = 64 * 2 ** 20
+
+/** Iterates over a stream and cancels it when the iteration ends. Safari's streams are not async iterable. */
+export async function* chunksOf(stream: ByteStream): AsyncGenerator<Uint8Array | string> {
   if (!('getReader' in stream)) return yield* stream
   const reader = stream.getReader()
   try {
@@ -12,31 +17,75 @@ async function* chunksOf(stream: ByteStream): AsyncGenerator<Uint8Array | string
       yield value
     }
   } finally {
-    // Not waited for: whoever gave the stream may take his time, or for ever.
+    // Not awaited: the source's cancel() may never settle.
     reader.cancel().catch(() => {})
   }
 }
 
-/**
- * JSON values, one a line; a last line that was cut off is dropped, as it is half an event. The lines of one
- * chunk come together, so that a reader can take them in one turn.
- */
-export async function* jsonLines<T>(stream: ByteStream): AsyncGenerator<T[]> {
+async function* decodeUtf8(stream: ByteStream): AsyncGenerator<string> {
   const decoder = new TextDecoder()
-  let rest = ''
   for await (const chunk of chunksOf(stream)) {
-    const lines = (rest + (typeof chunk === 'string' ? chunk : decoder.decode(chunk, { stream: true }))).split('\n')
-    rest = lines.pop()!
-    const values = lines.filter((line) => line.trim() !== '').map((line) => JSON.parse(line) as T)
-    if (values.length) yield values
+    yield typeof chunk === 'string' ? chunk : decoder.decode(chunk, { stream: true })
+  }
+  yield decoder.decode()
+}
+
+/** Splits streamed text into lines in linear time. */
+export class LineSplitter {
+  #rest = ''
+
+  /** The text after the last newline. */
+  get rest(): string {
+    return this.#rest
+  }
+
+  /** Returns the lines that `text` completes. Throws a RangeError for a line over the limit. */
+  push(text: string): string[] {
+    const lines = text.split('\n')
+    lines[0] = this.#rest + lines[0]!
+    if (lines.some((line) => line.length > MAX_LINE_LENGTH)) {
+      throw new RangeError('A line of the response exceeds the limit of 64 MiB; expected a newline-delimited stream')
+    }
+    this.#rest = lines.pop()!
+    return lines
   }
 }
 
-/** The whole stream as text. */
+/** The lines of a stream, without their newlines. */
+export async function* textLines(stream: ByteStream): AsyncGenerator<string> {
+  const splitter = new LineSplitter()
+  for await (const text of decodeUtf8(stream)) yield* splitter.push(text)
+  if (splitter.rest) yield splitter.rest
+}
+
+/** Newline-delimited JSON values, batched by chunk so that a reader can process them in one turn. */
+export async function* jsonLines<T>(stream: ByteStream): AsyncGenerator<T[]> {
+  const splitter = new LineSplitter()
+  for await (const text of decodeUtf8(stream)) {
+    const lines = splitter.push(text).filter((line) => line.trim() !== '')
+    if (lines.length) yield lines.map((line) => parseJson(line) as T)
+  }
+  let last: T
+  try {
+    last = parseJson(splitter.rest) as T
+  } catch {
+    // The stream ended after a newline, or in the middle of a value.
+    return
+  }
+  yield [last]
+}
+
+/** Just below the longest string that V8 can hold. */
+const MAX_TEXT_LENGTH = 500 * 2 ** 20
+
+/** The whole stream as text. Throws a RangeError beyond the limit. */
 export async function textOf(stream: ByteStream): Promise<string> {
-  const decoder = new TextDecoder()
-  let text = ''
-  for await (const chunk of chunksOf(stream))
-    text += typeof chunk === 'string' ? chunk : decoder.decode(chunk, { stream: true })
-  return text
+  let whole = ''
+  for await (const text of decodeUtf8(stream)) {
+    if (whole.length + text.length > MAX_TEXT_LENGTH) {
+      throw new RangeError('The response exceeds the limit of 500 MiB; page lists with "limit", and stream logs')
+    }
+    whole += text
+  }
+  return whole
 }

@@ -39,7 +39,7 @@ export type WatchEvent<T> =
   | { readonly type: 'BOOKMARK'; readonly object: KubeObject }
   | { readonly type: 'ERROR'; readonly object: Status }
 
-/** What Kubernetes answers instead of an object. */
+/** The result of a call that returns no object, usually an error. */
 export interface Status {
   readonly kind?: string
   readonly status?: string
@@ -54,4 +54,13 @@ export interface Status {
     readonly causes?: readonly { readonly reason?: string; readonly message?: string; readonly field?: string }[]
     readonly retryAfterSeconds?: number
   }
+}
+
+/** An entry of `status.conditions`. */
+export interface Condition {
+  readonly type: string
+  readonly status: string
+  readonly reason?: string
+  readonly message?: string
+  readonly observedGeneration?: number
 }

@@ -1,11 +1,12 @@
 import { parseJSON } from './json.ts'
-import { parseYAML, YAMLSyntaxError } from './yaml/index.ts'
+import { readDocuments } from './yaml/index.ts'
 
 /**
  * Reads the documents of a manifest as kubectl does (apimachinery's `YAMLOrJSONDecoder`): concatenated JSON objects, or
- * YAML documents separated by `---`. An empty document is `null`. Line numbers in errors count from the document's start.
+ * YAML documents separated by `---`. An empty document is skipped or is
+ * `null`. Line numbers in errors count from the document's start.
  *
- * @throws SyntaxError or {@link YAMLSyntaxError} on reaching an invalid document
+ * @throws SyntaxError or YAMLSyntaxError on reaching an invalid document
  */
 export function* readManifestDocuments(manifest: string): Generator<unknown, void> {
   let rest = manifest.replace(/^\ufeff/, '')
@@ -23,7 +24,9 @@ export function* readManifestDocuments(manifest: string): Generator<unknown, voi
     rest = rest.slice(end).replace(/^[^\S\n]*\n?/, '')
   }
   if (!/\S/.test(rest)) return
-  for (const document of splitYAML(rest)) yield parseYAML(document).value
+  for (const part of splitYAML(rest)) {
+    for (const { value } of readDocuments(part)) yield value
+  }
 }
 
 /** The index after the brace that closes the first object, or the length of the text if none does. */
@@ -42,11 +45,12 @@ function endOfJSONObject(text: string): number {
 
 function* splitYAML(text: string): Generator<string, void> {
   let start = 0
-  for (const separator of text.matchAll(/(?<=^|\n)---([^\n]*)\n?/g)) {
-    const trailing = separator[1]!.trim()
-    if (trailing && !trailing.startsWith('#')) {
-      throw new YAMLSyntaxError('invalid document separator: only a comment may follow "---" on its line')
-    }
+  let previous = 0
+  for (const separator of text.matchAll(/(?<=^|\n)---[ \t\r]*(#[^\n]*)?(\n|$)/g)) {
+    // A directive needs its "---". kubectl rejects directives, but they are valid YAML.
+    const followsDirective = /^%(YAML|TAG) /m.test(text.slice(previous, separator.index))
+    previous = separator.index
+    if (followsDirective) continue
     if (separator.index > start) yield text.slice(start, separator.index)
     start = separator.index + separator[0].length
   }

@@ -1,7 +1,7 @@
 import { type CallLimits, withDeadline } from '../lib/deadline.ts'
-import { Informer } from '../runtime/informer.ts'
+import { Informer } from './informer.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
-import type { ResourceClient } from './resource-client.ts'
+import type { ResourceClient } from '../api/resource-client.ts'
 
 /**
  * Waits until an object is as `condition` wants it, and answers it; `undefined` is an object that does not

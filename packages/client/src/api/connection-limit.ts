@@ -1,0 +1,31 @@
+import { isBrowserFetch } from '../lib/platform.ts'
+
+/** Browsers open six HTTP/1.1 connections per origin, so five streams leave one for everything else. */
+const WARN_AT = 5
+
+/** Shared by all clients, as the browser's limit is. */
+const streamsByOrigin = new Map<string, { open: number; checked: boolean }>()
+
+/** Counts a streaming request until `ended` aborts, and warns when a browser is about to run out of connections. */
+export function trackStream(origin: string, ended: AbortSignal, warn: (message: string) => void): void {
+  if (ended.aborted) return
+  const streams = streamsByOrigin.get(origin) ?? { open: 0, checked: false }
+  streamsByOrigin.set(origin, streams)
+  const release = (): void => {
+    if (--streams.open === 0) streamsByOrigin.delete(origin)
+  }
+  ended.addEventListener('abort', release, { once: true })
+  if (++streams.open < WARN_AT || streams.checked) return
+  streams.checked = true
+  if (!isBrowserFetch() || isMultiplexed(origin)) return
+  warn(
+    `FreshRead: ${streams.open} watches or log streams are open to ${origin}. Over HTTP/1.1, browsers block all further requests at 6. Pass watchTransport: 'websocket' to KubeClient, or serve the API over HTTP/2.`,
+  )
+}
+
+function isMultiplexed(origin: string): boolean {
+  const entries = performance.getEntries() as { name: string; nextHopProtocol?: string }[]
+  return entries.some(
+    ({ name, nextHopProtocol = '' }) => name.startsWith(`${origin}/`) && /^h[23]/.test(nextHopProtocol),
+  )
+}

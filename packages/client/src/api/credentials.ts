@@ -1,0 +1,64 @@
+import { abortable } from '../lib/deadline.ts'
+import { KubeError } from './kube-error.ts'
+
+/** A record, a `Headers` object, or name-value pairs. */
+export type HeaderValues = Readonly<Record<string, string>> | Headers | readonly (readonly [string, string])[]
+
+/** Returns the headers of one request. */
+export type HeadersProvider = (context: {
+  /** The server rejected the previous credentials with a 401: bypass any cache. */
+  readonly refresh: boolean
+  /** The request's signal. Absent for a refresh, which several requests may be waiting for. */
+  readonly signal?: AbortSignal | undefined
+}) => HeaderValues | Promise<HeaderValues>
+
+/** Supplies request headers, and refreshes them once after a 401. */
+export class Credentials {
+  readonly #source: HeaderValues | HeadersProvider
+  /** Refreshes in flight, by the headers that were rejected. */
+  readonly #refreshes = new Map<string, Promise<HeaderValues>>()
+
+  constructor(source: HeaderValues | HeadersProvider) {
+    this.#source = source
+  }
+
+  /** Calls `send` with lower-cased headers. Resending a write is safe, because authentication precedes any effect. */
+  async use<T>(signal: AbortSignal | undefined, send: (headers: Record<string, string>) => Promise<T>): Promise<T> {
+    const source = this.#source
+    if (typeof source !== 'function') return send(toRecord(source))
+    signal?.throwIfAborted()
+    const headers = toRecord(await abortable(Promise.resolve(source({ refresh: false, signal })), signal))
+    try {
+      return await send(headers)
+    } catch (error) {
+      if (!(error instanceof KubeError && error.code === 401)) throw error
+      return send(toRecord(await abortable(this.#refresh(source, headers), signal)))
+    }
+  }
+
+  #refresh(provider: HeadersProvider, rejected: Record<string, string>): Promise<HeaderValues> {
+    const start = async (): Promise<HeaderValues> => provider({ refresh: true })
+    // A provider may serve several users, so only requests with the same token share a refresh.
+    if (!rejected['authorization']) return start()
+    const key = JSON.stringify(rejected)
+    const refresh = this.#refreshes.get(key) ?? start().finally(() => this.#refreshes.delete(key))
+    this.#refreshes.set(key, refresh)
+    return refresh
+  }
+}
+
+function toRecord(values: HeaderValues = {}): Record<string, string> {
+  if (typeof values !== 'object') {
+    throw new TypeError('KubeClient: "headers" must return an object, such as { authorization: "Bearer …" }')
+  }
+  const headers = new Headers()
+  for (const [name, value] of Symbol.iterator in values ? values : Object.entries(values)) {
+    try {
+      if (value !== undefined) headers.append(name, value)
+    } catch {
+      // The platform's error quotes the value, which may be a credential.
+      throw new TypeError(`KubeClient: invalid header "${name}"; remove line breaks and characters outside Latin-1`)
+    }
+  }
+  return Object.fromEntries(headers)
+}

@@ -1,0 +1,75 @@
+import type { KubeList, KubeObject } from '../protocol/kube-types.ts'
+import { isGone } from './kube-error.ts'
+
+/** One page of a list. */
+export interface Page<T> extends KubeList<T> {
+  /** The continue token expired and the list started over: discard the earlier pages. */
+  readonly restarted: boolean
+}
+
+/** A list, page by page or all at once. Nothing is sent until it is consumed. */
+export interface Listing<T> extends AsyncIterable<Page<T>> {
+  /** All objects, from one consistent snapshot. */
+  all(): Promise<KubeList<T>>
+}
+
+type FetchPage<T> = (continueToken: string | undefined) => Promise<Partial<KubeList<T>>>
+
+/** How often a list starts over after its continue token has expired. */
+const MAX_RESTARTS = 3
+
+export function paginate<T extends KubeObject>(path: string, fetchPage: FetchPage<T>): Listing<T> {
+  return { [Symbol.asyncIterator]: () => pages(path, fetchPage), all: () => collectPages(pages(path, fetchPage)) }
+}
+
+/** Joins pages. `transform` runs page by page, so that the original objects are never all in memory. */
+export async function collectPages<T>(
+  listing: AsyncIterable<Page<T>>,
+  transform = (item: T): T => item,
+): Promise<KubeList<T>> {
+  let list: KubeList<T> | undefined
+  for await (const { restarted, ...page } of listing) {
+    const { resourceVersion } = page.metadata
+    if (!list || restarted) list = { ...page, metadata: resourceVersion ? { resourceVersion } : {}, items: [] }
+    // push(...items) overflows the stack on a large page.
+    for (const item of page.items) list.items.push(transform(item))
+  }
+  return list!
+}
+
+async function* pages<T extends KubeObject>(path: string, fetchPage: FetchPage<T>): AsyncGenerator<Page<T>> {
+  let token: string | undefined
+  let restarts = 0
+  for (;;) {
+    let page: KubeList<T>
+    try {
+      page = normalize(path, await fetchPage(token))
+    } catch (error) {
+      if (!token || !isGone(error) || ++restarts > MAX_RESTARTS) throw error
+      token = undefined
+      continue
+    }
+    if (token && page.metadata.continue === token) {
+      throw new TypeError(`The server returned the same continue token twice for ${path}; list without "limit"`)
+    }
+    yield { ...page, restarted: restarts > 0 && !token }
+    token = page.metadata.continue
+    if (!token) return
+  }
+}
+
+/** Aggregated APIs may omit `items` or `metadata`, or send null. */
+function normalize<T extends KubeObject>(path: string, list: Partial<KubeList<T>>): KubeList<T> {
+  const isEmpty = list.items === null || (list.items === undefined && list.kind?.endsWith('List'))
+  const items = isEmpty ? [] : list.items
+  if (!Array.isArray(items)) {
+    throw new TypeError(`The response to GET ${path} is not a list; check baseURL and the resource name`, {
+      cause: list,
+    })
+  }
+  const { apiVersion } = list
+  const kind = list.kind?.endsWith('List') && list.kind.slice(0, -'List'.length)
+  // The server omits the type of built-in list items.
+  const withType = (item: T): T => (item.kind || !apiVersion || !kind ? item : { apiVersion, kind, ...item })
+  return { ...list, metadata: list.metadata ?? {}, items: items.filter(Boolean).map(withType) }
+}

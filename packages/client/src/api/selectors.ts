@@ -1,0 +1,31 @@
+import { describeValue } from '../lib/validate.ts'
+
+const LABEL_VALUE = /^([a-z\d]([\w.-]{0,61}[a-z\d])?)?$/i
+const LABEL_KEY = /^([a-z\d.-]{1,253}\/)?[a-z\d]([\w.-]{0,61}[a-z\d])?$/i
+const FIELD_PATH = /^[\w.-]+$/
+
+/**
+ * Builds a `labelSelector` that requires all the given labels.
+ *
+ * @throws TypeError for an invalid key or value: label selectors have no escape syntax
+ */
+export function matchLabels(labels: Readonly<Record<string, string>>): string {
+  const terms = Object.entries(labels).map(([key, value]) => {
+    if (LABEL_KEY.test(key) && typeof value === 'string' && LABEL_VALUE.test(value)) return `${key}=${value}`
+    throw new TypeError(
+      `Invalid label ${describeValue(key)}=${describeValue(value)}: use up to 63 letters, digits, "-", "_" or ".", starting and ending with a letter or digit`,
+    )
+  })
+  return terms.join(',')
+}
+
+/** Builds a `fieldSelector` that requires all the given fields, escaping the values. */
+export function matchFields(fields: Readonly<Record<string, string>>): string {
+  const terms = Object.entries(fields).map(([path, value]) => {
+    if (FIELD_PATH.test(path) && typeof value === 'string') return `${path}=${value.replace(/[\\,=]/g, '\\$&')}`
+    throw new TypeError(
+      `Invalid field ${describeValue(path)}=${describeValue(value)}: expected a path such as "spec.nodeName" and a string`,
+    )
+  })
+  return terms.join(',')
+}

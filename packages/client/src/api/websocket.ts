@@ -1,0 +1,131 @@
+import { abortable } from '../lib/deadline.ts'
+import { isBrowserFetch } from '../lib/platform.ts'
+
+/** The part of the WebSocket API that is used. The platform's, undici's and that of `ws` all fit. */
+export interface WebSocketLike {
+  binaryType: string
+  readonly protocol: string
+  readonly bufferedAmount: number
+  send(data: Uint8Array<ArrayBuffer>): void
+  close(): void
+  addEventListener(type: 'open' | 'message' | 'error' | 'close', listener: (event: object) => void): void
+}
+
+/** Creates a WebSocket that is still connecting. `url` starts with `ws:` or `wss:`. */
+export type WebSocketFactory = (
+  url: string,
+  protocols: string[],
+  headers: Record<string, string>,
+) => WebSocketLike | Promise<WebSocketLike>
+
+/** An open WebSocket. */
+export interface WebSocketConnection {
+  readonly socket: WebSocketLike
+  /** One chunk per message. Cancelling the stream closes the socket. */
+  readonly messages: ReadableStream<Uint8Array>
+}
+
+/** The WebSocket API has no backpressure, so unread messages are limited instead. */
+const MAX_UNREAD_BYTES = 64 * 2 ** 20
+
+/** Headers that a request can do without. */
+const OPTIONAL_HEADERS = ['accept', 'origin']
+
+/** Uses the global `WebSocket`. A browser's cannot send headers, so a bearer token travels as a subprotocol. */
+export const globalWebSocket: WebSocketFactory = (url, protocols, headers) => {
+  if (typeof WebSocket === 'undefined') {
+    throw new TypeError('KubeClient: this runtime has no global WebSocket; pass the "webSocket" option')
+  }
+  const token = /^Bearer +(.+)$/i.exec(headers['authorization'] ?? '')?.[1]
+  const others = Object.keys(headers).filter((name) => !(token && name === 'authorization'))
+  // Node, Bun and Deno accept headers in a non-standard second argument.
+  if (others.length && !isBrowserFetch()) return new WebSocket(url, { protocols, headers } as never)
+  // Dropping one silently could address another cluster or act as another user.
+  const required = others.find((name) => !OPTIONAL_HEADERS.includes(name))
+  if (required) {
+    throw new TypeError(
+      `KubeClient: a browser cannot send the header "${required}" on a WebSocket; pass a "webSocket" option that handles it`,
+    )
+  }
+  return new WebSocket(url, token ? [...protocols, bearerProtocol(token)] : protocols)
+}
+
+function bearerProtocol(token: string): string {
+  const base64url = btoa(token).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')
+  return `base64url.bearer.authorization.k8s.io.${base64url}`
+}
+
+/** The connection failed before it opened. The WebSocket API does not expose the server's response. */
+export class HandshakeError extends Error {
+  override readonly name = 'HandshakeError'
+}
+
+interface Handshake {
+  /** An `http:` or `https:` URL. */
+  readonly url: URL
+  readonly protocols: readonly string[]
+  readonly headers: Record<string, string>
+  /** Closes the connection, also after it has opened. */
+  readonly signal: AbortSignal | null | undefined
+}
+
+/** Resolves when the connection is open. Rejects with a {@link HandshakeError} or the signal's reason. */
+export async function connectWebSocket(create: WebSocketFactory, handshake: Handshake): Promise<WebSocketConnection> {
+  const { url, protocols, headers, signal } = handshake
+  signal?.throwIfAborted()
+  const connect = async (): Promise<WebSocketConnection> => {
+    const socket = await create(url.href.replace(/^http/, 'ws'), [...protocols], headers)
+    socket.binaryType = 'arraybuffer'
+    const opened = whenOpen(socket, url)
+    const messages = readMessages(socket, signal)
+    await opened
+    return { socket, messages }
+  }
+  return abortable(connect(), signal)
+}
+
+function whenOpen(socket: WebSocketLike, { origin, pathname }: URL): Promise<unknown> {
+  return new Promise((resolve, reject) => {
+    const fail = ({ message, error }: { message?: string; error?: unknown }): void => {
+      const problem = `WebSocket connection to ${origin}${pathname} failed${message ? ` (${message})` : ''}`
+      reject(new HandshakeError(`${problem}; check that every proxy forwards WebSocket upgrades`, { cause: error }))
+    }
+    socket.addEventListener('open', resolve)
+    socket.addEventListener('error', fail)
+    socket.addEventListener('close', fail)
+  })
+}
+
+function readMessages(socket: WebSocketLike, signal: AbortSignal | null | undefined): ReadableStream<Uint8Array> {
+  const encoder = new TextEncoder()
+  let queue: ReadableStreamDefaultController<Uint8Array> | undefined
+  const close = (): void => {
+    queue = undefined
+    signal?.removeEventListener('abort', onAbort)
+    socket.close()
+  }
+  const fail = (reason: unknown): void => {
+    queue?.error(reason)
+    close()
+  }
+  const onAbort = (): void => fail(signal?.reason)
+  const messages = new ReadableStream<Uint8Array>(
+    { start: (controller) => void (queue = controller), cancel: close },
+    { highWaterMark: MAX_UNREAD_BYTES, size: (message) => message.byteLength },
+  )
+  socket.addEventListener('message', (event) => {
+    if (!queue) return
+    const { data } = event as { data: string | ArrayBuffer }
+    queue.enqueue(typeof data === 'string' ? encoder.encode(data) : new Uint8Array(data))
+    if (queue.desiredSize! < 0)
+      fail(new RangeError('Over 64 MiB of WebSocket messages are unread; consume them faster'))
+  })
+  socket.addEventListener('close', () => {
+    if (!queue) return
+    queue.close()
+    close()
+  })
+  if (signal?.aborted) onAbort()
+  else signal?.addEventListener('abort', onAbort)
+  return messages
+}

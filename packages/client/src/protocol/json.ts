@@ -1,0 +1,129 @@
+/*
+ * JSON that round-trips int64 values. Callers see ordinary numbers, which are rounded beyond 2^53. The original digits
+ * are kept on the side and written back for as long as the number is unchanged.
+ */
+
+type Container = Record<string, unknown>
+type Literals = WeakMap<object, Map<string, string>>
+
+/** The digits of rounded integers, by the object or array that holds them and their key in it. */
+const originalDigits: Literals = new WeakMap()
+
+const MAY_HAVE_LARGE_INTEGER = /\d{16}\s*[,\]}]/
+const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g
+const LARGE_INTEGER = /^-?\d{16,19}$/
+
+/** Far above kube-apiserver's 3 MiB. Stops YAML aliases from expanding until memory runs out. */
+const MAX_BODY_LENGTH = 64 * 2 ** 20
+
+/** `JSON.parse` that remembers the digits of large integers for {@link stringifyJson}. */
+export function parseJson(text: string): unknown {
+  const value: unknown = JSON.parse(text)
+  if (!MAY_HAVE_LARGE_INTEGER.test(text)) return value
+  const quoted: unknown = JSON.parse(
+    text.replace(STRING_OR_NUMBER, (token) => (LARGE_INTEGER.test(token) ? `"${token}"` : token)),
+  )
+  const pending = isContainer(value) ? [{ parsed: value, exact: quoted as Container }] : []
+  for (const { parsed, exact } of pending) {
+    for (const [key, member] of Object.entries(parsed)) {
+      if (isContainer(member)) pending.push({ parsed: member, exact: exact[key] as Container })
+      else if (isUnsafeInteger(member)) remember(originalDigits, parsed, key, String(exact[key]))
+    }
+  }
+  return value
+}
+
+/** Replaces bigints in place with numbers that {@link stringifyJson} writes exactly. */
+export function bigintsToNumbers(value: unknown): void {
+  for (const { container, key } of findMembers(value, (member) => typeof member === 'bigint')) {
+    remember(originalDigits, container, key, String(container[key]))
+    container[key] = Number(container[key])
+  }
+}
+
+export interface EncodedJson {
+  readonly text: string
+  /** The value has a large integer whose digits are unknown, for example because it was cloned. */
+  readonly mayBeRounded: boolean
+}
+
+/**
+ * `JSON.stringify` that writes bigints, and large integers with their original digits.
+ *
+ * @param original a result of {@link parseJson} that `value` is an edited copy of
+ */
+export function stringifyJson(value: unknown, original?: unknown): EncodedJson {
+  const recovered = original === undefined ? undefined : recoverDigits(value, original)
+  let mayBeRounded = false
+  let length = 0
+  // Node 20 has no JSON.rawJSON, so digits are written as marked strings and then unquoted.
+  let marker: string | undefined
+  const mark = (digits: string): string =>
+    `${(marker ??= crypto.getRandomValues(new Uint32Array(4)).join(''))}:${digits}`
+
+  const text = JSON.stringify(value, function replace(this: Container, key, member: unknown) {
+    length += key.length + (typeof member === 'string' ? member.length : 1)
+    if (length > MAX_BODY_LENGTH) throw new RangeError('The request body exceeds 64 MiB; send smaller objects')
+    if (typeof member === 'bigint') return mark(String(member))
+    if (!isUnsafeInteger(member)) return member
+    const digits = digitsOf(originalDigits, this, key) ?? digitsOf(recovered, this, key)
+    mayBeRounded ||= digits === undefined
+    return digits === undefined ? member : mark(digits)
+  })
+  return { text: marker ? text.replace(new RegExp(`"${marker}:(-?\\d+)"`, 'g'), '$1') : text, mayBeRounded }
+}
+
+/** Pairs the large integers of a copy with equal ones in the same field of its original. Array items may have moved. */
+function recoverDigits(copy: unknown, original: unknown): Literals {
+  const identify = ({ container, key, field }: Member): string => `${field}=${String(container[key])}`
+  const candidates = new Map<string, string[]>()
+  // Reversed, so that pop() pairs integers that round to the same number in document order.
+  for (const member of [...findMembers(original, isUnsafeInteger)].toReversed()) {
+    const equal = candidates.get(identify(member)) ?? []
+    equal.push(digitsOf(originalDigits, member.container, member.key)!)
+    candidates.set(identify(member), equal)
+  }
+  const recovered: Literals = new WeakMap()
+  for (const member of findMembers(copy, isUnsafeInteger)) {
+    const digits = candidates.get(identify(member))?.pop()
+    if (digits) remember(recovered, member.container, member.key, digits)
+  }
+  return recovered
+}
+
+interface Member {
+  readonly container: Container
+  readonly key: string
+  /** The path without array indexes. */
+  readonly field: string
+}
+
+function* findMembers(root: unknown, matches: (value: unknown) => boolean): Generator<Member> {
+  const pending = isContainer(root) ? [{ container: root, path: '' }] : []
+  for (const { container, path } of pending) {
+    for (const key of Object.keys(container)) {
+      const value = container[key]
+      const field = Array.isArray(container) ? path : `${path}/${key}`
+      if (isContainer(value)) pending.push({ container: value, path: field })
+      else if (matches(value)) yield { container, key, field }
+    }
+  }
+}
+
+function remember(literals: Literals, container: Container, key: string, digits: string): void {
+  literals.set(container, (literals.get(container) ?? new Map<string, string>()).set(key, digits))
+}
+
+/** The remembered digits, unless the number has been changed since. */
+function digitsOf(literals: Literals | undefined, container: Container, key: string): string | undefined {
+  const digits = literals?.get(container)?.get(key)
+  return Number(digits) === container[key] ? digits : undefined
+}
+
+function isUnsafeInteger(value: unknown): boolean {
+  return typeof value === 'number' && Math.abs(value) > Number.MAX_SAFE_INTEGER && Math.abs(value) <= 2 ** 63
+}
+
+function isContainer(value: unknown): value is Container {
+  return typeof value === 'object' && value !== null
+}
