@@ -3,6 +3,8 @@
 // Without --base it starts servers of its own in this process, with the gates each scenario asks for.
 //   pnpm conformance --record rv,lag-get [--base http://127.0.0.1:18080] [--show 5]
 // Records groups or scenarios, or `all`, on real servers at this port and the five behind it.
+//   pnpm conformance --record all --apiserver path/to/kube-apiserver
+// Records where another Kubernetes version's watch cache differs, into versions/.
 // --dir takes recordings from another folder, and records into it.
 import { replay } from './replay.ts'
 import { recordingsFolder } from './scenarios.ts'
@@ -16,6 +18,7 @@ const { values } = readOptions({
     gates: { type: 'string', default: '' },
     show: { type: 'string', default: '5' },
     dir: { type: 'string', default: recordingsFolder },
+    apiserver: { type: 'string' },
     record: { type: 'string' },
   },
 })
@@ -25,6 +28,10 @@ const common = { dir, base, show: Number(values.show) }
 async function run(): Promise<boolean> {
   if (values.record === undefined)
     return replay({ ...common, gates, groups: values.group?.split(','), only: values.only?.split(',') })
+  if (values.apiserver !== undefined) {
+    const { recordVersion } = await import('../oracle/record-version.ts')
+    return recordVersion(values.apiserver, values.record.split(','))
+  }
   const { recordAll } = await import('../oracle/record.ts')
   return recordAll({ ...common, names: values.record.split(',') })
 }

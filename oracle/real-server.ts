@@ -21,6 +21,8 @@ export interface RealServerOptions {
   readonly allowPrivileged?: boolean
   /** The contents of `--client-ca-file`. */
   readonly clientCA?: string
+  /** The kube-apiserver binary. Default: the one that `pnpm oracle build` builds. */
+  readonly apiServer?: string
   /** More flags of kube-apiserver. */
   readonly flags?: readonly string[]
 }
@@ -69,6 +71,7 @@ export class RealServer {
   readonly #authorization: string
   readonly #auditPolicy: object | undefined
   readonly #clientCA: string | undefined
+  readonly #apiServer: string | undefined
   readonly #flags: readonly string[]
 
   constructor(options: RealServerOptions = {}) {
@@ -192,7 +195,7 @@ export class RealServer {
     const { tls, lagproxy } = this.#ports
     const key = join(this.#folder, 'sa.key')
     const gates = { APIServerIdentity: false, UnknownVersionInteroperabilityProxy: false, ...this.#gates }
-    start(this.#process('kube-apiserver'), built('kube-apiserver'), [
+    start(this.#process('kube-apiserver'), this.#apiServer ?? built('kube-apiserver'), [
       `--etcd-servers=${url(lagproxy)}`,
       `--secure-port=${tls}`,
       '--bind-address=127.0.0.1',

@@ -123,7 +123,7 @@ function differencesBetween(want: Answers, got: Answers): Difference[] {
 
 function write(file: string, scenario: Scenario, answers: Answers): void {
   const { name, about, gates, admissionPlugins, authorization, auditPolicy } = scenario
-  const { allowPrivileged, clientCA, keepBookmarks, generatedNames, steps } = scenario
+  const { allowPrivileged, clientCA, keepBookmarks, generatedNames, coldCaches, steps } = scenario
   const server = { gates, admissionPlugins, authorization, auditPolicy, allowPrivileged, clientCA }
   const recording = { name, about, ...server, keepBookmarks, generatedNames, steps, expect: answers }
   mkdirSync(dirname(file), { recursive: true })

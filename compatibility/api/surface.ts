@@ -59,8 +59,9 @@ export class Surface {
       : [...steps].flatMap(([label, next]) => this.#list(`${path} ${label}`, next, depth + 1))
   }
 
-  /** Exported types are listed under their own names, and unexported classes are internal. */
+  /** Exported types and type arguments are listed under their own names, and unexported classes are internal. */
   #isLeaf(type: ts.Type): boolean {
+    if (type.flags & ts.TypeFlags.Instantiable) return true
     const defined = this.#checker.getNonNullableType(type)
     const symbol = defined.aliasSymbol ?? defined.getSymbol()
     if (symbol === undefined) return false

@@ -17,6 +17,8 @@ export interface Scenario {
   readonly allowPrivileged?: boolean
   /** The contents of `--client-ca-file`. */
   readonly clientCA?: string
+  /** Whether the scenario depends on CRD caches starting cold, as a real server's always do. */
+  readonly coldCaches?: boolean
   /** Whether every bookmark counts, not only the one that ends the initial events. */
   readonly keepBookmarks?: boolean
   /** Prefixes of names that the server completes with five random letters. */
