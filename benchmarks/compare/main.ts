@@ -1,7 +1,7 @@
-// The real server of oracle/, ours as `freshread serve` and bare node:http, one after the other, asked for the same by
-// the same client: oracle/server/bench. Prints a table of medians. Wants `pnpm build` and `pnpm oracle build` first.
-//   node --conditions=@freshread/source benchmarks/compare/main.ts [--pods 10000] [--rounds 3]
-//     [--servers real,ours,bare,ours-http,bare-http] [--only list,get,patch,ryw,watch,blocked] [--http2] [--chart FILE.svg]
+// Runs the workload of oracle/server/bench against kube-apiserver and `freshread serve`, and prints a table of medians.
+// Needs `pnpm build` and `pnpm oracle build`.
+//   node --conditions=@freshread/source benchmarks/compare/main.ts [--pods 5000] [--rounds 3] [--http2]
+//     [--servers real,ours,ours-http] [--only list,get,patch,apply,secret,custom,ryw,watch,blocked] [--chart FILE.svg]
 import { execFile } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { loadavg } from 'node:os'
@@ -10,15 +10,15 @@ import { build } from '../../oracle/build.ts'
 import { kubernetesVersion } from '../../oracle/files.ts'
 import { adminToken } from '../../conformance/engine/users.ts'
 import { chart } from './chart.ts'
-import { cpuOf, figureOf, measures, ratio, type BenchResult, type Measure } from './measures.ts'
+import { figureOf, measures, type BenchResult, type Measure } from './measures.ts'
 import { contenders, type ContenderName } from './servers.ts'
 import { readOptions } from '../../scripts/options.ts'
 
 const { values } = readOptions({
   options: {
-    pods: { type: 'string', default: '10000' },
+    pods: { type: 'string', default: '5000' },
     rounds: { type: 'string', default: '3' },
-    servers: { type: 'string', default: Object.keys(contenders).join(',') },
+    servers: { type: 'string', default: 'real,ours' },
     only: { type: 'string', default: '' },
     http2: { type: 'boolean', default: false },
     chart: { type: 'string' },
@@ -69,13 +69,13 @@ function medianOf(name: ContenderName, read: (result: BenchResult) => number | u
 /** How many times better one server is than another. */
 function compare(one: Measure, name: ContenderName, other: ContenderName): number | undefined {
   const [a, b] = [name, other].map((each) => medianOf(each, (result) => figureOf(one, result)))
-  return a === undefined || b === undefined ? undefined : ratio(one.unit, a, b)
+  return a === undefined || b === undefined ? undefined : b / a
 }
 
 const text = (value: number | undefined, unit: string): string => {
   if (value === undefined) return '–'
   const digits = value < 100 ? Number(value.toPrecision(2)) : Math.round(value)
-  return `${digits.toLocaleString('en').replaceAll(',', ' ')}${unit}`
+  return `${digits.toLocaleString('en')}${unit}`
 }
 const row = (cells: readonly string[]): void => console.log(`| ${cells.join(' | ')} |`)
 const head = (...titles: readonly string[]): void => {
@@ -84,7 +84,7 @@ const head = (...titles: readonly string[]): void => {
 }
 const titles = names.map((name) => contenders[name].title)
 
-head('', ...titles, 'ours to real', 'goal', 'ours to bare')
+head('Server CPU per operation', ...titles, 'Ratio')
 for (const one of measures) {
   const figures = names.map((name) =>
     text(
@@ -92,24 +92,16 @@ for (const one of measures) {
       ` ${one.unit}`,
     ),
   )
-  const ratios = [compare(one, 'ours', 'real'), one.goal, compare(one, 'ours', 'bare')]
-  row([one.title, ...figures, ...ratios.map((value) => text(value, '×'))])
+  row([one.title, ...figures, text(compare(one, 'ours', 'real'), '×')])
 }
 const load = `${Math.min(...loads).toFixed(1)} to ${Math.max(...loads).toFixed(1)}`
 console.log(`\n${pods} pods; medians of ${values.rounds}; load of the machine ${load}\n`)
 
-// This hardly changes with what else the machine does.
-head('CPU time of the server for one', ...titles)
-for (const one of measures) {
-  const figures = names.map((name) => medianOf(name, (result) => cpuOf(one, result)))
-  if (figures.some((value) => value !== undefined)) row([one.title, ...figures.map((value) => text(value, ' ms'))])
-}
-
 if (values.chart !== undefined) {
   const bars = measures.flatMap((one) => {
     const ours = compare(one, 'ours', 'real')
-    return ours === undefined ? [] : [{ title: one.title, ours, bare: compare(one, 'bare', 'real') }]
+    return ours === undefined ? [] : [{ title: one.title, ours }]
   })
-  const heading = `Times better than kube-apiserver ${kubernetesVersion}; orange: bare node:https`
+  const heading = `kube-apiserver ${kubernetesVersion} and etcd, divided by FreshRead (server CPU unless noted)`
   writeFileSync(values.chart, chart(heading, bars))
 }

@@ -1,58 +1,49 @@
-/** What `oracle/server/bench` tells of one measurement. */
 type Figures = Readonly<Record<string, unknown>>
 
-/** What it prints: a record for each. */
+/** The output of `oracle/server/bench`: one record per measurement. */
 export type BenchResult = Readonly<Record<string, Figures | undefined>>
 
-/** One row of the table. */
+/** One row of the table. Lower figures are better. */
 export interface Measure {
   readonly title: string
-  readonly unit: '/s' | 'ms' | 'MB'
-  /** How many times better than kube-apiserver it is meant to be. */
-  readonly goal: number
-  /** Which record of the result it reads. */
+  readonly unit: 'ms' | 'MB'
+  /** The record that it reads. */
   readonly key: string
   readonly read: (record: Figures) => unknown
 }
 
-const rate = (title: string, key: string, goal: number, field = 'perSecond'): Measure => ({
-  title,
-  unit: '/s',
-  goal,
-  key,
-  read: (record) => record[field],
-})
-const median = (title: string, key: string, goal: number): Measure => ({
-  title,
-  unit: 'ms',
-  goal,
-  key,
-  read: (record) => record['p50ms'],
-})
+const cpu = (title: string, key: string): Measure => ({ title, unit: 'ms', key, read: ({ cpuMs }) => cpuMs })
 
 export const measures: readonly Measure[] = [
-  rate('create, 16 at a time', 'create', 5),
-  rate('merge patch, 16 at a time', 'patchMerge', 5),
-  rate('get from the cache, 32 at a time', 'getRV0', 3),
-  rate('consistent get, 32 at a time', 'getConsistent', 15),
-  median('list all', 'listRV0', 10),
-  median('list 1 % by label', 'listLabel1pct', 10),
-  median('list all in pages of 500', 'listPaged500', 4),
-  median('page of 500 in protobuf', 'protobuf500', 3),
-  median('page of 500 as a Table', 'table500', 5),
-  rate('events to 500 watchers', 'watchFanout', 2.5, 'deliveriesPerSecond'),
-  median('get what a write made', 'pinnedGetAfterWrite', 4),
+  cpu('Create a pod', 'create'),
+  cpu('Server-side apply', 'apply'),
+  cpu('Merge patch', 'patchMerge'),
+  cpu('Create a 500 kB Secret', 'secret'),
+  cpu('GET', 'getConsistent'),
+  cpu('GET from the watch cache', 'getRV0'),
+  cpu('List all, after 5% changed', 'listChanged'),
+  cpu('List all, repeated read', 'listRepeated'),
+  cpu('Protobuf page: first request', 'protobufFirst'),
+  cpu('Protobuf page: other unread pages', 'protobufNext'),
+  cpu('Protobuf page: repeated read', 'protobufRepeated'),
+  cpu('Table page: first request', 'tableFirst'),
+  cpu('Table page: other unread pages', 'tableNext'),
+  cpu('Table page: repeated read', 'tableRepeated'),
+  cpu('Create a custom resource', 'customCreate'),
+  cpu('Merge patch a custom resource', 'customPatch'),
+  cpu('First list of custom resources', 'customList'),
+  cpu('One event to 500 watchers', 'watchFanout'),
+  { title: 'Pinned GET after a write (wall time)', unit: 'ms', key: 'pinnedGetAfterWrite', read: ({ p50ms }) => p50ms },
   {
-    title: 'half of 1 000 blocked reads, after the thaw',
+    title: '1,000 blocked reads (wall time)',
     unit: 'ms',
-    goal: 10,
     key: 'blockedReads',
     read: ({ afterThaw }) => (afterThaw as Figures)['p50ms'],
   },
+  { title: 'Startup (wall time)', unit: 'ms', key: 'start', read: ({ ms }) => ms },
   {
-    title: 'memory with all pods',
+    title: 'Resident memory with all pods',
     unit: 'MB',
-    goal: 3,
     key: 'memoryLoaded',
     read: (processes) =>
       Object.values(processes).reduce<number>(
@@ -60,21 +51,10 @@ export const measures: readonly Measure[] = [
         0,
       ),
   },
-  { title: 'start to first answer', unit: 'ms', goal: 10, key: 'start', read: ({ ms }) => ms },
 ]
 
-/** A figure of a measure; `undefined` where it was not taken. */
+/** Returns undefined if the measurement was skipped. */
 export function figureOf({ key, read }: Measure, result: BenchResult): number | undefined {
   const record = result[key]
   return record && (read(record) as number)
-}
-
-/** Milliseconds that the server computed for one operation; `undefined` where that was not taken. */
-export function cpuOf({ key }: Measure, result: BenchResult): number | undefined {
-  return result[key]?.['cpuMs'] as number | undefined
-}
-
-/** How many times better than the other a figure is. */
-export function ratio(unit: Measure['unit'], figure: number, other: number): number {
-  return unit === '/s' ? figure / other : other / figure
 }

@@ -25,19 +25,14 @@ export interface Contender {
 
 const path = (relative: string): string => fileURLToPath(new URL(relative, import.meta.url))
 const command = path('../../packages/mock-server/dist/cli/main.mjs')
-const bare = path('bare.ts')
 /** After those of the real server. */
 const port = defaultPort + 8
 
-/**
- * All that are compared. The real server has no plain port; only ours and the bare one are measured on both.
- */
+/** kube-apiserver has no plain HTTP port. */
 export const contenders = {
   real: { title: 'kube-apiserver', start: startReal },
   ours: { title: 'FreshRead', start: () => startNode(true, command, 'serve', '--tls', '--port', String(port)) },
-  bare: { title: 'bare node:https', start: () => startNode(true, bare, String(port), '--tls') },
   'ours-http': { title: 'FreshRead, no TLS', start: () => startNode(false, command, 'serve', '--port', String(port)) },
-  'bare-http': { title: 'bare node:http', start: () => startNode(false, bare, String(port)) },
 } as const satisfies Record<string, Contender>
 
 export type ContenderName = keyof typeof contenders
