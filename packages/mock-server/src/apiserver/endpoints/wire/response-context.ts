@@ -1,6 +1,7 @@
 import type { Clock, FeatureName } from '@freshread/core'
 import type { ResponseHeaders, WarningRecorder } from './headers.ts'
 import type { Query } from './query.ts'
+import { canCompress } from './compression.ts'
 
 /** What writing an answer needs to know of its request. */
 export interface ResponseContext {
@@ -32,7 +33,7 @@ export function acceptsGzip(
   context: ResponseContext,
   gate: 'APIResponseCompression' | 'WatchListCompression' = 'APIResponseCompression',
 ): boolean {
-  if (context.local === true || context.enabled?.(gate) === false) return false
+  if (!canCompress || context.local === true || context.enabled?.(gate) === false) return false
   const header = context.requestHeaders['accept-encoding'] ?? ''
   // A coding with a weight is another one to the real server, whatever the weight.
   return header.split(',').some((coding) => coding.trim() === 'gzip')
