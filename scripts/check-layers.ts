@@ -24,10 +24,13 @@ const packages: readonly LayeredPackage[] = [
       ['server/'],
       // `KubeServer.fetch` is built on this adapter.
       ['hosts/fetch.ts'],
+      ['hosts/readable-body.ts'],
       ['control/'],
       ['apiserver/'],
       ['lib/'],
     ],
+    // CEL's Kubernetes libraries call the API server's authorizer and name validation.
+    exempt: ['lib/cel/authorizer-values.ts', 'lib/cel/functions/authorizer.ts', 'lib/cel/functions/format.ts'],
   },
   { root: 'packages/client/src', layers: [['']] },
 ]

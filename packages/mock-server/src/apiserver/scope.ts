@@ -72,6 +72,8 @@ export interface VerbHost {
   readonly minRequestTimeoutSeconds: number
   readonly lookup: StrategyContext['lookup']
   readonly lookupAll: StrategyContext['lookupAll']
+  readonly serviceRanges: StrategyContext['serviceRanges']
+  readonly serviceClaims: StrategyContext['serviceClaims']
   /** Knows whose tokens are whose. */
   readonly authenticator: Authenticator
   readonly authorizer: Authorizer
@@ -177,6 +179,8 @@ export function strategyContext(
     refusal: (asked) => refusalOf(scope, asked),
     lookup: scope.host.lookup,
     lookupAll: scope.host.lookupAll,
+    serviceRanges: scope.host.serviceRanges,
+    serviceClaims: scope.host.serviceClaims,
   }
 }
 

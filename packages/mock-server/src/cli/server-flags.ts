@@ -27,6 +27,7 @@ export interface ServerFlags extends AccessFlags, EtcdFlags, TlsFlags {
   readonly callWebhooks?: boolean
   readonly webhookService?: Readonly<Record<string, string>>
   readonly minRequestTimeout?: number
+  readonly serviceClusterIpRange?: string
   readonly tuning?: CacherTuning
   readonly control: boolean
   readonly controlFrom: 'loopback' | 'anyone'
@@ -51,6 +52,7 @@ export function addServerFlags(command: Command, defaultPort: number): Command {
     .option('--disable-admission-plugins <names>', 'Plugins to do without, such as PodSecurity', several)
     .option('--call-webhooks', 'Call the webhooks that have a URL')
     .option('--webhook-service <targets>', 'Call those of services, too: my-ns/my-svc=https://127.0.0.1:9443', targets)
+    .option('--service-cluster-ip-range <cidrs>', 'CIDR for cluster IPs, or two for dual-stack (default: 10.0.0.0/24)')
     .option('--min-request-timeout <seconds>', 'Shortest time a watch stays open', wholeNumber(1, 2_147_483))
     .option('--tuning <values>', 'Times and sizes of the watch cache: blockTimeout=300,history.capacity=50', tuning)
     .addOption(

@@ -26,6 +26,7 @@ export async function startServer(flags: ServerFlags): Promise<ServedKubeServer>
     },
     ...((flags.callWebhooks === true || flags.webhookService) && { webhooks: flags.webhookService ?? {} }),
     ...(minRequestTimeoutSeconds !== undefined && { minRequestTimeoutSeconds }),
+    ...(flags.serviceClusterIpRange !== undefined && { serviceClusterIPRange: flags.serviceClusterIpRange }),
     ...access,
   }
   const server = createKubeServer({ ...options, ...(storage && { storage }), journalBodies: flags.control })

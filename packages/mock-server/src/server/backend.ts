@@ -30,6 +30,7 @@ import { isPathSegmentName } from '../apiserver/registry/validation/names.ts'
 import { storedObjectDecoder } from '../apiserver/storage/stored-decoder.ts'
 import type { CacheBacklog } from '../apiserver/scope.ts'
 import { storagePrefixOf } from '../control/cache-status.ts'
+import type { ServiceRange } from '../apiserver/resources/service-ranges.ts'
 
 /** Follows objects as they are stored. */
 export interface Follower {
@@ -46,6 +47,7 @@ export interface BackendOptions {
   /** Constants of the caches. */
   readonly tuning: CacherTuning | undefined
   readonly registry: MutableRegistry
+  readonly serviceRanges: readonly ServiceRange[]
   /** Someone else's storage, which is left open in the end. Default: one of its own in memory. */
   readonly storage: KV | undefined
   /** Returns the first revision of a new storage of its own, given the highest revision used so far (or 0). */
@@ -314,7 +316,7 @@ export class Backend {
   async #prepare({ storages, kv, lagged }: Generation): Promise<void> {
     await storages.started()
     await this.#persist(async () => {
-      await bootstrap(kv, this.#options.registry, this.#options.clock)
+      await bootstrap(kv, this.#options.registry, this.#options.clock, this.#options.serviceRanges)
       if (!this.#ended.signal.aborted) await this.#follow(lagged)
     })
     if (this.#rebuilding === undefined) this.#isReady = true

@@ -1,4 +1,4 @@
-import { FeatureGates, MetricsRegistry, systemClock, type Clock, type FeatureName } from '@freshread/core'
+import { FeatureGates, MetricsRegistry, systemClock, type Clock, type FeatureName, type KV } from '@freshread/core'
 import { MemoryAuditLog } from '../apiserver/filters/audit/audit-log.ts'
 import { Authenticator } from '../apiserver/filters/authentication/authenticator.ts'
 import { Backend } from './backend.ts'
@@ -25,9 +25,12 @@ import { HandlerChain } from './handler-chain.ts'
 import { enabledPlugins } from '../apiserver/resources/admission-plugins.ts'
 import { MutableRegistry } from '../apiserver/resources/mutable-registry.ts'
 import type { VerbHost } from '../apiserver/scope.ts'
+import { storedObjectDecoder } from '../apiserver/storage/stored-decoder.ts'
 import { converting } from '../apiserver/storage/converting-storage.ts'
 import { createControllers, type BuiltInControllers } from './built-in-controllers.ts'
 import { requestLogger } from '../control/journal-format.ts'
+import { ServiceClaims } from '../apiserver/resources/service-claims.ts'
+import { DEFAULT_SERVICE_RANGE, parseClusterRanges } from '../apiserver/resources/service-ranges.ts'
 
 const DEFAULT_JOURNAL_LIMIT = 1000
 const DEFAULT_MIN_REQUEST_TIMEOUT_SECONDS = 1800
@@ -90,6 +93,7 @@ export class Components {
     this.backend = new Backend({
       clock,
       featureGates: this.#gates,
+      serviceRanges: this.verbs.serviceRanges,
       tuning: options.tuning,
       registry,
       storage: options.storage,
@@ -135,6 +139,8 @@ export class Components {
       watchMetrics: () => this.backend.watchMetrics,
       minRequestTimeoutSeconds: options.minRequestTimeoutSeconds ?? DEFAULT_MIN_REQUEST_TIMEOUT_SECONDS,
       lookup,
+      serviceRanges: parseClusterRanges(options.serviceClusterIPRange ?? DEFAULT_SERVICE_RANGE)!,
+      serviceClaims: this.#createServiceClaims(),
       lookupAll: (group, resource, namespace) => this.backend.lookupAll(group, resource, namespace),
       authenticator: new Authenticator({
         clock,
@@ -153,6 +159,16 @@ export class Components {
         return this.#controllers.afterWrite(resource, object, deleted)
       },
     }
+  }
+
+  #createServiceClaims(): ServiceClaims {
+    const addresses = this.registry.preferred('networking.k8s.io', 'ipaddresses')!
+    const kv = (): KV => {
+      // Caches start lazily, and this one must see every write.
+      this.backend.storages.of(addresses)
+      return this.backend.kv
+    }
+    return new ServiceClaims(kv, storedObjectDecoder(addresses, this.registry), this.clock)
   }
 
   #createLoopback(): LoopbackClient {

@@ -6,6 +6,7 @@ import type { KubeRequest } from '../apiserver/endpoints/wire/message.ts'
 import { ADMISSION_PLUGINS, type AdmissionPluginName } from '../apiserver/resources/admission-plugins.ts'
 import type { UserInfo } from '../apiserver/resources/strategy.ts'
 import type { WebhookTarget } from '../apiserver/resources/webhook-target.ts'
+import { parseClusterRanges } from '../apiserver/resources/service-ranges.ts'
 
 /** The controllers that the server can run itself. */
 export const CONTROLLERS = [
@@ -60,6 +61,8 @@ export interface KubeServerOptions {
   readonly admissionPlugins?: Partial<Readonly<Record<AdmissionPluginName, boolean>>>
   /** Seconds that a watch without `timeoutSeconds` lasts at least (up to twice as long). Default 1800. */
   readonly minRequestTimeoutSeconds?: number
+  /** The CIDR for cluster IPs, or two for dual-stack: `10.96.0.0/12,fd00::/108`. Default `10.0.0.0/24`. */
+  readonly serviceClusterIPRange?: string
   /** Requests the journal keeps. Default 1000. */
   readonly journalLimit?: number
   /** The journal keeps headers and bodies too, of each body the first 64 KiB. Default false. */
@@ -163,6 +166,10 @@ const checks: Readonly<Record<keyof KubeServerOptions, Check>> = {
   admissionPlugins: (value) => wrongPart(value, pluginChecks),
   minRequestTimeoutSeconds: (value) =>
     Number.isFinite(value) && (value as number) > 0 ? undefined : 'a number of seconds > 0',
+  serviceClusterIPRange: (value) =>
+    typeof value === 'string' && parseClusterRanges(value) !== undefined
+      ? undefined
+      : 'one CIDR per IP family with 8 to 2^64 addresses, such as 10.96.0.0/12 or 10.96.0.0/12,fd00::/108',
   journalLimit: (value) => (Number.isInteger(value) && (value as number) > 0 ? undefined : 'a positive integer'),
   journalBodies: isBoolean,
   allowForeignReset: isBoolean,

@@ -4,6 +4,8 @@ import { memoize } from '../../lib/memoize.ts'
 import type { MutableRegistry } from './mutable-registry.ts'
 import { keyOf } from './storage-key.ts'
 import { newUid, timestamp } from './system-fields.ts'
+import { newClaim } from './service-claims.ts'
+import { addressIn, type ServiceRange } from './service-ranges.ts'
 
 /**
  * Makes new objects of recorded ones, as if they had been stored now. Only their uids are new each time: what is in them
@@ -59,10 +61,33 @@ export function mandatorySpec(
  * Writes the objects of a new server into a storage that has none, straight into it: what they were made by was there
  * before the API.
  */
-export async function bootstrap(kv: KV, registry: MutableRegistry, clock: Clock): Promise<void> {
+export async function bootstrap(
+  kv: KV,
+  registry: MutableRegistry,
+  clock: Clock,
+  ranges: readonly ServiceRange[],
+): Promise<void> {
   const { count } = await kv.range({ start: '/registry/namespaces/', end: '/registry/namespaces0', countOnly: true })
   if (count > 0) return
-  await storeMissing(kv, registry, bootstrapObjects(clock))
+  await storeMissing(
+    kv,
+    registry,
+    bootstrapObjects(clock).map((object) => inRanges(object, ranges, clock)),
+  )
+}
+
+/** Adapts a bootstrap object to `--service-cluster-ip-range`. The `kubernetes` Service gets the first address. */
+function inRanges(object: KubeObject, ranges: readonly ServiceRange[], clock: Clock): KubeObject {
+  if (object.kind === 'ServiceCIDR') return { ...object, spec: { cidrs: ranges.map(({ cidr }) => cidr) } }
+  if (object.kind !== 'Service' && object.kind !== 'IPAddress') return object
+  const primary = ranges[0]!
+  const ip = addressIn(primary, primary.first)
+  if (object.kind === 'IPAddress')
+    return newClaim(ip, { metadata: { namespace: 'default', name: 'kubernetes' } }, clock)
+  return {
+    ...object,
+    spec: { ...(object['spec'] as object), clusterIP: ip, clusterIPs: [ip], ipFamilies: [primary.family] },
+  }
 }
 
 /** Writes objects straight into a storage, but for those that it has. */

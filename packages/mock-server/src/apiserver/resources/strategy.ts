@@ -2,6 +2,8 @@ import type { Clock, KubeObject } from '@freshread/core'
 import type { FieldError, GroupKind } from '@freshread/core/apiserver'
 import type { Quantity } from '../../lib/go/quantity.ts'
 import type { Fields } from './fields.ts'
+import type { ServiceClaims } from './service-claims.ts'
+import type { ServiceRange } from './service-ranges.ts'
 
 /** What a strategy may know of the request it serves. */
 export interface StrategyContext {
@@ -28,6 +30,9 @@ export interface StrategyContext {
   /** Other objects, read as they are in the storage (for references, quotas, allocation, admission). */
   readonly lookup: (group: string, resource: string, namespace: string, name: string) => Promise<KubeObject | undefined>
   readonly lookupAll: (group: string, resource: string, namespace: string) => Promise<readonly KubeObject[]>
+  /** `--service-cluster-ip-range`, primary family first. */
+  readonly serviceRanges: readonly ServiceRange[]
+  readonly serviceClaims: ServiceClaims
 }
 
 /** A right that no request is about, and that some need all the same. */
@@ -108,8 +113,8 @@ export interface Strategy {
   /** How validation errors name the kind, where that is not its own group. */
   readonly errorKind?: GroupKind
   /** Runs when a create or update has been stored, or is given up (`stored: false`): releases what was allocated. */
-  readonly afterWrite?: (object: KubeObject, stored: boolean, context: StrategyContext) => void
-  readonly afterDelete?: (object: KubeObject, context: StrategyContext) => void
+  readonly afterWrite?: (object: KubeObject, stored: boolean, context: StrategyContext) => Promise<void>
+  readonly afterDelete?: (object: KubeObject, context: StrategyContext) => Promise<void>
   /** Of errors that are found twice, both are told. */
   readonly repeatsErrors?: boolean
   /** Metadata is looked at only when all else is right. */

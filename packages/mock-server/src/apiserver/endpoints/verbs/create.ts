@@ -109,10 +109,10 @@ async function createOnce(
     await beforeCreate(scope, object, context)
     stored = await storeNew(scope, object, dryRun)
   } catch (error) {
-    strategy.afterWrite?.(object, false, context)
+    await strategy.afterWrite?.(object, false, context)
     throw error
   }
-  strategy.afterWrite?.(object, !dryRun, context)
+  await strategy.afterWrite?.(object, !dryRun, context)
   if (stored instanceof StoredObject) await host.afterWrite(resource, stored.object, false)
   return stored
 }

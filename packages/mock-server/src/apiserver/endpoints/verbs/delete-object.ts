@@ -127,7 +127,7 @@ async function deleteKey(
 async function afterDelete(scope: RequestScope, object: KubeObject, dryRun: boolean): Promise<void> {
   if (dryRun) return
   const { resource, host } = scope
-  resource.strategy.afterDelete?.(object, strategyContext(scope, { name: object.metadata.name ?? '' }))
+  await resource.strategy.afterDelete?.(object, strategyContext(scope, { name: object.metadata.name ?? '' }))
   await host.afterWrite(resource, object, true)
 }
 

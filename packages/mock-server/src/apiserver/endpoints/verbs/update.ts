@@ -100,7 +100,7 @@ export async function updateObject(scope: RequestScope, change: ObjectUpdate): P
     preconditions: change.preconditions,
     signal: scope.signal,
     tryUpdate: async (current, { resourceVersion }) => {
-      if (changed !== undefined) resource.strategy.afterWrite?.(changed, false, context)
+      if (changed !== undefined) await resource.strategy.afterWrite?.(changed, false, context)
       changed = undefined
       const existing = current?.object
       const exists = existing !== undefined && resourceVersion !== 0
@@ -129,11 +129,11 @@ export async function updateObject(scope: RequestScope, change: ObjectUpdate): P
   try {
     stored = change.dryRun ? await dryUpdate(storage, key, options) : await storage.guaranteedUpdate(key, options)
   } catch (error) {
+    if (changed !== undefined) await resource.strategy.afterWrite?.(changed, false, context)
     if (error instanceof EmptiedFinalizers) return finalizeUpdateDeletion(scope, error.object, change)
-    if (changed !== undefined) resource.strategy.afterWrite?.(changed, false, context)
     throw creating ? interpretCreateError(error, resource, name) : interpretUpdateError(error, resource, name)
   }
-  if (changed !== undefined) resource.strategy.afterWrite?.(changed, !change.dryRun, context)
+  if (changed !== undefined) await resource.strategy.afterWrite?.(changed, !change.dryRun, context)
   const code = creating ? 201 : 200
   if (!(stored instanceof StoredObject)) return { type: 'value', code, object: resource.fromStorage(stored) }
   await host.afterWrite(resource, stored.object, false)

@@ -1,87 +1,108 @@
-import type { Clock, KubeObject } from '@freshread/core'
-import { describe, expect, it } from 'vitest'
-import type { StrategyContext } from '../../resources/strategy.ts'
-import { service } from './service.ts'
+import { MemoryKV, StoredValue } from '@freshread/core'
+import { FakeClock } from '@freshread/core/testing'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { createKubeServer, type KubeServerOptions } from '../../../server/kube-server.ts'
 
-type Service = KubeObject & { spec: { clusterIP?: string; ports?: { nodePort?: number }[] } }
+const SERVICES = '/api/v1/namespaces/default/services'
+const fixed = { type: 'NodePort', clusterIP: '10.0.0.99', ports: [{ port: 80, nodePort: 30080 }] }
+const samePort = { ...fixed, clusterIP: '' }
 
-/** A server with these services. */
-function contextOf(stored: readonly KubeObject[]): StrategyContext {
-  return {
-    clock: { now: () => 0 } as Clock,
-    namespace: 'default',
-    name: '',
-    dryRun: false,
-    user: { username: 'admin', groups: [] },
-    subresource: '',
-    verb: 'update',
-    warn: () => undefined,
-    givesEmpty: () => false,
-    refusal: () => Promise.resolve(undefined),
-    lookup: () => Promise.resolve(undefined),
-    lookupAll: () => Promise.resolve(stored),
-  }
+interface Result {
+  code: number
+  message?: string
+  spec: { clusterIP: string; ports: { nodePort: number }[] }
 }
 
-function make(spec: object): Service {
-  const object = {
-    metadata: { name: 's', namespace: 'default' },
-    spec: { type: 'ClusterIP', ports: [{ port: 80, protocol: 'TCP' }], ...spec },
+function start(options: KubeServerOptions = {}) {
+  const kube = createKubeServer(options)
+  onTestFinished(() => kube.close())
+  const send = async (method: string, path: string, body: object = {}) => {
+    const headers = { 'content-type': `application/${method === 'PATCH' ? 'merge-patch+' : ''}json` }
+    const response = await kube.fetch(SERVICES + path, { method, headers, body: JSON.stringify(body) })
+    return { ...((await response.json()) as Result), code: response.status }
   }
-  return object as unknown as Service
+  const create = (name: string, spec: object = {}, metadata: object = {}) =>
+    send('POST', '', { metadata: { name, ...metadata }, spec: { ports: [{ port: 80 }], ...spec } })
+  return { kube, send, create }
 }
 
-describe('service', () => {
-  it('gives every service an address of its own until there are none', async () => {
-    const stored: KubeObject[] = []
-    const context = contextOf(stored)
-    const addresses = new Set<string>()
-    for (let i = 0; i < 254; i++) {
-      const object = make({})
-      await service.prepareForCreate?.(object, context)
-      addresses.add(object.spec.clusterIP!)
-      stored.push(object)
-      service.afterWrite?.(object, true, context)
-    }
-    expect(addresses.size).toBe(254)
-    await expect(async () => service.prepareForCreate?.(make({}), context)).rejects.toThrow(/failed to allocate/)
-    stored.pop()
-    await expect(Promise.resolve(service.prepareForCreate?.(make({}), context))).resolves.toBeUndefined()
+function sharedStorage() {
+  const clock = new FakeClock()
+  return { clock, storage: new MemoryKV({ clock }) }
+}
+
+describe('Service allocation', () => {
+  it('gives concurrent Services on two replicas distinct IPs and ports', async () => {
+    const shared = sharedStorage()
+    const replicas = [start(shared), start(shared)]
+    await Promise.all(replicas.map(({ kube }) => kube.ready()))
+    const created = await Promise.all(
+      Array.from({ length: 40 }, (_, i) =>
+        replicas[i % 2]!.create(`s${i}`, { type: 'NodePort' }, { annotations: { a: 'x'.repeat(i < 20 ? 70_000 : 1) } }),
+      ),
+    )
+    expect(new Set(created.map(({ spec }) => spec.clusterIP)).size).toBe(40)
+    expect(new Set(created.map(({ spec }) => spec.ports[0]!.nodePort)).size).toBe(40)
+    const rivals = await Promise.all(replicas.map(({ create }, i) => create(`rival${i}`, samePort)))
+    expect(rivals.map(({ code }) => code).toSorted((a, b) => a - b)).toEqual([201, 422])
   })
 
-  it('gives no two writes at a time the same address', async () => {
-    const context = contextOf([])
-    const [a, b] = [make({}), make({})]
-    await Promise.all([service.prepareForCreate?.(a, context), service.prepareForCreate?.(b, context)])
-    expect(a.spec.clusterIP).not.toBe(b.spec.clusterIP)
+  it('releases values after a dry run, a failed write, a type change and a finalized deletion', async () => {
+    const { create, send } = start()
+    expect((await send('POST', '?dryRun=All', { metadata: { name: 'a' }, spec: fixed })).code).toBe(201)
+    expect((await create('Invalid', fixed)).code).toBe(422)
+    expect((await create('a', fixed)).code).toBe(201)
+    await send('PATCH', '/a', { spec: { type: 'ExternalName', externalName: 'example.com' } })
+    expect((await create('b', fixed, { finalizers: ['example.com/hold'] })).code).toBe(201)
+    await send('DELETE', '/b')
+    expect((await create('c', fixed)).code).toBe(422)
+    await send('PATCH', '/b', { metadata: { finalizers: null } })
+    expect((await create('c', fixed)).code).toBe(201)
   })
 
-  it('takes back what a failed write was given', async () => {
-    const context = contextOf([])
-    const failed = make({ clusterIP: '10.0.0.99', clusterIPs: ['10.0.0.99'] })
-    await service.prepareForCreate?.(failed, context)
-    service.afterWrite?.(failed, false, context)
-    const next = make({ clusterIP: '10.0.0.99', clusterIPs: ['10.0.0.99'] })
-    await service.prepareForCreate?.(next, context)
-    expect(next.spec.clusterIP).toBe('10.0.0.99')
+  it('respects a Service that an earlier release stored without claims', async () => {
+    const shared = sharedStorage()
+    const spec = { ...fixed, clusterIPs: [fixed.clusterIP] }
+    const put = StoredValue.fromObject({
+      apiVersion: 'v1',
+      kind: 'Service',
+      metadata: { name: 'old', namespace: 'default' },
+      spec,
+    })
+    await shared.storage.txn({ key: '/registry/services/specs/default/old', expectedRevision: 0, put })
+    const { create, send } = start(shared)
+    expect((await create('a', fixed)).message).toContain('IP is already allocated')
+    expect((await create('a', samePort)).message).toContain('port is already allocated')
+    await send('DELETE', '/old')
+    expect((await create('a', fixed)).code).toBe(201)
   })
 
-  it('keeps no port from others for a dry run, and none of theirs free after it', async () => {
-    const context = contextOf([])
-    const dryRun = { ...context, dryRun: true }
-    const wanted = (): Service => make({ type: 'NodePort', ports: [{ port: 80, protocol: 'TCP', nodePort: 30080 }] })
-    const tried = wanted()
-    await service.prepareForCreate?.(tried, dryRun)
-    await service.prepareForCreate?.(wanted(), context)
-    service.afterWrite?.(tried, false, dryRun)
-    await expect(async () => service.prepareForCreate?.(wanted(), context)).rejects.toThrow(/already allocated/)
+  it('reuses leaked claims after a minute', async () => {
+    const { clock, storage } = sharedStorage()
+    const { create } = start({ clock, storage })
+    await create('a', fixed)
+    await storage.txn({ key: '/registry/services/specs/default/a', expectedRevision: storage.revision, put: undefined })
+    expect((await create('b', fixed)).code).toBe(422)
+    await clock.step(61_000)
+    expect((await create('b', fixed)).code).toBe(201)
   })
 
-  it('gives node ports where the type has them', async () => {
-    const context = contextOf([])
-    const object = make({ type: 'NodePort' })
-    await service.prepareForCreate?.(object, context)
-    expect(object.spec.ports?.[0]?.nodePort).toBeGreaterThanOrEqual(30000)
-    expect(object.spec.ports?.[0]?.nodePort).toBeLessThanOrEqual(32767)
+  it('reserves the values of loaded Services, even outside its ranges', async () => {
+    const source = start({ serviceClusterIPRange: '10.96.0.0/12,fd00::/108' })
+    await source.create('a', { ...samePort, ipFamilyPolicy: 'RequireDualStack' })
+    const [dumped] = await source.kube.dump('services')
+    const { kube, create } = start()
+    await kube.load(dumped!)
+    expect((await kube.load(dumped!))[0]!['spec']).toEqual(dumped!['spec'])
+    const reserved = (await kube.dump('ipaddresses.networking.k8s.io')).map(({ metadata }) => metadata.name)
+    expect(reserved).toEqual(['10.0.0.1', '10.96.1.1', 'fd00::101'])
+    expect((await create('b', samePort)).message).toContain('port is already allocated')
+    await expect(kube.load({ ...dumped!, metadata: { ...dumped!.metadata, name: 'c', uid: 'c' } })).rejects.toThrow(
+      'already allocated',
+    )
+  })
+
+  it.each(['', '10.0.0.0', '10.0.0.0/30', 'fd00::/48', '10.0.0.0/24,10.1.0.0/24'])('rejects the range %j', (range) => {
+    expect(() => createKubeServer({ serviceClusterIPRange: range })).toThrow('option serviceClusterIPRange must be')
   })
 })

@@ -32,7 +32,13 @@ import {
 import { isMain, resetStatus, selectable, specOf, statusOf } from '../common.ts'
 import type { KindRecord } from '../kind.ts'
 import { ONE } from '../quota.ts'
-import { allocateForCreate, allocateForUpdate, releaseReservations, restoreAllocations } from './service-allocation.ts'
+import {
+  allocateForCreate,
+  allocateForRestore,
+  allocateForUpdate,
+  finishAllocation,
+  releaseAllocated,
+} from './service-allocation.ts'
 
 const reset = resetStatus('api.core.v1.ServiceStatus')
 
@@ -67,10 +73,6 @@ export const service: KindRecord = {
     await allocateForCreate(object, context)
     reset(object)
   },
-  async restore(object, current, context) {
-    await restoreAllocations(object, current, context)
-    reset(object)
-  },
   async prepareForUpdate(object, current, context) {
     if (!isMain(context)) return
     await allocateForUpdate(object, current, context)
@@ -88,7 +90,12 @@ export const service: KindRecord = {
     return validateLoadBalancerStatus(status, statusOf(current), { modes: true })
   },
   warnings: (object, _current, context) => (isMain(context) ? serviceWarnings(object) : []),
-  afterWrite: (object, _stored, context) => releaseReservations(object, context),
+  async restore(object, current, context) {
+    await allocateForRestore(object, current, context)
+    reset(object)
+  },
+  afterWrite: finishAllocation,
+  afterDelete: releaseAllocated,
   ...selectable(
     (object) => ({
       'spec.clusterIP': stringAt(specOf(object), 'clusterIP'),

@@ -1,0 +1,80 @@
+import type { KubeObject } from '@freshread/core'
+import { listAt, numberAt, stringsAt } from '../../resources/fields.ts'
+import type { Claimable } from '../../resources/service-claims.ts'
+import type { StrategyContext } from '../../resources/strategy.ts'
+import { specOf } from '../common.ts'
+import { formatIP, parseIP } from '../validation/ip.ts'
+
+/** The cluster IPs, in canonical form, and node ports that a Service uses. */
+export function allocatedValues(service: KubeObject | undefined): Claimable[] {
+  const spec = service === undefined ? {} : specOf(service)
+  const addresses = stringsAt(spec, 'clusterIPs').flatMap((ip) => parseIP(ip) ?? [])
+  const ports = [
+    ...listAt(spec, 'ports').map((port) => numberAt(port, 'nodePort')),
+    numberAt(spec, 'healthCheckNodePort'),
+  ]
+  return [...addresses.map(formatIP), ...ports.flatMap((port) => port || [])]
+}
+
+/** The allocations of one attempt to write a Service. */
+export class ServiceTransaction {
+  readonly service: KubeObject
+  readonly context: StrategyContext
+  /** A restored Service keeps its values even if they are outside this cluster's ranges. */
+  readonly isRestore: boolean
+  readonly #previous: ReadonlySet<Claimable>
+  readonly #acquired = new Set<Claimable>()
+  readonly #attempted = new Set<Claimable>()
+  #used: ReadonlySet<Claimable> | undefined
+
+  constructor(service: KubeObject, current: KubeObject | undefined, context: StrategyContext, isRestore: boolean) {
+    this.service = service
+    this.context = context
+    this.isRestore = isRestore
+    this.#previous = new Set(allocatedValues(current))
+  }
+
+  /** Returns false if the value is taken. */
+  async allocate(value: Claimable): Promise<boolean> {
+    const { serviceClaims } = this.context
+    if (this.isRestore && (this.#previous.has(value) || (await serviceClaims.revisionOf(value, this.service))))
+      return true
+    return !(await this.#usedValues()).has(value) && this.#acquire(value)
+  }
+
+  /** Allocates the first free candidate. */
+  async allocateNext<T extends Claimable>(candidates: Iterable<T>): Promise<T | undefined> {
+    const used = await this.#usedValues()
+    const { inFlight } = this.context.serviceClaims
+    for (const value of candidates) {
+      if (!used.has(value) && !inFlight.has(value) && (await this.#acquire(value))) return value
+    }
+    return undefined
+  }
+
+  /** Releases the values that the Service no longer uses or, if it was not stored, those of this attempt. */
+  async finish(stored: boolean): Promise<void> {
+    const { serviceClaims, dryRun } = this.context
+    if (dryRun) return
+    const kept = stored ? new Set(allocatedValues(this.service)) : this.#previous
+    const unused = [...this.#previous, ...this.#acquired].filter((value) => !kept.has(value))
+    await serviceClaims.release(unused, this.service)
+    for (const value of this.#attempted) serviceClaims.inFlight.delete(value)
+  }
+
+  async #acquire(value: Claimable): Promise<boolean> {
+    const { serviceClaims, dryRun } = this.context
+    if (this.#attempted.has(value)) return false
+    this.#attempted.add(value)
+    if (dryRun) return true
+    serviceClaims.inFlight.add(value)
+    const acquired = await serviceClaims.acquire(value, this.service)
+    if (acquired) this.#acquired.add(value)
+    return acquired
+  }
+
+  /** Claims alone are not enough: Services stored by earlier releases have none. */
+  async #usedValues(): Promise<ReadonlySet<Claimable>> {
+    return (this.#used ??= new Set((await this.context.lookupAll('', 'services', '')).flatMap(allocatedValues)))
+  }
+}

@@ -1,0 +1,84 @@
+import { StoredValue, type Clock, type KubeObject, type KV, type ObjectDecoder } from '@freshread/core'
+import bootstrapData from '../../../data/bootstrap.json' with { type: 'json' }
+import { fieldsAt } from './fields.ts'
+import { newUid, timestamp } from './system-fields.ts'
+
+/** A cluster IP (string) or a node port (number). */
+export type Claimable = string | number
+
+/** No request runs longer, so an older claim that no Service uses has leaked. Upstream's repair loop waits as long. */
+const LEAKED_AFTER_MS = 60_000
+const MANAGED_BY = 'ipaddress.kubernetes.io/managed-by'
+const ALLOCATOR = 'ipallocator.k8s.io'
+
+/**
+ * Reserves cluster IPs and node ports by creating one storage key each, so replicas never hand out the same value. The
+ * claim on an IP is an IPAddress object, as upstream. The claim on a port has the same shape but is not served.
+ */
+export class ServiceClaims {
+  /** Values that requests on this replica are claiming. Skipping them only saves storage round trips. */
+  readonly inFlight: Set<Claimable> = new Set()
+  readonly #kv: () => KV
+  readonly #decode: ObjectDecoder
+  readonly #clock: Clock
+
+  /** @param decode reads a stored IPAddress */
+  constructor(kv: () => KV, decode: ObjectDecoder, clock: Clock) {
+    this.#decode = decode
+    this.#kv = kv
+    this.#clock = clock
+  }
+
+  /** Claims a value that no stored Service uses. Returns false if it is already claimed. */
+  async acquire(value: Claimable, service: KubeObject): Promise<boolean> {
+    const key = keyOf(value)
+    const put = StoredValue.fromObject(newClaim(value, service, this.#clock))
+    const { succeeded, current } = await this.#kv().txn({ key, expectedRevision: 0, put })
+    if (succeeded || current === undefined || !this.#hasLeaked(this.#decode(current.value))) return succeeded
+    return (await this.#kv().txn({ key, expectedRevision: current.modRevision, put })).succeeded
+  }
+
+  /** The revision of a Service's claim on a value, or undefined if it has none. */
+  async revisionOf(value: Claimable, { metadata }: KubeObject): Promise<number | undefined> {
+    const { kv: stored } = await this.#kv().get(keyOf(value))
+    if (stored === undefined) return undefined
+    const { resource, namespace, name } = fieldsAt(fieldsAt(this.#decode(stored.value), 'spec'), 'parentRef') ?? {}
+    return resource === 'services' && namespace === metadata.namespace && name === metadata.name
+      ? stored.modRevision
+      : undefined
+  }
+
+  /** Never rejects: the Service's write is already decided, and a leaked claim is reused later. */
+  async release(values: Iterable<Claimable>, service: KubeObject): Promise<void> {
+    await Promise.allSettled(
+      Array.from(values, async (value) => {
+        const expectedRevision = await this.revisionOf(value, service)
+        if (expectedRevision !== undefined)
+          await this.#kv().txn({ key: keyOf(value), expectedRevision, put: undefined })
+      }),
+    )
+  }
+
+  #hasLeaked({ metadata }: KubeObject): boolean {
+    const age = this.#clock.now() - Date.parse(metadata.creationTimestamp ?? '')
+    return metadata.labels?.[MANAGED_BY] === ALLOCATOR && age > LEAKED_AFTER_MS
+  }
+}
+
+function keyOf(value: Claimable): string {
+  return typeof value === 'string' ? `/registry/ipaddresses/${value}` : `/registry/freshread/nodeports/${value}`
+}
+
+/** The object that records a Service's claim on a value. */
+export function newClaim(value: Claimable, service: KubeObject, clock: Clock): KubeObject {
+  const time = timestamp(clock)
+  const metadata = { name: String(value), uid: newUid(), creationTimestamp: time, labels: { [MANAGED_BY]: ALLOCATOR } }
+  const spec = {
+    parentRef: { resource: 'services', namespace: service.metadata.namespace, name: service.metadata.name },
+  }
+  if (typeof value === 'number') return { metadata, spec }
+  const template = (bootstrapData as unknown as readonly KubeObject[]).find(({ kind }) => kind === 'IPAddress')!
+  const labels = { 'ipaddress.kubernetes.io/ip-family': value.includes(':') ? 'IPv6' : 'IPv4', ...metadata.labels }
+  const managedFields = template.metadata.managedFields!.map((entry) => ({ ...entry, time }))
+  return { ...template, metadata: { ...metadata, labels, managedFields }, spec }
+}
