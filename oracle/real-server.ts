@@ -86,6 +86,7 @@ export class RealServer {
     this.#authorization = options.authorization ?? 'AlwaysAllow'
     this.#auditPolicy = options.auditPolicy
     this.#clientCA = options.clientCA
+    this.#apiServer = options.apiServer
     this.#flags = [`--allow-privileged=${options.allowPrivileged ?? false}`, ...flags]
   }
 
