@@ -5,7 +5,14 @@ import { KubeError, isNotFound } from './kube-error.ts'
 import type { KubeRequest, KubeSender } from './kube-request.ts'
 import { pathSegment } from './paths.ts'
 
-export function namespaceRequired(resource: string): string {
+/** The namespace of a resource that is known to be namespaced, or else the client's default. */
+export function requireNamespace(resource: { client: KubeSender; name: string; namespace: string }): string {
+  const namespace = resource.namespace || resource.client.namespace
+  if (!namespace) throw new TypeError(namespaceRequired(resource.name))
+  return namespace
+}
+
+function namespaceRequired(resource: string): string {
   return `A namespace is required for ${resource}: pass { namespace } or call .in(namespace)`
 }
 

@@ -49,8 +49,9 @@ export class Transport {
 
   async stream(request: KubeRequest, options: CallOptions): Promise<ByteStream> {
     const { baseURL, session, fetch: httpFetch } = this.#options
-    const fetch = request.query?.['watch'] ? this.#watchFetch : httpFetch
-    if (fetch === httpFetch && options.signal) {
+    const { watch, follow } = request.query ?? {}
+    const fetch = watch ? this.#watchFetch : httpFetch
+    if ((watch || follow) && fetch === httpFetch && options.signal) {
       trackStream(new URL(baseURL, baseUrl()).origin, options.signal, session.options.warn)
     }
     return this.#send(fetch, request, options, async ({ body }) => body ?? new Blob([]).stream())

@@ -274,9 +274,9 @@ describe('a controller', () => {
   it('refuses wrong options by name', () => {
     const informer = new Informer(maps)
     const reconcile = async (): Promise<void> => {}
-    expect(() => new Controller({ informer: {} as never, reconcile })).toThrow('option informer')
-    expect(() => new Controller({ informer, reconcile: undefined as never })).toThrow('option reconcile')
-    expect(() => new Controller({ informer, reconcile, concurrency: 0 })).toThrow('option concurrency')
-    expect(() => new Controller({ informer, reconcile, concurency: 2 } as never)).toThrow('unknown option concurency')
+    expect(() => new Controller({ informer: {} as never, reconcile })).toThrow('option "informer"')
+    expect(() => new Controller({ informer, reconcile: undefined as never })).toThrow('option "reconcile"')
+    expect(() => new Controller({ informer, reconcile, concurrency: 0 })).toThrow('option "concurrency"')
+    expect(() => new Controller({ informer, reconcile, concurency: 2 } as never)).toThrow('unknown option "concurency"')
   })
 })

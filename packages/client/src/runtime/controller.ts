@@ -1,204 +1,234 @@
-import type { CallLimits } from '../lib/deadline.ts'
+import { delay } from '../lib/clock.ts'
 import { Emitter } from '../lib/emitter.ts'
-import type { Informer } from './informer.ts'
-import type { KubeSender } from '../api/kube-request.ts'
+import { type Rule, type Rules, atLeast, checkOption, duration, ofType, validateOptions } from '../lib/validate.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
+import type { FreshReadSession } from '../session/fresh-read-session.ts'
+import type { Informer } from './informer.ts'
 import { storeKey } from './store.ts'
 import { WorkQueue } from './work-queue.ts'
+import { WriteBarrier } from './write-barrier.ts'
 
-/** What a reconcile run is told. */
+/** The second argument of `reconcile`. */
 export interface ReconcileContext {
   /** Aborts when the controller stops. */
   readonly signal: AbortSignal
-  /** How often this key has failed in a row. */
+  /** The key's consecutive failures. */
   readonly failures: number
 }
 
-/** What a reconcile run may ask for. */
+/** The optional result of `reconcile`. */
 export interface ReconcileResult {
-  /** Run again for this key after so many milliseconds, whatever happens meanwhile. */
+  /** Reconciles the key again after this many milliseconds: at least 1, and never for `Infinity`. */
   readonly requeueAfterMs?: number
 }
 
 /** Options of a {@link Controller}. */
 export interface ControllerOptions<T extends KubeObject> {
-  /** The objects that are reconciled. */
+  /** The objects to reconcile. */
   readonly informer: Informer<T>
   /**
-   * Makes the world as the object `namespace/name` (`/name` where there are no namespaces) wants it. Reads from the
-   * informers' stores; the object may be gone. What it throws is reported, and the key comes again, each time later.
+   * Reconciles the object `namespace/name` (`/name` if cluster-scoped), which may have been deleted. If it throws, the
+   * error is emitted and the key is retried with backoff.
    */
   readonly reconcile: (key: string, context: ReconcileContext) => Promise<ReconcileResult | void>
-  /** How many keys are worked on at a time. Default 1. */
+  /** How many keys are reconciled at a time. Default 1. */
   readonly concurrency?: number
-  /** Wait after a key's first failure, in milliseconds; it doubles with each. Default 5, as client-go's. */
+  /** Milliseconds before a key's first retry, doubling with each failure. Default 5, as in client-go. */
   readonly baseDelayMs?: number
-  /** Longest wait after failures, in milliseconds. Default 1 000 000, as client-go's. */
+  /** The longest retry delay in milliseconds. Default 1,000,000, as in client-go. */
   readonly maxDelayMs?: number
 }
 
+const RULES: Rules<ControllerOptions<KubeObject>> = {
+  informer: { expected: 'an Informer', test: (value) => 'whenSynced' in Object(value) },
+  reconcile: ofType('function'),
+  concurrency: atLeast(1),
+  baseDelayMs: duration,
+  maxDelayMs: duration,
+}
+
+/** May be negative: a computed time that has already passed. */
+const DELAY: Rule = { ...atLeast(-Infinity), expected: 'a number of milliseconds' }
+
 /** Events of a {@link Controller}. */
 export interface ControllerEvents {
-  /** A run has ended well. */
+  /** A reconcile succeeded. */
   reconciled: (key: string) => void
-  /** A run has failed; the key comes again. Without a listener it is written to the session's `warn`. */
+  /** A reconcile failed and will be retried. Without a listener, the error goes to the session's `warn`. */
   error: (error: unknown, key: string) => void
 }
 
-/** An informer whose changes matter, whatever its objects are. */
+/** An informer of any type whose changes trigger reconciles. */
 interface Source {
-  readonly informer: {
-    readonly running: boolean
-    readonly resource: { readonly client: KubeSender }
-    start(): unknown
-    stop(): void
-    whenSynced(limits: CallLimits): Promise<void>
-    waitForSession(limits: CallLimits): Promise<void>
-  }
-  /** Queues the keys of what is there and of what changes. Returns what ends that. */
-  readonly follow: () => () => void
+  readonly informer: Pick<Informer, 'running' | 'stop' | 'whenSynced' | 'waitForSession'> & { start(): unknown }
+  readonly session: FreshReadSession
+  /** Queues the keys of existing and changing objects. Returns a function that unsubscribes. */
+  readonly subscribe: () => () => void
 }
 
+/** Exists from the informers' sync until the controller stops. */
+interface Run {
+  readonly signal: AbortSignal
+  readonly barrier: WriteBarrier
+}
+
+/** Reconciles that do no I/O would otherwise starve the event loop. */
+const RECONCILES_PER_TASK = 1000
+/** Captured at load, and not from the injected clock: yielding must not depend on fake time advancing. */
+const nextTask = (globalThis as { setImmediate?: (callback: () => void) => unknown }).setImmediate ?? setTimeout
+
 /**
- * Runs `reconcile` for every object that has changed, one run a key at a time. A key does not run again before the
- * informers have seen what the session had written by the end of its last run, as in kube-controller-manager: a run
- * that reads a store from before its own writes would do them twice.
+ * Calls `reconcile` for every object that changes, never concurrently for one key. As in kube-controller-manager, a key
+ * is not reconciled again until the informers reflect its last writes, which it would otherwise repeat.
  */
 export class Controller<T extends KubeObject = KubeObject> extends Emitter<ControllerEvents> {
   readonly #options: ControllerOptions<T>
+  readonly #session: FreshReadSession
   readonly #sources: Source[] = []
   readonly #queue: WorkQueue
-  readonly #running = new Set<Promise<void>>()
-  #signal: AbortSignal | undefined
-  /** The informers are synced, and it is to go on. */
-  #ready = false
+  readonly #inFlight = new Set<Promise<void>>()
+  #isStarted = false
+  #run: Run | undefined
+  #isDispatchScheduled = false
+  #reconcilesSinceYield = 0
+  #writeCount = 0
 
-  /** Throws a TypeError naming the option that is wrong. */
+  /** @throws TypeError for an unknown or invalid option */
   constructor(options: ControllerOptions<T>) {
     super()
-    const { informer, reconcile, concurrency = 1, baseDelayMs = 5, maxDelayMs = 1_000_000, ...rest } = options
-    const [unknown] = Object.keys(rest)
-    if (unknown !== undefined) throw new TypeError(`Controller: unknown option ${unknown}`)
-    if (typeof informer?.whenSynced !== 'function') throw new TypeError('Controller: option informer is missing')
-    if (typeof reconcile !== 'function') throw new TypeError('Controller: option reconcile must be a function')
-    for (const [name, value] of Object.entries({ concurrency, baseDelayMs, maxDelayMs })) {
-      if (!(value >= 1)) throw new TypeError(`Controller: bad option ${name}: ${value}`)
+    this.#options = validateOptions<ControllerOptions<T>>('Controller', options, RULES)
+    for (const name of ['informer', 'reconcile'] as const) {
+      if (!this.#options[name]) throw new TypeError(`Controller: option "${name}" is required`)
     }
-    this.#options = options
-    const { clock } = informer.resource.client.session.options
-    this.#queue = new WorkQueue(clock, { baseDelayMs, maxDelayMs }, () => this.#work())
+    const { informer, baseDelayMs = 5, maxDelayMs = 1_000_000 } = this.#options
+    this.#session = informer.resource.client.session
+    this.#queue = new WorkQueue(this.#session.options.clock, { baseDelayMs, maxDelayMs }, () =>
+      this.#scheduleDispatch(),
+    )
     this.watches(informer, (object) => [storeKey(object)])
   }
 
-  /** Reconciles the owner, too, when an object changes that it controls. To be called before {@link run}. */
+  /** Reconciles the controlling owner of each object that changes in `informer`. Call it before {@link run}. */
   owns<O extends KubeObject>(informer: Informer<O>): this {
-    return this.watches(informer, (object) => this.#ownerOf(object))
+    return this.watches(informer, (object) => this.#ownerKeys(object))
   }
 
-  /** Reconciles the keys, `namespace/name`, that an object of another kind concerns. To be called before {@link run}. */
+  /** Reconciles the `keys` of each object that changes in `informer`. Call it before {@link run}. */
   watches<O extends KubeObject>(informer: Informer<O>, keys: (object: O) => readonly string[]): this {
-    const add = (object: O): void => {
+    const enqueue = (object: O): void => {
       for (const key of keys(object)) this.#queue.add(key)
     }
-    const update = (object: O, before: O): void => {
-      for (const key of new Set([...keys(before), ...keys(object)])) this.#queue.add(key)
+    const enqueueBoth = (object: O, before: O): void => {
+      enqueue(before)
+      enqueue(object)
     }
-    const follow = (): (() => void) => {
-      informer.on('add', add).on('update', update).on('delete', add)
-      for (const object of informer.store.list()) add(object)
-      return () => void informer.off('add', add).off('update', update).off('delete', add)
+    const subscribe = (): (() => void) => {
+      for (const object of informer.store.list()) enqueue(object)
+      informer.on('add', enqueue).on('update', enqueueBoth).on('delete', enqueue)
+      return () => void informer.off('add', enqueue).off('update', enqueueBoth).off('delete', enqueue)
     }
-    this.#sources.push({ informer, follow })
+    this.#sources.push({ informer, session: informer.resource.client.session, subscribe })
     return this
   }
 
-  /** Reconciles a key, `namespace/name`, though nothing has changed. */
+  /** Reconciles `namespace/name` even though nothing has changed. */
   enqueue(key: string, afterMs = 0): void {
-    this.#queue.addAfter(key, afterMs)
+    checkOption('Controller.enqueue', 'afterMs', afterMs, DELAY)
+    if (afterMs > 0) this.#queue.addAfter(key, afterMs)
+    else this.#queue.add(key)
+  }
+
+  /** Keys that are queued, being reconciled, or waiting for their writes. Keys that only wait for a timer do not count. */
+  pendingKeys(): string[] {
+    return this.#queue.pendingKeys()
   }
 
   /**
-   * Starts the informers and works until `signal` aborts; resolves when the last run has ended. Informers that ran
-   * before go on.
+   * Starts the informers and reconciles until `signal` aborts. Resolves when the last reconcile has ended. Informers that
+   * were already running keep running.
    */
   async run({ signal }: { readonly signal: AbortSignal }): Promise<void> {
-    if (this.#signal) throw new TypeError('Controller: it runs already')
-    this.#signal = signal
-    const started = this.#sources.filter(({ informer }) => !informer.running)
-    const unfollow = this.#sources.map(({ follow }) => follow())
+    if (!signal) throw new TypeError('Controller.run: option "signal" is required; abort it to stop the controller')
+    if (this.#isStarted) throw new TypeError('Controller: already running; await the previous run() first')
+    this.#isStarted = true
+    const { clock } = this.#session.options
+    const informers = this.#sources.map(({ informer }) => informer)
+    const ownInformers = informers.filter(({ running }) => !running)
+    const sessions = new Set(this.#sources.map(({ session }) => session))
+    const subscriptions: (() => void)[] = []
+    const countWrite = (): void => void this.#writeCount++
     try {
-      for (const { informer } of started) informer.start()
-      await Promise.all(this.#sources.map(({ informer }) => informer.whenSynced({ signal })))
-      this.#ready = true
-      this.#work()
-      await new Promise((resolve) => {
-        if (signal.aborted) resolve(undefined)
-        signal.addEventListener('abort', resolve, { once: true })
-      })
+      for (const session of sessions) session.on('write', countWrite)
+      for (const { subscribe } of this.#sources) subscriptions.push(subscribe())
+      for (const informer of ownInformers) informer.start()
+      await Promise.all(informers.map((informer) => informer.whenSynced({ signal })))
+      this.#run = { signal, barrier: new WriteBarrier(informers, clock, signal) }
+      this.#scheduleDispatch()
+      await delay(clock, Infinity, signal)
     } catch (error) {
       if (!signal.aborted) throw error
     } finally {
-      this.#ready = false
-      for (const end of unfollow) end()
+      this.#run = undefined
+      for (const session of sessions) session.off('write', countWrite)
+      for (const unsubscribe of subscriptions) unsubscribe()
+      await Promise.all(this.#inFlight)
       this.#queue.clear()
-      await Promise.all(this.#running)
-      for (const { informer } of started) informer.stop()
-      this.#signal = undefined
+      for (const informer of ownInformers) informer.stop()
+      this.#isStarted = false
     }
   }
 
-  /** Of the objects that are reconciled, the one that controls `object`. */
-  #ownerOf({ metadata = {} }: KubeObject): readonly string[] {
+  #ownerKeys({ metadata = {} }: KubeObject): readonly string[] {
+    const reference = metadata.ownerReferences?.find(({ controller }) => controller)
+    if (!reference) return []
     const { store } = this.#options.informer
-    const owner = metadata.ownerReferences?.find(({ controller }) => controller)
-    if (!owner) return []
-    // It is in the same namespace, or in none. By its uid, since others may have that name.
-    return [metadata.namespace ?? '', '']
-      .filter((namespace) => store.get(owner.name, namespace)?.metadata?.uid === owner.uid)
-      .slice(0, 1)
-      .map((namespace) => `${namespace}/${owner.name}`)
+    // An owner is in the same namespace, or cluster-scoped.
+    const owner = store.get(reference.name, metadata.namespace) ?? store.get(reference.name)
+    return owner && owner.metadata?.uid === reference.uid ? [storeKey(owner)] : []
   }
 
-  /** Begins as many runs as there may be. */
-  #work(): void {
+  /** Never dispatches synchronously, so that a reconcile cannot see a store in the middle of a relist. */
+  #scheduleDispatch(): void {
+    if (this.#isDispatchScheduled || !this.#run) return
+    this.#isDispatchScheduled = true
+    if (this.#reconcilesSinceYield < RECONCILES_PER_TASK) return void Promise.resolve().then(() => this.#dispatch())
+    this.#reconcilesSinceYield = 0
+    nextTask(() => this.#dispatch())
+  }
+
+  #dispatch(): void {
+    this.#isDispatchScheduled = false
     const { concurrency = 1 } = this.#options
-    while (this.#ready && this.#running.size < concurrency) {
-      const key = this.#queue.take()
+    while (this.#run && !this.#run.signal.aborted && this.#inFlight.size < concurrency) {
+      const key = this.#queue.get()
       if (key === undefined) return
-      const run = this.#reconcile(key, this.#signal!).finally(() => {
-        this.#running.delete(run)
-        this.#work()
+      this.#reconcilesSinceYield++
+      const reconciling = this.#reconcile(key, this.#run).finally(() => {
+        this.#inFlight.delete(reconciling)
+        this.#scheduleDispatch()
       })
-      this.#running.add(run)
+      this.#inFlight.add(reconciling)
     }
   }
 
-  async #reconcile(key: string, signal: AbortSignal): Promise<void> {
-    let wrote = false
-    const note = (): void => void (wrote = true)
-    const sessions = new Set(this.#sources.map(({ informer }) => informer.resource.client.session))
-    for (const session of sessions) session.on('write', note)
+  async #reconcile(key: string, { signal, barrier }: Run): Promise<void> {
+    const writesBefore = this.#writeCount
     try {
       const result = await this.#options.reconcile(key, { signal, failures: this.#queue.failuresOf(key) })
       if (signal.aborted) return
+      const requeueAfterMs = result?.requeueAfterMs ?? Infinity
+      checkOption('reconcile', 'requeueAfterMs', requeueAfterMs, DELAY)
       this.#queue.forget(key)
-      if (result?.requeueAfterMs !== undefined) this.#queue.addAfter(key, result.requeueAfterMs)
+      this.#queue.addAfter(key, requeueAfterMs)
       this.emit('reconciled', key)
     } catch (error) {
       if (signal.aborted) return
       this.#queue.addRateLimited(key)
-      if (!this.emit('error', error, key)) {
-        this.#options.informer.resource.client.session.options.warn(
-          `FreshRead: ${key} is not reconciled: ${String(error)}`,
-        )
-      }
-    } finally {
-      for (const session of sessions) session.off('write', note)
-      // The key stays in work until its writes are seen; others need not wait for that.
-      const seen = wrote ? this.#sources.map(({ informer }) => informer.waitForSession({ signal })) : []
-      void Promise.all(seen)
-        .catch(() => {})
-        .then(() => this.#queue.done(key))
+      if (!this.emit('error', error, key))
+        this.#session.options.warn(`FreshRead: failed to reconcile ${key}: ${String(error)}`)
     }
+    // Only this key waits for the informers. Its worker is free for others.
+    if (this.#writeCount === writesBefore) this.#queue.done(key)
+    else barrier.afterWrites(() => this.#queue.done(key))
   }
 }

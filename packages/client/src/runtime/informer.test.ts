@@ -75,7 +75,7 @@ it('begins with a list in a browser, which reads only the first part of a compre
   const informer = new Informer(maps)
   vi.unstubAllGlobals()
   await run(informer.start().whenSynced())
-  expect(cluster.sent).toEqual([CONFIG_MAPS, expect.stringMatching(/watch=true(?!.*sendInitialEvents)/)])
+  expect(cluster.sent).toEqual([`${CONFIG_MAPS}?limit=500`, expect.stringMatching(/watch=true(?!.*sendInitialEvents)/)])
   informer.stop()
 })
 
@@ -474,7 +474,7 @@ describe('an informer', () => {
     await run(maps.create(map('a')))
     const { informer, names, errors } = await follow()
     expect(names()).toEqual(['a'])
-    expect(errors.length).toBeGreaterThan(0)
+    expect(errors).toEqual([])
     informer.stop()
   })
 
@@ -491,7 +491,7 @@ describe('an informer', () => {
   })
 
   it('refuses an option that it does not know: a selector misspelt would select everything', () => {
-    expect(() => new Informer(maps, { labelselector: 'app=web' } as never)).toThrow('unknown option labelselector')
+    expect(() => new Informer(maps, { labelselector: 'app=web' } as never)).toThrow('unknown option "labelselector"')
   })
 
   it('keeps a handler’s error from the others and from the store', async () => {
@@ -645,7 +645,7 @@ describe('waitForFresh', () => {
     await run(informer.waitForFresh(resourceVersion!))
     await run(informer.waitForFresh(secret.metadata.resourceVersion!))
     expect(cluster.clock.now() - began).toBeLessThan(count > 500 ? 2000 : 1000)
-    expect(cluster.sent.slice(from).filter((path) => !/[?&]limit=|watch=true/.test(path))).toHaveLength(1)
+    expect(cluster.sent.slice(from).filter((path) => !/[?&]limit=1$|continue=|watch=true/.test(path))).toHaveLength(1)
     expect(log).toEqual([])
     await run(maps.create(map('late')))
     await cluster.clock.step(200)
@@ -745,8 +745,8 @@ describe('waitForSession', () => {
 
 describe('an informer that nobody listens to', () => {
   it.each([
-    ['is refused for ever', 403, 1],
-    ['fails again and again', 500, 3],
+    ['is refused for ever', 403, 2],
+    ['fails again and again', 500, 4],
   ])('says once that it %s', async (_, code, tries) => {
     const warnings: string[] = []
     const client = clientOf(cluster, { warn: (message) => warnings.push(message) })

@@ -1,33 +1,53 @@
-import type { Clock } from '../lib/clock.ts'
+import { KubeError } from '../api/kube-error.ts'
+import type { ResourceClient, Selection } from '../api/resource-client.ts'
+import { type Clock, startTimer } from '../lib/clock.ts'
 import { type CallLimits, withDeadline } from '../lib/deadline.ts'
 import { Emitter } from '../lib/emitter.ts'
-import { KubeError } from '../api/kube-error.ts'
+import { isBrowserFetch, messageOf } from '../lib/platform.ts'
+import { type Rules, describeValue, duration, ofType, validateOptions, withMethods } from '../lib/validate.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
-import { Reflector } from './reflector.ts'
-import type { ResourceClient, Selection } from '../api/resource-client.ts'
 import { isComparable, isOlder, newerOf } from '../protocol/resource-version.ts'
 import type { SessionEvents } from '../session/session-events.ts'
-import { ANYTHING, SessionWrites } from './session-writes.ts'
+import { ListWatch } from './list-watch.ts'
+import { Reflector } from './reflector.ts'
+import { SessionWrites } from './session-writes.ts'
 import { type IndexFunction, type ReadonlyStore, Store } from './store.ts'
 import { Waiters } from './waiters.ts'
 
 /** Options of an {@link Informer}. */
 export interface InformerOptions<T> extends Selection {
-  /** Ways to find objects in the store, by name. */
+  /** Index functions by name, for `store.byIndex`. */
   readonly indexes?: Readonly<Record<string, IndexFunction<T>>>
   /**
-   * Whether to begin with one watch that sends the initial objects too, or with a list. Default `auto`: finds out what
-   * the server can, which takes a minute where it does not say that it cannot. In browsers it is a list, since they read
-   * only the first part of such a watch of kube-apiserver 1.37.
+   * Runs on each object before it is stored, usually to drop fields. It changes its argument or returns a replacement.
+   * The name, namespace, uid and resourceVersion are always kept.
+   */
+  transform?(object: T): T | void
+  /** Requests and stores only each object's metadata, without `managedFields`. Default false. */
+  readonly metadataOnly?: boolean
+  /**
+   * Whether to try a watch that streams the initial objects before falling back to a list. Default `auto`: yes, except
+   * in browsers, which cannot read kube-apiserver 1.37's compression of that stream.
    */
   readonly watchList?: 'auto' | boolean
-  /**
-   * Milliseconds between lists that mend what a watch may have lost, telling only the differences. Default: none; what
-   * is known to lose events is noticed without.
-   */
+  /** Milliseconds between lists that recover lost events. Only differences are emitted. Default 0: never. */
   readonly resyncMs?: number
   /** Stops the informer. */
   readonly signal?: AbortSignal
+}
+
+const RULES: Rules<InformerOptions<KubeObject>> = {
+  labelSelector: ofType('string'),
+  fieldSelector: ofType('string'),
+  indexes: {
+    expected: 'an object of functions',
+    test: (value) => typeof value === 'object' && Object.values(value ?? {}).every(ofType('function').test),
+  },
+  transform: ofType('function'),
+  metadataOnly: ofType('boolean'),
+  watchList: { expected: '"auto" or a boolean', test: (value) => value === 'auto' || typeof value === 'boolean' },
+  resyncMs: duration,
+  signal: withMethods('addEventListener'),
 }
 
 /** Events of an informer. The objects are shared with the store: copy before changing. */
@@ -35,81 +55,64 @@ export interface InformerEvents<T> {
   add: (object: T) => void
   update: (object: T, before: T) => void
   delete: (object: T) => void
-  /** It turns to the server: first, and whenever a watch has ended. */
+  /** The informer is about to connect or reconnect. */
   connect: () => void
-  /** The store is complete: after a start, or again after it had to be filled anew. */
+  /** The store is complete, initially or after the informer had to start over. */
   synced: (resourceVersion: string) => void
-  /** Something failed; the informer goes on by itself. Without a listener, what does not pass is told to the session's `warn`. */
+  /** A request failed and will be retried. Without a listener, lasting errors go to the session's `warn`. */
   error: (error: unknown) => void
 }
 
-/** Refusals that do not pass by themselves. */
-const REFUSALS: readonly number[] = [400, 401, 403, 404, 405]
+/** Status codes that a retry is unlikely to fix. */
+const PERMANENT_CODES: readonly number[] = [400, 401, 403, 404, 405]
+const WARN_AFTER_FAILURES = 3
 
-/**
- * Keeps a local copy of a collection up to date and tells its handlers each change once, whatever breaks on the way. One
- * can wait until it shows what was written.
- */
+/** Keeps a local copy of a collection up to date, and emits each change once, across reconnects and relists. */
 export class Informer<T extends KubeObject = KubeObject> extends Emitter<InformerEvents<T>> {
-  /** What it follows. */
   readonly resource: ResourceClient<T>
-  /** What it selects of that. */
   readonly selection: Selection
+  /** Whether the store holds metadata instead of whole objects. */
+  readonly metadataOnly: boolean
   readonly #options: InformerOptions<T>
+  readonly #useWatchList: boolean
   readonly #clock: Clock
   readonly #store: Store<T>
-  readonly #reflector: Reflector<T>
+  readonly #listWatch: ListWatch<T>
   readonly #writes: SessionWrites
-  readonly #waiters: Waiters
-  #stopped = new AbortController()
-  #running = false
+  readonly #syncWaiters: Waiters
+  /** Rejected on a rewind, after which their version may never arrive. */
+  readonly #versionWaiters: Waiters
+  /** Present while running. */
+  #reflector: Reflector<T> | undefined
+  #stopReason: Error | undefined
+  #cancelResync: (() => void) | undefined
   #synced = false
-  #resyncTimer: unknown
-  /** It has warned of failures, and has not been well since. */
+  #lastError: unknown
   #hasWarned = false
 
-  /** Throws a TypeError that names what is wrong. */
+  /** @throws TypeError for an unknown or invalid option */
   constructor(resource: ResourceClient<T>, options: InformerOptions<T> = {}) {
     super()
-    if (typeof resource?.list !== 'function') throw new TypeError('Informer: expected a resource of a KubeClient')
-    const { labelSelector, fieldSelector, indexes = {}, resyncMs, signal, watchList = 'auto', ...rest } = options
-    const [unknown] = Object.keys(rest)
-    // A selector, misspelt, would select everything.
-    if (unknown !== undefined) throw new TypeError(`Informer: unknown option ${unknown}`)
-    if (resyncMs !== undefined && !(resyncMs > 0)) throw new TypeError(`Informer: bad option resyncMs: ${resyncMs}`)
+    if (typeof resource?.list !== 'function') {
+      throw new TypeError('Informer: expected a resource of a KubeClient, from kube.resource() or await kube.kind()')
+    }
+    this.#options = validateOptions<InformerOptions<T>>('Informer', options, RULES)
+    const { labelSelector, fieldSelector, indexes, transform, metadataOnly = false, watchList = 'auto' } = this.#options
     this.resource = resource
     this.selection = { ...(labelSelector && { labelSelector }), ...(fieldSelector && { fieldSelector }) }
-    this.#options = options
+    this.metadataOnly = metadataOnly
+    this.#useWatchList = watchList === 'auto' ? !isBrowserFetch() : watchList
     this.#clock = resource.client.session.options.clock
-    this.#store = new Store<T>(indexes, (...change) => {
-      this.emit(...(change as ['add', T]))
-      // A handler may have stopped it.
-      return this.#running
+    this.#store = new Store<T>(indexes ?? {}, {
+      onAdd: (object) => this.emit('add', object),
+      onUpdate: (object, before) => this.emit('update', object, before),
+      onDelete: (object) => this.emit('delete', object),
     })
+    this.#listWatch = new ListWatch(resource, { selection: this.selection, metadataOnly, transform })
     this.#writes = new SessionWrites(resource)
-    this.#waiters = new Waiters(this.#clock, () => this.#stopped.signal)
-    this.#reflector = new Reflector(
-      resource,
-      this.#store,
-      { selection: this.selection, watchList },
-      {
-        onConnect: () => this.emit('connect'),
-        onFilled: () => {
-          this.#synced = true
-          this.#hasWarned = false
-          this.emit('synced', this.#store.resourceVersion)
-        },
-        onProgress: () => this.#waiters.wake(),
-        onError: (error, failures) => {
-          if (!this.emit('error', error)) this.#warn(error, failures)
-        },
-        onRewind: (reason) => {
-          this.#writes.forget()
-          this.#waiters.fail(reason)
-        },
-      },
-    )
-    if (signal?.aborted) this.stop()
+    this.#syncWaiters = new Waiters(this.#clock)
+    this.#versionWaiters = new Waiters(this.#clock)
+    if (options.signal?.aborted) this.stop()
   }
 
   /** The local copy. */
@@ -117,112 +120,167 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
     return this.#store
   }
 
-  /** Whether the store is complete, and followed the server when the informer was last running. */
+  /** Whether the store has been filled since the last start. */
   get synced(): boolean {
     return this.#synced
   }
 
-  /** Whether it has been started, and not stopped. */
   get running(): boolean {
-    return this.#running
+    return this.#reflector !== undefined
   }
 
-  /** Begins, also after {@link stop}: then it tells what has changed meanwhile. Calling it again is no error. */
+  /** The most recent error since the last `synced` event, if any. */
+  get lastError(): unknown {
+    return this.#lastError
+  }
+
+  /** Starts the informer. After {@link stop}, it emits what changed in between. Idempotent. */
   start(): this {
-    if (this.#running || this.#options.signal?.aborted) return this
-    this.#running = true
+    const { signal } = this.#options
+    if (signal?.aborted) this.stop()
+    if (this.running || signal?.aborted) return this
     this.#synced = false
-    if (this.#stopped.signal.aborted) this.#stopped = new AbortController()
-    this.#options.signal?.addEventListener('abort', this.#onAbort)
-    this.resource.client.session.on('rewind', this.#onRewind)
+    this.#stopReason = undefined
+    signal?.addEventListener('abort', this.#onAbort)
+    this.resource.client.session.on('rewind', this.#onSessionRewind)
+    this.#writes.clear()
     this.#writes.start()
-    this.#planResync()
-    void this.#reflector.run(this.#stopped.signal)
+    this.#scheduleResync()
+    this.#reflector = this.#createReflector()
+    void this.#reflector.run()
     return this
   }
 
-  /** Ends the watch and all waits. Idempotent. */
+  /** Closes the watch and rejects all waits. Idempotent. */
   stop(): void {
-    this.#running = false
+    this.#reflector?.stop()
+    this.#reflector = undefined
     this.#options.signal?.removeEventListener('abort', this.#onAbort)
-    this.resource.client.session.off('rewind', this.#onRewind)
+    this.resource.client.session.off('rewind', this.#onSessionRewind)
     this.#writes.stop()
-    this.#clock.clearTimeout(this.#resyncTimer)
-    this.#stopped.abort(new DOMException('the informer is stopped', 'AbortError'))
+    this.#cancelResync?.()
+    this.#stopReason = new DOMException(`The Informer of ${this.resource.name} is stopped`, 'AbortError')
+    this.#syncWaiters.rejectAll(this.#stopReason)
+    this.#versionWaiters.rejectAll(this.#stopReason)
   }
 
   /** Resolves when the store is complete. */
   whenSynced(limits: CallLimits = {}): Promise<void> {
-    return this.#waiters.until(() => this.#synced, limits)
+    return this.#wait('sync', limits, (signal) => this.#syncWaiters.until(() => this.#synced, signal))
   }
 
   /**
-   * Resolves in the turn in which the store has everything up to `resourceVersion`, after the handlers have
-   * been told. Where no selected object has changed, the server is asked, so that it takes no minute either. Rejects
-   * with the signal's reason, a TimeoutError, or when the informer stops or the server has gone back in time.
+   * Resolves once the store reflects `resourceVersion` and the handlers have run, even if no selected object changed.
+   * Rejects on abort or timeout, when the informer stops, or when the server is restored to an older state.
    */
   async waitForFresh(resourceVersion: string, limits: CallLimits = {}): Promise<void> {
-    if (!isComparable(resourceVersion)) throw new TypeError(`resourceVersion: ${resourceVersion} cannot be waited for`)
-    const isReached = (): boolean => this.#shows(resourceVersion)
-    return this.#waiters.until(isReached, limits, (ms) => void this.#reflector.catchUp(resourceVersion, ms))
+    if (!isComparable(resourceVersion)) {
+      throw new TypeError(
+        `waitForFresh: expected the numeric resourceVersion of an object or list, got ${describeValue(resourceVersion)}`,
+      )
+    }
+    const onSlow = (waitedMs: number): void => void this.#reflector?.catchUp(resourceVersion, waitedMs)
+    return this.#wait(`reach resourceVersion ${resourceVersion}`, limits, (signal) =>
+      this.#versionWaiters.until(() => this.#reflects(resourceVersion), signal, onSlow),
+    )
   }
 
-  /**
-   * Resolves when the store shows all that its session has written and deleted there since the informer was started.
-   * Rejects as {@link waitForFresh}.
-   */
+  /** Resolves once the store reflects the session's writes and deletes so far. Rejects like {@link waitForFresh}. */
   waitForSession(limits: CallLimits = {}): Promise<void> {
-    return withDeadline(this.#clock, limits, async (signal) => {
-      const written = this.#writes.unseen()
-      let { version } = written
-      let deleted = [...written.untold.keys()]
-      const askStorage = async (): Promise<void> => {
-        version = newerOf(version, await this.#reflector.currentVersion(signal)) ?? version
-        deleted = []
+    return this.#wait("reflect the session's writes", limits, async (signal) => {
+      const pending = this.#writes.pending()
+      let { resourceVersion, deletedKeys } = pending
+      // The storage's version covers writes that returned none, and deleted objects that have been recreated.
+      const useCurrentVersion = async (): Promise<void> => {
+        resourceVersion = newerOf(resourceVersion, await this.#listWatch.currentVersion(signal))
+        deletedKeys = []
+        this.#versionWaiters.notify()
       }
-      if (deleted.includes(ANYTHING)) await askStorage()
-      const isShown = (): boolean => this.#shows(version) && !deleted.some((key) => this.#store.has(key))
-      await this.#waiters.until(isShown, { signal }, (ms) => {
-        if (!this.#shows(version)) void this.#reflector.catchUp(version, ms)
-        // What was deleted may have been created again.
-        else
-          askStorage().then(
-            () => this.#waiters.wake(),
-            () => {},
-          )
-      })
-      this.#writes.seen(written)
+      const isReached = (): boolean =>
+        this.#reflects(resourceVersion) && deletedKeys.findLast((key) => this.#store.has(key)) === undefined
+      const onSlow = (waitedMs: number): void => {
+        if (resourceVersion && !this.#reflects(resourceVersion))
+          void this.#reflector?.catchUp(resourceVersion, waitedMs)
+        else useCurrentVersion().catch(() => {})
+      }
+      if (pending.hasUnknown) await useCurrentVersion()
+      if (this.#stopReason) throw this.#stopReason
+      await this.#versionWaiters.until(isReached, signal, onSlow)
+      this.#writes.acknowledge(pending)
     })
   }
 
-  /** Whether the store is as new as a version; `''` for any. */
-  #shows(version: string): boolean {
-    return this.#synced && (version === '' || !isOlder(this.#store.resourceVersion, version))
+  #wait(goal: string, limits: CallLimits, wait: (signal: AbortSignal | undefined) => Promise<void>): Promise<void> {
+    if (this.#stopReason) return Promise.reject(limits.signal?.aborted ? limits.signal.reason : this.#stopReason)
+    return withDeadline(
+      this.#clock,
+      limits,
+      wait,
+      () => `the Informer of ${this.resource.name} to ${goal} (${this.#describe()})`,
+    )
+  }
+
+  #describe(): string {
+    if (!this.running) return 'call start() first'
+    if (this.#lastError) return `last error: ${messageOf(this.#lastError)}`
+    return this.#synced ? `it is at ${this.#store.resourceVersion}` : 'still loading'
+  }
+
+  #reflects(resourceVersion: string | undefined): boolean {
+    return this.#synced && !isOlder(this.#store.resourceVersion, resourceVersion)
+  }
+
+  #createReflector(): Reflector<T> {
+    return new Reflector({
+      listWatch: this.#listWatch,
+      store: this.#store,
+      useWatchList: this.#useWatchList,
+      clock: this.#clock,
+      random: this.resource.client.session.options.random,
+      onConnect: () => this.emit('connect'),
+      onSynced: () => {
+        this.#synced = true
+        this.#lastError = undefined
+        this.emit('synced', this.#store.resourceVersion)
+        this.#syncWaiters.notify()
+      },
+      onProgress: () => this.#versionWaiters.notify(),
+      onError: (error, failures) => {
+        this.#lastError = error
+        if (!this.emit('error', error)) this.#warn(error, failures)
+      },
+      onRewind: (reason) => {
+        this.#writes.clear()
+        this.#versionWaiters.rejectAll(reason)
+      },
+    })
   }
 
   readonly #onAbort = (): void => this.stop()
 
-  readonly #onRewind: SessionEvents['rewind'] = ({ request }) => {
-    if (request.server === this.resource.client.server) this.#reflector.rewind()
+  readonly #onSessionRewind: SessionEvents['rewind'] = ({ request }) => {
+    if (request.server === this.resource.client.server) this.#reflector?.rewind()
   }
 
-  #planResync(): void {
+  #scheduleResync(): void {
     const { resyncMs } = this.#options
-    if (resyncMs === undefined) return
-    this.#resyncTimer = this.#clock.setTimeout(() => {
-      this.#planResync()
-      this.#reflector.relist()
-    }, resyncMs)
+    if (!resyncMs) return
+    const resync = (): void => {
+      this.#scheduleResync()
+      this.#reflector?.relist()
+    }
+    this.#cancelResync = startTimer(this.#clock, resync, Math.max(1, resyncMs))
   }
 
-  /** Nobody listens to errors: one that does not pass by itself is not to go unnoticed. */
+  /** Warns once per run of failures. */
   #warn(error: unknown, failures: number): void {
-    const isRefused = error instanceof KubeError && REFUSALS.includes(error.code)
-    if (this.#hasWarned || !(isRefused || failures >= 3)) return
+    if (failures === 1) this.#hasWarned = false
+    const isPermanent = error instanceof KubeError && PERMANENT_CODES.includes(error.code)
+    if (this.#hasWarned || !(isPermanent || failures >= WARN_AFTER_FAILURES)) return
     this.#hasWarned = true
     const { client, apiVersion, name } = this.resource
     client.session.options.warn(
-      `FreshRead: an Informer of ${name} (${apiVersion}) fails, and goes on trying: ${String(error)}`,
+      `FreshRead: the Informer of ${name} (${apiVersion}) fails and keeps retrying: ${String(error)}`,
     )
   }
 }

@@ -1,260 +1,246 @@
-import { delay } from '../lib/clock.ts'
+import { KubeError } from '../api/kube-error.ts'
+import { requireNamespace } from '../api/missing-namespace.ts'
+import { pathSegment } from '../api/paths.ts'
+import type { ResourceClient } from '../api/resource-client.ts'
+import { delay, monotonicNow } from '../lib/clock.ts'
 import { withDeadline } from '../lib/deadline.ts'
 import { Emitter } from '../lib/emitter.ts'
-import { isNotFound } from '../api/kube-error.ts'
-import type { KubeObject } from '../protocol/kube-types.ts'
-import type { ResourceClient } from '../api/resource-client.ts'
+import { messageOf } from '../lib/platform.ts'
+import { type Rules, duration, ofType, validateOptions } from '../lib/validate.ts'
+import { backoff } from '../retry/policy.ts'
+import type { ResolvedOptions } from '../session/options.ts'
+import { type Lease, LeaseLock } from './lease-lock.ts'
 
-/** A Lease, as far as an election looks at it. */
-export interface Lease extends KubeObject {
-  spec?: {
-    holderIdentity?: string | null
-    leaseDurationSeconds?: number
-    acquireTime?: string
-    renewTime?: string
-    leaseTransitions?: number
-  }
-}
+export type { Lease } from './lease-lock.ts'
 
-/** Options of a {@link LeaderElector}. The defaults of the times are client-go's. */
+/** Options of a {@link LeaderElector}. The default durations are client-go's. */
 export interface LeaderElectionOptions {
-  /** Name of the Lease that candidates share; it is made when it does not exist. */
+  /** The Lease that the candidates share. It is created if it does not exist. */
   readonly name: string
-  /** What tells this candidate from all others: a pod's name. */
+  /** Unique among the candidates, such as the pod's name. */
   readonly identity: string
-  /** How long the others wait after the leader's last sign of life, in milliseconds. Default 15 000. */
+  /** Milliseconds that other candidates wait after the last renewal. Default 15,000. */
   readonly leaseDurationMs?: number
-  /** How long the leader tries to renew before it gives up, in milliseconds. Default 10 000. */
+  /** Milliseconds for which the leader retries a renewal. Each request may take half of it. Default 10,000. */
   readonly renewDeadlineMs?: number
-  /** Between two tries, in milliseconds. Default 2000. */
+  /** Milliseconds between attempts. Default 2,000. */
   readonly retryPeriodMs?: number
-  /** Whether to let go of the lease when told to stop, so that the next leader need not wait. Default false. */
+  /** Releases the lease when the work ends, so that the next leader need not wait. Default false. */
   readonly releaseOnCancel?: boolean
 }
 
 /** Events of a {@link LeaderElector}. */
 export interface LeaderElectionEvents {
-  /** Somebody leads who did not before; it may be this candidate. */
+  /** The leader changed, possibly to this candidate. */
   'new-leader': (identity: string) => void
-  /** A try failed; the next follows. */
+  /** An attempt failed. Without a listener, the first of a series goes to the session's `warn`. */
   error: (error: unknown) => void
 }
 
-/** Waits between tries are up to this much longer (`client-go/tools/leaderelection/leaderelection.go: JitterFactor`). */
+/** client-go's `JitterFactor`. */
 const JITTER = 1.2
+/** `leaseDurationSeconds` is an int32. */
+const MAX_LEASE_MS = (2 ** 31 - 1) * 1000
+const RELEASE_RETRY_MS = 50
+
+const DEFAULTS = { leaseDurationMs: 15_000, renewDeadlineMs: 10_000, retryPeriodMs: 2000, releaseOnCancel: false }
+
+const RULES: Rules<LeaderElectionOptions> = {
+  name: ofType('string'),
+  identity: ofType('string'),
+  leaseDurationMs: duration,
+  renewDeadlineMs: duration,
+  retryPeriodMs: duration,
+  releaseOnCancel: ofType('boolean'),
+}
 
 /**
- * One candidate for leadership over a Lease, as client-go elects: at most one leads, as long as the clocks of the
- * candidates run at about the same speed. It does not matter what time they show.
+ * A candidate in a leader election over a Lease, compatible with client-go. At most one candidate leads, provided that
+ * their monotonic clocks run at about the same rate. Wall clocks do not matter.
  */
 export class LeaderElector extends Emitter<LeaderElectionEvents> {
-  readonly #leases: ResourceClient<Lease>
   readonly #options: Required<LeaderElectionOptions>
-  /** The Lease as last seen, and when it was first seen so. */
-  #observed: Lease | undefined
-  #observedAt = 0
-  #reported = ''
-  #running = false
+  readonly #environment: Pick<ResolvedOptions, 'clock' | 'random' | 'warn'>
+  readonly #lock: LeaseLock
+  /** How long one successful write makes this candidate the leader. */
+  readonly #termMs: number
+  #termEndsAt = -Infinity
+  #reportedLeader = ''
+  #isRunning = false
+  #hasWarned = false
 
   /**
    * @param leases `kube.resource('coordination.k8s.io/v1', 'leases', { namespace })`
-   * @throws TypeError naming the option that is wrong
+   * @throws TypeError for an invalid option
    */
   constructor(leases: ResourceClient<Lease>, options: LeaderElectionOptions) {
     super()
-    if (leases?.name !== 'leases') throw new TypeError('LeaderElector: expected the leases of a namespace')
-    const all = {
-      leaseDurationMs: 15_000,
-      renewDeadlineMs: 10_000,
-      retryPeriodMs: 2000,
-      releaseOnCancel: false,
-      ...options,
+    if (leases?.name !== 'leases') {
+      throw new TypeError("LeaderElector: expected kube.resource('coordination.k8s.io/v1', 'leases', { namespace })")
     }
-    for (const name of ['name', 'identity'] as const) {
-      if (!all[name]) throw new TypeError(`LeaderElector: option ${name} is missing`)
-    }
-    if (!(all.leaseDurationMs > all.renewDeadlineMs))
-      throw new TypeError('LeaderElector: leaseDurationMs must be greater than renewDeadlineMs')
-    if (!(all.renewDeadlineMs > all.retryPeriodMs * JITTER))
-      throw new TypeError(`LeaderElector: renewDeadlineMs must be greater than ${JITTER} times retryPeriodMs`)
-    if (!(all.retryPeriodMs > 0)) throw new TypeError('LeaderElector: retryPeriodMs must be greater than 0')
-    this.#leases = leases
-    this.#options = all
+    this.#environment = leases.client.session.options
+    this.#options = resolveOptions(options, this.#environment.warn)
+    const { leaseDurationMs, renewDeadlineMs, retryPeriodMs } = this.#options
+    // One retry period plus the renew deadline, as in client-go, but always ending before others may take over.
+    this.#termMs = renewDeadlineMs + Math.min(retryPeriodMs, (leaseDurationMs - renewDeadlineMs) / 2)
+    this.#lock = new LeaseLock(leases.in(requireNamespace(leases)), {
+      ...this.#options,
+      requestTimeoutMs: renewDeadlineMs / 2,
+    })
   }
 
-  /** Who leads, as far as this candidate knows; `''` for nobody. */
+  /** The last observed holder of the lease, or `''`. */
   get leader(): string {
-    return this.#observed?.spec?.holderIdentity ?? ''
+    return this.#lock.holder
   }
 
-  /** Whether this candidate leads. */
+  /** Whether this candidate is running and has renewed in time. It reads the clock, so it is right after a pause too. */
   get isLeader(): boolean {
-    return this.leader === this.#options.identity
+    return this.#remainingTermMs() > 0
   }
 
   /**
-   * Waits until this candidate leads, then does `work`. Its signal aborts when leadership is lost or `signal` aborts;
-   * the lease is held until the work has ended, however long that takes. Resolves then, or when `signal` aborts
-   * before; rejects with what `work` throws. Call it again to stand again.
+   * Waits for leadership, then calls `work` with a signal that aborts when leadership is lost or `signal` aborts. The
+   * lease is renewed until `work` ends. Resolves then, or when `signal` aborts first; rejects if `work` throws. Call it
+   * again to rejoin the election.
    */
   async run(work: (signal: AbortSignal) => unknown, { signal }: { readonly signal?: AbortSignal } = {}): Promise<void> {
-    if (this.#running) throw new TypeError('LeaderElector: it runs already')
-    this.#running = true
+    if (typeof work !== 'function') throw new TypeError('LeaderElector.run: expected a function to run while leading')
+    if (this.#isRunning) throw new TypeError('LeaderElector: already running; await the previous run() first')
+    this.#isRunning = true
     try {
-      if (!(await this.#acquire(signal))) return
-      const leading = new AbortController()
-      const cancel = (): void => leading.abort(signal!.reason)
-      signal?.addEventListener('abort', cancel, { once: true })
-      if (signal?.aborted) cancel()
-      const ended = new AbortController()
-      const renewing = this.#renew(ended.signal).then((lost) => leading.abort(lost))
-      try {
-        await work(leading.signal)
-      } catch (error) {
-        // To end with its signal is what it was asked to do.
-        if (!leading.signal.aborted || error !== leading.signal.reason) throw error
-      } finally {
-        signal?.removeEventListener('abort', cancel)
-        ended.abort()
-        await renewing
-        if (this.#options.releaseOnCancel) await this.#release()
-      }
+      await this.#acquire(signal)
+      if (!signal?.aborted) await this.#lead(work, signal)
     } finally {
-      this.#running = false
+      this.#termEndsAt = -Infinity
+      if (this.#options.releaseOnCancel) await this.#release()
+      this.#isRunning = false
     }
   }
 
-  /** Tries until it leads; false when told to stop. */
-  async #acquire(signal: AbortSignal | undefined): Promise<boolean> {
-    const { clock, random } = this.#leases.client.session.options
+  async #acquire(signal: AbortSignal | undefined): Promise<void> {
+    const { clock, random } = this.#environment
+    const { releaseOnCancel, retryPeriodMs } = this.#options
     while (!signal?.aborted) {
-      if (await this.#try(signal)) return true
-      await delay(clock, this.#options.retryPeriodMs * (1 + JITTER * random()), signal).catch(() => {})
+      // An aborted write could be stored after the release has looked, so let it finish.
+      await this.#attempt(signal, releaseOnCancel ? undefined : signal)
+      if (this.isLeader) return
+      await delay(clock, retryPeriodMs * (1 + JITTER * random()), signal).catch(() => {})
     }
-    return false
   }
 
-  /** Renews until that fails for too long, which it answers as an error, or until `ended`. */
-  async #renew(ended: AbortSignal): Promise<unknown> {
-    const { clock } = this.#leases.client.session.options
-    const { renewDeadlineMs, retryPeriodMs } = this.#options
-    while (!ended.aborted) {
-      await delay(clock, retryPeriodMs, ended).catch(() => {})
-      if (ended.aborted) return undefined
-      try {
-        await withDeadline(clock, { signal: ended, timeoutMs: renewDeadlineMs }, async (signal) => {
-          while (!(await this.#try(signal))) {
-            if (this.leader && !this.isLeader) throw new Error(`${this.leader} has taken the lease`)
-            await delay(clock, retryPeriodMs, signal)
-          }
-        })
-      } catch (cause) {
-        return new Error(`${this.#options.identity} does not lead any more`, { cause })
-      }
-    }
-    return undefined
-  }
-
-  /** One try to get or keep the lease. */
-  async #try(signal: AbortSignal | undefined): Promise<boolean> {
+  async #lead(work: (signal: AbortSignal) => unknown, signal: AbortSignal | undefined): Promise<void> {
+    const leading = new AbortController()
+    const workEnded = new AbortController()
+    const cancel = (): void => leading.abort(signal!.reason)
+    signal?.addEventListener('abort', cancel)
+    const renewing = this.#keepRenewing(workEnded.signal).catch((cause: unknown) => {
+      this.#termEndsAt = -Infinity
+      leading.abort(new Error(`${this.#options.identity} is no longer the leader: ${messageOf(cause)}`, { cause }))
+    })
     try {
-      const held = await this.#tryAcquireOrRenew(signal)
-      if (this.leader !== this.#reported) {
-        this.#reported = this.leader
+      await work(leading.signal)
+    } catch (error) {
+      // Rejecting with the signal's reason is a normal way to stop. Node's APIs wrap it as the cause.
+      const { aborted, reason } = leading.signal
+      if (!aborted || (error !== reason && (error as Error | undefined)?.cause !== reason)) throw error
+    } finally {
+      signal?.removeEventListener('abort', cancel)
+      workEnded.abort(new Error('the work has ended'))
+      await renewing
+    }
+  }
+
+  /** Rejects when the term runs out, another candidate holds the lease, or `stop` aborts. */
+  async #keepRenewing(stop: AbortSignal): Promise<never> {
+    const { clock } = this.#environment
+    const { name, identity, retryPeriodMs } = this.#options
+    const renew = async (signal: AbortSignal | undefined): Promise<void> => {
+      await delay(clock, retryPeriodMs, signal)
+      // After a long pause, this timer fires before the overdue deadline does.
+      if (!this.isLeader) throw new Error(`Lease ${name} was not renewed in time`)
+      await this.#attempt(signal, signal)
+      signal?.throwIfAborted()
+      if (this.leader && this.leader !== identity) throw new Error(`${this.leader} has taken the lease`)
+    }
+    for (;;) {
+      const limits = { signal: stop, timeoutMs: Math.floor(this.#remainingTermMs()) }
+      await withDeadline(clock, limits, renew, () => `a renewal of Lease ${name}`)
+    }
+  }
+
+  /** Tries once to acquire or renew the lease, and updates the term. */
+  async #attempt(signal: AbortSignal | undefined, writeSignal: AbortSignal | undefined): Promise<void> {
+    try {
+      const sentAt = await this.#lock.tryAcquireOrRenew(signal, writeSignal)
+      this.#termEndsAt = sentAt === undefined ? -Infinity : sentAt + this.#termMs
+      this.#hasWarned = false
+      if (this.leader !== this.#reportedLeader) {
+        this.#reportedLeader = this.leader
         this.emit('new-leader', this.leader)
       }
-      return held
     } catch (error) {
-      if (!signal?.aborted) this.emit('error', error)
-      return false
+      if (!signal?.aborted) this.#report(error)
     }
   }
 
-  /** `client-go/tools/leaderelection/leaderelection.go: tryAcquireOrRenew`. */
-  async #tryAcquireOrRenew(signal: AbortSignal | undefined): Promise<boolean> {
-    const { name } = this.#options
-    const call = { ...(signal && { signal }) }
-    if (this.isLeader && this.#isValid()) {
-      try {
-        this.#observe(await this.#leases.update(this.#record(this.#observed), call))
-        return true
-      } catch {
-        // Somebody else wrote it, or the answer was lost: what is stored tells.
-        signal?.throwIfAborted()
+  /** Retries for up to `renewDeadlineMs`. After that, the lease is left to expire. */
+  async #release(): Promise<void> {
+    const { clock } = this.#environment
+    const { name, renewDeadlineMs } = this.#options
+    let lastError: unknown = 'no response'
+    const release = async (signal: AbortSignal | undefined): Promise<void> => {
+      for (let attempt = 0; ; attempt++) {
+        try {
+          return await this.#lock.tryRelease(signal)
+        } catch (error) {
+          if (error instanceof KubeError && [401, 403].includes(error.code)) throw error
+          lastError = error
+          await delay(clock, backoff(RELEASE_RETRY_MS, attempt), signal)
+        }
       }
     }
-    let lease: Lease
+    const describe = (): string => `the release of Lease ${name} (${messageOf(lastError)})`
+    await withDeadline(clock, { timeoutMs: renewDeadlineMs }, release, describe).catch((error) => this.#report(error))
+  }
+
+  #remainingTermMs(): number {
+    return this.#termEndsAt - monotonicNow(this.#environment.clock)
+  }
+
+  #report(error: unknown): void {
+    const lostRace = error instanceof KubeError && error.code === 409
+    if (this.emit('error', error) || lostRace || this.#hasWarned) return
+    this.#hasWarned = true
+    this.#environment.warn(`FreshRead: a request for Lease ${this.#options.name} failed: ${messageOf(error)}`)
+  }
+}
+
+function resolveOptions(
+  options: LeaderElectionOptions,
+  warn: (message: string) => void,
+): Required<LeaderElectionOptions> {
+  const given = Object.entries(options ?? {}).filter(([, value]) => value !== undefined)
+  const resolved = { ...DEFAULTS, ...Object.fromEntries(given) } as Required<LeaderElectionOptions>
+  const { name, identity, leaseDurationMs, renewDeadlineMs, retryPeriodMs } = resolved
+  const check = (isValid: unknown, problem: string): void => {
+    if (!isValid) throw new TypeError(`LeaderElector: ${problem}`)
+  }
+  check(name, 'option name is missing; pass the name of the Lease')
+  check(identity, 'option identity is missing; pass a unique string, such as the pod name')
+  pathSegment('name', name)
+  check(leaseDurationMs <= MAX_LEASE_MS, `leaseDurationMs must be a number up to ${MAX_LEASE_MS}`)
+  check(retryPeriodMs > 0, 'retryPeriodMs must be greater than 0')
+  check(leaseDurationMs > renewDeadlineMs, 'leaseDurationMs must be greater than renewDeadlineMs')
+  check(renewDeadlineMs > retryPeriodMs * JITTER, `renewDeadlineMs must be greater than ${JITTER} times retryPeriodMs`)
+  for (const [option, value] of given) {
     try {
-      lease = await this.#leases.get(name, { ...call, pin: false })
+      validateOptions<Partial<LeaderElectionOptions>>('LeaderElector', { [option]: value }, RULES)
     } catch (error) {
-      if (!isNotFound(error)) throw error
-      this.#observe(await this.#leases.create(this.#record(undefined), call))
-      return true
-    }
-    if (lease.metadata?.resourceVersion !== this.#observed?.metadata?.resourceVersion) this.#observe(lease)
-    if (lease.spec?.holderIdentity && !this.isLeader && this.#isValid()) return false
-    this.#observe(await this.#leases.update(this.#record(lease), call))
-    return true
-  }
-
-  #observe(lease: Lease): void {
-    this.#observed = lease
-    this.#observedAt = this.#leases.client.session.options.clock.now()
-  }
-
-  /** Whether the leader has shown itself recently, by this candidate's own clock. */
-  #isValid(): boolean {
-    const { leaseDurationSeconds = 0 } = this.#observed?.spec ?? {}
-    return this.#observedAt + leaseDurationSeconds * 1000 > this.#leases.client.session.options.clock.now()
-  }
-
-  /** The Lease with this candidate as its holder. */
-  #record(before: Lease | undefined): Lease {
-    const { name, identity, leaseDurationMs } = this.#options
-    const now = this.#now()
-    const { holderIdentity, acquireTime = now, leaseTransitions = 0 } = before?.spec ?? {}
-    const kept = !before || holderIdentity === identity
-    return {
-      apiVersion: this.#leases.apiVersion,
-      kind: 'Lease',
-      ...before,
-      metadata: before?.metadata ?? { name },
-      spec: {
-        ...before?.spec,
-        holderIdentity: identity,
-        leaseDurationSeconds: Math.ceil(leaseDurationMs / 1000),
-        acquireTime: kept ? acquireTime : now,
-        renewTime: now,
-        leaseTransitions: kept ? leaseTransitions : leaseTransitions + 1,
-      },
+      if (option in RULES) throw error
+      // Earlier releases ignored unknown options, so they cannot be an error.
+      warn(messageOf(error))
     }
   }
-
-  /** Lets the next leader begin at once. */
-  async #release(): Promise<void> {
-    if (!this.isLeader || !this.#observed) return
-    const now = this.#now()
-    try {
-      this.#observe(
-        await this.#leases.update({
-          ...this.#observed,
-          spec: {
-            ...this.#observed.spec,
-            holderIdentity: '',
-            leaseDurationSeconds: 1,
-            acquireTime: now,
-            renewTime: now,
-          },
-        }),
-      )
-    } catch (error) {
-      // Then it runs out by itself.
-      this.emit('error', error)
-    }
-  }
-
-  /** A `metav1.MicroTime`. */
-  #now(): string {
-    return new Date(this.#leases.client.session.options.clock.now()).toISOString().replace('Z', '000Z')
-  }
+  return resolved
 }

@@ -3,29 +3,36 @@ import { newerOf } from '../protocol/resource-version.ts'
 import type { SessionEvents } from '../session/session-events.ts'
 import { storeKey } from './store.ts'
 
-/** Of more deletes than these it is not known what they deleted. */
-const MAX_DELETED = 1000
+/** Further deletes are recorded as one write of unknown effect. */
+const MAX_TRACKED_DELETES = 1000
 
-/** In the place of an object's key, where it is not known what was written. */
-export const ANYTHING = ''
+type Resource = Pick<ResourceClient, 'client' | 'apiVersion' | 'name' | 'namespace'>
 
-/** What a session has written to a resource. */
-export interface Written {
-  /** The newest version that an answer told; `''` for none. */
-  readonly version: string
-  /** Keys of what was deleted, or {@link ANYTHING}, and the number of that write: no version tells of these. */
-  readonly untold: ReadonlyMap<string, number>
+/** Writes that an informer's store is not yet known to reflect. */
+interface PendingWrites {
+  /** The newest version that a write returned. */
+  readonly resourceVersion: string | undefined
+  /** Store keys of deletes, which return no version. */
+  readonly deletedKeys: readonly string[]
+  /** There was a write with neither a version nor a key, such as a delete-collection or a lost response. */
+  readonly hasUnknown: boolean
+  /** The number of the last write included. */
+  readonly sequence: number
 }
 
-/** Takes note of what a session writes to a resource, for those who want to see it. */
+/** Tracks a session's writes to one resource. */
 export class SessionWrites {
-  readonly #resource: Pick<ResourceClient, 'client' | 'apiVersion' | 'name' | 'namespace'>
-  #version = ''
-  readonly #untold = new Map<string, number>()
-  #count = 0
+  readonly #resource: Resource
+  readonly #group: string
+  #resourceVersion: string | undefined
+  #sequence = 0
+  /** The sequence number of each delete, by store key. */
+  readonly #deletes = new Map<string, number>()
+  #lastUnknown: number | undefined
 
-  constructor(resource: Pick<ResourceClient, 'client' | 'apiVersion' | 'name' | 'namespace'>) {
+  constructor(resource: Resource) {
     this.#resource = resource
+    this.#group = resource.apiVersion.includes('/') ? resource.apiVersion.split('/')[0]! : ''
   }
 
   start(): void {
@@ -36,34 +43,39 @@ export class SessionWrites {
     this.#resource.client.session.off('write', this.#onWrite)
   }
 
-  /** What was written and nobody has {@link seen}. */
-  unseen(): Written {
-    return { version: this.#version, untold: new Map(this.#untold) }
+  pending(): PendingWrites {
+    return {
+      resourceVersion: this.#resourceVersion,
+      deletedKeys: [...this.#deletes.keys()],
+      hasUnknown: this.#lastUnknown !== undefined,
+      sequence: this.#sequence,
+    }
   }
 
-  /** Somebody has seen that, and it need not be looked for again. */
-  seen({ untold }: Written): void {
-    for (const [key, number] of untold) if (this.#untold.get(key) === number) this.#untold.delete(key)
+  /** Forgets writes that the store now reflects. */
+  acknowledge({ sequence }: PendingWrites): void {
+    for (const [key, deletedAt] of this.#deletes) if (deletedAt <= sequence) this.#deletes.delete(key)
+    if (this.#lastUnknown !== undefined && this.#lastUnknown <= sequence) this.#lastUnknown = undefined
   }
 
-  /** The server went back in time: what was written is gone. */
-  forget(): void {
-    this.#version = ''
-    this.#untold.clear()
+  clear(): void {
+    this.#resourceVersion = undefined
+    this.#lastUnknown = undefined
+    this.#deletes.clear()
   }
 
   readonly #onWrite: SessionEvents['write'] = ({ request, resourceVersion }) => {
-    const { client, apiVersion, name, namespace } = this.#resource
-    const [group] = apiVersion.includes('/') ? apiVersion.split('/') : ['']
-    if (request.server !== client.server || request.resource !== name || request.group !== group) return
+    const { client, name, namespace } = this.#resource
+    if (request.resource !== name || request.group !== this.#group || request.server !== client.server) return
     if (namespace && request.namespace !== namespace) return
+    this.#sequence++
     if (resourceVersion) {
-      this.#version = newerOf(this.#version, resourceVersion)!
-    } else if (request.verb === 'delete' && this.#untold.size < MAX_DELETED) {
-      this.#untold.set(storeKey({ metadata: request }), ++this.#count)
+      this.#resourceVersion = newerOf(this.#resourceVersion, resourceVersion)
+    } else if (request.verb === 'delete' && this.#deletes.size < MAX_TRACKED_DELETES) {
+      this.#deletes.set(storeKey({ metadata: request }), this.#sequence)
     } else {
-      this.#untold.clear()
-      this.#untold.set(ANYTHING, ++this.#count)
+      this.#deletes.clear()
+      this.#lastUnknown = this.#sequence
     }
   }
 }

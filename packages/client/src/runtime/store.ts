@@ -1,40 +1,52 @@
 import type { KubeList, KubeObject, WatchEvent } from '../protocol/kube-types.ts'
-import { compareResourceVersions, isOlder } from '../protocol/resource-version.ts'
+import { isComparable, isOlder } from '../protocol/resource-version.ts'
 
-/** Values by which objects of an index are found. */
+/** Returns the values under which an object is indexed. */
 export type IndexFunction<T> = (object: T) => readonly string[]
 
 /** A local copy of a collection. Objects are shared: copy before changing. */
 export interface ReadonlyStore<T> {
-  /** What the copy reflects: everything up to here. `''` before the first list. */
+  /** The store reflects every change up to this version. `''` before the first sync. */
   readonly resourceVersion: string
   readonly size: number
   get(name: string, namespace?: string): T | undefined
   list(): T[]
-  /** Objects for which the index `index` gave `value`. Throws a TypeError for an index that does not exist. */
+  /** The objects indexed under `value`. Throws a TypeError for an unknown index. */
   byIndex(index: string, value: string): T[]
 }
+
+export type StoreEvent<T> = Exclude<WatchEvent<T>, { type: 'ERROR' }>
 
 /** `namespace/name`. */
 export function storeKey(object: KubeObject): string {
   return `${object.metadata?.namespace ?? ''}/${object.metadata?.name ?? ''}`
 }
 
-/** Told of each change, in order. Answers whether to go on. */
-export type TellChange<T> = (
-  ...change: [event: 'add', object: T] | [event: 'update', object: T, before: T] | [event: 'delete', object: T]
-) => boolean
+interface StoreListener<T> {
+  onAdd(object: T): void
+  onUpdate(object: T, before: T): void
+  onDelete(object: T): void
+}
 
-/** A local copy by namespace and name, with indexes; takes lists and events, and tells what they change. */
+interface Index<T> {
+  readonly valuesOf: IndexFunction<T>
+  readonly keysByValue: Map<string, Set<string>>
+  /** Kept so that an entry can be removed even if a handler has mutated the object. */
+  readonly valuesByKey: Map<string, readonly string[]>
+}
+
+/** Indexed objects by namespace and name. Applies lists and events, and reports each change once. */
 export class Store<T extends KubeObject> implements ReadonlyStore<T> {
   #resourceVersion = ''
-  readonly #tell: TellChange<T>
+  readonly #listener: StoreListener<T>
   readonly #objects = new Map<string, T>()
-  readonly #indexes = new Map<string, { readonly of: IndexFunction<T>; readonly keys: Map<string, Set<string>> }>()
+  readonly #indexes = new Map<string, Index<T>>()
 
-  constructor(indexes: Readonly<Record<string, IndexFunction<T>>>, tell: TellChange<T>) {
-    for (const [name, of] of Object.entries(indexes)) this.#indexes.set(name, { of, keys: new Map() })
-    this.#tell = tell
+  constructor(indexes: Readonly<Record<string, IndexFunction<T>>>, listener: StoreListener<T>) {
+    for (const [name, valuesOf] of Object.entries(indexes)) {
+      this.#indexes.set(name, { valuesOf, keysByValue: new Map(), valuesByKey: new Map() })
+    }
+    this.#listener = listener
   }
 
   get resourceVersion(): string {
@@ -49,7 +61,7 @@ export class Store<T extends KubeObject> implements ReadonlyStore<T> {
     return this.#objects.get(`${namespace}/${name}`)
   }
 
-  /** Whether there is an object with that {@link storeKey}. */
+  /** Whether an object has this {@link storeKey}. */
   has(key: string): boolean {
     return this.#objects.has(key)
   }
@@ -60,66 +72,74 @@ export class Store<T extends KubeObject> implements ReadonlyStore<T> {
 
   byIndex(index: string, value: string): T[] {
     const found = this.#indexes.get(index)
-    if (!found) throw new TypeError(`index: ${index} does not exist`)
-    return [...(found.keys.get(value) ?? [])].map((key) => this.#objects.get(key)!)
+    if (!found) throw new TypeError(`Unknown index "${index}"; add it to the Informer's "indexes" option`)
+    return Array.from(found.keysByValue.get(value) ?? [], (key) => this.#objects.get(key)!)
   }
 
-  /** Takes in an event of a watch that goes on where the copy is. */
-  apply(event: WatchEvent<T> & { type: 'ADDED' | 'MODIFIED' | 'DELETED' | 'BOOKMARK' }): void {
-    const { resourceVersion = '' } = event.object.metadata ?? {}
+  /** Applies an event from a watch that started at the store's version. */
+  apply(event: StoreEvent<T>, signal: AbortSignal): void {
+    const { resourceVersion } = event.object.metadata ?? {}
     if (event.type !== 'BOOKMARK') {
       const key = storeKey(event.object)
-      const before = this.#objects.get(key)
-      // Told already, by the list or by a watch that was answered twice. Without an order, another version is newer.
-      const stored = before?.metadata?.resourceVersion
-      const order = compareResourceVersions(resourceVersion, stored) ?? (resourceVersion === stored ? 0 : 1)
-      if (before && (order < 0 || (order === 0 && event.type !== 'DELETED'))) return
-      this.#change(key, before, event.type === 'DELETED' ? undefined : event.object, event.object)
+      // A replayed event.
+      if (isOlder(resourceVersion, this.#objects.get(key)?.metadata?.resourceVersion)) return
+      if (event.type === 'DELETED') this.#delete(key, event.object)
+      else this.#set(key, event.object, signal)
     }
     if (resourceVersion && !isOlder(resourceVersion, this.#resourceVersion)) this.#resourceVersion = resourceVersion
   }
 
-  /** Makes the copy hold exactly what a list holds, telling the differences; false when it was not to go on. */
-  replace({ metadata, items }: Pick<KubeList<T>, 'metadata' | 'items'>): boolean {
+  /** Makes the store equal to a list. Throws the signal's reason as soon as a listener aborts it. */
+  replace({ metadata, items }: KubeList<T>, signal: AbortSignal): void {
     const objects = new Map(items.map((object) => [storeKey(object), object]))
-    for (const [key, before] of this.#objects) {
-      if (!objects.has(key) && !this.#change(key, before, undefined)) return false
+    for (const [key, object] of this.#objects) {
+      signal.throwIfAborted()
+      if (!objects.has(key)) this.#delete(key, object)
     }
-    for (const [key, object] of objects) {
-      const before = this.#objects.get(key)
-      const same =
-        before?.metadata?.uid === object.metadata?.uid &&
-        before?.metadata?.resourceVersion === object.metadata?.resourceVersion
-      if (!(before && same) && !this.#change(key, before, object)) return false
-    }
+    for (const [key, object] of objects) this.#set(key, object, signal)
+    signal.throwIfAborted()
     this.#resourceVersion = metadata.resourceVersion ?? ''
-    return true
   }
 
-  #change(key: string, before: T | undefined, after: T | undefined, last: T | undefined = before): boolean {
-    if (before && after && before.metadata?.uid !== after.metadata?.uid) {
-      // Deleted and created again while nobody looked.
-      return this.#change(key, before, undefined) && this.#change(key, undefined, after)
+  #set(key: string, object: T, signal: AbortSignal): void {
+    signal.throwIfAborted()
+    const before = this.#objects.get(key)
+    if (before && before.metadata?.uid !== object.metadata?.uid) {
+      // Deleted and recreated between two observations.
+      this.#delete(key, before)
+      return this.#set(key, object, signal)
     }
-    this.#put(key, before, after)
-    if (!after) return !before || this.#tell('delete', last!)
-    return before ? this.#tell('update', after, before) : this.#tell('add', after)
+    if (before && isUnchanged(before, object)) return
+    // Index functions run first, so that one that throws leaves the store intact.
+    const entries = [...this.#indexes.values()].map((index) => ({ index, values: [...index.valuesOf(object)] }))
+    for (const { index, values } of entries) reindex(index, key, values)
+    this.#objects.set(key, object)
+    if (before) this.#listener.onUpdate(object, before)
+    else this.#listener.onAdd(object)
   }
 
-  /** Sets an object, or takes it out. */
-  #put(key: string, before: T | undefined, object: T | undefined): void {
-    for (const { of, keys } of this.#indexes.values()) {
-      for (const value of before ? of(before) : []) {
-        const found = keys.get(value)
-        if (found?.delete(key) && !found.size) keys.delete(value)
-      }
-      for (const value of object ? of(object) : []) {
-        const found = keys.get(value)
-        if (found) found.add(key)
-        else keys.set(value, new Set([key]))
-      }
-    }
-    if (object) this.#objects.set(key, object)
-    else this.#objects.delete(key)
+  #delete(key: string, lastState: T): void {
+    if (!this.#objects.delete(key)) return
+    for (const index of this.#indexes.values()) reindex(index, key, [])
+    this.#listener.onDelete(lastState)
   }
+}
+
+function reindex<T>({ keysByValue, valuesByKey }: Index<T>, key: string, values: readonly string[]): void {
+  for (const value of valuesByKey.get(key) ?? []) {
+    const keys = keysByValue.get(value)
+    if (keys?.delete(key) && !keys.size) keysByValue.delete(value)
+  }
+  for (const value of values) keysByValue.set(value, (keysByValue.get(value) ?? new Set<string>()).add(key))
+  if (values.length) valuesByKey.set(key, values)
+  else valuesByKey.delete(key)
+}
+
+/** Aggregated APIs may have no resourceVersion, or a placeholder. Their objects are compared by content. */
+function isUnchanged(before: KubeObject, after: KubeObject): boolean {
+  const version = before.metadata?.resourceVersion
+  if (version !== after.metadata?.resourceVersion) return false
+  // Lists and watches order the type fields differently.
+  const content = (object: KubeObject): string => JSON.stringify({ ...object, apiVersion: undefined, kind: undefined })
+  return isComparable(version) || content(before) === content(after)
 }

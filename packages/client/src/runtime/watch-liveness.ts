@@ -1,41 +1,38 @@
-import type { Clock } from '../lib/clock.ts'
+import { type Clock, monotonicNow, startTimer } from '../lib/clock.ts'
 
-/** Notices that nothing has been heard for a while. */
-export class SilenceAlarm {
+/** Calls `onIdle` each time a watch has received nothing for `timeoutMs`. */
+export class IdleTimer {
   readonly #clock: Clock
-  readonly #onSilence: (ms: number) => void
-  #heard: number
-  #timer: unknown
+  readonly #timeoutMs: number
+  readonly #onIdle: () => void
+  #lastActivity: number
+  #cancel: () => void
 
-  /**
-   * @param firstMs milliseconds of silence that are too long in the beginning
-   * @param ms the same from then on
-   * @param onSilence told, again and again while it lasts, which of the two has passed
-   */
-  constructor(clock: Clock, firstMs: number, ms: number, onSilence: (ms: number) => void) {
+  constructor(clock: Clock, timeoutMs: number, onIdle: () => void) {
     this.#clock = clock
-    this.#onSilence = onSilence
-    this.#heard = clock.now()
-    this.#listen(firstMs, ms, this.#heard)
+    this.#timeoutMs = timeoutMs
+    this.#onIdle = onIdle
+    this.#lastActivity = monotonicNow(clock)
+    this.#cancel = this.#schedule()
   }
 
-  /** Something was heard. Costs nothing but a look at the clock. */
-  hear(): void {
-    this.#heard = this.#clock.now()
+  /** Records activity. It runs for every batch of events, so it leaves the timer alone. */
+  touch(): void {
+    this.#lastActivity = monotonicNow(this.#clock)
   }
 
   stop(): void {
-    this.#clock.clearTimeout(this.#timer)
+    this.#cancel()
   }
 
-  #listen(ms: number, nextMs: number, since: number): void {
-    this.#timer = this.#clock.setTimeout(
-      () => {
-        if (this.#heard > since) return this.#listen(nextMs, nextMs, this.#heard)
-        this.#listen(nextMs, nextMs, this.#clock.now())
-        this.#onSilence(ms)
-      },
-      since + ms - this.#clock.now(),
-    )
+  #schedule(): () => void {
+    const since = this.#lastActivity
+    const check = (): void => {
+      const isIdle = this.#lastActivity === since
+      if (isIdle) this.touch()
+      this.#cancel = this.#schedule()
+      if (isIdle) this.#onIdle()
+    }
+    return startTimer(this.#clock, check, since + this.#timeoutMs - monotonicNow(this.#clock))
   }
 }

@@ -1,92 +1,103 @@
-import type { Clock } from '../lib/clock.ts'
+import { type Clock, monotonicNow, startTimer } from '../lib/clock.ts'
 
-/** How a {@link WorkQueue} spaces the retries of one key. */
-export interface WorkQueueBackoff {
-  /** After the first failure, in milliseconds; doubles with each. */
+interface Backoff {
+  /** The delay after a key's first failure. It doubles with each further one. */
   readonly baseDelayMs: number
   readonly maxDelayMs: number
 }
 
+/** Time must pass between runs, or a key that always requeues would also spin on a fake clock. */
+const MIN_DELAY_MS = 1
+
 /**
- * A queue of keys with client-go's promises (`util/workqueue`): a key is in it once, however often it is added; it is
- * never worked on twice at a time; what is added while it is worked on comes again after that.
+ * A queue with the guarantees of client-go's `workqueue`: a key is queued at most once, is never processed twice at the
+ * same time, and is queued again afterwards if it was added during processing.
  */
 export class WorkQueue {
   readonly #clock: Clock
-  readonly #backoff: WorkQueueBackoff
+  readonly #backoff: Backoff
   readonly #onReady: () => void
-  /** Keys that are to be worked on, in order. */
-  readonly #queue = new Set<string>()
+  /** A FIFO made of two stacks, because `shift()` is linear on large arrays. */
+  #incoming: string[] = []
+  #outgoing: string[] = []
+  /** Keys that need processing. */
+  readonly #dirty = new Set<string>()
   readonly #processing = new Set<string>()
-  /** Of those in work, the keys that were added again. */
-  readonly #again = new Set<string>()
-  readonly #delayed = new Map<string, { readonly at: number; readonly timer: unknown }>()
+  readonly #delayed = new Map<string, { readonly dueAt: number; readonly cancel: () => void }>()
   readonly #failures = new Map<string, number>()
 
-  /** @param onReady called when a key has become ready to be taken */
-  constructor(clock: Clock, backoff: WorkQueueBackoff, onReady: () => void) {
+  /** @param onReady called when a key becomes available to {@link get} */
+  constructor(clock: Clock, backoff: Backoff, onReady: () => void) {
     this.#clock = clock
     this.#backoff = backoff
     this.#onReady = onReady
   }
 
+  /** Keys that are queued or being processed. Delayed keys do not count. */
+  pendingKeys(): string[] {
+    return [...new Set([...this.#processing, ...this.#dirty])]
+  }
+
   add(key: string): void {
-    if (this.#processing.has(key)) {
-      this.#again.add(key)
-      return
-    }
-    this.#queue.add(key)
+    if (this.#dirty.has(key)) return
+    this.#dirty.add(key)
+    if (this.#processing.has(key)) return
+    this.#incoming.push(key)
     this.#onReady()
   }
 
-  /** Adds a key later. Of several times the earliest counts. */
+  /** Adds a key after a delay. The earliest of several times wins. */
   addAfter(key: string, ms: number): void {
-    if (!(ms > 0)) return this.add(key)
-    const at = this.#clock.now() + ms
-    const planned = this.#delayed.get(key)
-    if (planned && planned.at <= at) return
-    this.#clock.clearTimeout(planned?.timer)
-    const timer = this.#clock.setTimeout(() => {
+    if (ms === Infinity) return
+    const delayMs = Math.max(MIN_DELAY_MS, ms)
+    const dueAt = monotonicNow(this.#clock) + delayMs
+    const scheduled = this.#delayed.get(key)
+    if (scheduled && scheduled.dueAt <= dueAt) return
+    scheduled?.cancel()
+    const onDue = (): void => {
       this.#delayed.delete(key)
       this.add(key)
-    }, ms)
-    this.#delayed.set(key, { at, timer })
+    }
+    this.#delayed.set(key, { dueAt, cancel: startTimer(this.#clock, onDue, delayMs) })
   }
 
-  /** Adds a key that has failed, each time later. */
+  /** Adds a failed key with exponential backoff. */
   addRateLimited(key: string): void {
-    const failures = this.#failures.get(key) ?? 0
+    const { baseDelayMs, maxDelayMs } = this.#backoff
+    const failures = this.failuresOf(key)
     this.#failures.set(key, failures + 1)
-    this.addAfter(key, Math.min(this.#backoff.maxDelayMs, this.#backoff.baseDelayMs * 2 ** failures))
+    this.addAfter(key, Math.min(maxDelayMs, Math.max(MIN_DELAY_MS, baseDelayMs) * 2 ** failures))
   }
 
-  /** How often a key has failed in a row. */
+  /** The key's consecutive failures. */
   failuresOf(key: string): number {
     return this.#failures.get(key) ?? 0
   }
 
-  /** A key has succeeded. */
+  /** Resets the key's backoff. */
   forget(key: string): void {
     this.#failures.delete(key)
   }
 
-  /** The next key, which is in work until {@link done}. */
-  take(): string | undefined {
-    const [key] = this.#queue
+  /** Returns the next key, which counts as being processed until {@link done}. */
+  get(): string | undefined {
+    if (!this.#outgoing.length) this.#outgoing = this.#incoming.splice(0).toReversed()
+    const key = this.#outgoing.pop()
     if (key === undefined) return undefined
-    this.#queue.delete(key)
+    this.#dirty.delete(key)
     this.#processing.add(key)
     return key
   }
 
   done(key: string): void {
-    this.#processing.delete(key)
-    if (this.#again.delete(key)) this.add(key)
+    if (this.#processing.delete(key) && this.#dirty.delete(key)) this.add(key)
   }
 
-  /** Drops all that waits. */
+  /** Drops all keys and timers. */
   clear(): void {
-    for (const { timer } of this.#delayed.values()) this.#clock.clearTimeout(timer)
-    for (const keys of [this.#delayed, this.#queue, this.#again, this.#failures]) keys.clear()
+    for (const { cancel } of this.#delayed.values()) cancel()
+    for (const keys of [this.#delayed, this.#dirty, this.#processing, this.#failures]) keys.clear()
+    this.#incoming = []
+    this.#outgoing = []
   }
 }

@@ -1,0 +1,77 @@
+import { abortable, withDeadline } from '../lib/deadline.ts'
+import { textLines, textOf } from '../protocol/json-lines.ts'
+import type { CallOptions, KubeRequest } from './kube-request.ts'
+import { requireNamespace } from './missing-namespace.ts'
+import { type PodResource, podPath, rethrowPodError } from './pod-request.ts'
+import { readStream } from './read-stream.ts'
+
+/** Options of {@link podLogs} and {@link followPodLogs}. */
+export interface LogOptions extends CallOptions {
+  /** Required if the pod has several containers. */
+  readonly container?: string
+  /** Reads the container's previous, terminated instance. */
+  readonly previous?: boolean
+  /** Starts this many lines from the end. */
+  readonly tailLines?: number
+  readonly sinceSeconds?: number
+  /** A Date or an RFC 3339 timestamp. */
+  readonly sinceTime?: Date | string
+  /** Prefixes each line with its RFC 3339 timestamp. */
+  readonly timestamps?: boolean
+  readonly limitBytes?: number
+}
+
+/** Returns a container's log as text. */
+export async function podLogs(pods: PodResource, name: string, options: LogOptions = {}): Promise<string> {
+  const { request, call } = logRequest(pods, name, options, false)
+  const read = async (signal: AbortSignal | undefined): Promise<string> => {
+    return abortable(textOf(await pods.client.stream(request, { ...call, signal, timeoutMs: undefined })), signal)
+  }
+  return withDeadline(
+    pods.client.session.options.clock,
+    call,
+    read,
+    () => `the log of Pod ${requireNamespace(pods)}/${name}`,
+  ).catch((error) => rethrowPodError(error, pods, call))
+}
+
+/**
+ * Yields a container's log line by line, without newlines, until the container stops. Leaving the loop closes the
+ * connection. `timeoutMs` applies until the stream opens.
+ */
+export async function* followPodLogs(
+  pods: PodResource,
+  name: string,
+  options: LogOptions = {},
+): AsyncGenerator<string, void, undefined> {
+  const { request, call } = logRequest(pods, name, options, true)
+  try {
+    yield* readStream(pods.client, request, call, textLines)
+  } catch (error) {
+    await rethrowPodError(error, pods, call)
+  }
+}
+
+function logRequest(
+  pods: PodResource,
+  name: string,
+  options: LogOptions,
+  follow: boolean,
+): { request: KubeRequest; call: CallOptions } {
+  if ('follow' in options)
+    throw new TypeError('Unknown option "follow"; followPodLogs() follows, and podLogs() does not')
+  const { container, previous, tailLines, sinceSeconds, sinceTime: since, timestamps, limitBytes, ...call } = options
+  const sinceTime = typeof since === 'object' ? since.toISOString() : since
+  const query = {
+    container,
+    previous,
+    tailLines,
+    sinceSeconds,
+    sinceTime,
+    timestamps,
+    limitBytes,
+    ...(follow && { follow }),
+  }
+  // The server refuses text/plain: it negotiates the format of errors only.
+  return { request: { method: 'GET', path: podPath(pods, name, 'log'), query, accept: 'application/json, */*' }, call }
+}
