@@ -7,6 +7,9 @@ import { BoundedQueue } from './bounded-queue.ts'
 import { toWatchEvent, type ElementFilter } from './convert.ts'
 import { WatchCacheEvent } from './event.ts'
 import type { WatchCacheInterval } from './interval.ts'
+import type { WatchCacheHistory } from './history.ts'
+import { Stall } from './stall.ts'
+import { errorToStatus } from '../storage/interpret.ts'
 import { iterateWatch } from '../storage/store-watch.ts'
 
 /** How long before its deadline a watcher gets a last bookmark, in milliseconds. */
@@ -24,6 +27,8 @@ export interface CacheWatcherOptions<T extends KubeObject> {
   readonly requiredResourceVersion: number
   /** Changes below this position are covered by the interval. */
   readonly firstIndex: number
+  /** With it, a full watcher catches up from this history instead of blocking the dispatcher. */
+  readonly resumeFrom?: WatchCacheHistory<WatchCacheEvent<T>> | undefined
   readonly allowWatchBookmarks: boolean
   /** Version of the bookmark that ends the initial events, if there is to be one. */
   readonly initialEventsEnd?: number | undefined
@@ -35,8 +40,14 @@ export interface CacheWatcherOptions<T extends KubeObject> {
   readonly onForget: (watcher: CacheWatcher<T>) => void
 }
 
+/** When an event entered and left the input queue; absent if it skipped the queue. */
+interface QueueTimes {
+  enqueuedAt?: number
+  dequeuedAt?: number
+}
+
 /** One change as this watcher sees it, or a bookmark. */
-interface InputItem<T extends KubeObject> {
+interface InputItem<T extends KubeObject> extends QueueTimes {
   readonly watchEvent: WatchEvent<T>
   readonly event: WatchCacheEvent<T> | undefined
 }
@@ -58,7 +69,9 @@ export class CacheWatcher<T extends KubeObject = KubeObject> implements Watch<T>
 
   readonly #clock: Clock
   readonly #metrics: CacherMetrics
-  readonly #firstIndex: number
+  readonly #resumeFrom: WatchCacheHistory<WatchCacheEvent<T>> | undefined
+  #stall: Stall<T> | undefined
+  #firstIndex: number
   readonly #deadline: number | undefined
   readonly #bookmarkAfter: number
   readonly #onForget: (watcher: CacheWatcher<T>) => void
@@ -67,7 +80,7 @@ export class CacheWatcher<T extends KubeObject = KubeObject> implements Watch<T>
   #hand: InputItem<T> | undefined
   #interval: WatchCacheInterval<T> | undefined
   #initialEventsEnd: number | undefined
-  /** What the interval has covered; does not grow any more once that is read. */
+  /** The last version read from the interval or, after a stall, from the history. */
   #resourceVersion: number
   readonly #requiredResourceVersion: number
   #initEvents = 0
@@ -87,6 +100,7 @@ export class CacheWatcher<T extends KubeObject = KubeObject> implements Watch<T>
     this.#clock = options.clock
     this.#metrics = options.metrics
     this.#firstIndex = options.firstIndex
+    this.#resumeFrom = options.resumeFrom
     this.#deadline = options.deadline
     this.#bookmarkAfter = options.bookmarkAfterResourceVersion
     this.#onForget = options.onForget
@@ -143,15 +157,17 @@ export class CacheWatcher<T extends KubeObject = KubeObject> implements Watch<T>
    * (`cache_watcher.go: nonblockingAdd`).
    */
   offer(event: WatchCacheEvent<T>, watchEvent: WatchEvent<T>): Offer {
-    if (this.#stopped || event.index < this.#firstIndex || event.resourceVersion <= this.#requiredResourceVersion) {
+    if (this.#stopped || this.#stall !== undefined) return 'dropped'
+    if (event.index < this.#firstIndex || event.resourceVersion <= this.#requiredResourceVersion) {
+      this.#metrics.stalls?.skippedEvents.inc()
       return 'dropped'
     }
     if (this.#interval === undefined && this.#hand === undefined && !this.#result.isFull) {
       this.#deliver(watchEvent)
       return 'delivered'
     }
-    if (this.#input.isFull) return 'blocked'
-    this.#input.push({ watchEvent, event })
+    if (this.#input.isFull) return this.#overflow(event)
+    this.#input.push({ watchEvent, event, enqueuedAt: this.#clock.now() })
     // The interval's end may have been all that was missing.
     this.#pump()
     return 'queued'
@@ -160,6 +176,8 @@ export class CacheWatcher<T extends KubeObject = KubeObject> implements Watch<T>
   /** Offers a bookmark; it is left out when there is no room for it or nobody wants it. */
   offerBookmark(resourceVersion: number): void {
     if (this.#stopped || resourceVersion < this.#bookmarkAfter || this.#input.isFull) return
+    // A bookmark must not overtake the events that a stalled watcher has yet to read.
+    if (this.#stall !== undefined) return
     if (this.#bookmarkState === 'waiting') this.#bookmarkState = 'received'
     const watchEvent: WatchEvent<T> = { type: 'BOOKMARK', resourceVersion, initialEventsEnd: false }
     this.#input.push({ watchEvent, event: undefined })
@@ -188,7 +206,39 @@ export class CacheWatcher<T extends KubeObject = KubeObject> implements Watch<T>
     if (!drain && !this.#done) this.#finish()
   }
 
+  #overflow(event: WatchCacheEvent<T>): Offer {
+    if (this.#resumeFrom === undefined) return 'blocked'
+    this.#stall = new Stall(this.#resumeFrom, event)
+    this.#metrics.stalls?.total.inc()
+    this.#metrics.stalls?.current.add(1)
+    return 'dropped'
+  }
+
+  #endStall(): void {
+    if (this.#stall !== undefined) this.#metrics.stalls?.current.add(-1)
+    this.#stall = undefined
+  }
+
+  /** Moves one missed event towards the client, or ends the watch with 410. */
+  #catchUp(stall: Stall<T>): void {
+    let event
+    try {
+      event = stall.next()
+    } catch (error) {
+      this.#hand = { watchEvent: { type: 'ERROR', status: errorToStatus(error) }, event: undefined }
+      this.#metrics.terminatedWatchers.inc()
+      this.forget(true)
+    }
+    if (event === undefined) return this.#endStall()
+    // The dispatcher may still offer this event, or an older bookmark.
+    this.#firstIndex = event.index + 1
+    this.#resourceVersion = event.resourceVersion
+    const watchEvent = toWatchEvent(event, this.filter)
+    if (watchEvent !== undefined) this.#hand = { watchEvent, event }
+  }
+
   #finish(): void {
+    this.#endStall()
     this.#done = true
     this.#hand = undefined
     this.#interval = undefined
@@ -219,7 +269,12 @@ export class CacheWatcher<T extends KubeObject = KubeObject> implements Watch<T>
     if (this.#interval !== undefined) return this.#takeInitial()
     const item = this.#input.shift()
     if (item !== undefined) {
+      item.dequeuedAt = this.#clock.now()
       if (item.event !== undefined || this.#wantsBookmark(item.watchEvent)) this.#hand = item
+      return true
+    }
+    if (this.#stall !== undefined) {
+      this.#catchUp(this.#stall)
       return true
     }
     if (this.#stopped && this.#draining) this.#finish()
@@ -278,7 +333,7 @@ export class CacheWatcher<T extends KubeObject = KubeObject> implements Watch<T>
       return
     }
     this.#result.push(watchEvent)
-    if (event !== undefined) observeDispatch(this.#metrics, event, this.#clock.now(), 1)
+    if (event !== undefined) observeDispatch(this.#metrics, event, this.#clock.now(), 1, item)
   }
 
   #deliver(watchEvent: WatchEvent<T>): void {
@@ -300,10 +355,18 @@ export class CacheWatcher<T extends KubeObject = KubeObject> implements Watch<T>
 }
 
 /** Notes how long an event was on its way to so many watchers. */
-export function observeDispatch(metrics: CacherMetrics, event: WatchCacheEvent, now: number, times: number): void {
-  const { storageToCache, cacheToWatcher, total } = metrics.dispatchDuration
+export function observeDispatch(
+  metrics: CacherMetrics,
+  event: WatchCacheEvent,
+  now: number,
+  times: number,
+  { enqueuedAt = now, dequeuedAt = now }: QueueTimes = {},
+): void {
+  const { storageToCache, cacheToWatcher, queues, total } = metrics.dispatchDuration
   const seconds = (ms: number): number => Math.max(0, ms) / 1000
   storageToCache.observe(seconds(event.cacheReceived - event.recordTime), times)
-  cacheToWatcher.observe(seconds(now - event.cacheReceived), times)
+  queues?.cacher.observe(seconds(enqueuedAt - event.cacheReceived), times)
+  queues?.watcher.observe(seconds(dequeuedAt - enqueuedAt), times)
+  cacheToWatcher.observe(seconds(now - (queues === undefined ? event.cacheReceived : dequeuedAt)), times)
   total.observe(seconds(now - event.recordTime), times)
 }

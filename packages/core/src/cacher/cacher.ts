@@ -1,4 +1,5 @@
 import { systemClock, type Clock, type TimerHandle } from '../clock.ts'
+import { newTooManyRequests } from '../apimachinery/api-errors.ts'
 import { goJSON } from '../apimachinery/json.ts'
 import { utf8Length } from '../apimachinery/names.ts'
 import { isTooLargeResourceVersion } from '../apimachinery/guards.ts'
@@ -29,7 +30,7 @@ import { Dispatcher } from './dispatcher.ts'
 import { defaultEventFreshDuration } from './history.ts'
 import { ImmediateWatch } from './immediate-watch.ts'
 import { ListerWatcher } from './lister-watcher.ts'
-import { newUnreadyError, Ready } from './ready.ts'
+import { newUnreadyError, Ready, type ReadyState } from './ready.ts'
 import { Reflector } from './reflector.ts'
 import { WatchCache, type ElementRange } from './watch-cache.ts'
 import { IndexedWatchers, type WatchScope, type WatchTrigger } from './watchers.ts'
@@ -68,6 +69,9 @@ export class Cacher<T extends KubeObject = KubeObject> {
   readonly #bookmarks: BookmarkTimeBuckets<CacheWatcher<T>>
   readonly #compactor: CacheCompactor | undefined
   readonly #watchList: boolean
+  readonly #gates: FeatureGates
+  /** Milliseconds before the next run begins to fill the cache. */
+  #startDelay = 0
   #bookmarkTimer: TimerHandle | undefined
   #startedCaching: number
   #run = new AbortController()
@@ -84,10 +88,11 @@ export class Cacher<T extends KubeObject = KubeObject> {
     }
     this.groupResource = options.groupResource
     this.#storage = storage
+    this.#gates = gates
     this.#prefix = options.resourcePrefix
     this.#clock = clock
     this.#random = options.random ?? Math.random
-    this.#metrics = cacherMetrics(options.metrics ?? new MetricsRegistry(), options.groupResource)
+    this.#metrics = cacherMetrics(options.metrics ?? new MetricsRegistry(), options.groupResource, gates)
     this.#supportsProgress = options.supportsProgress ?? (() => true)
     this.#trigger = options.trigger
     this.#tuning = tuning
@@ -111,7 +116,8 @@ export class Cacher<T extends KubeObject = KubeObject> {
       getAttributes: options.getAttributes,
       indexers: options.indexers,
       snapshots,
-      supportsProgress: this.#supportsProgress,
+      // Without the gate, an idle cache advances only on etcd's periodic progress notification.
+      supportsProgress: () => this.#supportsProgress() && gates.enabled('ConsistentListFromCache'),
       requestProgress: () => storage.requestWatchProgress(),
       currentResourceVersion: (signal) => storage.currentResourceVersion({ signal }),
       history: { ...tuning.history, eventFreshDuration: window },
@@ -189,9 +195,12 @@ export class Cacher<T extends KubeObject = KubeObject> {
   /**
    * Forgets everything and fills the cache anew: running watches end, without an error; reads that wait go on
    * waiting; new ones are refused until the cache is ready again.
+   *
+   * @param options `delayMs` keeps the cache initializing for that long
    */
-  restart(): void {
+  restart(options?: { readonly delayMs?: number }): void {
     if (this.#closed) return
+    this.#startDelay = options?.delayMs ?? 0
     this.#run.abort(new Error('the cache starts anew'))
     this.#ready.setPending()
     this.#terminateAllWatchers()
@@ -239,8 +248,7 @@ export class Cacher<T extends KubeObject = KubeObject> {
   async getList(key: string, options: ListOptions): Promise<ListResult<T>> {
     const prepared = prepareKey(this.#prefix, key, options.recursive)
     parseResourceVersion(options.resourceVersion)
-    const state = this.#ready.check()
-    if (state.error !== undefined) throw newUnreadyError(state)
+    this.#requireReady()
 
     const list = await this.#traced(options.trace, () => this.watchCache.waitUntilFreshAndGetList(prepared, options))
     const { predicate } = options
@@ -272,8 +280,7 @@ export class Cacher<T extends KubeObject = KubeObject> {
   async watch(key: string, options: WatchOptions): Promise<Watch<T>> {
     const prepared = prepareKey(this.#prefix, key, options.recursive)
     const requested = parseResourceVersion(options.resourceVersion)
-    const state = this.#ready.check()
-    if (state.error !== undefined) throw newUnreadyError(state)
+    const state = this.#requireReady()
 
     const { predicate, sendInitialEvents, signal } = options
     const scope = this.#scope(options)
@@ -294,7 +301,7 @@ export class Cacher<T extends KubeObject = KubeObject> {
       const exact = await this.#requiredResourceVersion(options, requested)
       if (sendInitialEvents === true) {
         await this.#traced(options.trace, async () => ({
-          waitedMs: await this.watchCache.freshness.waitUntilFresh(exact, signal),
+          waitedMs: await this.#waitForInitialEvents(exact, signal),
         }))
       }
       // More than a number holds exactly is never reached; it is only compared from here on.
@@ -318,12 +325,15 @@ export class Cacher<T extends KubeObject = KubeObject> {
       filter: ({ key, object, labels, fields }) => {
         if (!hasPathPrefix(key, prepared)) return false
         if (predicate.matchesShard(object.object)) return predicate.matchesAttributes(labels, fields)
-        this.#metrics.filteredEvents.inc()
+        // From Kubernetes 1.38 the selectors apply before the shard.
+        if (!this.#gates.isAtLeast('1.38') || predicate.matchesAttributes(labels, fields))
+          this.#metrics.filteredEvents.inc()
         return false
       },
       interval,
       requiredResourceVersion: required,
       firstIndex: this.watchCache.history.endIndex,
+      resumeFrom: this.#gates.enabled('WatchCacheStallResume') ? this.watchCache.history : undefined,
       allowWatchBookmarks: predicate.allowWatchBookmarks,
       initialEventsEnd: watchList ? resourceVersion : undefined,
       bookmarkAfterResourceVersion: !watchList
@@ -349,6 +359,26 @@ export class Cacher<T extends KubeObject = KubeObject> {
     signal?.addEventListener('abort', onAbort, { once: true })
     watcher.start()
     return watcher
+  }
+
+  /** Throws 429 while the cache initializes. Retry-After grows with the downtime from Kubernetes 1.33. */
+  #requireReady(): ReadyState {
+    const state = this.#ready.check()
+    if (state.error === undefined) return state
+    throw this.#gates.isAtLeast('1.33') ? newUnreadyError(state) : newTooManyRequests('storage is (re)initializing', 1)
+  }
+
+  /** From Kubernetes 1.31 a streaming list requests progress even where other reads do not. */
+  #waitForInitialEvents(
+    resourceVersion: bigint | number,
+    signal: AbortSignal | undefined,
+  ): Promise<number> | undefined {
+    const { freshness, progressRequester } = this.watchCache
+    const waiting = freshness.waitUntilFresh(resourceVersion, signal)
+    const needsProgress = this.#gates.isAtLeast('1.31') && !this.#gates.enabled('ConsistentListFromCache')
+    if (waiting === undefined || !needsProgress || !this.#supportsProgress()) return waiting
+    progressRequester.add()
+    return waiting.finally(() => progressRequester.remove())
   }
 
   /** How fresh the cache has to be for a watch. */
@@ -398,6 +428,12 @@ export class Cacher<T extends KubeObject = KubeObject> {
     for (let known = beginning; !this.#closed; known = undefined) {
       if (this.#run.signal.aborted) this.#run = new AbortController()
       const { signal } = this.#run
+      if (this.#startDelay > 0) {
+        const ms = this.#startDelay
+        this.#startDelay = 0
+        await this.#pause(ms, signal)
+        continue
+      }
       this.#startedCaching = this.#clock.now()
       this.#terminateAllWatchers()
       let failure: Error | undefined
@@ -410,7 +446,7 @@ export class Cacher<T extends KubeObject = KubeObject> {
       }
       if (this.#closed) return
       this.#ready.setPending(failure)
-      if (!signal.aborted) await this.#pauseBeforeRestart(signal)
+      if (!signal.aborted) await this.#pause(this.#tuning.restartPause ?? restartPause, signal)
     }
   }
 
@@ -426,14 +462,14 @@ export class Cacher<T extends KubeObject = KubeObject> {
     })
   }
 
-  async #pauseBeforeRestart(signal: AbortSignal): Promise<void> {
+  async #pause(ms: number, signal: AbortSignal): Promise<void> {
     await new Promise<void>((resolve) => {
       const done = (): void => {
         this.#clock.clearTimeout(timer)
         signal.removeEventListener('abort', done)
         resolve()
       }
-      const timer = this.#clock.setTimeout(done, this.#tuning.restartPause ?? restartPause)
+      const timer = this.#clock.setTimeout(done, ms)
       signal.addEventListener('abort', done)
     })
   }

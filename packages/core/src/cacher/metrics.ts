@@ -1,4 +1,5 @@
 import type { GroupResource } from '../apimachinery/types.ts'
+import type { FeatureGates } from '../features/feature-gates.ts'
 import { storageListMetrics } from '../storage/list-metrics.ts'
 import type {
   Counter,
@@ -7,6 +8,7 @@ import type {
   GaugeSeries,
   Histogram,
   HistogramSeries,
+  MetricOptions,
   MetricsRegistry,
 } from '../metrics/registry.ts'
 
@@ -38,26 +40,36 @@ export interface CacherMetrics {
     readonly storageToCache: HistogramSeries
     readonly cacheToWatcher: HistogramSeries
     readonly total: HistogramSeries
+    /** The stages that Kubernetes 1.38 splits off `cacheToWatcher`. */
+    readonly queues?: { readonly cacher: HistogramSeries; readonly watcher: HistogramSeries }
   }
+  /** Present under `WatchCacheStallResume`. */
+  readonly stalls?:
+    | { readonly current: GaugeSeries; readonly total: CounterSeries; readonly skippedEvents: CounterSeries }
+    | undefined
   consistencyCheck(status: 'success' | 'failure' | 'error'): void
   /** A list was answered from the cache. */
   listed(index: string, fetched: number, returned: number): void
 }
 
 /** The watch cache's metrics for one resource. */
-export function cacherMetrics(registry: MetricsRegistry, gr: GroupResource): CacherMetrics {
-  return new ResourceMetrics(registry.shared(register), gr)
+export function cacherMetrics(registry: MetricsRegistry, gr: GroupResource, gates?: FeatureGates): CacherMetrics {
+  return new ResourceMetrics(registry, gr, gates)
 }
 
 /** Finds a series when it is used: most resources of a server never are. */
 class ResourceMetrics implements CacherMetrics {
+  readonly stalls: CacherMetrics['stalls']
+  readonly #hasQueueStages: boolean
   readonly #all: ReturnType<typeof register>
   readonly #labels: { readonly group: string; readonly resource: string }
   #dispatchDuration: CacherMetrics['dispatchDuration'] | undefined
 
-  constructor(all: ReturnType<typeof register>, { group, resource }: GroupResource) {
-    this.#all = all
+  constructor(registry: MetricsRegistry, { group, resource }: GroupResource, gates: FeatureGates | undefined) {
+    this.#all = registry.shared(register)
     this.#labels = { group, resource }
+    this.#hasQueueStages = gates?.isAtLeast('1.38') ?? false
+    this.stalls = gates?.enabled('WatchCacheStallResume') ? stallMetrics(registry, this.#labels) : undefined
   }
 
   get readWait(): HistogramSeries {
@@ -119,7 +131,10 @@ class ResourceMetrics implements CacherMetrics {
   get dispatchDuration(): CacherMetrics['dispatchDuration'] {
     return (this.#dispatchDuration ??= {
       storageToCache: this.#stage('storage_to_cache'),
-      cacheToWatcher: this.#stage('cache_to_watcher'),
+      cacheToWatcher: this.#stage(this.#hasQueueStages ? 'watcher_to_client_handler' : 'cache_to_watcher'),
+      ...(this.#hasQueueStages && {
+        queues: { cacher: this.#stage('cacher_queue_latency'), watcher: this.#stage('watcher_queue_latency') },
+      }),
       total: this.#stage('total'),
     })
   }
@@ -141,6 +156,21 @@ class ResourceMetrics implements CacherMetrics {
   }
 }
 
+function stallMetrics(registry: MetricsRegistry, labels: Readonly<Record<string, string>>): CacherMetrics['stalls'] {
+  const options = (name: string, help: string): MetricOptions => ({
+    name: `apiserver_watch_cache_${name}`,
+    help,
+    labelNames: groupResource,
+  })
+  return {
+    current: registry.gauge(options('stalled_watchers', 'Watchers that are catching up from history.')).labels(labels),
+    total: registry.counter(options('watcher_stalls_total', "Overflows of a watcher's buffer.")).labels(labels),
+    skippedEvents: registry
+      .counter(options('watcher_skipped_events_total', 'Events that a watcher was already past.'))
+      .labels(labels),
+  }
+}
+
 function register(registry: MetricsRegistry) {
   const counter = (name: string, help: string): Counter => registry.counter({ name, help, labelNames: groupResource })
   const gauge = (name: string, help: string): Gauge => registry.gauge({ name, help, labelNames: groupResource })
@@ -149,7 +179,7 @@ function register(registry: MetricsRegistry) {
   return {
     consistentReads: registry.counter({
       name: 'apiserver_watch_cache_consistent_read_total',
-      help: 'Lists of the latest state that the watch cache was asked for, by whether they succeeded and whether the storage had to answer instead.',
+      help: 'Reads of the latest state that the watch cache was asked for, by whether they succeeded and whether the storage had to answer instead.',
       labelNames: ['group', 'resource', 'success', 'fallback'],
     }),
     dispatchDuration: registry.histogram({

@@ -2,9 +2,10 @@ import { Cacher } from '../cacher/cacher.ts'
 import type { CacherOptions, CacherState } from '../cacher/cacher-options.ts'
 import { resourceVersionTooHighRetrySeconds } from '../cacher/freshness.ts'
 import { systemClock } from '../clock.ts'
-import { newTooManyRequests } from '../apimachinery/api-errors.ts'
+import { messageOf } from '../apimachinery/thrown.ts'
+import { newServiceUnavailable, newTooManyRequests } from '../apimachinery/api-errors.ts'
 import { isResourceExpired, isTooLargeResourceVersion } from '../apimachinery/guards.ts'
-import { StorageNotReadyError } from '../storage/storage-error.ts'
+import { isStorageError, StorageNotReadyError } from '../storage/storage-error.ts'
 import { FeatureGates } from '../features/feature-gates.ts'
 import { parseResourceVersion } from '../storage/resource-version.ts'
 import type { KubeObject } from '../apimachinery/types.ts'
@@ -12,11 +13,13 @@ import { cacherMetrics, type CacherMetrics } from '../cacher/metrics.ts'
 import { MetricsRegistry } from '../metrics/registry.ts'
 import type {
   CallOptions,
+  ConditionalWriteOptions,
   DeleteOptions,
   GetOptions,
   GuaranteedUpdateOptions,
   ListOptions,
   ListResult,
+  ReadTrace,
   Storage,
   Watch,
   WatchOptions,
@@ -69,67 +72,60 @@ export class CacheDelegator<T extends KubeObject = KubeObject> implements Storag
   get(key: string, options?: GetOptions): Promise<StoredObject<T>>
   async get(key: string, options: GetOptions = {}): Promise<StoredObject<T> | undefined> {
     const { resourceVersion = '' } = options
-    // Without a version the latest is wanted; and a cache that is not ready has nothing to offer.
-    if (resourceVersion === '' || !this.cacher.ready.isReady) return await this.#storage.get(key, options)
-    parseResourceVersion(resourceVersion)
-    return await this.cacher.get(key, options)
+    const fromStorage = (): Promise<StoredObject<T>> => this.#storage.get(key, options)
+    if (resourceVersion === '' && !this.#getsFromCache(options)) return await fromStorage()
+    if (!this.cacher.ready.isReady) {
+      if (this.#resilient || parseResourceVersion(resourceVersion) === 0n) return await fromStorage()
+      await this.#untilReady(options)
+    }
+    if (resourceVersion !== '') return await this.cacher.get(key, options)
+    return await this.#consistentRead(options, () => this.#getFromCache(key, options), fromStorage)
   }
 
   async getList(key: string, options: ListOptions): Promise<ListResult<T>> {
-    const fromStorage = (): Promise<ListResult<T>> =>
-      this.#fromStorage(options, () => this.#storage.getList(key, options))
+    const fromStorage = (): Promise<ListResult<T>> => {
+      if (options.trace !== undefined) options.trace.source = 'storage'
+      return this.#storage.getList(key, options)
+    }
+    const fromCache = (): Promise<ListResult<T>> => this.cacher.getList(key, options)
 
     validateStorageListOptions(this.#prefix, options)
     const decision = shouldDelegateList(options, this.#helper())
     if (decision.shouldDelegate) return await fromStorage()
-    parseResourceVersion(options.resourceVersion)
-    const { predicate } = options
-    // Cheap enough to go through while the cache is not ready.
-    if (!this.cacher.ready.isReady && predicate.empty && predicate.limit > 0) return await fromStorage()
-
+    const requested = parseResourceVersion(options.resourceVersion)
+    if (!this.cacher.ready.isReady) {
+      const isCheap = options.predicate.empty && options.predicate.limit > 0
+      if (this.#resilient ? isCheap : requested === 0n) return await fromStorage()
+      if (!this.#resilient) await this.#untilReady(options)
+    }
+    if (decision.consistentRead) return await this.#consistentRead(options, fromCache, fromStorage)
     try {
-      const result = await this.cacher.getList(key, options)
-      if (decision.consistentRead) this.#metrics.consistentRead(true, 'false')
-      return result
+      return await fromCache()
     } catch (error) {
       // The cache keeps fewer past states than the storage.
       if (isResourceExpired(error) && this.#gates.enabled('ListFromCacheSnapshot')) return await fromStorage()
-      if (!decision.consistentRead || options.signal?.aborted) throw error
-      if (!isTooLargeResourceVersion(error)) {
-        this.#metrics.consistentRead(false, 'false')
-        throw error
-      }
-      if (this.#gates.enabled('ConsistentListFromCacheSkipTimeoutFallback')) {
-        if (options.trace !== undefined) options.trace.fallback = 'skipped'
-        this.#metrics.consistentRead(false, 'skipped')
-        // A 429 with the words of the 504 that it takes the place of.
-        throw newTooManyRequests((error as Error).message, resourceVersionTooHighRetrySeconds)
-      }
-      if (options.trace !== undefined) options.trace.fallback = 'true'
-      try {
-        const result = await fromStorage()
-        this.#metrics.consistentRead(true, 'true')
-        return result
-      } catch (fallbackError) {
-        this.#metrics.consistentRead(false, 'true')
-        throw fallbackError
-      }
+      throw error
     }
   }
 
-  watch(key: string, options: WatchOptions): Promise<Watch<T>> {
-    const watchList = this.#gates.enabled('WatchList')
-    return this.cacher.watch(key, watchList ? options : { ...options, sendInitialEvents: undefined })
+  async watch(key: string, given: WatchOptions): Promise<Watch<T>> {
+    const options = this.#gates.enabled('WatchList') ? given : { ...given, sendInitialEvents: undefined }
+    const unversioned = options.resourceVersion === '' && options.sendInitialEvents === undefined
+    if (unversioned && this.#gates.enabled('WatchFromStorageWithoutResourceVersion')) {
+      return await this.#storage.watch(key, options)
+    }
+    if (!this.#resilient) await this.#untilReady(options)
+    return await this.cacher.watch(key, options)
   }
 
-  /** The storage begins with the object that the cache has, whatever the caller suggests, and reads it anew if that was old. */
+  /** Starts from the cached object, whatever the caller suggests, and reads it again if that was stale. */
   delete(key: string, options: DeleteOptions<T> = {}): Promise<StoredObject<T>> {
-    return this.#storage.delete(key, { ...options, cachedExistingObject: this.cacher.peek(key) })
+    return this.#write(key, options, (prepared) => this.#storage.delete(key, prepared))
   }
 
   /** As {@link delete}. */
   guaranteedUpdate(key: string, options: GuaranteedUpdateOptions<T>): Promise<StoredObject<T>> {
-    return this.#storage.guaranteedUpdate(key, { ...options, cachedExistingObject: this.cacher.peek(key) })
+    return this.#write(key, options, (prepared) => this.#storage.guaranteedUpdate(key, prepared))
   }
 
   currentResourceVersion(options?: CallOptions): Promise<number> {
@@ -175,14 +171,81 @@ export class CacheDelegator<T extends KubeObject = KubeObject> implements Storag
     return {
       resourceVersion: watchCache.resourceVersion,
       snapshots: watchCache.storage.snapshottingEnabled,
-      supportsProgress,
+      supportsProgress: supportsProgress && this.#gates.enabled('ConsistentListFromCache'),
+      paginates: this.#gates.isAtLeast('1.31'),
       resourcePrefix: this.#prefix,
       canServeExact: (resourceVersion) => watchCache.storage.canServeExact(resourceVersion),
     }
   }
 
-  async #fromStorage<R>(options: CallOptions, read: () => Promise<R>): Promise<R> {
-    if (options.trace !== undefined) options.trace.source = 'storage'
-    return await read()
+  /** Whether an initializing cache rejects or delegates requests. Otherwise they block. */
+  get #resilient(): boolean {
+    return this.#gates.enabled('ResilientWatchCacheInitialization')
+  }
+
+  async #untilReady({ signal }: CallOptions): Promise<void> {
+    try {
+      await this.cacher.ready.wait(signal)
+    } catch (error) {
+      throw signal?.aborted ? error : newServiceUnavailable(messageOf(error))
+    }
+  }
+
+  #getsFromCache({ skipCacheWait }: CallOptions): boolean {
+    return this.#gates.enabled('ConsistentGetFromCache') && this.cacher.supportsProgress && skipCacheWait !== true
+  }
+
+  /** Without a resourceVersion, waits for the storage's current revision. */
+  async #getFromCache(key: string, options: GetOptions): Promise<StoredObject<T> | undefined> {
+    const resourceVersion = options.resourceVersion || String(await this.#storage.currentResourceVersion(options))
+    return await this.cacher.get(key, { ...options, resourceVersion })
+  }
+
+  /** Under `ConsistentGetFromCache`, a write whose cached object is missing or stale waits (`txn_delegator.go`). */
+  #write<O extends CallOptions>(
+    key: string,
+    options: O,
+    write: (options: O) => Promise<StoredObject<T>>,
+  ): Promise<StoredObject<T>> {
+    const attempt = (readCurrent?: ConditionalWriteOptions<T>['readCurrent']): Promise<StoredObject<T>> =>
+      write({ ...options, cachedExistingObject: this.cacher.peek(key), readCurrent })
+    if (!this.#getsFromCache(options)) return attempt()
+    const { signal, trace } = options
+    const readCache = (resourceVersion: string): Promise<StoredObject<T> | undefined> =>
+      this.#getFromCache(key, { resourceVersion, ignoreNotFound: true, signal, trace })
+    return attempt(readCache).catch((error: unknown) => this.#fallBack(error, options, attempt))
+  }
+
+  /** Reads the latest state through the cache, and counts the outcome. */
+  async #consistentRead<R>(
+    options: CallOptions,
+    fromCache: () => Promise<R>,
+    fromStorage: () => Promise<R>,
+  ): Promise<R> {
+    const trace: ReadTrace = {}
+    let success = true
+    try {
+      return await fromCache().catch((error: unknown) => this.#fallBack(error, { ...options, trace }, fromStorage))
+    } catch (error) {
+      success = isStorageError(error, 'key not found')
+      throw error
+    } finally {
+      if (options.trace !== undefined) Object.assign(options.trace, trace)
+      if (!options.signal?.aborted) this.#metrics.consistentRead(success, trace.fallback ?? 'false')
+    }
+  }
+
+  /** After a timeout in the cache, uses storage or returns 429. Rethrows any other error. */
+  #fallBack<R>(error: unknown, { signal, trace }: CallOptions, useStorage: () => Promise<R>): Promise<R> {
+    if (!isTooLargeResourceVersion(error) || signal?.aborted) throw error
+    if (this.#gates.enabled('ConsistentListFromCacheSkipTimeoutFallback')) {
+      if (trace !== undefined) trace.fallback = 'skipped'
+      throw newTooManyRequests(messageOf(error), resourceVersionTooHighRetrySeconds)
+    }
+    if (trace !== undefined) {
+      trace.fallback = 'true'
+      trace.source = 'storage'
+    }
+    return useStorage()
   }
 }

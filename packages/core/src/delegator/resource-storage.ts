@@ -60,7 +60,7 @@ export interface ResourceStorage<T extends KubeObject = KubeObject> {
   /** Resolves when reads can be served from the cache; at once where there is none. */
   ready(signal?: AbortSignal): Promise<void>
   /** Starts the cache anew: open watches end without an error. Nothing happens where there is none. */
-  restart(): void
+  restart(options?: { readonly delayMs?: number }): void
   /** Drops the cache's past states that the storage has compacted. Nothing happens where there is none. */
   followCompaction(): void
   /** The cache's state; `undefined` where there is none. */
@@ -134,7 +134,7 @@ export function createResourceStorage<T extends KubeObject = KubeObject>(
   return {
     storage: delegator,
     ready: (signal) => cacher.ready.wait(signal),
-    restart: () => cacher.restart(),
+    restart: (restartOptions) => cacher.restart(restartOptions),
     followCompaction: () => cacher.followCompaction(),
     state: () => cacher.state(),
     close: async () => {

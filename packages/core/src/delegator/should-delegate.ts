@@ -18,6 +18,8 @@ export interface DelegateHelper {
   readonly snapshots: boolean
   /** Its storage can be asked for progress. */
   readonly supportsProgress: boolean
+  /** It serves lists with a limit, as Kubernetes does from 1.31. Default true. */
+  readonly paginates?: boolean
   readonly resourcePrefix: string
   /** It has the state of a version it has reached. */
   canServeExact(resourceVersion: bigint): boolean
@@ -29,6 +31,7 @@ const fromStorage: DelegateDecision = { shouldDelegate: true, consistentRead: fa
 /** Decides, by what a list asks for, who answers it (`interface.go: ShouldDelegateList`). Throws 400 for a bad continue token. */
 export function shouldDelegateList(options: ListOptions, cache: DelegateHelper): DelegateDecision {
   const { predicate, recursive, resourceVersion } = options
+  if (cache.paginates === false && predicate.limit > 0 && resourceVersion !== '0') return fromStorage
   switch (options.resourceVersionMatch) {
     case 'Exact':
       return exact(parseResourceVersion(resourceVersion), recursive, cache)

@@ -20,7 +20,7 @@ describe('FeatureGates', () => {
     expect(versions.map((emulatedVersion) => new FeatureGates({ emulatedVersion }).enabled(name))).toEqual(expected)
   })
 
-  it('emulates the newest version by default', () => {
+  it('emulates 1.37 by default', () => {
     expect(new FeatureGates().emulatedVersion).toBe('1.37')
   })
 
@@ -54,8 +54,8 @@ describe('FeatureGates', () => {
       { emulatedVersion: '1.36', overrides: { ConsistentListFromCacheSkipTimeoutFallback: true } },
       'cannot set feature gate ConsistentListFromCacheSkipTimeoutFallback to true, feature is PreAlpha at emulated version 1.36, min compatibility version 1.35',
     ],
-    [{ emulatedVersion: '1.33' }, 'emulation version 1.33 is not between [1.34, 1.37]'],
-    [{ emulatedVersion: 'x' }, 'emulation version x is not between [1.34, 1.37]'],
+    [{ emulatedVersion: '1.28' }, 'emulation version 1.28 is not between [1.29, 1.38]'],
+    [{ emulatedVersion: 'x' }, 'emulation version x is not between [1.29, 1.38]'],
     [
       { overrides: { SeparateCacheWatchRPC: true, Nonsense: true } },
       '[cannot set feature gate SeparateCacheWatchRPC to true, feature is locked to false, unrecognized feature gate: Nonsense]',

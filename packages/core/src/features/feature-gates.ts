@@ -7,15 +7,29 @@ import {
   type VersionedFeature,
 } from './known-features.ts'
 
-/** Versions that can be emulated, oldest first; the last is the default. */
-export const emulatedVersions = ['1.34', '1.35', '1.36', '1.37'] as const
+/** Versions that can be emulated, oldest first. */
+export const emulatedVersions = [
+  '1.29',
+  '1.30',
+  '1.31',
+  '1.32',
+  '1.33',
+  '1.34',
+  '1.35',
+  '1.36',
+  '1.37',
+  '1.38',
+] as const
 
 /** A version that can be emulated. */
 export type EmulatedVersion = (typeof emulatedVersions)[number]
 
+/** The version that kinds, validation and the main recordings come from. */
+export const defaultEmulatedVersion: EmulatedVersion = '1.37'
+
 /** Options of {@link FeatureGates}. */
 export interface FeatureGatesOptions {
-  /** Whose defaults hold; default the newest. */
+  /** The version whose defaults apply. Default {@link defaultEmulatedVersion}. */
   readonly emulatedVersion?: string | undefined
   /** What is to be on or off, whatever the defaults. */
   readonly overrides?: Readonly<Record<string, boolean>> | undefined
@@ -40,7 +54,7 @@ export class FeatureGates {
 
   /** Throws a TypeError for a version that cannot be emulated, an unknown feature, and one that cannot be changed. */
   constructor(options: FeatureGatesOptions = {}) {
-    this.emulatedVersion = checkVersion(options.emulatedVersion ?? emulatedVersions.at(-1)!)
+    this.emulatedVersion = checkVersion(options.emulatedVersion ?? defaultEmulatedVersion)
     const specs = new Map<string, VersionedFeature | undefined>()
     for (const [name, versions] of Object.entries(knownFeatures)) {
       const spec = versions.findLast(({ version }) => minor(version) <= minor(this.emulatedVersion))
@@ -63,6 +77,11 @@ export class FeatureGates {
   /** Whether the feature is on; one that is younger than the emulated version is off. */
   enabled(name: FeatureName): boolean {
     return this.#states.get(name)?.enabled ?? false
+  }
+
+  /** For behaviour that upstream changed without a feature gate. */
+  isAtLeast(version: EmulatedVersion): boolean {
+    return minor(this.emulatedVersion) >= minor(version)
   }
 
   /** The features that the emulated version has, by name. */

@@ -16,14 +16,20 @@ export type FeatureName =
   | 'APIResponseCompression'
   | 'AllowUnsafeMalformedObjectDeletion'
   | 'ConcurrentWatchObjectDecode'
+  | 'ConsistentGetFromCache'
+  | 'ConsistentListFromCache'
   | 'ConsistentListFromCacheSkipTimeoutFallback'
   | 'DetectCacheInconsistency'
   | 'EtcdRangeStream'
   | 'ListFromCacheSnapshot'
+  | 'ResilientWatchCacheInitialization'
   | 'SeparateCacheWatchRPC'
   | 'ShardedListAndWatch'
   | 'SizeBasedListCostEstimate'
   | 'WatchCacheInitializationPostStartHook'
+  | 'WatchCacheStallResume'
+  | 'WatchFromStorageWithoutPrevKV'
+  | 'WatchFromStorageWithoutResourceVersion'
   | 'WatchList'
   | 'WatchListClient'
   | 'WatchListCompression'
@@ -34,6 +40,7 @@ export const inertFeatures: ReadonlySet<string> = new Set<FeatureName>([
   'ConcurrentWatchObjectDecode',
   'EtcdRangeStream',
   'SeparateCacheWatchRPC',
+  'WatchFromStorageWithoutPrevKV',
 ])
 
 /**
@@ -57,7 +64,15 @@ export const knownFeatures: Readonly<Record<FeatureName, readonly VersionedFeatu
     { version: '1.31', stage: 'BETA', default: false },
     { version: '1.37', stage: 'BETA', default: true },
   ],
-  /** A consistent list that has waited in vain is answered 429 instead of being read from the storage. */
+  /** GETs without a resourceVersion, updates and deletes read the current object from the cache. */
+  ConsistentGetFromCache: [{ version: '1.38', stage: 'BETA', default: true }],
+  /** The cache serves lists without a resourceVersion, and requests progress from etcd while a read waits. */
+  ConsistentListFromCache: [
+    { version: '1.28', stage: 'ALPHA', default: false },
+    { version: '1.31', stage: 'BETA', default: true },
+    { version: '1.34', stage: 'GA', default: true, locked: true },
+  ],
+  /** A consistent read that times out in the cache returns 429 instead of falling back to storage. */
   ConsistentListFromCacheSkipTimeoutFallback: [{ version: '1.37', stage: 'ALPHA', default: false }],
   /** Compares the cache with its storage now and then. */
   DetectCacheInconsistency: [{ version: '1.34', stage: 'BETA', default: true }],
@@ -68,6 +83,11 @@ export const knownFeatures: Readonly<Record<FeatureName, readonly VersionedFeatu
     { version: '1.33', stage: 'ALPHA', default: false },
     { version: '1.34', stage: 'BETA', default: true },
   ],
+  /** An initializing cache returns 429 or delegates to storage, instead of blocking requests. */
+  ResilientWatchCacheInitialization: [
+    { version: '1.31', stage: 'BETA', default: true },
+    { version: '1.34', stage: 'GA', default: true, locked: true },
+  ],
   /** The cache's watch has a stream to etcd of its own. */
   SeparateCacheWatchRPC: [
     { version: '1.28', stage: 'BETA', default: true },
@@ -75,7 +95,10 @@ export const knownFeatures: Readonly<Record<FeatureName, readonly VersionedFeatu
     { version: '1.36', stage: 'DEPRECATED', default: false, locked: true },
   ],
   /** Lists and watches of a part of a resource by hash. */
-  ShardedListAndWatch: [{ version: '1.36', stage: 'ALPHA', default: false }],
+  ShardedListAndWatch: [
+    { version: '1.36', stage: 'ALPHA', default: false },
+    { version: '1.38', stage: 'BETA', default: true },
+  ],
   /** The storage keeps track of object sizes. */
   SizeBasedListCostEstimate: [{ version: '1.34', stage: 'BETA', default: true }],
   /** The server is ready when its caches are. */
@@ -84,12 +107,22 @@ export const knownFeatures: Readonly<Record<FeatureName, readonly VersionedFeatu
     { version: '1.36', stage: 'BETA', default: true },
     { version: '1.37', stage: 'GA', default: true, locked: true },
   ],
+  /** A slow watcher catches up from the history instead of being closed. */
+  WatchCacheStallResume: [{ version: '1.38', stage: 'BETA', default: true }],
+  /** The cache watches etcd without previous values. */
+  WatchFromStorageWithoutPrevKV: [{ version: '1.38', stage: 'BETA', default: true }],
+  /** Watches without a resourceVersion bypass the cache. */
+  WatchFromStorageWithoutResourceVersion: [
+    { version: '1.27', stage: 'BETA', default: false },
+    { version: '1.33', stage: 'DEPRECATED', default: false, locked: true },
+  ],
   /** Watches may begin with the whole state (sendInitialEvents). */
   WatchList: [
     { version: '1.27', stage: 'ALPHA', default: false },
     { version: '1.32', stage: 'BETA', default: true },
     { version: '1.33', stage: 'BETA', default: false },
     { version: '1.34', stage: 'BETA', default: true },
+    { version: '1.38', stage: 'GA', default: true, locked: true },
   ],
   /** The cache is filled by a watch rather than a list. */
   WatchListClient: [

@@ -21,6 +21,14 @@ export interface ReadTrace {
 export interface CallOptions {
   readonly signal?: AbortSignal | undefined
   readonly trace?: ReadTrace | undefined
+  /** Reads the current object from storage even under `ConsistentGetFromCache`, so a get or write never waits for lag. */
+  readonly skipCacheWait?: boolean | undefined
+}
+
+/** Options of writes that start from the current object. */
+export interface ConditionalWriteOptions<T extends KubeObject> extends CallOptions {
+  /** Reads the object in place of the storage: at least at `resourceVersion`, or the latest for `''`. */
+  readonly readCurrent?: ((resourceVersion: string) => Promise<StoredObject<T> | undefined>) | undefined
 }
 
 /** `pkg/storage: GetOptions`. */
@@ -105,7 +113,7 @@ export interface UpdateOutcome<T extends KubeObject> {
 }
 
 /** Options of {@link Storage.guaranteedUpdate}. */
-export interface GuaranteedUpdateOptions<T extends KubeObject> extends CallOptions {
+export interface GuaranteedUpdateOptions<T extends KubeObject> extends ConditionalWriteOptions<T> {
   /** Shows `tryUpdate` an absent object as `undefined` instead of throwing not-found; the write then creates it. */
   readonly ignoreNotFound?: boolean
   readonly preconditions?: Preconditions | undefined
@@ -119,7 +127,7 @@ export interface GuaranteedUpdateOptions<T extends KubeObject> extends CallOptio
 }
 
 /** Options of {@link Storage.delete}. */
-export interface DeleteOptions<T extends KubeObject> extends CallOptions {
+export interface DeleteOptions<T extends KubeObject> extends ConditionalWriteOptions<T> {
   readonly preconditions?: Preconditions | undefined
   /** Throws to refuse the deletion of what it is shown. */
   readonly validateDeletion?: (current: StoredObject<T>) => void | Promise<void>

@@ -1,9 +1,9 @@
 import { newInvalidObjectError, newKeyNotFoundError } from './storage-error.ts'
 import type { KubeObject } from '../apimachinery/types.ts'
-import type { KeyValue } from './kv.ts'
+import type { KeyValue, TxnResult } from './kv.ts'
 import type { LeaseManager } from './lease-manager.ts'
 import { prepareObjectForStorage, sameStoredForm } from './prepare-object.ts'
-import type { DeleteOptions, GuaranteedUpdateOptions, Preconditions } from './storage.ts'
+import type { ConditionalWriteOptions, DeleteOptions, GuaranteedUpdateOptions, Preconditions } from './storage.ts'
 import type { StoreContext } from './store-context.ts'
 import type { StoredObject } from './stored-object.ts'
 import { StoredValue } from './value.ts'
@@ -21,19 +21,31 @@ export class ObjectWriter<T extends KubeObject> {
   readonly #fullKey: string
   readonly #ignoreNotFound: boolean
   readonly #signal: AbortSignal | undefined
+  readonly #readCurrent: ConditionalWriteOptions<T>['readCurrent']
 
   constructor(
     context: StoreContext<T>,
     fullKey: string,
-    options: { readonly ignoreNotFound?: boolean; readonly signal?: AbortSignal | undefined },
+    options: ConditionalWriteOptions<T> & { readonly ignoreNotFound?: boolean },
   ) {
     this.#context = context
     this.#fullKey = fullKey
     this.#ignoreNotFound = options.ignoreNotFound ?? false
     this.#signal = options.signal
+    this.#readCurrent = options.readCurrent
   }
 
-  async #readState(): Promise<ObjectState<T>> {
+  async #readState(resourceVersion: string = ''): Promise<ObjectState<T>> {
+    if (this.#readCurrent === undefined) return await this.#readStorage()
+    const stored = await this.#readCurrent(resourceVersion)
+    return stored === undefined ? this.#stateOf(undefined) : stateOfGuess(stored)
+  }
+
+  async #stateAfterConflict({ current, revision }: TxnResult): Promise<ObjectState<T>> {
+    return this.#readCurrent === undefined ? this.#stateOf(current) : await this.#readState(String(revision))
+  }
+
+  async #readStorage(): Promise<ObjectState<T>> {
     const found = await this.#context.request('get', () =>
       this.#context.kv.get(this.#fullKey, { signal: this.#signal }),
     )
@@ -78,7 +90,8 @@ export class ObjectWriter<T extends KubeObject> {
 
       if (state.stored !== undefined && sameStoredForm(object, state.stored.object)) {
         if (!current) {
-          state = await this.#readState()
+          // A no-op is confirmed against storage, never against the cache.
+          state = await this.#readStorage()
           current = true
           if (state.stored === undefined || !sameStoredForm(object, state.stored.object)) continue
         }
@@ -94,7 +107,7 @@ export class ObjectWriter<T extends KubeObject> {
       if (written.succeeded) {
         return this.#context.decode({ key: this.#fullKey, value: put, modRevision: written.revision })
       }
-      state = this.#stateOf(written.current)
+      state = await this.#stateAfterConflict(written)
       current = true
     }
   }
@@ -121,7 +134,7 @@ export class ObjectWriter<T extends KubeObject> {
       const request = { key: this.#fullKey, expectedRevision: state.revision, put: undefined, signal: this.#signal }
       const deleted = await this.#context.request('delete', () => this.#context.kv.txn(request))
       if (deleted.succeeded) return stored.withResourceVersion(deleted.revision)
-      state = this.#stateOf(deleted.current)
+      state = await this.#stateAfterConflict(deleted)
       current = true
     }
   }

@@ -133,9 +133,10 @@ export class Store<T extends KubeObject = KubeObject> implements Storage<T> {
   }
 
   async delete(key: string, options: DeleteOptions<T> = {}): Promise<StoredObject<T>> {
-    return new ObjectWriter(this.#context, this.#context.fullKey(key, false), { signal: options.signal }).delete(
-      options,
-    )
+    return new ObjectWriter(this.#context, this.#context.fullKey(key, false), {
+      signal: options.signal,
+      readCurrent: options.readCurrent,
+    }).delete(options)
   }
 
   async guaranteedUpdate(key: string, options: GuaranteedUpdateOptions<T>): Promise<StoredObject<T>> {
