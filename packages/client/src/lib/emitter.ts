@@ -1,26 +1,34 @@
 import { EventEmitter } from 'eventemitter3'
 
-/**
- * An EventEmitter whose listeners cannot fail what they are told of, or keep each other from being told: what one
- * throws is reported as an uncaught error.
- */
+/** How eventemitter3 stores a listener. Its public `listeners()` omits `context` and `once`. */
+interface Registration {
+  readonly fn: (...args: unknown[]) => void
+  readonly context: unknown
+  readonly once: boolean
+}
+
+interface Internals {
+  readonly _events: Readonly<Record<PropertyKey, Registration | Registration[] | undefined>>
+}
+
+/** An EventEmitter that reports a listener's exception as an uncaught error, and still calls the other listeners. */
 export class Emitter<Events extends object> extends EventEmitter<Events> {
   override emit<E extends EventEmitter.EventNames<Events>>(
     event: E,
     ...args: EventEmitter.EventArgs<Events, E>
   ): boolean {
-    const listeners = this.listeners(event)
-    for (const listener of listeners) {
-      // Takes off only those that were to be told once.
-      this.off(event, listener, undefined, true)
+    const registered = (this as unknown as Internals)._events[event]
+    if (!registered) return false
+    for (const { fn, context, once } of Array.isArray(registered) ? [...registered] : [registered]) {
+      if (once) this.off(event, fn as EventEmitter.EventListener<Events, E>, context, true)
       try {
-        ;(listener as (...args: unknown[]) => void).apply(this, args)
+        fn.apply(context, args)
       } catch (error) {
         queueMicrotask(() => {
           throw error
         })
       }
     }
-    return listeners.length > 0
+    return true
   }
 }

@@ -6,6 +6,8 @@ export interface RequestInfo {
   readonly verb: Verb
   /** The API server: its origin and path prefix, `https://host:6443/k8s/clusters/x`, or the id that it was given. */
   readonly server: string
+  /** The name returned by the session's `cluster` option, when `server` is a proxy for several clusters. */
+  readonly cluster?: string | undefined
   /** `''` for the core group. */
   readonly group: string
   readonly version: string
@@ -86,13 +88,13 @@ export function parseRequest(
   }
 }
 
-/** What goes through these is somebody else's: nothing of it is stored, or as of a resource version. */
+/** Subresources that are not backed by storage, and so have no resource version. */
 export function isPassedOn({ subresource }: RequestInfo): boolean {
   return /^(log|proxy|exec|attach|portforward|token)$/.test(subresource)
 }
 
-export function isRead({ verb }: RequestInfo): boolean {
-  return /^(get|list|watch)$/.test(verb)
+export function isRead({ verb }: Pick<RequestInfo, 'verb'>): boolean {
+  return verb === 'get' || verb === 'list' || verb === 'watch'
 }
 
 /** Reads an object or the first page of a collection. */
@@ -106,10 +108,10 @@ export function isTrue(value: string | null): boolean {
   return value !== null && !/^(false|0)$/i.test(value)
 }
 
-/** The URL with this resource version and this match, `''` for none. The rest of its query stays as it was written. */
-export function withResourceVersion(url: string, resourceVersion: string, match: string): string {
+/** Sets or removes a URL's resource version and match. The rest of the query keeps its exact spelling. */
+export function withResourceVersion(url: string, resourceVersion?: string, match?: string): string {
   const [, path, query] = /^([^?#]*)\??([^#]*)/.exec(url)!
-  const parts = query!.split('&').filter((part) => !/^(resourceVersion(Match)?\b|$)/.test(part))
+  const parts = query!.split('&').filter((part) => !/^(resourceVersion(Match)?(=|$)|$)/.test(part))
   if (resourceVersion) parts.push(`resourceVersion=${resourceVersion}`)
   if (match) parts.push(`resourceVersionMatch=${match}`)
   return parts.length ? `${path}?${parts.join('&')}` : path!

@@ -1,3 +1,6 @@
+/** `resourceVersion=0`: whichever state the cache holds. */
+export const ANY_VERSION = '0'
+
 /**
  * Whether a resource version can be ordered: a decimal number of any length without a leading zero. Some
  * aggregated APIs use other strings; those are never compared, never pinned and never an error.

@@ -1,86 +1,111 @@
+import { type Verb, isRead } from '../protocol/request-path.ts'
 import type { Outcome } from './classify.ts'
-import type { Verb } from '../protocol/request-path.ts'
 
-/** How often a pinned read is tried before it is read unpinned. */
-const PINNED_TRIES: Partial<Record<Verb, number>> = { get: 2, list: 5, watch: 5 }
-/** How many "slow down" answers are waited out, and the first wait where the server does not say how long. */
-const THROTTLED = { tries: 10, firstMs: 500 }
-/** The same for reads after a broken connection or a proxy's error. */
-const UNAVAILABLE = { tries: 3, firstMs: 250 }
-/** The last, unpinned LISTs of a herd are spread over this many milliseconds. */
+/** Pinned attempts before a read drops its pin. A list waits longer, because it is expensive to serve from etcd. */
+const PINNED_GET_ATTEMPTS = 2
+const PINNED_LIST_ATTEMPTS = 5
+/** Unpinned lists are spread over this period, so that many clients do not reach etcd at once. */
 const UNPIN_SPREAD_MS = 1000
 
-/** Where a request stands when an outcome arrives. */
+interface Backoff {
+  readonly retries: number
+  readonly initialMs: number
+}
+
+/** Schedules for responses without Retry-After. */
+const THROTTLED: Backoff = { retries: 10, initialMs: 500 }
+const UNAVAILABLE: Backoff = { retries: 3, initialMs: 250 }
+const MAX_BACKOFF_MS = 8000
+
+/** The state of a request when an attempt ends. */
 export interface PolicyState {
   readonly verb: Verb
   /** The body, if any, can be sent again. */
   readonly replayable: boolean
-  /** The session put a resource version on this try. */
+  /** The session added a resource version to this attempt. */
   readonly pinned: boolean
-  /** The pin was given up: this was the last, unpinned try. */
+  /** The pin has been dropped: this was the final, unpinned read. */
   readonly last: boolean
-  /** What `unpin` does when the pinned tries are used up: read unpinned, or surface. */
+  /** What follows the last pinned attempt: an unpinned read, or the error. */
   readonly fallback: 'unpin' | 'error'
-  /** Earlier outcomes of the same kind. */
+  /** The number of earlier outcomes of the same kind. */
   readonly earlier: number
-  /** Milliseconds that may still be waited. */
+  /** Milliseconds left of `maxWaitMs`. */
   readonly remainingMs: number
-  /** A fresh random number in [0, 1). */
+  /** A random number in [0, 1). */
   readonly random: number
 }
 
-/** Why a wait is waited, or a pin given up: the outcome that led to it. */
+/** The outcome that caused a wait or an unpinned read. */
 export type Reason = Outcome['kind']
 
-/** What to do next. */
+/** What to do after an attempt. */
 export type Decision =
-  /** Wait, then send the same again; or (0 for not at all) read with no resource version, once. */
+  /** Retry after `ms`; `unpin` retries without a resource version. */
   | { readonly action: 'wait' | 'unpin'; readonly ms: number }
-  /** Hand the answer to the caller. `give-up`: it is a "not yet" that is not waited out any further. */
+  /** Return the result to the caller; `give-up` marks a transient failure that is not retried any further. */
   | { readonly action: 'surface' | 'give-up'; readonly ms: 0 }
 
 const GIVE_UP: Decision = { action: 'give-up', ms: 0 }
 
-/** Decides what to do about an outcome. Pure: time and chance come in with the state. */
-export function decide(state: PolicyState, { kind, hintMs = 0 }: Outcome): Decision {
-  const { verb, earlier, last, remainingMs, random } = state
-  // None for writes.
-  const pinnedTries = PINNED_TRIES[verb]
-  /** At least `ms`, up to half as long again; not at all when there is no time for `ms` itself. */
-  const wait = (ms: number): Decision =>
-    ms > remainingMs ? GIVE_UP : { action: 'wait', ms: Math.min(remainingMs, withJitter(ms, random)) }
-  switch (kind) {
+/** The retry policy. It is pure: time and randomness are part of `state`. */
+export function decide(state: PolicyState, outcome: Outcome): Decision {
+  switch (outcome.kind) {
     case 'rejected':
-      // Whatever the fallback: nobody is to see an error about a parameter that he did not send.
+      // Regardless of `fallback`: callers must not see an error about a parameter they did not send.
       return { action: 'unpin', ms: 0 }
     case 'behind':
-    case 'storage-behind': {
-      if (!pinnedTries || last) return GIVE_UP
-      const isTriedOut = earlier + 1 >= pinnedTries
-      const waiting = kind === 'behind' && !isTriedOut ? wait(hintMs) : GIVE_UP
-      if (waiting !== GIVE_UP || !state.pinned || state.fallback === 'error') return waiting
-      // The hint was about the cache; this read does not ask the cache.
-      const spread = kind === 'behind' && isTriedOut && verb !== 'get' ? random * UNPIN_SPREAD_MS : 0
-      return { action: 'unpin', ms: Math.max(0, Math.min(spread, remainingMs)) }
+      return waitForCache(state, outcome)
+    case 'storage-behind':
+      return unpin(state, 0)
+    case 'throttled': {
+      // A 429 with Retry-After was not processed, so even a write can be repeated.
+      const canRetry = outcome.hintMs === undefined ? isRetryableRead(state) : isRead(state) || state.replayable
+      return canRetry ? retryLater(state, outcome, THROTTLED) : GIVE_UP
     }
-    case 'throttled':
-    case 'unavailable': {
-      const { tries, firstMs } = kind === 'throttled' ? THROTTLED : UNAVAILABLE
-      // A write that got no answer may have happened: only its author can tell whether to send it again.
-      const isSafe = pinnedTries || (kind === 'throttled' && hintMs && state.replayable)
-      return isSafe && !last && earlier < tries ? wait(hintMs || backoff(firstMs, earlier)) : GIVE_UP
-    }
+    case 'unavailable':
+      // A write may have been applied. Only the caller knows whether repeating it is safe.
+      return isRetryableRead(state) ? retryLater(state, outcome, UNAVAILABLE) : GIVE_UP
     default:
       return { action: 'surface', ms: 0 }
   }
 }
 
-/** Doubles from `first` milliseconds, up to 8 seconds. */
-export function backoff(first: number, earlier: number): number {
-  return Math.min(8000, first * 2 ** earlier)
+function isRetryableRead(state: PolicyState): boolean {
+  return isRead(state) && !state.last
 }
 
-/** Spreads a wait upwards only: no one comes before the hint has passed. */
+function waitForCache(state: PolicyState, { hintMs = 0 }: Outcome): Decision {
+  if (!isRetryableRead(state)) return GIVE_UP
+  const isGet = state.verb === 'get'
+  if (state.earlier + 1 >= (isGet ? PINNED_GET_ATTEMPTS : PINNED_LIST_ATTEMPTS)) {
+    return unpin(state, isGet ? 0 : state.random * UNPIN_SPREAD_MS)
+  }
+  return hintMs > state.remainingMs ? unpin(state, 0) : wait(state, hintMs)
+}
+
+function retryLater(state: PolicyState, { hintMs }: Outcome, { retries, initialMs }: Backoff): Decision {
+  const { earlier } = state
+  if (hintMs === undefined) return earlier < retries ? wait(state, backoff(initialMs, earlier)) : GIVE_UP
+  // A repeated `Retry-After: 0` must not become a busy loop.
+  return wait(state, hintMs === 0 && earlier > 0 ? backoff(initialMs, earlier) : hintMs)
+}
+
+function wait({ remainingMs, random }: PolicyState, ms: number): Decision {
+  return ms > remainingMs ? GIVE_UP : { action: 'wait', ms: Math.min(remainingMs, withJitter(ms, random)) }
+}
+
+function unpin(state: PolicyState, ms: number): Decision {
+  if (!isRetryableRead(state) || !state.pinned || state.fallback === 'error') return GIVE_UP
+  return { action: 'unpin', ms: Math.max(0, Math.min(ms, state.remainingMs)) }
+}
+
+/** Doubles `initialMs` for each earlier failure, up to 8 seconds. */
+export function backoff(initialMs: number, earlier: number): number {
+  return initialMs === 0 ? 0 : Math.min(MAX_BACKOFF_MS, initialMs * 2 ** earlier)
+}
+
+/** Adds up to 50%. It never subtracts, so no retry precedes its Retry-After. */
 export function withJitter(ms: number, random: number): number {
   return Math.ceil(ms * (1 + random / 2))
 }

@@ -1,84 +1,145 @@
 import type { EventEmitter } from 'eventemitter3'
-import { type Fetch, wrapFetch } from '../adapters/fetch.ts'
-import { type ExportedPins, exportPins, fromToken, importPins, toToken } from './pins.ts'
-import type { Answered } from './exchange.ts'
-import { isObjectRead } from '../protocol/request-path.ts'
-import type { SessionEvents, SessionStats } from './session-events.ts'
-import { type Call, type Result, Session } from './session.ts'
+import { type Fetch, globalFetch, wrapFetch } from '../adapters/fetch.ts'
+import { Emitter } from '../lib/emitter.ts'
+import { instantNow } from '../lib/instant.ts'
+import { selectCluster } from '../protocol/cluster.ts'
+import { type RequestInfo, isRead, parseRequest } from '../protocol/request-path.ts'
+import { Call, type CallContext } from './call.ts'
+import { type Answered, type Exchange, type ExchangeRequest, type Requester, rememberTries } from './exchange.ts'
+import { type CompatibleExchange, sendLegacyExchange } from './legacy-exchange.ts'
+import { observeRead, observeWrite } from './observe-response.ts'
+import {
+  type ResolvedOptions,
+  type SessionOptions,
+  type Settings,
+  checkOptions,
+  publicOptions,
+  resolveSettings,
+} from './options.ts'
+import { type ExportedPins, collectPins, mergePins, pinsFromJson, pinsToJson } from './pins.ts'
+import { probeForRewind } from './rewind.ts'
+import { type SessionEvents, type SessionStats, createCounters } from './session-events.ts'
 import { SingleFlight } from './single-flight.ts'
+import { decodeToken, encodeToken } from './token.ts'
+import { VersionTracker } from './version-tracker.ts'
+import { WarningReporter } from './warnings.ts'
+
+/** How long kube-apiserver waits for its cache before it reports ResourceVersionTooLarge. */
+const SERVER_WAIT_MS = 3000
+const API_METHOD = /^(GET|POST|PUT|PATCH|DELETE)$/i
 
 /**
- * A session with all that it needs in an application: it makes one request of identical reads, its pins travel to other
- * pages and processes, and it has a `fetch` of its own. Create one per view, or share one.
+ * One reader's view of Kubernetes: a page, a job or a controller. No read through a session is older than what the
+ * session has already written or seen, and transient failures are retried as the server asks.
  */
-export class FreshReadSession extends Session {
-  /** `fetch` through this session; the global one, looked up at each call. */
-  readonly fetch: Fetch = wrapFetch((input, init) => globalThis.fetch(input, init), this)
-  readonly #inFlight = new SingleFlight()
-  readonly #stats: { -readonly [K in keyof SessionStats]: number } = {
-    sent: 0,
-    pinned: 0,
-    shared: 0,
-    waitedMs: 0,
-    pin: 0,
-    try: 0,
-    write: 0,
-    wait: 0,
-    retry: 0,
-    unpin: 0,
-    rewind: 0,
-    throttled: 0,
-    gone: 0,
-    'give-up': 0,
+export class FreshReadSession extends Emitter<SessionEvents> implements Requester {
+  readonly options: ResolvedOptions
+  /** The global `fetch`, sent through this session. */
+  readonly fetch: Fetch = wrapFetch(globalFetch, this)
+  readonly #settings: Settings
+  readonly #tracker: VersionTracker
+  readonly #context: CallContext
+  readonly #counters = createCounters()
+  readonly #singleFlight = new SingleFlight(() => this.#counters.shared++)
+  #hasWarnedOfTimeout = false
+
+  /** @throws TypeError for an unknown option or an invalid value */
+  constructor(options?: SessionOptions) {
+    super()
+    this.#settings = resolveSettings(options)
+    this.options = publicOptions(this.#settings)
+    this.#tracker = new VersionTracker(this.#settings.maxObjects, this)
+    const warnings = new WarningReporter(this)
+    this.#context = { tracker: this.#tracker, events: this, counters: this.#counters, warnings }
   }
 
-  /** Counters since the session began. */
+  /** Counters since the session was created. */
   stats(): SessionStats {
-    return { ...this.#stats }
+    return { ...this.#counters }
+  }
+
+  /** Drops the pins of one API server, given by URL or id, or of all. */
+  clear(server?: string): void {
+    this.#tracker.scopes.clear(server)
   }
 
   /** The pins as plain JSON. */
   exportPins(): ExportedPins {
-    return exportPins(this.knowledge)
+    return pinsToJson(collectPins(this.#tracker))
   }
 
-  /** Takes over pins of another session, keeping the newer of each. Throws a TypeError for anything else. */
+  /** Merges another session's pins, keeping the newer of each. Invalid input throws a TypeError and changes nothing. */
   importPins(exported: ExportedPins): this {
-    importPins(this.knowledge, exported)
+    const now = instantNow(this.#settings.clock)
+    mergePins(this.#tracker, pinsFromJson(exported, now.wall), now)
+    return this
+  }
+
+  /** The pins as a header-safe string of at most 2 kB. If they do not fit, the recipient starts with consistent reads. */
+  toToken(): string {
+    return encodeToken(collectPins(this.#tracker))
+  }
+
+  /** Merges the pins in a token. Invalid input throws a TypeError and changes nothing. */
+  fromToken(token: string): this {
+    const now = instantNow(this.#settings.clock)
+    mergePins(this.#tracker, decodeToken(token, now.wall), now)
     return this
   }
 
   /**
-   * The pins as one short, header-safe token of at most 2 kB. If they are more than that, whoever takes it over reads
-   * without a resource version first.
+   * From now on, shares with `other` which clusters cannot serve a list's version, so that only one of many short-lived
+   * sessions waits three seconds to find out. Pins are not shared.
    */
-  toToken(): string {
-    return toToken(this.exportPins())
+  shareCapabilitiesWith(other: FreshReadSession): this {
+    this.#tracker.clustersWithIdleCaches = other.#tracker.clustersWithIdleCaches
+    return this
   }
 
-  /** Takes over the pins in a token. Throws a TypeError for anything that is not one. */
-  fromToken(token: string): this {
-    return this.importPins(fromToken(token))
+  /** For adapters: warns once about a timeout that is too short for the server's three-second wait. */
+  checkTimeout(timeoutMs: number | undefined): void {
+    if (!timeoutMs || timeoutMs > SERVER_WAIT_MS || this.#hasWarnedOfTimeout) return
+    this.#hasWarnedOfTimeout = true
+    this.#settings.warn(
+      `FreshRead: a timeout of ${timeoutMs} ms aborts reads before the server can report a lagging cache; ` +
+        `use more than ${SERVER_WAIT_MS} ms`,
+    )
   }
 
-  protected override run<A extends Answered>(call: Call<A>): Promise<Result<A>> {
-    const { exchange, options, request } = call
-    if (!options.share || !exchange.identity || !isObjectRead(request)) return super.run(call)
-    return this.#inFlight.do(call, {
-      resourceVersion: () => this.plan(call).resourceVersion,
-      run: () => super.run(call),
-      onJoin: () => this.#stats.shared++,
-    })
+  /** For adapters: sends a request with pins and retries. Anything but a Kubernetes resource request passes through. */
+  async request<A>(exchange: CompatibleExchange<A>): Promise<A> {
+    const settings = exchange.options ? { ...this.#settings, ...checkOptions(exchange.options) } : this.#settings
+    const request = this.#parse(exchange)
+    if (!request) return exchange.send(exchange.url)
+    const send = <B extends Answered>(current: Exchange<B>): Promise<B> =>
+      this.#run(new Call(this.#context, current, request, settings))
+    return await (exchange.view ? sendLegacyExchange(exchange, request, send) : send(exchange as Exchange<A & Answered>))
   }
 
   override emit<E extends keyof SessionEvents>(event: E, ...args: EventEmitter.EventArgs<SessionEvents, E>): boolean {
-    this.#stats[event]++
-    const { pin, delayMs = 0 } = args[0] as { pin?: string; delayMs?: number }
-    if (event === 'try' || event === 'retry') {
-      this.#stats.sent++
-      if (pin && pin !== '0') this.#stats.pinned++
-    }
-    this.#stats.waitedMs += delayMs
+    this.#counters[event]++
     return super.emit(event, ...args)
+  }
+
+  #parse({ method, url, contentType, headers }: ExchangeRequest<unknown>): RequestInfo | undefined {
+    if (!API_METHOD.test(method)) return undefined
+    const request = parseRequest(method, url, contentType, this.#settings.servers)
+    const cluster = request && selectCluster(this.#settings.cluster, url, headers)
+    return cluster ? { ...request, cluster } : request
+  }
+
+  /** Runs a call and records its final result. Earlier attempts never reach the caller, so they pin nothing. */
+  async #run<A extends Answered>(call: Call<A>): Promise<A> {
+    const result = await this.#singleFlight.run(call)
+    const { reply, error, tries } = result
+    const isWrite = !isRead(call.request)
+    rememberTries(reply ?? error, tries)
+    if (isWrite) observeWrite(this.#context, call, result)
+    if (!reply) throw error
+    if (isWrite) return reply
+    if (call.request.verb === 'get' && call.pinning.hasTimedOut && !call.giveUpReason) {
+      void probeForRewind(this.#tracker, call)
+    }
+    return observeRead(this.#tracker, call, result, reply)
   }
 }

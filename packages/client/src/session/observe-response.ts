@@ -1,77 +1,102 @@
-import type { Answered, Exchange } from './exchange.ts'
-import { type Metadata, hearList, hearWatch } from './observe-stream.ts'
-import type { Knowledge, Moment } from './version-tracker.ts'
+import { monotonicNow } from '../lib/clock.ts'
 import { jsonOf } from '../lib/platform.ts'
-import { type RequestInfo, isObjectRead, isPassedOn } from '../protocol/request-path.ts'
-import { isComparable } from '../protocol/resource-version.ts'
+import { hasFiniteBody } from '../protocol/headers.ts'
+import { type RequestInfo, isPassedOn } from '../protocol/request-path.ts'
+import { isComparable, isOlder } from '../protocol/resource-version.ts'
+import type { Attempt } from './attempt.ts'
+import type { Call, CallContext } from './call.ts'
+import type { Answered } from './exchange.ts'
+import { type Metadata, metadataOf, observeList, observeWatch } from './observe-stream.ts'
+import { type Address, addressOf } from './scope-tree.ts'
+import type { VersionTracker } from './version-tracker.ts'
 
-interface Body {
-  readonly metadata?: Metadata & { readonly deletionTimestamp?: unknown; readonly finalizers?: unknown }
-  readonly dryRun?: readonly unknown[]
-}
-
-/** What came of a request that was sent. */
-export interface Told {
-  readonly sent?: Moment
-  /** The HTTP status; 0 when there was no answer. */
-  readonly status: number
-  /** The answer, where it is JSON and none that the caller reads as it comes. */
-  readonly body?: unknown
-}
-
-/**
- * Takes note of what a write did, was refused for, or may have done. Answers the version that reflects it, `''` where none
- * tells, `undefined` if nothing was written.
- */
-export function learnFromWrite(
-  knowledge: Knowledge,
-  request: RequestInfo,
-  given: unknown,
-  { sent, status, body }: Told,
-): string | undefined {
-  const { verb, subresource, resource, query } = request
-  const isRefused = status === 404 || status === 409
-  const asked = jsonOf(given) as Body | undefined
-  const isDry = query.get('dryRun') || (verb.startsWith('delete') && asked?.dryRun?.length)
-  if (isPassedOn(request) || isDry || (status >= 400 && status < 500 && !isRefused)) return undefined
-  // What these did has no resource version: an eviction is a delete, a binding an update.
-  const isUntold = verb === 'deletecollection' || /^(eviction|bindings?)$/.test(subresource || resource)
-  if (status && status < 400 && !isUntold) {
-    const { metadata = {} } = Object(body) as Body
-    if (isComparable(metadata.resourceVersion)) {
-      knowledge.saw(request, metadata, sent)
-      // An update that takes the last finalizer off deletes, and answers with the version from before.
-      if (verb === 'delete' || !metadata.deletionTimestamp || metadata.finalizers) return metadata.resourceVersion
-    } else if (verb !== 'delete' && body) return undefined
+/** Records what a write changed, may have changed, or revealed by being refused. */
+export function observeWrite({ tracker, events }: CallContext, call: Call<Answered>, attempt: Attempt<unknown>): void {
+  const { request, settings } = call
+  const { status, body, baseline, outcome } = attempt
+  if (isPassedOn(request) || isDryRun(call)) return
+  if (status >= 400 && status < 500) {
+    // These two reveal the object's current state, which later reads must not contradict.
+    if (status === 404 || status === 409) tracker.recordChange(writtenAddress(call))
+    if (status === 409) tracker.scopes.resolve(addressOf(request)).resource.lag.recordConflict(monotonicNow(settings.clock))
+    return
   }
-  // The old way to bind a pod is to create a binding of its name.
-  const about = resource === 'bindings' ? { ...request, resource: 'pods' } : request
-  knowledge.changed(about, request.name || (verb === 'create' ? String(asked?.metadata?.name ?? '') : ''))
-  return isRefused ? undefined : ''
+  if (outcome.kind === 'ok' && returnsVersion(request)) {
+    const metadata = metadataOf(body) ?? {}
+    const { resourceVersion } = metadata
+    if (isComparable(resourceVersion)) {
+      tracker.recordWrite(request, metadata, baseline, isEffective(call, status, metadata))
+      if (!mayHaveFinalized(request, metadata)) return void events.emit('write', { request, resourceVersion })
+    } else if (body && request.verb !== 'delete') {
+      // The kind is not stored (a TokenReview), or its versions cannot be ordered.
+      return
+    }
+  }
+  tracker.recordChange(writtenAddress(call))
+  events.emit('write', { request, resourceVersion: '' })
 }
 
-/** Takes note of what a read shows. Answers what the caller is to be given: a list or a watch is heard as it passes. */
-export function learnFromRead<A extends Answered>(
-  knowledge: Knowledge,
-  request: RequestInfo,
-  exchange: Exchange<A>,
-  { sent, status, body }: Told,
-  answer: A,
+/** Records what a read returned. Returns the caller's response: lists and watches are observed as they are consumed. */
+export function observeRead<A extends Answered>(
+  tracker: VersionTracker,
+  { request, exchange }: Call<A>,
+  { status, body, baseline }: Attempt<A>,
+  reply: A,
 ): A {
-  const { verb } = request
-  if (verb === 'get' && isObjectRead(request) && (status < 300 || status === 404)) {
-    const { metadata } = Object(body) as Body
-    // Neither an absence nor a body that cannot be read has a version.
-    if (metadata && status !== 404) knowledge.saw(request, metadata, sent)
-    else knowledge.changed(request)
+  const recordUnknownVersion = (): void => tracker.recordChange(addressOf(request))
+  if (isPassedOn(request)) return reply
+  if (status === 404 && request.verb === 'get') recordUnknownVersion()
+  if (status >= 300) return reply
+
+  if (request.verb === 'watch') {
+    const onEvent = (metadata: Metadata): void => tracker.recordRead(request, metadata)
+    return exchange.heard(reply, observeWatch(onEvent, recordUnknownVersion))
   }
-  if (verb === 'get' || status >= 300) return answer
-  const heard = verb === 'list' && knowledge.handedOut(request)
-  const listener = heard
-    ? hearList((metadata) => {
-        heard()
-        knowledge.saw(request, metadata, sent)
-      })
-    : hearWatch((metadata) => knowledge.saw(request, metadata))
-  return exchange.heard(answer, listener)
+  if (request.verb === 'list' && hasFiniteBody(reply.response)) {
+    const endPending = tracker.recordPendingList(addressOf(request))
+    const onList = (metadata: Metadata): void => {
+      endPending()
+      tracker.recordRead(request, metadata, baseline)
+    }
+    return exchange.heard(reply, observeList(onList))
+  }
+  const metadata = metadataOf(body)
+  if (metadata) tracker.recordRead(request, metadata, baseline)
+  else recordUnknownVersion()
+  return reply
+}
+
+function isDryRun({ request, exchange }: Call<Answered>): boolean {
+  if (request.query.get('dryRun')) return true
+  if (!request.verb.startsWith('delete')) return false
+  const { dryRun } = Object(jsonOf(exchange.body)) as { dryRun?: readonly unknown[] }
+  return Boolean(dryRun?.length)
+}
+
+/** Evictions, bindings and collection deletes do not return the version of their effect. */
+function returnsVersion({ verb, group, resource, subresource }: RequestInfo): boolean {
+  if (verb === 'deletecollection') return false
+  return group !== '' || !['eviction', 'binding', 'bindings'].includes(subresource || resource)
+}
+
+/** Whether a successful write certainly created the version that it returned. */
+function isEffective({ request, exchange }: Call<Answered>, status: number, returned: Metadata): boolean {
+  if (status === 201 || (request.verb === 'create' && !request.subresource)) return true
+  // Deleting an object that is already terminating changes nothing.
+  if (request.verb === 'delete') return !returned.deletionTimestamp
+  const precondition = metadataOf(jsonOf(exchange.body))?.resourceVersion
+  return isOlder(precondition, returned.resourceVersion)
+}
+
+/** Removing the last finalizer deletes the object. Before 1.38 the response has the version from before the delete. */
+function mayHaveFinalized({ verb }: RequestInfo, { deletionTimestamp, finalizers }: Metadata): boolean {
+  return verb !== 'delete' && Boolean(deletionTimestamp) && !finalizers?.length
+}
+
+function writtenAddress({ request, exchange }: Call<Answered>): Address {
+  const address = addressOf(request)
+  if (request.name || request.verb !== 'create') return address
+  // Creating a Binding is the legacy way to update the pod of the same name.
+  const resource = address.resource === 'bindings' ? 'pods' : address.resource
+  return { ...address, resource, name: metadataOf(jsonOf(exchange.body))?.name }
 }

@@ -1,76 +1,96 @@
 import { jsonOf } from '../lib/platform.ts'
 
-/** The parts of an object's or a list's metadata that matter here. */
+/** The parts of an object's or a list's metadata that the session reads. */
 export interface Metadata {
   readonly name?: string
   readonly namespace?: string
   readonly uid?: unknown
   readonly resourceVersion?: unknown
+  readonly deletionTimestamp?: unknown
+  readonly finalizers?: readonly unknown[] | null
 }
 
-/** `AllowSharedBufferSource`, spelt out: programs for Node alone are compiled without the types of the DOM. */
-type Piece = string | ArrayBufferLike | ArrayBufferView
+export function metadataOf(object: unknown): Metadata | undefined {
+  return (object as { metadata?: Metadata | null } | null | undefined)?.metadata ?? undefined
+}
 
-/** Hears the body of an answer as its caller reads it, and never ahead of that: a `TransformStream` can be made of it. */
+/** `AllowSharedBufferSource` is spelled out, because Node programs compile without the DOM's types. */
+type Chunk = string | ArrayBufferLike | ArrayBufferView
+
+/** Observes a response body as the caller reads it. It can be passed to `new TransformStream()`. */
 export interface Listener {
-  /** A piece of it, or all of it. It goes on, unchanged, where there is a stream. */
-  transform(piece: Piece, stream?: { enqueue(piece: Piece): void }): void
-  /** It was read to its end. */
+  /** Receives a chunk or the whole body, and forwards it unchanged to `stream`. */
+  transform(chunk: Chunk, stream?: { enqueue(chunk: Chunk): void }): void
+  /** Called at the end of the body. */
   flush(): void
 }
 
-/** Hears a body as text. */
-function listener(hear: (text: string) => void, flush = (): void => {}): Listener {
-  const decoder = new TextDecoder()
-  return {
-    transform(piece, stream) {
-      hear(typeof piece === 'string' ? piece : decoder.decode(piece, { stream: true }))
-      stream?.enqueue(piece)
-    },
-    flush,
+/** Characters kept from each end of a list. The longest part of its metadata is the continue token. */
+const LIST_EDGE_LENGTH = 4096
+/** Characters kept from the start of a watch event. etcd limits an object to 1.5 MiB by default. */
+const MAX_EVENT_LENGTH = 4 * 1024 * 1024
+
+const FIRST_VERSION = /"resourceVersion":\s*"\d+"/
+const TRAILING_METADATA = /"metadata":\s*\{[^{}]*\}\s*\}\s*$/
+
+/** Finds a list's metadata without buffering the list. It comes first for built-in kinds, last for custom resources. */
+export function observeList(onMetadata: (metadata: Metadata) => void): Listener {
+  let head = ''
+  let tail = ''
+  const onText = (text: string): void => {
+    head += text.slice(0, LIST_EDGE_LENGTH - head.length)
+    tail = (tail + text.slice(-LIST_EDGE_LENGTH)).slice(-LIST_EDGE_LENGTH)
   }
-}
-
-/** Characters in which the version of a list is found, at either end: a continue token is the longest thing there. */
-const REACH = 4096
-
-/** Reads JSON up to its first resource version: what names an object comes before that, and what follows may be long. */
-function beginningOf(json: string, end: string): unknown {
-  const [beginning] = /^[^]*?"resourceVersion":\s*"\d+"/.exec(json) ?? []
-  return jsonOf(beginning! + end)
+  return textListener(onText, () => {
+    const metadata = metadataOf(parseUpToVersion(head, 2)) ?? trailingMetadata(tail)
+    if (metadata) onMetadata(metadata)
+  })
 }
 
 /**
- * Finds a list's own version in its body, without keeping the body: at its front or, where objects have no type of
- * their own and come with their fields in order, at its back.
+ * Finds the metadata of each watch event, in linear time and bounded memory.
+ *
+ * @param onUnreadable called for an event that is not JSON, or whose metadata lies beyond the length limit
  */
-export function hearList(tell: (metadata: Metadata) => void): Listener {
-  let front = ''
-  let back = ''
-  return listener(
-    (text) => {
-      if (front.length < REACH) front += text.slice(0, REACH)
-      back = (back + text.slice(-REACH)).slice(-REACH)
-    },
-    () => {
-      const [last] = /"metadata":\s*\{[^{}]*\}\s*\}\s*$/.exec(back) ?? []
-      const list = beginningOf(front, '}}') ?? jsonOf(`{${last}`)
-      if (list) tell((list as { metadata: Metadata }).metadata)
-    },
-  )
+export function observeWatch(onMetadata: (metadata: Metadata) => void, onUnreadable: () => void): Listener {
+  let line = ''
+  const endLine = (): void => {
+    const metadata = eventMetadata(parseUpToVersion(line, 3)) ?? eventMetadata(jsonOf(line))
+    if (metadata) onMetadata(metadata)
+    else if (line.trim()) onUnreadable()
+    line = ''
+  }
+  const onText = (text: string): void => {
+    for (const [index, part] of text.split('\n').entries()) {
+      if (index > 0) endLine()
+      line += part.slice(0, MAX_EVENT_LENGTH - line.length)
+    }
+  }
+  return textListener(onText, endLine)
 }
 
-/** Finds what names each event's object in a watch, and its version. */
-export function hearWatch(tell: (metadata: Metadata) => void): Listener {
-  const metadataOf = (event: unknown): Metadata | undefined =>
-    (event as { object?: { metadata?: Metadata } } | undefined)?.object?.metadata
-  let rest = ''
-  return listener((text) => {
-    const lines = (rest + text).split('\n')
-    rest = lines.pop()!
-    for (const line of lines) {
-      const metadata = metadataOf(beginningOf(line, '}}}')) ?? metadataOf(jsonOf(line))
-      if (metadata) tell(metadata)
-    }
-  })
+function textListener(onText: (text: string) => void, onEnd: () => void): Listener {
+  const decoder = new TextDecoder()
+  return {
+    transform(chunk, stream) {
+      onText(typeof chunk === 'string' ? chunk : decoder.decode(chunk, { stream: true }))
+      stream?.enqueue(chunk)
+    },
+    flush: onEnd,
+  }
+}
+
+/** Parses JSON up to its first resource version, if that is nested `depth` deep. Name and namespace precede it. */
+function parseUpToVersion(json: string, depth: number): unknown {
+  const match = FIRST_VERSION.exec(json)
+  return match && jsonOf(json.slice(0, match.index) + match[0] + '}'.repeat(depth))
+}
+
+function trailingMetadata(json: string): Metadata | undefined {
+  const match = TRAILING_METADATA.exec(json)
+  return metadataOf(match && jsonOf(`{${match[0]}`))
+}
+
+function eventMetadata(event: unknown): Metadata | undefined {
+  return metadataOf((event as { object?: unknown } | null | undefined)?.object)
 }

@@ -1,115 +1,166 @@
 import { type Clock, systemClock } from '../lib/clock.ts'
+import { type Rules, atLeast, duration, ofType, oneOf, validateOptions, withMethods } from '../lib/validate.ts'
+import { type ClusterSelector, clusterFromProxyHeaders } from '../protocol/cluster.ts'
 import { baseUrl } from '../protocol/request-path.ts'
+import { RetryBudget, type RetryBudgetOptions } from '../retry/budget.ts'
 
-/** How a request may differ from its session's options. */
+/** Options for one request. They override the session's. */
 export interface RequestOptions {
-  /** `false` sends this read without the session's pin. Default true. */
+  /** `false` sends this read exactly as written. Default true. */
   readonly pin?: boolean
-  /** Reads the server's current state, whatever the session's options. Default false. */
+  /** Reads the server's current state: no pin is added, and `resourceVersion=0` is removed. Default false. */
   readonly consistent?: boolean
-  /** What to do when the pinned tries are used up: read unpinned, or surface. Default: the session's. */
+  /** What follows the last pinned attempt: an unpinned read, or the error. */
   readonly fallback?: 'unpin' | 'error'
-  /** Milliseconds from the call within which its waits must end. Default: the session's. */
+  /** Milliseconds from the start of the call by which all waits between attempts must end. */
   readonly maxWaitMs?: number
-  /** Whether it may be one request with an identical read. Default: the session's. */
+  /** Whether this read may share a request with an identical one. */
   readonly share?: boolean
+  /** @deprecated Use `maxWaitMs`. */
+  readonly deadlineMs?: number
 }
 
 /** Options of a session. */
 export interface SessionOptions {
   /**
-   * A read without a resource version: sent with the pin once there is one, at the cache's price, or kept as it is,
-   * linearizable. Default `pin`.
+   * When to pin a read that has no resource version, which the server would serve consistently.
+   * - `after-write` (default): only at the version of the session's own write, within `pinWindowMs` of it.
+   * - `pin`: whenever there is a pin. Other clients' writes appear once the cache has them.
+   * - `keep`: never.
    */
-  readonly plainReads?: 'pin' | 'keep'
-  /** A caller's `resourceVersion=0`: raised to the pin, or left alone. Default `pin`. */
+  readonly plainReads?: 'after-write' | 'pin' | 'keep'
+  /** How long `after-write` pins reads after a write, which is also how stale they can be. Default 10,000. */
+  readonly pinWindowMs?: number
+  /** Whether a caller's `resourceVersion=0` is raised to the pin or left alone. Default `pin`. */
   readonly rv0?: 'pin' | 'leave'
-  /** A read of what the session knows nothing about: as the caller wrote it, or with `resourceVersion=0`. Default `consistent`. */
+  /** `any` adds `resourceVersion=0` to reads of data that the session has not seen. Default `consistent`. */
   readonly unpinned?: 'consistent' | 'any'
-  /** What to do when the pinned tries are used up: read unpinned, or surface the "not yet". Default `unpin`. */
+  /** What follows the last pinned attempt: an unpinned read, or the error. Default `unpin`. */
   readonly fallback?: 'unpin' | 'error'
   /**
-   * Milliseconds from a call within which its waits between tries must end; 0: none. A try takes as long as it takes, a
-   * "not yet" three seconds. Default 30 000.
+   * Milliseconds from the start of a call by which all waits between attempts must end. It does not interrupt an
+   * attempt. Default 30,000.
    */
   readonly maxWaitMs?: number
-  /** Whether identical reads that are on their way together may be one request. Default true. */
+  /** Limits retries that the server did not ask for. `false` removes the limit. Default: a budget per session. */
+  readonly retryBudget?: RetryBudget | RetryBudgetOptions | false
+  /**
+   * Whether identical concurrent reads may share one request. By default they do, except through a custom fetch or
+   * adapter, which could add each caller's credentials.
+   */
   readonly share?: boolean
   /**
-   * The API servers that are meant, by URL with their path prefix, `['https://cluster:6443', 'https://rancher/k8s/clusters/c']`;
-   * or with ids, `{prod: 'https://cluster:6443'}`, by which tokens, events and `clear()` name them instead. Everything
-   * else passes untouched. Default: what looks like a Kubernetes API.
+   * The API servers, by URL including any path prefix: `['https://rancher/k8s/clusters/c']`. With ids, as in
+   * `{ prod: 'https://cluster:6443' }`, tokens, events and `clear()` use the id. Requests to other URLs pass through
+   * untouched. Default: every URL that looks like a Kubernetes API.
    */
   readonly servers?: readonly string[] | Readonly<Record<string, string>>
+  /** Distinguishes clusters behind one URL. Default: by the headers of Backstage and Busola. */
+  readonly cluster?: ClusterSelector
   /**
-   * How many objects are remembered, with the namespaces and resources they are in. When there are more, all are
-   * forgotten, and each is read without a resource version first. Default 1000.
+   * How many objects are tracked, counting their namespaces and resources. Beyond that the session starts over with
+   * consistent reads. Default 1,000.
    */
   readonly maxObjects?: number
-  /** Default: the machine's clock. */
+  /** Default: the system clock. */
   readonly clock?: Clock
-  /** A random number in [0, 1), for jitter. Default `Math.random`. */
+  /** Returns a number in [0, 1), for jitter. Default `Math.random`. */
   readonly random?: () => number
-  /** Told once about a set-up that cannot work. Default `console.warn`. */
+  /** Receives warnings about the client's configuration. Default `console.warn`. */
   readonly warn?: (message: string) => void
+  /** @deprecated Use `maxWaitMs`. */
+  readonly deadlineMs?: number
+  /** @deprecated Use `maxObjects`. */
+  readonly maxOwnObjects?: number
 }
 
-/** Options with their defaults filled in. */
+/** The type of `session.options`: every option with its default filled in. */
 export interface ResolvedOptions extends Required<Omit<SessionOptions, 'servers'>> {
-  /** The API servers' ids by URL; `undefined`: whatever looks like one, named by its URL. */
+  /** Server ids by URL. */
   readonly servers: ReadonlyMap<string, string> | undefined
+  readonly retryBudget: RetryBudget
 }
 
-const DEFAULTS: Omit<ResolvedOptions, 'servers'> & Required<RequestOptions> = {
-  pin: true,
-  consistent: false,
-  plainReads: 'pin',
+/** The options in effect for a call. `share` has no default here, because that depends on the transport. */
+export type Settings = Omit<ResolvedOptions, 'share' | 'deadlineMs' | 'maxOwnObjects'> & RequestOptions
+
+const DEFAULTS: Omit<Settings, 'servers' | 'retryBudget'> = {
+  plainReads: 'after-write',
+  pinWindowMs: 10_000,
   rv0: 'pin',
   unpinned: 'consistent',
   fallback: 'unpin',
   maxWaitMs: 30_000,
-  share: true,
+  cluster: clusterFromProxyHeaders,
   maxObjects: 1000,
   clock: systemClock,
-  // Read at each call, so that random numbers faked later are obeyed.
+  // Looked up on each call, so that stubs installed later take effect.
   random: () => Math.random(),
   warn: (message) => console.warn(message),
 }
 
-/** What else the options may be that are one of two words. */
-const OTHERS: Readonly<Record<string, unknown>> = {
-  plainReads: 'keep',
-  rv0: 'leave',
-  unpinned: 'any',
-  fallback: 'error',
+const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null
+
+const RULES: Rules<SessionOptions & RequestOptions> = {
+  pin: ofType('boolean'),
+  consistent: ofType('boolean'),
+  plainReads: oneOf('after-write', 'pin', 'keep'),
+  pinWindowMs: duration,
+  rv0: oneOf('pin', 'leave'),
+  unpinned: oneOf('consistent', 'any'),
+  fallback: oneOf('unpin', 'error'),
+  maxWaitMs: duration,
+  retryBudget: { expected: 'a RetryBudget, its options or false', test: (value) => value === false || isObject(value) },
+  share: ofType('boolean'),
+  servers: {
+    expected: 'an array or record of URLs',
+    test: (value) => isObject(value) && Object.values(value).every((url: string) => URL.canParse(url, baseUrl())),
+  },
+  cluster: ofType('function'),
+  maxObjects: atLeast(0),
+  clock: withMethods('now', 'setTimeout', 'clearTimeout'),
+  random: ofType('function'),
+  warn: ofType('function'),
+  deadlineMs: duration,
+  maxOwnObjects: atLeast(0),
 }
 
-/** Whether an option may have this value: one of its words, or what is like its default. */
-function isGood(name: string, value: unknown): boolean {
-  if (name === 'servers')
-    return typeof value === 'object' && Object.values(value!).every((url: string) => URL.canParse(url, baseUrl()))
-  const usual = DEFAULTS[name as keyof typeof DEFAULTS]
-  if (typeof usual === 'string') return value === usual || value === OTHERS[name]
-  if (typeof value !== typeof usual) return false
-  // A clock has to have what the machine's has.
-  return typeof value === 'number' ? value >= 0 : Object.keys(usual).every((key) => key === 'monotonic' || key in Object(value))
-}
-
-/** The options that were given a value. Throws a TypeError naming one that is wrong or unknown. */
+/** Returns the options that have a value, under their current names. Throws a TypeError for an invalid one. */
 export function checkOptions<T extends RequestOptions | SessionOptions>(options: T | undefined): T {
-  const given = Object.entries(options ?? {}).filter(([, value]) => value !== undefined)
-  for (const [name, value] of given) {
-    if (value === null || !isGood(name, value)) throw new TypeError(`FreshRead: bad option ${name}: ${value as string}`)
-  }
-  return Object.fromEntries(given) as T
+  const { deadlineMs, maxOwnObjects, ...current } = validateOptions<SessionOptions>('FreshRead', options, RULES)
+  return {
+    ...(deadlineMs !== undefined && { maxWaitMs: deadlineMs }),
+    ...(maxOwnObjects !== undefined && { maxObjects: maxOwnObjects }),
+    ...current,
+  } as T
 }
 
-/** Fills in the defaults. */
-export function resolveOptions(options: SessionOptions | undefined): ResolvedOptions {
-  const { servers, ...others } = checkOptions(options)
-  const idOf = ([id, server]: [string, string]): [string, string] => {
-    const url = new URL(server, baseUrl()).href.replace(/\/+$/, '')
-    return [url, Array.isArray(servers) ? url : id]
+/** Validates a session's options and fills in the defaults. */
+export function resolveSettings(options: SessionOptions | undefined): Settings {
+  const { servers, retryBudget, ...others } = checkOptions(options)
+  return { ...DEFAULTS, ...others, servers: servers && serverIds(servers), retryBudget: toBudget(retryBudget) }
+}
+
+/** Adds derived values as non-enumerable properties, so that spreading `session.options` does not make them explicit. */
+export function publicOptions(settings: Settings): ResolvedOptions {
+  const derived = {
+    share: { value: settings.share ?? true },
+    deadlineMs: { value: settings.maxWaitMs },
+    maxOwnObjects: { value: settings.maxObjects },
   }
-  return { ...DEFAULTS, ...others, servers: servers && new Map(Object.entries(servers).map(idOf)) }
+  return Object.defineProperties({ ...settings }, derived) as ResolvedOptions
+}
+
+function serverIds(servers: NonNullable<SessionOptions['servers']>): Map<string, string> {
+  return new Map(
+    Object.entries(servers).map(([id, server]) => {
+      const url = new URL(server, baseUrl()).href.replace(/\/+$/, '')
+      return [url, Array.isArray(servers) ? url : id]
+    }),
+  )
+}
+
+function toBudget(option: SessionOptions['retryBudget']): RetryBudget {
+  if (option instanceof RetryBudget) return option
+  return new RetryBudget(option === false ? { capacity: Infinity } : option)
 }

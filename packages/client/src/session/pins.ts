@@ -1,87 +1,112 @@
-import { ANY, type Knowledge, PRESENT } from './version-tracker.ts'
-import type { RequestInfo } from '../protocol/request-path.ts'
+import { type Instant, instantAt } from '../lib/instant.ts'
+import { describeValue } from '../lib/validate.ts'
+import { hasUnconfirmedChange } from './scope-tree.ts'
+import type { VersionTracker } from './version-tracker.ts'
 
-/**
- * Pins as plain JSON, for another page or process: by API server, then by `resource.group`. A value is the highest
- * resource version written or shown; with a `!` the resource is to be read without one until a list has shown where the
- * server is: `"1234"`, `"1234!"`, `"!"`. `{"*": {"*": "!"}}` says so of everything.
- */
+/** Values by cluster, then by `resource.group`. */
+type Table<Value> = Readonly<Record<string, Readonly<Record<string, Value>>>>
+
+/** A session's pins as plain JSON, for another page or process. */
 export interface ExportedPins {
   readonly version: 1
-  readonly servers: Readonly<Record<string, Readonly<Record<string, string>>>>
+  /**
+   * The newest version written or seen, by cluster and `resource.group`. A `!` marks a change whose version is unknown,
+   * which requires a consistent read: `"1234"`, `"1234!"`, `"!"`. `{"*": {"*": "!"}}` marks everything.
+   */
+  readonly servers: Table<string>
+  /**
+   * For pins that come from a write, its time in milliseconds since the epoch. Earlier releases omit this field, and
+   * all their pins count as written at import.
+   */
+  readonly writtenAt?: Table<number>
 }
 
-const EVERYTHING: ExportedPins['servers'] = { [ANY]: { [ANY]: '!' } }
-/** Characters of a token, so that it fits into a header or a cookie with others. */
-const MAX_TOKEN = 2048
+/** The pin of one resource, independent of the format that carries it. */
+export interface Pin {
+  readonly cluster: string
+  readonly resource: string
+  readonly version?: string | undefined
+  readonly needsConsistentRead: boolean
+  readonly writtenAt?: number | undefined
+}
 
-const listOf = (server: string, resource: string): RequestInfo => ({
-  verb: 'list',
-  server,
-  group: '',
-  version: '',
-  resource,
-  namespace: '',
-  name: '',
-  subresource: '',
-  query: new URLSearchParams(),
-})
+/** Replaces pins that were dropped for lack of space. */
+export const EVERYTHING_CHANGED: Pin = { cluster: '*', resource: '*', needsConsistentRead: true }
 
-/** What a session knows, as JSON. */
-export function exportPins(knowledge: Knowledge): ExportedPins {
-  // Names may come from outside, in a token: `__proto__` is one like any other where there is no prototype.
-  const bare = <T>(): Record<string, T> => Object.create(null) as Record<string, T>
-  const servers = bare<Record<string, string>>()
-  for (const [server, { parts }] of knowledge.servers) {
-    for (const resource of parts.keys()) {
-      const { needed, version = '' } = knowledge.moment(listOf(server, resource))
-      const value = version + (needed === PRESENT ? '!' : '')
-      if (value) (servers[server] ??= bare())[resource] = value
+/** The first release listed namespaces after the `!`. As in that release, the mark applies to the whole resource. */
+const PIN_SYNTAX = /^(?<version>[1-9]\d*)?(?<mark>![\w.,-]*)?(?:@(?<time>-?\d{1,16}))?$/
+
+export function collectPins({ scopes }: VersionTracker): Pin[] {
+  const pins = scopes.resources().map((address): Pin => {
+    const path = scopes.resolve(address)
+    const { pin: version, ownWrite } = path.resource
+    const writtenAt = ownWrite && ownWrite.version === version ? Math.floor(ownWrite.at.wall) : undefined
+    return { ...address, version, needsConsistentRead: hasUnconfirmedChange(path), writtenAt }
+  })
+  if (scopes.isIncomplete) pins.push(EVERYTHING_CHANGED)
+  return pins.filter((pin) => pin.version || pin.needsConsistentRead)
+}
+
+/** Merges pins into a tracker, keeping the newer version of each. */
+export function mergePins(tracker: VersionTracker, pins: readonly Pin[], now: Instant): void {
+  // The other session may know a cluster by a different URL, so a cluster that it does not name may have changed too.
+  tracker.scopes.markClustersChanged(new Set(pins.map((pin) => pin.cluster)))
+  for (const pin of pins) {
+    if (pin.cluster === EVERYTHING_CHANGED.cluster) {
+      tracker.scopes.markIncomplete()
+      continue
     }
+    const writtenAt = pin.writtenAt === undefined ? undefined : instantAt(pin.writtenAt, now)
+    if (pin.version) tracker.recordImport(pin, pin.version, writtenAt)
+    if (pin.needsConsistentRead) tracker.recordChange(pin)
   }
-  return { version: 1, servers }
 }
 
-/** Takes over exported pins, keeping the newer of each. Throws a TypeError for anything else. */
-export function importPins(knowledge: Knowledge, { version, servers }: ExportedPins): void {
-  if (version !== 1 || typeof servers !== 'object') throw new TypeError('no pins of FreshRead')
-  const pins = Object.entries(servers).flatMap(([server, resources]) =>
-    Object.entries(resources).map(([resource, value]) => {
-      const [found, resourceVersion, mark] = /^([1-9]\d*)?(!?)$/.exec(value) ?? []
-      if (found !== value) throw new TypeError(`bad pin ${resource}`)
-      return { list: listOf(server, resource), resourceVersion, isOutdated: mark !== '' }
+export function pinsToJson(pins: readonly Pin[]): ExportedPins {
+  return { version: 1, servers: toTable(pins, formatPin), writtenAt: toTable(pins, (pin) => pin.writtenAt) }
+}
+
+/** Parses the JSON of any release. Throws a TypeError for anything else. */
+export function pinsFromJson(exported: ExportedPins, now: number): Pin[] {
+  if (exported?.version !== 1) throw invalidPins(`version is ${describeValue(exported?.version)} instead of 1`)
+  return parsePinTable(exported.servers).map((pin) => {
+    const writtenAt = exported.writtenAt ? exported.writtenAt[pin.cluster]?.[pin.resource] : now
+    return { ...pin, writtenAt: Number.isFinite(writtenAt) ? writtenAt : undefined }
+  })
+}
+
+export function formatPin({ version = '', needsConsistentRead }: Pin): string {
+  return needsConsistentRead ? `${version}!` : version
+}
+
+export function toTable<Value>(pins: readonly Pin[], valueOf: (pin: Pin) => Value | undefined): Table<Value> {
+  // Keys may come from a token. Without a prototype, `__proto__` is an ordinary key.
+  const table = Object.create(null) as Record<string, Record<string, Value>>
+  for (const pin of pins) {
+    const value = valueOf(pin)
+    if (value === undefined) continue
+    const resources = (table[pin.cluster] ??= Object.create(null) as Record<string, Value>)
+    resources[pin.resource] = value
+  }
+  return table
+}
+
+export function parsePinTable(table: unknown): Pin[] {
+  return entriesOf(table).flatMap(([cluster, resources]) =>
+    entriesOf(resources).map(([resource, value]) => {
+      const parts = typeof value === 'string' && PIN_SYNTAX.exec(value)?.groups
+      if (!parts) throw invalidPins(`the pin of ${describeValue(resource)} is ${describeValue(value)}`)
+      const { version, mark, time } = parts
+      return { cluster, resource, version, needsConsistentRead: Boolean(mark), writtenAt: time ? Number(time) : undefined }
     }),
   )
-  // Only now that all of it is known to be good.
-  changedElsewhere(knowledge, ANY in servers ? [] : Object.keys(servers))
-  for (const { list, resourceVersion, isOutdated } of pins) {
-    knowledge.saw(list, { resourceVersion })
-    if (isOutdated) knowledge.changed(list)
-  }
 }
 
-/** Any API server but these may have changed, and no version tells. */
-function changedElsewhere(knowledge: Knowledge, known: readonly string[]): void {
-  for (const server of known) knowledge.place([server])
-  knowledge.unknown = ++knowledge.time
-  for (const [name, server] of knowledge.servers) if (!known.includes(name)) server.changed = knowledge.time
+function entriesOf(value: unknown): [key: string, value: unknown][] {
+  if (typeof value === 'object' && value !== null && !Array.isArray(value)) return Object.entries(value)
+  throw invalidPins(`found ${describeValue(value)} instead of an object`)
 }
 
-/** Exported pins as one short, header-safe text. When it is too much, it says that anything may have changed. */
-export function toToken({ servers }: ExportedPins): string {
-  const escaped = JSON.stringify(servers).replace(
-    /[^\0-\x7f]/g,
-    (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`,
-  )
-  const token = btoa(escaped)
-  return token.length > MAX_TOKEN ? btoa(JSON.stringify(EVERYTHING)) : token
-}
-
-/** The pins in a token. Throws a TypeError for anything that is not one. */
-export function fromToken(token: string): ExportedPins {
-  try {
-    return { version: 1, servers: JSON.parse(atob(token)) as ExportedPins['servers'] }
-  } catch {
-    throw new TypeError('no token of FreshRead')
-  }
+function invalidPins(problem: string): TypeError {
+  return new TypeError(`Invalid pins: ${problem}; expected a value from session.exportPins()`)
 }

@@ -1,37 +1,63 @@
-import type { RequestOptions, ResolvedOptions } from './options.ts'
+import { type Instant, elapsedMs } from '../lib/instant.ts'
 import { type RequestInfo, isObjectRead, isTrue, withResourceVersion } from '../protocol/request-path.ts'
+import { ANY_VERSION } from '../protocol/resource-version.ts'
+import type { Settings } from './options.ts'
+import type { Freshness } from './version-tracker.ts'
 
-/** How one try is sent. */
+/** How one attempt is sent. */
 export interface Plan {
   readonly url: string
-  /** The resource version it carries; `''` for none. */
-  readonly resourceVersion: string
-  /** The same where it is the session that asks for it. */
+  /** The `resourceVersion` parameter in `url`, if any. */
+  readonly resourceVersion: string | undefined
+  /** The same value, if the session chose it. */
   readonly pin?: string | undefined
 }
 
-/**
- * Puts what a read needs on it, or takes the caller's resource version off, where that is ours to do.
- *
- * @param needed what `Knowledge` says that the read must reflect
- */
-export function planRead(
-  request: RequestInfo,
-  url: string,
-  { pin, rv0, plainReads, unpinned }: Pick<ResolvedOptions, 'plainReads' | 'rv0' | 'unpinned'> & RequestOptions,
-  needed: string | undefined,
-): Plan {
-  const { verb, query } = request
-  const given = query.get('resourceVersion') ?? ''
-  const match = query.get('resourceVersionMatch')
-  const isFree = given ? given === '0' && match !== 'Exact' && rv0 === 'pin' : !match && plainReads === 'pin'
-  // A pin on a plain watch would swallow the initial events it promises.
-  const isPinnable = verb === 'watch' ? given && isTrue(query.get('sendInitialEvents')) : isObjectRead(request)
-  const isOurs = pin !== false && isFree && isPinnable
-  const resourceVersion = isOurs ? (needed ?? (unpinned === 'any' ? '0' : given)) : given
-  if (resourceVersion === given) return { url, resourceVersion }
-  // With a limit, a resource version alone would mean exactly that one; initial events need a match in any case.
-  const hasMatch = verb === 'watch' || (verb === 'list' && resourceVersion > '0')
-  url = withResourceVersion(url, resourceVersion, hasMatch ? 'NotOlderThan' : '')
-  return { url, resourceVersion, pin: resourceVersion || undefined }
+/** A request as the caller wrote it. */
+export interface PlanInput {
+  readonly url: string
+  readonly request: RequestInfo
+  readonly settings: Settings
+  /** The time that is compared with the pin window. */
+  readonly calledAt: Instant
+}
+
+/** Adds, raises or removes a read's resource version so that it is as fresh as required. */
+export function planRead(input: PlanInput, required: Freshness): Plan {
+  const { url, request } = input
+  const given = request.query.get('resourceVersion') || undefined
+  const chosen = canChangeVersion(request, given) ? chooseVersion(input, given, required) : given
+  if (chosen === given) return { url, resourceVersion: given }
+  // With a limit, a version without a match means Exact. `sendInitialEvents` always requires a match.
+  const needsMatch = request.verb === 'watch' || (request.verb === 'list' && chosen && chosen !== ANY_VERSION)
+  const match = needsMatch ? 'NotOlderThan' : undefined
+  return { url: withResourceVersion(url, chosen, match), resourceVersion: chosen, pin: chosen }
+}
+
+function canChangeVersion(request: RequestInfo, given: string | undefined): boolean {
+  const match = request.query.get('resourceVersionMatch')
+  if (given === undefined) return !match && isObjectRead(request)
+  if (given !== ANY_VERSION || match === 'Exact') return false
+  // A pin on a plain watch would suppress its initial ADDED events.
+  return request.verb === 'watch' ? isTrue(request.query.get('sendInitialEvents')) : isObjectRead(request)
+}
+
+function chooseVersion(input: PlanInput, given: string | undefined, required: Freshness): string | undefined {
+  const { consistent, pin, plainReads, rv0, unpinned } = input.settings
+  if (consistent) return undefined
+  const isPlainRead = given === undefined
+  if (pin === false || (isPlainRead ? plainReads === 'keep' : rv0 === 'leave')) return given
+  switch (required.kind) {
+    case 'consistent':
+      return undefined
+    case 'any':
+      return unpinned === 'any' ? ANY_VERSION : given
+    case 'at-least':
+      if (isPlainRead && plainReads === 'after-write' && !isInPinWindow(input, required.writtenAt)) return undefined
+      return required.version
+  }
+}
+
+function isInPinWindow({ calledAt, settings }: PlanInput, writtenAt: Instant | undefined): boolean {
+  return writtenAt !== undefined && Math.max(0, elapsedMs(writtenAt, calledAt)) < settings.pinWindowMs
 }

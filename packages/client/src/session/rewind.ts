@@ -1,25 +1,26 @@
-import type { Answered, Exchange } from './exchange.ts'
-import type { Metadata } from './observe-stream.ts'
-import type { Knowledge } from './version-tracker.ts'
-import { jsonOf } from '../lib/platform.ts'
-import type { RequestInfo } from '../protocol/request-path.ts'
+import { instantNow } from '../lib/instant.ts'
+import { isComparable } from '../protocol/resource-version.ts'
+import { sendAttempt } from './attempt.ts'
+import type { Call } from './call.ts'
+import type { Answered } from './exchange.ts'
+import { metadataOf } from './observe-stream.ts'
+import { addressOf } from './scope-tree.ts'
+import type { VersionTracker } from './version-tracker.ts'
 
 /**
- * Asks whether a server went back in time, which who only GETs would never see: a list's version shows it. Sent as the
- * GET of `exchange` was.
+ * Checks whether a GET's pin timed out because storage was restored from a backup. A list's version reveals that, and a
+ * session that only sends GETs would never see one. A failed probe is ignored.
  */
-export async function lookForRewind<A extends Answered>(
-  knowledge: Knowledge,
-  exchange: Exchange<A>,
-  request: RequestInfo,
-): Promise<void> {
-  const { version } = knowledge.moment({ ...request, name: '' })
-  const [path] = exchange.url.split(/[?#]/)
-  const collection = path!
-    .split('/')
-    .slice(0, request.subresource ? -2 : -1)
-    .join('/')
-  const answer = await exchange.send(`${collection}?limit=1`)
-  const { metadata } = Object(jsonOf(await exchange.read(answer))) as { metadata?: Metadata }
-  knowledge.isRewound(request, version, metadata?.resourceVersion)
+export async function probeForRewind(tracker: VersionTracker, get: Call<Answered>): Promise<void> {
+  const { exchange, request, settings } = get
+  const baseline = tracker.baseline({ ...addressOf(request), name: undefined }, instantNow(settings.clock), true)
+  const plan = { url: `${collectionUrl(get)}?limit=1`, resourceVersion: undefined }
+  const { body } = await sendAttempt(exchange, request, plan, settings.clock)
+  const version = metadataOf(body)?.resourceVersion
+  if (isComparable(version)) tracker.detectRewind(request, baseline, version)
+}
+
+function collectionUrl({ url, request }: Call<Answered>): string {
+  const segments = url.replace(/\/?([?#].*)?$/, '').split('/')
+  return segments.slice(0, request.subresource ? -2 : -1).join('/')
 }

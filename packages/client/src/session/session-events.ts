@@ -1,46 +1,107 @@
-import type { Outcome } from '../retry/classify.ts'
-import type { Try } from './exchange.ts'
-import type { Reason } from '../retry/policy.ts'
+import type { Emitter } from '../lib/emitter.ts'
 import type { RequestInfo } from '../protocol/request-path.ts'
+import type { Outcome } from '../retry/classify.ts'
+import type { Reason } from '../retry/policy.ts'
+import type { Try } from './exchange.ts'
 
-/** What every event says about its request. */
+/** The fields common to events about an attempt. */
 export interface RequestEvent {
+  /** The same object in all events of one call. */
   readonly request: RequestInfo
-  /** Number of the try it is about, from 1. */
+  /** The number of the attempt, from 1. */
   readonly attempt: number
 }
 
-/** Events of a session and what they carry. */
-export interface SessionEvents {
-  /** A resource has a new pin. `name` is `resource.group`. */
-  pin: (event: { readonly server: string; readonly name: string; readonly resourceVersion: string }) => void
-  /** Something was written or deleted, or may have been. `resourceVersion`: what reflects it, `''` where no answer told. */
-  write: (event: { readonly request: RequestInfo; readonly resourceVersion: string }) => void
-  /** A try was answered "not yet", "slow down" or not at all; the next follows in `delayMs`. */
-  wait: (event: RequestEvent & { readonly reason: Reason; readonly delayMs: number }) => void
-  /** A request is sent, and sent again; with the `pin` that was put on it. */
-  try: (event: RequestEvent & { readonly pin: string | undefined }) => void
-  retry: (event: RequestEvent & { readonly pin: string | undefined }) => void
-  /** The pin is given up for one read: after its tries, or because the storage itself is behind the pin. */
-  unpin: (event: RequestEvent & { readonly reason: Reason; readonly delayMs: number }) => void
-  /** The server went back in time; everything known about it is dropped. */
-  rewind: (event: { readonly request: RequestInfo; readonly expected: string; readonly found: string }) => void
-  /** A 429 that asks to slow down. */
-  throttled: (event: RequestEvent & { readonly outcome: Outcome }) => void
-  /** A 410. With a `continueToken` in its outcome, a list may go on, inconsistently. */
-  gone: (event: RequestEvent & { readonly outcome: Outcome }) => void
-  /** An answer is surfaced that is not what was asked for. */
-  'give-up': (event: RequestEvent & { readonly outcome: Outcome; readonly tries: readonly Try[] }) => void
+/** An attempt as it was sent. */
+export interface AttemptEvent extends RequestEvent {
+  readonly method: string
+  readonly url: string
+  /** The resource version that the session added. */
+  readonly pin: string | undefined
 }
 
-/** Counters of a session: of its events, by name, and of these. */
+/** The result of an attempt. */
+export interface ResponseEvent extends AttemptEvent {
+  /** The HTTP status; 0 if there was no response. */
+  readonly status: number
+  readonly outcome: Outcome
+  /** The transport's error, if there was no response. */
+  readonly error: unknown
+  /** For lists, watches and other streams, the time until the headers arrived. */
+  readonly durationMs: number
+}
+
+/** Why retrying stopped: `maxWaitMs` ran out, the retry budget is empty, or the policy allows no further attempt. */
+export type GiveUpReason = 'deadline' | 'retry-budget' | 'policy'
+
+/** The events of a session. */
+export interface SessionEvents {
+  /** A resource has a new pin. `server` and `name` are its keys in `exportPins()`. */
+  pin: (event: { readonly server: string; readonly name: string; readonly resourceVersion: string }) => void
+  /** A write was applied, or may have been. `resourceVersion` is empty if it is unknown. */
+  write: (event: { readonly request: RequestInfo; readonly resourceVersion: string }) => void
+  /** The first attempt is being sent. */
+  try: (event: AttemptEvent) => void
+  /** A later attempt is being sent. */
+  retry: (event: AttemptEvent) => void
+  /** An attempt has ended, with or without a response. */
+  response: (event: ResponseEvent) => void
+  /** An attempt failed, and the next follows after at least `delayMs`. */
+  wait: (event: RequestEvent & { readonly reason: Reason; readonly delayMs: number }) => void
+  /** A read drops its pin and is sent as a consistent read. */
+  unpin: (event: RequestEvent & { readonly reason: Reason; readonly delayMs: number }) => void
+  /** Storage went back to an older version. The pins of the request's API group or whole cluster were dropped. */
+  rewind: (event: {
+    readonly request: RequestInfo
+    readonly expected: string
+    readonly found: string
+    readonly scope?: 'group' | 'cluster'
+  }) => void
+  /** The server returned a 429 that asks the client to slow down. */
+  throttled: (event: RequestEvent & { readonly outcome: Outcome }) => void
+  /** The server returned 410. With `outcome.continueToken`, a list can continue inconsistently. */
+  gone: (event: RequestEvent & { readonly outcome: Outcome }) => void
+  /** A transient failure is returned to the caller. */
+  'give-up': (
+    event: RequestEvent & { readonly outcome: Outcome; readonly tries: readonly Try[]; readonly reason: GiveUpReason },
+  ) => void
+  /** The server sent a `Warning` header, such as a deprecation notice. Emitted once per cluster and message. */
+  warning: (event: { readonly request: RequestInfo; readonly message: string }) => void
+}
+
+export type SessionEmitter = Pick<Emitter<SessionEvents>, 'emit'>
+
+/** A session's counters: one for each event, and the following. */
 export interface SessionStats extends Readonly<Record<keyof SessionEvents, number>> {
-  /** Tries sent. */
+  /** Attempts sent. */
   readonly sent: number
-  /** Tries that carried the session's pin. */
+  /** Attempts that carried the session's pin. */
   readonly pinned: number
-  /** Calls answered by another call's request. */
+  /** Calls that joined another call's request. */
   readonly shared: number
-  /** Milliseconds waited between tries. */
+  /** The sum of the delays scheduled between attempts. */
   readonly waitedMs: number
+}
+
+export type Counters = Record<keyof SessionStats, number>
+
+export function createCounters(): Counters {
+  return {
+    sent: 0,
+    pinned: 0,
+    shared: 0,
+    waitedMs: 0,
+    pin: 0,
+    write: 0,
+    try: 0,
+    retry: 0,
+    response: 0,
+    wait: 0,
+    unpin: 0,
+    rewind: 0,
+    throttled: 0,
+    gone: 0,
+    'give-up': 0,
+    warning: 0,
+  }
 }

@@ -1,110 +1,89 @@
+import { abortable } from '../lib/deadline.ts'
+import { laterOf } from '../lib/instant.ts'
+import { hasFiniteBody } from '../protocol/headers.ts'
+import { isObjectRead } from '../protocol/request-path.ts'
+import { ANY_VERSION, isNewer } from '../protocol/resource-version.ts'
+import type { Call, CallResult } from './call.ts'
 import type { Answered } from './exchange.ts'
-import { isOlder } from '../protocol/resource-version.ts'
-import type { Call, Result } from './session.ts'
+import { identityKey } from './identity-key.ts'
 
 /** A read that others may join. */
 interface Flight<A extends Answered> {
-  readonly call: Call<A>
-  isJoined: boolean
-  readonly result: Promise<Result<A>>
+  readonly leader: Call<A>
+  readonly result: Promise<CallResult<A>>
+  hasFollowers: boolean
 }
 
-/** What a read does when it leads, and when it joins another. */
-interface Joinable<A> {
-  /** The resource version that it would be sent with now; `''` for none. */
-  resourceVersion(): string
-  run(): Promise<Result<A>>
-  onJoin(): void
-}
-
-/**
- * Whether what a flight will be answered cannot be older than the answer that a read would get by itself: it has yet
- * to be sent, or both ask for a cached state, and the flight for one that is as new.
- */
-function mayJoin({ call: { sentWith } }: Flight<Answered>, resourceVersion: string): boolean {
-  if (sentWith === undefined) return true
-  if (!sentWith || !resourceVersion) return false
-  return resourceVersion === '0' || (sentWith !== '0' && !isOlder(sentWith, resourceVersion))
-}
-
-/** Makes one request of identical reads that are on their way at the same time. */
+/** Serves identical concurrent reads with one request. */
 export class SingleFlight {
   readonly #flights = new Map<string, Flight<Answered>>()
+  readonly #onJoin: () => void
 
-  /** Runs the read, or joins one that is identical. */
-  async do<A extends Answered>(call: Call<A>, own: Joinable<A>): Promise<Result<A>> {
-    const { method, url, identity, signal, options, read } = call.exchange
-    const key = textOf([method, url, identity, options])
-    for (;;) {
-      const leading = this.#flights.get(key) as Flight<A> | undefined
-      if (!leading || !mayJoin(leading, own.resourceVersion())) break
-      own.onJoin()
-      leading.isJoined = true
-      const result = await unlessAborted(leading.result, signal)
-      if (!leading.call.exchange.signal?.aborted) return copyOf(result)
-      // The one that led it went away: this read is sent by itself.
-    }
-    const run = async (): Promise<Result<A>> => {
-      const result = await own.run()
-      // A newer one may have taken its place.
-      if (this.#flights.get(key) === flight) this.#flights.delete(key)
+  constructor(onJoin: () => void) {
+    this.#onJoin = onJoin
+  }
+
+  /** Runs a call, or joins an identical one. */
+  run<A extends Answered>(call: Call<A>): Promise<CallResult<A>> {
+    if (!isShareable(call)) return call.run()
+    const { url, identity, options } = call.exchange
+    const key = identityKey([url, call.request.cluster, identity, options])
+    const flight = this.#flights.get(key) as Flight<A> | undefined
+    return flight && canJoin(flight.leader, call) ? this.#follow(flight, call) : this.#lead(key, call)
+  }
+
+  async #lead<A extends Answered>(key: string, leader: Call<A>): Promise<CallResult<A>> {
+    const runAndBuffer = async (): Promise<CallResult<A>> => {
+      let result: CallResult<A>
       try {
-        // Before anyone has it: then one caller's abort does not break the others' bodies.
-        if (flight.isJoined && result.answer !== undefined) await read(result.answer)
-        return result
-      } catch (error) {
-        // Its body broke off, for all of them.
-        return { ...result, answer: undefined, error }
+        result = await leader.run()
+      } finally {
+        // A newer flight may have replaced this one.
+        if (this.#flights.get(key) === flight) this.#flights.delete(key)
       }
+      // Once the body is buffered, one caller's abort cannot break it for the others.
+      if (flight.hasFollowers && result.reply && !isEndless(result)) await leader.exchange.read(result.reply)
+      return result
     }
-    const flight: Flight<A> = { call, isJoined: false, result: run() }
+    const flight: Flight<A> = { leader, hasFollowers: false, result: runAndBuffer() }
     this.#flights.set(key, flight)
     const result = await flight.result
-    return flight.isJoined ? copyOf(result) : result
+    return flight.hasFollowers && !isEndless(result) ? copyFor(leader, result) : result
+  }
+
+  async #follow<A extends Answered>(flight: Flight<A>, call: Call<A>): Promise<CallResult<A>> {
+    const { leader } = flight
+    const joinedLate = leader.tries.length > 0
+    flight.hasFollowers = true
+    // Further attempts must also respect this caller's pin window.
+    leader.calledAt = laterOf(leader.calledAt, call.calledAt)!
+    this.#onJoin()
+    await abortable(Promise.allSettled([flight.result]), call.exchange.signal)
+    // The leader's signal and deadline do not apply to this caller.
+    if (leader.exchange.signal?.aborted || (joinedLate && leader.giveUpReason === 'deadline')) return this.run(call)
+    const result = await flight.result
+    return isEndless(result) ? call.run() : copyFor(call, result)
   }
 }
 
-/** axios changes the responses and errors that it hands out: each caller gets his own. */
-function copyOf<A>(result: Result<A>): Result<A> {
-  const { response, error } = Object(result.answer) as { response?: { headers: object }; error?: Error }
-  if (!response || !('config' in response)) return result
-  const own = { ...response, headers: { ...response.headers } }
-  const Kind = error?.constructor as ErrorConstructor | undefined
-  const answer = { response: own, error: Kind && Object.assign(new Kind(error!.message), error, { response: own }) }
-  return { ...result, answer: answer as A }
+function isShareable({ exchange, request, settings }: Call<Answered>): boolean {
+  return (settings.share ?? !exchange.customTransport) && isObjectRead(request) && Boolean(exchange.identity)
 }
 
-/** Settles as a promise does, or when `signal` aborts. Leaves no listener behind. */
-function unlessAborted<T>(promise: Promise<T>, signal: AbortSignal | null | undefined): Promise<T> {
-  let onAbort: () => void
-  const aborted = new Promise<never>((_, reject) => {
-    signal?.throwIfAborted()
-    onAbort = () => reject(signal!.reason as Error)
-    signal?.addEventListener('abort', onAbort)
-  })
-  return Promise.race([promise, aborted]).finally(() => signal?.removeEventListener('abort', onAbort))
+/** Whether the leader's response will be at least as fresh as the one that `call` would get by itself. */
+function canJoin(leader: Call<Answered>, call: Call<Answered>): boolean {
+  const offered = (leader.inFlight ?? leader.pinning.plan()).resourceVersion
+  // A consistent read that was already sent may miss a write made since.
+  if (offered === undefined) return !leader.inFlight
+  const needed = call.pinning.plan().resourceVersion
+  return needed !== undefined && (needed === ANY_VERSION || !isNewer(needed, offered))
 }
 
-const ids = new WeakMap<object, number>()
-let lastId = 0
+/** A body that may never end cannot be buffered, and so cannot be shared. */
+function isEndless({ reply }: CallResult<Answered>): boolean {
+  return reply !== undefined && !hasFiniteBody(reply.response)
+}
 
-/** Options of axios' that count by what is in the URL, or not at all: each caller's answer is transformed for him. */
-const NO_PARTS = /^(params|signal|cancelToken|axios-retry|transformResponse)$/
-
-/**
- * One text for requests that do not differ in `parts`. Plain values count by what they are, agents, functions and
- * other objects with a life of their own by which they are.
- */
-function textOf(parts: unknown): string {
-  return JSON.stringify(parts, (name, value: unknown) => {
-    if ((typeof value !== 'object' && typeof value !== 'function') || value === null) return value
-    // A header of such a name is a text.
-    if (NO_PARTS.test(name)) return undefined
-    if (Array.isArray(value)) return value
-    const prototype: unknown = Object.getPrototypeOf(value)
-    if (prototype === Object.prototype || prototype === null) return value
-    const id = ids.get(value) ?? ++lastId
-    ids.set(value, id)
-    return `#${id}`
-  })
+function copyFor<A extends Answered>({ exchange }: Call<A>, result: CallResult<A>): CallResult<A> {
+  return result.reply && exchange.copy ? { ...result, reply: exchange.copy(result.reply) } : result
 }

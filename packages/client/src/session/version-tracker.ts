@@ -1,206 +1,205 @@
-import type { Emitter } from '../lib/emitter.ts'
-import type { Metadata } from './observe-stream.ts'
-import { Lag } from './lag.ts'
-import { type RequestInfo, isRead } from '../protocol/request-path.ts'
+import { type Instant, laterOf } from '../lib/instant.ts'
+import { LruMap } from '../lib/lru-map.ts'
+import type { RequestInfo } from '../protocol/request-path.ts'
 import { isComparable, isNewer, isOlder, newerOf } from '../protocol/resource-version.ts'
-import type { SessionEvents } from './session-events.ts'
+import type { Metadata } from './observe-stream.ts'
+import {
+  type Address,
+  CORE_GROUP,
+  type Scope,
+  type ScopePath,
+  ScopeTree,
+  addressOf,
+  hasUnconfirmedChange,
+  storageGroup,
+} from './scope-tree.ts'
+import type { SessionEmitter } from './session-events.ts'
 
-/** What a read has to show when nobody knows a version that would do: it is sent without one. */
-export const PRESENT = ''
+/** How fresh a read must be to keep the session's guarantees. */
+export type Freshness =
+  /** The session has seen nothing that the response could contradict. */
+  | { readonly kind: 'any' }
+  /** `writtenAt` is set if the version is that of the session's own write. */
+  | { readonly kind: 'at-least'; readonly version: string; readonly writtenAt: Instant | undefined }
+  /** No usable version is known to be new enough, so the read must be sent without one. */
+  | { readonly kind: 'consistent' }
 
-/** Stands for all API servers, and all their resources. */
-export const ANY = '*'
+export const CONSISTENT: Freshness = { kind: 'consistent' }
 
-/** How things stood when a request was sent. */
-export interface Moment {
-  /** The session's own time, which {@link Knowledge} counts. */
-  readonly at: number
-  /** The lowest version that the answer may show, {@link PRESENT}, or `undefined` when anything will do. */
-  readonly needed?: string | undefined
-  /** What was known of the object or, for a list, of the resource: the present can be no older. */
-  readonly version?: string | undefined
-  readonly uid?: unknown
-  /** The answer shows the server's present. */
-  readonly isCurrent?: boolean
+/** The tracker's state when a request was sent. Its response is compared with this, not with later state. */
+export interface Baseline {
+  readonly tick: number
+  readonly sentAt: Instant
+  /** The response will show the server's current state. */
+  readonly isConsistent: boolean
+  /** The newest version seen of the object or, for a list, of the resource. */
+  readonly version: string | undefined
+  readonly uid: unknown
+  /** When `version` was last known to be current. */
+  readonly currentAt: Instant | undefined
 }
 
-/** What is known of an API server, of a resource in it, of a namespace of that, or of an object. */
-interface Known {
-  /** What it consists of, by name. */
-  readonly parts: Map<string, Known>
-  /** The highest version that it was shown at: an object by itself, the others by their lists. */
-  version?: string | undefined
-  /** The same by lists with a selector: they say something of every object, and not which. */
-  selected?: string | undefined
-  uid?: unknown
-  /** When it changed and no version tells. */
-  changed: number
-  /** When a read was sent that showed the server's present. */
-  confirmed: number
+const MAX_CLUSTERS = 1000
 
-  /** Of a resource: the highest version of an object, and that of anything: a list's is the storage's. */
-  written?: string | undefined
-  pin?: string | undefined
-  lag?: Lag
-  /** Of a server: its caches do not reach the versions of lists by themselves, as before Kubernetes 1.31. */
-  missesLists?: boolean
-}
+/** Records the versions that a session wrote and saw, and derives how fresh each read must be. */
+export class VersionTracker {
+  readonly scopes: ScopeTree
+  /** Clusters that failed to serve a list's version. Before Kubernetes 1.31, an idle cache never reaches it. */
+  clustersWithIdleCaches: LruMap<true> = new LruMap(MAX_CLUSTERS)
+  readonly #events: SessionEmitter
 
-/** The session whose knowledge it is: hears of new pins, and says how many objects are remembered. */
-type Owner = Emitter<SessionEvents> & { readonly options: { readonly maxObjects: number } }
-
-/**
- * What answers have taught a session about what its reads must reflect. When it is too much, all is forgotten, and
- * everything is to be read without a resource version first, which is never too old.
- */
-export class Knowledge {
-  /** Advances with everything that a later read must reflect. */
-  time = 1
-  /** API servers by name, and when those changed that are not among them. */
-  readonly servers: Map<string, Known> = new Map()
-  unknown = 0
-  /** When it was told to forget: what was sent before is answered from another time. */
-  #cleared = 0
-  /** Objects, and what they are in, since everything was forgotten. */
-  #size = 0
-  readonly #session: Owner
-
-  constructor(session: Owner) {
-    this.#session = session
+  constructor(maxObjects: number, events: SessionEmitter) {
+    this.scopes = new ScopeTree(maxObjects)
+    this.#events = events
   }
 
-  /** How things stand for a request that is about to be sent. */
-  moment(request: RequestInfo): Moment {
-    const place = this.#placeOf(request)
-    const [[{ uid, version }], { pin }] = [place, place.at(-2)!]
-    return { at: this.time, needed: this.#needed(request.name, place), version: request.name ? version : pin, uid }
+  requiredFreshness(address: Address): Freshness {
+    const path = this.scopes.resolve(address)
+    const { all, resource, target } = path
+    if (hasUnconfirmedChange(path)) return CONSISTENT
+    const version = address.name ? newestVersion(all) : resource.pin
+    if (address.name && all.some((scope) => isNewer(scope.filteredVersion, version))) return CONSISTENT
+    if (version === undefined) return { kind: 'any' }
+    if (resource.rejectsPins) return CONSISTENT
+    if (this.clustersWithIdleCaches.get(address.cluster) && this.isListVersion(address, version)) return CONSISTENT
+    const write = [target.ownWrite, resource.ownWrite].find((candidate) => candidate?.version === version)
+    return { kind: 'at-least', version, writtenAt: write?.at }
   }
 
-  #needed(name: string, place: readonly [Known, ...Known[]]): string | undefined {
-    const [known] = place
-    const [resource, server] = place.slice(-2) as [Known, Known]
-    const confirmed = Math.max(...place.map((one) => one.confirmed))
-    if (hasChanged(known, confirmed) || place.some(({ changed }) => changed > confirmed)) return PRESENT
-    const shown = newestOf(place.map(({ version }) => version))
-    if (name && newestOf([shown, ...place.map(({ selected }) => selected)]) !== shown) return PRESENT
-    const [pin, written] = name ? [shown, known.version] : [resource.pin, resource.written]
-    return pin && (resource.lag?.refusesPins || (server.missesLists && pin !== written)) ? PRESENT : pin
+  /** Whether `version` is newer than every object seen of the resource, so that its cache may never reach it. */
+  isListVersion(address: Address, version: string): boolean {
+    return isNewer(version, this.scopes.resolve(address).resource.newestObjectVersion)
   }
 
-  /** What is known of the resource's cache being behind. */
-  lagOf(request: RequestInfo): Lag {
-    return (this.#placeOf(request).at(-2)!.lag ??= new Lag())
+  baseline(address: Address, sentAt: Instant, isConsistent: boolean): Baseline {
+    const { resource, target } = this.scopes.resolve(address)
+    const version = address.name ? target.version : resource.pin
+    return { tick: this.scopes.tick, sentAt, isConsistent, version, uid: target.uid, currentAt: target.currentAt }
+  }
+
+  /** Records a change whose version is unknown. Reads that cover it are consistent until one supplies a version. */
+  recordChange(address: Address): void {
+    this.scopes.markChanged(this.scopes.resolve(address).target)
+  }
+
+  /** Records a list whose body has not been read yet. Returns a function to call once its version is known. */
+  recordPendingList(address: Address): () => void {
+    const { target } = this.scopes.resolve(address)
+    const previousTick = target.changedTick
+    this.scopes.markChanged(target)
+    const pendingTick = target.changedTick
+    return () => {
+      if (target.changedTick === pendingTick) target.changedTick = previousTick
+    }
+  }
+
+  /** Records an object, list or bookmark that the caller received. Watch events have no baseline. */
+  recordRead(request: RequestInfo, metadata: Metadata, baseline?: Baseline): void {
+    const version = metadata.resourceVersion
+    if (!isComparable(version)) return
+    const address = addressIn(request, metadata)
+    const path = this.#resolveUnlessReset(address, baseline)
+    if (!path) return
+    const isSameSubject = !address.name || (metadata.uid !== undefined && metadata.uid === baseline?.uid)
+    if (baseline?.isConsistent && isSameSubject && this.detectRewind(request, baseline, version)) return
+    if (address.name) recordObject(path, version, metadata.uid, baseline)
+    else recordList(path, version, hasSelector(request), baseline)
+    this.#raisePin(address, path, version)
   }
 
   /**
-   * A read pinned at `version` was told "not yet". Answers whether that is a version only a list has shown: a server
-   * may never reach it for a type that nobody writes, and is not asked for such versions again.
+   * Records the version that a write returned.
+   *
+   * @param isEffective the write certainly changed the object; a no-op returns a version of unknown age
    */
-  wasBehind(request: RequestInfo, version: string): boolean {
-    const [resource, server] = this.#placeOf(request).slice(-2) as [Known, Known]
-    const isListed = newerOf(resource.written, version) !== resource.written
-    server.missesLists ||= isListed
-    return isListed
+  recordWrite(request: RequestInfo, metadata: Metadata, baseline: Baseline, isEffective: boolean): void {
+    const version = metadata.resourceVersion
+    if (!isComparable(version)) return
+    const address = addressIn(request, metadata)
+    const path = this.#resolveUnlessReset(address, baseline)
+    if (!path) return
+    const { resource, target } = path
+    recordObject(path, version, metadata.uid, baseline)
+    recordOwnWrite(target, version, baseline.sentAt)
+
+    // For lists, the pin window starts at the latest time that is known to precede this version.
+    if (isEffective) resource.currentAt = laterOf(resource.currentAt, baseline.sentAt)
+    else if (isNewer(version, baseline.version)) resource.currentAt = laterOf(resource.currentAt, baseline.currentAt)
+    recordOwnWrite(resource, version, resource.currentAt)
+    this.#raisePin(address, path, version)
   }
 
-  /**
-   * An object changed, was deleted or is not there, and no version tells since when; without a name any object of the
-   * namespace, without a namespace any of the resource.
-   */
-  changed(request: RequestInfo, name: string = request.name): void {
-    this.#placeOf({ ...request, name })[0].changed = ++this.time
+  /** Records another session's pin, which applies to every object of the resource. */
+  recordImport(address: Address, version: string, writtenAt: Instant | undefined): void {
+    const path = this.scopes.resolve(address)
+    const { resource } = path
+    resource.version = newerOf(resource.version, version)
+    if (writtenAt) resource.newestObjectVersion = newerOf(resource.newestObjectVersion, version)
+    // An old token counts as written at import. Importing it again must not renew the window.
+    if (resource.ownWrite?.version !== version) recordOwnWrite(resource, version, writtenAt)
+    this.#raisePin(address, path, version)
   }
 
-  /** Somebody was shown an object, a list or a bookmark, or what a write has made. `sent`: unless it came by itself. */
-  saw(request: RequestInfo, metadata: Metadata, sent: Moment = { at: this.time }): void {
-    const { resourceVersion: found, uid, name = '', namespace = '' } = metadata
-    if (!isComparable(found)) return
-    const about = { ...request, name: request.name || name, namespace: request.namespace || namespace }
-    if (sent.at < this.#cleared) return this.changed(about)
-    const isSame = !about.name || (uid && uid === sent.uid)
-    if (sent.isCurrent && isSame && isRead(request) && this.isRewound(request, sent.version, found)) return
-
-    const place = this.#placeOf(about)
-    const [known, resource] = [place[0], place.at(-2)!]
-    // By labels or by fields.
-    const what = !about.name && /Selector=/.test(String(request.query)) ? 'selected' : 'version'
-    const isNews = isNewer(found, known[what])
-    if (isNews) Object.assign(known, { [what]: found, uid })
-    if (sent.isCurrent && (isNews || !about.name)) known.confirmed = Math.max(known.confirmed, sent.at)
-    if (about.name) resource.written = newerOf(resource.written, found)
-    if (!isNewer(found, resource.pin)) return
-    resource.pin = found
-    this.#session.emit('pin', { server: request.server, name: typeOf(request), resourceVersion: found })
-  }
-
-  /** Whether a server must have gone back in time: its present is older than what was seen of it. Then all that is void. */
-  isRewound(request: RequestInfo, expected: string | undefined, found: unknown): boolean {
-    if (!isOlder(found, expected)) return false
-    this.clear(request.server)
-    // So may be its caches.
-    this.unknown = this.time
-    this.#session.emit('rewind', { request, expected: expected!, found: found as string })
+  /** Drops pins and returns true if a consistent read `found` an older version than the session had already seen. */
+  detectRewind(request: RequestInfo, { version: expected }: Baseline, found: string): boolean {
+    if (expected === undefined || !isOlder(found, expected)) return false
+    const address = addressOf(request)
+    // Any other group may be an aggregated API with its own storage.
+    const scope = storageGroup(address.resource) === CORE_GROUP ? 'cluster' : 'group'
+    const rewound = this.scopes.resolve(address)[scope]
+    this.scopes.reset(rewound)
+    // Caches may still hold the abandoned history.
+    this.scopes.markChanged(rewound)
+    this.#events.emit('rewind', { request, expected, found, scope })
     return true
   }
 
-  /** A list was handed out whose version is not known yet. Answers what is to be called before the version is told. */
-  handedOut(request: RequestInfo): () => void {
-    const [known] = this.#placeOf(request)
-    const { changed } = known
-    const now = (known.changed = ++this.time)
-    return () => {
-      if (known.changed === now) known.changed = changed
-    }
+  /** If the scope was reset while the request was in flight, its version is unusable and counts as a change. */
+  #resolveUnlessReset(address: Address, baseline: Baseline | undefined): ScopePath | undefined {
+    const path = this.scopes.resolve(address)
+    if (!baseline || path.all.every((scope) => scope.resetTick <= baseline.tick)) return path
+    this.scopes.markChanged(path.target)
+    return undefined
   }
 
-  /** Forgets an API server, or everything. */
-  clear(server?: string): void {
-    this.#cleared = ++this.time
-    if (server !== undefined) return void this.servers.delete(server)
-    this.servers.clear()
-    this.#size = 0
-  }
-
-  #placeOf(request: RequestInfo): [Known, ...Known[]] {
-    const { server, namespace, name } = request
-    return this.place([server, typeOf(request), ...(namespace || name ? [namespace] : []), ...(name ? [name] : [])])
-  }
-
-  /** What is known of a place, and of all that it is in: the closest first. */
-  place(path: readonly string[]): [Known, ...Known[]] {
-    if (this.#size > this.#session.options.maxObjects + 3) {
-      this.clear()
-      this.unknown = this.time
-      // For sessions that are told of this one's pins.
-      this.place([ANY, ANY])[0].changed = this.time
-    }
-    const place: Known[] = []
-    for (const name of path) {
-      const parts = place[0]?.parts ?? this.servers
-      let known = parts.get(name)
-      if (!known) {
-        parts.set(name, (known = { parts: new Map(), changed: place[0] ? 0 : this.unknown, confirmed: 0 }))
-        this.#size++
-      }
-      place.unshift(known)
-    }
-    return place as [Known]
+  #raisePin(address: Address, { resource }: ScopePath, version: string): void {
+    if (!isNewer(version, resource.pin)) return
+    resource.pin = version
+    this.#events.emit('pin', { server: address.cluster, name: address.resource, resourceVersion: version })
   }
 }
 
-/** Whether a part of it changed that no version tells, and no read has shown since. */
-function hasChanged({ parts }: Known, confirmed: number): boolean {
-  return [...parts.values()].some((one) => {
-    const since = Math.max(confirmed, one.confirmed)
-    return one.changed > since || hasChanged(one, since)
-  })
+function recordObject({ resource, target }: ScopePath, version: string, uid: unknown, baseline?: Baseline): void {
+  if (baseline?.isConsistent) target.currentAt = laterOf(target.currentAt, baseline.sentAt)
+  resource.newestObjectVersion = newerOf(resource.newestObjectVersion, version)
+  // An unchanged version confirms nothing: a write that timed out may still be applied.
+  if (!isNewer(version, target.version)) return
+  target.version = version
+  target.uid = uid
+  if (baseline?.isConsistent) target.confirmedTick = Math.max(target.confirmedTick, baseline.tick)
 }
 
-function newestOf(versions: readonly (string | undefined)[]): string | undefined {
-  return versions.reduce(newerOf, undefined)
+function recordList({ resource, target }: ScopePath, version: string, isFiltered: boolean, baseline?: Baseline): void {
+  if (isFiltered) target.filteredVersion = newerOf(target.filteredVersion, version)
+  else target.version = newerOf(target.version, version)
+  if (!baseline?.isConsistent) return
+  target.confirmedTick = Math.max(target.confirmedTick, baseline.tick)
+  resource.currentAt = laterOf(resource.currentAt, baseline.sentAt)
 }
 
-/** `resource.group`; core events and those of events.k8s.io are the same objects. */
-function typeOf({ group, resource }: RequestInfo): string {
-  return group && group !== 'events.k8s.io' ? `${resource}.${group}` : resource
+function recordOwnWrite(scope: Scope, version: string, at: Instant | undefined): void {
+  if (at && !isOlder(version, scope.ownWrite?.version)) scope.ownWrite = { version, at }
+}
+
+/** The URL of a create or a watch does not name the object, but the response does. */
+function addressIn(request: RequestInfo, { name, namespace }: Metadata): Address {
+  return { ...addressOf(request), name: request.name || name, namespace: request.namespace || namespace }
+}
+
+function newestVersion(scopes: readonly Scope[]): string | undefined {
+  return scopes.map((scope) => scope.version).reduce(newerOf, undefined)
+}
+
+function hasSelector({ query }: RequestInfo): boolean {
+  return ['labelSelector', 'fieldSelector', 'shardSelector'].some((name) => query.get(name))
 }

@@ -1,0 +1,22 @@
+/** A map that evicts its least recently used entry beyond `capacity`. */
+export class LruMap<Value> {
+  readonly #entries = new Map<string, Value>()
+  readonly #capacity: number
+
+  constructor(capacity: number) {
+    this.#capacity = capacity
+  }
+
+  get(key: string): Value | undefined {
+    const value = this.#entries.get(key)
+    return value === undefined ? undefined : this.set(key, value)
+  }
+
+  /** Stores and returns `value`. */
+  set(key: string, value: Value): Value {
+    this.#entries.delete(key)
+    this.#entries.set(key, value)
+    if (this.#entries.size > this.#capacity) this.#entries.delete(this.#entries.keys().next().value!)
+    return value
+  }
+}

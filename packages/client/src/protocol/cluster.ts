@@ -1,0 +1,31 @@
+import { type HeaderLookup, headerValue } from './headers.ts'
+import type { RequestInfo } from './request-path.ts'
+
+/** Names the cluster that a request is for, when one URL serves several. The name appears in tokens and events. */
+export type ClusterSelector = (request: {
+  readonly url: string
+  readonly headers: { get(name: string): string | undefined }
+}) => string | null | undefined
+
+/** Backstage's header, its former name, and Busola's. */
+const CLUSTER_HEADERS = ['backstage-kubernetes-cluster', 'x-kubernetes-cluster', 'x-cluster-url']
+
+/** The default selector: reads the headers of well-known proxies. */
+export const clusterFromProxyHeaders: ClusterSelector = ({ headers }) =>
+  CLUSTER_HEADERS.map((name) => headers.get(name)).find(Boolean)
+
+/** Calls `selector` with headers that behave the same for every adapter. */
+export function selectCluster(selector: ClusterSelector, url: string, headers?: HeaderLookup): string | undefined {
+  const get = (name: string): string | undefined => (headers && headerValue(headers, name.toLowerCase())) || undefined
+  return selector({ url, headers: { get } }) || undefined
+}
+
+/** Identifies a cluster in pins and budgets: `server` or `server#cluster`. */
+export function clusterKey({ server, cluster }: RequestInfo): string {
+  return cluster ? `${server}#${cluster}` : server
+}
+
+/** `resource.group`. Core events and those of events.k8s.io are the same objects. */
+export function resourceKey({ group, resource }: RequestInfo): string {
+  return group && group !== 'events.k8s.io' ? `${resource}.${group}` : resource
+}

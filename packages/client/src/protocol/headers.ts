@@ -1,0 +1,43 @@
+/** Looks up a header by its lower-case name. `Headers`, `AxiosHeaders` and `Map` fit. */
+export interface HeaderLookup {
+  get(name: string): unknown
+}
+
+/** A header's value, with repeated headers joined by commas; empty if it is absent. */
+export function headerValue(headers: HeaderLookup, name: string): string {
+  const value = headers.get(name)
+  // axios marks a removed header with `false`.
+  return value === false ? '' : String(value ?? '')
+}
+
+const DOCUMENT_TYPE = /^application\/(json|yaml|cbor|vnd\.kubernetes\.protobuf)\s*($|;(?!.*stream=))/i
+const STREAM_TYPE = /event-stream|ndjson|jsonl|-seq\b|stream=/i
+/** The type of `new Response(string)`, which test doubles commonly use for JSON. */
+const DEFAULT_STRING_TYPE = 'text/plain;charset=UTF-8'
+
+/** Whether a body is safe to read to its end. Other software under `/api/v1/` may stream indefinitely. */
+export function hasFiniteBody({ status, headers }: { status: number; headers: HeaderLookup }): boolean {
+  const type = headerValue(headers, 'content-type')
+  if (status >= 400) return !STREAM_TYPE.test(type)
+  return !type || type === DEFAULT_STRING_TYPE || DOCUMENT_TYPE.test(type)
+}
+
+const WARNING = /(?:^|,)\s*(\d{3}) [^\s,]+ "((?:[^"\\]|\\.)*)"/g
+
+/** The messages in `Warning` headers (RFC 7234). Kubernetes uses code 299; other codes come from HTTP caches. */
+export function parseWarnings(headers: HeaderLookup): string[] {
+  const value = headerValue(headers, 'warning')
+  if (!value) return []
+  return [...value.matchAll(WARNING)].flatMap(([, code, text]) =>
+    code === '299' && text ? [decodeUtf8(text.replace(/\\(.)/g, '$1'))] : [],
+  )
+}
+
+/** HTTP clients decode headers as Latin-1, but the API server sends UTF-8. */
+function decodeUtf8(text: string): string {
+  try {
+    return decodeURIComponent(text.replace(/[%\x80-\xff]/g, (byte) => `%${byte.charCodeAt(0).toString(16)}`))
+  } catch {
+    return text
+  }
+}

@@ -1,0 +1,53 @@
+import type { Clock } from '../lib/clock.ts'
+import { jsonOf } from '../lib/platform.ts'
+import { hasFiniteBody } from '../protocol/headers.ts'
+import { type RequestInfo, isPassedOn } from '../protocol/request-path.ts'
+import { type Outcome, classify } from '../retry/classify.ts'
+import type { Answered, Exchange } from './exchange.ts'
+import type { Plan } from './read-planner.ts'
+import type { Baseline } from './version-tracker.ts'
+
+/** What the transport returned: a response or an error. */
+interface Received<A> {
+  /** The HTTP status; 0 if there was no response. */
+  readonly status: number
+  readonly outcome: Outcome
+  readonly reply?: A
+  /** The parsed body, unless it is streamed to the caller or is not JSON. */
+  readonly body?: unknown
+  readonly error?: unknown
+}
+
+/** One finished HTTP request. */
+export interface Attempt<A> extends Received<A> {
+  readonly plan: Plan
+  readonly baseline: Baseline
+}
+
+/** Sends one attempt and classifies its result. Never rejects. */
+export async function sendAttempt<A extends Answered>(
+  exchange: Exchange<A>,
+  request: RequestInfo,
+  plan: Plan,
+  clock: Clock,
+): Promise<Received<A>> {
+  try {
+    const reply = await exchange.send(plan.url)
+    const { status, headers } = reply.response
+    const isSuccess = status < 400
+    if ((isSuccess && isStreamed(request)) || !hasFiniteBody(reply.response)) {
+      return { status, reply, outcome: { kind: isSuccess ? 'ok' : 'failed' } }
+    }
+    const body = jsonOf(await exchange.read(reply))
+    // A pinned watch already had a version, so the pin cannot be why it was rejected.
+    const isPinned = plan.pin !== undefined && request.verb !== 'watch'
+    return { status, reply, body, outcome: classify(status, headers, body, clock.now(), isPinned) }
+  } catch (error) {
+    const isNetworkFailure = !exchange.signal?.aborted && exchange.isBroken(error)
+    return { status: 0, error, outcome: { kind: isNetworkFailure ? 'unavailable' : 'failed' } }
+  }
+}
+
+function isStreamed(request: RequestInfo): boolean {
+  return request.verb === 'list' || request.verb === 'watch' || isPassedOn(request)
+}

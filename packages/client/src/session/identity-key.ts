@@ -1,0 +1,35 @@
+const ids = new WeakMap<object, number>()
+let lastId = 0
+
+/** Deeper objects are compared by reference, which also ends cycles. */
+const MAX_DEPTH = 6
+
+/**
+ * A string that is equal for equal requests. Primitives, arrays and plain objects are compared by value; functions,
+ * agents and other class instances by reference.
+ */
+export function identityKey(value: unknown, depth = 0): string {
+  if (typeof value === 'string') return `${value.length}"${value}`
+  if (value === null || (typeof value !== 'object' && typeof value !== 'function')) return String(value)
+  if (depth > MAX_DEPTH) return referenceKey(value)
+  if (Array.isArray(value)) return `[${value.map((item) => identityKey(item, depth + 1)).join()}]`
+  const data = plainData(value)
+  if (!data) return referenceKey(value)
+  let key = '{'
+  for (const [name, item] of Object.entries(data)) {
+    if (item !== undefined) key += `${identityKey(name)}:${identityKey(item, depth + 1)},`
+  }
+  return `${key}}`
+}
+
+/** The object itself if it is plain, or its JSON form if it defines one, as `AxiosHeaders` and `URL` do. */
+function plainData(value: { toJSON?: unknown }): object | undefined {
+  const prototype: unknown = Object.getPrototypeOf(value)
+  if (prototype === Object.prototype || prototype === null) return value
+  return typeof value.toJSON === 'function' ? { json: value.toJSON() as unknown } : undefined
+}
+
+function referenceKey(value: object): string {
+  if (!ids.has(value)) ids.set(value, ++lastId)
+  return `#${ids.get(value)}`
+}

@@ -1,0 +1,78 @@
+import type { RequestInfo } from '../protocol/request-path.ts'
+import type { AnswerView } from '../retry/classify.ts'
+import {
+  type Answered,
+  type Exchange,
+  type ExchangeRequest,
+  type ResponseAccess,
+  rememberTries,
+  triesOf,
+} from './exchange.ts'
+import { metadataOf } from './observe-stream.ts'
+
+/** A response as adapters for the first release present it. */
+interface LegacyView {
+  readonly status: number
+  /** @deprecated Provide `headers`. */
+  header(name: string): string | null | undefined
+  /** @deprecated Implement `Exchange.read`. */
+  json(): unknown
+}
+
+/** The status and headers of an HTTP response. */
+export type CompatibleView = (AnswerView & Partial<LegacyView>) | (LegacyView & Partial<AnswerView>)
+
+/**
+ * The contract between a custom adapter and a session, for one request. `send` resolves to an object with
+ * `response: { status, headers }`. `read`, `heard` and `isBroken` are required unless the deprecated `view` is used.
+ */
+export interface CompatibleExchange<A> extends ExchangeRequest<A>, Partial<ResponseAccess<A>> {
+  /** @deprecated Implement `read` and `heard`. */
+  view?(response: A): CompatibleView
+  /** @deprecated Implement `copy`. */
+  share?(response: A, count: number): Promise<A[]> | A[]
+}
+
+interface Wrapped<A> extends Answered {
+  readonly original: A
+  readonly view: LegacyView
+  readonly list: unknown
+  readonly isShared?: boolean
+}
+
+/** Sends an exchange that uses the deprecated `view` and `share`, by adapting it to the current contract. */
+export async function sendLegacyExchange<A>(
+  legacy: CompatibleExchange<A>,
+  { verb }: RequestInfo,
+  send: (exchange: Exchange<Wrapped<A>>) => Promise<Wrapped<A>>,
+): Promise<A> {
+  const { method, url, body, replayable, signal, options, identity } = legacy
+  const reply = await send({
+    method,
+    url,
+    body,
+    replayable,
+    signal,
+    options,
+    identity: identity !== undefined && legacy.share && [identity],
+    async send(target) {
+      const original = await legacy.send(target)
+      const view = legacy.view!(original) as LegacyView
+      // These adapters cannot stream, so a list is parsed before the caller receives it.
+      const list = verb === 'list' && view.status < 300 ? await view.json() : undefined
+      return { original, view, list, response: { status: view.status, headers: { get: (name) => view.header(name) } } }
+    },
+    read: async ({ list, view }) => list ?? view.json(),
+    heard(wrapped, listener) {
+      if (wrapped.list) listener.transform(JSON.stringify({ metadata: metadataOf(wrapped.list) }))
+      listener.flush()
+      return wrapped
+    },
+    copy: (wrapped) => ({ ...wrapped, isShared: true }),
+    isBroken: (error) => legacy.isBroken?.(error) ?? true,
+  })
+  // The first of the copies may be the original, which the other callers still need.
+  const response = reply.isShared ? (await legacy.share!(reply.original, 2)).at(-1)! : reply.original
+  rememberTries(response, triesOf(reply))
+  return response
+}
