@@ -49,6 +49,8 @@ export interface Try {
   /** The storage when it reached the server, and its revision. */
   readonly history: StorageHistory
   readonly arrivedAt: number
+  /** The clock's time when it reached the server. */
+  readonly arrivalTime: number
   /** The revision when the server had answered; `undefined` while it has not. */
   answeredAt: number | undefined
   /** What the server said, whether or not it got through; 0 for nothing. */
@@ -105,6 +107,7 @@ export class Network {
       replica,
       history: this.history,
       arrivedAt: this.#storage.revision,
+      arrivalTime: this.#clock.now(),
       answeredAt: undefined,
       status: 0,
       open: true,
@@ -115,6 +118,13 @@ export class Network {
     one.open = response.status >= 500
     response.headers.set(TRY, String(one.id))
     return response
+  }
+
+  /** A revision that storage had certainly reached `ms` milliseconds ago. */
+  revisionAgo(ms: number): number {
+    const time = this.#clock.now() - ms
+    const earlier = this.tries.findLast(({ arrivalTime }) => arrivalTime <= time)
+    return earlier?.history === this.history ? earlier.arrivedAt : 0
   }
 
   /** Takes the storage back to a snapshot while all servers are down, as the handbook of etcd asks. */

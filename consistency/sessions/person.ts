@@ -1,7 +1,7 @@
 import type { StorageHistory } from '../history/storage-history.ts'
 import type { Asked, Client, Given } from './clients.ts'
 import { type Network, TRY, type Try } from './network.ts'
-import { type Floor, Promised } from './promise.ts'
+import { type Floor, PIN_WINDOW_MS, Promised, higher } from './promise.ts'
 import type { Wanted } from './requests.ts'
 import type { Story } from './story.ts'
 
@@ -44,7 +44,7 @@ export interface Answer {
 export class Person {
   readonly name: string
   /** What becomes of reads without a resource version; `undefined`: there is no session. */
-  readonly plainReads: 'pin' | 'keep' | undefined
+  readonly plainReads: 'after-write' | 'pin' | 'keep' | undefined
   /** What the session must not fall behind. */
   promised: Promised | undefined
   /** By key: the last version that was shown. */
@@ -67,7 +67,7 @@ export class Person {
 
   /** After a restored backup, what was seen before it binds nobody; a session that has not noticed still pins it. */
   forget(): void {
-    this.#mayPin = this.promised !== undefined && this.plainReads === 'pin'
+    this.#mayPin = this.promised !== undefined && this.plainReads !== 'keep'
     this.promised = this.plainReads && new Promised()
   }
 
@@ -82,11 +82,16 @@ export class Person {
     const { history } = this.#network
     // Where nothing is known, or pins are kept off, a read without a version is as fresh as any.
     const fresh = plain && this.plainReads && (this.plainReads === 'keep' || !(known || this.#mayPin))
-    return {
-      line,
-      history,
-      floor: fresh ? { revision: history.revision, guarantee: 'never staler than without a session', line } : known,
+    if (fresh) {
+      return {
+        line,
+        history,
+        floor: { revision: history.revision, guarantee: 'never staler than without a session', line },
+      }
     }
+    if (!plain || this.plainReads !== 'after-write') return { line, history, floor: known }
+    const bound: Floor = { revision: this.#network.revisionAgo(PIN_WINDOW_MS), guarantee: 'bounded staleness', line }
+    return { line, history, floor: higher(known, bound) }
   }
 
   /** Sends a request; `undefined` when no answer came. */

@@ -8,7 +8,7 @@ import { clientOf } from './clients.ts'
 import { connect } from './connection.ts'
 import { Network } from './network.ts'
 import { Person } from './person.ts'
-import type { Guarantee } from './promise.ts'
+import { type Guarantee, PIN_WINDOW_MS } from './promise.ts'
 import { get, list } from './reads.ts'
 import { type Actor, KINDS, type Script, type Step } from './script.ts'
 import { Story } from './story.ts'
@@ -64,7 +64,14 @@ class Stage implements AsyncDisposable {
     const { fetch } = this.#network
     if (plainReads === undefined)
       return new Person('someone', undefined, clientOf(name, undefined, fetch), this.#network, this.story)
-    const session = new FreshReadSession({ plainReads, clock: this.#clock, random: () => 0.5, warn: () => {} })
+    const session = new FreshReadSession({
+      plainReads,
+      pinWindowMs: lacking === 'bounded staleness' ? Infinity : PIN_WINDOW_MS,
+      share: true,
+      clock: this.#clock,
+      random: () => 0.5,
+      warn: () => {},
+    })
     session.on('rewind', () => this.story.tell(`  session ${'ABC'[i]} notices a restored backup`))
     const client = clientOf(name, session, fetch)
     return new Person(

@@ -5,9 +5,13 @@ export const GUARANTEES = [
   'writes follow reads',
   'monotonic writes',
   'never staler than without a session',
+  'bounded staleness',
 ] as const
 
 export type Guarantee = (typeof GUARANTEES)[number]
+
+/** Shorter than the default, so that most histories outlast many windows. */
+export const PIN_WINDOW_MS = 2000
 
 /** The revision that a read must not be older than, and since when. */
 export interface Floor {
@@ -74,6 +78,6 @@ function raise(floors: Map<string, Floor>, key: string, floor: Floor): void {
 }
 
 /** The higher of two; the older at equal height, since it is the reason. */
-function higher(a: Floor | undefined, b: Floor | undefined): Floor | undefined {
+export function higher(a: Floor | undefined, b: Floor | undefined): Floor | undefined {
   return a === undefined || (b !== undefined && b.revision > a.revision) ? b : a
 }

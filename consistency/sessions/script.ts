@@ -37,7 +37,7 @@ export interface Target {
 export interface Actor {
   readonly client: ClientName
   /** What its session does with reads that ask for no version; `undefined`: it has none. */
-  readonly plainReads: 'pin' | 'keep' | undefined
+  readonly plainReads: 'after-write' | 'pin' | 'keep' | undefined
 }
 
 /** Ways to write. */
@@ -106,6 +106,8 @@ export interface Script {
   readonly replicas: number
   /** Lists that the cache cannot answer in time are refused with 429 instead of read from the storage. */
   readonly skipFallback: boolean
+  /** The Kubernetes version that the servers emulate. Default: the server's default. */
+  readonly emulatedVersion?: string | undefined
   readonly actors: readonly Actor[]
   readonly steps: readonly Step[]
 }
@@ -189,7 +191,7 @@ const steps: Arbitrary<Step> = oneof(
 
 const session: Arbitrary<Actor> = record({
   client: constantFrom(...CLIENTS),
-  plainReads: constantFrom('pin', 'keep') as Arbitrary<'pin' | 'keep'>,
+  plainReads: constantFrom('after-write', 'after-write', 'pin', 'keep'),
 })
 
 const script = (length: number): Arbitrary<Script> =>

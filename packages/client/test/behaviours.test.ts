@@ -54,7 +54,7 @@ describe.each(adapters as Adapter[])('through $name', (adapter) => {
     const cluster = (current = await startCluster(options))
     const subject = await adapter.make(cluster)
     const newSession = (more: SessionOptions = {}): FreshReadSession =>
-      new FreshReadSession({ clock: cluster.clock, random: () => 0.5, ...more })
+      new FreshReadSession({ clock: cluster.clock, random: () => 0.5, share: true, ...more })
     const session = newSession()
     const events: string[] = []
     for (const name of ['wait', 'unpin', 'rewind', 'throttled', 'give-up'] as const)

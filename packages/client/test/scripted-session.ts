@@ -22,7 +22,7 @@ export interface Setup {
 
 export function setup(script: readonly (Scripted | ((url: URL) => Scripted))[], options: SessionOptions = {}): Setup {
   const clock = new FakeClock(0)
-  const session = new FreshReadSession({ clock, random: () => 0, ...options })
+  const session = new FreshReadSession({ clock, random: () => 0, share: true, ...options })
   const server = scriptedFetch(clock, script)
   const through = wrapFetch(server.fetch, session)
   const events: string[] = []

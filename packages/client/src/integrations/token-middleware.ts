@@ -1,108 +1,134 @@
+import { messageOf } from '../lib/platform.ts'
+import { type Rule, type Rules, ofType, validateOptions } from '../lib/validate.ts'
 import { FreshReadSession } from '../session/fresh-read-session.ts'
+import { type NodeResponse, appendHeader, beforeHeaders } from './node-response.ts'
+
+export type { NodeResponse }
 
 /** Options of {@link freshReadToken}. */
 export interface TokenOptions {
-  /** Makes the session of a request. Default: `new FreshReadSession()`. */
+  /** Creates the session of a request. Default: sessions with default options and one shared retry budget. */
   readonly session?: () => FreshReadSession
-  /** Name of the header that carries the token between services. Default `freshread-token`. */
+  /** The header that carries the token between services. Default `freshread-token`. */
   readonly header?: string
-  /** Name of the cookie that carries it with a browser's next page. Default `freshread`. */
+  /** The cookie that carries it to a browser's next request. Default `freshread`. */
   readonly cookie?: string
 }
 
-/** What is needed of a request of Node's HTTP server, of Express, … */
+/** The parts of a request of `node:http`, Express and similar servers that the middleware uses. */
 export interface NodeRequest {
   readonly headers: Readonly<Record<string, string | readonly string[] | undefined>>
 }
 
-/** What is needed of its response. */
-export interface NodeResponse {
-  writeHead(...args: never[]): unknown
-  getHeader(name: string): string | number | readonly string[] | undefined
-  setHeader(name: string, value: string | readonly string[]): unknown
-}
+type FetchHandler = (session: FreshReadSession) => Response | Promise<Response>
 
-/** Middleware of either kind. */
+/** Middleware for both styles of server. */
 export interface TokenMiddleware {
-  /** Express, Connect and all else on Node's HTTP server: the session is `request.freshRead`. */
+  /** Express, Connect and `node:http`: the session is `request.freshRead`. */
   (request: NodeRequest, response: NodeResponse, next: (error?: unknown) => void): void
-  /** Servers that speak fetch: `answer` is given the session. */
-  (request: Request, answer: (session: FreshReadSession) => Response | Promise<Response>): Promise<Response>
+  /** Fetch-style servers: `handler` receives the session. */
+  (request: Request, handler: FetchHandler): Promise<Response>
 }
 
 declare global {
-  // oxlint-disable-next-line typescript/no-namespace -- where Express has its middleware add to its types
+  // oxlint-disable-next-line typescript/no-namespace -- Express's extension point for middleware
   namespace Express {
     interface Request {
-      /** Reads what was written before this request, wherever that was. Set by `freshReadToken()`. */
+      /** A session that reads the caller's earlier writes. Set by `freshReadToken()`. */
       freshRead: FreshReadSession
     }
   }
 }
 
-/** A browser sends it back with whatever comes next; caches have caught up long before it ends. */
-const COOKIE = 'Path=/; HttpOnly; SameSite=Lax; Max-Age=300'
-/** The token of a session that knows nothing. */
-const NOTHING = btoa('{}')
+/** Healthy caches catch up long before the cookie expires. */
+const COOKIE_ATTRIBUTES = 'Path=/; HttpOnly; SameSite=Lax; Max-Age=300'
+const MAX_TOKENS_PER_REQUEST = 8
+
+const httpName: Rule = {
+  expected: 'a valid HTTP header or cookie name',
+  test: (value) => typeof value === 'string' && /^[\w!#$%&'*+.^`|~-]+$/.test(value),
+}
+const RULES: Rules<TokenOptions> = { session: ofType('function'), header: httpName, cookie: httpName }
 
 /**
- * Has the server that renders the page after a write read it, whichever process it is: each request gets a session that
- * knows what the token it came with tells, and its answer carries on what that session knows. A token that cannot be
- * read is ignored: it comes from outside.
+ * Carries read-your-writes across requests and processes. Each request gets a session with the pins of its token, and
+ * the response returns the updated token. An invalid token is ignored, with one warning per middleware.
  */
-export function freshReadToken(options: TokenOptions = {}): TokenMiddleware {
-  const { session: make = () => new FreshReadSession(), header = 'freshread-token', cookie = 'freshread' } = options
+export function freshReadToken(options?: TokenOptions): TokenMiddleware {
+  // Holds the state that outlives a request. It sends nothing itself.
+  const shared = new FreshReadSession()
+  const emptyToken = shared.toToken()
+  const {
+    session: createSession = () => new FreshReadSession({ retryBudget: shared.options.retryBudget }),
+    header = 'freshread-token',
+    cookie = 'freshread',
+  } = validateOptions('freshReadToken', options, RULES)
+  let hasWarned = false
 
-  const begin = (read: (name: string) => string | null | undefined): { session: FreshReadSession; given: string } => {
-    const session = make()
-    const cookies = (read('cookie') ?? '').split(/;\s*/)
-    const given = read(header) ?? cookies.find((one) => one.startsWith(`${cookie}=`))?.slice(cookie.length + 1) ?? ''
-    try {
-      if (given) session.fromToken(given)
-    } catch {
-      // As if there were none.
+  function receivedTokens(getHeader: (name: string) => string | null | undefined): string[] {
+    const fromHeader = (getHeader(header.toLowerCase()) ?? '').split(',').map((value) => value.trim())
+    const fromCookie = cookieValues(getHeader('cookie') ?? '', cookie)
+    return [...fromHeader, ...fromCookie].filter(Boolean).slice(0, MAX_TOKENS_PER_REQUEST)
+  }
+
+  function openSession(tokens: readonly string[]): FreshReadSession {
+    const session = createSession().shareCapabilitiesWith(shared)
+    for (const token of tokens) {
+      try {
+        // Frameworks that rewrite cookies percent-encode them.
+        session.fromToken(decodeURIComponent(token))
+      } catch (error) {
+        if (!hasWarned) session.options.warn(`freshReadToken: ignoring a request's token. ${messageOf(error)}`)
+        hasWarned = true
+      }
     }
-    return { session, given }
-  }
-  /** The headers that carry on what a session knows; none when that is no more than it was given. */
-  const end = (session: FreshReadSession, given: string): [name: string, value: string][] => {
-    const token = session.toToken()
-    if (token === (given || NOTHING)) return []
-    // Answers to what only read may overtake one to a write, whose cookie has to stay.
-    const { write, rewind } = session.stats()
-    const cookies = write || rewind ? [`${cookie}=${token}; ${COOKIE}`] : []
-    return [[header, token], ...cookies.map((one): [string, string] => ['set-cookie', one])]
+    return session
   }
 
-  async function onFetch(
-    request: Request,
-    answer: (session: FreshReadSession) => Response | Promise<Response>,
-  ): Promise<Response> {
-    const { session, given } = begin((name) => request.headers.get(name))
-    const answered = await answer(session)
-    const added = end(session, given)
-    if (!added.length) return answered
-    // The headers of some, as of redirects, cannot be changed.
-    const response = new Response(answered.body, answered)
-    for (const [name, value] of added) response.headers.append(name, value)
+  /** The values to send back, unless the caller already has them. */
+  function update(session: FreshReadSession, received: readonly string[]): { token?: string; setCookie?: string } {
+    const token = session.toToken()
+    if (token === (received[0] ?? emptyToken)) return {}
+    // The response to a read may arrive after the response to a write, and must not replace its cookie.
+    const { write, rewind } = session.stats()
+    return write || rewind ? { token, setCookie: `${cookie}=${token}; ${COOKIE_ATTRIBUTES}` } : { token }
+  }
+
+  async function handleFetch(request: Request, handler: FetchHandler): Promise<Response> {
+    const received = receivedTokens((name) => request.headers.get(name))
+    const session = openSession(received)
+    const original = await handler(session)
+    const { token, setCookie } = update(session, received)
+    // Upgrades and `Response.error()` cannot be copied.
+    if (!token || original.status < 200) return original
+    // Redirects and fetched responses have immutable headers.
+    const response = new Response(original.body, original)
+    response.headers.set(header, token)
+    if (setCookie) response.headers.append('set-cookie', setCookie)
     return response
   }
 
-  function onNode(request: NodeRequest, response: NodeResponse, next: () => void): void {
-    const { session, given } = begin((name) => request.headers[name]?.toString())
+  function handleNode(request: NodeRequest, response: NodeResponse, next: () => void): void {
+    const received = receivedTokens((name) => request.headers[name]?.toString())
+    const session = openSession(received)
     Object.assign(request, { freshRead: session })
-    const { writeHead } = response
-    // Node calls it for whatever is sent, before the first byte.
-    response.writeHead = (...args) => {
-      response.writeHead = writeHead
-      for (const [name, value] of end(session, given)) {
-        response.setHeader(name, [response.getHeader(name) ?? [], value].flat().map(String))
-      }
-      return writeHead.apply(response, args)
-    }
+    beforeHeaders(response, () => {
+      const { token, setCookie } = update(session, received)
+      if (token) response.setHeader(header, token)
+      if (setCookie) appendHeader(response, 'set-cookie', setCookie)
+    })
     next()
   }
 
-  return ((request: Request & NodeRequest, ...rest: [never, never]) =>
-    typeof request.headers.get === 'function' ? onFetch(request, rest[0]) : onNode(request, ...rest)) as TokenMiddleware
+  return ((request: Request & NodeRequest, second: FetchHandler | NodeResponse, next: () => void) =>
+    typeof second === 'function' ? handleFetch(request, second) : handleNode(request, second, next)) as TokenMiddleware
+}
+
+/** A browser sends one value for each matching domain and path, and values may be quoted (RFC 6265). */
+function cookieValues(header: string, name: string): string[] {
+  return header
+    .split(/[;,]/)
+    .map((pair) => pair.trim())
+    .filter((pair) => pair.startsWith(`${name}=`))
+    .map((pair) => pair.slice(name.length + 1).replace(/^"(.*)"$/, '$1'))
 }

@@ -65,6 +65,13 @@ describe('classify', () => {
     ['2', 4, 4000],
     ['4', 2, 4000],
     ['0', undefined, 0],
+    ['0x10', undefined, 1000],
+    ['1e3', undefined, 1000],
+    ['Infinity', undefined, 1000],
+    ['Wed, 31 Dec 2025 00:00:00 GMT', undefined, 0],
+    ['Thursday, 01-Jan-26 00:00:07 GMT', undefined, 7000],
+    ['Thu Jan  1 00:00:07 2026', undefined, 7000],
+    ['3, Thu, 01 Jan 2026 00:00:07 GMT', undefined, 7000],
   ])('takes Retry-After: %s with %s in the body for %i ms', (header, retryAfterSeconds, hintMs) => {
     const body = retryAfterSeconds === undefined ? undefined : status({ details: { retryAfterSeconds } })
     expect(outcome(429, body, { 'retry-after': header })).toMatchObject({ hintMs })

@@ -109,7 +109,7 @@ describe('"not yet"', () => {
     const { fetch, clock, queries, times } = setup([
       configMap('a', '7'),
       (url) => (url.searchParams.has('resourceVersion') ? NOT_YET : configMap('a', '7')),
-    ])
+    ], { plainReads: 'pin' })
     await fetch(LIST, write)
     await after(clock, 7000, fetch(OBJECT))
     const sent = queries().length
@@ -126,7 +126,7 @@ describe('"not yet"', () => {
   })
 
   it('is forgotten when the cache has caught up', async () => {
-    const { fetch, clock, queries } = setup([configMap('a', '7'), NOT_YET, configMap('a', '8')])
+    const { fetch, clock, queries } = setup([configMap('a', '7'), NOT_YET, configMap('a', '8')], { plainReads: 'pin' })
     await fetch(LIST, write)
     await after(clock, 4000, fetch(OBJECT))
     await fetch(OBJECT)
@@ -138,7 +138,7 @@ describe('"not yet"', () => {
       configMap('a', '7'),
       configMapList('9'),
       (url) => (url.searchParams.get('resourceVersion') === '9' ? NOT_YET : configMapList('9')),
-    ])
+    ], { plainReads: 'pin' })
     await fetch(LIST, write)
     await fetch(LIST, { freshRead: { pin: false } })
     await after(clock, 3000, fetch(LIST))

@@ -113,7 +113,9 @@ export class FreshReadSession extends Emitter<SessionEvents> implements Requeste
     if (!request) return exchange.send(exchange.url)
     const send = <B extends Answered>(current: Exchange<B>): Promise<B> =>
       this.#run(new Call(this.#context, current, request, settings))
-    return await (exchange.view ? sendLegacyExchange(exchange, request, send) : send(exchange as Exchange<A & Answered>))
+    return await (exchange.view
+      ? sendLegacyExchange(exchange, request, send)
+      : send(exchange as Exchange<A & Answered>))
   }
 
   override emit<E extends keyof SessionEvents>(event: E, ...args: EventEmitter.EventArgs<SessionEvents, E>): boolean {

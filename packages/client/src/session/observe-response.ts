@@ -18,7 +18,8 @@ export function observeWrite({ tracker, events }: CallContext, call: Call<Answer
   if (status >= 400 && status < 500) {
     // These two reveal the object's current state, which later reads must not contradict.
     if (status === 404 || status === 409) tracker.recordChange(writtenAddress(call))
-    if (status === 409) tracker.scopes.resolve(addressOf(request)).resource.lag.recordConflict(monotonicNow(settings.clock))
+    if (status === 409)
+      tracker.scopes.resolve(addressOf(request)).resource.lag.recordConflict(monotonicNow(settings.clock))
     return
   }
   if (outcome.kind === 'ok' && returnsVersion(request)) {

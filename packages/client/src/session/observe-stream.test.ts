@@ -1,6 +1,6 @@
 import { array, assert, nat, property } from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { type Metadata, hearList, hearWatch } from './observe-stream.ts'
+import { type Metadata, observeList, observeWatch } from './observe-stream.ts'
 
 const item = { metadata: { name: 'a', resourceVersion: '5', labels: { x: '"metadata":{"resourceVersion":"6"}' } } }
 const items = Array.from({ length: 60 }, () => item)
@@ -18,7 +18,7 @@ function pieces(text: string, cuts: readonly number[]): Uint8Array[] {
 
 function heard(cuts: readonly number[], text: string): unknown[] {
   const versions: unknown[] = []
-  const listener = hearList(({ resourceVersion }: Metadata) => versions.push(resourceVersion))
+  const listener = observeList(({ resourceVersion }: Metadata) => versions.push(resourceVersion))
   for (const piece of pieces(text, cuts)) listener.transform(piece)
   listener.flush()
   return versions
@@ -59,7 +59,10 @@ it('each event of a watch is heard, however it is cut', () => {
   assert(
     property(array(nat(text.length), { maxLength: 5 }), (cuts) => {
       const told: unknown[] = []
-      const listener = hearWatch(({ name, resourceVersion }) => told.push([name, resourceVersion]))
+      const listener = observeWatch(
+        ({ name, resourceVersion }) => told.push([name, resourceVersion]),
+        expect.unreachable,
+      )
       for (const piece of pieces(text, cuts)) listener.transform(piece)
       expect(told).toEqual([
         ['ü', '5'],

@@ -66,10 +66,10 @@ export function observeWatch(onMetadata: (metadata: Metadata) => void, onUnreada
       line += part.slice(0, MAX_EVENT_LENGTH - line.length)
     }
   }
-  return textListener(onText, endLine)
+  return textListener(onText)
 }
 
-function textListener(onText: (text: string) => void, onEnd: () => void): Listener {
+function textListener(onText: (text: string) => void, onEnd = (): void => {}): Listener {
   const decoder = new TextDecoder()
   return {
     transform(chunk, stream) {

@@ -97,7 +97,13 @@ export function parsePinTable(table: unknown): Pin[] {
       const parts = typeof value === 'string' && PIN_SYNTAX.exec(value)?.groups
       if (!parts) throw invalidPins(`the pin of ${describeValue(resource)} is ${describeValue(value)}`)
       const { version, mark, time } = parts
-      return { cluster, resource, version, needsConsistentRead: Boolean(mark), writtenAt: time ? Number(time) : undefined }
+      return {
+        cluster,
+        resource,
+        version,
+        needsConsistentRead: Boolean(mark),
+        writtenAt: time ? Number(time) : undefined,
+      }
     }),
   )
 }

@@ -67,6 +67,8 @@ describe('the session', () => {
       waitedMs: 1000,
       pin: 2,
       try: 2,
+response: 4,
+warning: 0,
       write: 1,
       wait: 1,
       retry: 2,
@@ -105,7 +107,7 @@ describe('conflicts', () => {
   const conflict: Scripted = { status: 409, body: { kind: 'Status', reason: 'Conflict', code: 409 } }
 
   it('surface, and the object is next read as it is now, until the cache has had time to follow', async () => {
-    const { fetch, queries, clock } = setup([configMap('a', '7'), conflict, configMap('a', '9')])
+    const { fetch, queries, clock } = setup([configMap('a', '7'), conflict, configMap('a', '9')], { plainReads: 'pin' })
     await fetch(LIST, write)
     expect((await fetch(OBJECT, { method: 'PUT', body: '{}' })).status).toBe(409)
     await fetch(`${OBJECT}?resourceVersion=0`)

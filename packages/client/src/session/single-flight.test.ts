@@ -89,11 +89,11 @@ describe('reads in flight', () => {
   it('that differ in method are not', async () => {
     const { fetch, queries } = setup([configMap('a', '7')])
     await Promise.all([fetch(OBJECT), fetch(OBJECT, { method: 'HEAD' })])
-    expect(queries()).toEqual(['', 'HEAD '])
+    expect(queries().toSorted()).toEqual(['', 'HEAD '])
   })
 
   it('give the others a body of their own when the one that led is aborted while it arrives', async () => {
-    const session = new FreshReadSession({ clock: new FakeClock(0) })
+    const session = new FreshReadSession({ clock: new FakeClock(0), share: true })
     const leader = new AbortController()
     let sent = 0
     const fetch = wrapFetch(async (_, init) => {

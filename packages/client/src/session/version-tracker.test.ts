@@ -76,7 +76,7 @@ describe('pins', () => {
   })
 
   it('come from what reads have shown', async () => {
-    const { fetch, queries } = setup([configMapList('7'), configMap('a', '6')])
+    const { fetch, queries } = setup([configMapList('7'), configMap('a', '6')], { plainReads: 'pin' })
     await fetch(LIST)
     await fetch(OBJECT)
     await fetch(LIST)
@@ -177,7 +177,7 @@ describe('pins', () => {
     await fetch(LIST, write)
     await fetch(`${BASE}/apis/apps/v1/namespaces/x/deployments/d`, { method: 'DELETE' })
     const exported = session.exportPins()
-    expect(exported).toEqual({ version: 1, servers: { [BASE]: { configmaps: '7', 'deployments.apps': '!' } } })
+    expect(exported).toEqual({ version: 1, servers: { [BASE]: { configmaps: '7', 'deployments.apps': '!' } }, writtenAt: { [BASE]: { configmaps: 0 } } })
     expect(session.toToken()).toMatch(/^[\w+/=]+$/)
 
     for (const restore of [
@@ -209,7 +209,7 @@ describe('pins', () => {
       servers: { [BASE]: { configmaps } },
     })
     session.importPins(pins('100')).importPins(pins('99'))
-    expect(session.exportPins()).toEqual(pins('100'))
+    expect(session.exportPins()).toMatchObject(pins('100'))
   })
 
   it.each([
@@ -241,7 +241,7 @@ describe('deletes', () => {
       configMapList('9'),
       configMapList('10'),
       configMap('b', '10'),
-    ])
+    ], { plainReads: 'pin' })
     await fetch(LIST, write)
     await fetch(OBJECT, { method: 'DELETE' })
     expect((await fetch(OBJECT)).status).toBe(404)
@@ -259,7 +259,7 @@ describe('deletes', () => {
       { ...configMapList('7'), after: 100 },
       DELETED,
       configMapList('9'),
-    ])
+    ], { plainReads: 'pin' })
     await fetch(LIST, write)
     const early = fetch(LIST, { freshRead: { pin: false } })
     await fetch(OBJECT, { method: 'DELETE' })

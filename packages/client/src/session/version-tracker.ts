@@ -125,7 +125,7 @@ export class VersionTracker {
     // For lists, the pin window starts at the latest time that is known to precede this version.
     if (isEffective) resource.currentAt = laterOf(resource.currentAt, baseline.sentAt)
     else if (isNewer(version, baseline.version)) resource.currentAt = laterOf(resource.currentAt, baseline.currentAt)
-    recordOwnWrite(resource, version, resource.currentAt)
+    if (!isOlder(version, resource.pin)) recordOwnWrite(resource, version, resource.currentAt)
     this.#raisePin(address, path, version)
   }
 

@@ -1,0 +1,1 @@
+export { FreshReadSession as Session } from './fresh-read-session.ts'
