@@ -4,7 +4,8 @@ export { attachFreshRead } from './adapters/axios.ts'
 export { triesOf } from './session/exchange.ts'
 export type { RequestOptions, SessionOptions } from './session/options.ts'
 export { FreshReadSession } from './session/fresh-read-session.ts'
-export { Session } from './session/session.ts'
+export { RetryBudget } from './retry/budget.ts'
+export { Session } from './deprecated.ts'
 
 declare module 'axios' {
   interface AxiosRequestConfig {

@@ -43,10 +43,13 @@ interface LegacyPolicyState extends Omit<policy.PolicyState, 'verb' | 'earlier'>
 /** The state of a request when an attempt ends. */
 export type PolicyState = (policy.PolicyState & Partial<LegacyCounts>) | LegacyPolicyState
 
+/** The outcome that caused a wait or an unpinned read. Events report the deprecated `broken` as `unavailable`. */
+export type Reason = policy.Reason | 'broken'
+
 /** What to do after an attempt. */
 export type Decision = policy.Decision & {
   /** @deprecated Use the outcome's `kind`. */
-  readonly reason?: Outcome['kind']
+  readonly reason?: Reason
   /** @deprecated Use the action `give-up`. */
   readonly gaveUp?: boolean
 }

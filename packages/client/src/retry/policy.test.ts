@@ -58,10 +58,10 @@ const table: readonly [string, Partial<PolicyState>, Outcome, Decision][] = [
   ['backs off from a repeated Retry-After: 0', { earlier: 1 }, throttled(0), wait(1000)],
   ['surfaces a write’s 429 without a hint', { verb: 'update' }, throttled(), giveUp],
   ['surfaces the eleventh 429 without Retry-After', { earlier: 10 }, throttled(), giveUp],
-['honours Retry-After any number of times', { earlier: 99 }, throttled(1000), wait(1000)],
-['retries a write at once on Retry-After: 0', { verb: 'update' }, throttled(0), wait(0)],
+  ['honours Retry-After any number of times', { earlier: 99 }, throttled(1000), wait(1000)],
+  ['retries a write at once on Retry-After: 0', { verb: 'update' }, throttled(0), wait(0)],
   ['honours Retry-After on the last read', { last: true, pinned: false }, throttled(1000), wait(1000)],
-['surfaces any other 429 on the last read', { last: true, pinned: false }, throttled(), giveUp],
+  ['surfaces any other 429 on the last read', { last: true, pinned: false }, throttled(), giveUp],
 
   ['sends a read again when unavailable', {}, unavailable, wait(250)],
   ['backs off', { earlier: 2 }, unavailable, wait(1000)],

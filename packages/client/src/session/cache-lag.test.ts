@@ -106,10 +106,10 @@ describe('"not yet"', () => {
   })
 
   it('costs one read its tries; while that is fresh, others are read unpinned at once', async () => {
-    const { fetch, clock, queries, times } = setup([
-      configMap('a', '7'),
-      (url) => (url.searchParams.has('resourceVersion') ? NOT_YET : configMap('a', '7')),
-    ], { plainReads: 'pin' })
+    const { fetch, clock, queries, times } = setup(
+      [configMap('a', '7'), (url) => (url.searchParams.has('resourceVersion') ? NOT_YET : configMap('a', '7'))],
+      { plainReads: 'pin' },
+    )
     await fetch(LIST, write)
     await after(clock, 7000, fetch(OBJECT))
     const sent = queries().length
@@ -134,11 +134,14 @@ describe('"not yet"', () => {
   })
 
   it('to what only a list has shown ends pins of lists’ versions: the server may never reach them', async () => {
-    const { fetch, clock, queries } = setup([
-      configMap('a', '7'),
-      configMapList('9'),
-      (url) => (url.searchParams.get('resourceVersion') === '9' ? NOT_YET : configMapList('9')),
-    ], { plainReads: 'pin' })
+    const { fetch, clock, queries } = setup(
+      [
+        configMap('a', '7'),
+        configMapList('9'),
+        (url) => (url.searchParams.get('resourceVersion') === '9' ? NOT_YET : configMapList('9')),
+      ],
+      { plainReads: 'pin' },
+    )
     await fetch(LIST, write)
     await fetch(LIST, { freshRead: { pin: false } })
     await after(clock, 3000, fetch(LIST))

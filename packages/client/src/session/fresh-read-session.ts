@@ -100,7 +100,7 @@ export class FreshReadSession extends Emitter<SessionEvents> implements Requeste
   checkTimeout(timeoutMs: number | undefined): void {
     if (!timeoutMs || timeoutMs > SERVER_WAIT_MS || this.#hasWarnedOfTimeout) return
     this.#hasWarnedOfTimeout = true
-    this.#settings.warn(
+    this.options.warn(
       `FreshRead: a timeout of ${timeoutMs} ms aborts reads before the server can report a lagging cache; ` +
         `use more than ${SERVER_WAIT_MS} ms`,
     )

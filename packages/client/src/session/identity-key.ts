@@ -5,12 +5,13 @@ let lastId = 0
 const MAX_DEPTH = 6
 
 /**
- * A string that is equal for equal requests. Primitives, arrays and plain objects are compared by value; functions,
+ * A string that is equal for equal requests. Primitives, bytes, arrays and plain objects are compared by value; functions,
  * agents and other class instances by reference.
  */
 export function identityKey(value: unknown, depth = 0): string {
   if (typeof value === 'string') return `${value.length}"${value}`
   if (value === null || (typeof value !== 'object' && typeof value !== 'function')) return String(value)
+  if (ArrayBuffer.isView(value)) return `<${new Uint8Array(value.buffer, value.byteOffset, value.byteLength).join()}>`
   if (depth > MAX_DEPTH) return referenceKey(value)
   if (Array.isArray(value)) return `[${value.map((item) => identityKey(item, depth + 1)).join()}]`
   const data = plainData(value)

@@ -177,7 +177,11 @@ describe('pins', () => {
     await fetch(LIST, write)
     await fetch(`${BASE}/apis/apps/v1/namespaces/x/deployments/d`, { method: 'DELETE' })
     const exported = session.exportPins()
-    expect(exported).toEqual({ version: 1, servers: { [BASE]: { configmaps: '7', 'deployments.apps': '!' } }, writtenAt: { [BASE]: { configmaps: 0 } } })
+    expect(exported).toEqual({
+      version: 1,
+      servers: { [BASE]: { configmaps: '7', 'deployments.apps': '!' } },
+      writtenAt: { [BASE]: { configmaps: 0 } },
+    })
     expect(session.toToken()).toMatch(/^[\w+/=]+$/)
 
     for (const restore of [
@@ -233,15 +237,18 @@ describe('pins', () => {
 
 describe('deletes', () => {
   it('send reads unpinned until a list of the scope has succeeded, whose version is the next pin', async () => {
-    const { fetch, queries, session } = setup([
-      configMap('a', '7'),
-      DELETED,
-      { status: 404, body: { kind: 'Status', reason: 'NotFound' } },
-      configMapList('9'),
-      configMapList('9'),
-      configMapList('10'),
-      configMap('b', '10'),
-    ], { plainReads: 'pin' })
+    const { fetch, queries, session } = setup(
+      [
+        configMap('a', '7'),
+        DELETED,
+        { status: 404, body: { kind: 'Status', reason: 'NotFound' } },
+        configMapList('9'),
+        configMapList('9'),
+        configMapList('10'),
+        configMap('b', '10'),
+      ],
+      { plainReads: 'pin' },
+    )
     await fetch(LIST, write)
     await fetch(OBJECT, { method: 'DELETE' })
     expect((await fetch(OBJECT)).status).toBe(404)
@@ -254,12 +261,10 @@ describe('deletes', () => {
   })
 
   it('are confirmed only by a list sent after them', async () => {
-    const { fetch, queries, clock } = setup([
-      configMap('a', '7'),
-      { ...configMapList('7'), after: 100 },
-      DELETED,
-      configMapList('9'),
-    ], { plainReads: 'pin' })
+    const { fetch, queries, clock } = setup(
+      [configMap('a', '7'), { ...configMapList('7'), after: 100 }, DELETED, configMapList('9')],
+      { plainReads: 'pin' },
+    )
     await fetch(LIST, write)
     const early = fetch(LIST, { freshRead: { pin: false } })
     await fetch(OBJECT, { method: 'DELETE' })
