@@ -33,7 +33,7 @@ async function start(options: Parameters<typeof startCluster>[0] = {}): Promise<
   const fetch = (input: Request | URL | string, init?: RequestInit): Promise<Response> =>
     cluster.fetch(new Request(input, init))
   const make = (): AxiosInstance => create({ baseURL: BASE, adapter: 'fetch', env: { fetch } })
-  const session = new FreshReadSession({ clock: cluster.clock, random: () => 0.5 })
+  const session = new FreshReadSession({ clock: cluster.clock, share: true, random: () => 0.5 })
   const fresh = make()
   attachFreshRead(fresh, session)
   return { cluster, today: make(), fresh, session, run: (promise) => settle(cluster.clock, promise) }

@@ -23,7 +23,7 @@ function setup(
   fallback: 'unpin' | 'error' = 'unpin',
 ): Setup {
   const clock = new FakeClock(0)
-  const session = new FreshReadSession({ clock, random: () => 0, fallback, warn: () => {} })
+  const session = new FreshReadSession({ clock, random: () => 0, fallback, share: true, warn: () => {} })
   const server = scriptedFetch(clock, script)
   const instance = create({
     baseURL: 'http://h',

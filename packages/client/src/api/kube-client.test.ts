@@ -48,9 +48,9 @@ describe('KubeClient', () => {
     async (options) => {
       const name = Object.keys(options)[0]!
       await run(kube.kind('v1', 'ConfigMap'))
-      await expect(run(maps.get('a', options as object))).rejects.toThrow(`option ${name}`)
-      await expect(run(kube.kind('v1', 'ConfigMap', options as object))).rejects.toThrow(`option ${name}`)
-      await expect(run(maps.list(options as object).all())).rejects.toThrow(`option ${name}`)
+      await expect(run(maps.get('a', options as object))).rejects.toThrow(`option "${name}"`)
+      await expect(run(kube.kind('v1', 'ConfigMap', options as object))).rejects.toThrow(`option "${name}"`)
+      await expect(run(maps.list(options as object).all())).rejects.toThrow(`option "${name}"`)
     },
   )
 
