@@ -23,13 +23,15 @@ export const systemClock: Clock = {
     return handle
   },
   clearTimeout(handle) {
-    const clear = clearFunctions.get(handle as object) ?? globalThis.clearTimeout
+    const current = globalThis.clearTimeout
+    const clear = (clearFunctions.get(handle as object) ?? current) === current ? current : realClearTimeout
     clear(handle as number)
   },
 }
 
-/** A test may switch between real and fake timers while a timer runs, and neither can clear the other's. */
+/** A test may switch between real and fake timers while a timer runs, and a fake clock can clear only its own. */
 const clearFunctions = new WeakMap<object, (handle: number) => void>()
+const realClearTimeout = globalThis.clearTimeout
 
 /**
  * Waits `ms` milliseconds on `clock`. Rejects with the signal's reason as soon as it aborts, and

@@ -126,6 +126,10 @@ describe('resourceVersions', () => {
     expect(await versionOf(kube)).toBeGreaterThan(before)
     expect(await firstEvent(await kube.fetch(`${MAPS}?watch=1&resourceVersion=${before}`))).toContain('"code":410')
     expect(await firstEvent(await kube.fetch(`${MAPS}?watch=1&resourceVersion=1`))).toContain('ADDED')
+    expect(await firstEvent(await kube.fetch(`/api/v1/events?watch=1&resourceVersion=${before}`))).toContain(
+      '"code":410',
+    )
+    expect((await kube.fetch(`${MAPS}?resourceVersion=1&resourceVersionMatch=Exact`)).status).toBe(200)
     expect(await versionOf(start())).toBe(before)
   })
 

@@ -1,5 +1,6 @@
 import { kubeHandlers, type KubeHandlersOptions } from './msw/handlers.ts'
-import { interceptWith, type Intercept, type InterceptedServer } from './msw/interception.ts'
+import { guardRoute } from './msw/guard.ts'
+import type { Intercept, InterceptedServer } from './msw/interception.ts'
 import { setUp, type SetupOptions } from './msw/setup.ts'
 import { onUnhandledFrame } from './msw/unhandled.ts'
 
@@ -11,7 +12,7 @@ export type { UnhandledRequest } from './msw/unhandled.ts'
 /** How {@link setupKubeBrowser} intercepts. */
 export interface SetupKubeBrowserOptions extends SetupOptions {
   /**
-   * `page` (default) patches fetch and XMLHttpRequest of this page. `worker` uses MSW's service worker
+   * `page` (default) patches fetch, XMLHttpRequest and WebSocket of this page. `worker` uses MSW's service worker
    * (`mockServiceWorker.js` must be served), where an abort never reaches the server: give watches short
    * `timeoutSeconds`.
    */
@@ -37,15 +38,20 @@ export async function setupKubeBrowser(options: SetupKubeBrowserOptions = {}): P
 /** The name it has in `…/msw`, which leads here in a page. */
 export { setupKubeBrowser as setupKubeServer }
 
+/** Fails this page's Kubernetes HTTP requests whenever no `via: 'page'` set-up is active. Resolves to a function that undoes it. */
+export async function blockRealClusters(): Promise<() => void> {
+  const { pageRouter } = await import('./msw/page.ts')
+  return pageRouter.add(guardRoute())
+}
+
 async function patchPage(): Promise<Intercept> {
-  const { FetchInterceptor } = await import('@mswjs/interceptors/fetch')
-  const { XMLHttpRequestInterceptor } = await import('@mswjs/interceptors/XMLHttpRequest')
-  return interceptWith('setupKubeBrowser', [new FetchInterceptor(), new XMLHttpRequestInterceptor()])
+  const { interceptPage } = await import('./msw/page.ts')
+  return interceptPage()
 }
 
 async function startWorker(workerUrl: string | undefined): Promise<Intercept> {
   const { setupWorker } = await import('msw/browser')
-  return async (handlers, unhandled) => {
+  return async ({ handlers, unhandled }) => {
     const worker = setupWorker(...handlers)
     await worker.start({
       quiet: true,

@@ -1,13 +1,8 @@
 import { CONTROL_PREFIX } from '../control/http.ts'
 import { unsentAnswer } from '../apiserver/endpoints/wire/status.ts'
 import { concatBytes } from '../apiserver/endpoints/wire/body-stream.ts'
-import {
-  MAX_BODY_BYTES,
-  type BodySink,
-  type BodyStream,
-  type KubeRequest,
-  type KubeResponse,
-} from '../apiserver/endpoints/wire/message.ts'
+import { MAX_BODY_BYTES, type KubeRequest, type KubeResponse } from '../apiserver/endpoints/wire/message.ts'
+import { readableBody } from './readable-body.ts'
 
 /** What answers requests: a server. */
 export interface RequestHandler {
@@ -67,6 +62,8 @@ export interface FetchHost {
   readonly headersFor?: (request: KubeRequest['headers']) => Readonly<Record<string, string>> | undefined
   /** What answers are made of; default the platform's Response. */
   readonly Response?: ResponseClass
+  /** Response bytes that the host has taken but the client has not read. */
+  readonly unreadBytes?: (() => number) | undefined
 }
 
 /** Makes answers. */
@@ -76,11 +73,8 @@ export type ResponseClass = new (body: BodyInit | null, init: ResponseInit) => R
  * Lets a server answer a fetch Request: the bridge for hosts that speak Request and Response. Who can call it is in
  * the server's own process, so the control paths are open.
  */
-export async function fetchThrough(
-  server: RequestHandler,
-  request: Request,
-  { url = new URL(request.url), path = url.pathname, headersFor, Response }: FetchHost = {},
-): Promise<Response> {
+export async function fetchThrough(server: RequestHandler, request: Request, host: FetchHost = {}): Promise<Response> {
+  const { url = new URL(request.url), path = url.pathname, headersFor } = host
   const headers = Object.fromEntries(request.headers)
   const message: KubeRequest = {
     method: request.method,
@@ -91,7 +85,7 @@ export async function fetchThrough(
     signal: request.signal,
     local: true,
   }
-  return answerTo(server, message, request, headersFor?.(headers), Response)
+  return answerTo(server, message, request, headersFor?.(headers), host)
 }
 
 /** Who holds the signal of a request. */
@@ -102,14 +96,14 @@ async function answerTo(
   message: KubeRequest,
   asker: Asker,
   extra?: Readonly<Record<string, string>>,
-  Class?: ResponseClass,
+  host?: FetchHost,
 ): Promise<Response> {
   const isControl = message.path.startsWith(CONTROL_PREFIX)
   const answer = await (isControl ? server.handleControl(message) : server.handle(message))
   try {
-    return responseOf(answer, asker, extra, Class)
+    return responseOf(answer, asker, extra, host)
   } catch {
-    return responseOf(unsentAnswer(), asker, extra, Class)
+    return responseOf(unsentAnswer(), asker, extra, host)
   }
 }
 
@@ -117,7 +111,7 @@ function responseOf(
   { status, headers: given, body }: KubeResponse,
   asker: Asker,
   extra: Readonly<Record<string, string>> = {},
-  Class: ResponseClass = Response,
+  { Response: Class = Response, unreadBytes }: FetchHost = {},
 ): Response {
   const headers: [string, string][] = []
   for (const name in given) {
@@ -134,7 +128,7 @@ function responseOf(
   }
   // Without it an interceptor takes an error in the stream for a clean end.
   headers.push(['transfer-encoding', 'chunked'])
-  return new Class(readable(body, asker), { status, headers })
+  return new Class(readableBody(body, asker, unreadBytes), { status, headers })
 }
 
 /**
@@ -158,48 +152,4 @@ async function readBody(body: ReadableStream): Promise<Uint8Array | undefined> {
     size += chunk.length
   }
   return chunks.length === 1 ? chunks[0] : concatBytes(chunks)
-}
-
-/**
- * The stream's end comes as the reader's cancel or as the request's abort, depending on the host. The stream keeps the
- * request: Node's stops following its caller's signal when nobody has it any more.
- */
-function readable(body: BodyStream, asker: Asker): ReadableStream<Uint8Array<ArrayBuffer>> {
-  let done = false
-  let abort: (() => void) | undefined
-  const finish = (): boolean => {
-    if (done) return false
-    done = true
-    if (abort) asker.signal.removeEventListener('abort', abort)
-    return true
-  }
-  return new ReadableStream<Uint8Array<ArrayBuffer>>({
-    start(controller) {
-      // Headers are held back until the first chunk; a quiet watch would look hung.
-      controller.enqueue(new Uint8Array(0))
-      const sink: BodySink = {
-        write(chunk) {
-          if (!done) controller.enqueue(chunk as Uint8Array<ArrayBuffer>)
-          return true
-        },
-        end() {
-          if (finish()) controller.close()
-        },
-        fail(error) {
-          if (finish()) controller.error(error)
-        },
-      }
-      abort = () => {
-        if (!finish()) return
-        body.cancel()
-        controller.error(asker.signal.reason)
-      }
-      if (asker.signal.aborted) return abort()
-      asker.signal.addEventListener('abort', abort, { once: true })
-      body.start(sink)
-    },
-    cancel() {
-      if (finish()) body.cancel()
-    },
-  })
 }

@@ -9,6 +9,9 @@ import { createRouter } from './node/router.ts'
 import { isOrigin, type OriginPolicy } from './node/origin-policy.ts'
 import { kubeconfigFor } from './kubeconfig.ts'
 import { Listener } from './node/listener.ts'
+import { createSuccessorServer } from './rising-versions.ts'
+import { servedPorts } from './served-ports.ts'
+import { closeIdleSocketsUnderFakeTimers } from './idle-sockets.ts'
 
 /** How to put a server on a port. */
 export interface ServeOptions extends KubeServerOptions {
@@ -124,7 +127,9 @@ export async function serve(given: ServeOptions = {}): Promise<ServedKubeServer>
   checkGivenServer('serve', existing, rest)
   const names = hostNames.map((name) => name.toLowerCase())
   const certificate = tls === true ? await makeCertificate([...namesOf(host), ...names]) : tls || undefined
-  const server = existing ?? createKubeServer({ ...(clientCA !== undefined && { tokens: {} }), ...rest })
+  // Clients remember versions by address, which only a fixed port repeats.
+  const create = port === 0 ? createKubeServer : createSuccessorServer
+  const server = existing ?? create({ ...(clientCA !== undefined && { tokens: {} }), ...rest })
   const streams = new Set<BodyStream>()
   const origins: OriginPolicy = { cors, hostNames: [host.toLowerCase(), ...names] }
   const listener = new Listener(
@@ -139,10 +144,14 @@ export async function serve(given: ServeOptions = {}): Promise<ServedKubeServer>
     if (existing === undefined) await server.close()
     throw error
   }
+  servedPorts.add(address.port)
+  const stopClosingIdleSockets = closeIdleSocketsUnderFakeTimers()
   const forget = server.onRestart(() => listener.disconnect())
   let closing: Promise<void> | undefined
   const close = async (): Promise<void> => {
     forget()
+    stopClosingIdleSockets()
+    servedPorts.delete(address.port)
     for (const stream of streams) stream.cancel()
     await listener.close()
     if (existing === undefined) await server.close()

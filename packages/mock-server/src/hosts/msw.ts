@@ -1,5 +1,6 @@
 import { kubeHandlers, type KubeHandlersOptions } from './msw/handlers.ts'
-import { interceptWith, type InterceptedServer } from './msw/interception.ts'
+import { guardRoute } from './msw/guard.ts'
+import type { InterceptedServer } from './msw/interception.ts'
 import { checkRuntime } from './runtime.ts'
 import { setUp, type SetupOptions } from './msw/setup.ts'
 
@@ -28,21 +29,17 @@ export type { UnhandledRequest } from './msw/unhandled.ts'
 export async function setupKubeServer(options: SetupOptions = {}): Promise<InterceptedServer> {
   return setUp('setupKubeServer', options, async () => {
     checkRuntime('setupKubeServer', process.versions)
-    // The one interceptor that also sees clients with an undici of their own.
-    const { HttpRequestInterceptor } = await import('@mswjs/interceptors/http')
-    const intercept = await interceptWith('setupKubeServer', [new HttpRequestInterceptor()])
-    const { FetchInterceptor } = await import('@mswjs/interceptors/fetch')
-    return async (handlers, unhandled) => {
-      // It answers nothing, but marks connections as fetch's: Node 22 opens one anew after an abort, on which nothing is
-      // said at first, and without a mark that one would be let out to the network.
-      const mark = new FetchInterceptor()
-      mark.apply()
-      const interception = await intercept(handlers, unhandled)
-      const stop = async (): Promise<void> => {
-        await interception.stop()
-        mark.dispose()
-      }
-      return { ...interception, stop }
-    }
+    const { interceptProcess } = await import('./msw/node/intercept.ts')
+    return interceptProcess()
   })
+}
+
+/**
+ * Fails Kubernetes requests whenever no `setupKubeServer()` is active, so that hooks and leftover work cannot reach a
+ * real cluster. Call it once in a setup file; the vitest fixture does so itself. Resolves to a function that undoes it.
+ */
+export async function blockRealClusters(): Promise<() => void> {
+  checkRuntime('blockRealClusters', process.versions)
+  const { processRouter } = await import('./msw/node/router.ts')
+  return processRouter.add(guardRoute())
 }

@@ -1,21 +1,17 @@
-// By its public name, which leads to what intercepts in a page where the tests run in one.
-import { setupKubeServer, type InterceptedKubeServer, type SetupKubeServerOptions } from '@freshread/mock-server/msw'
-import { test as base, type TestAPI } from 'vitest'
+import type { TestAPI } from 'vitest'
+import { interceptProcess } from './msw/node/intercept.ts'
+import { processRouter } from './msw/node/router.ts'
+import { checkRuntime } from './runtime.ts'
+import { createTest, type KubeFixture } from './vitest/fixture.ts'
 
-if (base.extend === undefined) {
-  throw new Error('The kube fixture needs test.extend, which this vitest lacks: npm install --save-dev vitest@latest')
-}
+export type { KubeMatchers } from './matchers.ts'
+export type { KubeFixture }
 
-/** What the fixture adds to a test's context. */
-export interface KubeFixture {
-  /** Options of the server, for `test.extend({ kubeOptions: … })` or `test.scoped`. */
-  kubeOptions: SetupKubeServerOptions
-  /** A fresh Kubernetes API that every HTTP client of the process talks to, closed after the test. */
-  kube: InterceptedKubeServer
-}
+checkRuntime('The kube fixture', process.versions)
 
 /**
- * `test` with a Kubernetes API of its own per test:
+ * vitest's `test`, with a new Kubernetes API server for every test. Importing it also blocks Kubernetes requests
+ * outside tests, so that none reaches a real cluster.
  *
  * ```ts
  * import { test } from '@freshread/mock-server/vitest'
@@ -26,11 +22,4 @@ export interface KubeFixture {
  * })
  * ```
  */
-export const test: TestAPI<KubeFixture> = base.extend<KubeFixture>({
-  kubeOptions: {},
-  kube: async ({ kubeOptions }, use) => {
-    const kube = await setupKubeServer(kubeOptions)
-    await use(kube)
-    await kube.close()
-  },
-})
+export const test: TestAPI<KubeFixture> = createTest(processRouter, interceptProcess)

@@ -52,6 +52,8 @@ export class MemoryKV implements KV {
   readonly #progressNotifyInterval: number
   readonly #maxRequestBytes: number
   readonly #maxHistoryBytes: number
+  /** A watch from before the initial revision resumes another store's history, so it must start over. */
+  readonly #firstWatchable: number
   readonly #mvcc: Mvcc
   readonly #leases: Leases
   readonly #watchers = new WatcherGroup()
@@ -80,6 +82,7 @@ export class MemoryKV implements KV {
     }
     if (!(maxHistoryBytes > 0)) throw new TypeError(`maxHistoryBytes must be above 0, not ${maxHistoryBytes}`)
     this.#maxHistoryBytes = maxHistoryBytes
+    this.#firstWatchable = initialRevision > 1 ? initialRevision + 1 : 0
     this.#mvcc = new Mvcc(initialRevision)
     this.#delivered = initialRevision
     this.#leases = new Leases(this.#clock, (keys) => this.#commit(keys.map((key) => ({ key, value: undefined }))))
@@ -161,8 +164,9 @@ export class MemoryKV implements KV {
       return { cancel }
     }
     const { startRevision } = options
-    if (startRevision < this.#mvcc.compactRevision) {
-      watcher.send({ type: 'compacted', compactRevision: this.#mvcc.compactRevision })
+    const compactRevision = Math.max(this.#mvcc.compactRevision, this.#firstWatchable)
+    if (startRevision < compactRevision) {
+      watcher.send({ type: 'compacted', compactRevision })
       return { cancel }
     }
     this.#watchers.add(watcher)

@@ -47,7 +47,7 @@ interface MvccState {
  */
 export class Mvcc {
   #revision: number
-  #compactRevision: number
+  #compactRevision = 0
   readonly #histories = new Map<string, KeyHistory>()
   /** The histories in order. */
   #index: OrderedMap<KeyHistory> = OrderedMap.empty()
@@ -58,10 +58,9 @@ export class Mvcc {
   /** Every commit from the compaction on, oldest first. */
   #commits: Commit[] = []
 
-  /** @param revision of the empty store; anything before it counts as compacted */
+  /** @param revision of the empty store */
   constructor(revision: number = 1) {
     this.#revision = revision
-    this.#compactRevision = revision > 1 ? revision : 0
   }
 
   get revision(): number {

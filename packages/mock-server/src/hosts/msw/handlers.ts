@@ -6,6 +6,10 @@ import { checkHostOptions, checkServer } from '../check-server.ts'
 import { corsHeaders } from '../node/cors.ts'
 import { fetchThrough, type ResponseClass } from '../fetch.ts'
 import { urlMatcher, type ServerAddress } from './match.ts'
+import { yieldMacrotask } from '@freshread/core/apiserver'
+import { connections, upgrading } from './connection.ts'
+import { webSocketHandler } from './websocket-handler.ts'
+import { closeIdleSocketsUnderFakeTimers } from '../idle-sockets.ts'
 
 /** Where {@link kubeHandlers} listens. */
 export interface KubeHandlersOptions {
@@ -33,6 +37,8 @@ export function kubeHandlers(server: KubeServer, options: KubeHandlersOptions = 
   const unknown = Object.keys(options).find((name) => name !== 'baseUrl')
   if (unknown !== undefined) throw new TypeError(`kubeHandlers: unknown option ${unknown}; it takes baseUrl`)
   const match = urlMatcher(options.baseUrl)
+  // Handlers have no teardown. Under jest a lasting subscription would leak the sandbox, and Node's fetch is not faked.
+  if (globalThis.process?.env?.['JEST_WORKER_ID'] === undefined) closeIdleSocketsUnderFakeTimers()
   // One handler that decides by itself: MSW's own route matching costs more with each route.
   const handler: RequestHandler = msw.http.all('*', ({ request }) => {
     const url = new URL(request.url)
@@ -51,18 +57,27 @@ export function kubeHandlers(server: KubeServer, options: KubeHandlersOptions = 
     if (path === undefined) return null
     return { handler, request, requestId, response: await answer(server, request, url, path) }
   }
-  return [handler]
+  // msw 2.6 added WebSockets. Every MSW set-up accepts both kinds of handler in one list.
+  if (msw.WebSocketHandler === undefined) return [handler]
+  return [handler, webSocketHandler(server, match) as unknown as RequestHandler]
 }
 
 /** Answers as a cluster that lets every page in: under jsdom and happy-dom, requests are those of a page. */
 async function answer(server: KubeServer, request: Request, url: URL, path: string | undefined): Promise<Response> {
   // Tight loops of a client that never leaves the microtask queue would open a connection each.
-  await macrotask()
+  await yieldMacrotask()
   if (request.method === 'OPTIONS') {
     const headers = corsOf(Object.fromEntries(request.headers))
     if (headers !== undefined) return new Response(null, { status: 204, headers })
   }
-  return fetchThrough(server, request, { url, path, headersFor: corsOf, Response: MswResponse })
+  const connection = connections.get(request)
+  const isUpgrade = request.headers.get('upgrade')?.toLowerCase() === 'websocket'
+  const host = { url, path, headersFor: corsOf, Response: MswResponse, unreadBytes: connection?.unreadBytes }
+  if (!isUpgrade) return fetchThrough(server, request, host)
+  if (connection !== undefined) return fetchThrough(upgrading(server, connection), request, host)
+  const message = 'kubeHandlers() serves only the global WebSocket class. For other clients use setupKubeServer().'
+  console.warn(`${request.url}: ${message}`)
+  return new Response(message, { status: 501 })
 }
 
 /** MSW makes another one of any other. */
@@ -73,9 +88,3 @@ function corsOf(headers: Readonly<Record<string, string | undefined>>): Record<s
   const origin = headers['origin'] ?? globalThis.location?.origin
   return origin === undefined ? undefined : corsHeaders(origin, headers['access-control-request-headers'])
 }
-
-const macrotask = (): Promise<void> => new Promise((resolve) => realSetTimeout(resolve, 0))
-/** Taken at import: fake timers installed by a test must not stop the network. */
-const realSetTimeout = globalThis.setImmediate
-  ? (callback: () => void, _ms: number): unknown => globalThis.setImmediate(callback)
-  : globalThis.setTimeout

@@ -1,7 +1,9 @@
 import type { RequestHandler } from 'msw'
 import type * as experimental from 'msw/experimental'
+import { yieldMacrotask } from '@freshread/core/apiserver'
 import type { KubeServer } from '../../server/kube-server.ts'
-import { onUnhandledFrame, type UnhandledRequest } from './unhandled.ts'
+import { beforePassthrough, type RequestRouter, type Route } from './router.ts'
+import { assertMayBypass, type UnhandledRequest } from './unhandled.ts'
 
 /** A running interception: the server, and what takes it down again. */
 export interface InterceptedServer extends KubeServer {
@@ -19,18 +21,44 @@ export interface Interception {
   stop(): void | Promise<void>
 }
 
-/** Begins to intercept. */
-export type Intercept = (handlers: RequestHandler[], unhandled: UnhandledRequest) => Promise<Interception>
+/** What one set-up intercepts. */
+interface InterceptionTarget {
+  readonly handlers: RequestHandler[]
+  readonly unhandled: UnhandledRequest
+  readonly matches: Route['matches']
+}
+
+/** Starts intercepting. */
+export type Intercept = (target: InterceptionTarget) => Promise<Interception>
 
 type NetworkApi = typeof experimental
 type Interceptors = ConstructorParameters<NetworkApi['InterceptorSource']>[0]['interceptors']
+
+interface RequestSources {
+  /** Supplies HTTP requests. */
+  readonly router: RequestRouter
+  readonly rank: Route['rank'] | undefined
+  /** Supply anything else. */
+  readonly interceptors?: Interceptors
+}
+
+/** Turns of the event loop that a client needs to put a request on its socket. */
+const IN_FLIGHT_TURNS = 3
+
+/** Whether an MSW set-up has replaced the global WebSocket class with its proxy. */
+export function isWebSocketIntercepted(): boolean {
+  return typeof WebSocket === 'function' && WebSocket.prototype?.constructor !== WebSocket
+}
 
 /**
  * Intercepts by MSW's network API. It is experimental: this is the one file that knows it.
  *
  * @throws Error when the installed msw is older than 3: there two networks silently take each other's requests
  */
-export async function interceptWith(caller: string, interceptors: Interceptors): Promise<Intercept> {
+export async function interceptWith(
+  caller: string,
+  { router, rank = () => 'explicit', interceptors = [] }: RequestSources,
+): Promise<Intercept> {
   let cause: unknown
   const api: Partial<NetworkApi> = await import('msw/experimental').catch((error: unknown) => {
     cause = error
@@ -41,19 +69,37 @@ export async function interceptWith(caller: string, interceptors: Interceptors):
   if (defineNetwork === undefined || InterceptorSource === undefined || NetworkReadyState === undefined) {
     throw new Error(`${caller} needs msw 3; with msw 2 use kubeHandlers(server) in a set-up of your own`, { cause })
   }
-  return async (handlers, unhandled) => {
+  const { Relay } = await import('./relay.ts')
+  return async ({ handlers, unhandled, matches }) => {
+    const relay = new Relay()
+    const unhandledRequests = new WeakSet<Request>()
     const network = defineNetwork({
-      sources: [new InterceptorSource({ interceptors })],
+      sources: [new InterceptorSource({ interceptors: [relay, ...interceptors] })],
       handlers,
       // MSW's log clones the response, and that clone would keep an abandoned watch from being cancelled.
       context: { quiet: true },
-      onUnhandledFrame: onUnhandledFrame(unhandled),
+      onUnhandledFrame: ({ frame }) => {
+        const { request } = frame.data as { request?: Request }
+        if (request !== undefined) unhandledRequests.add(request)
+      },
+    })
+    const removeRoute = router.add({
+      rank,
+      matches,
+      async handle(event) {
+        await relay.forward(event)
+        if (unhandledRequests.has(event.request))
+          beforePassthrough(event, () => assertMayBypass(unhandled, event.request))
+      },
     })
     await network.enable()
     return {
       use: (...added) => network.use(...added),
       resetHandlers: () => network.resetHandlers(),
-      stop: () => network.disable() as void | Promise<void>,
+      stop: async () => {
+        removeRoute()
+        await network.disable()
+      },
     }
   }
 }
@@ -70,9 +116,13 @@ export function interceptedServer(
 ): InterceptedServer {
   let closing: Promise<void> | undefined
   const close = async (): Promise<void> => {
+    // A request that was started but not awaited must still end up here.
+    await catchRequestsInFlight()
     // Streams outlive the network: they end first.
     if (!kept.includes(server)) await server.close()
     for (const other of kept) other.control.dropWatches()
+    // So must the reconnect of a client whose watch has just ended.
+    await catchRequestsInFlight()
     await interception.stop()
   }
   return Object.assign(Object.create(server) as KubeServer, {
@@ -80,4 +130,8 @@ export function interceptedServer(
     resetHandlers: interception.resetHandlers,
     close: () => (closing ??= close()),
   })
+}
+
+async function catchRequestsInFlight(): Promise<void> {
+  for (let turn = 0; turn < IN_FLIGHT_TURNS; turn++) await yieldMacrotask()
 }

@@ -8,6 +8,30 @@ export type UrlMatcher = (url: URL) => string | undefined
 const KUBERNETES =
   /^\/(?:api(?:\/v1(?:\/.*)?)?|apis(?:\/.*)?|openapi\/v[23](?:\/.*)?|version|(?:healthz|livez|readyz)(?:\/.*)?)\/?$/
 
+/** Rancher's kubeconfigs put each cluster under this prefix. */
+const RANCHER_PREFIX = /^\/k8s\/clusters\/[^/]+/
+
+const CORE_RESOURCES =
+  'bindings|componentstatuses|configmaps|endpoints|events|limitranges|namespaces|nodes|persistentvolumeclaims|' +
+  'persistentvolumes|pods|podtemplates|replicationcontrollers|resourcequotas|secrets|serviceaccounts|services|watch'
+const RESOURCE_PATH = new RegExp(`/(?:api/v1/(?:${CORE_RESOURCES})|apis/[^/]+/v\\d\\w*)(?:/|$)`)
+const DISCOVERY_PATH = /^\/(?:api(?:\/v1)?|apis(?:\/.*)?|openapi\/v[23](?:\/.*)?|version)\/?$/
+
+/** Whether a path is for Kubernetes, under any prefix. An application's `/healthz` or `/api/v1/orders` is not. */
+export function isClusterPath(path: string): boolean {
+  return RESOURCE_PATH.test(path) || DISCOVERY_PATH.test(path.replace(RANCHER_PREFIX, ''))
+}
+
+/** The URL of a WebSocket's handshake. */
+export function toHttpUrl(url: string | URL): URL {
+  return new URL(String(url).replace(/^ws/, 'http'))
+}
+
+function matchAnyHost({ pathname }: URL): string | undefined {
+  const path = pathname.replace(RANCHER_PREFIX, '')
+  return KUBERNETES.test(path) ? path : undefined
+}
+
 /**
  * Makes the matcher of an address. A URL takes everything below it, and a path it has is cut off, as for
  * clusters behind a prefix (`https://rancher.example/k8s/clusters/c1`). Without an address every request
@@ -16,10 +40,11 @@ const KUBERNETES =
  * @throws TypeError when `address` is of no such form
  */
 export function urlMatcher(address: ServerAddress | undefined): UrlMatcher {
-  if (address === undefined) return (url) => (KUBERNETES.test(url.pathname) ? url.pathname : undefined)
+  if (address === undefined) return matchAnyHost
   if (typeof address === 'function') return (url) => (address(url) ? url.pathname : undefined)
   if (typeof address === 'object' && typeof address?.test === 'function')
-    return (url) => (address.test(url.href) ? url.pathname : undefined)
+    // Unlike test(), search() ignores the lastIndex of a global pattern.
+    return (url) => (url.href.search(address) >= 0 ? url.pathname : undefined)
   if (typeof address !== 'string' || !URL.canParse(address)) {
     throw new TypeError(`option baseUrl must be a URL, a RegExp or a function, got ${String(address)}`)
   }

@@ -1,9 +1,11 @@
 import type { RequestHandler } from 'msw'
-import { createKubeServer, type KubeServer, type KubeServerOptions } from '../../server/kube-server.ts'
+import type { KubeServer, KubeServerOptions } from '../../server/kube-server.ts'
 import { checkGivenServer, checkHostOptions, checkServer } from '../check-server.ts'
 import { kubeHandlers, type KubeHandlersOptions } from './handlers.ts'
 import { interceptedServer, type Intercept, type InterceptedServer } from './interception.ts'
 import { checkUnhandled, type UnhandledRequest } from './unhandled.ts'
+import { createSuccessorServer } from '../rising-versions.ts'
+import { urlMatcher } from './match.ts'
 
 /** How requests are intercepted, in Node and in a page alike. */
 export interface SetupOptions extends KubeServerOptions, KubeHandlersOptions {
@@ -46,17 +48,21 @@ export async function setUp(
     checkServer(`${caller}: option clusters[${index}].server`, cluster.server)
     if (cluster.baseUrl === undefined) throw new TypeError(`${caller}: option clusters[${index}].baseUrl is missing`)
   }
+  const matchers = [baseUrl, ...clusters.map((cluster) => cluster.baseUrl)].map(urlMatcher)
+  const matches = (url: URL): boolean => matchers.some((match) => match(url) !== undefined)
   const intercept = await prepare()
-  const server = existing ?? createKubeServer(rest)
+  const server = existing ?? createSuccessorServer(rest)
   const all = [
     ...handlers,
     ...clusters.flatMap((cluster) => kubeHandlers(cluster.server, { baseUrl: cluster.baseUrl })),
     ...kubeHandlers(server, { baseUrl }),
   ]
   const kept = clusters.map((cluster) => cluster.server)
-  return interceptedServer(
-    server,
-    await intercept(all, onUnhandledRequest),
-    existing === undefined ? kept : [existing, ...kept],
-  )
+  try {
+    const interception = await intercept({ handlers: all, unhandled: onUnhandledRequest, matches })
+    return interceptedServer(server, interception, existing === undefined ? kept : [existing, ...kept])
+  } catch (error) {
+    if (existing === undefined) await server.close()
+    throw error
+  }
 }

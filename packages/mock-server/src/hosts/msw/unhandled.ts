@@ -20,7 +20,20 @@ export function onUnhandledFrame(unhandled: UnhandledRequest): OnUnhandledFrame 
   return async ({ frame }) => {
     const data = frame.data as { request?: Request }
     if (data.request === undefined) return
-    const verdict = typeof unhandled === 'function' ? await unhandled(data.request) : unhandled
+    const verdict = await decide(unhandled, data.request)
     if (verdict === 'error') (frame as unknown as { errorWith(reason: Response): void }).errorWith(Response.error())
   }
+}
+
+/** @throws TypeError if the request must not reach the network */
+export async function assertMayBypass(unhandled: UnhandledRequest, request: Request): Promise<void> {
+  if ((await decide(unhandled, request)) !== 'error') return
+  throw new TypeError(
+    `Blocked ${request.method} ${request.url}: no handler matches it, and onUnhandledRequest rejects it. ` +
+      'Add a handler, or set baseUrl if this is the cluster.',
+  )
+}
+
+async function decide(unhandled: UnhandledRequest, request: Request): Promise<Verdict> {
+  return typeof unhandled === 'function' ? unhandled(request) : unhandled
 }

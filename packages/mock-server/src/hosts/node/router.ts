@@ -22,7 +22,8 @@ import {
 import type { RequestListener } from './listener.ts'
 import { corsHeadersFor, rejectionReason, type OriginPolicy } from './origin-policy.ts'
 import { isOfPage, respondPage } from './page.ts'
-import { bearerOf, watchOverWebSocket } from './websocket.ts'
+import { upgradeSocket } from './websocket-upgrade.ts'
+import { webSocketSession, withProtocolToken } from '../websocket.ts'
 
 export interface RouterOptions {
   readonly server: KubeServer
@@ -73,15 +74,14 @@ async function handleUpgrade(
   socket.on('error', () => undefined)
   socket.once('close', () => abort.abort())
   const head = readHead(request)
-  const authorization = head.headers['authorization'] ?? bearerOf(head.headers['sec-websocket-protocol'])
   // WebSocket messages are not compressed.
-  const headers = { ...head.headers, authorization, 'accept-encoding': undefined }
+  const headers = { ...withProtocolToken(head.headers), 'accept-encoding': undefined }
   const result = await respond(options, request, { ...head, headers }, abort.signal)
   const watch = result.isWatch === true ? (result.body as BodyStream) : undefined
   if (watch !== undefined && head.headers['origin'] !== undefined && !socket.destroyed) {
     streams.add(watch)
     socket.once('close', () => streams.delete(watch))
-    watchOverWebSocket(request, socket, buffered, watch, String(result.headers['content-type']))
+    upgradeSocket(request, socket, buffered, webSocketSession(headers, result)!)
     return
   }
   const response = new ServerResponse(request)

@@ -3,7 +3,7 @@ import { newMethodNotSupported, type RequestListOptions } from '@freshread/core/
 import { requestListOptions } from './list-options.ts'
 import { predicateOf, rangeOf } from './predicate.ts'
 import type { RequestScope, VerbResult } from '../../scope.ts'
-import { watch } from './watch.ts'
+import { storageVersion, watch } from './watch.ts'
 import { beginStaleCheck } from './stale-read.ts'
 
 /** Reads a collection (`pkg/endpoints/handlers/get.go: ListResource`); with `watch=true` it is watched instead. */
@@ -24,7 +24,8 @@ export async function listObjects(
   const { resource, trace, signal } = scope
   const predicate = predicateOf(scope, options).with({ limit: options.limit, continue: options.continue })
   const { key, recursive } = rangeOf(resource, scope.namespace, predicate)
-  const { resourceVersion, resourceVersionMatch } = options
+  const resourceVersion = storageVersion(scope, options)
+  const { resourceVersionMatch } = options
   const checkStale = acceptsAnyNewer(options) ? beginStaleCheck(scope, { key, recursive, predicate }) : undefined
   try {
     const result = await scope.host

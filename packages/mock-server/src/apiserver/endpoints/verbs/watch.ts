@@ -16,8 +16,7 @@ export async function watch(scope: RequestScope, options: RequestListOptions): P
   if (signal.aborted) abort()
   signal.addEventListener('abort', abort)
   const starting = host.storageOf(resource).watch(key, {
-    // Tests watch from 1 to replay everything, whichever version the storage started at.
-    resourceVersion: options.resourceVersion === '1' ? String(host.initialRevision()) : options.resourceVersion,
+    resourceVersion: storageVersion(scope, options),
     resourceVersionMatch: options.resourceVersionMatch,
     predicate,
     recursive,
@@ -35,6 +34,11 @@ export async function watch(scope: RequestScope, options: RequestListOptions): P
     timeoutMs,
     watchList: isListWatchRequest({ sendInitialEvents, allowWatchBookmarks }),
   }
+}
+
+/** resourceVersion 1 always means the empty storage, whichever version that had: tests use it to replay everything. */
+export function storageVersion({ host }: RequestScope, { resourceVersion }: RequestListOptions): string {
+  return resourceVersion === '1' ? String(host.initialRevision()) : resourceVersion
 }
 
 /** A watch lasts as long as it says, else between once and twice the server's minimum. */

@@ -1,0 +1,59 @@
+import type { Socket } from 'node:net'
+
+interface UndiciMessage {
+  readonly request: { readonly origin: string | URL; readonly upgrade?: string | null }
+  readonly socket: Socket
+}
+
+const realSetImmediate = globalThis.setImmediate
+let users = 0
+let unsubscribe: (() => void) | undefined
+
+/**
+ * undici, and so Node's fetch, waits for `setImmediate` before it reuses a connection, which never happens under fake
+ * timers. While they are installed, this closes an origin's idle connections so that each request opens a new one.
+ * It does nothing in a browser. Returns the function that stops it.
+ */
+export function closeIdleSocketsUnderFakeTimers(): () => void {
+  if (users++ === 0) unsubscribe = subscribe()
+  return () => {
+    if (--users === 0) unsubscribe?.()
+  }
+}
+
+function subscribe(): () => void {
+  const channels = globalThis.process?.getBuiltinModule?.('node:diagnostics_channel')
+  const socketOf = new WeakMap<object, Socket>()
+  const open = new Map<Socket, { readonly origin: string; inFlight: number }>()
+  const onRequestEnd = ({ request }: UndiciMessage): void => {
+    const state = open.get(socketOf.get(request)!)
+    // An upgraded connection stays in use.
+    if (state !== undefined && !request.upgrade) state.inFlight--
+  }
+  const listeners = Object.entries<(message: UndiciMessage) => void>({
+    'undici:request:create': ({ request }) => {
+      if (!areTimersFaked()) return
+      for (const [socket, { origin, inFlight }] of open) {
+        if (inFlight === 0 && origin === String(request.origin)) socket.destroy()
+      }
+    },
+    'undici:client:sendHeaders': ({ request, socket }) => {
+      if (!open.has(socket)) {
+        open.set(socket, { origin: String(request.origin), inFlight: 0 })
+        socket.once('close', () => open.delete(socket))
+      }
+      open.get(socket)!.inFlight++
+      socketOf.set(request, socket)
+    },
+    'undici:request:trailers': onRequestEnd,
+  }) as [string, (message: unknown) => void][]
+  for (const [name, listener] of listeners) channels?.subscribe(name, listener)
+  return () => {
+    for (const [name, listener] of listeners) channels?.unsubscribe(name, listener)
+  }
+}
+
+function areTimersFaked(): boolean {
+  // Timers faked before this module was loaded have a `clock` property in jest and vitest.
+  return globalThis.setImmediate !== realSetImmediate || 'clock' in Object(globalThis.setImmediate)
+}

@@ -1,0 +1,103 @@
+import { formatEntries } from '../control/journal-format.ts'
+import type { Journal, JournalFilter } from '../control/journal.ts'
+
+export type { JournalFilter }
+
+/** Assertions on a server or its journal. */
+export interface KubeMatchers<R = void> {
+  /** Passes if no get or list (among those matching `filter`) returned stale data. */
+  toHaveNoStaleReads(filter?: JournalFilter): R
+  /** Passes if a matching request was made, or exactly `times` of them. */
+  toHaveReceivedRequest(filter: JournalFilter, options?: RequestCount): R
+}
+
+/** Options of `toHaveReceivedRequest`. */
+export interface RequestCount {
+  readonly times?: number
+}
+
+declare global {
+  // vitest's assertions extend chai's in every version, whereas its own interfaces change their type parameters.
+  namespace Chai {
+    interface Assertion extends KubeMatchers {}
+  }
+  namespace jest {
+    interface Matchers<R> extends KubeMatchers<R> {}
+  }
+}
+
+interface MatcherResult {
+  readonly pass: boolean
+  readonly message: () => string
+}
+
+/** Matchers for vitest and jest: `expect.extend(kubeMatchers)`. The vitest fixture registers them itself. */
+export const kubeMatchers: {
+  readonly toHaveNoStaleReads: (received: unknown, filter?: JournalFilter) => MatcherResult
+  readonly toHaveReceivedRequest: (received: unknown, filter: JournalFilter, options?: RequestCount) => MatcherResult
+} = {
+  toHaveNoStaleReads(received, filter = {}) {
+    const journal = journalOf('toHaveNoStaleReads', received, filter)
+    const stale = journal.reads(filter).filter((entry) => entry.stale)
+    const pass = stale.length === 0
+    if (pass) assertComplete('toHaveNoStaleReads', journal)
+    return {
+      pass,
+      message: () =>
+        pass
+          ? `Expected a stale read, but found none.${lastRequests(journal)}`
+          : `Expected no stale reads, but found ${stale.length}:\n${formatEntries(stale)}`,
+    }
+  },
+
+  toHaveReceivedRequest(received, filter, options = {}) {
+    const journal = journalOf('toHaveReceivedRequest', received, filter)
+    const times = timesOf(options)
+    const count = journal.entries(filter).length
+    if (count <= (times ?? 0)) assertComplete('toHaveReceivedRequest', journal)
+    const pass = times === undefined ? count > 0 : count === times
+    const wanted = times === undefined ? 'a request' : `exactly ${times} request${times === 1 ? '' : 's'}`
+    const described = typeof filter === 'function' ? String(filter) : JSON.stringify(filter)
+    return {
+      pass,
+      message: () =>
+        `${pass ? 'Did not expect' : 'Expected'} ${wanted} matching ${described}, but found ${count}.${lastRequests(journal)}`,
+    }
+  },
+}
+
+/** Throws on bad arguments, so that they fail under `.not` too. */
+function journalOf(matcher: string, received: unknown, filter: JournalFilter): Journal {
+  const journal = ((received as { journal?: unknown } | undefined)?.journal ?? received) as Journal | undefined
+  if (typeof journal?.checkFilter !== 'function') {
+    throw new TypeError(`${matcher}: pass a server or its journal to expect(), got ${String(received)}`)
+  }
+  if (Object(filter) !== filter) {
+    throw new TypeError(
+      `${matcher}: expected a filter such as { verb: 'list', resource: 'pods' }, got ${String(filter)}`,
+    )
+  }
+  const problems = journal.checkFilter(filter)
+  if (problems.length > 0 && journal.entries(filter).length === 0)
+    throw new TypeError(`${matcher}: ${problems.join(' ')}`)
+  return journal
+}
+
+function timesOf(options: RequestCount): number | undefined {
+  const { times, ...unknown } = { ...options }
+  const isCount = times === undefined || (Number.isInteger(times) && times >= 0)
+  if (typeof options === 'object' && Object.keys(unknown).length === 0 && isCount) return times
+  throw new TypeError(`toHaveReceivedRequest: expected options such as { times: 2 }, got ${JSON.stringify(options)}`)
+}
+
+/** A journal that has dropped entries cannot prove that something did not happen. */
+function assertComplete(matcher: string, { dropped }: Journal): void {
+  if (dropped === 0) return
+  throw new Error(
+    `${matcher}: the journal has dropped its oldest ${dropped} requests. Raise journalLimit, or call journal.clear() earlier.`,
+  )
+}
+
+function lastRequests(journal: Journal): string {
+  return `\nLast requests:\n${journal.format() || '  (none)'}`
+}

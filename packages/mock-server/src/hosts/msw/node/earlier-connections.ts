@@ -1,0 +1,68 @@
+import { subscribe, unsubscribe } from 'node:diagnostics_channel'
+import { connect, type Socket } from 'node:net'
+import { connect as connectTls, TLSSocket, type ConnectionOptions } from 'node:tls'
+
+/** Every copy of undici, including the one behind `fetch`, publishes here just before it writes a request. */
+const CHANNEL = 'undici:client:sendHeaders'
+
+interface SendHeaders {
+  readonly request: { readonly origin: string | URL; readonly path: string; readonly method: string }
+  readonly socket: Socket
+}
+
+const rerouted = new WeakSet<Socket>()
+
+/**
+ * MSW only sees new connections, and undici reuses those that it opened earlier. Its pools cannot be enumerated, so
+ * each such connection is caught on its next use. (MSW itself evicts the idle sockets of `http.Agent`.)
+ */
+export function captureEarlierConnections(isForCluster: (url: URL) => boolean): () => void {
+  const onSendHeaders = (message: unknown): void => {
+    const { request, socket } = message as SendHeaders
+    if (rerouted.has(socket) || symbolProperty(socket, 'kPatched') === true) return
+    const url = URL.parse(request.path, String(request.origin))
+    // A Unix socket has no remote port.
+    if (url === null || (socket.remotePort === undefined && !isForCluster(url))) return
+    if (!(socket instanceof TLSSocket) || socket.alpnProtocol !== 'h2') reroute(socket, new URL(request.origin))
+    else if (isForCluster(url)) {
+      // MSW does not speak HTTP/2, so the request fails instead.
+      const reason = 'its HTTP/2 connection was opened before setupKubeServer(). Create the client after the set-up.'
+      socket.destroy(new Error(`Blocked ${request.method} ${url.href}: ${reason}`))
+    }
+  }
+  subscribe(CHANNEL, onSendHeaders)
+  return () => void unsubscribe(CHANNEL, onSendHeaders)
+}
+
+/** From now on, carries the traffic of `socket` over a new, intercepted connection. */
+function reroute(socket: Socket, origin: URL): void {
+  rerouted.add(socket)
+  const host = origin.hostname.replace(/^\[|\]$/g, '')
+  // The TLS options matter if the request turns out to be unhandled and is passed through.
+  const { socket: _tunnel, ...tls } = (symbolProperty(socket, 'connect-options') ?? {}) as ConnectionOptions
+  const replacement =
+    socket instanceof TLSSocket
+      ? connectTls({ ...tls, host, port: Number(origin.port || 443) })
+      : connect({ host, port: Number(origin.port || 80) })
+  // The old peer will close its end when it has been idle, which must not interrupt a watch.
+  const push = socket.push.bind(socket)
+  Object.assign(socket.unref(), {
+    push: () => true,
+    _writev: null,
+    _write: (chunk: Buffer | string, encoding: BufferEncoding, done: () => void) =>
+      replacement.write(chunk, encoding, done),
+    ref: () => replacement.ref(),
+    unref: () => replacement.unref(),
+  })
+  replacement.on('data', push)
+  replacement.on('end', () => push(null))
+  replacement.on('error', (error) => socket.destroy(error))
+  replacement.on('close', () => replacement.readableEnded || socket.destroy())
+  socket.once('close', () => replacement.destroy())
+}
+
+/** Reads a property whose symbol is private to Node or MSW. */
+function symbolProperty(object: object, description: string): unknown {
+  const key = Object.getOwnPropertySymbols(object).find((symbol) => symbol.description === description)
+  return key === undefined ? undefined : Reflect.get(object, key)
+}

@@ -1,0 +1,18 @@
+import { interceptWith, type Intercept } from '../interception.ts'
+import type { Route } from '../router.ts'
+import { reclaimWebSockets } from './globals.ts'
+import { processRouter } from './router.ts'
+
+/** Prepares to intercept every HTTP and WebSocket client of this process. */
+export async function interceptProcess(rank?: Route['rank']): Promise<Intercept> {
+  const intercept = await interceptWith('setupKubeServer', { router: processRouter, rank })
+  return async (target) => {
+    const interception = await intercept(target)
+    const restoreWebSocket = reclaimWebSockets((url) => processRouter.matches(url))
+    const stop = async (): Promise<void> => {
+      restoreWebSocket()
+      await interception.stop()
+    }
+    return { ...interception, stop }
+  }
+}

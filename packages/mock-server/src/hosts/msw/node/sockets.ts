@@ -1,0 +1,64 @@
+import type { Socket } from 'node:net'
+import { Duplex } from 'node:stream'
+import { Interceptor } from '@mswjs/interceptors'
+import { SocketInterceptor } from '@mswjs/interceptors/net'
+import type { Connection } from '../connection.ts'
+
+/** Follows the sockets that MSW intercepts. */
+export interface SocketTracker {
+  /** The connection whose data is being parsed. MSW emits a request synchronously from there. */
+  readonly current: () => Connection | undefined
+  readonly stop: () => void
+}
+
+export function trackSockets(): SocketTracker {
+  const stopped = new AbortController()
+  // A hook, because listeners run one microtask apart: either this one or MSW's own would miss the first write.
+  Interceptor.singleton(SocketInterceptor)['emitter'].hooks.on(
+    'beforeEmit',
+    ({ socket, controller }) => track(socket, () => controller.claim()),
+    { signal: stopped.signal },
+  )
+  return { current: () => parsing, stop: () => stopped.abort() }
+}
+
+const tracked = new WeakSet<Socket>()
+let parsing: Connection | undefined
+
+/** @param socket the server's view of the client's socket */
+function track(socket: Socket, claim: () => void): void {
+  if (tracked.has(socket)) return
+  tracked.add(socket)
+  const connection: Connection = {
+    unreadBytes: () => socket.readableLength,
+    async upgrade(headers, session) {
+      const { upgradeSocket } = await import('../../node/websocket-upgrade.ts')
+      if (socket.destroyed) return session.onClose()
+      claim()
+      upgradeSocket({ method: 'GET', headers }, serverEnd(socket), Buffer.alloc(0), session)
+    },
+  }
+  socket.prependListener('data', () => {
+    parsing = connection
+    void Promise.resolve().then(() => (parsing = undefined))
+  })
+  // MSW never closes the native handle of a socket that it has responded on, and the handle retains every request.
+  socket.once('close', () => (Reflect.get(socket, '_handle') as { close(): void } | null)?.close())
+}
+
+/** MSW's view shares its stream state with the client, so `ws` gets a stream of its own. */
+function serverEnd(socket: Socket): Duplex {
+  const end = new Duplex({
+    read: () => undefined,
+    write: (chunk: Buffer, _encoding, done) => void socket.write(chunk, () => done()),
+    final: (done) => void socket.end(() => done()),
+    destroy(error, done) {
+      if (!this.writableEnded) socket.end()
+      done(error)
+    },
+  })
+  socket.on('data', (chunk) => end.push(chunk))
+  socket.once('finish', () => end.push(null))
+  socket.once('close', () => end.destroy())
+  return end
+}

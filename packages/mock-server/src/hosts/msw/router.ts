@@ -1,0 +1,86 @@
+import type { HttpRequestEvent } from '@mswjs/interceptors'
+import { toError } from '@freshread/core/apiserver'
+import { isServedHere } from '../served-ports.ts'
+
+/**
+ * - `explicit`: a server that the test asked for.
+ * - `implicit`: the server of a vitest test that does not use `kube`. It comes after the explicit ones.
+ * - `guard`: applies only while there is no server.
+ */
+export type RouteRank = 'explicit' | 'implicit' | 'guard'
+
+/** One consumer of intercepted requests. */
+export interface Route {
+  rank(): RouteRank
+  /** Whether `url` belongs to a cluster of this route. */
+  matches(url: URL): boolean
+  /** Responds through the event's controller, or leaves the request pending. */
+  handle(event: HttpRequestEvent): void | Promise<void>
+}
+
+/** Shares one set of global patches among all set-ups, because MSW can apply each patch only once. */
+export class RequestRouter {
+  readonly #install: (router: RequestRouter) => () => void
+  #uninstall: (() => void) | undefined
+  /** Newest first. */
+  #routes: readonly Route[] = []
+
+  /** @param install starts passing requests to {@link dispatch}, and returns the function that stops it */
+  constructor(install: (router: RequestRouter) => () => void) {
+    this.#install = install
+  }
+
+  /** Returns an idempotent function that removes the route. */
+  add(route: Route): () => void {
+    this.#uninstall ??= this.#install(this)
+    this.#routes = [route, ...this.#routes]
+    return () => {
+      this.#routes = this.#routes.filter((other) => other !== route)
+      if (this.#routes.length > 0) return
+      this.#uninstall?.()
+      this.#uninstall = undefined
+    }
+  }
+
+  matches(url: URL): boolean {
+    return this.#routesFor(url).some((route) => route.matches(url))
+  }
+
+  async dispatch(event: HttpRequestEvent): Promise<void> {
+    for (const route of this.#routesFor(new URL(event.request.url))) {
+      await route.handle(event)
+      // Another MSW server would report the request as unhandled.
+      if (!isPending(event)) return event.stopImmediatePropagation()
+    }
+  }
+
+  #routesFor(url: URL): readonly Route[] {
+    const ranked = (rank: RouteRank): Route[] => this.#routes.filter((route) => route.rank() === rank)
+    if (isServedHere(url)) return ranked('explicit')
+    const servers = [...ranked('explicit'), ...ranked('implicit')]
+    return servers.length > 0 ? servers : ranked('guard')
+  }
+}
+
+/** `RequestController.PENDING`. The class is not imported, so that the interceptors load only on demand. */
+const PENDING = 0
+
+function isPending({ controller }: HttpRequestEvent): boolean {
+  return controller.readyState === PENDING
+}
+
+/**
+ * Runs `check` when the request is about to leave for the network, after every other MSW server has declined it.
+ * If `check` throws, the request fails with that error.
+ */
+export function beforePassthrough({ controller }: HttpRequestEvent, check: () => void | Promise<void>): void {
+  const passthrough = controller.passthrough.bind(controller)
+  controller.passthrough = async () => {
+    try {
+      await check()
+    } catch (error) {
+      return controller.errorWith(toError(error))
+    }
+    return passthrough()
+  }
+}

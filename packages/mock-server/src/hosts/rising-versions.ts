@@ -1,0 +1,25 @@
+import { kubeServerOver, type KubeServer } from '../server/kube-server.ts'
+import { checkOptions, type KubeServerOptions } from '../server/options.ts'
+import { Server } from '../server/server.ts'
+
+const running = new Set<Server>()
+let highestOfClosed = 0
+
+function versionFloor(): number {
+  return Math.max(highestOfClosed, ...[...running].map((server) => server.highestRevision))
+}
+
+/**
+ * Creates a server whose resourceVersions start above those of every earlier one from this function. A client that
+ * outlives a test remembers versions, and would wait for a new server at the same address to reach them.
+ */
+export function createSuccessorServer(options: KubeServerOptions): KubeServer {
+  checkOptions(options)
+  const server = new Server(options, { versionFloor })
+  running.add(server)
+  server.onClose(() => {
+    highestOfClosed = versionFloor()
+    running.delete(server)
+  })
+  return kubeServerOver(server)
+}

@@ -1,0 +1,9 @@
+import type { TestAPI } from 'vitest'
+import { interceptPage, pageRouter } from './msw/page.ts'
+import { createTest, type KubeFixture } from './vitest/fixture.ts'
+
+export type { KubeMatchers } from './matchers.ts'
+export type { KubeFixture }
+
+/** The `test` of `@freshread/mock-server/vitest` in vitest's browser mode. */
+export const test: TestAPI<KubeFixture> = createTest(pageRouter, interceptPage)
