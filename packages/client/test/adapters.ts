@@ -1,7 +1,7 @@
 import { RequestContext, ResponseContext, wrapHttpLibrary, type HttpMethod } from '@kubernetes/client-node'
 import { AxiosError, create, type AxiosRequestConfig } from 'axios'
 import { attachFreshRead } from '../src/adapters/axios.ts'
-import { freshReadHttpLibrary } from '../src/adapters/client-node.ts'
+import { freshReadHttpLibrary } from '../src/adapters/client-node/http-library.ts'
 import { wrapFetch } from '../src/adapters/fetch.ts'
 import type { FreshReadSession } from '../src/session/fresh-read-session.ts'
 import { BASE, type Cluster } from './cluster.ts'

@@ -13,7 +13,7 @@ import type { ConfigMap } from '../../test/kube.ts'
 import { triesOf } from '../session/exchange.ts'
 import { retryOnConflict } from '../api/retry-on-conflict.ts'
 import { FreshReadSession } from '../session/fresh-read-session.ts'
-import { freshReadHttpLibrary, makeApi, makeKubeClient } from './client-node.ts'
+import { freshReadHttpLibrary, makeApi, makeKubeClient } from '../client-node.ts'
 
 const namespace = 'default'
 let cluster: Cluster

@@ -1,0 +1,83 @@
+import type { Configuration, KubeConfig } from '@kubernetes/client-node'
+import type { Requester } from '../../session/exchange.ts'
+import { checkSession } from '../check-session.ts'
+import { freshReadHttpLibrary, hasSession } from './http-library.ts'
+import { checkKubeConfig } from './version.ts'
+
+type ApiClass<T> = new (configuration: Configuration) => T
+
+/** The original `makeApiClient` of each attached KubeConfig. */
+const attached = new WeakMap<KubeConfig, KubeConfig['makeApiClient']>()
+
+/**
+ * Makes every API client created from `kubeConfig` from now on use a session, `KubernetesObjectApi` included.
+ *
+ * @returns an idempotent function that undoes this. Clients created in the meantime keep the session
+ * @throws TypeError if `kubeConfig` already has a session or is from client-node 0.x
+ */
+export function attachKubeConfig(kubeConfig: KubeConfig, session: Requester): () => void {
+  checkKubeConfig('attachKubeConfig', kubeConfig)
+  checkSession('attachKubeConfig', session)
+  if (attached.has(kubeConfig)) {
+    throw new TypeError('attachKubeConfig: this KubeConfig is already attached to a session; detach that one first')
+  }
+  const original = kubeConfig.makeApiClient
+  const makeApiClient = <T>(api: ApiClass<T>): T => createClient(kubeConfig, api, session)
+  attached.set(kubeConfig, original)
+  // Not enumerable, so that the KubeConfig can still be compared and cloned.
+  Object.defineProperty(kubeConfig, 'makeApiClient', { value: makeApiClient, configurable: true, writable: true })
+  return () => {
+    if (kubeConfig.makeApiClient !== makeApiClient) return
+    kubeConfig.makeApiClient = original
+    attached.delete(kubeConfig)
+  }
+}
+
+/** Creates one API client that uses a session. A `KubernetesObjectApi` defaults to the context's namespace. */
+export function makeApi<T>(
+  kubeConfig: KubeConfig,
+  api: new (configuration: Configuration) => T,
+  session: Requester,
+): T {
+  checkKubeConfig('makeApi', kubeConfig)
+  checkSession('makeApi', session)
+  const client = createClient(kubeConfig, api, session)
+  const objectApi = client as { setDefaultNamespace?(kubeConfig: KubeConfig): void }
+  objectApi.setDefaultNamespace?.(kubeConfig)
+  return client
+}
+
+function createClient<T>(kubeConfig: KubeConfig, api: ApiClass<T>, session: Requester): T {
+  // makeApiClient has no hook for the HTTP library, so it is added when the class is instantiated.
+  const withSession = new Proxy(api, {
+    construct(_, [configuration]: [Configuration]) {
+      const client = new api({ ...configuration, httpApi: freshReadHttpLibrary(session, configuration.httpApi) })
+      return interceptCallOptions(client as object, session)
+    },
+  })
+  const makeApiClient = attached.get(kubeConfig) ?? kubeConfig.makeApiClient
+  return makeApiClient.call(kubeConfig, withSession as never) as T
+}
+
+/**
+ * A per-call configuration replaces the client's HTTP library. Each generated method passes that configuration as the
+ * last argument to the client's `api` member, where the session is added again.
+ */
+function interceptCallOptions(client: { api?: object }, session: Requester): object {
+  if (typeof client.api !== 'object') return client
+  client.api = new Proxy(client.api, {
+    get(target, name) {
+      const member: unknown = Reflect.get(target, name)
+      if (typeof member !== 'function' || name === 'constructor') return member
+      return (...args: unknown[]): unknown => {
+        const options = args.at(-1) as Partial<Configuration> | undefined
+        if (!options?.httpApi || hasSession(options.httpApi)) return member.apply(target, args)
+        return member.apply(
+          target,
+          args.with(args.length - 1, { ...options, httpApi: freshReadHttpLibrary(session, options.httpApi) }),
+        )
+      }
+    },
+  })
+  return client
+}

@@ -1,0 +1,107 @@
+import type { HttpLibrary, RequestContext, ResponseContext } from '@kubernetes/client-node'
+import type { Answered, Requester } from '../../session/exchange.ts'
+import type { Listener } from '../../session/observe-stream.ts'
+import { checkSession } from '../check-session.ts'
+import { isNetworkFailure } from '../network-error.ts'
+import { isStream, observeWebStream } from '../streams.ts'
+import { agentIdentity, agentOf } from './agent-identity.ts'
+import { requireClientNode } from './version.ts'
+
+interface Result extends Answered {
+  readonly context: ResponseContext
+  /** An ApiException keeps this object, which is how `triesOf` finds its history. */
+  readonly headers: ResponseContext['headers']
+  /** The body, once the session has read it. */
+  content?: string | Buffer
+  readonly listener?: Listener
+}
+
+/** The library that each of ours wraps. A request must not pass through two sessions. */
+const innerLibraries = new WeakMap<HttpLibrary, HttpLibrary>()
+
+export function hasSession(library: HttpLibrary): boolean {
+  return innerLibraries.has(library)
+}
+
+/**
+ * Returns an `httpApi` for client-node's `createConfiguration()` that sends through a session. Errors are still
+ * client-node's `ApiException`.
+ *
+ * @param inner sends a single attempt. Default: client-node's own library
+ */
+export function freshReadHttpLibrary(session: Requester, inner?: HttpLibrary): HttpLibrary {
+  checkSession('freshReadHttpLibrary', session)
+  const { IsomorphicFetchHttpLibrary, wrapHttpLibrary } = requireClientNode('freshReadHttpLibrary')
+  const transport = inner ? (innerLibraries.get(inner) ?? inner) : new IsomorphicFetchHttpLibrary()
+  const library = wrapHttpLibrary({ send: (request) => send(session, transport, request) })
+  innerLibraries.set(library, transport)
+  return library
+}
+
+async function send(session: Requester, library: HttpLibrary, request: RequestContext): Promise<ResponseContext> {
+  const body = request.getBody()
+  const headers = request.getHeaders()
+  const header = (name: string): string | undefined =>
+    Object.entries(headers).find(([key]) => key.toLowerCase() === name)?.[1]
+  const agent = agentOf(request)
+  const connection = agent ? agentIdentity(agent) : 'default'
+  // Compared by name, because an application can have several copies of client-node.
+  const isBuiltIn = library.constructor.name === 'IsomorphicFetchHttpLibrary' && !Object.hasOwn(library, 'send')
+  const result = await session.request<Result>({
+    method: request.getHttpMethod(),
+    url: request.getUrl(),
+    headers: { get: header },
+    contentType: header('content-type'),
+    body,
+    replayable: !isStream(body),
+    // Early 1.x releases have no signals.
+    signal: request.getSignal?.(),
+    identity: body === undefined && [isBuiltIn ? library.constructor : library, headers, connection ?? agent],
+    customTransport: !isBuiltIn || !connection,
+    async send(url) {
+      const attempt = shallowCopy(request)
+      attempt.setUrl(url)
+      const context = await library.send(attempt).toPromise()
+      const { httpStatusCode: status, headers } = context
+      return { context, headers, response: { status, headers: { get: (name) => headers[name] } } }
+    },
+    read: readBody,
+    heard: (result, listener) => ({ ...result, listener }),
+    copy: (result) => ({ ...result, headers: { ...result.headers } }),
+    isBroken: isNetworkFailure,
+  })
+  return Object.assign(shallowCopy(result.context), { headers: result.headers, body: bodyForCaller(result) })
+}
+
+async function readBody(result: Result): Promise<string | Buffer> {
+  const { body, headers } = result.context
+  result.content ??= await (/protobuf|cbor/.test(headers['content-type'] ?? '') ? readBinary(body) : body.text())
+  return result.content
+}
+
+/** client-node 1 has no `stream()`, and client-node 2's `binary()` calls a method that undici lacks. */
+async function readBinary(body: ResponseContext['body']): Promise<Buffer> {
+  const stream = body.stream?.()
+  return stream ? Buffer.from(await new Response(stream).arrayBuffer()) : body.binary()
+}
+
+function bodyForCaller({ context: { body }, content, listener }: Result): ResponseContext['body'] {
+  if (content === undefined && !listener) return body
+  const observe = <T extends string | Buffer>(data: T): T => {
+    listener?.transform(data)
+    listener?.flush()
+    return data
+  }
+  return {
+    text: async () => observe(content?.toString() ?? (await body.text())),
+    binary: async () => observe(content === undefined ? await readBinary(body) : Buffer.from(content)),
+    stream() {
+      const stream = content === undefined ? body.stream() : new Response(content as BodyInit).body
+      return stream && listener ? observeWebStream(stream, listener) : stream
+    },
+  }
+}
+
+function shallowCopy<T extends object>(instance: T): T {
+  return Object.assign(Object.create(Object.getPrototypeOf(instance) as object) as T, instance)
+}

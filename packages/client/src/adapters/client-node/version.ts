@@ -1,0 +1,20 @@
+// A namespace import, because importing a name that 0.x lacks would fail before this check can run.
+import * as clientNode from '@kubernetes/client-node'
+import { describeValue } from '../../lib/validate.ts'
+
+function unsupportedVersion(owner: string): TypeError {
+  return new TypeError(`${owner}: @kubernetes/client-node 0.x is not supported; install version 1.0 or later`)
+}
+
+/** Returns the installed client-node, or throws if it is too old. */
+export function requireClientNode(owner: string): typeof clientNode {
+  if (!('wrapHttpLibrary' in clientNode)) throw unsupportedVersion(owner)
+  return clientNode
+}
+
+export function checkKubeConfig(owner: string, kubeConfig: clientNode.KubeConfig): void {
+  if (typeof kubeConfig?.makeApiClient !== 'function') {
+    throw new TypeError(`${owner}: expected a KubeConfig of @kubernetes/client-node, got ${describeValue(kubeConfig)}`)
+  }
+  if ('applyToRequest' in kubeConfig) throw unsupportedVersion(owner)
+}

@@ -1,0 +1,75 @@
+import { buffer } from 'node:stream/consumers'
+import { finished } from 'node:stream/promises'
+import { promisify } from 'node:util'
+import { createGunzip, gunzip } from 'node:zlib'
+import type { Answered } from '../session/exchange.ts'
+import type { Listener } from '../session/observe-stream.ts'
+import type { CallerController, DispatchHandler, UndiciResponse } from './undici-attempt.ts'
+
+/** A response, with its body if the session has read it, or a listener if the session needs to observe it. */
+export interface UndiciResult extends Answered, UndiciResponse {
+  bytes?: Buffer
+  readonly listener?: Listener
+}
+
+type Chunks = AsyncIterable<Buffer> | Iterable<Buffer>
+
+/** A dispatcher sees bodies before fetch decompresses them. kube-apiserver uses only gzip. */
+function isGzip({ headers }: UndiciResult): boolean {
+  return headers['content-encoding'] === 'gzip'
+}
+
+export async function readBody(result: UndiciResult): Promise<Buffer | undefined> {
+  result.bytes ??= await buffer(result.body)
+  return isGzip(result) ? promisify(gunzip)(result.bytes).catch(() => undefined) : result.bytes
+}
+
+/** Passes the final response to the caller's handler, byte for byte and at the handler's pace. */
+export async function deliver(
+  result: UndiciResult,
+  handler: DispatchHandler,
+  controller: CallerController,
+): Promise<void> {
+  const { bytes, listener } = result
+  let chunks: Chunks = bytes ? [Buffer.from(bytes)] : result.body
+  if (listener) chunks = isGzip(result) ? observeGzip(chunks, listener) : observe(chunks, listener)
+  controller.rawHeaders = result.rawHeaders
+  handler.onResponseStart?.(controller, result.status, result.headers, result.statusText)
+  for await (const chunk of chunks) {
+    await controller.ready()
+    if (chunk.length > 0) handler.onResponseData?.(controller, chunk)
+  }
+  controller.signal.throwIfAborted()
+  handler.onResponseEnd?.(controller, result.trailers)
+}
+
+async function* observe(chunks: Chunks, listener: Listener): AsyncGenerator<Buffer> {
+  for await (const chunk of chunks) {
+    listener.transform(chunk)
+    yield chunk
+  }
+  listener.flush()
+}
+
+async function* observeGzip(chunks: Chunks, listener: Listener): AsyncGenerator<Buffer> {
+  const decoder = createGunzip().on('data', (chunk: Buffer) => listener.transform(chunk))
+  let onDecoded: (() => void) | undefined
+  // Corrupt data is for the caller's own decoder to report.
+  const done = finished(decoder).then(
+    () => listener.flush(),
+    () => onDecoded?.(),
+  )
+  try {
+    for await (const chunk of chunks) {
+      await new Promise<void>((resolve) => {
+        onDecoded = resolve
+        decoder.write(chunk, () => resolve())
+      })
+      yield chunk
+    }
+    decoder.end()
+    await done
+  } finally {
+    decoder.destroy()
+  }
+}

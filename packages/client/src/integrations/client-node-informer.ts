@@ -1,0 +1,137 @@
+import type {
+  ErrorCallback,
+  KubeConfig,
+  KubernetesObject,
+  Informer as ClientNodeInformer,
+  ListPromise,
+  ObjectCache,
+  ObjectCallback,
+} from '@kubernetes/client-node'
+import { Informer } from '../runtime/informer.ts'
+import type { KubeList } from '../protocol/kube-types.ts'
+import { type RequestInfo, parseRequest } from '../protocol/request-path.ts'
+import { type ListOptions, type Listing, type Page, ResourceClient } from '../api/resource-client.ts'
+import type { FreshReadSession } from '../session/fresh-read-session.ts'
+import { checkKubeConfig } from '../adapters/client-node/version.ts'
+import { KubeClient } from '../api/kube-client.ts'
+import { connectionOptions } from './connect.ts'
+
+type Verb = 'add' | 'update' | 'delete' | 'change' | 'connect' | 'error'
+
+const VERBS: readonly Verb[] = ['add', 'update', 'delete', 'change', 'connect', 'error']
+
+/** Completes a path so that it can be parsed. Nothing is sent to it. */
+const PLACEHOLDER_ORIGIN = 'http://cluster'
+
+/** client-node's informer and cache interfaces, backed by an {@link Informer}. */
+export interface KubeConfigInformer<T extends KubernetesObject> extends ClientNodeInformer<T>, ObjectCache<T> {
+  /** The underlying informer, which adds `waitForFresh` and `waitForSession`. */
+  readonly informer: Informer<T>
+  /** The cache reflects every change up to this version. */
+  latestResourceVersion(): string
+}
+
+/**
+ * A drop-in replacement for client-node's `makeInformer`. It recovers from errors by itself; restarting it in an error
+ * handler is harmless.
+ *
+ * @param path a collection, optionally with a query: `/api/v1/pods?fieldSelector=spec.nodeName=a`
+ * @param listFn lists that collection, with the same selectors
+ * @throws TypeError if `path` is not a collection
+ */
+export function makeInformer<T extends KubernetesObject>(
+  kubeConfig: KubeConfig,
+  path: string,
+  listFn: ListPromise<T>,
+  labelSelector?: string,
+  { session }: { readonly session?: FreshReadSession } = {},
+): KubeConfigInformer<T> {
+  checkKubeConfig('makeInformer', kubeConfig)
+  const request = parseRequest('GET', PLACEHOLDER_ORIGIN + path)
+  if (!request || request.name || !path.startsWith('/')) {
+    throw new TypeError(`makeInformer: path must be a collection such as /api/v1/pods, got "${path}"`)
+  }
+  const resource = new ListFunctionResource(clientFor(kubeConfig, request, session), request, listFn)
+  const informer = new Informer<T>(resource, {
+    watchList: false,
+    labelSelector: labelSelector ?? request.query.get('labelSelector') ?? '',
+    fieldSelector: request.query.get('fieldSelector') ?? '',
+  })
+  return withClientNodeInterface(informer)
+}
+
+/** A client that keeps the path's prefix, and the query parameters that the informer does not set itself. */
+function clientFor(kubeConfig: KubeConfig, request: RequestInfo, session: FreshReadSession | undefined): KubeClient {
+  const options = connectionOptions(kubeConfig, session ? { session } : {})
+  const extraParams = [...request.query].filter(
+    ([name]) => !/^(watch|resourceVersion(Match)?|labelSelector)$/.test(name),
+  )
+  return new KubeClient({
+    ...options,
+    baseURL: options.baseURL.replace(/\/$/, '') + request.server.slice(PLACEHOLDER_ORIGIN.length),
+    fetch(url, init) {
+      const target = new URL(url)
+      for (const [name, value] of extraParams.filter(([name]) => !target.searchParams.has(name))) {
+        target.searchParams.append(name, value)
+      }
+      return options.fetch(target.href, init)
+    },
+  })
+}
+
+function withClientNodeInterface<T extends KubernetesObject>(informer: Informer<T>): KubeConfigInformer<T> {
+  const forward = (verb: Verb, callback: unknown, method: 'on' | 'off'): void => {
+    if (!VERBS.includes(verb)) throw new TypeError(`makeInformer: unknown verb "${verb}"; use ${VERBS.join(', ')}`)
+    for (const event of verb === 'change' ? (['add', 'update', 'delete'] as const) : [verb]) {
+      informer[method](event, callback as () => void)
+    }
+  }
+  return {
+    informer,
+    on: (verb: Verb, callback: ObjectCallback<T> | ErrorCallback) => forward(verb, callback, 'on'),
+    off: (verb: Verb, callback: ObjectCallback<T> | ErrorCallback) => forward(verb, callback, 'off'),
+    async start() {
+      // As in client-node, this resolves after the first list or the first error.
+      await new Promise<void>((resolve) => {
+        const done = (): void => {
+          informer.off('error', done)
+          resolve()
+        }
+        informer.on('error', done)
+        informer.start().whenSynced().then(done, done)
+      })
+    },
+    async stop() {
+      informer.stop()
+    },
+    get: (name, inNamespace) => informer.store.get(name, inNamespace),
+    list: (inNamespace) =>
+      informer.store.list().filter(({ metadata }) => !inNamespace || metadata?.namespace === inNamespace),
+    latestResourceVersion: () => informer.store.resourceVersion,
+  }
+}
+
+/** A resource that is listed by the caller's function. */
+class ListFunctionResource<T extends KubernetesObject> extends ResourceClient<T> {
+  readonly #listFn: ListPromise<T>
+
+  constructor(client: KubeClient, { group, version, resource, namespace }: RequestInfo, listFn: ListPromise<T>) {
+    super(client, group ? `${group}/${version}` : version, resource, namespace)
+    this.#listFn = listFn
+  }
+
+  override list(options: ListOptions = {}): Listing<T> {
+    // The reflector lists one object to find the server's current version.
+    if (options.limit === 1) return super.list(options)
+    const all = async (): Promise<KubeList<T>> => {
+      const { metadata = {}, items } = await this.#listFn()
+      return { metadata: metadata as KubeList<T>['metadata'], items: items ?? [] }
+    }
+    return {
+      all,
+      async *[Symbol.asyncIterator](): AsyncGenerator<Page<T>> {
+        yield { ...(await all()), restarted: false }
+      },
+    }
+  }
+}

@@ -1,0 +1,245 @@
+import { once } from 'node:events'
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { delimiter, dirname, join } from 'node:path'
+import { FakeClock } from '@freshread/core/testing'
+import { KubeConfig } from '@kubernetes/client-node'
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { type WebSocket, WebSocketServer } from 'ws'
+import {
+  type ServingCertificate,
+  authoritiesOf,
+  makeCertificate,
+} from '../../../mock-server/src/hosts/node/certificate.ts'
+import { clientNodeVersions } from '../../test/client-node-versions.ts'
+import { settle } from '../../test/cluster.ts'
+import type { ConfigMap } from '../../test/kube.ts'
+import { type TlsServer, startTlsServer } from '../../test/tls-server.ts'
+import { makeApi } from '../adapters/client-node/api-client.ts'
+import type { KubeClient } from '../api/kube-client.ts'
+import { FreshReadSession } from '../session/fresh-read-session.ts'
+import { connect, connectionOptions, makeKubeClient } from './connect.ts'
+
+const serving = await makeCertificate(['127.0.0.1'])
+const alice = await makeCertificate(['alice'])
+const bob = await makeCertificate(['bob'])
+
+let directory: string
+let tls: TlsServer
+beforeEach(async () => {
+  directory = mkdtempSync(join(tmpdir(), 'freshread-connect-'))
+  tls = await startTlsServer(serving)
+  write('ca.crt', authoritiesOf(serving.cert)!)
+  // The tests must never find the developer's own cluster.
+  for (const name of ['KUBECONFIG', 'KUBERNETES_SERVICE_HOST', 'USERPROFILE', 'HOMEPATH']) vi.stubEnv(name, undefined)
+  vi.stubEnv('HOME', directory)
+})
+afterEach(() => {
+  vi.useRealTimers()
+  vi.unstubAllEnvs()
+  vi.restoreAllMocks()
+  tls.close()
+  rmSync(directory, { recursive: true })
+})
+
+function write(name: string, content: string | Buffer) {
+  const file = join(directory, name)
+  mkdirSync(dirname(file), { recursive: true })
+  writeFileSync(file, content, { mode: 0o700 })
+  return file
+}
+
+function writeKubeconfig(user: object | undefined, name = 'config', namespace = 'team') {
+  return write(
+    name,
+    JSON.stringify({
+      'current-context': namespace,
+      clusters: [{ name: 'c', cluster: { server: tls.url, 'certificate-authority': join(directory, 'ca.crt') } }],
+      users: user ? [{ name: 'u', user }] : [],
+      contexts: [{ name: namespace, context: { cluster: 'c', user: user && 'u', namespace } }],
+    }),
+  )
+}
+
+const certificateUser = ({ cert, key }: ServingCertificate, name = 'tls') => ({
+  'client-certificate': write(`${name}.crt`, cert),
+  'client-key': write(`${name}.key`, key),
+})
+
+/** A plugin that prints `status`, and counts its runs. */
+function execUser(status: object) {
+  write('credential', JSON.stringify({ status: { expirationTimestamp: '2999-01-01T00:00:00Z', ...status } }))
+  const script = 'process.chdir(process.argv[1]); fs.appendFileSync("runs", "x"); fs.readFileSync("credential", "utf8")'
+  return { exec: { command: process.execPath, args: ['-p', script, directory] } }
+}
+
+const whoAmI = async (kube: KubeClient, name = 'a') =>
+  (await kube.resource<ConfigMap>('v1', 'configmaps', { namespace: 'team' }).get(name)).data
+
+describe.each(clientNodeVersions)('over TLS with client-node %s', (_, k8s) => {
+  function configFor(user: object) {
+    const config = new k8s.KubeConfig()
+    config.loadFromFile(writeKubeconfig(user))
+    return config
+  }
+
+  it('reuses its connection until both the certificate and the key have been rotated', async () => {
+    const kube = makeKubeClient(configFor(certificateUser(alice)))
+    expect(await whoAmI(kube)).toEqual({ client: 'alice' })
+    write('tls.crt', bob.cert)
+    expect(await whoAmI(kube)).toEqual({ client: 'alice' })
+    expect(tls.connections).toHaveLength(1)
+    const oldConnectionClosed = once(tls.connections[0]!, 'close')
+    write('tls.key', bob.key)
+    expect(await whoAmI(kube)).toEqual({ client: 'bob' })
+    await oldConnectionClosed
+  })
+
+  it('rejects an untrusted server without retrying, and picks up a rotated CA', async () => {
+    write('ca.crt', authoritiesOf(alice.cert)!)
+    const kube = makeKubeClient(configFor({ token: 't' }))
+    await expect(whoAmI(kube)).rejects.toThrow()
+    expect(tls.connections).toHaveLength(1)
+    write('ca.crt', authoritiesOf(serving.cert)!)
+    expect(await whoAmI(kube)).toEqual({ token: 't' })
+  })
+
+  it('rereads a token file after a 401, and retries only once', async () => {
+    const kube = makeKubeClient(configFor({ 'auth-provider': { config: { tokenFile: write('token', 'old\n') } } }))
+    await whoAmI(kube)
+    tls.revoked.add('old')
+    await expect(whoAmI(kube)).rejects.toMatchObject({ code: 401 })
+    write('token', 'new\n')
+    await whoAmI(kube)
+    expect(tls.tokens).toEqual(['old', 'old', 'old', 'old', 'new'])
+  })
+
+  it('runs an exec plugin once for concurrent requests, and again after a 401', async () => {
+    const kube = makeKubeClient(
+      configFor(execUser({ token: 'old', clientCertificateData: alice.cert, clientKeyData: alice.key })),
+    )
+    await Promise.all(['a', 'b', 'c'].map((name) => whoAmI(kube, name)))
+    tls.revoked.add('old')
+    execUser({ token: 'new', clientCertificateData: bob.cert, clientKeyData: bob.key })
+    expect(await whoAmI(kube)).toEqual({ token: 'new', client: 'bob' })
+    expect(readFileSync(join(directory, 'runs'), 'utf8')).toBe('xx')
+  })
+
+  it('replaces a dead connection within 30 seconds', async () => {
+    vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
+    const clock = new FakeClock()
+    const kube = makeKubeClient(configFor({ token: 't' }), { session: new FreshReadSession({ clock }) })
+    await whoAmI(kube)
+    const dropped = tls.dropTraffic()
+    const read = whoAmI(kube)
+    await dropped
+    // undici's pings use the global timers; the HTTP/1.1 timeout uses the session's clock.
+    await vi.advanceTimersByTimeAsync(30_000)
+    await clock.step(25_000)
+    expect(await settle(clock, read, 2)).toEqual({ token: 't' })
+    expect(tls.connections).toHaveLength(2)
+  })
+
+  it('shares reads only between callers with the same certificate', async () => {
+    const session = new FreshReadSession()
+    const users = [certificateUser(alice), certificateUser(alice), certificateUser(bob, 'bob')]
+    const reads = users.map((user) =>
+      makeApi(configFor(user), k8s.CoreV1Api, session).readNamespacedConfigMap({ namespace: 'team', name: 'a' }),
+    )
+    expect((await Promise.all(reads)).map(({ data }) => data!['client'])).toEqual(['alice', 'alice', 'bob'])
+    expect(tls.tokens).toHaveLength(2)
+  })
+
+  it('opens WebSockets with the current credentials', async () => {
+    const sockets = new WebSocketServer({ server: tls.server as never })
+    const { webSocket } = connectionOptions(configFor({ token: 't', ...certificateUser(alice) }), {})
+    for (const name of ['alice', 'bob']) {
+      const socket = (await webSocket!(tls.url.replace('https', 'wss'), ['v5.channel.k8s.io'], {
+        a: '1',
+      })) as unknown as WebSocket
+      const [[, request]] = await Promise.all([once(sockets, 'connection'), once(socket, 'open')])
+      expect(request.headers).toMatchObject({
+        authorization: 'Bearer t',
+        a: '1',
+        'sec-websocket-protocol': 'v5.channel.k8s.io',
+      })
+      expect(request.socket.getPeerCertificate().subjectaltname).toBe(`DNS:${name}`)
+      socket.terminate()
+      certificateUser(bob)
+    }
+  })
+})
+
+describe('connect', () => {
+  it("reads ~/.kube/config, with the context's namespace", async () => {
+    writeKubeconfig({ token: 'home' }, '.kube/config')
+    expect([connect().namespace, await whoAmI(connect())]).toEqual(['team', { token: 'home' }])
+    expect(connect({ namespace: 'other' }).namespace).toBe('other')
+  })
+
+  it('merges KUBECONFIG as kubectl does: the first file wins, and missing or empty ones are skipped', async () => {
+    const files = ['first', 'second'].map((name) => writeKubeconfig({ token: name }, name, name))
+    vi.stubEnv('KUBECONFIG', [join(directory, 'missing'), write('empty', ''), ...files].join(delimiter))
+    expect([connect().namespace, await whoAmI(connect())]).toEqual(['first', { token: 'first' }])
+    expect(connect({ context: 'second' }).namespace).toBe('second')
+  })
+
+  it("uses the pod's service account", async () => {
+    const { loadFromCluster } = KubeConfig.prototype
+    vi.spyOn(KubeConfig.prototype, 'loadFromCluster').mockImplementation(function (this: KubeConfig) {
+      loadFromCluster.call(this, directory)
+    })
+    for (const [name, content] of Object.entries({ token: 'pod', namespace: 'apps\n', 'ca.crt': serving.cert })) {
+      write(`var/run/secrets/kubernetes.io/serviceaccount/${name}`, content)
+    }
+    vi.stubEnv('KUBERNETES_SERVICE_HOST', '127.0.0.1')
+    vi.stubEnv('KUBERNETES_SERVICE_PORT', new URL(tls.url).port)
+    expect([connect().namespace, await whoAmI(connect())]).toEqual(['apps', { token: 'pod' }])
+  })
+
+  it('rereads a relative tokenFile after a minute', async () => {
+    vi.useFakeTimers({ toFake: ['Date'] })
+    const kube = connect({ kubeconfig: writeKubeconfig({ tokenFile: 'token' }) })
+    for (const token of ['old', 'new']) {
+      write('token', token)
+      expect(await whoAmI(kube)).toEqual({ token })
+      vi.advanceTimersByTime(61_000)
+    }
+  })
+
+  it('rereads the kubeconfig after a 401', async () => {
+    const kube = connect({ kubeconfig: writeKubeconfig({ token: 'old' }) })
+    tls.revoked.add('old')
+    writeKubeconfig({ token: 'new' })
+    expect(await whoAmI(kube)).toEqual({ token: 'new' })
+  })
+
+  it.skipIf(process.platform === 'win32')('resolves an exec command against the kubeconfig', async () => {
+    write('bin/login', `#!/bin/sh\necho '{"status":{"token":"t"}}'`)
+    expect(await whoAmI(connect({ kubeconfig: writeKubeconfig({ exec: { command: './bin/login' } }) }))).toEqual({
+      token: 't',
+    })
+  })
+
+  it('trusts the CA of a context without a user', async () => {
+    expect(await whoAmI(connect({ kubeconfig: writeKubeconfig(undefined) }))).toEqual({})
+  })
+
+  it.each(['utf8', 'utf16le'] as const)('reads %s with a byte order mark', (encoding) => {
+    const bytes = Buffer.from(`\uFEFF${readFileSync(writeKubeconfig({}), 'utf8')}`, encoding)
+    expect(connect({ kubeconfig: write('encoded', bytes) }).namespace).toBe('team')
+  })
+
+  it('explains what is wrong with a configuration, without quoting credentials', () => {
+    expect(() => connect()).toThrow(/no kubeconfig at .*config.*set KUBECONFIG/)
+    expect(() => connect({ kubeconfig: join(directory, 'missing') })).toThrow(/cannot load .*missing: ENOENT/)
+    expect(() => connect({ kubeconfig: writeKubeconfig({}), context: 'prod' })).toThrow(
+      /no context "prod".*one of: team/,
+    )
+    expect(() => connect({ kubeconfig: write('broken', 'token: secret\n a: [') })).toThrow(
+      /^(?![^]*secret).*broken: .*line 1/,
+    )
+    expect(() => connect('config' as never)).toThrow('{ kubeconfig: path }')
+    expect(() => connect({ baseURL: tls.url } as never)).toThrow('unknown option "baseURL"')
+  })
+})
