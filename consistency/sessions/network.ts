@@ -49,8 +49,6 @@ export interface Try {
   /** The storage when it reached the server, and its revision. */
   readonly history: StorageHistory
   readonly arrivedAt: number
-  /** The clock's time when it reached the server. */
-  readonly arrivalTime: number
   /** The revision when the server had answered; `undefined` while it has not. */
   answeredAt: number | undefined
   /** What the server said, whether or not it got through; 0 for nothing. */
@@ -71,6 +69,8 @@ export class Network {
   readonly #story: Story
   /** A Request that nobody holds stops following its caller's signal. */
   readonly #held: unknown[] = []
+  /** The storage's revision after each response since the last restore, oldest first. */
+  #checkpoints: { readonly time: number; readonly revision: number }[] = []
   #turn = 0
   /** While a backup is restored, nobody answers. */
   #down = false
@@ -107,7 +107,6 @@ export class Network {
       replica,
       history: this.history,
       arrivedAt: this.#storage.revision,
-      arrivalTime: this.#clock.now(),
       answeredAt: undefined,
       status: 0,
       open: true,
@@ -123,13 +122,13 @@ export class Network {
   /** A revision that storage had certainly reached `ms` milliseconds ago. */
   revisionAgo(ms: number): number {
     const time = this.#clock.now() - ms
-    const earlier = this.tries.findLast(({ arrivalTime }) => arrivalTime <= time)
-    return earlier?.history === this.history ? earlier.arrivedAt : 0
+    return this.#checkpoints.findLast((checkpoint) => checkpoint.time <= time)?.revision ?? 0
   }
 
   /** Takes the storage back to a snapshot while all servers are down, as the handbook of etcd asks. */
   async restore(snapshot: ReturnType<MemoryKV['snapshot']>): Promise<void> {
     this.#down = true
+    this.#checkpoints = []
     this.#storage.restore(snapshot)
     this.history = this.history.restoredTo(snapshot.revision)
     this.history.follow(this.#storage)
@@ -159,6 +158,7 @@ export class Network {
     const response = await this.#servers[one.replica]!.fetch(request)
     one.status = response.status
     one.answeredAt = this.#storage.revision
+    this.#checkpoints.push({ time: this.#clock.now(), revision: one.answeredAt })
     tell(trouble === undefined ? String(response.status) : `${response.status}, ${trouble}`)
     if (trouble === undefined) return response
     if (trouble === 'cut') return new Response(response.body && cutOff(response.body), response)

@@ -1,6 +1,7 @@
 import { array, boolean, constantFrom, nat, oneof, record, sample, type Arbitrary } from 'fast-check'
 import { CLIENTS, type ClientName } from './clients.ts'
 import { TROUBLES, type Way } from './network.ts'
+import { PIN_WINDOW_MS } from './promise.ts'
 
 /** Kinds of objects, by their resource. They differ in how they are deleted, and in what else writes them. */
 export const KINDS = {
@@ -189,6 +190,41 @@ const steps: Arbitrary<Step> = oneof(
   { weight: 1, arbitrary: record({ do: constantFrom('compact', 'back up', 'back up', 'restore') }) },
 ) as Arbitrary<Step>
 
+/** Selects the last actor, which has no session, whether there are two, three or four. */
+const OUTSIDER = 11
+
+/** A write, then a change by someone else that every cache misses, then plain reads. Single steps rarely line up so. */
+const missedChange: Arbitrary<Step[]> = record({
+  who,
+  target,
+  changed: constantFrom('a', 'b', 'c'),
+  waitMs: constantFrom(PIN_WINDOW_MS / 2, PIN_WINDOW_MS, PIN_WINDOW_MS * 2),
+  laterWrite: constantFrom('dry run', 'patch nothing'),
+}).map(({ who, target, changed, waitMs, laterWrite }): Step[] => {
+  const onAllReplicas = (action: 'freeze' | 'thaw'): Step[] =>
+    [0, 1, 2].map((replica) => ({ do: action, replica, resource: target.resource }))
+  const read = { who, target, version: '', table: false, awaited: true } as const
+  const list: Step = { ...read, do: 'list', everywhere: false, selector: '', limit: 0 }
+  return [
+    ...onAllReplicas('thaw'),
+    list,
+    { do: 'write', who, target, how: 'apply', awaited: true },
+    { do: 'wait', ms: 500 },
+    ...onAllReplicas('freeze'),
+    { do: 'write', who: OUTSIDER, target: { ...target, name: changed }, how: 'apply', awaited: true },
+    { do: 'wait', ms: waitMs },
+    { do: 'write', who, target, how: laterWrite, awaited: true },
+    { ...read, do: 'get' },
+    list,
+    ...onAllReplicas('thaw'),
+  ]
+})
+
+const episodes: Arbitrary<Step[]> = oneof(
+  { weight: 60, arbitrary: steps.map((step) => [step]) },
+  { weight: 1, arbitrary: missedChange },
+)
+
 const session: Arbitrary<Actor> = record({
   client: constantFrom(...CLIENTS),
   plainReads: constantFrom('after-write', 'after-write', 'pin', 'keep'),
@@ -202,7 +238,9 @@ const script = (length: number): Arbitrary<Script> =>
       ...sessions,
       { client: 'fetch' as const, plainReads: undefined },
     ]),
-    steps: array(steps, { minLength: length, maxLength: length, size: 'max' }),
+    steps: array(episodes, { minLength: length, maxLength: length, size: 'max' }).map((all) =>
+      all.flat().slice(0, length),
+    ),
   })
 
 /** The history that a seed stands for. */

@@ -43,13 +43,10 @@ interface LegacyPolicyState extends Omit<policy.PolicyState, 'verb' | 'earlier'>
 /** The state of a request when an attempt ends. */
 export type PolicyState = (policy.PolicyState & Partial<LegacyCounts>) | LegacyPolicyState
 
-/** The outcome that caused a wait or an unpinned read. Events report the deprecated `broken` as `unavailable`. */
-export type Reason = policy.Reason | 'broken'
-
 /** What to do after an attempt. */
 export type Decision = policy.Decision & {
   /** @deprecated Use the outcome's `kind`. */
-  readonly reason?: Reason
+  readonly reason?: policy.Reason
   /** @deprecated Use the action `give-up`. */
   readonly gaveUp?: boolean
 }
@@ -89,7 +86,7 @@ function classifyLegacy(status: number, headers: HeaderLookup, body: unknown, no
       kind: 'throttled',
       hintMs: retryAfterMs(headers, failure?.details?.retryAfterSeconds, now),
       disruptionBudget: outcome.kind === 'failed',
-      behind: /too large resource version/i.test(failure?.message ?? ''),
+      behind: classification.isVersionTooLarge(body),
     }
   }
   if (outcome.kind !== 'storage-behind') return outcome

@@ -1,17 +1,28 @@
 export { FreshReadSession } from './session/fresh-read-session.ts'
-export { Session } from './session/session.ts'
-export type { RequestEvent, SessionEvents, SessionStats } from './session/session-events.ts'
+export type {
+  AttemptEvent,
+  GiveUpReason,
+  RequestEvent,
+  ResponseEvent,
+  SessionEvents,
+  SessionStats,
+} from './session/session-events.ts'
 export type { RequestOptions, SessionOptions } from './session/options.ts'
 export type { ExportedPins } from './session/pins.ts'
-export { classify } from './retry/classify.ts'
-export type { AnswerView, Outcome, StatusLike } from './retry/classify.ts'
-export { decide } from './retry/policy.ts'
-export type { Decision, PolicyState, Reason } from './retry/policy.ts'
+export { RetryBudget } from './retry/budget.ts'
+export type { RetryBudgetOptions } from './retry/budget.ts'
+export type { ClusterSelector } from './protocol/cluster.ts'
+export { attachDebugLog } from './integrations/debug-log.ts'
+export type { StatusLike } from './retry/classify.ts'
+export { Session, attachFreshRead, classify, decide } from './deprecated.ts'
+export type { Decision, Outcome, PolicyState } from './deprecated.ts'
+export type { Reason } from './retry/policy.ts'
 export { compareResourceVersions, isComparable } from './protocol/resource-version.ts'
 export { parseRequest } from './protocol/request-path.ts'
 export type { RequestInfo, Verb } from './protocol/request-path.ts'
 export { triesOf } from './session/exchange.ts'
-export type { Exchange, Try } from './session/exchange.ts'
+export type { CompatibleExchange as Exchange, CompatibleView as AnswerView } from './session/legacy-exchange.ts'
+export type { Try } from './session/exchange.ts'
 export { systemClock } from './lib/clock.ts'
 export type { Clock } from './lib/clock.ts'
 export { wrapFetch } from './adapters/fetch.ts'

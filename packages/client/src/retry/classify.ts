@@ -78,6 +78,11 @@ export function asStatus(body: unknown): StatusLike | undefined {
   return status.kind === 'Status' ? status : undefined
 }
 
+/** Whether a response says that the server timed out waiting for its cache. */
+export function isVersionTooLarge(body: unknown): boolean {
+  return mentions(asStatus(body), /too large resource version/i)
+}
+
 /** Depending on its version, a server gives the reason in a cause's type, a cause's message or the Status message. */
 function mentions(status: StatusLike | undefined, pattern: RegExp): boolean {
   return pattern.test(JSON.stringify([status?.reason, status?.message, status?.details?.causes]))

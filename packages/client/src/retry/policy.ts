@@ -36,8 +36,8 @@ export interface PolicyState {
   readonly random: number
 }
 
-/** The outcome that caused a wait or an unpinned read. */
-export type Reason = Outcome['kind']
+/** The outcome that caused a wait or an unpinned read. `broken` is deprecated: sessions report `unavailable`. */
+export type Reason = Outcome['kind'] | 'broken'
 
 /** What to do after an attempt. */
 export type Decision =

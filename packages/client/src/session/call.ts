@@ -3,7 +3,7 @@ import { delay, monotonicNow } from '../lib/clock.ts'
 import { type Instant, instantNow } from '../lib/instant.ts'
 import { type RequestInfo, isObjectRead, isRead } from '../protocol/request-path.ts'
 import { isComparable } from '../protocol/resource-version.ts'
-import type { Outcome } from '../retry/classify.ts'
+import { type Outcome, isVersionTooLarge } from '../retry/classify.ts'
 import { type PolicyState, decide } from '../retry/policy.ts'
 import type { ProbeQueue } from '../retry/probe-queue.ts'
 import { type Attempt, sendAttempt } from './attempt.ts'
@@ -140,7 +140,7 @@ export class Call<A extends Answered> implements PlanInput {
     const { events, counters } = this.#context
     const { outcome, status, plan } = attempt
     const { kind } = outcome
-    if (kind === 'throttled' || kind === 'gone') events.emit(kind, { request, attempt: number, outcome })
+    this.#emitFailure(attempt, number)
 
     const state = this.#policyState(attempt)
     const { action, ms } = decide(state, outcome)
@@ -157,6 +157,15 @@ export class Call<A extends Answered> implements PlanInput {
     events.emit(action, { request, attempt: number, reason: kind, delayMs: ms })
     if (ms > 0) await delay(this.settings.clock, ms, this.exchange.signal)
     return !isBackpressure(outcome) || this.#waitForTurn(outcome)
+  }
+
+  #emitFailure({ outcome, body }: Attempt<A>, attempt: number): void {
+    const { request } = this
+    const { events } = this.#context
+    if (outcome.kind === 'gone') events.emit('gone', { request, attempt, outcome })
+    if (outcome.kind !== 'throttled') return
+    const details = { ...outcome, behind: isVersionTooLarge(body), disruptionBudget: false }
+    events.emit('throttled', { request, attempt, outcome: details })
   }
 
   #policyState({ plan, outcome }: Attempt<A>): PolicyState {

@@ -31,6 +31,13 @@ export interface ResponseEvent extends AttemptEvent {
   readonly durationMs: number
 }
 
+interface ThrottledOutcome extends Outcome {
+  /** The cause is a lagging cache rather than load. */
+  readonly behind: boolean
+  /** @deprecated Always false: a disruption budget's 429 is not throttling. */
+  readonly disruptionBudget: boolean
+}
+
 /** Why retrying stopped: `maxWaitMs` ran out, the retry budget is empty, or the policy allows no further attempt. */
 export type GiveUpReason = 'deadline' | 'retry-budget' | 'policy'
 
@@ -58,7 +65,7 @@ export interface SessionEvents {
     readonly scope?: 'group' | 'cluster'
   }) => void
   /** The server returned a 429 that asks the client to slow down. */
-  throttled: (event: RequestEvent & { readonly outcome: Outcome }) => void
+  throttled: (event: RequestEvent & { readonly outcome: ThrottledOutcome }) => void
   /** The server returned 410. With `outcome.continueToken`, a list can continue inconsistently. */
   gone: (event: RequestEvent & { readonly outcome: Outcome }) => void
   /** A transient failure is returned to the caller. */

@@ -1,0 +1,53 @@
+import { checkSession } from '../adapters/check-session.ts'
+import type { RequestInfo } from '../protocol/request-path.ts'
+import type { Reason } from '../retry/policy.ts'
+import type { FreshReadSession } from '../session/fresh-read-session.ts'
+import type { AttemptEvent, GiveUpReason } from '../session/session-events.ts'
+import { errorType, redactUrl } from './redact.ts'
+import { subscribe } from './subscribe.ts'
+
+const EXPLANATIONS: Partial<Record<Reason | GiveUpReason, string>> = {
+  behind: 'the watch cache is behind',
+  'storage-behind': 'the server is not expected to reach the pin',
+  throttled: 'the server is throttling',
+  unavailable: 'the server is unavailable',
+  rejected: 'the server rejected the pin',
+  deadline: 'maxWaitMs has run out',
+  'retry-budget': 'the retry budget is empty',
+  policy: 'the retry policy allows no further attempt',
+}
+
+/**
+ * Logs each attempt of a session with its pin, its result and the reason for any wait. Request headers, bodies and URL
+ * credentials are never logged.
+ *
+ * @param log receives each line; default `console.error`, which keeps a program's stdout clean
+ * @returns a function that stops logging
+ */
+export function attachDebugLog(session: FreshReadSession, log: (line: string) => void = console.error): () => void {
+  checkSession('attachDebugLog', session)
+  if (typeof log !== 'function') throw new TypeError('attachDebugLog: the second argument must be a function')
+  const callNumbers = new WeakMap<RequestInfo, number>()
+  let calls = 0
+  const write = (request: RequestInfo, message: string): void => {
+    if (!callNumbers.has(request)) callNumbers.set(request, ++calls)
+    log(`freshread #${callNumbers.get(request)} ${message}`)
+  }
+  const onAttempt = ({ request, attempt, method, url, pin }: AttemptEvent): void =>
+    write(request, `${method} ${redactUrl(url).href} (attempt ${attempt}, ${pin ? `pin ${pin}` : 'no pin'})`)
+
+  return subscribe(session, {
+    try: onAttempt,
+    retry: onAttempt,
+    response({ request, status, error, durationMs, outcome: { hintMs } }) {
+      const retryAfter = hintMs === undefined ? '' : `, Retry-After ${hintMs} ms`
+      write(request, `${status || errorType(error)} after ${Math.round(durationMs)} ms${retryAfter}`)
+    },
+    wait: ({ request, reason, delayMs }) =>
+      write(request, `waiting ${Math.round(delayMs)} ms: ${EXPLANATIONS[reason]}`),
+    unpin: ({ request, reason }) => write(request, `dropping the pin: ${EXPLANATIONS[reason]}`),
+    'give-up': ({ request, reason }) => write(request, `giving up: ${EXPLANATIONS[reason]}`),
+    rewind: ({ request, expected, found }) => write(request, `storage went back from version ${expected} to ${found}`),
+    warning: ({ request, message }) => write(request, `server warning: ${message}`),
+  })
+}

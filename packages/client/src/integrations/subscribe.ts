@@ -1,0 +1,11 @@
+import type { FreshReadSession } from '../session/fresh-read-session.ts'
+import type { SessionEvents } from '../session/session-events.ts'
+
+/** Adds several listeners to a session. Returns a function that removes them. */
+export function subscribe(session: FreshReadSession, listeners: Partial<SessionEvents>): () => void {
+  const entries = Object.entries(listeners) as [event: keyof SessionEvents, listener: () => void][]
+  for (const [event, listener] of entries) session.on(event, listener)
+  return () => {
+    for (const [event, listener] of entries) session.off(event, listener)
+  }
+}

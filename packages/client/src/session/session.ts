@@ -1,1 +1,0 @@
-export { FreshReadSession as Session } from './fresh-read-session.ts'
