@@ -11,18 +11,24 @@ const STEP_MS = 20
  * A fresh server of its own for one scenario, on a stepped clock: time stands still except while the scenario
  * sleeps or an answer is awaited, so that three seconds of waiting cost none.
  */
-export async function inProcessTarget({
-  gates,
-  admissionPlugins,
-  authorization,
-  auditPolicy,
-  allowPrivileged = false,
-  clientCA,
-}: Partial<Scenario>): Promise<Target & AsyncDisposable> {
+export async function inProcessTarget(
+  {
+    gates,
+    admissionPlugins,
+    authorization,
+    auditPolicy,
+    allowPrivileged = false,
+    clientCA,
+    coldCaches = false,
+  }: Partial<Scenario>,
+  emulatedVersion?: string,
+): Promise<Target & AsyncDisposable> {
   const clock = new FakeClock(Date.now())
   const server = createKubeServer({
     clock,
     allowPrivileged,
+    coldCaches,
+    ...(emulatedVersion && { emulatedVersion }),
     ...(clientCA && { clientCA }),
     webhooks: { [RESPONDER]: (review, path) => respond(review, path) as AdmissionReview },
     ...(gates && { featureGates: gates }),

@@ -202,7 +202,7 @@ export class CacheDelegator<T extends KubeObject = KubeObject> implements Storag
   }
 
   /** Under `ConsistentGetFromCache`, a write whose cached object is missing or stale waits (`txn_delegator.go`). */
-  #write<O extends CallOptions>(
+  #write<O extends Omit<GetOptions, 'resourceVersion'>>(
     key: string,
     options: O,
     write: (options: O) => Promise<StoredObject<T>>,
@@ -210,9 +210,9 @@ export class CacheDelegator<T extends KubeObject = KubeObject> implements Storag
     const attempt = (readCurrent?: ConditionalWriteOptions<T>['readCurrent']): Promise<StoredObject<T>> =>
       write({ ...options, cachedExistingObject: this.cacher.peek(key), readCurrent })
     if (!this.#getsFromCache(options)) return attempt()
-    const { signal, trace } = options
+    const { signal, trace, ignoreNotFound = false } = options
     const readCache = (resourceVersion: string): Promise<StoredObject<T> | undefined> =>
-      this.#getFromCache(key, { resourceVersion, ignoreNotFound: true, signal, trace })
+      this.#getFromCache(key, { resourceVersion, ignoreNotFound, signal, trace })
     return attempt(readCache).catch((error: unknown) => this.#fallBack(error, options, attempt))
   }
 

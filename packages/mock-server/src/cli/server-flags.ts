@@ -21,6 +21,8 @@ export interface ServerFlags extends AccessFlags, EtcdFlags, TlsFlags {
   readonly load?: readonly string[]
   readonly featureGates?: Readonly<Record<string, boolean>>
   readonly emulatedVersion?: string
+  readonly coldCaches?: boolean
+  readonly watchCacheMaxEvents?: number
   readonly controllers?: readonly ControllerName[]
   readonly enableAdmissionPlugins?: readonly string[]
   readonly disableAdmissionPlugins?: readonly string[]
@@ -47,6 +49,12 @@ export function addServerFlags(command: Command, defaultPort: number): Command {
     .option('--load <file>', 'YAML or JSON objects to start with; may be given several times', oneEach)
     .option('--feature-gates <gates>', 'Name=true,Other=false', featureGates)
     .option('--emulated-version <version>', `Behave as this version: ${emulatedVersions.join(', ')}`, version)
+    .option('--cold-caches', 'Delay new CRDs as a real server does: 404 until established, 429 for the first LIST')
+    .option(
+      '--watch-cache-max-events <n>',
+      'Most events in the history of each watch cache; 0 for the default',
+      maxEvents,
+    )
     .option('--controllers <names>', `Controllers to run: ${CONTROLLERS.join(', ')}`, several)
     .option('--enable-admission-plugins <names>', 'Plugins that are off by default: ServiceAccount', several)
     .option('--disable-admission-plugins <names>', 'Plugins to do without, such as PodSecurity', several)
@@ -85,6 +93,18 @@ export function portOptions(flags: ServerFlags): ServeOptions {
     ...(flags.cors && { cors: flags.noCors === true ? false : flags.cors }),
     ...(flags.hostName && { hostNames: flags.hostName }),
   }
+}
+
+/** The `tuning` option, from --tuning and --watch-cache-max-events. */
+export function tuningOption({ tuning, watchCacheMaxEvents = 0 }: ServerFlags): CacherTuning | undefined {
+  if (watchCacheMaxEvents === 0) return tuning
+  return { ...tuning, history: { ...tuning?.history, upperBoundCapacity: watchCacheMaxEvents } }
+}
+
+function maxEvents(text: string): number {
+  const value = wholeNumber(0, 2 ** 31 - 1)(text)
+  if (value > 0 && value < 100) throw new InvalidArgumentError('It must be 0 or at least 100.')
+  return value
 }
 
 function featureGates(text: string, before: Readonly<Record<string, boolean>> = {}): Record<string, boolean> {

@@ -5,12 +5,13 @@ import { createKubeServer } from '../server/kube-server.ts'
 import { accessOptions, readClientCa, writeAuditLog } from './access-flags.ts'
 import { connectEtcd } from './etcd-flags.ts'
 import { progressOn } from './progress.ts'
-import { portOptions, type ServerFlags } from './server-flags.ts'
+import { portOptions, tuningOption, type ServerFlags } from './server-flags.ts'
 import { readTls } from './tls-flags.ts'
 
 /** Starts the server described by the flags. The port opens after all objects are loaded. */
 export async function startServer(flags: ServerFlags): Promise<ServedKubeServer> {
-  const { featureGates, emulatedVersion, tuning, controllers, minRequestTimeout: minRequestTimeoutSeconds } = flags
+  const { featureGates, emulatedVersion, coldCaches, controllers, minRequestTimeout: minRequestTimeoutSeconds } = flags
+  const tuning = tuningOption(flags)
   const access = await accessOptions(flags)
   // Clients such as kubectl send their tokens over TLS only.
   const tls = await readTls({ tls: access.tokens !== undefined, ...flags })
@@ -18,6 +19,7 @@ export async function startServer(flags: ServerFlags): Promise<ServedKubeServer>
   const options = {
     ...(featureGates && { featureGates }),
     ...(emulatedVersion !== undefined && { emulatedVersion }),
+    ...(coldCaches && { coldCaches }),
     ...(tuning && { tuning }),
     ...(controllers && { controllers }),
     admissionPlugins: {

@@ -170,6 +170,7 @@ export function createControl(target: ControlTarget): Control {
     freeze: (resource) => control.freeze(resource === undefined ? undefined : { resource }),
     thaw: () => control.thaw(),
     restart: () => control.restart(),
+    makeCold: () => target.faults.coldCaches.enable(),
     endWatches: () => control.dropWatches({ clean: true }),
     handle: (request) => target.handle(request),
     refuse: (request, error) => target.refuse(request, error),

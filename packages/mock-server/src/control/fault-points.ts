@@ -4,6 +4,7 @@ import {
   newTooLargeResourceVersionError,
   newTooManyRequests,
 } from '@freshread/core/apiserver'
+import { builtInResources } from '../apiserver/registry/catalogue.ts'
 import type { KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
 import { firstValue, parseQuery } from '../apiserver/endpoints/wire/query.ts'
 import type { RequestInfo } from '../apiserver/endpoints/wire/request-info.ts'
@@ -34,6 +35,8 @@ export type Fault =
   | 'slow'
   /** The program is busy when a timer is due, and another one fires first. */
   | 'late'
+  /** A new CRD takes time to be established (404), and its watch cache to start (429). */
+  | 'cold'
 
 /** The cluster that things happen to. */
 export interface Stage {
@@ -44,6 +47,8 @@ export interface Stage {
   thaw(): void
   /** Starts the server anew. */
   restart(): Promise<void>
+  /** From now on, behaves as with the `coldCaches` option. */
+  makeCold(): void
   /** Ends open watches, as at their timeout. */
   endWatches(): void
   /** Serves a request of somebody else's. */
@@ -230,6 +235,12 @@ export const moments: Readonly<Record<string, Moment>> = {
     // Before no request in particular: a run asks when a timer is due.
     possible: () => false,
   },
+  cold: {
+    fault: 'cold',
+    tells: 'new CRDs take time to be established, and their caches to start',
+    possible: ({ info }) => createsCrd(info) || listsCustomResource(info),
+    happen: ({ world }) => world.makeCold(),
+  },
   other: {
     fault: undefined,
     tells: 'somebody else acts',
@@ -241,6 +252,15 @@ export const moments: Readonly<Record<string, Moment>> = {
 
 /** All kinds of faults. */
 export const faults: readonly Fault[] = [...new Set(Object.values(moments).flatMap(({ fault }) => fault ?? []))]
+
+/** A patch counts, because server-side apply creates. */
+function createsCrd({ resource, verb }: RequestInfo): boolean {
+  return resource === 'customresourcedefinitions' && (verb === 'create' || verb === 'patch')
+}
+
+function listsCustomResource({ apiGroup, verb }: RequestInfo): boolean {
+  return (verb === 'list' || verb === 'watch') && builtInResources().every(({ group }) => group !== apiGroup)
+}
 
 const decoder = new TextDecoder()
 const encoder = new TextEncoder()

@@ -1,4 +1,5 @@
 import { StatusError } from '@freshread/core'
+import type { ColdCaches } from './cold-caches.ts'
 import type { KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
 import type { RequestInfo } from '../apiserver/endpoints/wire/request-info.ts'
 import type { Resource } from '../apiserver/resources/resource.ts'
@@ -75,6 +76,7 @@ const FAULT_FIELDS: readonly string[] = ['status', 'reason', 'message', 'retryAf
 
 /** Failures and delays that a test orders. */
 export class Faults {
+  readonly coldCaches: ColdCaches
   #faults: Fault[] = []
   #latencies: Latency[] = []
   readonly #respond: (error: StatusError) => KubeResponse
@@ -84,7 +86,12 @@ export class Faults {
    * @param respond makes the answer that tells of an error
    * @param resources the served resources
    */
-  constructor(respond: (error: StatusError) => KubeResponse, resources: () => readonly Resource[]) {
+  constructor(
+    respond: (error: StatusError) => KubeResponse,
+    resources: () => readonly Resource[],
+    coldCaches: ColdCaches,
+  ) {
+    this.coldCaches = coldCaches
     this.#respond = respond
     this.#resources = resources
   }
@@ -140,6 +147,7 @@ export class Faults {
 
   /** Forgets all faults and delays. */
   clear(): void {
+    this.coldCaches.clear()
     this.#faults = []
     this.#latencies = []
   }

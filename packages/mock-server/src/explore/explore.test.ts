@@ -70,7 +70,7 @@ describe('explore', () => {
     const explored = await explore({ run: careful, always: atMostOnePod, eventually: onePod, schedules: { upTo: 2 } })
     expect(explored).toMatchObject({ complete: true })
     expect(explored.schedules + explored.equivalent).toBeGreaterThan(20)
-    expect(explored.unmet).toEqual(['replica', 'notYet', 'tooOld', 'watchEnd', 'slow', 'late'])
+    expect(explored.unmet).toEqual(['replica', 'notYet', 'tooOld', 'watchEnd', 'slow', 'late', 'cold'])
   })
 
   test('takes code that asks how often it was called to remember the other calls', async () => {

@@ -58,7 +58,7 @@ export class RememberedWorld implements Scene {
   constructor(world: World, time: VirtualTime) {
     this.#world = world
     this.#time = time
-    this.#isUsed = time.isOutside
+    this.#isUsed = time.isOutside || world.isCold
     const dump: KubeServer['dump'] = (resource) => this.#dump(resource)
     this.#shown = new Proxy(world.kube, {
       get: (kube, name: keyof KubeServer) => {
@@ -118,6 +118,8 @@ export class RememberedWorld implements Scene {
    * @param isSeen whether it does more than that, and so cannot be left out
    */
   async happen(name: string, act: () => unknown, isSeen = false): Promise<void> {
+    // Cold caches run on timers, so their responses cannot be replayed from memory.
+    if (name === 'cold') await this.leave()
     const place = this.#place
     if (place === undefined) return void (await this.#time.until(Promise.resolve(act())))
     const known = place.next.get(name)
@@ -281,6 +283,10 @@ export class RememberedWorld implements Scene {
 
   restart(): Promise<void> {
     return this.#world.restart()
+  }
+
+  makeCold(): void {
+    this.#world.makeCold()
   }
 
   endWatches(): void {

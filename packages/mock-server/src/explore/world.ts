@@ -34,6 +34,8 @@ export class World implements Scene {
   readonly #frozen = new Set<string>()
   /** Whether the next run needs servers that are started anew. */
   #worn = true
+  /** How often this run has made the caches cold. */
+  #coldStarts = 0
 
   constructor(options: WorldOptions, clock: Clock) {
     this.#kv = new MemoryKV({ clock })
@@ -56,6 +58,10 @@ export class World implements Scene {
    */
   async rewind(withReplica: boolean, worn: boolean): Promise<void> {
     if (this.frozen) this.thaw()
+    this.server.coldCaches.clear()
+    this.#coldStarts = 0
+    // Caches that are cold by option must be so in every run.
+    this.#worn ||= this.#options.coldCaches === true
     const replica = (this.#replica ??= withReplica ? new Server(this.#options, role) : undefined)
     replica?.control.thaw()
     const isKept = withReplica && !this.#replicaRests
@@ -132,8 +138,19 @@ export class World implements Scene {
 
   /** What of the cluster, beside its objects, decides how it answers. */
   state(): string {
-    if (!this.frozen) return String(this.openWatches)
-    return `${this.openWatches} ${[...this.#frozen].join()} ${Object.entries(this.server.caches()).join(' ')}`
+    const state = `${this.openWatches} ${this.#coldStarts}`
+    if (!this.frozen) return state
+    return `${state} ${[...this.#frozen].join()} ${Object.entries(this.server.caches()).join(' ')}`
+  }
+
+  get isCold(): boolean {
+    return this.#coldStarts > 0 || this.#options.coldCaches === true
+  }
+
+  makeCold(): void {
+    this.#coldStarts++
+    this.#worn = true
+    this.server.coldCaches.enable()
   }
 
   endWatches(): void {

@@ -161,7 +161,9 @@ export class Backend {
     const found = this.#options.registry.preferred(group, resource)
     // A name that is none is in no storage.
     if (found === undefined || name === '' || isPathSegmentName(name).length > 0) return undefined
-    const stored = await this.storages.of(found).get(keyOfAny(found, namespace, name), { ignoreNotFound: true })
+    const stored = await this.storages
+      .of(found)
+      .get(keyOfAny(found, namespace, name), { ignoreNotFound: true, skipCacheWait: true })
     return stored?.object
   }
 

@@ -22,17 +22,18 @@ interface ControllerDependencies {
   readonly verbs: VerbHost
   readonly loopback: LoopbackClient
   readonly roles: RbacFollower
+  readonly establishDelayMs: () => number
   readonly retireStorage: (storageKey: string) => (() => Promise<void>) | undefined
 }
 
 /** Creates the mandatory controllers and the enabled optional ones. */
 export function createControllers(
   enabled: readonly ControllerName[],
-  { verbs, loopback, roles, retireStorage }: ControllerDependencies,
+  { verbs, loopback, roles, retireStorage, establishDelayMs }: ControllerDependencies,
 ): BuiltInControllers {
   const { clock } = verbs
   const { registry, listStored } = loopback
-  const definitions = new DefinitionController({ registry, verbs, listStored, retireStorage })
+  const definitions = new DefinitionController({ registry, verbs, listStored, retireStorage, establishDelayMs })
   const flowControl = new FlowControl(loopback, clock)
   const aggregator = new Aggregator(loopback, clock)
   const running = [

@@ -1,7 +1,18 @@
-import { FeatureGates, MetricsRegistry, systemClock, type Clock, type FeatureName, type KV } from '@freshread/core'
+import {
+  FeatureGates,
+  MetricsRegistry,
+  systemClock,
+  type Clock,
+  type FeatureName,
+  type Storage,
+  type KV,
+} from '@freshread/core'
 import { MemoryAuditLog } from '../apiserver/filters/audit/audit-log.ts'
 import { Authenticator } from '../apiserver/filters/authentication/authenticator.ts'
 import { Backend } from './backend.ts'
+import { ColdCaches } from '../control/cold-caches.ts'
+import { skipCacheWaits } from '../apiserver/storage/skip-cache-waits.ts'
+import type { Resource } from '../apiserver/resources/resource.ts'
 import { Exchanges } from '../control/exchanges.ts'
 import { Faults } from '../control/faults.ts'
 import { Journal } from '../control/journal.ts'
@@ -74,6 +85,7 @@ export class Components {
     this.faults = new Faults(
       (error) => this.handler.refuse({ headers: {}, query: '' }, error),
       () => registry.all(),
+      new ColdCaches(options.coldCaches ?? false),
     )
 
     const aggregates = controllers.includes('clusterrole-aggregation')
@@ -85,6 +97,7 @@ export class Components {
       verbs: this.verbs,
       loopback: this.loopback,
       roles,
+      establishDelayMs: () => this.faults.coldCaches.establishDelayMs,
       retireStorage: (storageKey) => this.backend.storages.retire(storageKey),
     })
     const { definitions, flowControl, aggregator } = this.#controllers
@@ -131,7 +144,7 @@ export class Components {
       plugins: enabledPlugins(options.admissionPlugins),
       webhooks: options.webhooks,
       allowPrivileged: options.allowPrivileged,
-      storageOf: (resource) => converting(this.verbs, resource, this.backend.storages.of(resource)),
+      storageOf: (resource) => skipCacheWaits(this.#storageOf(resource)),
       cacheBacklog: (resource) => this.backend.cacheBacklog(resource),
       initialRevision: () => this.backend.initialRevision,
       enabled: (gate) => this.#gates.enabled(gate as FeatureName),
@@ -169,6 +182,10 @@ export class Components {
       return this.backend.kv
     }
     return new ServiceClaims(kv, storedObjectDecoder(addresses, this.registry), this.clock)
+  }
+
+  #storageOf(resource: Resource): Storage {
+    return converting(this.verbs, resource, this.backend.storages.of(resource))
   }
 
   #createLoopback(): LoopbackClient {
@@ -210,7 +227,8 @@ export class Components {
       discovery,
       flowControl,
       health,
-      verbs,
+      verbs: { ...verbs, storageOf: (resource) => this.#storageOf(resource) },
+      loopbackVerbs: verbs,
     })
   }
 }

@@ -44,6 +44,8 @@ export interface HandlerChainParts {
   readonly flowControl: FlowControl
   readonly health: StorageHealth
   readonly verbs: VerbHost
+  /** The same, except that gets and writes do not wait for a lagging cache. */
+  readonly loopbackVerbs: VerbHost
 }
 
 /** The path of every request: journal, faults, deadline, filters, endpoint (`server: DefaultBuildHandlerChain`). */
@@ -52,12 +54,14 @@ export class HandlerChain {
   readonly #reader: RequestReader
   readonly #impersonation: Impersonation
   readonly #resources: ResourceHandler
+  readonly #loopbackResources: ResourceHandler
 
   constructor(parts: HandlerChainParts) {
     this.#parts = parts
     this.#reader = new RequestReader(parts.clock, (gate) => parts.verbs.enabled(gate))
     this.#impersonation = new Impersonation(parts.verbs.authorizer)
     this.#resources = new ResourceHandler(parts.verbs, parts.streams)
+    this.#loopbackResources = new ResourceHandler(parts.loopbackVerbs, parts.streams)
   }
 
   /** Handles a client request. Never rejects. */
@@ -132,6 +136,8 @@ export class HandlerChain {
     const route = selectRoute(request.method, info, registry, request.headers, (text) => context.warnings.add(text))
     // Wait for a cache that is starting. If it fails, the verb reports the error.
     if (storesObjects(route.resource)) await backend.storages.starting(route.resource)?.catch(() => undefined)
+    if (loopbackUser !== undefined) return this.#loopbackResources.handle(call, route, user, signal)
+    this.#parts.faults.coldCaches.beforeClientRequest(route.resource, backend.storages)
     return this.#resources.handle(call, route, user, signal)
   }
 

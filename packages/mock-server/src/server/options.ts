@@ -40,7 +40,12 @@ export interface KubeServerOptions {
   readonly clock?: Clock
   /** Feature gates that differ from their defaults, such as `{ ConsistentListFromCacheSkipTimeoutFallback: true }`. */
   readonly featureGates?: Readonly<Record<string, boolean>>
-  /** Kubernetes version whose gate defaults hold: `1.34` to `1.37`, the default. */
+  /**
+   * Delays CRDs as a real server does: requests return 404 until a new CRD is established, and its first LIST or WATCH
+   * returns 429 while its cache starts. Each takes 500 ms on the server's clock. Default false.
+   */
+  readonly coldCaches?: boolean
+  /** The Kubernetes version whose watch cache is emulated, `1.29` to `1.38`. Kinds and validation stay those of the default, `1.37`. */
   readonly emulatedVersion?: string
   /**
    * Constants of the watch caches that differ from a real server's, times in milliseconds: `{ blockTimeout: 300 }` makes
@@ -173,6 +178,7 @@ const checks: Readonly<Record<keyof KubeServerOptions, Check>> = {
   journalLimit: (value) => (Number.isInteger(value) && (value as number) > 0 ? undefined : 'a positive integer'),
   journalBodies: isBoolean,
   allowForeignReset: isBoolean,
+  coldCaches: isBoolean,
   allowPrivileged: isBoolean,
   clientCA: (value) =>
     typeof value === 'string' && value.includes('-----BEGIN CERTIFICATE-----') ? undefined : 'certificates in PEM',

@@ -2,6 +2,7 @@ import type { Clock, KubeObject, MemoryKVSnapshot } from '@freshread/core'
 import type { MemoryAuditLog } from '../apiserver/filters/audit/audit-log.ts'
 import type { RestartOptions } from './backend.ts'
 import { createControl, type Control } from '../control/control.ts'
+import type { ColdCaches } from '../control/cold-caches.ts'
 import type { Journal } from '../control/journal.ts'
 import type { AccessControl } from '../control/access.ts'
 import { assertNoForeignData } from './foreign-data.ts'
@@ -114,6 +115,10 @@ export class Server {
   /** The resourceVersion that each cache in use has reached, by storage key. */
   caches(): Readonly<Record<string, number>> {
     return this.#parts.backend.storages.resourceVersions()
+  }
+
+  get coldCaches(): ColdCaches {
+    return this.#parts.faults.coldCaches
   }
 
   /** The number of changes not yet delivered to the caches. */

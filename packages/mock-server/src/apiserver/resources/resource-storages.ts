@@ -137,11 +137,11 @@ export class ResourceStorages {
     await Promise.all(ahead.map((made) => made.ready()))
   }
 
-  /** Fills one cache anew from the storage; resolves when it is ready. */
-  async restart(resource: Resource): Promise<void> {
+  /** Refills one cache from storage after `delayMs`; resolves when it is ready. */
+  async restart(resource: Resource, delayMs = 0): Promise<void> {
     this.of(resource)
     const made = this.#storages.get(resource.storageKey)!
-    made.restart()
+    made.restart({ delayMs })
     await made.ready().catch((error: unknown) => {
       // Whoever has closed all caches begins them anew.
       if (!this.#closed) throw error

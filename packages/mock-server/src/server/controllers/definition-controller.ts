@@ -29,6 +29,8 @@ export interface DefinitionControllerHost {
   readonly verbs: VerbHost
   /** Objects straight from the storage. */
   listStored(resource: Resource, namespace: string): Promise<readonly KubeObject[]>
+  /** How long a new CRD waits to be established. */
+  establishDelayMs(): number
   /** Takes the storage of objects out of use; the function returned ends it, with its watches. */
   retireStorage(storageKey: string): (() => Promise<void>) | undefined
 }
@@ -102,7 +104,12 @@ export class DefinitionController {
       if (value === undefined) this.#forget(name, revision)
       else this.#observeStored(value, revision)
     }
-    for (const { name } of changes) void this.#process(name)
+    for (const { name } of changes) {
+      const crd = this.#crds.get(name)
+      const delayMs = crd === undefined || crd.status?.conditions?.length ? 0 : this.#host.establishDelayMs()
+      if (delayMs > 0) this.#later(delayMs, () => void this.#process(name))
+      else void this.#process(name)
+    }
   }
 
   /** What is no definition defines nothing. */

@@ -1,8 +1,10 @@
 import {
   interpretDeleteError,
   interpretUpdateError,
+  isStorageError,
   StoredObject,
   type KubeObject,
+  type ObjectMeta,
   type Preconditions,
   type Storage,
 } from '@freshread/core'
@@ -64,7 +66,8 @@ export async function deleteFromStore(scope: RequestScope, name: string, options
   const storage = host.storageOf(resource)
   let current: StoredObject
   try {
-    current = await storage.get(key, { signal: scope.signal })
+    const trace = host.enabled('ConsistentGetFromCache') ? scope.trace : undefined
+    current = await storage.get(key, { signal: scope.signal, trace })
   } catch (error) {
     throw interpretDeleteError(error, resource, name)
   }
@@ -96,10 +99,28 @@ export async function deleteFromStore(scope: RequestScope, name: string, options
     return { object: gone, deleted: true, showObject: false }
   } catch (error) {
     if (isKeyNotFound(error) && ignoreNotFound && last !== undefined) {
-      return { object: last, deleted: true, showObject: false }
+      return { object: asDeleted(scope, last, versionWhenMissing(scope, error)), deleted: true, showObject: false }
     }
     throw interpretDeleteError(error, resource, name)
   }
+}
+
+/** From Kubernetes 1.38, the response to a deletion carries the deletion's own resourceVersion. */
+export function returnsDeletionVersion({ host }: RequestScope): boolean {
+  return host.emulatedMinor >= 38
+}
+
+/** The object to return for a deletion at `revision`, which is 0 if unknown. */
+function asDeleted(scope: RequestScope, object: KubeObject, revision: number): KubeObject {
+  if (!returnsDeletionVersion(scope)) return object
+  const metadata: ObjectMeta = { ...object.metadata, resourceVersion: String(revision) }
+  if (revision === 0) delete metadata.resourceVersion
+  return { ...object, metadata }
+}
+
+/** Another client deleted the object first, so no revision matches its content (`setRVFromNotFound`). */
+function versionWhenMissing({ resource }: RequestScope, error: unknown): number {
+  return resource.strategy.answersDeleted !== true && isStorageError(error) ? Number(error.resourceVersion) : 0
 }
 
 const plainOf = (object: StoredObject | KubeObject): KubeObject =>
@@ -242,6 +263,7 @@ export async function finalizeUpdateDeletion(
   const { resource, host, name } = scope
   const key = keyOf(resource, scope.namespace, name)
   const options = plainDeleteOptions(change.dryRun)
+  let revision: number
   try {
     const admitted: RequestScope = { ...scope, admission: 'admitted' }
     const gone = await deleteKey(admitted, host.storageOf(resource), key, {
@@ -249,8 +271,10 @@ export async function finalizeUpdateDeletion(
       options,
     })
     await afterDelete(scope, plainOf(gone), options.dryRun)
+    revision = gone.resourceVersion
   } catch (error) {
     if (!isKeyNotFound(error)) throw interpretDeleteError(error, resource, name)
+    revision = versionWhenMissing(scope, error)
   }
-  return { type: 'value', code: 200, object: resource.fromStorage(object) }
+  return { type: 'value', code: 200, object: resource.fromStorage(asDeleted(scope, object, revision)) }
 }

@@ -1,6 +1,5 @@
 import { StoredObject, type KubeObject, type Status } from '@freshread/core'
-import type { Resource } from '../../resources/resource.ts'
-import { deleteFromStore, type Deletion } from './delete-object.ts'
+import { deleteFromStore, returnsDeletionVersion, type Deletion } from './delete-object.ts'
 import { deleteOptions, type DeleteOptions } from './delete-options.ts'
 import type { RequestScope, VerbResult } from '../../scope.ts'
 import { deleteInTwoSteps } from './two-step-deletion.ts'
@@ -11,7 +10,7 @@ export async function remove(scope: RequestScope): Promise<VerbResult> {
   warnOfDependents(scope, options)
   const deletion = await deleteObject(scope, scope.name, options)
   const code = !deletion.deleted && options.orphanDependents === false ? 202 : 200
-  return deletionResult(scope.resource, deletion, code)
+  return deletionResult(scope, deletion, code)
 }
 
 /** Warns where nothing is said of dependents and the kind has something to say of that. */
@@ -20,21 +19,23 @@ export function warnOfDependents(scope: RequestScope, { propagationPolicy, orpha
   for (const text of scope.resource.strategy.deleteWarnings ?? []) scope.warnings.add(text)
 }
 
-function deletionResult(resource: Resource, { object, showObject }: Deletion, code: number): VerbResult {
+function deletionResult(scope: RequestScope, { object, showObject }: Deletion, code: number): VerbResult {
+  const { resource } = scope
   if (!showObject && (resource.strategy.answersDeleted ?? false) === false) {
     const plain = object instanceof StoredObject ? object.object : object
-    return { type: 'status', code, status: deletedStatus(resource, plain) }
+    return { type: 'status', code, status: deletedStatus(scope, plain) }
   }
   if (object instanceof StoredObject) return { type: 'object', code, object }
   return { type: 'value', code, object: resource.fromStorage(object) }
 }
 
-function deletedStatus(resource: Resource, object: KubeObject): Status {
-  const { name, uid } = object.metadata
+function deletedStatus(scope: RequestScope, object: KubeObject): Status {
+  const { resource } = scope
+  const { name, uid, resourceVersion } = object.metadata
   return {
     kind: 'Status',
     apiVersion: 'v1',
-    metadata: {},
+    metadata: resourceVersion && returnsDeletionVersion(scope) ? { resourceVersion } : {},
     status: 'Success',
     details: {
       ...(name !== undefined && { name }),

@@ -1,5 +1,11 @@
 import { SelectionPredicate } from '@freshread/core'
-import { defaultFieldLabelConversion, type RequestListOptions } from '@freshread/core/apiserver'
+import {
+  defaultFieldLabelConversion,
+  messageOf,
+  newBadRequest,
+  type RequestListOptions,
+  type ShardSelector,
+} from '@freshread/core/apiserver'
 import type { Resource } from '../../resources/resource.ts'
 import { keyOf, keyRootOf } from '../../resources/storage-key.ts'
 import { attributesOf } from '../../resources/selectable-attributes.ts'
@@ -28,8 +34,17 @@ export function predicateOf({ resource, host }: RequestScope, options: RequestLi
     field: options.fieldSelector,
     getAttributes: attributesOf(resource),
     indexFields: resource.strategy.indexedFields ?? [],
-    ...(sharded && { shard: parseShardSelector(options.shardSelector) }),
+    ...(sharded && { shard: shardOf(options.shardSelector, host.emulatedMinor) }),
   })
+}
+
+/** An invalid selector is a 500 before Kubernetes 1.38. */
+function shardOf(selector: string, emulatedMinor: number): ShardSelector {
+  try {
+    return parseShardSelector(selector)
+  } catch (error) {
+    throw emulatedMinor < 38 ? error : newBadRequest(messageOf(error))
+  }
 }
 
 /** Where to look for what a predicate selects (`pkg/registry/generic/registry/store.go: ListPredicate, WatchPredicate`). */

@@ -99,6 +99,7 @@ export async function updateObject(scope: RequestScope, change: ObjectUpdate): P
     ignoreNotFound: allowCreate,
     preconditions: change.preconditions,
     signal: scope.signal,
+    trace: scope.trace,
     tryUpdate: async (current, { resourceVersion }) => {
       if (changed !== undefined) await resource.strategy.afterWrite?.(changed, false, context)
       changed = undefined

@@ -1,0 +1,32 @@
+import { newResourceExpired } from '../apimachinery/api-errors.ts'
+import type { KubeObject } from '../apimachinery/types.ts'
+import type { WatchCacheEvent } from './event.ts'
+import type { WatchCacheHistory } from './history.ts'
+
+/**
+ * The position in the history of a watcher whose buffer overflowed (`WatchCacheStallResume`). Upstream refills such
+ * watchers in a background pass; here each reads the history as its client makes room.
+ */
+export class Stall<T extends KubeObject> {
+  readonly #history: WatchCacheHistory<WatchCacheEvent<T>>
+  #index: number
+  #resourceVersion: number
+
+  constructor(history: WatchCacheHistory<WatchCacheEvent<T>>, firstMissed: WatchCacheEvent<T>) {
+    this.#history = history
+    this.#index = firstMissed.index
+    this.#resourceVersion = firstMissed.resourceVersion - 1
+  }
+
+  /** Returns the next missed event, or `undefined` once caught up. Throws 410 if the history has dropped it. */
+  next(): WatchCacheEvent<T> | undefined {
+    const { startIndex, endIndex, oldest } = this.#history
+    if (this.#index === endIndex) return undefined
+    if (this.#index < startIndex) {
+      throw newResourceExpired(`too old resource version: ${this.#resourceVersion} (${oldest!.resourceVersion - 1})`)
+    }
+    const event = this.#history.at(this.#index++)
+    this.#resourceVersion = event.resourceVersion
+    return event
+  }
+}

@@ -1,0 +1,41 @@
+import type { Storage } from '@freshread/core'
+import type { ResourceStorages } from '../apiserver/resources/resource-storages.ts'
+import type { Resource } from '../apiserver/resources/resource.ts'
+
+/** Long enough for a client's next request to arrive, and over before the `Retry-After: 1` that it receives. */
+const COLD_MS = 500
+
+/** Reproduces two delays of a real server: establishing a new CRD, and starting its watch cache on first use. */
+export class ColdCaches {
+  readonly #enabledByOption: boolean
+  /** The storages that clients have used; undefined while the delays are off. */
+  #used: WeakSet<Storage> | undefined
+
+  constructor(enabled: boolean) {
+    this.#enabledByOption = enabled
+    if (enabled) this.enable()
+  }
+
+  /** Turns the delays on, and treats the cache of every CRD as unused. */
+  enable(): void {
+    this.#used = new WeakSet()
+  }
+
+  /** Turns the delays off, unless the server's options ask for them. */
+  clear(): void {
+    if (!this.#enabledByOption) this.#used = undefined
+  }
+
+  get establishDelayMs(): number {
+    return this.#used === undefined ? 0 : COLD_MS
+  }
+
+  /** Only a client's request counts as the first use, although `load()` or a controller may have started the cache. */
+  beforeClientRequest(resource: Resource, storages: ResourceStorages): void {
+    if (this.#used === undefined || resource.builtIn) return
+    const storage = storages.of(resource)
+    if (this.#used.has(storage)) return
+    this.#used.add(storage)
+    void storages.restart(resource, COLD_MS).catch(() => undefined)
+  }
+}
