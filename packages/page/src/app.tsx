@@ -41,10 +41,10 @@ function Header(): JSX.Element {
       </p>
       {state !== undefined && (
         <dl class="facts">
-          <Fact name="version" value={state.revision} />
-          <Fact name="held back" value={state.pending} />
-          <Fact name="waiting" value={waiting} />
-          <Fact name="watches" value={state.watches} />
+          <Fact name="resourceVersion" value={state.revision} />
+          <Fact name="held-back changes" value={state.pending} />
+          <Fact name="waiting reads" value={waiting} />
+          <Fact name="open watches" value={state.watches} />
         </dl>
       )}
       <div class="tools" role="group" aria-label="All caches">

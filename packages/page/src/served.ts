@@ -1,17 +1,18 @@
 import type { JournalEntry } from '@freshread/mock-server'
 
 /** How a read was served. */
-export type Served = 'cache' | 'waited' | 'storage' | 'fallback' | 'late' | 'refused' | 'failed' | 'pending'
+export type Served = 'cache' | 'stale' | 'waited' | 'storage' | 'fallback' | 'late' | 'refused' | 'failed' | 'pending'
 
 /** Each way to be served: its name, and what it means. */
 export const SERVED: Readonly<Record<Exclude<Served, 'pending'>, readonly [name: string, meaning: string]>> = {
-  cache: ['cache', 'answered from the watch cache at once'],
-  waited: ['waited', 'answered from the watch cache when it had caught up'],
-  storage: ['storage', 'answered from the storage'],
-  fallback: ['fallback', 'the cache was too late, and the storage answered instead'],
-  late: ['504', 'the cache did not reach the version asked for in time'],
-  refused: ['429', 'told to come again'],
-  failed: ['failed', 'answered with another error'],
+  cache: ['cache', 'served from the watch cache without waiting'],
+  stale: ['stale', 'served from the watch cache, which was missing an earlier write'],
+  waited: ['waited', 'served from the watch cache after it caught up'],
+  storage: ['storage', 'served from storage'],
+  fallback: ['fallback', 'served from storage after the cache timed out'],
+  late: ['504 timeout', 'the cache did not reach the requested resourceVersion in time'],
+  refused: ['429 retry', 'rejected with Retry-After'],
+  failed: ['failed', 'failed with another error'],
 }
 
 const READS: ReadonlySet<string> = new Set(['get', 'list', 'watch'])
@@ -27,12 +28,13 @@ export function resourceOf({ group, resource }: JournalEntry): string {
 }
 
 /** How a read was served, by the journal's account. */
-export function servedOf({ status, source, waitedMs, fallback, verb }: JournalEntry): Served {
+export function servedOf({ status, source, waitedMs, fallback, verb, stale }: JournalEntry): Served {
   if (status === 0) return 'pending'
   if (status === 504) return 'late'
   if (status === 429) return 'refused'
   if (fallback === 'true') return 'fallback'
   if (status >= 500) return 'failed'
+  if (stale === true) return 'stale'
   if (waitedMs !== undefined) return 'waited'
   if (source !== undefined) return source
   // Watches begin in the cache; what else names no source was refused on its way in.

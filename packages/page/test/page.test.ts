@@ -141,7 +141,7 @@ describe.skipIf(!launchOptions)('the page of a server', { timeout: 60_000 }, () 
       expect(told).toContainEqual(expect.stringContaining(`${verb} ${url}: ${status}, `))
     }
     expect(told.slice(-3)).toEqual([
-      `list ${SECRETS}?resourceVersion=0: 200, cache`,
+      `list ${SECRETS}?resourceVersion=0: 200, stale`,
       `get ${SECRETS}/b: 200, storage`,
       expect.stringMatching(/b\?resourceVersion=\d+: 200, waited, waited \d+ ms$/),
     ])

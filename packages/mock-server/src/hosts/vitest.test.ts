@@ -1,3 +1,4 @@
+/* oxlint-disable vitest/no-standalone-expect -- the linter does not recognise the fixture's `test` */
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
 import { startStandIn } from '../../test/stand-in.ts'
 import { serve } from './http.ts'

@@ -28,7 +28,7 @@ export function Caches(): JSX.Element {
           also empty ones
         </label>
         <span class="count">
-          {found.length} of {live.caches.value.length}
+          {found.length} of {live.caches.value.length} caches
         </span>
       </div>
       <div class="scroll" tabIndex={0} role="region" aria-label="Caches">

@@ -67,7 +67,7 @@ export function Journal(): JSX.Element {
             reads only
           </label>
           <span class="count">
-            {found.length.toLocaleString('en')} of {all.length.toLocaleString('en')}
+            {found.length.toLocaleString('en')} of {all.length.toLocaleString('en')} requests
           </span>
           <button type="button" onClick={clear}>
             Clear

@@ -68,7 +68,7 @@ export function Objects(): JSX.Element {
           </select>
           <SearchField label="Filter objects" text={text} />
           <span class="count">
-            {found.length.toLocaleString('en')} of {rows.length.toLocaleString('en')}, as the cache has them
+            {found.length.toLocaleString('en')} of {rows.length.toLocaleString('en')} cached objects
           </span>
           <button type="button" disabled={resource === undefined} onClick={() => (chosen.value = 'new')}>
             New

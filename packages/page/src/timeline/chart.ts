@@ -45,6 +45,8 @@ export class TimelineChart {
     const axis = {
       stroke: () => this.#colour('muted'),
       font: '11px system-ui, sans-serif',
+      labelFont: '11px system-ui, sans-serif',
+      labelSize: 16,
       ticks: { show: false },
     }
     this.#plot = new uPlot(
@@ -62,7 +64,8 @@ export class TimelineChart {
         axes: [
           {
             ...axis,
-            size: 24,
+            label: 'Time',
+            size: 18,
             gap: 2,
             space: 90,
             grid: { show: false },
@@ -70,6 +73,7 @@ export class TimelineChart {
           },
           {
             ...axis,
+            label: 'resourceVersion',
             size: AXIS_PX,
             gap: 6,
             space: 34,
@@ -267,7 +271,7 @@ export class TimelineChart {
       const x = bbox.left + bbox.width + 10 * ratio
       ctx.fillText(name, x, y - 6 * ratio, (LABELS_PX - 14) * ratio)
       ctx.fillStyle = this.#colour('muted')
-      const lacks = value < storage ? `  −${(storage - value).toLocaleString('en')}` : ''
+      const lacks = value < storage ? `, ${(storage - value).toLocaleString('en')} behind` : ''
       ctx.fillText(`${value.toLocaleString('en')}${lacks}`, x, y + 7 * ratio)
     }
   }
@@ -285,11 +289,21 @@ function namesOf(resources: readonly string[]): string {
 function mark(ctx: CanvasRenderingContext2D, served: Served, x: number, y: number, r: number): void {
   ctx.beginPath()
   if (served === 'storage') ctx.rect(x - r, y - r, 2 * r, 2 * r)
+  else if (served === 'stale') cross(ctx, x, y, r * 1.8)
   else if (served === 'fallback') polygon(ctx, x, y, r * 1.5, 4, 0)
   else if (served === 'late') polygon(ctx, x, y, r * 1.5, 3, Math.PI / 2)
   else if (served === 'refused') polygon(ctx, x, y, r * 1.5, 3, -Math.PI / 2)
   else ctx.arc(x, y, r * 1.1, 0, 2 * Math.PI)
   ctx.fill()
+}
+
+function cross(ctx: CanvasRenderingContext2D, x: number, y: number, r: number): void {
+  ctx.save()
+  ctx.translate(x, y)
+  ctx.rotate(Math.PI / 4)
+  ctx.rect(-r, -r / 4, 2 * r, r / 2)
+  ctx.rect(-r / 4, -r, r / 2, 2 * r)
+  ctx.restore()
 }
 
 function polygon(ctx: CanvasRenderingContext2D, x: number, y: number, r: number, corners: number, turn: number): void {

@@ -104,7 +104,7 @@ export function Timeline(): JSX.Element {
   return (
     <section class="timeline" aria-labelledby="timeline-title">
       <header>
-        <h2 id="timeline-title">Reads</h2>
+        <h2 id="timeline-title">Reads by outcome</h2>
         <Legend hidden={hidden.value} onToggle={(served) => (hidden.value = toggled(hidden.value, served))} />
         <div class="tools">
           <button
@@ -180,7 +180,7 @@ function Legend({
             onClick={() => onToggle(served)}
           >
             <i class={`mark ${served}`} aria-hidden="true" />
-            {SERVED[served][0]} <b>{(counts.get(served) ?? 0).toLocaleString('en')}</b>
+            {SERVED[served][0]} <b>({(counts.get(served) ?? 0).toLocaleString('en')})</b>
           </button>
         </li>
       ))}

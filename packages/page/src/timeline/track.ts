@@ -121,7 +121,11 @@ export class Track {
     this.waiting.delete(entry.id)
     const end = entry.time + entry.durationMs
     const isStored = served === 'storage' || served === 'fallback'
-    const value = isStored ? this.#storageAt(end) : served === 'waited' ? this.#cacheAt(resource, end) : cache
+    const value = isStored
+      ? this.#storageAt(end)
+      : served === 'waited' || (served === 'stale' && entry.waitedMs)
+        ? this.#cacheAt(resource, end)
+        : cache
     this.landings.push({ entry, served, end, cache, value })
   }
 

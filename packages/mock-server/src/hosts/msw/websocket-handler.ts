@@ -42,7 +42,7 @@ async function connect(server: KubeServer, { client, info }: Connection, path: s
   const socket = socketOf(client)
   if (socket.readyState !== socket.CONNECTING) return session.onClose()
   // MSW would report the first offered subprotocol, which may be the token.
-  Object.defineProperty(socket, 'protocol', { get: () => session.protocol ?? '', set: () => undefined })
+  Object.defineProperty(socket, 'protocol', { get: () => session.protocol ?? '', set() {} })
   socket.addEventListener('open', () => session.onOpen(peerOf(client)), { once: true })
   forwardEvents(client, session)
 }
