@@ -1,17 +1,22 @@
 import { messageOf } from '@freshread/core/apiserver'
 import { CommanderError } from 'commander'
-import { exploreCommand } from './explore-command.ts'
 import { createProgram } from './program.ts'
-import { runCommand } from './run-command.ts'
 import { serveCommand } from './serve-command.ts'
 
-/** Parses the command line and runs the command. */
-export async function main(): Promise<void> {
+/** Parses the command line and runs the command. `entry` is the URL of the executable. */
+export async function main(entry: URL): Promise<void> {
   try {
     await createProgram({
-      serve: serveCommand,
-      explore: async (command, flags) => process.exit(await exploreCommand(command, flags)),
-      run: async (command, flags) => process.exit(await runCommand(command, flags)),
+      serve: (flags) => serveCommand(flags, entry),
+      // Imported on demand, so that `serve` loads the server only on the server's thread.
+      async explore(command, flags) {
+        const { exploreCommand } = await import('./explore-command.ts')
+        process.exit(await exploreCommand(command, flags))
+      },
+      async run(command, flags) {
+        const { runCommand } = await import('./run-command.ts')
+        process.exit(await runCommand(command, flags))
+      },
     }).parseAsync()
   } catch (error) {
     const isSaid = error instanceof CommanderError

@@ -1,4 +1,6 @@
 import { execFile, spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { request } from 'node:https'
 import { existsSync } from 'node:fs'
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -6,6 +8,7 @@ import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { CoreV1Api, KubeConfig } from '@kubernetes/client-node'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { widgetDefinition, WIDGETS } from '../../test/widgets.ts'
 import { writeKubeconfig } from './kubeconfig-file.ts'
 import { writeServiceAccount } from './service-account.ts'
 
@@ -34,7 +37,8 @@ describe('freshread serve', { timeout: 60_000 }, () => {
   it('tells in JSON when it is ready, leads there by a kubeconfig, and takes it away when it is ended', async () => {
     const file = join(folder, 'kubeconfig')
     const objects = join(folder, 'objects.yaml')
-    await writeFile(objects, '{ apiVersion: v1, kind: Namespace, metadata: { name: shop } }')
+    const crd = JSON.stringify(widgetDefinition({ 'x-kubernetes-preserve-unknown-fields': true }))
+    await writeFile(objects, `---\n{ apiVersion: v1, kind: Namespace, metadata: { name: shop } }\n---\n${crd}`)
     const args = ['serve', '--port=0', '--tls', '--json', '--kubeconfig', file, '--load', objects]
     const child = spawn(process.execPath, [...main, ...args], { stdio: ['ignore', 'pipe', 'inherit'] })
     const ended = new Promise((resolve) => child.once('exit', resolve))
@@ -48,6 +52,18 @@ describe('freshread serve', { timeout: 60_000 }, () => {
     config.loadFromFile(file)
     const client = config.makeApiClient(CoreV1Api)
     expect((await client.readNamespace({ name: 'shop' })).metadata?.name).toBe('shop')
+    // The documented nesting limit, which needs more stack than Node's main thread has.
+    const { url, ca } = JSON.parse(line)
+    for (const [leaf, status] of [
+      [1, 201],
+      [2, 200],
+    ]) {
+      const spec = '{"a":'.repeat(9990) + leaf + '}'.repeat(9990)
+      const headers = { 'content-type': 'application/apply-patch+yaml' }
+      const sent = request(`${url}${WIDGETS}/a?fieldManager=test`, { method: 'PATCH', headers, ca })
+      sent.end(`{"apiVersion":"example.com/v1","kind":"Widget","metadata":{"name":"a"},"spec":${spec}}`)
+      expect((await once(sent, 'response'))[0].resume().statusCode).toBe(status)
+    }
     child.kill('SIGHUP')
     expect(await ended).toBe(0)
     expect(existsSync(file)).toBe(false)

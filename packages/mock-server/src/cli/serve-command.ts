@@ -2,7 +2,7 @@ import { resolve } from 'node:path'
 import { isLoopbackAddress } from '../hosts/node/loopback.ts'
 import { writeKubeconfig } from './kubeconfig-file.ts'
 import type { ServerFlags } from './server-flags.ts'
-import { startServer } from './start-server.ts'
+import { startServerThread } from './server-thread.ts'
 
 /** Flags of `serve` alone. */
 export interface ServeFlags extends ServerFlags {
@@ -14,8 +14,8 @@ export interface ServeFlags extends ServerFlags {
 const GRACE_MS = 10_000
 
 /** Serves until a signal ends it. */
-export async function serveCommand(flags: ServeFlags): Promise<void> {
-  const served = await startServer(flags)
+export async function serveCommand(flags: ServeFlags, entry: URL): Promise<void> {
+  const served = await startServerThread(entry, flags)
   const { url, port, ca } = served
   const kubeconfig = flags.kubeconfig && resolve(flags.kubeconfig)
   const removeKubeconfig = kubeconfig && (await writeKubeconfig(kubeconfig, served.kubeconfig))

@@ -34,7 +34,7 @@ function failureFormat({ requestHeaders, query }: ResponseContext): Negotiated {
   }
 }
 
-/** Objects are walked by recursion. Where that ends before the levels that Go reads, a thread with more stack goes on. */
+/** Objects are walked recursively, so the stack size limits their depth. */
 const TOO_DEEP = 'the body is nested too deeply for this process: freshread serve takes 10000 levels'
 
 /**

@@ -1,0 +1,56 @@
+import { once } from 'node:events'
+import { parentPort, Worker, workerData } from 'node:worker_threads'
+import type { ServedKubeServer } from '../hosts/http.ts'
+import type { ServerFlags } from './server-flags.ts'
+
+/*
+ * kube-apiserver accepts objects nested 10,000 levels deep. Walking them takes more stack than Node's main thread has,
+ * and only a Worker's stack can be sized. So `serve` runs the whole server, with its port, on one Worker. The main
+ * thread handles signals and never sees a request.
+ */
+const STACK_SIZE_MB = 256
+
+type RunningServer = Omit<ServedKubeServer, 'server'>
+
+interface ThreadData {
+  readonly flags: ServerFlags
+  readonly stderrIsTTY: boolean
+}
+
+/** Starts the server on its thread. `entry` is the module that calls {@link runServerThread} there. */
+export async function startServerThread(entry: URL, flags: ServerFlags): Promise<RunningServer> {
+  const worker = new Worker(entry, {
+    workerData: { flags, stderrIsTTY: process.stderr.isTTY } satisfies ThreadData,
+    resourceLimits: { stackSizeMb: STACK_SIZE_MB },
+    stdin: flags.load?.includes('-') ?? false,
+  })
+  if (worker.stdin !== null) process.stdin.pipe(worker.stdin)
+  const [address] = (await once(worker, 'message')) as [Omit<RunningServer, 'close'>]
+  return {
+    ...address,
+    async close() {
+      worker.postMessage('close', [])
+      await once(worker, 'message')
+    },
+  }
+}
+
+export async function runServerThread(): Promise<void> {
+  const { flags, stderrIsTTY } = workerData as ThreadData
+  const parent = parentPort!
+  process.stderr.isTTY = stderrIsTTY
+  const closeRequested = once(parent, 'message')
+  const { startServer } = await import('./start-server.ts')
+  const { server: _server, close, ...address } = await startServer(flags).finally(flushOutput)
+  parent.postMessage(address, [])
+  await closeRequested
+  await close().finally(flushOutput)
+  parent.postMessage('closed', [])
+}
+
+/** A Worker's output is asynchronous, and the main thread may be about to exit. */
+async function flushOutput(): Promise<void> {
+  await Promise.all(
+    [process.stdout, process.stderr].map((stream) => new Promise((resolve) => stream.write('', resolve))),
+  )
+}
