@@ -43,8 +43,15 @@ function rank(group: string): number {
 }
 
 /** Whether a scenario wants a server that was started for it. */
-function needsItsOwn({ admissionPlugins, authorization, auditPolicy, allowPrivileged, clientCA }: Scenario): boolean {
-  return [admissionPlugins, authorization, auditPolicy, allowPrivileged, clientCA].some(
+function needsItsOwn({
+  admissionPlugins,
+  authorization,
+  auditPolicy,
+  allowPrivileged,
+  clientCA,
+  serviceClusterIPRange,
+}: Scenario): boolean {
+  return [admissionPlugins, authorization, auditPolicy, allowPrivileged, clientCA, serviceClusterIPRange].some(
     (option) => option !== undefined,
   )
 }

@@ -23,6 +23,7 @@ export interface RealServerOptions {
   readonly clientCA?: string
   /** The kube-apiserver binary. Default: the one that `pnpm oracle build` builds. */
   readonly apiServer?: string
+  readonly serviceClusterIPRange?: string
   /** More flags of kube-apiserver. */
   readonly flags?: readonly string[]
 }
@@ -87,7 +88,11 @@ export class RealServer {
     this.#auditPolicy = options.auditPolicy
     this.#clientCA = options.clientCA
     this.#apiServer = options.apiServer
-    this.#flags = [`--allow-privileged=${options.allowPrivileged ?? false}`, ...flags]
+    this.#flags = [
+      `--allow-privileged=${options.allowPrivileged ?? false}`,
+      `--service-cluster-ip-range=${options.serviceClusterIPRange ?? '10.0.0.0/24'}`,
+      ...flags,
+    ]
   }
 
   /**
@@ -205,7 +210,6 @@ export class RealServer {
       '--service-account-issuer=https://kubernetes.default.svc',
       `--service-account-key-file=${key}`,
       `--service-account-signing-key-file=${key}`,
-      '--service-cluster-ip-range=10.0.0.0/24',
       `--authorization-mode=${this.#authorization}`,
       `--token-auth-file=${join(this.#folder, 'tokens.csv')}`,
       `--enable-admission-plugins=${this.#pluginNames(true)}`,

@@ -123,8 +123,18 @@ function differencesBetween(want: Answers, got: Answers): Difference[] {
 
 function write(file: string, scenario: Scenario, answers: Answers): void {
   const { name, about, gates, admissionPlugins, authorization, auditPolicy } = scenario
-  const { allowPrivileged, clientCA, keepBookmarks, generatedNames, coldCaches, steps } = scenario
-  const server = { gates, admissionPlugins, authorization, auditPolicy, allowPrivileged, clientCA, coldCaches }
+  const { allowPrivileged, clientCA, serviceClusterIPRange, keepBookmarks, generatedNames, coldCaches, steps } =
+    scenario
+  const server = {
+    gates,
+    admissionPlugins,
+    authorization,
+    auditPolicy,
+    allowPrivileged,
+    clientCA,
+    serviceClusterIPRange,
+    coldCaches,
+  }
   const recording = { name, about, ...server, keepBookmarks, generatedNames, steps, expect: answers }
   mkdirSync(dirname(file), { recursive: true })
   writeFileSync(file, `${JSON.stringify(recording, null, 1)}\n`)

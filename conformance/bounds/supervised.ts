@@ -5,9 +5,6 @@ import type { Cost } from './run-case.ts'
 /** How a case ended that was given only so much time and memory. */
 export type Outcome = { readonly costs: readonly Cost[] } | { readonly failed: string }
 
-/** As much room for what is soon of no use as large writes have in the command line's helper. */
-const YOUNG = '--max-semi-space-size=42'
-
 /** Runs cases in a process that ends, and is made anew, when one takes too much. */
 export class SupervisedRunner {
   readonly #heapMiB: number
@@ -24,7 +21,7 @@ export class SupervisedRunner {
 
   async #start(): Promise<ChildProcess> {
     const child = fork(fileURLToPath(new URL('child.ts', import.meta.url)), {
-      execArgv: ['--conditions=@freshread/source', `--max-old-space-size=${this.#heapMiB}`, YOUNG],
+      execArgv: ['--conditions=@freshread/source', `--max-old-space-size=${this.#heapMiB}`],
       stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
     })
     const started = await this.#ask(child)

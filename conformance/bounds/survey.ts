@@ -15,7 +15,7 @@ const SMALLER = 50_000
 export interface Budget {
   /** Milliseconds of the processor. */
   readonly cpuMs: number
-  /** Milliseconds of it during which nothing else is answered. Writes are left out: a helper's thread has them. */
+  /** Milliseconds for which a read may block other requests. A write may block them for all of `cpuMs`. */
   readonly heldMs: number
 }
 

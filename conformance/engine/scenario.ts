@@ -19,6 +19,8 @@ export interface Scenario {
   readonly clientCA?: string
   /** Whether the scenario depends on CRD caches starting cold, as a real server's always do. */
   readonly coldCaches?: boolean
+  /** `--service-cluster-ip-range`. Default `10.0.0.0/24`. */
+  readonly serviceClusterIPRange?: string
   /** Whether every bookmark counts, not only the one that ends the initial events. */
   readonly keepBookmarks?: boolean
   /** Prefixes of names that the server completes with five random letters. */
