@@ -1,6 +1,5 @@
 // What plain node:http can do for the same bytes, without any semantics: the bound that a server is measured by.
 import { createServer, type RequestListener, type ServerResponse } from 'node:http'
-import { createServer as createSecureServer } from 'node:https'
 import type { AddressInfo } from 'node:net'
 
 interface Entry {
@@ -17,10 +16,9 @@ const comma = Buffer.from(',')
  * Starts one; keeps pods of a single namespace.
  *
  * @param port 0 takes a free one
- * @param certificate makes it speak TLS
  * @returns its port
  */
-export function startBareServer(port = 0, certificate?: { cert: string; key: string }): Promise<number> {
+export function startBareServer(port = 0): Promise<number> {
   const pods = new Map<string, Entry>()
   const names: string[] = []
   const watchers = new Set<ServerResponse>()
@@ -97,7 +95,7 @@ export function startBareServer(port = 0, certificate?: { cert: string; key: str
       list(response, Number(query.get('continue') ?? 0), limit, query.get('labelSelector')?.split('=')[1])
     })
   }
-  const server = certificate === undefined ? createServer(answer) : createSecureServer(certificate, answer)
+  const server = createServer(answer)
   return new Promise((resolve) =>
     server.listen(port, '127.0.0.1', () => resolve((server.address() as AddressInfo).port)),
   )

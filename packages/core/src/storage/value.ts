@@ -110,13 +110,19 @@ const most: Sizes = {
 }
 const least: Sizes = { unit: 1, text: 2, key: 3, container: 1, scalar: 1 }
 
+/** Scanning a long string, such as base64 data, is cheaper than serializing its object to measure it. */
+function isLongAndUnescaped(text: string): boolean {
+  return text.length > 4096 && /^[\w +/=.,:-]*$/.test(text)
+}
+
 /** The size of a value, or one above `limit`, at which the rest is not looked at. */
 function sizeUpTo(limit: number, value: unknown, sizes: Sizes): number {
   let size = 0
   /** Lists and maps that are still to be looked into. */
   const left: object[] = []
   const add = (part: unknown): void => {
-    if (typeof part === 'string') size += part.length * sizes.unit + sizes.text
+    if (typeof part === 'string')
+      size += part.length * (sizes.unit > 1 && isLongAndUnescaped(part) ? 1 : sizes.unit) + sizes.text
     else if (typeof part !== 'object' || part === null) size += sizes.scalar
     else {
       size += sizes.container

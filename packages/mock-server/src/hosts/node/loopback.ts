@@ -1,11 +1,16 @@
+import { memoize } from '../../lib/memoize.ts'
+
 /**
  * The name or address in a Host header or an origin as browsers write it: without port and final dot, in lower case, the
  * shortest form of an address; IPv6 keeps its brackets.
  */
-export function nameOf(host: string): string {
-  const url = /[\s/?#@\\%]/.test(host) ? null : URL.parse(`http://${host}`)
-  return (url?.hostname ?? host.toLowerCase()).replace(/\.$/, '')
-}
+export const nameOf: (host: string) => string = memoize(
+  (host) => {
+    const url = /[\s/?#@\\%]/.test(host) ? null : URL.parse(`http://${host}`)
+    return (url?.hostname ?? host.toLowerCase()).replace(/\.$/, '')
+  },
+  { most: 100, longest: 300 },
+)
 
 /** Whether a name, as {@link nameOf} gives it, always leads to the machine it is used on. */
 export function isLoopbackName(name: string): boolean {

@@ -10,6 +10,9 @@ const NONE: ReadonlyMap<PathElement, FieldSet> = new Map()
 
 let known = 0
 
+/** Marks a set that is already shared, so that {@link sharedSet} need not rebuild it. */
+class InternedSet extends FieldSet {}
+
 /** The first elements of a set, and how sets went on that began with them. */
 class Beginning {
   readonly length: number
@@ -62,8 +65,8 @@ class Beginning {
   /** The set that ends here. */
   set(member: boolean): FieldSet | undefined {
     if (this.#before === undefined) return member ? FieldSet.leaf : undefined
-    if (member) return (this.#memberSet ??= new FieldSet(true, this.children()))
-    return (this.#set ??= new FieldSet(false, this.children()))
+    if (member) return (this.#memberSet ??= new InternedSet(true, this.children()))
+    return (this.#set ??= new InternedSet(false, this.children()))
   }
 
   children(): Map<PathElement, FieldSet> {
@@ -125,6 +128,7 @@ export class SetBuilder {
 /** The set as a {@link SetBuilder} makes it. */
 export function sharedSet(set: FieldSet): FieldSet {
   if (set.children === undefined) return set.member ? FieldSet.leaf : FieldSet.empty
+  if (set.constructor === InternedSet) return set
   const builder = new SetBuilder(set.member)
   for (const [element, child] of set.children) builder.add(element, sharedSet(child))
   return builder.finish()!

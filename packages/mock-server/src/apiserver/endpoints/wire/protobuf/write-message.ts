@@ -8,34 +8,50 @@ import { memoize } from '../../../../lib/memoize.ts'
 
 /** Writes a JSON object as the message `type`; fields that the message lacks are left out. */
 export function writeMessage(writer: BinaryWriter, type: string, value: JsonObject): void {
-  for (const field of messageFields(type) ?? []) {
-    const member = field.inline ? inlined(field.type, value) : value[field.name]
-    if (member === undefined || member === null) continue
-    if (field.list) {
-      const write = writerOf(field.type)
-      for (const item of member as readonly unknown[]) write(writer, field.number, item)
-    } else if (field.map) {
-      writeMap(writer, field, member as JsonObject)
-    } else {
-      writerOf(field.type)(writer, field.number, member)
-    }
+  const plans = fieldPlans(type)
+  // Most fields of a message are unset, so walk the object's keys and sort them by field number.
+  const present: FieldPlan[] = []
+  for (const name in value) {
+    const plan = plans.get(name)
+    if (plan === undefined || value[name] === undefined || (plan.field.inline && present.includes(plan))) continue
+    let at = present.length
+    for (; at > 0 && present[at - 1]!.field.number > plan.field.number; at--) present[at] = present[at - 1]!
+    present[at] = plan
+  }
+  for (const plan of present) {
+    const { field, write } = plan
+    const member = field.inline ? value : value[field.name]
+    if (member === null) continue
+    if (field.list) for (const item of member as readonly unknown[]) write(writer, field.number, item)
+    else if (field.map) writeMap(writer, plan, member as JsonObject)
+    else write(writer, field.number, member)
   }
 }
 
-/** What of `value` belongs to the message inlined in it; undefined when nothing does. */
-function inlined(type: string, value: JsonObject): JsonObject | undefined {
-  const present = (messageFields(type) ?? []).some((f) =>
-    f.inline ? inlined(f.type, value) !== undefined : value[f.name] !== undefined,
-  )
-  return present ? value : undefined
+interface FieldPlan {
+  readonly field: MessageField
+  readonly write: FieldWriter
 }
 
+/** A message's fields by JSON name. An inlined message is listed under the name of each of its fields. */
+const fieldPlans = memoize(
+  (type: string): ReadonlyMap<string, FieldPlan> => {
+    const plans = new Map<string, FieldPlan>()
+    for (const field of messageFields(type) ?? []) {
+      const plan = { field, write: writerOf(field.type) }
+      for (const name of field.inline ? fieldPlans(field.type).keys() : [field.name]) plans.set(name, plan)
+    }
+    return plans
+  },
+  { most: 10_000, longest: 1_000 },
+)
+
 /** Keys in order, as Go's generated code writes them. */
-function writeMap(writer: BinaryWriter, field: MessageField, map: JsonObject): void {
+function writeMap(writer: BinaryWriter, { field, write }: FieldPlan, map: JsonObject): void {
   for (const key of Object.keys(map).sort(compareUtf8)) {
     writer.tag(field.number, WireType.LengthDelimited).fork()
     writer.tag(1, WireType.LengthDelimited).string(key)
-    writerOf(field.type)(writer, 2, map[key])
+    write(writer, 2, map[key])
     writer.join()
   }
 }
@@ -52,10 +68,7 @@ const scalars: Readonly<Record<string, FieldWriter>> = {
     writer.tag(number, WireType.LengthDelimited).bytes(decodePlainBase64(String(value))),
 }
 
-const EVERY_TYPE = { most: 10_000, longest: 1_000 }
-
-/** What writes the values of a type, found once for all of them. */
-const writerOf = memoize((type: string): FieldWriter => {
+function writerOf(type: string): FieldWriter {
   const scalar = scalars[type]
   if (scalar !== undefined) return scalar
   const custom = customTypes.get(type)
@@ -67,4 +80,4 @@ const writerOf = memoize((type: string): FieldWriter => {
     else writeMessage(writer, type, union === undefined ? (value as JsonObject) : union.toMessage(value))
     writer.join()
   }
-}, EVERY_TYPE)
+}
