@@ -3,8 +3,9 @@ import { triesOf } from '../src/session/exchange.ts'
 import type { SessionOptions } from '../src/session/options.ts'
 import { FreshReadSession } from '../src/session/fresh-read-session.ts'
 import type { Adapter, Call, Result, Subject } from './adapters.ts'
-import { CONFIG_MAPS, type Cluster, breakConnection, settle, startCluster } from './cluster.ts'
+import { BASE, CONFIG_MAPS, type Cluster, breakConnection, settle, startCluster } from './cluster.ts'
 import { fakeXhr } from './fake-xhr.ts'
+import { usesRealServer } from './real-cluster.ts'
 
 // axios looks for XMLHttpRequest when it is loaded.
 let current: Cluster | undefined
@@ -27,6 +28,9 @@ const remove = (name: string): Call => ({ method: 'DELETE', path: `${CONFIG_MAPS
 
 /** What the clients call a broken connection. */
 const BROKEN = /fetch failed|Network Error|socket hang up|ECONNRESET|aborted/
+
+/** For tests that restart, restore, replicate or reconfigure the server, which `pnpm client:real` cannot do. */
+const mockOnly = { skip: usesRealServer }
 
 interface Bench {
   readonly cluster: Cluster
@@ -90,6 +94,25 @@ describe.each(adapters as Adapter[])('through $name', (adapter) => {
     expect(events).toEqual([])
   })
 
+  it('no plain read stalls on a healthy server whose cache is idle', async () => {
+    const { call, cluster, events, newSession, session } = await start()
+    const durations: number[] = []
+    session.on('response', ({ durationMs }) => durations.push(durationMs))
+    const body = { metadata: { generateName: 'unrelated-' } }
+    for (const write of [create('a'), create('b'), remove('b')]) {
+      await call(write)
+      // Moves storage past the last version that the ConfigMap cache will receive.
+      await call({ method: 'POST', path: '/api/v1/namespaces/default/secrets', body }, newSession())
+      for (const read of [list(), get('a'), list('?limit=1'), get('a'), list()]) {
+        expect((await call(read)).status).toBe(200)
+      }
+    }
+    expect(events).toEqual([])
+    // With sockets and a fake clock, durations depend on the machine's load.
+    if (usesRealServer || !adapter.realMs) expect(Math.max(...durations)).toBeLessThan(3000)
+    expect(cluster.sent[2]).toMatch(/resourceVersion=[1-9]/)
+  })
+
   it('a read after a write shows it while the cache stands still', async () => {
     const { call, cluster, events } = await start()
     cluster.kube.control.freeze()
@@ -149,7 +172,7 @@ describe.each(adapters as Adapter[])('through $name', (adapter) => {
     expect(names(await call(list('?resourceVersion=0')))).toEqual([])
   })
 
-  it('a restart of the caches loses nothing', async () => {
+  it('a restart of the caches loses nothing', mockOnly, async () => {
     const { call, cluster, run } = await start()
     cluster.kube.control.freeze()
     await call(create('a'))
@@ -158,7 +181,7 @@ describe.each(adapters as Adapter[])('through $name', (adapter) => {
     expect(names(await call(list('?resourceVersion=0')))).toEqual(['a'])
   })
 
-  it('a server that refuses the consistent list while it is behind is waited for', async () => {
+  it('a server that refuses the consistent list while it is behind is waited for', mockOnly, async () => {
     const { call, cluster, events, run, subject, session } = await start({
       featureGates: { ConsistentListFromCacheSkipTimeoutFallback: true },
     })
@@ -188,11 +211,14 @@ describe.each(adapters as Adapter[])('through $name', (adapter) => {
 
   // axios reads no streams with xhr, nor where happy-dom has its own Response.
   const readsStreams = !adapter.name.includes('xhr') && !(adapter.name === 'axios (fetch)' && 'happyDOM' in globalThis)
-  it.runIf(readsStreams)('an ERROR event in a watch is passed on', async () => {
+  it.runIf(readsStreams)('an ERROR event in a watch is passed on', async ({ skip }) => {
     const { call, cluster, run, subject, session } = await start()
+    const query = 'watch=1&sendInitialEvents=true&resourceVersionMatch=NotOlderThan&resourceVersion=0'
+    const probe = await run(cluster.kube.fetch(new Request(`${BASE}${CONFIG_MAPS}?${query}`)))
+    void probe.body?.cancel()
+    skip(probe.status === 422, 'this server has no WatchList')
     cluster.kube.control.freeze()
     await call(create('a'))
-    const query = 'watch=1&sendInitialEvents=true&resourceVersionMatch=NotOlderThan&resourceVersion=0'
     const event = await run(subject.firstEvent(session, `${CONFIG_MAPS}?${query}`))
     expect(event).toMatchObject({ type: 'ERROR', object: { code: 504 } })
     expect(cluster.sent.at(-1)).toMatch(/resourceVersion=[1-9]/)
@@ -233,7 +259,7 @@ describe.each(adapters as Adapter[])('through $name', (adapter) => {
     expect((await call(get('b', '?resourceVersion=0'))).status).toBe(200)
   })
 
-  it('a storage restored from a backup is noticed, and its pins are dropped', async () => {
+  it('a storage restored from a backup is noticed, and its pins are dropped', mockOnly, async () => {
     const { call, cluster, events, session, run } = await start()
     await call(create('a'))
     const backup = cluster.kube.control.snapshot()
@@ -246,7 +272,7 @@ describe.each(adapters as Adapter[])('through $name', (adapter) => {
     expect(names(await call(list()))).toEqual(['a'])
   })
 
-  it('replicas that lag differently behind one URL show every write', async () => {
+  it('replicas that lag differently behind one URL show every write', mockOnly, async () => {
     const { call, cluster } = await start({ replicas: 2 })
     cluster.servers[0]!.control.lag(200)
     cluster.servers[1]!.control.lag(2000)

@@ -1,6 +1,7 @@
 import { MemoryKV } from '@freshread/core'
 import { FakeClock } from '@freshread/core/testing'
 import { createKubeServer, type KubeServer, type KubeServerOptions } from '@freshread/mock-server'
+import { RealTimeClock, connectRealServer, usesRealServer } from './real-cluster.ts'
 
 /** Replicas of one control plane behind one URL, and a proxy before them that can misbehave. */
 export interface Cluster {
@@ -24,10 +25,12 @@ export const CONFIG_MAPS = '/api/v1/namespaces/default/configmaps'
 /** Starts `replicas` servers that share a storage and a clock. */
 export async function startCluster(options: KubeServerOptions & { readonly replicas?: number } = {}): Promise<Cluster> {
   const { replicas = 1, ...server } = options
-  const clock = new FakeClock()
+  const clock = usesRealServer ? new RealTimeClock() : new FakeClock()
   const storage = replicas > 1 ? new MemoryKV({ clock }) : undefined
   const servers = Array.from({ length: replicas }, () =>
-    createKubeServer({ clock, ...(storage && { storage }), ...server }),
+    usesRealServer
+      ? connectRealServer(CONFIG_MAPS)
+      : createKubeServer({ clock, ...(storage && { storage }), ...server }),
   )
   const instead: Cluster['instead'] = []
   const sent: string[] = []

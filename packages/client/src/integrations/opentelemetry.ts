@@ -1,0 +1,142 @@
+import {
+  type Attributes,
+  type Meter,
+  type MeterProvider,
+  type Span,
+  SpanKind,
+  SpanStatusCode,
+  type Tracer,
+  type TracerProvider,
+  metrics,
+  trace,
+} from '@opentelemetry/api'
+import { checkSession } from '../adapters/check-session.ts'
+import { validateOptions, withMethods } from '../lib/validate.ts'
+import { resourceKey } from '../protocol/cluster.ts'
+import type { RequestInfo } from '../protocol/request-path.ts'
+import type { FreshReadSession } from '../session/fresh-read-session.ts'
+import type { AttemptEvent, ResponseEvent } from '../session/session-events.ts'
+import { errorType, redactUrl } from './redact.ts'
+import { subscribe } from './subscribe.ts'
+
+/** Options of {@link attachOpenTelemetry}. */
+export interface OpenTelemetryOptions {
+  /** Default: the global provider. */
+  readonly tracerProvider?: TracerProvider
+  /** Default: the global provider, which must be registered before this call. */
+  readonly meterProvider?: MeterProvider
+}
+
+const SCOPE = '@freshread/client'
+/** The boundaries that the HTTP conventions advise, in seconds. */
+const DURATION_BUCKETS = [0.005, 0.01, 0.025, 0.05, 0.075, 0.1, 0.25, 0.5, 0.75, 1, 2.5, 5, 7.5, 10]
+
+/**
+ * Records a span for each attempt and metrics for a session, following OpenTelemetry's HTTP client conventions.
+ *
+ * @returns a function that stops recording and ends the open spans
+ */
+export function attachOpenTelemetry(session: FreshReadSession, options?: OpenTelemetryOptions): () => void {
+  checkSession('attachOpenTelemetry', session)
+  const { tracerProvider = trace, meterProvider = metrics } = validateOptions('attachOpenTelemetry', options, {
+    tracerProvider: withMethods('getTracer'),
+    meterProvider: withMethods('getMeter'),
+  })
+  const stopSpans = recordSpans(session, tracerProvider.getTracer(SCOPE))
+  const stopMetrics = recordMetrics(session, meterProvider.getMeter(SCOPE))
+  return () => {
+    stopSpans()
+    stopMetrics()
+  }
+}
+
+function recordSpans(session: FreshReadSession, tracer: Tracer): () => void {
+  const open = new Map<RequestInfo, Span>()
+  const start = (event: AttemptEvent): void => {
+    const { request, method, url, attempt, pin } = event
+    const attributes = {
+      ...requestAttributes(event),
+      'url.full': redactUrl(url).href,
+      ...(attempt > 1 && { 'http.request.resend_count': attempt - 1 }),
+      ...(pin && { 'freshread.pin': pin }),
+    }
+    open.set(request, tracer.startSpan(`${method} ${urlTemplate(request)}`, { kind: SpanKind.CLIENT, attributes }))
+  }
+  const end = (event: ResponseEvent): void => {
+    const span = open.get(event.request)
+    if (!span) return
+    open.delete(event.request)
+    span.setAttributes({ ...responseAttributes(event), 'freshread.outcome': event.outcome.kind })
+    if (failureType(event)) span.setStatus({ code: SpanStatusCode.ERROR })
+    span.end()
+  }
+  const unsubscribe = subscribe(session, { try: start, retry: start, response: end })
+  return () => {
+    unsubscribe()
+    for (const span of open.values()) span.end()
+    open.clear()
+  }
+}
+
+function recordMetrics(session: FreshReadSession, meter: Meter): () => void {
+  const seconds = { unit: 's', advice: { explicitBucketBoundaries: DURATION_BUCKETS } }
+  const requests = meter.createHistogram('http.client.request.duration', {
+    ...seconds,
+    description: 'Duration of HTTP client requests.',
+  })
+  const waits = meter.createHistogram('freshread.wait.duration', { ...seconds, description: 'Delays before retries.' })
+  const unpins = meter.createCounter('freshread.unpins', {
+    unit: '{read}',
+    description: 'Reads that dropped their pin.',
+  })
+  const giveUps = meter.createCounter('freshread.give_ups', {
+    unit: '{call}',
+    description: 'Transient failures returned to the caller.',
+  })
+  const rewinds = meter.createCounter('freshread.rewinds', {
+    unit: '{rewind}',
+    description: 'Storage rewinds detected.',
+  })
+  return subscribe(session, {
+    response: (event) =>
+      requests.record(event.durationMs / 1000, { ...requestAttributes(event), ...responseAttributes(event) }),
+    wait: (event) => waits.record(event.delayMs / 1000, decisionAttributes(event)),
+    unpin: (event) => unpins.add(1, decisionAttributes(event)),
+    'give-up': (event) => giveUps.add(1, decisionAttributes(event)),
+    rewind: (event) => rewinds.add(1, decisionAttributes(event)),
+  })
+}
+
+/** These are also used for metrics, so they contain no object names or versions. */
+function requestAttributes({ request, method, url }: AttemptEvent): Attributes {
+  const { hostname, port, protocol } = redactUrl(url)
+  return {
+    'http.request.method': method,
+    'server.address': hostname.replace(/^\[|\]$/g, ''),
+    'server.port': Number(port) || (protocol === 'https:' ? 443 : 80),
+    'url.template': urlTemplate(request),
+  }
+}
+
+function responseAttributes(event: ResponseEvent): Attributes {
+  const type = failureType(event)
+  return { ...(event.status > 0 && { 'http.response.status_code': event.status }), ...(type && { 'error.type': type }) }
+}
+
+function decisionAttributes({ request, reason }: { request: RequestInfo; reason?: string }): Attributes {
+  return { 'freshread.resource': resourceKey(request), ...(reason && { 'freshread.reason': reason }) }
+}
+
+/** For clients, the conventions count every 4xx and 5xx as an error, but not a cancellation by the caller. */
+function failureType({ status, error }: ResponseEvent): string | undefined {
+  if (status > 0) return status >= 400 ? String(status) : undefined
+  const type = errorType(error)
+  return ['AbortError', 'ABORT_ERR', 'ERR_CANCELED', 'UND_ERR_ABORTED'].includes(type) ? undefined : type
+}
+
+function urlTemplate({ group, version, namespace, resource, name, subresource }: RequestInfo): string {
+  const api = group ? `/apis/${group}` : '/api'
+  return [api, version, namespace && 'namespaces/{namespace}', resource, name && '{name}', subresource]
+    .filter(Boolean)
+    .join('/')
+}

@@ -1,0 +1,2 @@
+export { attachOpenTelemetry } from './integrations/opentelemetry.ts'
+export type { OpenTelemetryOptions } from './integrations/opentelemetry.ts'

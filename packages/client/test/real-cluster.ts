@@ -1,0 +1,68 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import { FakeClock } from '@freshread/core/testing'
+import type { KubeServer } from '@freshread/mock-server'
+
+const { KUBE_API: api, KUBE_CONTROL: lagProxy } = process.env
+
+/** Set by `pnpm client:real`, which runs the behaviour suite against a kube-apiserver that it has started. */
+export const usesRealServer: boolean = process.env['FRESHREAD_REAL_BEHAVIOURS'] === '1'
+
+/** A real server's time cannot be stepped, so `step` only yields while real timers run. */
+export class RealTimeClock extends FakeClock {
+  override now(): number {
+    return Date.now()
+  }
+
+  override setTimeout(callback: () => void, ms: number): number {
+    return Number(setTimeout(callback, ms))
+  }
+
+  override clearTimeout(handle: unknown): void {
+    clearTimeout(handle as number)
+  }
+
+  override step(): Promise<void> {
+    return sleep(20)
+  }
+}
+
+/** The oracle, behind the part of `KubeServer` that the behaviour suite uses. Closing it empties `collection`. */
+export function connectRealServer(collection: string): KubeServer {
+  // The mock's controls are synchronous, so requests wait for the commands before them.
+  let commands = Promise.resolve()
+  const command = (path: string): void => void (commands = commands.then(() => send('POST', `${lagProxy}/${path}`)))
+  const control = {
+    freeze: () => command('freeze'),
+    thaw: () => command('thaw'),
+    lag: (ms: number) => command(`lag?ms=${ms}`),
+  }
+  const server = {
+    control,
+    async fetch(request: Request) {
+      await commands
+      const { pathname, search } = new URL(request.url)
+      const { method, signal } = request
+      const headers = { 'accept-encoding': 'identity', 'content-type': 'application/json' }
+      return fetch(api + pathname + search, { method, signal, headers, body: (await request.text()) || null })
+    },
+    async close() {
+      control.lag(0)
+      control.thaw()
+      await commands
+      // A marker's version is one that even an idle cache reaches, unlike a list's.
+      await send('DELETE', api + collection)
+      const markers = `${api}/api/v1/namespaces/kube-public/configmaps`
+      const body = JSON.stringify({ metadata: { generateName: 'marker-' } })
+      const created = await fetch(markers, { method: 'POST', body, headers: { 'content-type': 'application/json' } })
+      const { metadata } = (await created.json()) as { metadata: { name: string; resourceVersion: string } }
+      await send('GET', `${markers}/${metadata.name}?resourceVersion=${metadata.resourceVersion}`)
+    },
+  }
+  return server as unknown as KubeServer
+}
+
+async function send(method: string, url: string): Promise<void> {
+  const response = await fetch(url, { method })
+  const text = await response.text()
+  if (!response.ok) throw new Error(`${method} ${url} returned ${response.status}: ${text}`)
+}
