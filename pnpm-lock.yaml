@@ -258,7 +258,7 @@ importers:
         specifier: 2.0.1
         version: 2.0.1(bare-buffer@3.7.3)(supports-color@7.2.0)
       '@opentelemetry/api':
-        specifier: '*'
+        specifier: 1.10.0
         version: 1.10.0
       '@opentelemetry/sdk-metrics':
         specifier: 3.1.2
