@@ -128,3 +128,15 @@ it('ends with its signal', async () => {
   const signal = AbortSignal.abort(new Error('enough'))
   await expect(apply(CUSTOM, { signal })).rejects.toThrow('enough')
 })
+
+it('stores scalars in a List exactly, and treats an empty namespace as unset', async () => {
+  const item = String.raw`{apiVersion: v1, kind: ConfigMap, metadata: {name: a, namespace: ""}, data: {k: ., c: "\x7f\N\L"}}`
+  expect(await apply(`apiVersion: v1\nkind: List\nitems: [${item}]`)).toMatchObject([
+    { metadata: { namespace: 'default' }, data: { k: '.', c: '\x7f\x85\u2028' } },
+  ])
+})
+
+it('refuses aliases that expand beyond the body limit', async () => {
+  const text = `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\nx: [&a ${'x'.repeat(2 ** 17)}${', *a'.repeat(600)}]`
+  await expect(apply(text)).rejects.toThrow('exceeds 64 MiB')
+})

@@ -45,3 +45,23 @@ it('refuses bad input, naming it', () => {
   expect(() => maps.createOrUpdate({ metadata: {} }, count)).toThrow('metadata.name')
   expect(() => maps.createOrUpdate({ metadata: { name: 'a' } }, undefined as never)).toThrow('mutate')
 })
+
+it('corrects drift that a frozen cache does not show', async () => {
+  await run(maps.create({ metadata: { name: 'a' }, data: { v: 'wanted' } }))
+  await cluster.clock.step(100)
+  cluster.kube.control.freeze()
+  await run(mapsOfAnother().patch('a', { data: { v: 'drift' } }))
+  await run(maps.createOrUpdate({ metadata: { name: 'a' } }, (map) => void (map.data = { v: 'wanted' })))
+  expect((await run(mapsOfAnother().get('a'))).data).toEqual({ v: 'wanted' })
+})
+
+it('retries when an async mutate returns a new object during a concurrent write', async () => {
+  const metadata = { name: 'a' }
+  await run(maps.create({ metadata }))
+  const stored = maps.createOrUpdate({ metadata }, async ({ data }) => {
+    await mapsOfAnother().patch('a', { data: { theirs: '1' } })
+    return { metadata, data: { ...data, ours: '1' } }
+  })
+  expect((await run(stored)).data).toEqual({ ours: '1', theirs: '1' })
+  await expect(run(maps.createOrUpdate({ metadata }, () => ({ metadata: { name: 'b' } })))).rejects.toThrow('must keep')
+})

@@ -41,10 +41,14 @@ export function objectPath(resource: Resource, namespace: string, name: string):
 }
 
 /** The path and query string. Empty parameters are omitted. */
-export function requestTarget({ path, query = {} }: KubeRequest): string {
+export function requestTarget({ path: given, query = {} }: KubeRequest): string {
+  // Without a slash, the path would extend the host name.
+  const path = given.startsWith('/') ? given : `/${given}`
   // URL parsers drop tabs and newlines, and read a backslash as a slash.
-  if (/^[^/?]|[\t\n\r]|^[^?]*[/\\](\.|%2e){1,2}([/\\?#]|\s*$)/i.test(path)) {
-    throw new TypeError(`Invalid path ${describeValue(path)}: it must start with "/" and have no "." or ".." segment`)
+  if (/[\t\n\r]|^[^?]*[/\\](\.|%2e){1,2}([/\\?#]|\s*$)/i.test(path)) {
+    throw new TypeError(
+      `Invalid path ${describeValue(path)}: it may not contain a "." or ".." segment, a tab or a line break`,
+    )
   }
   const search = new URLSearchParams()
   for (const [name, value] of Object.entries(query)) {

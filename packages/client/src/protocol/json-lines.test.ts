@@ -40,3 +40,13 @@ describe('textOf', () => {
     expect(await textOf(chunks('a', new TextEncoder().encode('é')))).toBe('aé')
   })
 })
+
+it('accepts a complete last value without a newline', async () => {
+  expect((await collect(jsonLines(chunks('{}\n{"a":1}')))).flat()).toEqual([{}, { a: 1 }])
+})
+
+it('rejects endless lines and bodies', async () => {
+  const mebibytes = (count: number) => chunks(...Array<string>(count).fill('x'.repeat(2 ** 20)))
+  await expect(collect(jsonLines(mebibytes(65)))).rejects.toThrow('limit of 64 MiB')
+  await expect(textOf(mebibytes(501))).rejects.toThrow('limit of 500 MiB')
+})

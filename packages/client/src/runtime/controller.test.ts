@@ -280,3 +280,58 @@ describe('a controller', () => {
     expect(() => new Controller({ informer, reconcile, concurency: 2 } as never)).toThrow('unknown option "concurency"')
   })
 })
+
+describe('scheduling', () => {
+  it.each([
+    [0, 11],
+    [-5, 11],
+    [30 * 86_400_000, 1],
+    [Infinity, 1],
+    [NaN, 2],
+  ])('with requeueAfterMs %d reconciles %i times in 10 ms', async (requeueAfterMs, expected) => {
+    // Platform timers fire at once on overflow.
+    const setTimer = cluster.clock.setTimeout.bind(cluster.clock)
+    cluster.clock.setTimeout = (callback, ms) => setTimer(callback, ms < 2 ** 31 ? ms : 1)
+    let runs = 0
+    const { controller, errors } = await start({ reconcile: async () => (++runs < 100 ? { requeueAfterMs } : {}) })
+    controller.enqueue('default/a')
+    await cluster.clock.step(10)
+    expect([runs, errors.length > 0]).toEqual([expected, Number.isNaN(requeueAfterMs)])
+  })
+
+  it('yields to the event loop while a key enqueues itself', async () => {
+    let runs = 0
+    const { controller } = await start({ reconcile: async (key) => void (++runs < 5000 && controller.enqueue(key)) })
+    controller.enqueue('default/a')
+    await new Promise((resolve) => setImmediate(resolve))
+    expect(runs).toBeLessThan(5000)
+    expect(controller.pendingKeys()).toEqual(['default/a'])
+  })
+
+  it('never shows a reconcile a half-applied relist', async () => {
+    const sizes: number[] = []
+    const { informer, controller } = await start({ reconcile: async () => void sizes.push(informer.store.size) })
+    informer.stop()
+    for (const name of ['a', 'b']) await run(maps.create(map(name)))
+    informer.start()
+    await cluster.clock.step(500)
+    expect([sizes, controller.pendingKeys()]).toEqual([[2, 2], []])
+  })
+
+  it('holds a key while it cannot confirm its writes', async () => {
+    await run(maps.create(map('a')))
+    const sizes: number[] = []
+    const { informer, controller } = await start({
+      async reconcile(key) {
+        if (key !== 'x/y' || sizes.push(informer.store.size) > 1) return
+        await maps.deleteCollection()
+        cluster.instead.push(() => new Response('', { status: 500 }))
+        controller.enqueue(key)
+      },
+    })
+    cluster.kube.control.lag(1000)
+    controller.enqueue('x/y')
+    await cluster.clock.step(3000)
+    expect(sizes).toEqual([1, 0])
+  })
+})

@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { type Cluster, breakConnection, settle, startCluster } from '../../test/cluster.ts'
 import { clientOf } from '../../test/kube.ts'
+import { delay } from '../lib/clock.ts'
 import { type LeaderElectionOptions, type Lease, LeaderElector } from './leader-election.ts'
 import type { ResourceClient } from '../api/resource-client.ts'
 
@@ -22,8 +23,8 @@ interface Candidate {
   stop(): void
 }
 
-function stand(identity: string, options: Partial<LeaderElectionOptions> = {}): Candidate {
-  const elector = new LeaderElector(leasesOf(), { name: 'l', identity, ...options })
+function stand(identity: string, options: Partial<LeaderElectionOptions> = {}, leases = leasesOf()): Candidate {
+  const elector = new LeaderElector(leases, { name: 'l', identity, ...options })
   const controller = new AbortController()
   const began = cluster.clock.now()
   const led: number[] = []
@@ -180,4 +181,95 @@ it('refuses wrong options by name', () => {
   expect(make({ retryPeriodMs: 9000 })).toThrow('renewDeadlineMs')
   expect(make({ retryPeriodMs: 0 })).toThrow('retryPeriodMs')
   expect(() => new LeaderElector({} as never, { name: 'l', identity: 'a' })).toThrow('leases')
+})
+
+/** Leases on a clock whose wall and monotonic readings can jump without firing timers. */
+function leasesWithOffsets(offsets: { wall: number; monotonic: number }): ResourceClient<Lease> {
+  const { clock: base } = cluster
+  const clock = {
+    now: () => base.now() + offsets.wall,
+    monotonic: () => base.now() + offsets.monotonic,
+    setTimeout: base.setTimeout.bind(base),
+    clearTimeout: base.clearTimeout.bind(base),
+  }
+  return clientOf(cluster, { clock }).resource('coordination.k8s.io/v1', 'leases', { namespace: 'default' })
+}
+
+/** Holds the next request for `requestMs`, and its response for `responseMs`. An abort does not stop it. */
+function delayNext(requestMs: number, responseMs: number): void {
+  cluster.instead.push(async (request) => {
+    await delay(cluster.clock, requestMs)
+    const response = await cluster.kube.fetch(new Request(request, { signal: null }))
+    await delay(cluster.clock, responseMs)
+    return response
+  })
+}
+
+it('elects no second leader when the wall clock steps', async () => {
+  const offsets = { wall: 0, monotonic: 0 }
+  const a = stand('a')
+  await cluster.clock.step(100)
+  const b = stand('b', { retryPeriodMs: 200 }, leasesWithOffsets(offsets))
+  await cluster.clock.step(500)
+  offsets.wall = 20_000
+  await cluster.clock.step(1000)
+  expect([a.elector.isLeader, b.elector.isLeader]).toEqual([true, false])
+})
+
+it('is not the leader after a pause, before any timer has fired', async () => {
+  const offsets = { wall: 0, monotonic: 0 }
+  const a = stand('a', {}, leasesWithOffsets(offsets))
+  await cluster.clock.step(100)
+  offsets.monotonic = 20_000
+  expect(a.elector.isLeader).toBe(false)
+  await settle(cluster.clock, a.run)
+})
+
+it('survives an unanswered request while acquiring and while renewing', async () => {
+  delayNext(Infinity, 0)
+  const a = stand('a')
+  a.elector.on('error', () => {})
+  await cluster.clock.step(10_000)
+  delayNext(Infinity, 0)
+  await cluster.clock.step(20_000)
+  expect(a.led).toEqual([8])
+  a.stop()
+  await a.run
+  expect(a.elector.isLeader).toBe(false)
+})
+
+it('stops leading before the lease expires, counting from when the renewal was sent', async () => {
+  const a = stand('a', { renewDeadlineMs: 14_000, releaseOnCancel: true })
+  a.elector.on('error', () => {})
+  await cluster.clock.step(100)
+  delayNext(0, 4000)
+  for (let i = 0; i < 10; i++) delayNext(Infinity, 0)
+  await cluster.clock.step(16_800)
+  expect([a.led.length, a.elector.isLeader]).toEqual([2, false])
+  await settle(cluster.clock, a.run)
+})
+
+it.each([
+  ['a renewal is stored but not acknowledged', 2, 0, 1000],
+  ['a renewal is in flight', 2, 1000, 0],
+  ['the first write is in flight', 1, 3000, 0],
+])('releases the lease when stopped while %s', async (_, earlierRequests, requestMs, responseMs) => {
+  for (let i = 0; i < earlierRequests; i++) delayNext(0, 0)
+  delayNext(requestMs, responseMs)
+  const a = stand('a', { releaseOnCancel: true })
+  await cluster.clock.step(2500)
+  a.stop()
+  await cluster.clock.step(2000)
+  await a.run
+  expect((await lease()).spec?.holderIdentity).toBe('')
+})
+
+it('waits out the holder of a deleted Lease', async () => {
+  const a = stand('a')
+  await cluster.clock.step(100)
+  const b = stand('b', { retryPeriodMs: 200 })
+  await cluster.clock.step(100)
+  await settle(cluster.clock, leasesOf().delete('l'))
+  await cluster.clock.step(3000)
+  expect([a.led, b.led]).toEqual([[0], []])
 })

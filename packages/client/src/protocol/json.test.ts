@@ -1,0 +1,30 @@
+import { array, assert, bigInt, property, string } from 'fast-check'
+import { expect, it } from 'vitest'
+import { parseJson, stringifyJson } from './json.ts'
+
+it('round-trips any int64, directly and through a clone', () => {
+  const int64 = bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n })
+  assert(
+    property(array(int64), int64, string(), (list, one, prefix) => {
+      const text = `{"s":${JSON.stringify(`${prefix}:${one},`)},"list":[${list.join()}],"__proto__":{"n":${one}},"f":0.12345678901234568}`
+      const value = parseJson(text)
+      expect(JSON.stringify(value)).toBe(JSON.stringify(JSON.parse(text)))
+      expect(stringifyJson(value)).toEqual({ text, mayBeRounded: false })
+      expect(stringifyJson(structuredClone(value), value).text).toBe(text)
+    }),
+  )
+})
+
+it('writes changed numbers and bigints as they are', () => {
+  const original = parseJson('{"a":9007199254740993,"b":9007199254740993}') as object
+  const edited = Object.assign(structuredClone(original), { a: 1, c: 2 ** 53, d: 9007199254740995n })
+  expect(stringifyJson(edited, original).text).toBe(
+    '{"a":1,"b":9007199254740993,"c":9007199254740992,"d":9007199254740995}',
+  )
+  expect(stringifyJson(Object.assign(original, { a: 2 ** 54 })).text).toContain('"a":18014398509481984')
+})
+
+it('follows items that moved in an array', () => {
+  const items = parseJson('[{"id":9007199254740993},{"id":9007199254740997}]') as object[]
+  expect(stringifyJson(structuredClone(items).slice(1), items).text).toBe('[{"id":9007199254740997}]')
+})
