@@ -17,9 +17,15 @@ export class Credentials {
   readonly #source: HeaderValues | HeadersProvider
   /** Refreshes in flight, by the headers that were rejected. */
   readonly #refreshes = new Map<string, Promise<HeaderValues>>()
+  #latest: Record<string, string> = {}
 
   constructor(source: HeaderValues | HeadersProvider) {
     this.#source = source
+  }
+
+  /** The static headers, or those that the provider returned last. */
+  get current(): Record<string, string> {
+    return typeof this.#source === 'function' ? this.#latest : toRecord(this.#source)
   }
 
   /** Calls `send` with lower-cased headers. Resending a write is safe, because authentication precedes any effect. */
@@ -28,6 +34,7 @@ export class Credentials {
     if (typeof source !== 'function') return send(toRecord(source))
     signal?.throwIfAborted()
     const headers = toRecord(await abortable(Promise.resolve(source({ refresh: false, signal })), signal))
+    this.#latest = headers
     try {
       return await send(headers)
     } catch (error) {

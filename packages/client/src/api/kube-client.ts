@@ -83,6 +83,11 @@ export class KubeClient implements KubeSender {
     return this.#server
   }
 
+  /** The cluster behind `server` that the headers select. With a `headers` function, that of the latest request. */
+  get cluster(): string | undefined {
+    return this.#transport.cluster
+  }
+
   /**
    * Returns a client for one resource, without contacting the server.
    *

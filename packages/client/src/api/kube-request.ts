@@ -26,6 +26,8 @@ export interface KubeSender {
   readonly session: FreshReadSession
   /** The API server as the session's events name it: its origin and path prefix, or its configured id. */
   readonly server: string
+  /** The cluster behind `server` that the headers select. With a `headers` function, that of the latest request. */
+  readonly cluster?: string | undefined
   /** The default namespace, if one is configured. */
   readonly namespace?: string | undefined
   /** Looks up the kind of a resource by discovery. */

@@ -27,7 +27,6 @@ describe.skipIf(!kubectl)('compared with kubectl', () => {
     ['YAML documents', DOCUMENTS.join('--- # next\n')],
     ['UTF-16 with CRLF', Buffer.from(`\ufeff${DOCUMENTS.join('---\n').replaceAll('\n', '\r\n')}`, 'utf16le')],
     ['a JSON stream', `${json(String.raw`"\ud83d\ude00\/\"}"`)}${json('{"k":1,"k":2}')}\n\t${json('1.0')}\n`],
-    ['JSON followed by YAML', `${json('1')}\n---\n${json('0755')}\n---\n${HEAD}`],
   ])('reads the same objects from %s', async (_, input) => {
     const args = ['patch', '--local', '--type=merge', '-p', '{}', '-f', '-', '-o', 'jsonpath={@}{"\\n"}']
     const { stdout, stderr, status } = spawnSync(kubectl!, args, {
@@ -47,6 +46,10 @@ describe.skipIf(!kubectl)('compared with kubectl', () => {
 
 it.each([`${HEAD}spec: 9007199254740993`, json('9007199254740993')])('keeps the int64 in %j', async (text) => {
   expect(stringifyJson((await read(text))[0]).text).toBe(json('9007199254740993'))
+})
+
+it('continues as YAML after one JSON document, like recent kubectl', async () => {
+  expect(await read(`${json('1')}\n---\n${json('0755')}`)).toMatchObject([{ spec: 1 }, { spec: 0o755 }])
 })
 
 it('accepts directives and inline documents, which kubectl does not', async () => {

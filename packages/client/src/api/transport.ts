@@ -1,6 +1,7 @@
 import { type Fetch, wrapFetch } from '../adapters/fetch.ts'
 import { abortable, withDeadline } from '../lib/deadline.ts'
 import { messageOf } from '../lib/platform.ts'
+import { selectCluster } from '../protocol/cluster.ts'
 import { type ByteStream, textOf } from '../protocol/json-lines.ts'
 import { parseJson, stringifyJson } from '../protocol/json.ts'
 import { baseUrl } from '../protocol/request-path.ts'
@@ -36,6 +37,11 @@ export class Transport {
     const { fetch, webSocket, session, watchTransport } = options
     this.#options = options
     this.#watchFetch = watchTransport === 'fetch' ? fetch : wrapFetch(webSocketWatchFetch(webSocket, fetch), session)
+  }
+
+  get cluster(): string | undefined {
+    const { baseURL, session, credentials } = this.#options
+    return selectCluster(session.options.cluster, `${baseURL}/api/v1/pods`, new Headers(credentials.current))
   }
 
   request(request: KubeRequest, options: CallOptions): Promise<object> {

@@ -7,7 +7,6 @@ import { isBrowserFetch, messageOf } from '../lib/platform.ts'
 import { type Rules, describeValue, duration, ofType, validateOptions, withMethods } from '../lib/validate.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
 import { isComparable, isOlder, newerOf } from '../protocol/resource-version.ts'
-import type { SessionEvents } from '../session/session-events.ts'
 import { ListWatch } from './list-watch.ts'
 import { Reflector } from './reflector.ts'
 import { SessionWrites } from './session-writes.ts'
@@ -109,7 +108,7 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
       onDelete: (object) => this.emit('delete', object),
     })
     this.#listWatch = new ListWatch(resource, { selection: this.selection, metadataOnly, transform })
-    this.#writes = new SessionWrites(resource)
+    this.#writes = new SessionWrites(resource, () => this.#reflector?.rewind())
     this.#syncWaiters = new Waiters(this.#clock)
     this.#versionWaiters = new Waiters(this.#clock)
     if (options.signal?.aborted) this.stop()
@@ -142,7 +141,6 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
     this.#synced = false
     this.#stopReason = undefined
     signal?.addEventListener('abort', this.#onAbort)
-    this.resource.client.session.on('rewind', this.#onSessionRewind)
     this.#writes.clear()
     this.#writes.start()
     this.#scheduleResync()
@@ -156,7 +154,6 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
     this.#reflector?.stop()
     this.#reflector = undefined
     this.#options.signal?.removeEventListener('abort', this.#onAbort)
-    this.resource.client.session.off('rewind', this.#onSessionRewind)
     this.#writes.stop()
     this.#cancelResync?.()
     this.#stopReason = new DOMException(`The Informer of ${this.resource.name} is stopped`, 'AbortError')
@@ -257,10 +254,6 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
   }
 
   readonly #onAbort = (): void => this.stop()
-
-  readonly #onSessionRewind: SessionEvents['rewind'] = ({ request }) => {
-    if (request.server === this.resource.client.server) this.#reflector?.rewind()
-  }
 
   #scheduleResync(): void {
     const { resyncMs } = this.#options

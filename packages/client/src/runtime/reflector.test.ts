@@ -3,6 +3,7 @@ import { expect, it, onTestFinished } from 'vitest'
 import { breakConnection } from '../../test/cluster.ts'
 import { openResponse, statusResponse, stubClient } from '../../test/stub-client.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
+import { parseRequest } from '../protocol/request-path.ts'
 import { Informer, type InformerOptions } from './informer.ts'
 
 type Widget = KubeObject & { size?: number | undefined }
@@ -128,4 +129,23 @@ it.each([0, 5, Infinity])('syncs with a slow server when resyncMs is %d', async 
   )
   await clock.step(50)
   expect(informer.synced).toBe(true)
+})
+
+it('ignores the writes and rewinds of other clusters and API groups', async () => {
+  const { kube, clock, requests } = stubClient(healthy, { headers: { 'backstage-kubernetes-cluster': 'one' } })
+  const informer = new Informer(kube.resource('example.com/v1', 'widgets')).start()
+  onTestFinished(() => informer.stop())
+  await clock.step(0)
+  const other = parseRequest('POST', 'http://kube.test/apis/example.com/v1/widgets')!
+  const own = { ...other, cluster: kube.cluster! }
+  const rewind = async (request: object, scope: string) => {
+    kube.session.emit('rewind', { request, scope } as never)
+    await clock.step(0)
+    return requests.length
+  }
+  kube.session.emit('write', { request: other, resourceVersion: '99' })
+  await informer.waitForSession()
+  expect(await rewind(other, 'cluster')).toBe(1)
+  expect(await rewind({ ...own, group: 'apps' }, 'group')).toBe(1)
+  expect(await rewind(own, 'group')).toBe(2)
 })

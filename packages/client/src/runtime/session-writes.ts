@@ -1,4 +1,5 @@
 import type { ResourceClient } from '../api/resource-client.ts'
+import type { RequestInfo } from '../protocol/request-path.ts'
 import { newerOf } from '../protocol/resource-version.ts'
 import type { SessionEvents } from '../session/session-events.ts'
 import { storeKey } from './store.ts'
@@ -23,24 +24,25 @@ interface PendingWrites {
 /** Tracks a session's writes to one resource. */
 export class SessionWrites {
   readonly #resource: Resource
-  readonly #group: string
+  readonly #onRewound: () => void
   #resourceVersion: string | undefined
   #sequence = 0
   /** The sequence number of each delete, by store key. */
   readonly #deletes = new Map<string, number>()
   #lastUnknown: number | undefined
 
-  constructor(resource: Resource) {
+  /** @param onRewound called when the session finds that the resource's storage went back to an older version */
+  constructor(resource: Resource, onRewound: () => void) {
     this.#resource = resource
-    this.#group = resource.apiVersion.includes('/') ? resource.apiVersion.split('/')[0]! : ''
+    this.#onRewound = onRewound
   }
 
   start(): void {
-    this.#resource.client.session.on('write', this.#onWrite)
+    this.#resource.client.session.on('write', this.#onWrite).on('rewind', this.#onRewind)
   }
 
   stop(): void {
-    this.#resource.client.session.off('write', this.#onWrite)
+    this.#resource.client.session.off('write', this.#onWrite).off('rewind', this.#onRewind)
   }
 
   pending(): PendingWrites {
@@ -64,9 +66,23 @@ export class SessionWrites {
     this.#deletes.clear()
   }
 
+  #isSameCluster({ server, cluster }: RequestInfo): boolean {
+    const { client } = this.#resource
+    return server === client.server && cluster === client.cluster
+  }
+
+  #isSameGroup({ group }: RequestInfo): boolean {
+    const { apiVersion } = this.#resource
+    return group ? apiVersion.startsWith(`${group}/`) : !apiVersion.includes('/')
+  }
+
+  readonly #onRewind: SessionEvents['rewind'] = ({ request, scope }) => {
+    if (this.#isSameCluster(request) && (scope !== 'group' || this.#isSameGroup(request))) this.#onRewound()
+  }
+
   readonly #onWrite: SessionEvents['write'] = ({ request, resourceVersion }) => {
-    const { client, name, namespace } = this.#resource
-    if (request.resource !== name || request.group !== this.#group || request.server !== client.server) return
+    const { name, namespace } = this.#resource
+    if (request.resource !== name || !this.#isSameGroup(request) || !this.#isSameCluster(request)) return
     if (namespace && request.namespace !== namespace) return
     this.#sequence++
     if (resourceVersion) {
