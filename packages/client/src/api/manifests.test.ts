@@ -57,7 +57,8 @@ it('accepts directives and inline documents, which kubectl does not', async () =
 })
 
 it.each([
-  [`${HEAD}---\n${HEAD}a: [`, /document 2: .*line 4/],
+  [`${HEAD}---\n${HEAD}a: [`, /document 2: .*line 8/],
+  [json(String.raw`"\ud83d\ude00",`), 'invalid JSON at position'],
   [`${json('1')}${json('2')}{"a"`, 'document 3'],
   [HEAD.replace('name: a', 'name: a, namespace: no'), 'metadata.namespace must be a string, got false; quote it'],
   [Uint8Array.of(0x61, 0xe9), 'save it as UTF-8'],

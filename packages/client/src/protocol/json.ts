@@ -35,13 +35,19 @@ export function parseJson(text: string): unknown {
 
 /** Replaces bigints in place with numbers that {@link stringifyJson} writes exactly. */
 export function bigintsToNumbers(value: unknown): void {
-  for (const { container, key } of findMembers(value, (member) => typeof member === 'bigint')) {
-    remember(originalDigits, container, key, String(container[key]))
-    container[key] = Number(container[key])
+  const pending = [value]
+  for (let container = pending.pop(); isContainer(container); container = pending.pop()) {
+    for (const key of Array.isArray(container) ? container.keys() : Object.keys(container)) {
+      const member = container[key]
+      if (isContainer(member)) pending.push(member)
+      if (typeof member !== 'bigint') continue
+      remember(originalDigits, container, String(key), String(member))
+      container[key] = Number(member)
+    }
   }
 }
 
-export interface EncodedJson {
+interface EncodedJson {
   readonly text: string
   /** The value has a large integer whose digits are unknown, for example because it was cloned. */
   readonly mayBeRounded: boolean
@@ -78,13 +84,13 @@ function recoverDigits(copy: unknown, original: unknown): Literals {
   const identify = ({ container, key, field }: Member): string => `${field}=${String(container[key])}`
   const candidates = new Map<string, string[]>()
   // Reversed, so that pop() pairs integers that round to the same number in document order.
-  for (const member of [...findMembers(original, isUnsafeInteger)].toReversed()) {
+  for (const member of [...findUnsafeIntegers(original)].toReversed()) {
     const equal = candidates.get(identify(member)) ?? []
     equal.push(digitsOf(originalDigits, member.container, member.key)!)
     candidates.set(identify(member), equal)
   }
   const recovered: Literals = new WeakMap()
-  for (const member of findMembers(copy, isUnsafeInteger)) {
+  for (const member of findUnsafeIntegers(copy)) {
     const digits = candidates.get(identify(member))?.pop()
     if (digits) remember(recovered, member.container, member.key, digits)
   }
@@ -98,14 +104,14 @@ interface Member {
   readonly field: string
 }
 
-function* findMembers(root: unknown, matches: (value: unknown) => boolean): Generator<Member> {
+function* findUnsafeIntegers(root: unknown): Generator<Member> {
   const pending = isContainer(root) ? [{ container: root, path: '' }] : []
   for (const { container, path } of pending) {
     for (const key of Object.keys(container)) {
       const value = container[key]
       const field = Array.isArray(container) ? path : `${path}/${key}`
       if (isContainer(value)) pending.push({ container: value, path: field })
-      else if (matches(value)) yield { container, key, field }
+      else if (isUnsafeInteger(value)) yield { container, key, field }
     }
   }
 }

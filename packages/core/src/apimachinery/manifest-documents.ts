@@ -1,15 +1,15 @@
 import { parseJSON } from './json.ts'
-import { readDocuments } from './yaml/index.ts'
+import { readDocuments, YAMLSyntaxError } from './yaml/index.ts'
 
 /**
  * Reads the documents of a manifest as kubectl does (apimachinery's `YAMLOrJSONDecoder`): concatenated JSON objects, or
- * YAML documents separated by `---`. An empty document is skipped or is
- * `null`. Line numbers in errors count from the document's start.
+ * YAML documents separated by `---`. An empty document is skipped or is `null`.
  *
  * @throws SyntaxError or YAMLSyntaxError on reaching an invalid document
  */
 export function* readManifestDocuments(manifest: string): Generator<unknown, void> {
   let rest = manifest.replace(/^\ufeff/, '')
+  let jsonError: Error | undefined
   // Input that starts like JSON may still be YAML; two JSON documents in a row rule that out.
   for (let count = 0; count > 1 ? /\S/.test(rest) : /^\s*\{/.test(rest); count++) {
     const end = endOfJSONObject(rest)
@@ -18,14 +18,24 @@ export function* readManifestDocuments(manifest: string): Generator<unknown, voi
       document = parseJSON(rest.slice(0, end))
     } catch (error) {
       if (count > 1) throw error
+      jsonError = error as Error
       break
     }
     yield document
     rest = rest.slice(end).replace(/^[^\S\n]*\n?/, '')
   }
   if (!/\S/.test(rest)) return
-  for (const part of splitYAML(rest)) {
-    for (const { value } of readDocuments(part)) yield value
+  for (const { start, part } of splitYAML(rest)) {
+    try {
+      for (const { value } of readDocuments(part)) yield value
+    } catch (error) {
+      if (!(error instanceof YAMLSyntaxError)) throw error
+      const linesBefore = manifest.slice(0, manifest.length - rest.length + start).split('\n').length - 1
+      const message = error.message.replace(/(?<=^yaml: line )\d+/, (line) => String(Number(line) + linesBefore))
+      // Only the position: the rest of V8's message may quote a Secret.
+      const position = start === 0 && jsonError?.message.match(/at position \d+/)?.[0]
+      throw new YAMLSyntaxError(position ? `invalid JSON ${position}, and invalid as ${message}` : message)
+    }
   }
 }
 
@@ -43,7 +53,7 @@ function endOfJSONObject(text: string): number {
   return text.length
 }
 
-function* splitYAML(text: string): Generator<string, void> {
+function* splitYAML(text: string): Generator<{ readonly start: number; readonly part: string }, void> {
   let start = 0
   let previous = 0
   for (const separator of text.matchAll(/(?<=^|\n)---[ \t\r]*(#[^\n]*)?(\n|$)/g)) {
@@ -51,9 +61,9 @@ function* splitYAML(text: string): Generator<string, void> {
     const followsDirective = /^%(YAML|TAG) /m.test(text.slice(previous, separator.index))
     previous = separator.index
     if (followsDirective) continue
-    if (separator.index > start) yield text.slice(start, separator.index)
+    if (separator.index > start) yield { start, part: text.slice(start, separator.index) }
     start = separator.index + separator[0].length
   }
   // kubectl terminates the last line, which is visible in a final block scalar.
-  if (start < text.length) yield text.slice(start) + (text.endsWith('\n') ? '' : '\n')
+  if (start < text.length) yield { start, part: text.slice(start) + (text.endsWith('\n') ? '' : '\n') }
 }
