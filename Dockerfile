@@ -10,6 +10,7 @@ RUN npm install --omit=dev --ignore-scripts ./*.tgz
 FROM gcr.io/distroless/nodejs24-debian13:nonroot
 COPY --from=build /packed/node_modules /app/node_modules
 EXPOSE 8001
-HEALTHCHECK --interval=5s CMD ["/nodejs/bin/node", "-e", "fetch('http://127.0.0.1:8001/readyz').then(({ ok }) => process.exit(ok ? 0 : 1))"]
+# The server may use HTTP, or HTTPS with a certificate that it generated. With --anonymous-auth=false it returns 401.
+HEALTHCHECK --interval=5s CMD ["/nodejs/bin/node", "-e", "process.exitCode = 1; for (const scheme of ['http', 'https']) require(scheme).get(scheme + '://' + (process.env.FRESHREAD_HEALTH_ADDRESS ?? '127.0.0.1:8001') + '/readyz', { rejectUnauthorized: false }, ({ statusCode }) => process.exit([200, 401].includes(statusCode) ? 0 : 1)).on('error', () => {})"]
 ENTRYPOINT ["/nodejs/bin/node", "/app/node_modules/@freshread/mock-server/dist/cli/main.mjs"]
 CMD ["serve", "--bind", "0.0.0.0"]

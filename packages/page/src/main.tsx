@@ -1,5 +1,6 @@
 import './locale.ts'
 import { render } from 'preact'
+import { withAdminToken } from './admin-fetch.ts'
 import { App } from './app.tsx'
 import { Cluster } from './cluster.ts'
 import { Page, PageProvider } from './page.ts'
@@ -10,7 +11,7 @@ const isSite = import.meta.env.MODE === 'site'
 const pathPrefix = location.pathname.replace(/\/_freshread\/$/, '')
 const cluster = isSite
   ? await (await import('./server-in-page.ts')).startCluster()
-  : new Cluster((path, init) => fetch(pathPrefix + path, init))
+  : new Cluster(withAdminToken((path, init) => fetch(pathPrefix + path, init)))
 
 const page = new Page(cluster)
 render(

@@ -11,17 +11,19 @@ export interface AccessFlags {
   readonly authorizationMode?: 'AlwaysAllow' | 'RBAC'
   readonly tokenAuthFile?: string
   readonly clientCaFile?: string
+  readonly clientCertificate?: boolean
   readonly anonymousAuth?: boolean
   readonly auditLogPath?: string
   readonly auditPolicyFile?: string
 }
 
-/** Name and help of those with files, for the command line. */
+/** Names and help texts. */
 export const ACCESS_FLAGS: readonly (readonly [flag: string, help: string])[] = [
-  ['--token-auth-file <file>', 'Who has which bearer token: lines of token,user,uid,"group1,group2"'],
-  ['--client-ca-file <file>', 'Authorities whose client certificates say who asks (PEM); needs TLS'],
-  ['--audit-log-path <file>', 'Where the audit log is written to; - is the standard output'],
-  ['--audit-policy-file <file>', 'What the audit log keeps; all requests at level Metadata by default'],
+  ['--token-auth-file <file>', 'CSV file of bearer tokens: token,user,uid,"group1,group2"'],
+  ['--client-ca-file <file>', 'CA bundle for verifying client certificates (PEM); requires TLS'],
+  ['--client-certificate', 'Put an admin client certificate in the kubeconfig instead of a token; requires TLS'],
+  ['--audit-log-path <file>', 'Append the audit log to this file; - for stdout'],
+  ['--audit-policy-file <file>', 'Audit policy (default: log all requests at level Metadata)'],
 ]
 
 type AccessOptions = Pick<KubeServerOptions, 'tokens' | 'anonymousAuth' | 'audit'> & { readonly authorize?: 'rbac' }
@@ -73,9 +75,10 @@ async function readPolicy(file: string): Promise<AuditPolicy> {
 }
 
 async function readTokens(file: string): Promise<Record<string, UserInfo>> {
-  const text = (await readFlagFile('--token-auth-file', file)).toString()
-  const owners = text.split(/\r?\n/).flatMap((line, i) => {
-    if (line === '') return []
+  const text = new TextDecoder().decode(await readFlagFile('--token-auth-file', file))
+  if (text.includes('\0')) throw new Error(`--token-auth-file: ${file} is not UTF-8; save it with that encoding`)
+  const owners = text.split(/\r\n?|\n/).flatMap((line, i) => {
+    if (/^[\s,]*$/.test(line)) return []
     const [token, username, uid, groups = ''] = fieldsOf(line)
     if (token === undefined || username === undefined || uid === undefined) {
       throw new Error(`--token-auth-file: line ${i + 1} must be token,user,uid or token,user,uid,"group1,group2"`)

@@ -11,7 +11,7 @@ describe('the flags of etcd', () => {
 
   it.each<[EtcdFlags, string]>([
     [{ etcdCafile: 'ca.pem' }, '--etcd-cafile needs --etcd'],
-    [{ etcd, etcdCertfile: 'a.pem' }, '--etcd-certfile and --etcd-keyfile go together'],
+    [{ etcd, etcdCertfile: 'a.pem' }, '--etcd-certfile and --etcd-keyfile must be used together'],
     [{ etcd, etcdUsername: 'root' }, '--etcd-username needs a password: set FRESHREAD_ETCD_PASSWORD'],
     [{ etcd, etcdPassword: 'x' }, '--etcd-password needs --etcd-username'],
     [

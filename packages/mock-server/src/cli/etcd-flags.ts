@@ -13,12 +13,13 @@ export interface EtcdFlags {
 
 /** Name and help of each flag, for the command line. */
 export const ETCD_FLAGS: readonly (readonly [flag: string, help: string])[] = [
-  ['--etcd <urls>', 'Keep objects in this etcd instead of memory: http://127.0.0.1:2379, several members with commas'],
-  ['--etcd-cafile <file>', 'Certificate authority that etcd is checked against (PEM)'],
-  ['--etcd-certfile <file>', 'Certificate to show to etcd (PEM)'],
-  ['--etcd-keyfile <file>', 'Key of that certificate (PEM)'],
-  ['--etcd-username <name>', 'User to be in etcd'],
-  ['--etcd-password <password>', 'Password of that user; better given as FRESHREAD_ETCD_PASSWORD'],
+  ['--etcd <urls>', 'Store objects in etcd instead of memory; comma-separated member URLs'],
+  ['--etcd-cafile <file>', 'CA bundle for verifying etcd (PEM)'],
+  ['--etcd-certfile <file>', 'Client certificate for etcd (PEM)'],
+  ['--etcd-keyfile <file>', 'Private key for --etcd-certfile (PEM)'],
+  ['--etcd-username <name>', 'etcd user name'],
+  ['--etcd-password <password>', 'etcd password; prefer the FRESHREAD_ETCD_PASSWORD variable'],
+  ['--allow-foreign-reset', 'Let a reset erase objects that a real kube-apiserver wrote to etcd'],
 ]
 
 /**
@@ -37,7 +38,7 @@ export async function connectEtcd(
     throw new Error(`${flagName(lonely)} needs --etcd`)
   }
   if ((etcdCertfile === undefined) !== (etcdKeyfile === undefined)) {
-    throw new Error('--etcd-certfile and --etcd-keyfile go together')
+    throw new Error('--etcd-certfile and --etcd-keyfile must be used together')
   }
   const password = flags.etcdPassword ?? environment['FRESHREAD_ETCD_PASSWORD']
   if (name !== undefined && password === undefined) {

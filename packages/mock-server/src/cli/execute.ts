@@ -1,12 +1,14 @@
-import { spawn, type StdioOptions } from 'node:child_process'
+import type { StdioOptions } from 'node:child_process'
 import { constants } from 'node:os'
+// On Windows it finds npm's .cmd shims and quotes arguments, which `shell: true` does not.
+import spawn from 'cross-spawn'
 
 /** How a program is run. */
 export interface Execution {
   readonly env: NodeJS.ProcessEnv
   /** Default: this process' own. */
   readonly stdio?: StdioOptions
-  /** The program is a line for a shell. Default: on Windows, where only a shell finds what npm has installed. */
+  /** The program is a line for a shell. Default false. */
   readonly shell?: boolean
   /** Milliseconds after which it is killed. Default: never. */
   readonly timeoutMs?: number
@@ -21,7 +23,7 @@ const NOT_EXECUTABLE = 126
 
 /** Runs a program. Answers its exit code, as a shell tells it; says so when it cannot even be started. */
 export function execute(program: string, args: readonly string[], execution: Execution): Promise<number> {
-  const { env, stdio = 'inherit', shell = process.platform === 'win32', timeoutMs, signal, signals = [] } = execution
+  const { env, stdio = 'inherit', shell = false, timeoutMs, signal, signals = [] } = execution
   return new Promise((resolve) => {
     const child = spawn(program, args, { env, stdio, shell, timeout: timeoutMs, killSignal: 'SIGKILL' })
     const pass = (received: NodeJS.Signals): void => {

@@ -1,7 +1,6 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
-import { join, resolve } from 'node:path'
-import { pathToFileURL } from 'node:url'
+import { join } from 'node:path'
 import { messageOf } from '@freshread/core/apiserver'
 import { withFormatVersion } from '../control/schedule.ts'
 import { explore, type Fault, type RunContext } from '../explore/explore.ts'
@@ -9,10 +8,11 @@ import { tellVerdict } from '../explore/story.ts'
 import { serve, type ServedKubeServer } from '../hosts/http.ts'
 import type { KubeServer } from '../server/kube-server.ts'
 import { execute, type Execution } from './execute.ts'
+import { OUT_OF_CLUSTER } from './in-cluster.ts'
+import { loadFromFlags, type LoadFlags } from './load-flags.ts'
 
 /** What `freshread explore` is told. */
-export interface ExploreFlags {
-  readonly load?: readonly string[]
+export interface ExploreFlags extends LoadFlags {
   readonly always?: string
   readonly eventually?: string
   readonly upTo: number
@@ -37,9 +37,9 @@ const outsideMs = 200
  * @returns 0 when all checks held, else 1
  */
 export async function exploreCommand([program, ...args]: readonly string[], flags: ExploreFlags): Promise<number> {
-  const { load = [], always, eventually, timeout, only, upTo, faults, limit, seed, drawing: file } = flags
+  const { always, eventually, timeout, only, upTo, faults, limit, seed, drawing: file } = flags
   if (always === undefined && eventually === undefined) {
-    throw new TypeError('explore: nothing can fail without --always or --eventually')
+    throw new TypeError('explore: nothing to check; pass --always or --eventually')
   }
   const folder = await mkdtemp(join(tmpdir(), 'freshread-'))
   const kubeconfig = join(folder, 'kubeconfig')
@@ -55,7 +55,7 @@ export async function exploreCommand([program, ...args]: readonly string[], flag
   try {
     const explored = await explore({
       setup: async (kube) => {
-        await kube.load(load.map((file) => pathToFileURL(resolve(file))))
+        await loadFromFlags(kube, flags)
         const seen: KubeServer = { ...kube, handle: (request) => (current ?? kube).handle(request) }
         for (const server of [seen, kube]) ports.push(await serve({ server, control: 'off' }))
         await writeFile(kubeconfig, ports[0]!.kubeconfig)
@@ -78,7 +78,7 @@ export async function exploreCommand([program, ...args]: readonly string[], flag
       patience: Infinity,
       outsideMs,
       onFailure: async ({ check, schedule, story, drawing, error }) => {
-        const again = `To play it again, and see what it prints: --only '${withFormatVersion(schedule)}' --seed ${seed}`
+        const again = `To replay it and see its output: --only '${withFormatVersion(schedule)}' --seed ${seed}`
         told = `${messageOf(error)}\n\n${tellVerdict(check, schedule)}:\n\n${story}\n\n${again}`
         if (file !== undefined) await writeFile(file, drawing)
       },
@@ -86,9 +86,9 @@ export async function exploreCommand([program, ...args]: readonly string[], flag
     })
     const { schedules, equivalent, complete, unmet } = explored
     console.log(
-      `${schedules} schedules hold${complete ? ', which is all there are' : ''}; ${equivalent} were like another`,
+      `${schedules} schedules passed (${complete ? 'complete' : 'incomplete'}); ${equivalent} equivalent schedules skipped`,
     )
-    if (unmet.length > 0 && only === undefined) console.log(`No request could meet ${unmet.join(', ')}`)
+    if (unmet.length > 0 && only === undefined) console.log(`Faults that applied to no request: ${unmet.join(', ')}`)
     return 0
   } catch (error) {
     console.error(`freshread: ${told ?? messageOf(error)}`)
@@ -101,8 +101,8 @@ export async function exploreCommand([program, ...args]: readonly string[], flag
 
 /** Rejects unless the program ends with 0. */
 async function succeed(program: string, args: readonly string[], execution: Execution): Promise<void> {
-  const code = await execute(program, args, execution)
+  const code = await execute(program, args, { ...execution, env: { ...execution.env, ...OUT_OF_CLUSTER } })
   if (code === 0) return
-  const limit = code === KILLED ? `, for it has ${execution.timeoutMs! / 1000} s (--timeout)` : ''
-  throw new Error(`'${program}' ends with ${code}${limit}`)
+  const limit = code === KILLED ? ` (killed; --timeout is ${execution.timeoutMs! / 1000} s)` : ''
+  throw new Error(`'${program}' exited with code ${code}${limit}`)
 }

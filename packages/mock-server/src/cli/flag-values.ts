@@ -7,7 +7,7 @@ export function wholeNumber(least: number, most: number): (text: string) => numb
   return (text) => {
     const value = /^\d{1,15}$/.test(text) ? Number(text) : Number.NaN
     if (value >= least && value <= most) return value
-    throw new InvalidArgumentError(`It must be a whole number from ${least} to ${most}.`)
+    throw new InvalidArgumentError(`Expected an integer from ${least} to ${most}.`)
   }
 }
 
@@ -21,13 +21,13 @@ export interface ObjectKey {
 export function objectKey(text: string): ObjectKey {
   const [namespace = '', name = '', ...rest] = text.split('/')
   if (namespace !== '' && name !== '' && rest.length === 0) return { namespace, name }
-  throw new InvalidArgumentError('It must be namespace/name.')
+  throw new InvalidArgumentError('Expected namespace/name.')
 }
 
 /** Reads `true` or `false`. */
 export function trueOrFalse(text: string): boolean {
   if (text === 'true' || text === 'false') return text === 'true'
-  throw new InvalidArgumentError('It must be true or false.')
+  throw new InvalidArgumentError('Expected true or false.')
 }
 
 /** Takes values with commas between them, and from a flag that is given several times. */

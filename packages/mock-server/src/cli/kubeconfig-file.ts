@@ -1,34 +1,65 @@
 import { readFile, rename, rm, stat, writeFile } from 'node:fs/promises'
-import { messageOf } from '@freshread/core/apiserver'
+import { messageOf, parseYAML } from '@freshread/core/apiserver'
+import { toYAML } from '../apiserver/endpoints/wire/yaml.ts'
+import { listAt, type Fields } from '../apiserver/resources/fields.ts'
 
-const MARK = '# Made by freshread, which takes it away when it ends.\n'
+/** Every release starts its kubeconfig with this. kubectl drops the comment when it edits the file. */
+const MARK = '# Made by freshread'
+const NAME = 'freshread'
 
 /**
- * Writes a kubeconfig, whole from the moment it is there.
+ * Writes a kubeconfig atomically. In one that kubectl has edited, only FreshRead's cluster and user are replaced.
  *
- * @returns takes it away again, unless somebody has changed it
- * @throws Error when there is a file that is not ours
+ * @returns a function that deletes the file, unless it holds the user's edits
+ * @throws Error if the file is not FreshRead's, or has other clusters
  */
 export async function writeKubeconfig(file: string, kubeconfig: string): Promise<() => Promise<void>> {
-  const text = MARK + kubeconfig
-  if (!(await mayBeWritten(file))) {
-    throw new Error(`--kubeconfig: ${file} is there already, and not of freshread: name a file that is not`)
-  }
+  const edited = await readEdited(file)
+  const pristine = `${MARK}. Deleted when the server exits.\n${kubeconfig}`
   const draft = `${file}.${process.pid}`
   try {
-    await writeFile(draft, text, { mode: 0o600 })
+    await writeFile(draft, edited === undefined ? pristine : merge(edited, parse(kubeconfig)), { mode: 0o600 })
   } catch (error) {
     throw new Error(`--kubeconfig: ${messageOf(error)}`, { cause: error })
   }
   await rename(draft, file)
   return async () => {
-    if ((await readFile(file, 'utf8').catch(() => undefined)) === text) await rm(file, { force: true })
+    if ((await readFile(file, 'utf8').catch(() => undefined)) === pristine) await rm(file, { force: true })
   }
 }
 
-/** Whether there is nothing to lose: no file, an empty one as `mktemp` makes it, or what a killed server left behind. */
-async function mayBeWritten(file: string): Promise<boolean> {
+/** Returns `undefined` if there is nothing to keep: no file, an empty one, or one that a killed server left behind. */
+async function readEdited(file: string): Promise<Fields | undefined> {
   const found = await stat(file).catch(() => undefined)
-  if (found === undefined || (found.isFile() && found.size === 0)) return true
-  return found.isFile() && (await readFile(file, 'utf8')).startsWith(MARK)
+  if (found === undefined) return undefined
+  if (found.isFile()) {
+    const text = await readFile(file, 'utf8')
+    const config = parse(text)
+    const clusters = listAt(config, 'clusters')
+    if (clusters.every(isOurs)) {
+      if (text === '' || text.startsWith(MARK)) return undefined
+      if (clusters.length > 0) return config
+    }
+  }
+  throw new Error(
+    `--kubeconfig: refusing to overwrite ${file}, which has contents that freshread did not write; choose another path`,
+  )
+}
+
+function merge(edited: Fields, fresh: Fields): string {
+  const users = [...listAt(fresh, 'users'), ...listAt(edited, 'users').filter((user) => !isOurs(user))]
+  const contexts = [...listAt(edited, 'contexts')]
+  if (!contexts.some(isOurs)) contexts.push(...listAt(fresh, 'contexts'))
+  const current = contexts.find(({ name }) => name === edited['current-context'])?.['name'] ?? NAME
+  return toYAML({ ...edited, clusters: fresh['clusters'], users, contexts, 'current-context': current })
+}
+
+const isOurs = (entry: Fields | null): boolean => entry?.['name'] === NAME
+
+function parse(text: string): Fields {
+  try {
+    return Object(parseYAML(text).value) as Fields
+  } catch {
+    return {}
+  }
 }

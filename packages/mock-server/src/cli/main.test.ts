@@ -7,8 +7,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { CoreV1Api, KubeConfig } from '@kubernetes/client-node'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { widgetDefinition, WIDGETS } from '../../test/widgets.ts'
+import { kubeconfigFor } from '../hosts/kubeconfig.ts'
+import { setUpInCluster } from './in-cluster.ts'
 import { writeKubeconfig } from './kubeconfig-file.ts'
 import { writeServiceAccount } from './service-account.ts'
 
@@ -33,14 +35,22 @@ const freshread = (...args: string[]): Promise<Ended> =>
     })
   })
 
+async function dockerHealthCheck(port: number): Promise<unknown> {
+  const dockerfile = await readFile(new URL('../../../../Dockerfile', import.meta.url), 'utf8')
+  const [, ...args] = JSON.parse(/^HEALTHCHECK .*? CMD (.*)$/m.exec(dockerfile)![1]!) as string[]
+  const env = { FRESHREAD_HEALTH_ADDRESS: `127.0.0.1:${port}` }
+  return new Promise((resolve) => spawn(process.execPath, args, { env }).once('exit', resolve))
+}
+
 describe('freshread serve', { timeout: 60_000 }, () => {
   it('tells in JSON when it is ready, leads there by a kubeconfig, and takes it away when it is ended', async () => {
     const file = join(folder, 'kubeconfig')
     const objects = join(folder, 'objects.yaml')
     const crd = JSON.stringify(widgetDefinition({ 'x-kubernetes-preserve-unknown-fields': true }))
     await writeFile(objects, `---\n{ apiVersion: v1, kind: Namespace, metadata: { name: shop } }\n---\n${crd}`)
-    const args = ['serve', '--port=0', '--tls', '--json', '--kubeconfig', file, '--load', objects]
-    const child = spawn(process.execPath, [...main, ...args], { stdio: ['ignore', 'pipe', 'inherit'] })
+    const args = ['serve', '--port=0', '--client-certificate', '--json', '--kubeconfig', file, '--load', '-']
+    const child = spawn(process.execPath, [...main, ...args], { stdio: ['pipe', 'pipe', 'inherit'] })
+    child.stdin.end(await readFile(objects))
     const ended = new Promise((resolve) => child.once('exit', resolve))
     const line = await new Promise<string>((resolve) => createInterface(child.stdout).once('line', resolve))
     expect(JSON.parse(line)).toMatchObject({
@@ -64,6 +74,14 @@ describe('freshread serve', { timeout: 60_000 }, () => {
       sent.end(`{"apiVersion":"example.com/v1","kind":"Widget","metadata":{"name":"a"},"spec":${spec}}`)
       expect((await once(sent, 'response'))[0].resume().statusCode).toBe(status)
     }
+    const { token, certData } = config.getCurrentUser()!
+    const { data } = await client.readNamespacedConfigMap({
+      namespace: 'kube-system',
+      name: 'extension-apiserver-authentication',
+    })
+    expect([token, atob(certData!)]).toEqual([undefined, expect.stringContaining(data!['client-ca-file']!)])
+    const { port } = JSON.parse(line) as { port: number }
+    expect(await dockerHealthCheck(port)).toBe(0)
     child.kill('SIGHUP')
     expect(await ended).toBe(0)
     expect(existsSync(file)).toBe(false)
@@ -75,7 +93,7 @@ describe('freshread serve', { timeout: 60_000 }, () => {
     expect(await freshread('serve', '--port=0', '--load', words)).toEqual({
       code: 2,
       stdout: '',
-      stderr: `freshread: load: file://${words}: it holds no objects\n`,
+      stderr: `freshread: load: file://${words}: expected a Kubernetes object, got a string\nNothing was loaded.\n`,
     })
   })
 })
@@ -84,12 +102,20 @@ describe('freshread run', { timeout: 60_000 }, () => {
   it('runs a command that finds the server, and ends as it does', async () => {
     const program = `
       const core = await import('node:fs/promises')
-      const { KUBECONFIG, FRESHREAD_URL, KUBERNETES_SERVICE_HOST: host, KUBERNETES_SERVICE_PORT: port } = process.env
+      const { KUBECONFIG, FRESHREAD_URL } = process.env
       const response = await fetch(FRESHREAD_URL + '/_freshread/freeze', { method: 'POST' })
       const config = await core.readFile(KUBECONFIG, 'utf8')
-      console.log(response.status, config.includes(FRESHREAD_URL), FRESHREAD_URL === 'https://' + host + ':' + port, KUBECONFIG)
+      console.log(response.status, config.includes(FRESHREAD_URL), process.argv[1] === 'two words', KUBECONFIG)
       process.exit(7)`
-    const { code, stdout } = await freshread('run', '--', process.execPath, '--input-type=module', '--eval', program)
+    const { code, stdout } = await freshread(
+      'run',
+      '--',
+      process.execPath,
+      '--input-type=module',
+      '--eval',
+      program,
+      'two words',
+    )
     expect([code, stdout]).toEqual([7, expect.stringMatching(/^200 true true \//)])
     expect(existsSync(stdout.trim().split(' ')[3]!)).toBe(false)
   })
@@ -108,9 +134,9 @@ describe('files for clients', () => {
   it('a kubeconfig replaces only one that was left behind, and goes only as it came', async () => {
     const file = join(folder, 'config')
     await writeFile(file, 'mine')
-    await expect(writeKubeconfig(file, 'a: 1\n')).rejects.toThrow(`${file} is there already`)
+    await expect(writeKubeconfig(file, 'a: 1\n')).rejects.toThrow(`refusing to overwrite ${file}`)
     expect(await readFile(file, 'utf8')).toBe('mine')
-    await expect(writeKubeconfig('/dev/null', 'a: 1\n')).rejects.toThrow('/dev/null is there already')
+    await expect(writeKubeconfig('/dev/null', 'a: 1\n')).rejects.toThrow('refusing to overwrite /dev/null')
     await expect(writeKubeconfig(join(folder, 'none/config'), 'a: 1\n')).rejects.toThrow('--kubeconfig: ENOENT')
     await writeFile(file, '')
     await writeKubeconfig(file, 'a: 1\n')
@@ -119,6 +145,36 @@ describe('files for clients', () => {
     await writeFile(file, 'changed')
     await remove()
     expect(await readFile(file, 'utf8')).toBe('changed')
+  })
+
+  it('a kubeconfig that kubectl has edited is updated and keeps the edits', async () => {
+    const file = join(folder, 'edited')
+    const old = kubeconfigFor({ url: 'https://old.test', token: 'old' })
+    await writeFile(file, old.replace('cluster: freshread', 'cluster: freshread\n    namespace: shop'))
+    const remove = await writeKubeconfig(file, kubeconfigFor({ url: 'https://new.test', token: 'new' }))
+    await remove()
+    const config = new KubeConfig()
+    config.loadFromFile(file)
+    expect(config).toMatchObject({
+      clusters: [{ server: 'https://new.test' }],
+      users: [{ token: 'new' }],
+      contexts: [{ namespace: 'shop' }],
+    })
+    await writeFile(file, old.replace('clusters:', 'clusters:\n- name: production'))
+    await expect(writeKubeconfig(file, old)).rejects.toThrow('refusing to overwrite')
+  })
+
+  it('a second run does not get the in-cluster address', async () => {
+    using warn = vi.spyOn(console, 'error').mockReturnValue()
+    const setUp = (url: string) => setUpInCluster(url, { token: 't', ca: 'c', namespace: 'n' }, join(folder, 'pod'))
+    expect((await setUp('https://[::1]:1')).env).toEqual({
+      KUBERNETES_SERVICE_HOST: '::1',
+      KUBERNETES_SERVICE_PORT: '1',
+    })
+    expect(await setUp('https://[::1]:2')).toStrictEqual({
+      env: { KUBERNETES_SERVICE_HOST: undefined, KUBERNETES_SERVICE_PORT: undefined },
+    })
+    expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('another run'))
   })
 
   it('a service account has its three files, and leaves nothing behind', async () => {

@@ -61,6 +61,15 @@ describe('the command line', () => {
     })
   })
 
+  it('accepts an expanded glob and --allow-privileged with or without a value', async () => {
+    const flags = await read('serve', '--load', 'a', 'b', '--load', '-', '--allow-privileged=false')
+    expect(flags).toMatchObject({ load: ['a', 'b', '-'], allowPrivileged: false })
+    expect(await read('run', '--allow-privileged', '--load', 'a', 'make')).toMatchObject({
+      allowPrivileged: true,
+      command: ['make'],
+    })
+  })
+
   it('takes the tuning of the watch cache by name', async () => {
     const values = [
       '--tuning',
@@ -98,8 +107,8 @@ describe('the command line', () => {
     [['--port', ''], 'from 0 to 65535'],
     [['--port', '80.5'], 'from 0 to 65535'],
     [['--feature-gates', 'WatchList=yes'], 'strconv.ParseBool: parsing "yes": invalid syntax'],
-    [['--tuning', 'blockTimeout'], 'Want name=number or name=true, got blockTimeout'],
-    [['--webhook-service', 'a=http://b'], 'Want namespace/name=https://host:port, got a=http://b'],
+    [['--tuning', 'blockTimeout'], 'Expected name=number or name=true, got blockTimeout'],
+    [['--webhook-service', 'a=http://b'], 'Expected namespace/name=https://host:port, got a=http://b'],
     [['--control-from', 'me'], 'Allowed choices are loopback, anyone'],
     [['--prot', '1'], "unknown option '--prot'"],
     [['there'], 'too many arguments'],
@@ -117,12 +126,12 @@ describe('the command line', () => {
       openTo((await read('serve', ...args)) as ServerFlags)
     expect(await open()).toBeUndefined()
     expect(await open('--bind', 'localhost')).toBeUndefined()
-    expect(await open('--cors', '*')).toBe('Open to web pages of any origin.')
+    expect(await open('--cors', '*')).toBe('Web pages from any origin can use the API.')
     expect(await open('--bind', '0.0.0.0', '--etcd', 'http://10.0.0.1:2379')).toBe(
-      'Open to everybody who reaches 0.0.0.0, without a password: reading and writing all objects in http://10.0.0.1:2379.\n' +
-        'The control paths are open to this machine only.',
+      'Anyone who can reach 0.0.0.0 can read and write all objects in http://10.0.0.1:2379 without credentials.\n' +
+        'The control routes are reachable from this machine only.',
     )
-    expect(await open('--bind', '::', '--control-from', 'anyone')).toContain('control paths are open to everybody too')
+    expect(await open('--bind', '::', '--control-from', 'anyone')).toContain('reachable from any machine')
     expect(await open('--bind', '::', '--no-control')).not.toContain('control')
     const guarded = ['--bind', '::', '--no-control', '--authorization-mode', 'RBAC', '--token-auth-file', 'tokens.csv']
     expect(await open(...guarded)).toBeUndefined()

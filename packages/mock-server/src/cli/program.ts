@@ -2,7 +2,8 @@ import { Command } from 'commander'
 import packageJson from '../../package.json' with { type: 'json' }
 import { addDeprecatedFlags } from './deprecated-flags.ts'
 import type { ExploreFlags } from './explore-command.ts'
-import { objectKey, oneEach, several, wholeNumber } from './flag-values.ts'
+import { objectKey, several, wholeNumber } from './flag-values.ts'
+import { addLoadFlags } from './load-flags.ts'
 import type { RunFlags } from './run-command.ts'
 import { addServerFlags } from './server-flags.ts'
 import type { ServeFlags } from './serve-command.ts'
@@ -16,7 +17,8 @@ export interface Commands {
 
 /** The command line. Its `parseAsync` rejects with a `CommanderError` for what it cannot read, after it has said so. */
 export function createProgram(commands: Commands): Command {
-  const { version, description } = packageJson
+  const { version } = packageJson
+  const description = 'A Kubernetes API server for tests, with a watch cache that can lag'
   const program = new Command('freshread').description(description).version(version).enablePositionalOptions()
   program.exitOverride().configureOutput({
     outputError: (text, write) => write(text.replace(/^error: /, 'freshread: ')),
@@ -25,40 +27,41 @@ export function createProgram(commands: Commands): Command {
     .command('serve')
     .description('Serve a Kubernetes API on a port')
     .option('--path-prefix <path>', 'Serve everything under this path, such as /api/kubernetes')
-    .option('--kubeconfig <file>', 'Write a kubeconfig that leads to the server; it is taken away at the end')
-    .option('--json', 'Tell in one line of JSON when the server is ready: url, port, pid, kubeconfig, ca')
-    .option(
-      '--tls',
-      'Speak TLS, with a certificate made for this run; --kubeconfig has its authority. On by itself with --token-auth-file',
-    )
+    .option('--kubeconfig <file>', 'Write a kubeconfig for the server, and delete it on exit')
+    .option('--json', 'Print one line of JSON when ready: url, port, pid, kubeconfig, ca')
+    .option('--tls', 'Serve HTTPS with a generated certificate (implied by the authentication flags)')
     .action((flags: ServeFlags) => commands.serve(flags))
   const run = program
     .command('run')
-    .description('Run a command with a server of its own, which Kubernetes clients find by themselves')
+    .description('Run a command against a temporary server, with KUBECONFIG set')
     .usage('[options] -- <command...>')
-    .argument('<command...>', 'What to run, such as npm test; its exit code is the end')
+    .argument('<command...>', 'Command to run, such as npm test; freshread exits with its exit code')
     .passThroughOptions()
-    .option('--no-tls', 'Speak plain HTTP; clients then find the server by KUBECONFIG only, not as in a pod')
-    .option('--service-account <namespace/name>', 'Whom the command acts as; the admin by default', objectKey)
+    .option('--no-tls', 'Serve plain HTTP; disables in-cluster configuration')
+    .option(
+      '--service-account <namespace/name>',
+      'Run the command as this service account instead of the admin',
+      objectKey,
+    )
     .action((command: readonly string[], flags: RunFlags) => commands.run(command, flags))
-  program
+  const explore = program
     .command('explore')
-    .description('Run a command under every schedule that it can meet: caches that lag, crashes, conflicts, …')
+    .description('Run a command repeatedly while injecting stale reads, crashes, conflicts and other faults')
     .usage('[options] -- <command...>')
-    .argument('<command...>', 'What to run: once for each schedule, and again while it writes something')
+    .argument('<command...>', 'Command to run for each schedule; it is repeated until it makes no more writes')
     .passThroughOptions()
-    .option('--load <file>', 'YAML or JSON objects that each run begins with; may be given several times', oneEach)
-    .option('--always <command>', 'Fails when something holds that must never hold; called after each write')
-    .option('--eventually <command>', 'Fails when something is not as it must be in the end')
-    .option('--up-to <n>', 'Something can happen before the first n requests of a run', wholeNumber(1, 1000), 4)
-    .option('--faults <names>', 'What can happen: stale,crash,… Default: everything', several)
-    .option('--limit <n>', 'How many schedules are played at most', wholeNumber(1, 1_000_000), 100)
-    .option('--seed <n>', 'Where chance begins', wholeNumber(1, 2_147_483_647), 1)
-    .option('--only <schedule>', "Plays one schedule, as a failure has named it: '2 stale, 4 crash'")
-    .option('--drawing <file>', 'Write what happened, when a check fails, as an SVG')
-    .option('--timeout <seconds>', 'How long one run of the command may take', wholeNumber(1, 86_400), 60)
+    .option('--always <command>', 'Invariant: a shell command that must succeed after every write')
+    .option('--eventually <command>', 'Final check: a shell command that must succeed at the end')
+    .option('--up-to <n>', 'Inject faults into the first n requests of a run', wholeNumber(1, 1000), 4)
+    .option('--faults <names>', 'Faults to inject, such as stale,crash (default: all)', several)
+    .option('--limit <n>', 'Maximum number of schedules', wholeNumber(1, 1_000_000), 100)
+    .option('--seed <n>', 'Random seed', wholeNumber(1, 2_147_483_647), 1)
+    .option('--only <schedule>', "Replay one schedule from a failure report, such as '2 stale, 4 crash'")
+    .option('--drawing <file>', 'Write the trace of a failure as SVG')
+    .option('--timeout <seconds>', 'Time limit for one run of the command', wholeNumber(1, 86_400), 60)
     .version(version)
     .action((command: readonly string[], flags: ExploreFlags) => commands.explore(command, flags))
+  addLoadFlags(explore)
   addServerFlags(serve, 8001).version(version)
   addServerFlags(run, 0).version(version)
   addDeprecatedFlags(program, serve)

@@ -1,14 +1,12 @@
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { messageOf } from '@freshread/core/apiserver'
-import type { ServedKubeServer } from '../hosts/http.ts'
 import { kubeconfigFor } from '../hosts/kubeconfig.ts'
 import type { KubeServer } from '../server/kube-server.ts'
 import { execute } from './execute.ts'
 import type { ObjectKey } from './flag-values.ts'
 import type { ServerFlags } from './server-flags.ts'
-import { writeServiceAccount, type ServiceAccount } from './service-account.ts'
+import { OUT_OF_CLUSTER, setUpInCluster, type InClusterConfig } from './in-cluster.ts'
 import { startServer } from './start-server.ts'
 
 /** Flags of `run` alone. */
@@ -28,22 +26,22 @@ const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
 export async function runCommand([program, ...args]: readonly string[], flags: RunFlags): Promise<number> {
   const served = await startServer(flags)
   const folder = await mkdtemp(join(tmpdir(), 'freshread-'))
-  let leavePod: (() => Promise<void>) | undefined
+  let inCluster: InClusterConfig | undefined
   try {
     const account = flags.serviceAccount
     const { url, ca, server } = served
     const token = account === undefined ? server.adminToken : await tokenOf(server, account)
     const kubeconfig = join(folder, 'kubeconfig')
-    await writeFile(kubeconfig, kubeconfigFor({ url, ca, token }))
-    const environment = { ...process.env, KUBECONFIG: kubeconfig, FRESHREAD_URL: served.url }
+    await writeFile(kubeconfig, account === undefined ? served.kubeconfig : kubeconfigFor({ url, ca, token }))
+    const environment = { ...process.env, ...OUT_OF_CLUSTER, KUBECONFIG: kubeconfig, FRESHREAD_URL: served.url }
     if (ca === undefined) return await execute(program!, args, { env: environment, signals })
     const trusted = join(folder, 'trusted.pem')
     await writeFile(trusted, (await trustedByNode()) + ca)
-    leavePod = await enterPod({ ca, token, namespace: account?.namespace ?? 'default' })
-    const env = { ...environment, ...podEnvironment(served), NODE_EXTRA_CA_CERTS: trusted }
+    inCluster = await setUpInCluster(url, { ca, token, namespace: account?.namespace ?? 'default' })
+    const env = { ...environment, ...inCluster.env, NODE_EXTRA_CA_CERTS: trusted }
     return await execute(program!, args, { env, signals })
   } finally {
-    await Promise.all([served.close(), leavePod?.(), rm(folder, { recursive: true, force: true })])
+    await Promise.all([served.close(), inCluster?.remove?.(), rm(folder, { recursive: true, force: true })])
   }
 }
 
@@ -64,20 +62,4 @@ async function tokenOf(server: KubeServer, { namespace, name }: ObjectKey): Prom
 async function trustedByNode(): Promise<string> {
   const { NODE_EXTRA_CA_CERTS: file } = process.env
   return file === undefined ? '' : `${await readFile(file, 'utf8').catch(() => '')}\n`
-}
-
-/** Makes this machine look like a pod's. Where it may not be written to, it says so and goes on. */
-async function enterPod(account: ServiceAccount): Promise<(() => Promise<void>) | undefined> {
-  try {
-    return await writeServiceAccount(account)
-  } catch (error) {
-    console.error(`freshread: clients find the server by KUBECONFIG only, not as in a pod: ${messageOf(error)}`)
-    return undefined
-  }
-}
-
-/** Clients in a pod speak TLS in any case. */
-function podEnvironment({ url }: ServedKubeServer): Record<string, string> {
-  const { hostname, port } = new URL(url)
-  return { KUBERNETES_SERVICE_HOST: hostname.replace(/^\[|\]$/g, ''), KUBERNETES_SERVICE_PORT: port }
 }

@@ -34,7 +34,7 @@ export async function serveCommand(flags: ServeFlags, entry: URL): Promise<void>
   else {
     const how = kubeconfig === undefined ? `--server ${url}` : `--kubeconfig ${kubeconfig}`
     console.log(`Kubernetes API at ${url}  (kubectl ${how} get namespaces)`)
-    if (flags.control) console.log(`See what happens at ${url}/_freshread/`)
+    if (flags.control) console.log(`Dashboard at ${url}/_freshread/`)
   }
   const warning = openTo(flags)
   if (warning !== undefined) console.error(warning)
@@ -44,15 +44,15 @@ export async function serveCommand(flags: ServeFlags, entry: URL): Promise<void>
 export function openTo(flags: ServerFlags): string | undefined {
   const { bind, control, controlFrom, etcd, cors = [] } = flags
   const pages =
-    cors.length === 0 ? [] : [`Open to web pages of ${cors.includes('*') ? 'any origin' : cors.join(', ')}.`]
+    cors.length === 0 ? [] : [`Web pages from ${cors.includes('*') ? 'any origin' : cors.join(', ')} can use the API.`]
   if (isLoopbackAddress(bind) || bind === 'localhost') return pages[0]
   const what = etcd === undefined ? 'all objects' : `all objects in ${etcd}`
-  const knows = flags.tokenAuthFile !== undefined || flags.clientCaFile !== undefined || flags.anonymousAuth === false
-  const isGuarded = knows && flags.authorizationMode === 'RBAC'
-  const who = control && controlFrom === 'anyone' ? 'everybody too' : 'this machine only'
+  const knows = flags.tokenAuthFile !== undefined || flags.clientCaFile !== undefined
+  const isGuarded = flags.anonymousAuth === false || (knows && flags.authorizationMode === 'RBAC')
+  const who = control && controlFrom === 'anyone' ? 'any machine' : 'this machine only'
   const lines = [
-    ...(isGuarded ? [] : [`Open to everybody who reaches ${bind}, without a password: reading and writing ${what}.`]),
-    ...(control ? [`The control paths are open to ${who}.`] : []),
+    ...(isGuarded ? [] : [`Anyone who can reach ${bind} can read and write ${what} without credentials.`]),
+    ...(control ? [`The control routes are reachable from ${who}.`] : []),
     ...pages,
   ]
   return lines.length === 0 ? undefined : lines.join('\n')

@@ -1,15 +1,17 @@
 import { emulatedVersions, parseFeatureGates, type CacherTuning } from '@freshread/core'
 import { messageOf } from '@freshread/core/apiserver'
 import { type Command, InvalidArgumentError, Option } from 'commander'
+import { OFF_BY_DEFAULT } from '../apiserver/resources/admission-plugins.ts'
 import type { ServeOptions } from '../hosts/http.ts'
 import { CONTROLLERS, type ControllerName } from '../server/options.ts'
 import { ACCESS_FLAGS, type AccessFlags } from './access-flags.ts'
 import { ETCD_FLAGS, type EtcdFlags } from './etcd-flags.ts'
-import { oneEach, several, trueOrFalse, wholeNumber } from './flag-values.ts'
+import { several, trueOrFalse, wholeNumber } from './flag-values.ts'
+import { addLoadFlags, type LoadFlags } from './load-flags.ts'
 import { TLS_FLAGS, type TlsFlags } from './tls-flags.ts'
 
 /** What commands that start a server are told about it. */
-export interface ServerFlags extends AccessFlags, EtcdFlags, TlsFlags {
+export interface ServerFlags extends AccessFlags, EtcdFlags, LoadFlags, TlsFlags {
   readonly port: number
   readonly bind: string
   /** Only `serve` has it: in-cluster configuration cannot express a path. */
@@ -18,7 +20,8 @@ export interface ServerFlags extends AccessFlags, EtcdFlags, TlsFlags {
   readonly cors?: readonly string[]
   /** Set by the deprecated `--no-cors`. */
   readonly noCors?: boolean
-  readonly load?: readonly string[]
+  readonly allowPrivileged?: boolean
+  readonly allowForeignReset?: boolean
   readonly featureGates?: Readonly<Record<string, boolean>>
   readonly emulatedVersion?: string
   readonly coldCaches?: boolean
@@ -37,18 +40,13 @@ export interface ServerFlags extends AccessFlags, EtcdFlags, TlsFlags {
 
 /** Lets a command take {@link ServerFlags}. Flags that kube-apiserver has too have its names and read what it reads. */
 export function addServerFlags(command: Command, defaultPort: number): Command {
-  command
-    .option('--port <port>', 'TCP port; 0 takes a free one', wholeNumber(0, 65_535), defaultPort)
-    .option('--bind <address>', 'Address to listen on; 0.0.0.0 opens the API to everybody who reaches it', '127.0.0.1')
-    .option('--host-name <names>', 'Names the server is reached by, besides localhost and addresses', several)
-    .option(
-      '--cors <origins>',
-      'Origins whose web pages may use the API, besides those of this machine; * for all',
-      several,
-    )
-    .option('--load <file>', 'YAML or JSON objects to start with; may be given several times', oneEach)
-    .option('--feature-gates <gates>', 'Name=true,Other=false', featureGates)
-    .option('--emulated-version <version>', `Behave as this version: ${emulatedVersions.join(', ')}`, version)
+  addLoadFlags(command)
+    .option('--port <port>', 'TCP port; 0 picks a free one', wholeNumber(0, 65_535), defaultPort)
+    .option('--bind <address>', 'Address to listen on; 0.0.0.0 exposes the API to the network', '127.0.0.1')
+    .option('--host-name <names>', 'Host names to accept besides localhost and IP addresses', several)
+    .option('--cors <origins>', 'Origins to allow besides local ones; * allows all', several)
+    .option('--feature-gates <gates>', 'Feature gates, such as WatchList=false', featureGates)
+    .option('--emulated-version <version>', `Kubernetes version to emulate: ${emulatedVersions.join(', ')}`, version)
     .option('--cold-caches', 'Delay new CRDs as a real server does: 404 until established, 429 for the first LIST')
     .option(
       '--watch-cache-max-events <n>',
@@ -56,26 +54,27 @@ export function addServerFlags(command: Command, defaultPort: number): Command {
       maxEvents,
     )
     .option('--controllers <names>', `Controllers to run: ${CONTROLLERS.join(', ')}`, several)
-    .option('--enable-admission-plugins <names>', 'Plugins that are off by default: ServiceAccount', several)
-    .option('--disable-admission-plugins <names>', 'Plugins to do without, such as PodSecurity', several)
-    .option('--call-webhooks', 'Call the webhooks that have a URL')
-    .option('--webhook-service <targets>', 'Call those of services, too: my-ns/my-svc=https://127.0.0.1:9443', targets)
+    .option('--enable-admission-plugins <names>', `Admission plugins to enable: ${OFF_BY_DEFAULT.join(', ')}`, several)
+    .option('--disable-admission-plugins <names>', 'Admission plugins to disable, such as PodSecurity', several)
+    .option('--allow-privileged [boolean]', 'Accept privileged containers (default: true)', trueOrFalse)
+    .option('--call-webhooks', 'Call admission and conversion webhooks that have a URL')
+    .option(
+      '--webhook-service <targets>',
+      'Call webhooks, and map their Services to URLs: my-ns/my-svc=https://127.0.0.1:9443',
+      targets,
+    )
     .option('--service-cluster-ip-range <cidrs>', 'CIDR for cluster IPs, or two for dual-stack (default: 10.0.0.0/24)')
-    .option('--min-request-timeout <seconds>', 'Shortest time a watch stays open', wholeNumber(1, 2_147_483))
-    .option('--tuning <values>', 'Times and sizes of the watch cache: blockTimeout=300,history.capacity=50', tuning)
+    .option('--min-request-timeout <seconds>', 'Minimum time a watch stays open', wholeNumber(1, 2_147_483))
+    .option('--tuning <values>', 'Watch cache settings, such as blockTimeout=300,history.capacity=50', tuning)
     .addOption(
-      new Option('--authorization-mode <mode>', 'Who may do what: everybody everything, or what the stored roles say')
+      new Option('--authorization-mode <mode>', 'How requests are authorized')
         .choices(['AlwaysAllow', 'RBAC'])
         .default('AlwaysAllow'),
     )
-    .option(
-      '--anonymous-auth <boolean>',
-      'Whether requests may come without credentials where some are known',
-      trueOrFalse,
-    )
-    .option('--no-control', 'Remove the control paths /_freshread/…')
+    .option('--anonymous-auth <boolean>', 'Accept requests without credentials (default: true)', trueOrFalse)
+    .option('--no-control', 'Disable the control routes under /_freshread/')
     .addOption(
-      new Option('--control-from <who>', 'Who may use the control paths')
+      new Option('--control-from <who>', 'Clients that can use the control routes')
         .choices(['loopback', 'anyone'])
         .default('loopback'),
     )
@@ -119,7 +118,7 @@ function targets(text: string, before: Readonly<Record<string, string>> = {}): R
   const pairs = several(text).map((part) => {
     const [service, ...origin] = part.split('=')
     if (!/^[^/]+\/[^/]+$/.test(service!) || origin.length !== 1)
-      throw new InvalidArgumentError(`Want namespace/name=https://host:port, got ${part}.`)
+      throw new InvalidArgumentError(`Expected namespace/name=https://host:port, got ${part}.`)
     return [service, origin[0]] as const
   })
   return { ...before, ...Object.fromEntries(pairs) }
@@ -130,7 +129,7 @@ function tuning(text: string, before: Tuning = {}): Tuning {
   const values: Record<string, unknown> = { ...before }
   for (const part of several(text)) {
     const [, name, inner, value] = /^(\w+)(?:\.(\w+))?=(\d{1,15}|true|false)$/.exec(part) ?? []
-    if (name === undefined) throw new InvalidArgumentError(`Want name=number or name=true, got ${part}.`)
+    if (name === undefined) throw new InvalidArgumentError(`Expected name=number or name=true, got ${part}.`)
     const read = JSON.parse(value!) as number | boolean
     values[name] = inner === undefined ? read : { ...(values[name] as object), [inner]: read }
   }

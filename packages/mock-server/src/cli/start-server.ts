@@ -1,10 +1,9 @@
-import { resolve } from 'node:path'
-import { pathToFileURL } from 'node:url'
 import { serve, type ServedKubeServer } from '../hosts/http.ts'
+import { makeAdminCertificate, trustedClientCAs } from '../hosts/node/certificate.ts'
 import { createKubeServer } from '../server/kube-server.ts'
 import { accessOptions, readClientCa, writeAuditLog } from './access-flags.ts'
 import { connectEtcd } from './etcd-flags.ts'
-import { progressOn } from './progress.ts'
+import { loadFromFlags } from './load-flags.ts'
 import { portOptions, tuningOption, type ServerFlags } from './server-flags.ts'
 import { readTls } from './tls-flags.ts'
 
@@ -14,7 +13,7 @@ export async function startServer(flags: ServerFlags): Promise<ServedKubeServer>
   const tuning = tuningOption(flags)
   const access = await accessOptions(flags)
   // Clients such as kubectl send their tokens over TLS only.
-  const tls = await readTls({ tls: access.tokens !== undefined, ...flags })
+  const tls = await readTls({ tls: access.tokens !== undefined || flags.clientCertificate === true, ...flags })
   const storage = await connectEtcd(flags)
   const options = {
     ...(featureGates && { featureGates }),
@@ -29,14 +28,29 @@ export async function startServer(flags: ServerFlags): Promise<ServedKubeServer>
     ...((flags.callWebhooks === true || flags.webhookService) && { webhooks: flags.webhookService ?? {} }),
     ...(minRequestTimeoutSeconds !== undefined && { minRequestTimeoutSeconds }),
     ...(flags.serviceClusterIpRange !== undefined && { serviceClusterIPRange: flags.serviceClusterIpRange }),
+    allowPrivileged: flags.allowPrivileged ?? true,
+    allowForeignReset: flags.allowForeignReset ?? false,
     ...access,
   }
-  const server = createKubeServer({ ...options, ...(storage && { storage }), journalBodies: flags.control })
-  const files = (flags.load ?? []).map((file) => pathToFileURL(resolve(file)))
-  await server.load(files, { onProgress: progressOn(process.stderr) })
-  const endAuditLog = flags.auditLogPath === undefined ? undefined : writeAuditLog(server.audit, flags.auditLogPath)
   const clientCA = await readClientCa(flags)
-  const served = await serve({ ...portOptions(flags), tls, ...(clientCA !== undefined && { clientCA }), server })
+  const client = flags.clientCertificate === true ? await makeAdminCertificate() : undefined
+  const trusted = trustedClientCAs(clientCA, client)
+  if (trusted !== undefined && tls === false) throw new Error('client certificates require TLS; remove --no-tls')
+  const server = createKubeServer({
+    ...options,
+    ...(storage && { storage }),
+    ...(trusted && { clientCA: trusted }),
+    journalBodies: flags.control,
+  })
+  await loadFromFlags(server, flags)
+  const endAuditLog = flags.auditLogPath === undefined ? undefined : writeAuditLog(server.audit, flags.auditLogPath)
+  const served = await serve({
+    ...portOptions(flags),
+    tls,
+    ...(clientCA !== undefined && { clientCA }),
+    clientCertificate: client ?? false,
+    server,
+  })
   const close = async (): Promise<void> => {
     // What waits for an etcd that is gone ends with the connection to it.
     await Promise.all([served.close().then(() => server.close()), storage?.close()])

@@ -18,7 +18,9 @@ it('reads a certificate and its key, and says what is wrong with them', async ()
   expect(await readTls({})).toBe(false)
   expect(await readTls({ tls: true })).toBe(true)
   expect(await readTls({ tlsCertFile, tlsPrivateKeyFile })).toEqual(own)
-  await expect(readTls({ tlsCertFile })).rejects.toThrow('--tls-cert-file and --tls-private-key-file go together')
+  await expect(readTls({ tlsCertFile })).rejects.toThrow(
+    '--tls-cert-file and --tls-private-key-file must be used together',
+  )
   const [wrong, missing] = [await write('other.key', other.key), join(folder, 'missing')]
   await expect(readTls({ tlsCertFile, tlsPrivateKeyFile: wrong })).rejects.toThrow('key values mismatch')
   await expect(readTls({ tlsCertFile: missing, tlsPrivateKeyFile })).rejects.toThrow('--tls-cert-file: ENOENT')

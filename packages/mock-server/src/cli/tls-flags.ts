@@ -12,8 +12,8 @@ export interface TlsFlags {
 
 /** Name and help of the flags with files, for the command line. */
 export const TLS_FLAGS: readonly (readonly [flag: string, help: string])[] = [
-  ['--tls-cert-file <file>', 'Certificate to speak TLS with (PEM), and those that lead to its authority'],
-  ['--tls-private-key-file <file>', 'Key of that certificate (PEM)'],
+  ['--tls-cert-file <file>', 'Serving certificate chain (PEM)'],
+  ['--tls-private-key-file <file>', 'Private key for --tls-cert-file (PEM)'],
 ]
 
 /** The certificate that the flags ask for: one from files, a new one (`true`) or none. */
@@ -21,7 +21,7 @@ export async function readTls(flags: TlsFlags): Promise<boolean | ServingCertifi
   const { tls = false, tlsCertFile, tlsPrivateKeyFile } = flags
   if (tlsCertFile === undefined && tlsPrivateKeyFile === undefined) return tls
   if (tlsCertFile === undefined || tlsPrivateKeyFile === undefined) {
-    throw new Error('--tls-cert-file and --tls-private-key-file go together')
+    throw new Error('--tls-cert-file and --tls-private-key-file must be used together')
   }
   const [cert, key] = await Promise.all([
     readFlagFile('--tls-cert-file', tlsCertFile),

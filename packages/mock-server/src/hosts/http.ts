@@ -2,7 +2,14 @@ import type { AddressInfo } from 'node:net'
 import { createSecureContext } from 'node:tls'
 import { createKubeServer, type KubeServer, type KubeServerOptions } from '../server/kube-server.ts'
 import type { BodyStream } from '../apiserver/endpoints/wire/message.ts'
-import { authoritiesOf, makeCertificate, namesOf, type ServingCertificate } from './node/certificate.ts'
+import {
+  authoritiesOf,
+  makeAdminCertificate,
+  makeCertificate,
+  namesOf,
+  trustedClientCAs,
+  type ServingCertificate,
+} from './node/certificate.ts'
 import { checkGivenServer, checkHostOptions } from './check-server.ts'
 import type { ControlAccess } from './node/control-guard.ts'
 import { createRouter } from './node/router.ts'
@@ -50,6 +57,11 @@ export interface ServeOptions extends KubeServerOptions {
    * token then comes from nobody, unless `user` says otherwise. Default: nobody is asked for a certificate.
    */
   readonly clientCA?: string
+  /**
+   * Puts a client certificate in the kubeconfig instead of a token; needs `tls`. `true` generates one for the admin. A
+   * given certificate must be signed by `clientCA` or include its root CA. Default false.
+   */
+  readonly clientCertificate?: boolean | ServingCertificate
 }
 
 /** A server on a port. */
@@ -82,7 +94,12 @@ const options: Readonly<Record<string, (value: unknown) => string | undefined>> 
   hostNames: (v) =>
     isTexts(v) && v.every((name) => /^[^\s:/]+$/.test(name)) ? undefined : 'a list of host names, without ports',
   clientCA: (v) => (isAuthority(v) ? undefined : 'certificates in PEM'),
-  tls: (v) => (typeof v === 'boolean' || isCertificate(v) ? undefined : 'a boolean or {cert, key} in PEM'),
+  tls: checkCertificate,
+  clientCertificate: checkCertificate,
+}
+
+function checkCertificate(value: unknown): string | undefined {
+  return typeof value === 'boolean' || isCertificate(value) ? undefined : 'a boolean or {cert, key} in PEM'
 }
 
 function isTexts(value: unknown): value is readonly string[] {
@@ -121,21 +138,26 @@ export async function serve(given: ServeOptions = {}): Promise<ServedKubeServer>
     if (expected !== undefined) throw new TypeError(`serve: option ${name} must be ${expected}, got ${String(value)}`)
   }
   const { port = 0, host = '127.0.0.1', control = 'loopback', tls = false, server: existing, ...others } = given
-  const { cors = [], hostNames = [], clientCA, pathPrefix: prefix = '', ...rest } = others
+  const { cors = [], hostNames = [], clientCA, clientCertificate = false, pathPrefix: prefix = '', ...rest } = others
   const pathPrefix = prefix.replace(/\/$/, '')
   if (clientCA !== undefined && tls === false) throw new TypeError('serve: option clientCA needs tls')
+  if (clientCertificate !== false && tls === false) throw new TypeError('serve: option clientCertificate needs tls')
   checkGivenServer('serve', existing, rest)
   const names = hostNames.map((name) => name.toLowerCase())
   const certificate = tls === true ? await makeCertificate([...namesOf(host), ...names]) : tls || undefined
   // Clients remember versions by address, which only a fixed port repeats.
   const create = port === 0 ? createKubeServer : createSuccessorServer
-  const server = existing ?? create({ ...(clientCA !== undefined && { tokens: {} }), ...rest })
+  const client = clientCertificate === true ? await makeAdminCertificate() : clientCertificate || undefined
+  const trusted = trustedClientCAs(clientCA, client)
+  const server =
+    existing ??
+    create({ ...(clientCA !== undefined && { tokens: {} }), ...(trusted && { clientCA: trusted }), ...rest })
   const streams = new Set<BodyStream>()
   const origins: OriginPolicy = { cors, hostNames: [host.toLowerCase(), ...names] }
   const listener = new Listener(
-    createRouter({ server, pathPrefix, control, origins, readsCertificates: clientCA !== undefined, streams }),
+    createRouter({ server, pathPrefix, control, origins, readsCertificates: trusted !== undefined, streams }),
     certificate,
-    clientCA,
+    trusted,
   )
   let address: AddressInfo
   try {
@@ -162,7 +184,7 @@ export async function serve(given: ServeOptions = {}): Promise<ServedKubeServer>
     url,
     port: address.port,
     ...(ca !== undefined && { ca }),
-    kubeconfig: kubeconfigFor({ url, ca, token: server.adminToken }),
+    kubeconfig: kubeconfigFor({ url, ca, token: server.adminToken, client }),
     server,
     close: () => (closing ??= close()),
   }

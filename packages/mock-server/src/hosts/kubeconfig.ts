@@ -6,10 +6,12 @@ export interface ClusterAccess {
   /** Certificate authorities to trust (PEM), where the system does not know them. */
   readonly ca?: string | undefined
   readonly token: string
+  /** Used instead of the token; both PEM. */
+  readonly client?: { readonly cert: string; readonly key: string } | undefined
 }
 
 /** A kubeconfig that leads to a server, as every client reads it. */
-export function kubeconfigFor({ url, ca, token }: ClusterAccess): string {
+export function kubeconfigFor({ url, ca, token, client }: ClusterAccess): string {
   const name = 'freshread'
   const cluster = {
     server: url,
@@ -17,12 +19,15 @@ export function kubeconfigFor({ url, ca, token }: ClusterAccess): string {
     // JavaScript's client speaks plain HTTP only to who says so.
     ...(url.startsWith('http:') && { 'insecure-skip-tls-verify': true }),
   }
+  const user = client
+    ? { 'client-certificate-data': btoa(client.cert), 'client-key-data': btoa(client.key) }
+    : { token }
   return toYAML({
     apiVersion: 'v1',
     kind: 'Config',
     'current-context': name,
     clusters: [{ name, cluster }],
-    users: [{ name, user: { token } }],
+    users: [{ name, user }],
     contexts: [{ name, context: { cluster: name, user: name } }],
   })
 }

@@ -13,7 +13,32 @@ const ALGORITHM = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' }
 const DAY_MS = 24 * 60 * 60 * 1000
 
 /** Makes an authority and a certificate of it for these host names and addresses, good for a year. */
-export async function makeCertificate(names: Iterable<string>): Promise<ServingCertificate> {
+export function makeCertificate(names: Iterable<string>): Promise<ServingCertificate> {
+  return issue('CN=freshread', 'serverAuth', names)
+}
+
+/** Creates a CA and a client certificate for the cluster admin, valid for a year. */
+export function makeAdminCertificate(): Promise<ServingCertificate> {
+  return issue('O=system:masters, CN=admin', 'clientAuth', [])
+}
+
+/** The CAs to verify clients with: those given, and the root of the kubeconfig's client certificate. */
+export function trustedClientCAs(
+  clientCA: string | undefined,
+  client: ServingCertificate | undefined,
+): string | undefined {
+  return [clientCA, client && authoritiesOf(client.cert)].filter(Boolean).join('\n') || undefined
+}
+
+async function issue(
+  subject: string,
+  usage: 'serverAuth' | 'clientAuth',
+  names: Iterable<string>,
+): Promise<ServingCertificate> {
+  const altNames = [...new Set(names)].map((value) => ({
+    type: isIP(value) === 0 ? ('dns' as const) : ('ip' as const),
+    value,
+  }))
   // Loaded by those who need it: it brings a polyfill.
   await import('reflect-metadata')
   const x509 = await import('@peculiar/x509')
@@ -27,7 +52,7 @@ export async function makeCertificate(names: Iterable<string>): Promise<ServingC
   }
   const authority = await x509.X509CertificateGenerator.createSelfSigned({
     ...common,
-    name: `CN=freshread-ca@${Date.now()}`,
+    name: `CN=freshread-${usage}-ca@${Date.now()}`,
     keys: authorityKeys,
     extensions: [
       new x509.BasicConstraintsExtension(true, undefined, true),
@@ -37,16 +62,14 @@ export async function makeCertificate(names: Iterable<string>): Promise<ServingC
   })
   const certificate = await x509.X509CertificateGenerator.create({
     ...common,
-    subject: 'CN=freshread',
+    subject,
     issuer: authority.subject,
     publicKey: keys.publicKey,
     signingKey: authorityKeys.privateKey,
     extensions: [
       new x509.KeyUsagesExtension(x509.KeyUsageFlags.digitalSignature, true),
-      new x509.ExtendedKeyUsageExtension([x509.ExtendedKeyUsage.serverAuth]),
-      new x509.SubjectAlternativeNameExtension(
-        [...new Set(names)].map((value) => ({ type: isIP(value) === 0 ? ('dns' as const) : ('ip' as const), value })),
-      ),
+      new x509.ExtendedKeyUsageExtension([x509.ExtendedKeyUsage[usage]]),
+      ...(altNames.length === 0 ? [] : [new x509.SubjectAlternativeNameExtension(altNames)]),
       await x509.AuthorityKeyIdentifierExtension.create(authorityKeys.publicKey),
     ],
   })

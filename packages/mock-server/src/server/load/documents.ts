@@ -10,8 +10,17 @@ export interface Document {
 }
 
 /** The boundary between two JSON documents: within one, a line never starts with `{` after a line ending in `}`. */
-const NEXT_JSON = /(?<=\})[^\S\n]*\n\s*(?=\{)/
+const NEXT_JSON = /(?<=\})[ \t]*[\r\n]\s*(?=\{)/
 const TEMPLATE_ACTION = /\{\{-?\s*(?:[.$]\w|\/\*|(?:if|range|with|include|template|define|toYaml)\b)/
+
+/** Likely causes of a syntax error, which Go's messages do not name. */
+const HINTS: readonly (readonly [pattern: RegExp, hint: string])[] = [
+  [TEMPLATE_ACTION, `this looks like a template: ${RENDER_CHART}`],
+  [/^```/m, 'remove the Markdown code fence'],
+  [/^\s*(\/\/|\{\s*")/, 'if this is JSON, check for comments, trailing commas and a missing end'],
+  [/^ *\t/m, 'indent YAML with spaces, not tabs'],
+  [/\u00a0/, 'the text contains a no-break space (U+00A0)'],
+]
 
 /** Parses a YAML or JSON stream. Syntax errors in a file, which is given as bytes, do not quote its contents. */
 export function parseDocuments(input: string | Uint8Array): Document[] {
@@ -21,8 +30,8 @@ export function parseDocuments(input: string | Uint8Array): Document[] {
   } catch (cause) {
     if (!(cause instanceof YAMLSyntaxError)) throw cause
     const message = typeof input === 'string' ? cause.message : withoutContents(cause.message)
-    const isTemplate = typeof text === 'string' && TEMPLATE_ACTION.test(text)
-    throw new TypeError(isTemplate ? `${message}; this looks like a template: ${RENDER_CHART}` : message, { cause })
+    const hint = HINTS.find(([pattern]) => typeof text === 'string' && pattern.test(text))?.[1]
+    throw new TypeError(hint === undefined ? message : `${message}; ${hint}`, { cause })
   }
 }
 

@@ -112,6 +112,7 @@ describe('files', () => {
     ['a.yaml', '{{- if .Values.on }}\nkind: Pod\n{{- end }}', 'helm template'],
     ['kustomization.yaml', 'resources: []', 'kubectl kustomize'],
     ['a.yaml', 'apiVersion: kustomize.config.k8s.io/v1beta1\nkind: Kustomization', 'kubectl kustomize'],
+    ['a.yaml', 'metadata:\n\tname: a', 'not tabs'],
     ['notes.txt', '', 'found no YAML or JSON files'],
   ])('explains a directory with %s of %j', async (name, text, remedy) => {
     await expect(kube.load(new URL('.', await write(name, text)))).rejects.toThrow(remedy)
@@ -293,6 +294,7 @@ describe('problems', () => {
   })
 
   test.each([
+    [new File([], 'export.yaml'), 'export.yaml is empty'],
     [fixture('misspelt-field'), 'unknown field "dta"'],
     [`${configMap('b')}data: { k: a, k: b }`, 'key "k" already set'],
     ['{"apiVersion":"v1","kind":"Secret","metadata":{"name":"a","name":"b"}}', 'duplicate field "metadata.name"'],

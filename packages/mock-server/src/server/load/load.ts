@@ -5,17 +5,13 @@ import type { VerbHost } from '../../apiserver/scope.ts'
 import type { LoopbackClient } from '../loopback-client.ts'
 import { describeObject, newLoadError, type LoadFailure } from './errors.ts'
 import { isComputed, resourceOf } from './resource-of.ts'
-import { readEntries, type Entry, type LoadInput } from './source.ts'
+import { readEntries, type Entry, type LoadInput, type WarningOptions } from './source.ts'
 import { storeObject } from './store-object.ts'
 
 /** Options of `load`. */
-export interface LoadOptions {
+export interface LoadOptions extends WarningOptions {
   /** Called after each object with the number processed so far and the total. */
   readonly onProgress?: (stored: number, all: number) => void
-  /** Rejects objects that would cause a warning, such as those with unknown or duplicate fields. Default false. */
-  readonly strict?: boolean
-  /** Receives each warning. Default: `console.warn`. */
-  readonly onWarning?: (message: string) => void
 }
 
 /** The parts of a server that loading needs. */
@@ -29,7 +25,16 @@ const OBJECTS_PER_TURN = 200
 
 const CRD = 'CustomResourceDefinition'
 /** Kinds that other objects depend on, in load order. */
-const FIRST = [CRD, 'Namespace', 'ServiceCIDR', 'PriorityClass', 'RuntimeClass', 'ServiceAccount']
+const FIRST = [
+  CRD,
+  'Namespace',
+  'ServiceCIDR',
+  'PriorityClass',
+  'RuntimeClass',
+  'StorageClass',
+  'IngressClass',
+  'ServiceAccount',
+]
 
 /**
  * Stores objects, replacing those that exist, and returns them in input order.
@@ -41,7 +46,7 @@ export async function loadObjects(
   input: LoadInput,
   options: LoadOptions = {},
 ): Promise<readonly KubeObject[]> {
-  const entries = await readEntries(input)
+  const entries = await readEntries(input, options)
   const loader = new Loader(target, options)
   const ordered = entries.toSorted((a, b) => rankOf(a.object) - rankOf(b.object))
   // A terminating CRD or Namespace is removed once it is empty, so it is marked after its contents are loaded.

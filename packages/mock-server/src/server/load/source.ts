@@ -27,10 +27,25 @@ export interface Entry {
   readonly warnings: readonly string[]
 }
 
+/** How `load` reports problems that do not prevent loading. */
+export interface WarningOptions {
+  /** Turns warnings, such as those about unknown or duplicate fields, into errors. Default false. */
+  readonly strict?: boolean
+  /** Receives each warning. Default: `console.warn`. */
+  readonly onWarning?: (message: string) => void
+}
+
 /** Reads all objects of the input. Throws one TypeError that lists everything that is unreadable. */
-export async function readEntries(input: unknown): Promise<Entry[]> {
+export async function readEntries(
+  input: unknown,
+  { strict, onWarning = console.warn }: WarningOptions = {},
+): Promise<Entry[]> {
   const reader = new SourceReader()
   for (const source of [input].flat()) await reader.read(source)
+  for (const file of reader.emptyFiles) {
+    if (strict === true) reader.problems.push(`${file} is empty`)
+    else onWarning(`load: ${file} is empty`)
+  }
   if (reader.problems.length === 0) return reader.entries
   throw new TypeError([...reader.problems.map((problem) => `load: ${problem}`), 'Nothing was loaded.'].join('\n'))
 }
@@ -49,6 +64,7 @@ interface Location {
 class SourceReader {
   readonly entries: Entry[] = []
   readonly problems: string[] = []
+  readonly emptyFiles: string[] = []
   /** Warnings of the current document, until its first object takes them. */
   #warnings: readonly string[] = []
 
@@ -67,6 +83,7 @@ class SourceReader {
   }
 
   #addText(text: string | Uint8Array, file: string | undefined): void {
+    if (file !== undefined && text.length === 0) this.emptyFiles.push(file)
     try {
       const documents = parseDocuments(text)
       for (const [index, { value, duplicates }] of documents.entries()) {

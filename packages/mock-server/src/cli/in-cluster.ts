@@ -1,0 +1,33 @@
+import { messageOf } from '@freshread/core/apiserver'
+import { writeServiceAccount, type ServiceAccount } from './service-account.ts'
+
+/** Removes the inherited in-cluster address, which points at another server, perhaps a real one. */
+export const OUT_OF_CLUSTER: NodeJS.ProcessEnv = {
+  KUBERNETES_SERVICE_HOST: undefined,
+  KUBERNETES_SERVICE_PORT: undefined,
+}
+
+/** What a command needs to use in-cluster configuration. */
+export interface InClusterConfig {
+  readonly env: NodeJS.ProcessEnv
+  /** Deletes the service account files, if they were written. */
+  readonly remove?: () => Promise<void>
+}
+
+/** Sets up in-cluster configuration for a server, or warns if that is not possible. */
+export async function setUpInCluster(url: string, account: ServiceAccount, folder?: string): Promise<InClusterConfig> {
+  const { hostname, port } = new URL(url)
+  const env = { KUBERNETES_SERVICE_HOST: hostname.replace(/^\[|\]$/g, ''), KUBERNETES_SERVICE_PORT: port || '443' }
+  try {
+    return { env, remove: await writeServiceAccount(account, folder) }
+  } catch (error) {
+    const { code, path } = error as NodeJS.ErrnoException
+    const reason =
+      code === 'EEXIST'
+        ? `${path} belongs to a pod or another run (delete it if that run was killed)`
+        : messageOf(error)
+    console.error(`freshread: in-cluster configuration is unavailable, so clients must use KUBECONFIG: ${reason}`)
+    // Clients would combine this server's address with the other server's CA and token.
+    return { env: code === 'EEXIST' ? OUT_OF_CLUSTER : env }
+  }
+}

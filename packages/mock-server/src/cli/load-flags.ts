@@ -1,0 +1,39 @@
+import { resolve } from 'node:path'
+import { buffer } from 'node:stream/consumers'
+import { pathToFileURL } from 'node:url'
+import type { Command } from 'commander'
+import type { KubeServer } from '../server/kube-server.ts'
+import { oneEach } from './flag-values.ts'
+import { progressOn } from './progress.ts'
+
+/** The flags that load objects at startup. */
+export interface LoadFlags {
+  readonly load?: readonly string[]
+  readonly strict?: boolean
+}
+
+export function addLoadFlags(command: Command): Command {
+  // A command without arguments of its own can accept a glob that the shell has expanded.
+  const value = command.registeredArguments.length === 0 ? '<file...>' : '<file>'
+  return command
+    .option(`--load ${value}`, 'Load YAML or JSON from a file, directory, glob or - (stdin); repeatable', oneEach)
+    .option('--strict', 'Treat --load warnings, such as unknown fields, as errors')
+}
+
+/** Loads the objects that the flags name. */
+export async function loadFromFlags(server: KubeServer, { load = [], strict = false }: LoadFlags): Promise<void> {
+  await server.load(await Promise.all([...new Set(load)].map(sourceOf)), {
+    strict,
+    onProgress: progressOn(process.stderr),
+    onWarning: (message) => console.error(`freshread: warning: ${message}`),
+  })
+}
+
+async function sourceOf(path: string): Promise<URL | File> {
+  if (path === '') throw new Error('--load: the path is empty')
+  if (/^https?:\/\//.test(path)) throw new Error(`--load: cannot download ${path}; pipe it to --load - instead`)
+  if (path !== '-') return pathToFileURL(resolve(path))
+  const bytes = await buffer(process.stdin)
+  if (bytes.length === 0) throw new Error('--load -: stdin is empty; check the command that writes to it')
+  return new File([bytes], 'stdin')
+}
