@@ -1,8 +1,8 @@
 import { createServer, type RequestListener } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { FakeClock } from '@freshread/core/testing'
-import { afterEach, describe, expect, it } from 'vitest'
-import { configMap, scriptedFetch } from '../../test/scripted.ts'
+import { afterEach, describe, expect, it, vi } from 'vitest'
+import { NOT_YET, configMap, configMapList, scriptedFetch } from '../../test/scripted.ts'
 import { wrapFetch } from '../adapters/fetch.ts'
 import { FreshReadSession } from '../session/fresh-read-session.ts'
 import { freshReadToken } from './token-middleware.ts'
@@ -25,7 +25,7 @@ const services: readonly [string, () => Promise<Service>][] = [
   [
     'fetch',
     async () => {
-      const token = freshReadToken({ session: () => new FreshReadSession({ clock }) })
+      const token = freshReadToken({ session: () => new FreshReadSession({ clock, warn: () => {} }) })
       return (method, headers = {}) =>
         token(new Request('http://service/', { method, headers }), (session) => serve(session, method))
     },
@@ -33,7 +33,7 @@ const services: readonly [string, () => Promise<Service>][] = [
   [
     'Node',
     async () => {
-      const token = freshReadToken({ session: () => new FreshReadSession({ clock }) })
+      const token = freshReadToken({ session: () => new FreshReadSession({ clock, warn: () => {} }) })
       const listener: RequestListener = (request, response) =>
         token(request, response, () => {
           const { freshRead } = request as unknown as { freshRead: FreshReadSession }
@@ -83,4 +83,57 @@ describe.each(services)('freshReadToken on %s', (name, start) => {
     const service = await start()
     expect(await (await service('GET', { 'freshread-token': 'xx!' })).text()).toBe(`${MAPS}/a?resourceVersion=0`)
   })
+})
+
+it.each([
+  [[{ 'Set-Cookie': ['a=1', 'b=2'] }]],
+  [['Created', ['set-cookie', 'a=1', 'Set-Cookie', 'b=2']]],
+  [
+    [
+      undefined,
+      [
+        ['set-cookie', 'a=1'],
+        ['set-cookie', 'b=2'],
+      ],
+    ],
+  ],
+])('keeps its cookie beside those given to writeHead(201, ...%j)', async (args) => {
+  const server = createServer((request, response) =>
+    freshReadToken()(request, response, async () => {
+      await serve((request as unknown as Express.Request).freshRead, 'POST')
+      response.writeHead(201, ...(args as [])).end()
+    }),
+  )
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
+  open.push(() => server.close())
+  const { headers } = await fetch(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`)
+  expect(headers.getSetCookie()).toEqual(['a=1', 'b=2', expect.stringMatching(/^freshread=v2_/)])
+})
+
+it('merges repeated, quoted and percent-encoded tokens, and warns once about invalid ones', async () => {
+  const warn = vi.fn()
+  const middleware = freshReadToken({ session: () => new FreshReadSession({ warn }) })
+  const token = (resource: string) => btoa(JSON.stringify({ h: { [resource]: '7' } }))
+  const headers = {
+    'freshread-token': `bad!, ${token('a')}, %`,
+    cookie: `freshread="${token('b')}"; freshread=${encodeURIComponent(token('cc'))}`,
+  }
+  const response = await middleware(new Request('http://service/', { headers }), (session) =>
+    Response.json(session.exportPins().servers),
+  )
+  expect(await response.json()).toEqual({ h: { a: '7', b: '7', cc: '7' } })
+  expect(warn).toHaveBeenCalledOnce()
+})
+
+it('lets only the first request wait for a list version that the cache never reaches', async () => {
+  const middleware = freshReadToken({ session: () => new FreshReadSession({ clock }) })
+  const server = scriptedFetch(clock, [({ search }) => (search ? { ...NOT_YET, after: 0 } : configMapList('9'))])
+  for (let i = 0; i < 3; i++) {
+    await middleware(new Request('http://service/'), async (session) => {
+      const fetch = wrapFetch(server.fetch, session)
+      await (await fetch(MAPS)).text()
+      return fetch(`${MAPS}?resourceVersion=0`)
+    })
+  }
+  expect(server.sent.filter(({ url }) => url !== MAPS)).toHaveLength(1)
 })

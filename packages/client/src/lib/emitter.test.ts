@@ -59,3 +59,12 @@ it('tells a listener once that asked for it, though it listens again meanwhile',
   expect(heard).toEqual(['wind', 'hand'])
   expect(door.listenerCount('open')).toBe(1)
 })
+
+it('calls each registration with its own context', () => {
+  const door = new Door()
+  const listener = vi.fn()
+  door.on('open', listener, 'always').once('open', listener, 'once').on('open', listener)
+  door.open('wind')
+  door.open('wind')
+  expect(listener.mock.contexts).toEqual(['always', 'once', door, 'always', door])
+})

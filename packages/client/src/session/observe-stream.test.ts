@@ -73,3 +73,15 @@ it('each event of a watch is heard, however it is cut', () => {
     }),
   )
 })
+
+it('keeps only the start of a huge watch event, and reports one whose metadata comes too late', () => {
+  const seen: unknown[] = []
+  const listener = observeWatch(
+    ({ resourceVersion }) => seen.push(resourceVersion),
+    () => seen.push('unreadable'),
+  )
+  const data = 'x'.repeat(5 * 1024 * 1024)
+  for (const object of [{ metadata, data }, { data, metadata }, item])
+    listener.transform(`${JSON.stringify({ object })}\n`)
+  expect(seen).toEqual(['77', 'unreadable', '5'])
+})

@@ -86,3 +86,11 @@ describe('a token', () => {
     expect(new URL(urls()[0]!).search).toBe('?resourceVersion=7')
   })
 })
+
+it.each([
+  ['too long', 'A'.repeat(600_000), '600000 characters exceed the limit of 524288'],
+  ['from a later release', 'v3_e30=', 'unknown format version "v3_"'],
+  ['not a string', undefined, 'expected a value from session.toToken()'],
+])('rejects a token that is %s', (_, token, message) => {
+  expect(() => new FreshReadSession().fromToken(token!)).toThrow(message)
+})

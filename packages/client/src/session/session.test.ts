@@ -129,3 +129,31 @@ describe('gone', () => {
     expect(gone.mock.calls[0]![0]).toMatchObject({ outcome: { kind: 'gone', continueToken: 'abc' } })
   })
 })
+
+it.each([
+  [{ maxWait: 5 }, 'unknown option "maxWait"; did you mean "maxWaitMs"?'],
+  [{ rv0: 'x' }, 'option "rv0" must be "pin" or "leave", got "x"'],
+  [{ retryBudget: { capcity: 1 } }, 'did you mean "capacity"?'],
+  ['https://cluster', 'options must be an object'],
+])('explains what is wrong with the options %j', (options, message) => {
+  expect(() => new FreshReadSession(options as never)).toThrow(message)
+})
+
+it('emits each server warning once', async () => {
+  const warning = '299 - "unknown field \\"a, b\\"", 110 proxy "stale", 299 - "caf\xc3\xa9 100%"'
+  const { fetch, session } = setup([{ ...configMap('a', '7'), headers: { warning } }])
+  const messages: string[] = []
+  session.on('warning', ({ message }) => messages.push(message))
+  await fetch(LIST, write)
+  await fetch(OBJECT)
+  expect(messages).toEqual(['unknown field "a, b"', 'café 100%'])
+})
+
+it('records a write whose response races with an abort', async () => {
+  const { fetch, session, queries } = setup([configMap('a', '7')])
+  const controller = new AbortController()
+  session.once('response', () => controller.abort())
+  await fetch(LIST, { ...write, signal: controller.signal }).catch(() => {})
+  await fetch(OBJECT)
+  expect(queries()[1]).toBe(PINNED_GET)
+})

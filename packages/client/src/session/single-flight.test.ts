@@ -140,3 +140,19 @@ describe('reads in flight', () => {
     expect(queries()).toHaveLength(4)
   })
 })
+
+it('does not share reads through a custom fetch, even with options copied from another session', async () => {
+  const { servers: _, ...copied } = new FreshReadSession().options
+  for (const options of [{}, copied]) {
+    const statuses = [200, 403]
+    const fetch = wrapFetch(async () => Response.json({}, { status: statuses.shift()! }), new FreshReadSession(options))
+    expect((await Promise.all([fetch(OBJECT), fetch(OBJECT)])).map(({ status }) => status)).toEqual([200, 403])
+  }
+})
+
+it.each([LIST, OBJECT])('gives each caller its own endless stream from %s', async (url) => {
+  const stream = async () => new Response(new ReadableStream(), { headers: { 'content-type': 'text/event-stream' } })
+  const fetch = wrapFetch(stream, new FreshReadSession({ share: true }))
+  const [first, second] = await Promise.all([fetch(url), fetch(url)])
+  expect(first.body).not.toBe(second.body)
+})

@@ -1,0 +1,96 @@
+import { FakeClock } from '@freshread/core/testing'
+import { describe, expect, it } from 'vitest'
+import { readReleaseLines, releases } from '../../../compatibility/releases.ts'
+import { NOT_YET, STORAGE_BEHIND, type Scripted, configMap, configMapList, scriptedFetch } from '../test/scripted.ts'
+import { LIST, OBJECT, PINNED_LIST, after, setup } from '../test/scripted-session.ts'
+import * as axiosEntry from './axios.ts'
+import { type Exchange, FreshReadSession, Session, attachFreshRead, classify, decide, triesOf } from './index.ts'
+
+it('keeps the old names', () => {
+  expect(Session).toBe(FreshReadSession)
+  expect(attachFreshRead).toBe(axiosEntry.attachFreshRead)
+})
+
+it('accepts deadlineMs and maxOwnObjects', async () => {
+  const throttled = { status: 429, headers: { 'retry-after': '1' } }
+  const { fetch, clock, session, times } = setup([throttled], { deadlineMs: 1000, maxOwnObjects: 5 })
+  expect(session.options).toMatchObject({ maxWaitMs: 1000, deadlineMs: 1000, maxObjects: 5, maxOwnObjects: 5 })
+  await fetch(OBJECT, { freshRead: { deadlineMs: 0 } })
+  await after(clock, 1000, fetch(OBJECT))
+  expect(times()).toEqual([0, 0, 1000])
+})
+
+it.each([
+  [504, NOT_YET.body, 'behind', { action: 'wait', ms: 1000, reason: 'behind' }],
+  [504, STORAGE_BEHIND.body, 'behind', { action: 'unpin', ms: 0, reason: 'storage-behind' }],
+  [409, undefined, 'conflict', { action: 'surface', ms: 0, gaveUp: false }],
+  [
+    429,
+    { kind: 'Status', details: { causes: [{ reason: 'DisruptionBudget' }] } },
+    'throttled',
+    { action: 'surface', ms: 0, gaveUp: false },
+  ],
+  [503, undefined, 'unavailable', { action: 'surface', ms: 0, gaveUp: true }],
+])('classifies and decides a %i with the first signatures', (status, body, kind, decision) => {
+  const outcome = classify(status, (name) => new Headers().get(name), body, 0)
+  expect(outcome.kind).toBe(kind)
+  const state = { verb: 'list', replayable: true, pinned: true, last: false, fallback: 'unpin' } as const
+  expect(decide({ ...state, behind: 0, throttled: 0, broken: 3, remainingMs: 9000, random: 0 }, outcome)).toEqual(
+    decision,
+  )
+})
+
+describe('an adapter with view() and share()', () => {
+  function start(script: Scripted[]) {
+    const clock = new FakeClock(0)
+    const session = new FreshReadSession({ clock, random: () => 0 })
+    const { fetch, sent } = scriptedFetch(clock, script)
+    const exchange = (method: string): Exchange<Response> => ({
+      method,
+      url: LIST,
+      replayable: true,
+      identity: '',
+      send: (url) => fetch(url, { method }),
+      view: (response) => ({
+        status: response.status,
+        header: (name) => response.headers.get(name),
+        json: () => response.clone().json(),
+      }),
+      share: (response, count) => [response, ...Array.from({ length: count - 1 }, () => response.clone())],
+    })
+    return { clock, session, sent, send: (method: string) => session.request(exchange(method)) }
+  }
+
+  it('pins, retries and shares reads', async () => {
+    const { clock, session, sent, send } = start([configMap('a', '7'), NOT_YET, configMapList('8')])
+    await send('POST')
+    const reads = Promise.all([1, 2, 3].map(async () => (await send('GET')).json()))
+    expect(await after(clock, 4000, reads)).toEqual(Array(3).fill(configMapList('8').body))
+    expect(sent.map(({ url }) => url)).toEqual([LIST, LIST + PINNED_LIST, LIST + PINNED_LIST])
+    expect(Object.values(session.exportPins().servers)).toEqual([{ configmaps: '8' }])
+  })
+
+  it('retries a rejection and attaches the history', async () => {
+    const { clock, send } = start([{ broken: true }, { status: 403, body: {} }])
+    expect(triesOf(await after(clock, 250, send('GET')))).toMatchObject([{ status: 0 }, { status: 403 }])
+  })
+})
+
+describe.each(releases)('pins and tokens of release %s', (release) => {
+  const samples = readReleaseLines(release, 'pins.jsonl').map((line) => JSON.parse(line))
+
+  it.each(samples)('load after $after', async ({ pins, token }) => {
+    for (const format of ['json', 'token']) {
+      const { session, fetch, queries } = setup([configMap('a', '99')])
+      if (format === 'json') session.importPins(pins)
+      else session.fromToken(token)
+      const expected = JSON.parse(JSON.stringify(pins.servers).replace(/![^"]*/g, '!'))
+      expect(session.exportPins().servers).toEqual(expected)
+      const pin = expected['http://kube.test']?.configmaps ?? '!'
+      await fetch(
+        `http://kube.test/api/v1/namespaces/shop/configmaps/a${pin.endsWith('!') ? '?resourceVersion=0' : ''}`,
+      )
+      expect(queries()).toEqual([pin.endsWith('!') ? '' : `?resourceVersion=${pin}`])
+    }
+  })
+})
