@@ -1,0 +1,66 @@
+// Client CPU time per GET over loopback, with and without a session. The server runs in another process.
+//   node --conditions=@freshread/source benchmarks/client/overhead.ts [--rounds 21] [--requests 300]
+import { fork } from 'node:child_process'
+import { once } from 'node:events'
+import { FreshReadSession } from '@freshread/client'
+import { attachFreshRead } from '@freshread/client/axios'
+import { create } from 'axios'
+import { readOptions } from '../../scripts/options.ts'
+
+type Get = () => Promise<unknown>
+
+const WARM_UP_ROUNDS = 10
+
+const { values } = readOptions({
+  options: { rounds: { type: 'string', default: '21' }, requests: { type: 'string', default: '300' } },
+})
+const server = fork(new URL('object-server.ts', import.meta.url))
+const [port] = (await once(server, 'message')) as [number]
+const url = `http://127.0.0.1:${port}/api/v1/namespaces/default/configmaps/settings`
+const init = { headers: { authorization: 'Bearer benchmark' } }
+
+const session = new FreshReadSession()
+const plainAxios = create({ ...init, proxy: false })
+const sessionAxios = create({ ...init, proxy: false })
+attachFreshRead(sessionAxios, new FreshReadSession())
+
+await compare(
+  'fetch',
+  async () => (await fetch(url, init)).json(),
+  async () => (await session.fetch(url, init)).json(),
+)
+await compare(
+  'axios',
+  () => plainAxios.get(url),
+  () => sessionAxios.get(url),
+)
+server.disconnect()
+
+/** Alternates the two, so that each ratio compares batches that ran under the same load. */
+async function compare(name: string, plain: Get, withSession: Get): Promise<void> {
+  const baselines: number[] = []
+  const ratios: number[] = []
+  for (let round = -WARM_UP_ROUNDS; round < Number(values.rounds); round++) {
+    const baseline = await cpuMicroseconds(plain)
+    const measured = await cpuMicroseconds(withSession)
+    if (round < 0) continue
+    baselines.push(baseline)
+    ratios.push(measured / baseline)
+  }
+  const [low, median, high] = [0.25, 0.5, 0.75].map((fraction) => quantile(ratios, fraction).toFixed(2))
+  console.log(
+    `${name}: ${quantile(baselines, 0.5).toFixed(0)} µs; with a session ${median}x (quartiles ${low}, ${high})`,
+  )
+}
+
+async function cpuMicroseconds(get: Get): Promise<number> {
+  const count = Number(values.requests)
+  const before = process.cpuUsage()
+  for (let i = 0; i < count; i++) await get()
+  const { user, system } = process.cpuUsage(before)
+  return (user + system) / count
+}
+
+function quantile(samples: readonly number[], fraction: number): number {
+  return samples.toSorted((a, b) => a - b)[Math.round((samples.length - 1) * fraction)]!
+}
