@@ -1,4 +1,4 @@
-export { MemoryKV, type Clock, type KubeObject, type KV } from '@freshread/core'
+export { emulatedVersions, MemoryKV, type Clock, type KubeObject, type KV } from '@freshread/core'
 export { FakeClock } from '@freshread/core/testing'
 export { createKubeServer, type KubeServer } from './server/kube-server.ts'
 export type { AuthorizationAttributes, Authorize } from './apiserver/filters/authorization/authorizer.ts'
