@@ -40,6 +40,25 @@ export class Watched {
     return this.#last
   }
 
+  /**
+   * Like {@link take}, for servers without WatchList, which do not mark the end of the initial state. It has ended by the
+   * first event that is not ADDED, and the objects added so far must be the state before that event.
+   */
+  takeUnmarked(event: WatchEvent): string | undefined {
+    if (this.#last !== undefined || event.type === 'ADDED') return this.take(event)
+    const revision = Number(event.object.metadata!.resourceVersion)
+    return this.#endInitialState(event.type === 'BOOKMARK' ? revision : revision - 1) ?? this.take(event)
+  }
+
+  #endInitialState(revision: number): string | undefined {
+    this.#last = revision
+    const held = this.#history
+      .list(this.#prefix, revision, this.#selected)
+      .map(({ key, revision }) => `${key}@${revision}`)
+    const right = held.length === this.#initial.size && held.every((one) => this.#initial.has(one))
+    return right ? undefined : `at ${revision} there was ${held.join()}, not ${[...this.#initial].join()}`
+  }
+
   /** Takes the next event, which is no ERROR; answers what is wrong with it. */
   take({ type, object }: WatchEvent): string | undefined {
     const { namespace, name, resourceVersion, annotations } = object.metadata!
@@ -51,12 +70,7 @@ export class Watched {
         return type === 'ADDED' ? undefined : `${type} within the initial state`
       }
       if (annotations?.['k8s.io/initial-events-end'] !== 'true') return undefined
-      this.#last = revision
-      const held = this.#history
-        .list(this.#prefix, revision, this.#selected)
-        .map(({ key, revision }) => `${key}@${revision}`)
-      const right = held.length === this.#initial.size && held.every((one) => this.#initial.has(one))
-      return right ? undefined : `at ${revision} there was ${held.join()}, not ${[...this.#initial].join()}`
+      return this.#endInitialState(revision)
     }
     const told = this.#history.events(this.#prefix, this.#last, revision, this.#selected).map(textOf).join()
     const is = type === 'BOOKMARK' ? '' : textOf({ type, key, revision } as Told)

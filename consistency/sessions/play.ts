@@ -1,5 +1,5 @@
 import { FreshReadSession } from '@freshread/client'
-import { MemoryKV } from '@freshread/core'
+import { defaultEmulatedVersion, FeatureGates, MemoryKV } from '@freshread/core'
 import { FakeClock } from '@freshread/core/testing'
 import { createKubeServer, type KubeServer } from '@freshread/mock-server'
 import { StorageHistory } from '../history/storage-history.ts'
@@ -37,6 +37,7 @@ export function play(script: Script, lacking?: Guarantee): Promise<Story> {
 class Stage implements AsyncDisposable {
   readonly story: Story
   readonly #script: Script
+  readonly #hasWatchList: boolean
   readonly #clock = new FakeClock()
   readonly #storage = new MemoryKV({ clock: this.#clock })
   readonly #servers: readonly KubeServer[]
@@ -50,9 +51,18 @@ class Stage implements AsyncDisposable {
   constructor(script: Script, lacking: Guarantee | undefined) {
     this.#script = script
     this.story = new Story(this.#clock)
-    const featureGates = { ConsistentListFromCacheSkipTimeoutFallback: script.skipFallback }
+    const { emulatedVersion = defaultEmulatedVersion, skipFallback } = script
+    this.story.tell(`Kubernetes ${emulatedVersion}, 429 gate ${skipFallback ? 'on' : 'off'}`)
+    this.#hasWatchList = new FeatureGates({ emulatedVersion }).enabled('WatchList')
+    const featureGates = skipFallback ? { ConsistentListFromCacheSkipTimeoutFallback: true } : {}
     this.#servers = Array.from({ length: script.replicas }, () =>
-      createKubeServer({ clock: this.#clock, storage: connect(this.#storage, isRead), featureGates, journalLimit: 1 }),
+      createKubeServer({
+        clock: this.#clock,
+        storage: connect(this.#storage, isRead),
+        emulatedVersion,
+        featureGates,
+        journalLimit: 1,
+      }),
     )
     const history = new StorageHistory()
     history.follow(this.#storage)
@@ -175,7 +185,7 @@ class Stage implements AsyncDisposable {
       case 'list':
         return list(person, step, signal)
       case 'watch':
-        return watch(person, step, signal)
+        return watch(person, step, signal, this.#hasWatchList)
       case 'write':
         return write(person, step, signal, this.#network, ++this.#writes)
     }

@@ -1,4 +1,5 @@
 import { array, boolean, constantFrom, nat, oneof, record, sample, type Arbitrary } from 'fast-check'
+import { serverVersions } from '../../packages/client/test/server-versions.ts'
 import { CLIENTS, type ClientName } from './clients.ts'
 import { TROUBLES, type Way } from './network.ts'
 import { PIN_WINDOW_MS } from './promise.ts'
@@ -230,10 +231,9 @@ const session: Arbitrary<Actor> = record({
   plainReads: constantFrom('after-write', 'after-write', 'pin', 'keep'),
 })
 
-const script = (length: number): Arbitrary<Script> =>
+const script = (length: number): Arbitrary<Omit<Script, 'skipFallback'>> =>
   record({
     replicas: constantFrom(1, 2, 2, 3),
-    skipFallback: rarely,
     actors: array(session, { minLength: 1, maxLength: 3 }).map((sessions) => [
       ...sessions,
       { client: 'fetch' as const, plainReads: undefined },
@@ -243,7 +243,7 @@ const script = (length: number): Arbitrary<Script> =>
     ),
   })
 
-/** The history that a seed stands for. */
+/** The history that a seed stands for. Consecutive seeds cycle through the server versions. */
 export function scriptOf(seed: number, length: number): Script {
-  return sample(script(length), { seed, numRuns: 1 })[0]!
+  return { ...sample(script(length), { seed, numRuns: 1 })[0]!, ...serverVersions.at(seed % serverVersions.length)! }
 }

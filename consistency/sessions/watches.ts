@@ -7,14 +7,21 @@ import { collectionOf, watchRequest } from './requests.ts'
 import type { Step } from './script.ts'
 
 /** Opens a WATCH and judges every event until it ends. */
-export async function watch(person: Person, step: Extract<Step, { do: 'watch' }>, signal: AbortSignal): Promise<void> {
+export async function watch(
+  person: Person,
+  step: Extract<Step, { do: 'watch' }>,
+  signal: AbortSignal,
+  hasWatchList: boolean,
+): Promise<void> {
   const { story } = person
   const collection = collectionOf(step.target)
   const prefix = `${collection}${step.target.namespace}/`
   const wanted = watchRequest(step, person.lists.get(prefix) ?? '')
   // Only a watch that begins with a state of version 0 can be given the session's pin.
   const pinned = step.initial && step.from === '0'
-  const asking = person.asks(wanted, step.from === '', pinned ? person.promised?.ofList(collection, prefix) : undefined)
+  // Without WatchList, a watch with no resourceVersion starts from the cache as it is.
+  const consistent = step.from === '' && hasWatchList
+  const asking = person.asks(wanted, consistent, pinned ? person.promised?.ofList(collection, prefix) : undefined)
   const given = await person.open({ ...wanted, signal }, asking)
   if (!given) return
   const one = person.tryOf(given)
@@ -29,7 +36,7 @@ export async function watch(person: Person, step: Extract<Step, { do: 'watch' }>
         const line = story.tell(`${person.name} (${asking.line}): ${event.type} ${nameOf(event.object)}`)
         if (event.type === 'ERROR') return
         story.counts.events++
-        const wrong = watched.take(event)
+        const wrong = hasWatchList ? watched.take(event) : watched.takeUnmarked(event)
         if (wrong !== undefined) return story.fail('server', line, wrong)
 
         const { name, resourceVersion } = event.object.metadata!

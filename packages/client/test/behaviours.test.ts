@@ -1,4 +1,5 @@
 import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest'
+import { defaultEmulatedVersion, FeatureGates } from '@freshread/core'
 import { triesOf } from '../src/session/exchange.ts'
 import type { SessionOptions } from '../src/session/options.ts'
 import { FreshReadSession } from '../src/session/fresh-read-session.ts'
@@ -6,6 +7,7 @@ import type { Adapter, Call, Result, Subject } from './adapters.ts'
 import { BASE, CONFIG_MAPS, type Cluster, breakConnection, settle, startCluster } from './cluster.ts'
 import { fakeXhr } from './fake-xhr.ts'
 import { usesRealServer } from './real-cluster.ts'
+import { serverVersions } from './server-versions.ts'
 
 // axios looks for XMLHttpRequest when it is loaded.
 let current: Cluster | undefined
@@ -51,11 +53,24 @@ const names = ({ text }: Result): string[] =>
 const versionOf = ({ text }: Result): string =>
   (JSON.parse(text) as { metadata: { resourceVersion: string } }).metadata.resourceVersion
 
-describe.each(adapters as Adapter[])('through $name', (adapter) => {
+// Every adapter meets the default server, and the first meets every version. FRESHREAD_MATRIX=full runs all pairs.
+const matrix = (adapters as Adapter[])
+  .flatMap((adapter) => serverVersions.map((version) => ({ adapter, ...version })))
+  .filter(
+    ({ adapter, emulatedVersion, skipFallback }) =>
+      process.env['FRESHREAD_MATRIX'] === 'full' ||
+      (emulatedVersion === defaultEmulatedVersion && !skipFallback) ||
+      (adapter === adapters[0] && !usesRealServer && !('window' in globalThis)),
+  )
+
+describe.each(matrix)('through $adapter.name on $emulatedVersion (429 gate: $skipFallback)', (pair) => {
+  const { adapter, emulatedVersion, skipFallback } = pair
+  const featureGates = skipFallback ? { ConsistentListFromCacheSkipTimeoutFallback: true } : {}
+  const gates = new FeatureGates({ emulatedVersion })
   const open: Bench[] = []
 
   async function start(options: Parameters<typeof startCluster>[0] = {}): Promise<Bench> {
-    const cluster = (current = await startCluster(options))
+    const cluster = (current = await startCluster({ emulatedVersion, featureGates, ...options }))
     const subject = await adapter.make(cluster)
     const newSession = (more: SessionOptions = {}): FreshReadSession =>
       new FreshReadSession({ clock: cluster.clock, random: () => 0.5, share: true, ...more })
@@ -74,6 +89,12 @@ describe.each(adapters as Adapter[])('through $name', (adapter) => {
     }
     open.push(bench)
     return bench
+  }
+
+  /** Freezes the cache. Under the 429 gate nothing falls back to storage, so it recovers shortly before `maxWaitMs`. */
+  function stall({ kube, clock }: Cluster): void {
+    kube.control.freeze()
+    if (skipFallback) clock.setTimeout(() => kube.control.thaw(), 27_000)
   }
 
   afterEach(async () => {
@@ -115,20 +136,22 @@ describe.each(adapters as Adapter[])('through $name', (adapter) => {
 
   it('a read after a write shows it while the cache stands still', async () => {
     const { call, cluster, events } = await start()
-    cluster.kube.control.freeze()
+    stall(cluster)
     await call(create('a'))
     const began = cluster.clock.now()
     expect((await call(get('a'))).status).toBe(200)
     expect(cluster.clock.now() - began).toBeGreaterThanOrEqual(7000)
-    expect(events).toEqual(['wait', 'unpin'])
+    if (skipFallback && gates.enabled('ConsistentGetFromCache')) expect(events).not.toContain('give-up')
+    else expect(events).toEqual(['wait', 'unpin'])
   })
 
   it('a list after a write shows it while the cache stands still', async () => {
     const { call, cluster, events } = await start()
-    cluster.kube.control.freeze()
+    stall(cluster)
     await call(create('a'))
     expect(names(await call(list()))).toEqual(['a'])
-    expect(events).toEqual(['wait', 'wait', 'wait', 'wait', 'unpin'])
+    if (skipFallback) expect(events).not.toContain('give-up')
+    else expect(events).toEqual(['wait', 'wait', 'wait', 'wait', 'unpin'])
   })
 
   it('the history of a surfaced "not yet" is attached', async () => {
@@ -148,7 +171,7 @@ describe.each(adapters as Adapter[])('through $name', (adapter) => {
       JSON.parse((await call(create('a'))).text) as { metadata: { resourceVersion: string } }
     ).metadata
     await call(get('a'))
-    cluster.kube.control.freeze()
+    stall(cluster)
     expect((await call(remove('a'))).status).toBe(200)
     expect((await call(get('a', `?resourceVersion=${resourceVersion}`), newSession())).status).toBe(200)
     expect((await call(get('a'))).status).toBe(404)
@@ -164,12 +187,23 @@ describe.each(adapters as Adapter[])('through $name', (adapter) => {
     await call({ method: method!, path, body: { metadata: { name: 'a', finalizers: ['example.com/hold'] } } })
     const held = JSON.parse((await call(remove('a'))).text) as { metadata: { resourceVersion: string } }
     expect((await call(get('a'))).status).toBe(200)
-    cluster.kube.control.freeze()
+    stall(cluster)
     const freed = { ...held, metadata: { ...held.metadata, finalizers: [] } }
     expect((await call({ method: 'PUT', path: get('a').path, body: freed })).status).toBe(200)
     expect((await call(get('a', `?resourceVersion=${held.metadata.resourceVersion}`), newSession())).status).toBe(200)
     expect((await call(get('a'))).status).toBe(404)
     expect(names(await call(list('?resourceVersion=0')))).toEqual([])
+  })
+
+  it('an update and a delete succeed although the frozen cache lacks the object', async () => {
+    const { call, cluster } = await start()
+    stall(cluster)
+    await call(create('a'))
+    expect((await call({ method: 'PUT', path: get('a').path, body: named('a', { data: { k: 'v' } }) })).status).toBe(
+      200,
+    )
+    expect((await call(remove('a'))).status).toBe(200)
+    expect((await call(get('a', '?resourceVersion=0'))).status).toBe(404)
   })
 
   it('a restart of the caches loses nothing', mockOnly, async () => {
@@ -181,7 +215,8 @@ describe.each(adapters as Adapter[])('through $name', (adapter) => {
     expect(names(await call(list('?resourceVersion=0')))).toEqual(['a'])
   })
 
-  it('a server that refuses the consistent list while it is behind is waited for', mockOnly, async () => {
+  const needs429Gate = { skip: usesRealServer || !gates.isAtLeast('1.37') }
+  it('a server that refuses the consistent list while it is behind is waited for', needs429Gate, async () => {
     const { call, cluster, events, run, subject, session } = await start({
       featureGates: { ConsistentListFromCacheSkipTimeoutFallback: true },
     })
@@ -250,7 +285,7 @@ describe.each(adapters as Adapter[])('through $name', (adapter) => {
   it('a write that may have happened is read as it is now', async () => {
     const { call, cluster } = await start()
     await call(create('a'))
-    cluster.kube.control.freeze()
+    stall(cluster)
     cluster.instead.push(async (request) => {
       await cluster.kube.fetch(request)
       return breakConnection()
