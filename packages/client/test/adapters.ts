@@ -1,8 +1,16 @@
-import { RequestContext, ResponseContext, wrapHttpLibrary, type HttpMethod } from '@kubernetes/client-node'
+import {
+  RequestContext,
+  ResponseContext,
+  wrapHttpLibrary,
+  type HttpLibrary,
+  type HttpMethod,
+} from '@kubernetes/client-node'
 import { AxiosError, create, type AxiosRequestConfig } from 'axios'
+import * as undici from 'undici'
 import { attachFreshRead } from '../src/adapters/axios.ts'
 import { freshReadHttpLibrary } from '../src/adapters/client-node/http-library.ts'
 import { wrapFetch } from '../src/adapters/fetch.ts'
+import { freshReadInterceptor } from '../src/adapters/undici.ts'
 import type { FreshReadSession } from '../src/session/fresh-read-session.ts'
 import { BASE, type Cluster } from './cluster.ts'
 import { listen } from './http-front.ts'
@@ -41,34 +49,41 @@ export interface Adapter {
 const JSON_TYPE = { 'content-type': 'application/json' }
 const bodyOf = (body: unknown): string | undefined => (body === undefined ? undefined : JSON.stringify(body))
 
+/** These run only in Node, so the suite does not repeat them in DOM environments. */
+const nodeAdapters: readonly Adapter[] = [
+  {
+    name: 'undici',
+    realMs: 2,
+    make: async (cluster) => {
+      const { url, close } = await listen(cluster.fetch)
+      const connect = (session: FreshReadSession): typeof fetch => {
+        const dispatcher = new undici.Agent().compose(freshReadInterceptor(session))
+        return (input, init) => undici.fetch(String(input), { ...(init as object), dispatcher }) as never
+      }
+      return { ...fetchSubject(url, connect), close }
+    },
+  },
+  {
+    name: 'client-node 1',
+    realMs: 2,
+    make: async (cluster) => {
+      const k8s = await import('client-node-1')
+      const { url, close } = await listen(cluster.fetch)
+      return {
+        ...clientNodeSubject(url, new k8s.IsomorphicFetchHttpLibrary() as never, k8s.RequestContext as never),
+        close,
+      }
+    },
+  },
+]
+
 export const adapters: readonly Adapter[] = [
+  ...('document' in globalThis ? [] : nodeAdapters),
   {
     name: 'fetch',
     realMs: 0,
-    make: async (cluster) => {
-      const through = perSession((session) =>
-        wrapFetch((input, init) => cluster.fetch(new Request(input, init)), session),
-      )
-      return {
-        async call(session, { method = 'GET', path, body, signal }) {
-          const response = await through(session)(BASE + path, {
-            method,
-            ...(body !== undefined && { body: bodyOf(body)!, headers: JSON_TYPE }),
-            ...(signal && { signal }),
-          })
-          return { status: response.status, text: await response.text(), holder: response }
-        },
-        async firstEvent(session, path) {
-          const response = await through(session)(BASE + path)
-          const reader = response.body!.getReader()
-          let text = ''
-          while (!text.includes('\n')) text += new TextDecoder().decode((await reader.read()).value)
-          await reader.cancel()
-          return JSON.parse(text.split('\n')[0]!) as unknown
-        },
-        close: async () => {},
-      }
-    },
+    make: async (cluster) =>
+      fetchSubject(BASE, (session) => wrapFetch((input, init) => cluster.fetch(new Request(input, init)), session)),
   },
   {
     name: 'axios (fetch)',
@@ -110,37 +125,61 @@ export const adapters: readonly Adapter[] = [
           })
         },
       })
-      const library = perSession((session) => freshReadHttpLibrary(session, inner))
-      const send = (
-        session: FreshReadSession,
-        { method = 'GET', path, body, signal }: Call,
-      ): Promise<ResponseContext> => {
-        const request = new RequestContext(BASE + path, method as HttpMethod)
-        if (body !== undefined) {
-          request.setBody(bodyOf(body))
-          request.setHeaderParam('Content-Type', 'application/json')
-        }
-        if (signal) request.setSignal(signal)
-        return library(session).send(request).toPromise()
-      }
-      return {
-        async call(session, call) {
-          const response = await send(session, call)
-          return { status: response.httpStatusCode, text: await response.body.text(), holder: response }
-        },
-        async firstEvent(session, path) {
-          const response = await send(session, { path })
-          const reader = response.body.stream()!.getReader()
-          let text = ''
-          while (!text.includes('\n')) text += new TextDecoder().decode((await reader.read()).value)
-          await reader.cancel()
-          return JSON.parse(text.split('\n')[0]!) as unknown
-        },
-        close: async () => {},
-      }
+      return clientNodeSubject(BASE, inner, RequestContext)
     },
   },
 ]
+
+function fetchSubject(baseURL: string, connect: (session: FreshReadSession) => typeof fetch): Subject {
+  const through = perSession(connect)
+  return {
+    async call(session, { method = 'GET', path, body, signal }) {
+      const response = await through(session)(baseURL + path, {
+        method,
+        ...(body !== undefined && { body: bodyOf(body)!, headers: JSON_TYPE }),
+        ...(signal && { signal }),
+      })
+      return { status: response.status, text: await response.text(), holder: response }
+    },
+    firstEvent: async (session, path) => readFirstEvent((await through(session)(baseURL + path)).body!),
+    close: async () => {},
+  }
+}
+
+async function readFirstEvent(stream: ReadableStream<Uint8Array>): Promise<unknown> {
+  const reader = stream.getReader()
+  let text = ''
+  while (!text.includes('\n')) text += new TextDecoder().decode((await reader.read()).value)
+  await reader.cancel()
+  return JSON.parse(text.split('\n')[0]!)
+}
+
+function clientNodeSubject(baseURL: string, inner: HttpLibrary, Context: typeof RequestContext): Subject {
+  const library = perSession((session) => freshReadHttpLibrary(session, inner))
+  const send = (session: FreshReadSession, { method = 'GET', path, body, signal }: Call): Promise<ResponseContext> => {
+    const request = new Context(baseURL + path, method as HttpMethod)
+    if (body !== undefined) {
+      request.setBody(bodyOf(body))
+      request.setHeaderParam('Content-Type', 'application/json')
+    }
+    if (signal) request.setSignal(signal)
+    return library(session).send(request).toPromise()
+  }
+  return {
+    async call(session, call) {
+      const response = await send(session, call)
+      return { status: response.httpStatusCode, text: await response.body.text(), holder: response }
+    },
+    async firstEvent(session, path) {
+      const response = await send(session, { path })
+      // client-node 1 cannot stream.
+      return readFirstEvent(
+        Context === RequestContext ? response.body.stream()! : new Response(await response.body.text()).body!,
+      )
+    },
+    close: async () => {},
+  }
+}
 
 /** A page and its session: each has a client of its own. */
 function perSession<T>(make: (session: FreshReadSession) => T): (session: FreshReadSession) => T {
