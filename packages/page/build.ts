@@ -35,6 +35,11 @@ function configOf(mode: 'served' | 'site', outDir: string): InlineConfig {
       // client-node's index brings processes, sockets and files. Its generated classes need only what browsers have, too.
       alias: [
         { find: /^@kubernetes\/client-node$/, replacement: '@kubernetes/client-node/dist/gen/index.js' },
+        // The rest of this entry point connects from Node.
+        {
+          find: '@freshread/client/client-node',
+          replacement: join(root, '../client/src/adapters/client-node/http-library.ts'),
+        },
         { find: /^(undici|url)$/, replacement: join(root, 'src/lab/node-modules.ts') },
       ],
     },

@@ -56,11 +56,19 @@ const nodeAdapters: readonly Adapter[] = [
     realMs: 2,
     make: async (cluster) => {
       const { url, close } = await listen(cluster.fetch)
-      const connect = (session: FreshReadSession): typeof fetch => {
-        const dispatcher = new undici.Agent().compose(freshReadInterceptor(session))
-        return (input, init) => undici.fetch(String(input), { ...(init as object), dispatcher }) as never
+      const dispatcherOf = perSession((session) => new undici.Agent().compose(freshReadInterceptor(session)))
+      return {
+        async call(session, { method = 'GET', path, body, signal }) {
+          const options = { origin: url, method, path, signal, headers: JSON_TYPE, body: bodyOf(body) ?? null }
+          const response = await dispatcherOf(session).request(options)
+          return { status: response.statusCode, text: await response.body.text(), holder: response }
+        },
+        async firstEvent(session, path) {
+          const { body } = await undici.fetch(url + path, { dispatcher: dispatcherOf(session) })
+          return readFirstEvent(body as ReadableStream<Uint8Array>)
+        },
+        close,
       }
-      return { ...fetchSubject(url, connect), close }
     },
   },
   {

@@ -29,7 +29,7 @@ export async function listen(
         outgoing.on('close', () => body.destroy())
         body.pipe(outgoing)
       } catch {
-        incoming.socket.destroy()
+        incoming.socket.resetAndDestroy()
       }
     })()
   })

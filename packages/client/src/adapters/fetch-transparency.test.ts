@@ -131,6 +131,12 @@ describe.each<[string, Platform, (session: FreshReadSession) => typeof fetch]>([
     expect(server.requests[1]!.url).toContain('resourceVersion=7')
   })
 
+  it('resends a throttled write with its body', async () => {
+    server.replies.push(throttled)
+    await connect(instantSession())(server.url + PODS, post('{"a":1}'))
+    expect(server.requests.map(({ body }) => body)).toEqual(['{"a":1}', '{"a":1}'])
+  })
+
   it('retries a truncated object', async () => {
     server.replies.push(truncated)
     expect(await (await connect(instantSession())(`${server.url}${PODS}/a`)).json()).toEqual(POD)

@@ -3,7 +3,7 @@ import { resolve } from 'node:path'
 import type { KubeConfig } from '@kubernetes/client-node'
 import { Connection } from '../adapters/client-node/connection.ts'
 import { findKubeconfigFiles, loadKubeconfig } from '../adapters/client-node/load-kubeconfig.ts'
-import { checkKubeConfig } from '../adapters/client-node/version.ts'
+import { checkClientNode, checkKubeConfig } from '../adapters/client-node/version.ts'
 import { describeTransport } from '../adapters/fetch.ts'
 import { KubeClient, type KubeClientOptions } from '../api/kube-client.ts'
 import { systemClock } from '../lib/clock.ts'
@@ -24,6 +24,7 @@ export interface ConnectOptions extends ClientOptions {
  * @throws Error if there is no configuration, or it cannot be loaded or lacks the context
  */
 export function connect(options: ConnectOptions = {}): KubeClient {
+  checkClientNode('connect')
   checkConnectOptions(options)
   const { kubeconfig, context, ...clientOptions } = options
   const files = kubeconfig ? [resolve(kubeconfig)] : findKubeconfigFiles()

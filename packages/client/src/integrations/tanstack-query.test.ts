@@ -2,6 +2,7 @@ import { QueryClient, QueryObserver } from '@tanstack/query-core'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { type Cluster, settle, startCluster } from '../../test/cluster.ts'
 import { type ConfigMap, clientOf } from '../../test/kube.ts'
+import { KubeClient } from '../api/kube-client.ts'
 import { Informer } from '../runtime/informer.ts'
 import type { KubeList } from '../protocol/kube-types.ts'
 import type { ResourceClient } from '../api/resource-client.ts'
@@ -151,4 +152,18 @@ it('names the required version when given a QueryClient of version 4', () => {
   expect(() => freshMutation(Object.assign(queryClient, { getLogger() {} }), maps, async () => {})).toThrow(
     '5 or later',
   )
+})
+
+it('rejects a metadata-only informer', () => {
+  expect(() => followInformer(queryClient, new Informer(maps, { metadataOnly: true }))).toThrow('metadataOnly')
+})
+
+it('has different keys for clusters that a header selects', () => {
+  const [one, two] = ['one', 'two'].map((name) =>
+    new KubeClient({ baseURL: 'http://kube.test', headers: { 'Backstage-Kubernetes-Cluster': name } }).resource(
+      'v1',
+      'pods',
+    ),
+  )
+  expect(listQuery(one!).queryKey).not.toEqual(listQuery(two!).queryKey)
 })

@@ -32,7 +32,12 @@ export function resourceKey({ client, apiVersion, name }: Omit<Resource, 'namesp
 
 /** The tag lets the query client infer the type of the data. */
 function keyOf<Data>(resource: Resource, namespace: string, target: KubeQueryKey[5]): DataTag<KubeQueryKey, Data> {
-  return [...resourceKey(resource), namespace, target] as const as DataTag<KubeQueryKey, Data>
+  // Clusters behind one URL must not share data.
+  const { cluster } = resource.client
+  return [...resourceKey(resource), namespace, { ...target, ...(cluster && { cluster }) }] as const as DataTag<
+    KubeQueryKey,
+    Data
+  >
 }
 
 /** A query for one object. */
@@ -74,14 +79,17 @@ export function freshMutation<Data, Variables>(
  */
 export function followInformer<T extends KubeObject>(queryClient: QueryClient, informer: Informer<T>): () => void {
   checkQueryClient('followInformer', queryClient)
+  if (informer.metadataOnly) {
+    throw new TypeError('followInformer: queries hold whole objects; use an informer without "metadataOnly"')
+  }
   const { resource, selection, store } = informer
-  const { queryKey } = listQuery(resource, selection)
   const keyOfObject = ({ metadata: { namespace = '', name = '' } = {} }: T): DataTag<KubeQueryKey, T> =>
     keyOf(resource, namespace, { name })
   let isScheduled = false
   let hasEnded = false
   const updateList = (): void => {
     isScheduled = false
+    const { queryKey } = listQuery(resource, selection)
     const known = queryClient.getQueryData(queryKey)
     // A list that was fetched meanwhile may be newer.
     if (hasEnded || !informer.synced || isOlder(store.resourceVersion, known?.metadata.resourceVersion)) return

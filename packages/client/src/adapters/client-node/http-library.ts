@@ -1,3 +1,4 @@
+import * as clientNode from '@kubernetes/client-node'
 import type { HttpLibrary, RequestContext, ResponseContext } from '@kubernetes/client-node'
 import type { Answered, Requester } from '../../session/exchange.ts'
 import type { Listener } from '../../session/observe-stream.ts'
@@ -5,7 +6,7 @@ import { checkSession } from '../check-session.ts'
 import { isNetworkFailure } from '../network-error.ts'
 import { isStream, observeWebStream } from '../streams.ts'
 import { agentIdentity, agentOf } from './agent-identity.ts'
-import { requireClientNode } from './version.ts'
+import { checkClientNode } from './version.ts'
 
 interface Result extends Answered {
   readonly context: ResponseContext
@@ -31,9 +32,9 @@ export function hasSession(library: HttpLibrary): boolean {
  */
 export function freshReadHttpLibrary(session: Requester, inner?: HttpLibrary): HttpLibrary {
   checkSession('freshReadHttpLibrary', session)
-  const { IsomorphicFetchHttpLibrary, wrapHttpLibrary } = requireClientNode('freshReadHttpLibrary')
-  const transport = inner ? (innerLibraries.get(inner) ?? inner) : new IsomorphicFetchHttpLibrary()
-  const library = wrapHttpLibrary({ send: (request) => send(session, transport, request) })
+  checkClientNode('freshReadHttpLibrary')
+  const transport = inner ? (innerLibraries.get(inner) ?? inner) : new clientNode.IsomorphicFetchHttpLibrary()
+  const library = clientNode.wrapHttpLibrary({ send: (request) => send(session, transport, request) })
   innerLibraries.set(library, transport)
   return library
 }

@@ -1,9 +1,9 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { basename, delimiter, dirname, join, resolve } from 'node:path'
+import * as clientNode from '@kubernetes/client-node'
 import type { KubeConfig, User } from '@kubernetes/client-node'
 import { parse } from 'yaml'
 import { messageOf } from '../../lib/platform.ts'
-import { requireClientNode } from './version.ts'
 
 interface UserEntry {
   readonly name: string
@@ -17,7 +17,7 @@ const LOOPBACK_HTTP = /^http:\/\/(localhost|127(\.\d+){3}|\[::1\])(:\d+)?(\/|$)/
  * instead fail on a missing file and fall back to localhost:8080.
  */
 export function findKubeconfigFiles(): string[] {
-  const home = requireClientNode('connect').findHomeDir()
+  const home = clientNode.findHomeDir()
   const candidates = (process.env['KUBECONFIG'] ?? '').split(delimiter).filter(Boolean)
   if (candidates.length === 0 && home) candidates.push(join(home, '.kube', 'config'))
   const files = candidates.filter((file) => existsSync(file)).map((file) => resolve(file))
@@ -29,7 +29,7 @@ export function findKubeconfigFiles(): string[] {
 
 /** Merges `files`, or loads the pod's service account if there are none, and selects a context. */
 export function loadKubeconfig(files: readonly string[], contextName: string | undefined): KubeConfig {
-  const config = new (requireClientNode('connect').KubeConfig)()
+  const config = new clientNode.KubeConfig()
   if (files.length === 0) config.loadFromCluster()
   // Lookups return the first match, so the first file wins, as in kubectl. mergeConfig() lets the last one win.
   for (const { clusters, users, contexts, currentContext } of files.map(loadFile)) {
@@ -61,7 +61,7 @@ function selectContext(config: KubeConfig, name: string | undefined, source: str
 }
 
 function loadFile(file: string): KubeConfig {
-  const config = new (requireClientNode('connect').KubeConfig)()
+  const config = new clientNode.KubeConfig()
   try {
     const text = readText(file)
     const document = parse(text, { uniqueKeys: false, merge: true, logLevel: 'error' }) as {

@@ -1,8 +1,8 @@
+import * as clientNode from '@kubernetes/client-node'
 import type { HttpMethod, KubeConfig, RequestContext } from '@kubernetes/client-node'
 import { createResponse } from '../fetch-response.ts'
 import type { Credentials } from './credentials.ts'
 import type { Pool } from './pool.ts'
-import { requireClientNode } from './version.ts'
 
 type Dispatcher = NonNullable<ReturnType<RequestContext['getDispatcher']>>
 
@@ -11,12 +11,11 @@ const PING_INTERVAL_MS = 15_000
 
 /** Connections for client-node 2, through its own copy of undici. */
 export function createUndiciPool(kubeConfig: KubeConfig, credentials: Credentials): Pool {
-  const { IsomorphicFetchHttpLibrary, RequestContext } = requireClientNode('makeKubeClient')
-  const library = new IsomorphicFetchHttpLibrary()
+  const library = new clientNode.IsomorphicFetchHttpLibrary()
   const dispatcher = createDispatcher(kubeConfig, credentials)
   return {
     async send(url, { method, headers, body, signal }) {
-      const request = new RequestContext(url, method as HttpMethod)
+      const request = new clientNode.RequestContext(url, method as HttpMethod)
       for (const [name, value] of Object.entries(headers)) request.setHeaderParam(name, value)
       request.setBody(body)
       if (signal) request.setSignal(signal)

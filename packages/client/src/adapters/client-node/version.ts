@@ -1,4 +1,4 @@
-// A namespace import, because importing a name that 0.x lacks would fail before this check can run.
+// This folder uses namespace imports, because importing a name that 0.x lacks would fail before these checks run.
 import * as clientNode from '@kubernetes/client-node'
 import { describeValue } from '../../lib/validate.ts'
 
@@ -6,10 +6,8 @@ function unsupportedVersion(owner: string): TypeError {
   return new TypeError(`${owner}: @kubernetes/client-node 0.x is not supported; install version 1.0 or later`)
 }
 
-/** Returns the installed client-node, or throws if it is too old. */
-export function requireClientNode(owner: string): typeof clientNode {
-  if (!('wrapHttpLibrary' in clientNode)) throw unsupportedVersion(owner)
-  return clientNode
+export function checkClientNode(owner: string): void {
+  if (typeof clientNode.wrapHttpLibrary !== 'function') throw unsupportedVersion(owner)
 }
 
 export function checkKubeConfig(owner: string, kubeConfig: clientNode.KubeConfig): void {
