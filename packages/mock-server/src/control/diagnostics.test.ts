@@ -107,7 +107,7 @@ it.each([
   const log = vi.spyOn(console, 'error').mockReturnValue()
   vi.stubEnv('FRESHREAD_DEBUG', variable)
   await start(options).fetch(`${MAPS}/a`)
-  expect(log.mock.calls).toEqual(Array(lines).fill([expect.stringContaining(`#1 GET ${MAPS}/a -> 404 NotFound`)]))
+  expect(log.mock.calls.flat()).toEqual([expect.stringContaining(`#1 GET ${MAPS}/a -> 404 NotFound`)].slice(0, lines))
 })
 
 describe('resourceVersions', () => {

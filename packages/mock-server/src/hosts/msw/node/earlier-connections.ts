@@ -1,6 +1,7 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import { connect, type Socket } from 'node:net'
 import { connect as connectTls, TLSSocket, type ConnectionOptions } from 'node:tls'
+import { symbolProperty } from './symbol-property.ts'
 
 /** Every copy of undici, including the one behind `fetch`, publishes here just before it writes a request. */
 const CHANNEL = 'undici:client:sendHeaders'
@@ -59,10 +60,4 @@ function reroute(socket: Socket, origin: URL): void {
   replacement.on('error', (error) => socket.destroy(error))
   replacement.on('close', () => replacement.readableEnded || socket.destroy())
   socket.once('close', () => replacement.destroy())
-}
-
-/** Reads a property whose symbol is private to Node or MSW. */
-function symbolProperty(object: object, description: string): unknown {
-  const key = Object.getOwnPropertySymbols(object).find((symbol) => symbol.description === description)
-  return key === undefined ? undefined : Reflect.get(object, key)
 }

@@ -3,6 +3,7 @@ import { Duplex } from 'node:stream'
 import { Interceptor } from '@mswjs/interceptors'
 import { SocketInterceptor } from '@mswjs/interceptors/net'
 import type { Connection } from '../connection.ts'
+import { symbolProperty } from './symbol-property.ts'
 
 /** Follows the sockets that MSW intercepts. */
 export interface SocketTracker {
@@ -42,8 +43,15 @@ function track(socket: Socket, claim: () => void): void {
     parsing = connection
     void Promise.resolve().then(() => (parsing = undefined))
   })
-  // MSW never closes the native handle of a socket that it has responded on, and the handle retains every request.
-  socket.once('close', () => (Reflect.get(socket, '_handle') as { close(): void } | null)?.close())
+  socket.once('close', () => release(socket))
+}
+
+/** Once MSW has responded on a socket, destroying it leaves the native handle and idle timer, which retain the server. */
+function release(socket: Socket): void {
+  const handle = Reflect.get(socket, '_handle') as { close(): void } | null
+  const timer = symbolProperty(socket, 'timeout') as NodeJS.Timeout | null | undefined
+  handle?.close()
+  timer?.close()
 }
 
 /** MSW's view shares its stream state with the client, so `ws` gets a stream of its own. */
