@@ -71,10 +71,38 @@ async function readBack(fetch: RunContext['fetch']): Promise<void> {
   if (status === 201 || status === 409) expect((await fetch(`${maps}/a?resourceVersion=0`)).status).toBe(200)
 }
 
-it('shows a session what it wrote, or was refused for, under every schedule', async () => {
+it('shows a session what it wrote, or was refused for, whatever happens to its write and its read', async () => {
   const run = ({ fetch }: RunContext): Promise<void> => readBack(wrapFetch(fetch, new FreshReadSession()))
   const schedules = { upTo: 2, faults: ['stale', 'replica', 'conflict', 'lost'] } as const
-  expect(await explore({ run, schedules })).toMatchObject({ complete: true })
+  expect(await explore({ run, schedules })).toMatchObject({ unmet: [] })
   const without = explore({ run: ({ fetch }) => readBack(fetch), schedules })
   await expect(without).rejects.toThrow("'1 stale'")
+})
+
+/** Spends six requests on discovery and watches, then creates a child and records its name in the owner's status. */
+async function createThenRecord({ fetch, signal }: RunContext): Promise<void> {
+  for (const path of ['/api', '/apis', '/api/v1']) await fetch(path)
+  const kube = new KubeClient({ baseURL: 'http://cluster', fetch })
+  const resource = (name: string) => kube.resource('v1', name, { namespace: 'default' })
+  const [pods, maps] = [resource('pods'), resource('configmaps')]
+  const informer = new Informer(pods)
+  const reconcile = async (): Promise<void> => {
+    if ((informer.store.list()[0] as { status?: { message?: string } }).status?.message) return
+    const child = await maps.create({ metadata: { generateName: 'made-' } })
+    await pods.status.patch('owner', { status: { message: child.metadata?.name } })
+  }
+  const controller = new Controller({ informer, reconcile })
+    .owns(new Informer(maps))
+    .owns(new Informer(resource('secrets')))
+  await controller.on('error', () => {}).run({ signal })
+}
+
+it('finds, with the default options, a child that is created twice', async () => {
+  const spec = { containers: [{ name: 'c', image: 'i' }] }
+  const explored = explore({
+    setup: (kube) => kube.load({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'owner' }, spec }),
+    run: createThenRecord,
+    always: async (kube) => expect(await countMade(kube)).toBeLessThanOrEqual(1),
+  })
+  await expect(explored).rejects.toThrow(/under the schedule '\d+ unanswered'[^]*reconcile default\/owner throws: /)
 })

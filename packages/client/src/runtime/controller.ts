@@ -224,6 +224,7 @@ export class Controller<T extends KubeObject = KubeObject> extends Emitter<Contr
     } catch (error) {
       if (signal.aborted) return
       this.#queue.addRateLimited(key)
+      publishError(key, error)
       if (!this.emit('error', error, key))
         this.#session.options.warn(`FreshRead: failed to reconcile ${key}: ${String(error)}`)
     }
@@ -231,4 +232,14 @@ export class Controller<T extends KubeObject = KubeObject> extends Emitter<Contr
     if (this.#writeCount === writesBefore) this.#queue.done(key)
     else barrier.afterWrites(() => this.#queue.done(key))
   }
+}
+
+interface NodeProcess {
+  getBuiltinModule?(name: string): { channel(name: string): { publish(message: unknown): void } } | undefined
+}
+
+/** For tools that cannot reach the controller, such as the mock server's `explore()`. Does nothing in a browser. */
+function publishError(key: string, error: unknown): void {
+  const diagnostics = (globalThis as { process?: NodeProcess }).process?.getBuiltinModule?.('diagnostics_channel')
+  diagnostics?.channel('freshread:reconcile:error').publish({ key, error })
 }

@@ -1,6 +1,6 @@
 import type { KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
 import type { Faults } from './faults.ts'
-import { moments, type Fate, type Stage } from './fault-points.ts'
+import { faultPoints, type Outcome, type Stage } from './fault-points.ts'
 import { parseSchedule } from './schedule.ts'
 
 /** Another server before the same storage, which can fall behind. */
@@ -33,36 +33,36 @@ export function orderSchedule(text: string, target: ScheduleTarget, actors: Sche
   const { faults, stage } = target
   const others = new Map(Object.entries(actors))
   const events = parseSchedule(text).map(({ request, name }) => {
-    const [kind = '', ...ways] = name.split(' ')
-    const way = ways.join(' ')
-    if (!Object.hasOwn(moments, kind)) throw new TypeError(`schedule: nothing is called '${name}'`)
-    const actor = kind === 'crash' ? 'crash' : way
+    const [kind = '', ...variants] = name.split(' ')
+    const variant = variants.join(' ')
+    if (!Object.hasOwn(faultPoints, kind)) throw new TypeError(`schedule: nothing is called '${name}'`)
+    const actor = kind === 'crash' ? 'crash' : variant
     if (kind === 'late' || ((kind === 'crash' || kind === 'other') && !others.has(actor))) {
       throw new TypeError(`schedule: ${who[kind]!}; freshread explore and explore() play it`)
     }
-    if (kind === 'stale' && way !== '') target.checkResource(way)
-    return { request, kind, way, moment: moments[kind]! }
+    if (kind === 'stale' && variant !== '') target.checkResource(variant)
+    return { request, kind, variant, point: faultPoints[kind]! }
   })
-  const parted = Number(events.find(({ kind }) => kind === 'replica')?.way ?? 0)
-  const replica = parted > 0 ? target.replica() : undefined
+  const replicaFrozenAt = Number(events.find(({ kind }) => kind === 'replica')?.variant ?? 0)
+  const replica = replicaFrozenAt > 0 ? target.replica() : undefined
   replica?.control.thaw()
 
   let number = 0
   faults.meetNext(Math.max(0, ...events.map(({ request }) => request)), async (request, info) => {
     number++
-    if (number === parted) {
+    if (number === replicaFrozenAt) {
       await replica!.ready()
       replica!.control.freeze()
     }
-    let fate: Fate | undefined
-    for (const { moment, way } of events.filter((event) => event.request === number)) {
+    let outcome: Outcome | undefined
+    for (const { point, variant } of events.filter((event) => event.request === number)) {
       const at = { request, info, world: stage, before: number - 1, others }
-      await moment.happen?.(at, way)
-      fate = moment.fate?.(at, way) ?? fate
+      await point.apply?.(at, variant)
+      outcome = point.outcome?.(at, variant) ?? outcome
     }
-    if (fate === undefined) return undefined
-    if ('by' in fate) return replica!.handleUnseen(request)
-    if (!('killed' in fate)) return answerOf(fate, request, target)
+    if (outcome === undefined) return undefined
+    if ('by' in outcome) return replica!.handleUnseen(request)
+    if (!('killed' in outcome)) return responseOf(outcome, request, target)
     await others.get('crash')!()
     return BROKEN
   })
@@ -75,20 +75,20 @@ const who: Readonly<Record<string, string>> = {
   late: "'late' is about the program's timers",
 }
 
-async function answerOf(
-  fate: Fate,
+async function responseOf(
+  outcome: Outcome,
   request: KubeRequest,
   { stage, wait }: ScheduleTarget,
 ): Promise<KubeResponse | undefined> {
-  if ('answer' in fate) return fate.answer
-  if ('request' in fate) return stage.handle(fate.request)
-  if ('laterMs' in fate) {
-    const answer = await stage.handle(request)
-    await wait(fate.laterMs, request.signal)
-    return answer
+  if ('response' in outcome) return outcome.response
+  if ('request' in outcome) return stage.handle(outcome.request)
+  if ('laterMs' in outcome) {
+    const response = await stage.handle(request)
+    await wait(outcome.laterMs, request.signal)
+    return response
   }
-  if (!('broken' in fate)) return undefined
-  if (fate.broken === 'after') await stage.handle(request)
+  if (!('broken' in outcome)) return undefined
+  if (outcome.broken === 'after') await stage.handle(request)
   return BROKEN
 }
 

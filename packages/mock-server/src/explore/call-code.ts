@@ -1,40 +1,44 @@
 import { printSchedule, type Schedule } from '../control/schedule.ts'
 import { fetchFrom } from '../hosts/fetch.ts'
 import type { KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
-import type { CodeCall, Life } from './life.ts'
-import type { Piece, RunContext } from './piece.ts'
-import type { RememberedWorld } from './remembered-world.ts'
+import type { CodeCall, Process } from './process.ts'
+import type { Scenario, RunContext } from './scenario.ts'
+import type { CachedWorld } from './cached-world.ts'
 
-/** What a call of the code needs of the run that it is in. */
-export interface Stage {
-  readonly world: RememberedWorld
+/** The parts of a run that the code under test can reach. */
+export interface CallEnvironment {
+  readonly world: CachedWorld
   readonly schedule: Schedule
-  /** @param isBreakable whether the code can take the request back */
-  arrive(request: KubeRequest, isBreakable: boolean): Promise<KubeResponse>
+  /** @param isAbortable whether the request has a signal */
+  arrive(request: KubeRequest, isAbortable: boolean): Promise<KubeResponse>
 }
 
-/** Calls the code under test, which finds the cluster in its context. */
-export function callCode(run: Piece['run'], life: Life, { world, schedule, arrive }: Stage): CodeCall {
+/** Calls the code under test once. */
+export function callCode(
+  run: Scenario['run'],
+  process: Process,
+  { world, schedule, arrive }: CallEnvironment,
+): CodeCall {
   const call: CodeCall = { over: false }
   const handler = {
     handle: (request: KubeRequest) => arrive(request, true),
     handleControl: () => Promise.reject(new TypeError('explore: the schedule controls the server, not the code')),
   }
-  const unbroken = { ...handler, handle: (request: KubeRequest) => arrive(request, false) }
-  const ask: RunContext['fetch'] = (input, init) => {
-    const isBreakable = init?.signal != null || (typeof input === 'object' && 'signal' in input)
-    return fetchFrom(isBreakable ? handler : unbroken, input, init)
+  const unabortable = { ...handler, handle: (request: KubeRequest) => arrive(request, false) }
+  const send: RunContext['fetch'] = (input, init) => {
+    const isAbortable = init?.signal != null || (typeof input === 'object' && 'signal' in input)
+    return fetchFrom(isAbortable ? handler : unabortable, input, init)
   }
-  const calls = life.calls++
+  const calls = process.calls++
   const context: RunContext = {
-    fetch: ask,
+    fetch: send,
     get server() {
-      return { ...world.use(), ...handler, fetch: ask }
+      return { ...world.use(), ...handler, fetch: send }
     },
     schedule: printSchedule(schedule),
-    signal: life.signal,
+    signal: process.signal,
     get call() {
-      life.keeps = true
+      process.isStateful = true
       return calls
     },
   }

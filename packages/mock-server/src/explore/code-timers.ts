@@ -18,10 +18,10 @@ interface Timer {
  * standard promises, and all that Node keeps.
  */
 export class CodeTimers {
-  /** Asked when a timer is due that another one may pass: whether that happens. */
+  /** Decides whether a due timer is overtaken by another one. */
   isLate: () => boolean = () => false
   readonly #clock: Clock
-  /** What the clock had before. */
+  /** The clock's original functions. */
   readonly #before: Pick<Clock, 'setTimeout' | 'setInterval' | 'clearTimeout' | 'clearInterval'>
   readonly #timers = new Map<TimerId, Timer>()
   #set = 0
@@ -29,7 +29,7 @@ export class CodeTimers {
   #late: Timer[] = []
   #isPassed = false
 
-  /** Whoever sets timers on `clock` from here on is the code under test. */
+  /** Timers set on `clock` from now on belong to the code under test. */
   constructor(clock: Clock) {
     this.#clock = clock
     const { setTimeout, setInterval, clearTimeout, clearInterval } = clock
@@ -76,7 +76,7 @@ export class CodeTimers {
     return Math.max(0, Math.min(...[...this.#timers.values()].map(({ due }) => due)) - this.#clock.now)
   }
 
-  /** Has one fire that is late, if the program has time for it. */
+  /** Fires a late timer, unless it is still waiting to be overtaken. */
   fireLate(): boolean {
     this.#late = this.#late.filter(({ over }) => !over)
     const [first] = this.#late
@@ -86,14 +86,13 @@ export class CodeTimers {
     return true
   }
 
-  /** Takes all of them back. */
   clear(): void {
     for (const id of this.#timers.keys()) this.#before.clearTimeout(id)
     this.#timers.clear()
     this.#late = []
   }
 
-  /** Leaves the clock as it was. */
+  /** Restores the clock's functions. */
   end(): void {
     this.clear()
     Object.assign(this.#clock, this.#before)

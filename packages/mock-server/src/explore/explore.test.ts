@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
 import type { KubeServer } from '../server/kube-server.ts'
 import { setTimeout as wait } from 'node:timers/promises'
 import { explore, type Failure, type RunContext } from './explore.ts'
@@ -44,7 +44,7 @@ async function onePod(kube: KubeServer): Promise<void> {
 }
 
 describe('explore', () => {
-  test('finds the shortest schedule that breaks a controller, and tells its story', async () => {
+  test('finds the shortest schedule that breaks a controller, and prints its trace', async () => {
     const failures: Failure[] = []
     const found = explore({
       run: naive,
@@ -55,9 +55,10 @@ describe('explore', () => {
     await expect(found).rejects.toThrow(
       /expected 2 to be less than or equal to 1[^]*always does not hold under the schedule '2 stale'/,
     )
-    const [{ schedule, story, drawing }] = failures as [Failure]
+    const [{ schedule, trace, story, drawing }] = failures as [Failure]
     expect(schedule).toBe('2 stale')
-    expect(story).toMatch(/^3 .* LIST pods at 0 .* from the cache as of \d+, the storage is at \d+$/m)
+    expect(story).toBe(trace)
+    expect(trace).toMatch(/^3 .* LIST pods at 0 .* from the cache as of \d+, the storage is at \d+$/m)
     expect(drawing).toMatch(/^<svg [^]*<\/svg>$/)
   })
 
@@ -119,7 +120,7 @@ describe('explore', () => {
     expect(ended).toBeGreaterThanOrEqual(explored.schedules)
   })
 
-  test('finds an answer that comes after the next timer', async () => {
+  test('finds a response that arrives after the next timer', async () => {
     const run = async ({ fetch, signal }: RunContext): Promise<void> => {
       const reconcile = async (): Promise<void> => {
         const { items } = (await (await fetch(PODS)).json()) as List
@@ -130,7 +131,7 @@ describe('explore', () => {
       await new Promise((resolve) => signal.addEventListener('abort', resolve))
     }
     const explored = explore({ run, always: atMostOnePod, schedules: { faults: ['slow', 'stale'], upTo: 3 } })
-    await expect(explored).rejects.toThrow(/under the schedule '1 slow 10001 ms'[^]*the answer to request 1 comes/)
+    await expect(explored).rejects.toThrow(/under the schedule '1 slow 10001 ms'[^]*the response to request 1 arrives/)
   })
 
   test('finds timers that fire in another order than they are due', async () => {
@@ -159,19 +160,65 @@ describe('explore', () => {
     )
   })
 
-  test('gives time and chance back', async () => {
+  test('restores timers and random numbers', async () => {
     const before = [Date, setTimeout, Math.random, crypto.randomUUID]
     await explore({ run: careful, schedules: { upTo: 1 } })
     expect([Date, setTimeout, Math.random, crypto.randomUUID]).toEqual(before)
   })
 
+  test('is incomplete when requests lie beyond upTo', async () => {
+    const explored = await explore({ run: naive, schedules: { upTo: 1, faults: ['unavailable'] } })
+    expect(explored).toMatchObject({ complete: false, unexplored: expect.arrayContaining(['CREATE pods']) })
+  })
+
+  test('injects faults into requests that only a fault leads to', async () => {
+    const run = async ({ fetch }: RunContext): Promise<void> => {
+      for (let i = 0; i < 6; i++) await fetch('/version')
+      if (!(await fetch(PODS)).ok) expect((await fetch('/api/v1/nodes')).ok).toBe(true)
+    }
+    await expect(explore({ run, schedules: { faults: ['unavailable'] } })).rejects.toThrow(
+      '7 unavailable, 8 unavailable',
+    )
+  })
+
+  test('does not create a second generateName object as a conflict', async () => {
+    const explored = explore({ run: naive, always: atMostOnePod, schedules: { only: '2 conflict' } })
+    await expect(explored).resolves.toMatchObject({ schedules: 1 })
+  })
+
+  test('prints the warnings of the fault-free run once, and no others', async () => {
+    const warn = vi.spyOn(console, 'warn').mockReturnValue()
+    await explore({
+      run: async ({ fetch }) => console.warn((await fetch(PODS)).status),
+      schedules: { faults: ['unavailable'] },
+    })
+    expect(warn.mock.calls).toEqual([[200]])
+    warn.mockRestore()
+  })
+
+  describe('after a test timeout', () => {
+    const globals = () => [Date, setTimeout, Math.random, console.warn]
+    let before: unknown[]
+    let exploring: Promise<unknown>
+    test.fails('an endless exploration times out', { timeout: 20 }, async () => {
+      before = globals()
+      exploring = explore({ run: () => new Promise(() => undefined), patience: Infinity })
+      expect(await exploring).toBeDefined()
+    })
+    test('the globals are restored and the exploration has stopped', async () => {
+      expect(globals()).toEqual(before)
+      await expect(exploring).rejects.toThrow(/timed out/)
+    })
+  })
+
   test.each([
+    [{ run: careful, signal: AbortSignal.abort(new Error('stopped')) }, 'stopped'],
     [{ run: 1 }, 'run must be a function'],
     [{ run: careful, allways: () => undefined }, 'unknown option allways'],
-    [{ run: careful, schedules: { faults: ['odd'] } }, 'no fault odd'],
+    [{ run: careful, schedules: { faults: ['odd'] } }, 'unknown fault odd'],
     [{ run: careful, schedules: { upTo: 0 } }, 'schedules.upTo must be a positive integer, got 0'],
     [{ run: careful, schedules: { only: 'stale' } }, "a schedule reads like '2 stale, 4 crash'"],
-    [{ run: careful, schedules: { only: '1 odd' } }, "nothing is called 'odd'"],
+    [{ run: careful, schedules: { only: '1 odd' } }, "unknown event 'odd'"],
     [{ run: () => undefined }, 'the code made no request'],
   ])('refuses %j', async (options, message) => {
     await expect(explore(options as never)).rejects.toThrow(message)

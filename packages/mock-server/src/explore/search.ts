@@ -1,35 +1,32 @@
 import type { Schedule } from '../control/schedule.ts'
 
-/** A point from which a run goes on. */
+/** A node of the search graph. */
 export interface Point {
   /** The state of its next request; `undefined` when there is none, or none that is known yet. */
   next?: State | undefined
 }
 
-/** A schedule that is to be tried, or was. */
+/** A queued or finished schedule. */
 export interface Candidate extends Point {
   readonly schedule: Schedule
-  /** Stands for what the code must have seen by its last event, if it does the same thing every time; 0 for anything. */
+  /** The hash that a deterministic program must have at the last event; 0 accepts any. */
   readonly seen: number
   played?: boolean
 }
 
-/** All that decides how a run goes on from one of its requests. */
+/** The combined state of program and cluster at a request. */
 export interface State extends Point {
-  /** The run that was in it first. */
+  /** The run that reached it first. */
   readonly run: Candidate
-  /** The first request at which a run was in it. */
+  /** The lowest request number at which it was reached. */
   readonly request: number
   /** Whether that request is about to be served; else a timer is due before it. */
   readonly isServed: boolean
-  /** What can happen there. */
+  /** The schedules that add one event here. */
   readonly offers: Candidate[]
 }
 
-/**
- * Which schedules are tried: the shortest first. A run that comes to a state in which another has been, with nothing
- * more to happen to it, ends there: neither the code nor the cluster could tell the two apart.
- */
+/** Breadth-first search over schedules. A run stops early when it reaches a state that another has explored. */
 export class Search {
   readonly #root: Candidate = { schedule: [], seen: 0 }
   #queue: Candidate[] = [this.#root]
@@ -37,7 +34,7 @@ export class Search {
   readonly #states = new Map<number, State>()
   readonly #random: () => number
 
-  /** @param random for when not everything can be tried */
+  /** @param random used for sampling when the limit is too low to run everything */
   constructor(random: () => number) {
     this.#random = random
   }
@@ -46,10 +43,10 @@ export class Search {
     return this.#queue.length - this.#next
   }
 
-  /** The next schedule: the shortest that is left, or any. */
-  take(anyOf: boolean): Candidate | undefined {
+  /** The shortest remaining schedule, or a random one. Sampling starts only after every single event was tried. */
+  take(atRandom: boolean): Candidate | undefined {
     if (this.left === 0) return undefined
-    if (anyOf) {
+    if (atRandom && this.#queue[this.#next]!.schedule.length > 1) {
       const index = this.#next + Math.floor(this.#random() * this.left)
       const drawn = this.#queue[index]!
       this.#queue[index] = this.#queue[this.#next]!
@@ -64,10 +61,14 @@ export class Search {
     return taken
   }
 
-  /**
-   * A run has come from `point` to a request, or to a timer before it, and so to the state that is then the point's next.
-   * Answers who else was in it, with as many requests to come before which something can happen.
-   */
+  /** Moves matching schedules to the front of the queue. */
+  prefer(isPreferred: (schedule: Schedule) => boolean): void {
+    const rank = ({ schedule }: Candidate): number => (isPreferred(schedule) ? 0 : 1)
+    this.#queue = this.#queue.slice(this.#next).sort((a, b) => rank(a) - rank(b))
+    this.#next = 0
+  }
+
+  /** Records that a run went from `point` to `state`, and returns which run reached that state first. */
   reach(
     run: Candidate,
     point: Point,
@@ -85,18 +86,14 @@ export class Search {
     return 'nobody'
   }
 
-  /** `name` can happen in a state that `schedule` has led to. */
+  /** Queues `schedule` extended by the event `name`. */
   offer(state: State, schedule: Schedule, seen: number, name: string): void {
     const candidate: Candidate = { schedule: [...schedule, { request: state.request, name }], seen }
     state.offers.push(candidate)
     this.#queue.push(candidate)
   }
 
-  /**
-   * How many schedules are decided: those that were played, and all that would have gone on as one that was.
-   *
-   * @param upTo requests before which something can happen
-   */
+  /** Counts the schedules within the first `upTo` requests that were run, or are equivalent to one that was. */
   decided(upTo: number): number {
     const known = new Map<State, number[]>()
     const from = ({ next }: Point, left: number): number => {

@@ -7,38 +7,37 @@ import { randomFrom } from './random.ts'
 /** Where every run begins. */
 const start = Date.UTC(2026, 0, 1)
 
-/** After so many turns of the event loop without a request, code is taken to wait for time. */
+/** After this many event loop turns without a request, the code is assumed to wait for a timer. */
 const quietTurns = 4
 
-/** Milliseconds that pass in a turn, which takes one at least, for code outside this process. */
+/** Virtual milliseconds per real one, for code in another process. */
 const outsideStep = 10
 
-/** How long the first runs of code may take over what is not a matter of time, such as loading modules. */
+/** Real milliseconds that warm-up runs may spend on work such as loading modules. */
 const patienceMs = 10
 
 // Taken when the module is loaded, before anything is faked.
 const realTimeout = globalThis.setTimeout
 const realMillisecond = (): Promise<void> => new Promise((resolve) => void realTimeout(resolve, 1))
 
-/**
- * Takes over time and chance for the whole process: timers, `Date`, `Math.random`, random UUIDs. Time passes only when
- * it is told to, and every run meets the same times and the same random numbers.
- */
+/** Replaces timers, `Date`, `Math.random` and random UUIDs process-wide, so that runs are repeatable. */
 export class VirtualTime {
   /** The same time, for the server. Its timers outlive a run. */
   readonly clock: Clock
-  /** Whether a timer of the server has fired in this run: what comes next for it is not what came next before. */
+  /** Whether a server timer fired in this run, in which case the server needs a restart. */
   fired = false
-  /** Waits for what comes from outside before it lets time pass. */
+  /** Whether to wait for real I/O before advancing time. */
   patient = true
+  /** Aborting it restores the globals at once, because the next test may start before the run has unwound. */
+  readonly signal: AbortSignal
   readonly #clock: InstalledClock
   readonly #seed: number
   readonly #outsideMs: number
   #random: () => number = Math.random
-  #lent: (() => number) | undefined
-  /** How many wait for something that may need time. */
+  #seeded: (() => number) | undefined
+  /** The nesting depth of `until`. */
   #waiting = 0
-  /** The moment that these random numbers are for. */
+  /** The time for which the generator was seeded. */
   #drawnAt = Number.NaN
   readonly timers: CodeTimers
   readonly #setTimeout: InstalledClock['setTimeout']
@@ -46,7 +45,13 @@ export class VirtualTime {
   readonly #undo: (() => void)[] = []
 
   /** @param outsideMs how long code outside this process may take between two requests */
-  constructor(seed: number, outsideMs: number) {
+  constructor(seed: number, outsideMs: number, signal: AbortSignal) {
+    if ('clock' in globalThis.setTimeout || 'isFake' in Date) {
+      throw new Error('explore: fake timers are installed, but it needs its own. Call useRealTimers() first.')
+    }
+    signal.throwIfAborted()
+    this.signal = signal
+    signal.addEventListener('abort', () => this.end())
     this.#outsideMs = outsideMs
     this.#seed = seed
     const clock = FakeTimers.install({
@@ -54,7 +59,7 @@ export class VirtualTime {
       toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval', 'Date'],
     })
     this.#clock = clock
-    // The server's own, before the code has others.
+    // The server uses the unwrapped functions.
     const { setTimeout, clearTimeout } = clock
     this.#setTimeout = setTimeout
     this.clock = {
@@ -104,21 +109,20 @@ export class VirtualTime {
     this.fired = false
   }
 
-  /** Begins the random numbers anew. */
   reseed(): void {
     this.#drawnAt = Number.NaN
   }
 
-  /** Has all random numbers come from `seed`, until the function returned is called. */
-  lend(seed: number): () => void {
-    const before = this.#lent
-    this.#lent = randomFrom(Math.imul(this.#seed, 0x9e3779b1) ^ seed)
-    return () => (this.#lent = before)
+  /** Draws random numbers from `seed` until the returned function is called. */
+  useSeed(seed: number): () => void {
+    const before = this.#seeded
+    this.#seeded = randomFrom(Math.imul(this.#seed, 0x9e3779b1) ^ seed)
+    return () => (this.#seeded = before)
   }
 
-  /** Each moment has random numbers of its own: whoever draws some in the background changes none of later ones. */
+  /** Reseeds at each instant, so that background draws do not shift later ones. */
   #draw(): number {
-    if (this.#lent !== undefined) return this.#lent()
+    if (this.#seeded !== undefined) return this.#seeded()
     if (this.#clock.now !== this.#drawnAt) {
       this.#drawnAt = this.#clock.now
       this.#random = randomFrom(this.#seed + this.elapsed)
@@ -126,38 +130,39 @@ export class VirtualTime {
     return this.#random()
   }
 
-  /** Lets what goes on in the background come to its end, where it does not need time. */
+  /** Waits for background work that needs no timer. */
   async rest(): Promise<void> {
     for (let turn = 0; turn < quietTurns; turn++) await yieldMacrotask()
   }
 
-  /** Lets everything happen that does not need time, until `done`. */
+  /** Runs work that needs no timer, until `done`. Throws once the exploration is aborted. */
   async settle(done: () => boolean): Promise<void> {
     for (let turn = 0; turn < quietTurns && !done(); turn++) await yieldMacrotask()
-    // Whoever did nothing for that long waits for time alone, until something happens again.
+    // Code that stays idle this long is waiting for a timer.
     const patience = Math.max(this.patient ? patienceMs : 0, this.#outsideMs)
     for (; !done() && this.#waited < patience; this.#waited++) await realMillisecond()
     if (!done() && this.#outsideMs > 0) await realMillisecond()
+    this.signal.throwIfAborted()
     if (done()) this.#waited = 0
   }
 
-  /** Whether the code runs in another process, where time is what it is. */
+  /** Whether the code runs in another process, in real time. */
   get isOutside(): boolean {
     return this.#outsideMs > 0
   }
 
-  /** Lets the next timer fire, and time pass until then; with code outside only a little of it. */
+  /** Advances to the next timer, or by a small step for code in another process. */
   pass(): void {
     if (this.isOutside) this.#clock.tick(outsideStep)
     else if (!this.timers.fireLate()) this.#clock.next()
   }
 
-  /** Calls back after a time, for something between the server and the code. */
+  /** Sets a timer that belongs to neither the server nor the code. */
   after(ms: number, callback: () => void): void {
     this.#setTimeout(callback, ms)
   }
 
-  /** Awaits what may itself wait for time. */
+  /** Awaits `work`, advancing time whenever it is blocked. */
   async until<T>(work: Promise<T>): Promise<T> {
     let over = false
     const end = (): void => void (over = true)
@@ -167,7 +172,7 @@ export class VirtualTime {
       for (;;) {
         await this.settle(() => over)
         if (over) return await work
-        // Whoever waits for somebody who waits lets time be.
+        // Only the innermost call advances time.
         if (depth === this.#waiting) this.pass()
       }
     } finally {
@@ -175,9 +180,10 @@ export class VirtualTime {
     }
   }
 
-  /** Gives time and chance back. */
+  /** Restores the globals. Idempotent. */
   end(): void {
-    for (const undo of this.#undo.toReversed()) undo()
+    if (this.#undo.length === 0) return
+    for (const undo of this.#undo.splice(0).toReversed()) undo()
     this.timers.end()
     this.#clock.uninstall()
     syncImports()
@@ -193,7 +199,7 @@ export class VirtualTime {
   }
 }
 
-/** Has modules of Node that were imported tell what they hold by now. */
+/** Updates named imports of Node's built-in modules. */
 function syncImports(): void {
   const { process } = globalThis as { process?: { getBuiltinModule?: (name: string) => unknown } }
   const modules = process?.getBuiltinModule?.('node:module') as { syncBuiltinESMExports(): void } | undefined

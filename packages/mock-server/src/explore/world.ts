@@ -1,5 +1,5 @@
 import { MemoryKV, type Clock, type MemoryKVSnapshot } from '@freshread/core'
-import type { Scene } from '../control/fault-points.ts'
+import type { ObservableStage } from '../control/fault-points.ts'
 import { kubeServerOver, type KubeServer } from '../server/kube-server.ts'
 import type { JournalEntry } from '../control/journal.ts'
 import type { KubeServerOptions } from '../server/options.ts'
@@ -7,33 +7,32 @@ import { Server } from '../server/server.ts'
 import type { KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
 
 /** Options of the servers that code is explored on. */
-export type WorldOptions = Omit<KubeServerOptions, 'storage' | 'clock' | 'journalLimit'>
+export type WorldOptions = Omit<KubeServerOptions, 'storage' | 'clock' | 'journalLimit' | 'initialResourceVersion'>
 
 /** Caches that begin earlier or later must not change the random numbers that others draw. */
 const role = { jitter: () => 0.5 }
 
 /** A request that is being served. */
-export interface Asked {
-  readonly coming: Promise<KubeResponse>
-  /** How it is served; `undefined` where no server does so. */
+export interface PendingResponse {
+  readonly result: Promise<KubeResponse>
+  /** Undefined if a fault supplies the response. */
   readonly entry: JournalEntry | undefined
 }
 
-/** The cluster of a run: a storage that is taken back before each, a server, and another one that has stayed behind. */
-export class World implements Scene {
+/** The cluster of a run: storage that is rolled back before each run, a server, and a lagging replica. */
+export class World implements ObservableStage {
   readonly kube: KubeServer
   readonly server: Server
   readonly #options: KubeServerOptions
   readonly #kv: MemoryKV
   #base: MemoryKVSnapshot | undefined
-  /** Whose caches the code uses, by storage key: the others need not begin anew with every run. */
+  /** Storage keys of the caches that the code uses. Only these are restarted between runs. */
   #caches: ReadonlySet<string> = new Set()
   #replica: Server | undefined
   #replicaRests = true
-  /** The resources whose caches hear of nothing; an empty text stands for all. */
+  /** Frozen resources; an empty string means all. */
   readonly #frozen = new Set<string>()
-  /** Whether the next run needs servers that are started anew. */
-  #worn = true
+  #needsRestart = true
   /** How often this run has made the caches cold. */
   #coldStarts = 0
 
@@ -52,49 +51,48 @@ export class World implements Scene {
   }
 
   /**
-   * Takes everything back.
+   * Rolls back to the initial state.
    *
-   * @param worn the run before has changed more of the server than its storage and what its caches hold
+   * @param needsRestart the last run changed more than storage and cache contents
    */
-  async rewind(withReplica: boolean, worn: boolean): Promise<void> {
+  async rewind(withReplica: boolean, needsRestart: boolean): Promise<void> {
     if (this.frozen) this.thaw()
     this.server.coldCaches.clear()
     this.#coldStarts = 0
     // Caches that are cold by option must be so in every run.
-    this.#worn ||= this.#options.coldCaches === true
+    this.#needsRestart ||= this.#options.coldCaches === true
     const replica = (this.#replica ??= withReplica ? new Server(this.#options, role) : undefined)
     replica?.control.thaw()
     const isKept = withReplica && !this.#replicaRests
     if (!isKept && !this.#replicaRests) await replica!.rest()
     this.#replicaRests = !withReplica
     this.noteCaches()
-    if (!this.#worn && !worn && (await this.server.rewind(this.#base!, isKept ? replica : undefined))) {
+    if (!this.#needsRestart && !needsRestart && (await this.server.rewind(this.#base!, isKept ? replica : undefined))) {
       if (isKept) return
     } else {
       await this.restart(this.#base)
-      this.#worn = false
+      this.#needsRestart = false
     }
     if (withReplica) await replica!.restart({ caches: this.#caches })
   }
 
-  /** From here on the replica hears of nothing. */
-  part(): void {
+  freezeReplica(): void {
     this.#replica!.control.freeze()
   }
 
-  /** Starts the server anew: its caches read the storage as it is, or as it was. */
+  /** Restarts the server, optionally from a snapshot. */
   async restart(snapshot?: MemoryKVSnapshot): Promise<void> {
     this.noteCaches()
-    this.#worn = true
+    this.#needsRestart = true
     await this.server.restart({ snapshot, caches: this.#caches })
   }
 
-  /** Finds out whose caches the code uses; answers whether there are more than were known. */
+  /** Records which caches the code uses, and returns whether any is new. */
   noteCaches(): boolean {
     const used = Object.keys(this.server.caches())
     if (used.every((key) => this.#caches.has(key))) return false
     this.#caches = new Set([...this.#caches, ...used])
-    this.#worn = true
+    this.#needsRestart = true
     return true
   }
 
@@ -115,13 +113,11 @@ export class World implements Scene {
     })
   }
 
-  /** Holds back what caches would hear, those of one resource or all. */
   freeze(resource?: string): void {
     this.#frozen.add(resource ?? '')
     this.server.control.freeze(resource === undefined ? undefined : { resource })
   }
 
-  /** Lets the caches hear everything. */
   thaw(): void {
     this.#frozen.clear()
     this.server.control.thaw()
@@ -131,12 +127,12 @@ export class World implements Scene {
     return this.server.openWatches
   }
 
-  /** Whether a cache has still to hear of something. */
+  /** Whether a cache is missing a change. */
   get behind(): boolean {
     return this.frozen && this.server.pending > 0
   }
 
-  /** What of the cluster, beside its objects, decides how it answers. */
+  /** The state, other than stored objects, that affects responses. */
   state(): string {
     const state = `${this.openWatches} ${this.#coldStarts}`
     if (!this.frozen) return state
@@ -149,7 +145,7 @@ export class World implements Scene {
 
   makeCold(): void {
     this.#coldStarts++
-    this.#worn = true
+    this.#needsRestart = true
     this.server.coldCaches.enable()
   }
 
@@ -165,11 +161,11 @@ export class World implements Scene {
     return this.server.refuse(request, error)
   }
 
-  /** Answers a request of the code. */
-  ask(request: KubeRequest, by: 'server' | 'replica'): Asked {
+  /** Serves a request of the code under test. */
+  send(request: KubeRequest, by: 'server' | 'replica'): PendingResponse {
     const server = by === 'server' ? this.server : this.#replica!
-    const coming = server.handle(request)
-    return { coming, entry: server.journal.entries().at(-1) }
+    const result = server.handle(request)
+    return { result, entry: server.journal.entries().at(-1) }
   }
 
   async close(): Promise<void> {

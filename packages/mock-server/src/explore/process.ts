@@ -1,5 +1,5 @@
 import type { BodySink, BodyStream, KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
-import { Trail } from './trail.ts'
+import { Hash } from './hash.ts'
 
 /** A call of the code under test. */
 export interface CodeCall {
@@ -7,17 +7,17 @@ export interface CodeCall {
   error?: unknown
 }
 
-/** Why a program's signal aborts. One for all, since each new error costs a stack. */
+/** Shared, because each new error captures a stack. */
 const ended = new DOMException('The program is over', 'AbortError')
 
-/** A program from its start to its end or its death. */
-export class Life {
+/** The program under test, from its start until it ends or crashes. */
+export class Process {
   readonly #controller = new AbortController()
   readonly signal: AbortSignal = this.#controller.signal
-  /** All that it has seen of the cluster, and so all that it can know: since its last call, if it keeps nothing. */
-  trail: Trail = new Trail()
-  /** Whether it keeps something from one call to the next. */
-  keeps = false
+  /** Hash of its requests and responses: since its last call, unless it is stateful. */
+  hash: Hash = new Hash()
+  /** Whether it keeps state between calls. */
+  isStateful = false
   requests = 0
   calls = 0
   call: CodeCall | undefined
@@ -26,37 +26,36 @@ export class Life {
     return this.signal.aborted
   }
 
-  /** Ends it, or kills it. */
   end(): void {
     this.#controller.abort(ended)
   }
 }
 
 /** A request of a program that has not been served yet. */
-export interface Arrival {
-  readonly life: Life
+export interface IncomingRequest {
+  readonly process: Process
   readonly request: KubeRequest
   readonly resolve: (response: KubeResponse) => void
   readonly reject: (error: unknown) => void
 }
 
-/** Hands an answer to the program; what it tells is part of what the program knows from here on. */
-export function hand({ life, resolve }: Arrival, response: KubeResponse): void {
-  life.trail.count(response.status)
+/** Delivers a response, and adds it to the program's hash. */
+export function deliver({ process, resolve }: IncomingRequest, response: KubeResponse): void {
+  process.hash.count(response.status)
   const { body } = response
-  if (body !== undefined && 'start' in body) resolve({ ...response, body: heard(body, life.trail) })
+  if (body !== undefined && 'start' in body) resolve({ ...response, body: hashed(body, process.hash) })
   else {
-    if (body !== undefined) life.trail.add(body)
+    if (body !== undefined) process.hash.add(body)
     resolve(response)
   }
 }
 
-function heard(body: BodyStream, trail: Trail): BodyStream {
+function hashed(body: BodyStream, hash: Hash): BodyStream {
   return {
     start: (sink: BodySink) =>
       body.start({
         write: (chunk, onSent) => {
-          trail.add(chunk)
+          hash.add(chunk)
           return sink.write(chunk, onSent)
         },
         end: () => sink.end(),
@@ -67,7 +66,7 @@ function heard(body: BodyStream, trail: Trail): BodyStream {
   }
 }
 
-/** As fetch fails in Node when a connection ends without an answer. */
+/** The error of Node's fetch when a connection closes without a response. */
 export function brokenConnection(): TypeError {
   return new TypeError('fetch failed', { cause: Object.assign(new Error('read ECONNRESET'), { code: 'ECONNRESET' }) })
 }

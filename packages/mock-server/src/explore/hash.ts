@@ -1,5 +1,5 @@
-/** Stands for all that was put in, in order, by 53 bits: what differs does not meet by chance. */
-export class Trail {
+/** Order-sensitive 53-bit hash. */
+export class Hash {
   #a = 0xdeadbeef
   #b = 0x41c6ce57
 
@@ -17,7 +17,7 @@ export class Trail {
     return this
   }
 
-  /** Adds integers, such as what others stand for. */
+  /** Adds integers, such as other hashes. */
   count(...numbers: readonly number[]): this {
     for (const number of numbers) {
       const low = this.#a ^ number
@@ -27,7 +27,7 @@ export class Trail {
     return this
   }
 
-  /** What it stands for all by; never 0. */
+  /** Never 0. */
   get value(): number {
     return (this.#b >>> 11) * 0x1_0000_0000 + (this.#a >>> 0) || 1
   }

@@ -1,0 +1,322 @@
+import type { Outcome, ObservableStage } from '../control/fault-points.ts'
+import type { KubeServer } from '../server/kube-server.ts'
+import type { KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
+import { RequestLabels } from './request-labels.ts'
+import { Hash } from './hash.ts'
+import type { VirtualTime } from './virtual-time.ts'
+import type { PendingResponse, World } from './world.ts'
+
+/** A state of the cluster, with the known transitions out of it. */
+interface ClusterState {
+  /** Hash of all writes. */
+  readonly written: number
+  readonly revision: number
+  readonly frozen: boolean
+  readonly behind: boolean
+  readonly openWatches: number
+  readonly state: string
+  readonly next: Map<string | number, Step>
+}
+
+interface Step {
+  readonly current: ClusterState
+  readonly result: unknown
+}
+
+/** Events that change the state without writing. */
+const lasting: ReadonlySet<string> = new Set(['restart', 'part'])
+
+/** The size limit of cached responses. */
+const maxBytes = 64 * 2 ** 20
+
+/**
+ * Caches the cluster's responses. Most runs share a prefix, so a known transition is replayed from memory and
+ * applied to the real servers only when a new one follows. Caching stops once time passes or a watch opens.
+ */
+export class CachedWorld implements ObservableStage {
+  readonly labels: RequestLabels = new RequestLabels()
+  /** The server that checks receive. */
+  readonly #shown: KubeServer
+  readonly #world: World
+  readonly #time: VirtualTime
+  /** Where every run begins. */
+  #root: ClusterState | undefined
+  /** Undefined once caching has stopped for this run. */
+  #current: ClusterState | undefined
+  /** Replayed transitions that have not been applied to the servers. */
+  #deferred: (() => Promise<unknown>)[] = []
+  readonly #states = new Map<number, ClusterState>()
+  readonly #outcomes = new Map<string, Outcome>()
+  #needsRestart = false
+  #bytes = 0
+  /** Whether the code uses the server in ways that cannot be cached. */
+  #isUncacheable: boolean
+  #checksUseServer = false
+  #checkSawOldState = false
+
+  constructor(world: World, time: VirtualTime) {
+    this.#world = world
+    this.#time = time
+    this.#isUncacheable = time.isOutside || world.isCold
+    const dump: KubeServer['dump'] = (resource) => this.#dump(resource)
+    this.#shown = new Proxy(world.kube, {
+      get: (kube, name: keyof KubeServer) => {
+        if (name === 'dump') return dump
+        if (this.#deferred.length > 0) this.#checkSawOldState = true
+        this.#checksUseServer = true
+        return kube[name]
+      },
+    })
+  }
+
+  /** The real server, which is up to date only after {@link catchUp}. */
+  get kube(): KubeServer {
+    return this.#world.kube
+  }
+
+  /** Returns the real server and disables caching. */
+  use(): KubeServer {
+    this.#isUncacheable = true
+    return this.#world.kube
+  }
+
+  /** Rolls back for the next run. */
+  async begin(withReplica: boolean): Promise<void> {
+    this.#needsRestart ||= this.#time.fired
+    this.#time.rewind()
+    if (this.#world.noteCaches()) {
+      // Cached states assumed that fewer caches were running.
+      this.#states.clear()
+      this.#root = undefined
+    }
+    const rewind = async (): Promise<void> => {
+      const needsRestart = this.#needsRestart
+      this.#needsRestart = false
+      await this.#execute(0, () => this.#world.rewind(withReplica, needsRestart))
+    }
+    this.#deferred = [rewind]
+    this.#current = this.#root
+    if (this.#current === undefined || this.#isUncacheable) await this.catchUp()
+    this.#current = this.#isUncacheable ? undefined : (this.#root ??= this.#currentState(0))
+  }
+
+  /** Applies the deferred transitions. */
+  async catchUp(): Promise<void> {
+    for (let act = this.#deferred.shift(); act !== undefined; act = this.#deferred.shift()) await act()
+  }
+
+  /** Stops caching for the rest of this run. */
+  async leave(): Promise<void> {
+    await this.catchUp()
+    this.#current = undefined
+  }
+
+  /**
+   * Applies an event to the cluster.
+   *
+   * @param isSeen it has effects outside the cluster, and so cannot be deferred
+   */
+  async apply(name: string, act: () => unknown, isSeen = false): Promise<void> {
+    // Cold caches run on timers, so their responses cannot be replayed from memory.
+    if (name === 'cold') await this.leave()
+    const current = this.#current
+    if (current === undefined) return void (await this.#time.until(Promise.resolve(act())))
+    const known = current.next.get(name)
+    const execute = (): Promise<unknown> => this.#execute(current.revision, act)
+    let next = known?.current
+    if (next === undefined || isSeen) {
+      await this.catchUp()
+      const done = await execute()
+      const isSame = this.#world.revision === current.revision && !lasting.has(name.split(' ')[0]!)
+      next ??= this.#remember(
+        current,
+        name,
+        this.#currentState(isSame ? current.written : writtenBy(current, name, done)),
+      )
+    } else this.#deferred.push(execute)
+    // A transition that took time is not cached.
+    this.#current = this.#time.elapsed > 0 ? undefined : next
+  }
+
+  /** Computes a fault's outcome, or returns the cached one. */
+  decide(name: string, decide: () => Outcome): Outcome {
+    const key = `${name} ${this.revision}`
+    const known = this.#outcomes.get(key)
+    if (known !== undefined) return known
+    const restoreRandom = this.#time.useSeed(this.revision)
+    const outcome = decide()
+    restoreRandom()
+    if ('response' in outcome) this.#outcomes.set(key, outcome)
+    return outcome
+  }
+
+  async send(request: KubeRequest, by: 'server' | 'replica'): Promise<PendingResponse> {
+    const current = this.#current
+    if (current === undefined) return this.#world.send(request, by)
+    const { method, path, query, headers, body } = request
+    const requestKey = `${by} ${method} ${path}?${query} ${JSON.stringify(headers)}`
+    const name = new Hash().add(requestKey).add(body ?? '').value
+    const known = current.next.get(name)
+    if (known !== undefined) {
+      if (known.current !== current) {
+        // The sender may have crashed by then.
+        const again = { ...request, signal: new AbortController().signal }
+        this.#deferred.push(() => this.#execute(current.revision, () => this.#world.send(again, by).result))
+        this.#current = known.current
+      }
+      return known.result as PendingResponse
+    }
+    await this.catchUp()
+    let response: KubeResponse | undefined
+    const restoreRandom = this.#time.useSeed(current.revision)
+    const pending = this.#world.send(request, by)
+    void pending.result.then((received) => (response = received))
+    await this.#time.settle(() => response !== undefined)
+    restoreRandom()
+    if (response === undefined || (response.body !== undefined && 'start' in response.body)) {
+      this.#current = undefined
+      return pending
+    }
+    await this.#time.rest()
+    const written = this.#world.revision === current.revision ? current.written : writtenBy(current, name, response)
+    this.#current = this.#remember(current, name, this.#currentState(written), pending, response.body?.length)
+    return pending
+  }
+
+  /** Runs a check, and repeats it if it used the server before that had caught up. */
+  async show(check: (kube: KubeServer) => unknown): Promise<void> {
+    for (;;) {
+      if (this.#checksUseServer) await this.catchUp()
+      this.#checkSawOldState = false
+      try {
+        await this.#time.until(Promise.resolve(check(this.#shown)))
+        if (!this.#checkSawOldState) return
+      } catch (error) {
+        if (!this.#checkSawOldState) throw error
+      }
+    }
+  }
+
+  async #dump(resource?: string): ReturnType<KubeServer['dump']> {
+    const current = this.#current
+    const name = `dump ${resource}`
+    const known = current?.next.get(name)
+    if (known !== undefined) return known.result as ReturnType<KubeServer['dump']>
+    await this.catchUp()
+    const restoreRandom = this.#time.useSeed(0)
+    const dumped = await this.#world.kube.dump(resource).finally(restoreRandom)
+    if (current !== undefined) this.#remember(current, name, current, dumped)
+    return dumped
+  }
+
+  /** Runs an action on the real servers with repeatable random numbers. */
+  async #execute(seed: number, act: () => unknown): Promise<unknown> {
+    const restoreRandom = this.#time.useSeed(seed)
+    try {
+      const done = await this.#time.until(Promise.resolve(act()))
+      // Wait for the caches to update.
+      await this.#time.rest()
+      return done
+    } finally {
+      restoreRandom()
+    }
+  }
+
+  #remember(
+    from: ClusterState,
+    name: string | number,
+    current: ClusterState,
+    result?: unknown,
+    bytes = 0,
+  ): ClusterState {
+    this.#bytes += bytes
+    if (this.#bytes < maxBytes) from.next.set(name, { current, result })
+    return current
+  }
+
+  /** The servers' state. Equal states share one object. */
+  #currentState(written: number): ClusterState {
+    const { revision, frozen, behind, openWatches } = this.#world
+    const state = this.#world.state()
+    const key = new Hash().count(written, revision, Number(behind)).add(state).value
+    let current = this.#states.get(key)
+    if (current === undefined) {
+      current = { written, revision, frozen, behind, openWatches, state, next: new Map() }
+      this.#states.set(key, current)
+    }
+    return current
+  }
+
+  get #seen(): Omit<ClusterState, 'written' | 'next' | 'state'> {
+    return this.#current ?? this.#world
+  }
+
+  /** Hash of this run's writes; undefined once caching has stopped. */
+  get written(): number | undefined {
+    return this.#current?.written
+  }
+
+  get revision(): number {
+    return this.#seen.revision
+  }
+
+  get frozen(): boolean {
+    return this.#seen.frozen
+  }
+
+  get behind(): boolean {
+    return this.#seen.behind
+  }
+
+  get openWatches(): number {
+    return this.#seen.openWatches
+  }
+
+  get resources(): readonly string[] {
+    return this.#world.resources
+  }
+
+  /** The state, other than stored objects, that affects responses. */
+  state(): string {
+    return this.#current?.state ?? this.#world.state()
+  }
+
+  freeze(resource?: string): void {
+    this.#world.freeze(resource)
+  }
+
+  thaw(): void {
+    this.#world.thaw()
+  }
+
+  restart(): Promise<void> {
+    return this.#world.restart()
+  }
+
+  makeCold(): void {
+    this.#world.makeCold()
+  }
+
+  endWatches(): void {
+    this.#world.endWatches()
+  }
+
+  handle(request: KubeRequest): Promise<KubeResponse> {
+    return this.#world.handle(request)
+  }
+
+  refuse(request: KubeRequest, error: Error): KubeResponse {
+    return this.#world.refuse(request, error)
+  }
+
+  freezeReplica(): void {
+    this.#world.freezeReplica()
+  }
+}
+
+/** Extends the hash of writes with a transition's response body, or else its name. */
+function writtenBy({ written }: ClusterState, name: string | number, done: unknown): number {
+  const body = typeof done === 'object' && done !== null && 'body' in done ? done.body : undefined
+  const hash = new Hash().count(written)
+  return (ArrayBuffer.isView(body) ? hash.add(body as Uint8Array) : hash.add(String(name))).value
+}

@@ -1,0 +1,48 @@
+type JestHandler = (event: { readonly name: string; readonly error?: unknown }) => void
+
+interface VitestWorker {
+  readonly current?: { readonly context?: { readonly signal?: AbortSignal } }
+}
+
+let active: AbortController | undefined
+
+/**
+ * Runs `work` with a signal that aborts with the caller's, when the current test times out, or when another exploration
+ * starts. Runners abandon a test that timed out without stopping it, which would leave the next tests on virtual time.
+ */
+export async function withCancellation<T>(
+  signal: AbortSignal | undefined,
+  work: (signal: AbortSignal) => Promise<T>,
+): Promise<T> {
+  signal?.throwIfAborted()
+  active?.abort(new Error('explore: stopped because another exploration started. Await each one before the next.'))
+  const controller = (active = new AbortController())
+  const abort = (reason: unknown): void => controller.abort(reason)
+  const disposers = [onAbort(signal, abort), onAbort(testSignal(), abort), onJestFailure(abort)]
+  try {
+    return await work(controller.signal)
+  } finally {
+    for (const dispose of disposers) dispose()
+    if (active === controller) active = undefined
+  }
+}
+
+function onAbort(signal: AbortSignal | undefined, callback: (reason: unknown) => void): () => void {
+  const listener = (): void => callback(signal?.reason)
+  signal?.addEventListener('abort', listener)
+  return () => signal?.removeEventListener('abort', listener)
+}
+
+/** Read from the worker's state, because importing vitest fails in other runners. */
+function testSignal(): AbortSignal | undefined {
+  return (Reflect.get(globalThis, '__vitest_worker__') as VitestWorker | undefined)?.current?.context?.signal
+}
+
+function onJestFailure(callback: (reason: unknown) => void): () => void {
+  const handlers = Reflect.get(globalThis, Symbol.for('EVENT_HANDLERS')) as JestHandler[] | undefined
+  const handler: JestHandler = ({ name, error }) => {
+    if (name === 'test_fn_failure' || name === 'hook_failure') callback(error)
+  }
+  handlers?.push(handler)
+  return () => void handlers?.splice(handlers.indexOf(handler), 1)
+}

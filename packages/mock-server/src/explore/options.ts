@@ -1,0 +1,128 @@
+import { faultPoints, faults, type Fault } from '../control/fault-points.ts'
+import { parseSchedule, type Schedule } from '../control/schedule.ts'
+import type { KubeServer } from '../server/kube-server.ts'
+import type { OtherActor, RunContext, Scenario } from './scenario.ts'
+import type { Check } from './trace.ts'
+import type { WorldOptions } from './world.ts'
+
+/** Which schedules `explore` tries. */
+export interface ScheduleOptions {
+  /**
+   * Injects faults only before the first `upTo` requests of a run. By default: as many as the fault-free run makes
+   * (at least 6), and any other kind of request that faults or actors lead to.
+   */
+  readonly upTo?: number
+  /** Default: all faults. */
+  readonly faults?: readonly Fault[]
+  /** The most runs. If there are more schedules, up to half of the runs are sampled at random. Default 500. */
+  readonly limit?: number
+  /** Seeds the random numbers of the search, the server and the code. Default 1. */
+  readonly seed?: number
+  /** Runs only this schedule, as printed by a failure. */
+  readonly only?: string
+}
+
+/** A schedule under which a check did not hold. */
+export interface Failure {
+  /** The option whose function threw. */
+  readonly check: Check
+  /** The shortest that was found, for {@link ScheduleOptions.only}. */
+  readonly schedule: string
+  /** The requests, events and logged errors, one per line. */
+  readonly trace: string
+  /** @deprecated Use `trace`. */
+  readonly story: string
+  /** The trace as an SVG document. */
+  readonly drawing: string
+  readonly error: unknown
+}
+
+/** Options of `explore`. */
+export interface ExploreOptions {
+  /** Creates the objects that every run starts with. */
+  readonly setup?: (kube: KubeServer) => unknown
+  /**
+   * The code under test: a reconcile function, which is called again while it writes or throws, or a program that
+   * runs until its signal aborts. Create all its state in here, so that a crash discards it.
+   */
+  readonly run: (context: RunContext) => unknown
+  /** An invariant, checked after each write. Throw to fail. */
+  readonly always?: (kube: KubeServer) => unknown
+  /** Checked at the end, when the caches have caught up and the code is idle. Throw to fail. */
+  readonly eventually?: (kube: KubeServer) => unknown
+  /** Other clients' actions by name. Each runs at most once per run, before any request. */
+  readonly others?: Readonly<Record<string, OtherActor>>
+  readonly schedules?: ScheduleOptions
+  /**
+   * Virtual milliseconds without progress after which a program that does not return is stopped. Default 60,000.
+   */
+  readonly patience?: number
+  /**
+   * Real milliseconds that a child process may take between two requests before virtual time advances. Default 0.
+   */
+  readonly outsideMs?: number
+  /** Stops exploring and restores the real timers. A test timeout in vitest or jest 30 does so automatically. */
+  readonly signal?: AbortSignal
+  /** Options of the server. */
+  readonly server?: WorldOptions
+  /** Called before a failure is thrown, for example to save the drawing. */
+  readonly onFailure?: (failure: Failure) => unknown
+}
+
+export interface SearchSettings {
+  readonly upTo: number | undefined
+  readonly limit: number
+  readonly seed: number
+  readonly only: Schedule | undefined
+  readonly possible: Scenario['possible']
+}
+
+/** Every option, and whether it is a function. */
+const isFunction: Readonly<Record<keyof ExploreOptions, boolean>> = {
+  setup: true,
+  run: true,
+  always: true,
+  eventually: true,
+  others: false,
+  schedules: false,
+  patience: false,
+  outsideMs: false,
+  server: false,
+  signal: false,
+  onFailure: true,
+}
+
+/** @throws TypeError for an unknown or invalid option */
+export function checkOptions(options: ExploreOptions): SearchSettings {
+  if (typeof options?.run !== 'function') throw new TypeError('explore: run must be a function')
+  for (const [name, value] of Object.entries(options)) {
+    // A check that is misspelt would never fail.
+    if (!Object.hasOwn(isFunction, name)) throw new TypeError(`explore: unknown option ${name}`)
+    if (isFunction[name as keyof ExploreOptions] && value !== undefined && typeof value !== 'function')
+      throw new TypeError(`explore: ${name} must be a function`)
+  }
+  if (options.signal !== undefined && typeof options.signal?.addEventListener !== 'function') {
+    throw new TypeError('explore: signal must be an AbortSignal')
+  }
+  const { upTo, faults: wanted = faults, limit = 500, seed = 1, only, ...rest } = options.schedules ?? {}
+  const [unknown] = Object.keys(rest)
+  if (unknown !== undefined) throw new TypeError(`explore: unknown option schedules.${unknown}`)
+  for (const [name, value] of Object.entries({ upTo, limit, seed })) {
+    if (value !== undefined && (!Number.isSafeInteger(value) || value < 1)) {
+      throw new TypeError(`explore: schedules.${name} must be a positive integer, got ${String(value)}`)
+    }
+  }
+  for (const fault of wanted) {
+    if (!faults.includes(fault))
+      throw new TypeError(`explore: unknown fault ${String(fault)}; use one of ${faults.join(', ')}`)
+  }
+  for (const name of Object.keys(options.others ?? {})) {
+    if (name.includes(',') || name !== name.trim() || name === '') {
+      throw new TypeError(
+        `explore: the name of another actor must be a non-empty string without surrounding spaces or commas, got '${name}'`,
+      )
+    }
+  }
+  const possible = Object.entries(faultPoints).filter(([, { fault }]) => fault === undefined || wanted.includes(fault))
+  return { upTo, limit, seed, only: only === undefined ? undefined : parseSchedule(only), possible }
+}

@@ -1,0 +1,28 @@
+import type { KubeRequest } from '../apiserver/endpoints/wire/message.ts'
+import { parseQuery } from '../apiserver/endpoints/wire/query.ts'
+import { newRequestInfo, type RequestInfo } from '../apiserver/endpoints/wire/request-info.ts'
+import { describeRequest } from './trace.ts'
+
+/** A parsed request line. */
+export interface RequestLabel {
+  readonly info: RequestInfo
+  /** Shown in traces. */
+  readonly label: string
+}
+
+/** Parses each distinct request line once for all runs. */
+export class RequestLabels {
+  readonly #labels = new Map<string, RequestLabel>()
+
+  of(request: KubeRequest): RequestLabel {
+    const { method, path, query } = request
+    const key = `${method} ${path}?${query}`
+    let known = this.#labels.get(key)
+    if (known === undefined) {
+      const info = newRequestInfo(method, path, parseQuery(query))
+      known = { info, label: describeRequest(request, info) }
+      this.#labels.set(key, known)
+    }
+    return known
+  }
+}

@@ -1,0 +1,396 @@
+import { isError, messageOf } from '@freshread/core/apiserver'
+import type { JournalEntry } from '../control/journal.ts'
+import { faultPoints, requestTimeoutMs, type SearchPoint, type Outcome } from '../control/fault-points.ts'
+import type { Event, Schedule } from '../control/schedule.ts'
+import type { KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
+import { callCode } from './call-code.ts'
+import { brokenConnection, deliver, Process, type IncomingRequest, type CodeCall } from './process.ts'
+import type { Scenario, RunResult } from './scenario.ts'
+import { Progress } from './progress.ts'
+import type { Candidate, Search } from './search.ts'
+import type { CachedWorld } from './cached-world.ts'
+import { Trace, describeResponse } from './trace.ts'
+import { Hash } from './hash.ts'
+import type { VirtualTime } from './virtual-time.ts'
+import { isTimerEvent, SearchCursor } from './search-cursor.ts'
+import { captureLogs } from './capture-logs.ts'
+import type { RunCoverage } from './coverage.ts'
+
+/** The prefix of replica events. */
+const replica = 'replica '
+
+/** The most calls of `run` in one run. */
+const maxCalls = 20
+
+/** The most requests in one run. */
+const maxRequests = 1_000
+
+/** How many timers can be late between two requests. */
+const maxLate = 3
+
+interface Served extends IncomingRequest {
+  readonly number: number
+  readonly label: string
+  /** Hash of the request. */
+  readonly requestKey: number
+  readonly response: KubeResponse
+  readonly entry: JournalEntry | undefined
+  readonly outcome: Outcome | undefined
+  readonly revision: number
+}
+
+/** Thrown to end a run early. */
+class Ended {
+  readonly failure: RunResult['failure']
+
+  constructor(failure?: RunResult['failure']) {
+    this.failure = failure
+  }
+}
+
+/** Runs the code from the start under one schedule, serving its requests one at a time. */
+export class Run {
+  readonly #scenario: Scenario
+  readonly #world: CachedWorld
+  readonly #time: VirtualTime
+  readonly #schedule: Schedule
+  readonly #coverage: RunCoverage
+  readonly #cursor: SearchCursor
+  readonly #trace = new Trace()
+  readonly #others: Map<string, () => unknown>
+  /** Hash of all changes to the cluster. */
+  readonly #hash = new Hash()
+  #queue: IncomingRequest[] = []
+  #served: Served[] = []
+  #open = 0
+  readonly #requests: KubeRequest[] = []
+  #eventCount = 0
+  /** Requests before or by which something was written. */
+  readonly #writes: number[] = []
+  /** The request at which the replica freezes; 0 if it serves no read. */
+  readonly #replicaFrozenAt: number
+  #faultsEnded = false
+  #process = new Process()
+  /** Timers that were due since the last request while another one could fire first. */
+  #timerRaces = 0
+  /** Delayed responses in flight. */
+  #slow = 0
+  readonly #progress: Progress
+  /** Set when a timer callback, which cannot end the run, reaches an explored state. */
+  #isKnown = false
+
+  /** @param search collects further schedules; undefined for a replay */
+  constructor(scenario: Scenario, world: CachedWorld, time: VirtualTime, candidate: Candidate, search?: Search) {
+    const { schedule } = candidate
+    this.#scenario = scenario
+    this.#world = world
+    this.#time = time
+    this.#progress = new Progress(time)
+    this.#schedule = schedule
+    this.#coverage = scenario.coverage.beginRun(schedule)
+    this.#cursor = new SearchCursor(candidate, search, time.isOutside)
+    this.#others = new Map(Object.entries(scenario.others).map(([name, act]) => [name, () => act(world.kube)]))
+    this.#replicaFrozenAt = Number(
+      schedule.find(({ name }) => name.startsWith(replica))?.name.slice(replica.length) ?? 0,
+    )
+  }
+
+  /** @param printsLogs also prints the code's warnings, which otherwise appear only in the trace */
+  async run(printsLogs: boolean = false): Promise<RunResult> {
+    const stopCapture = captureLogs((text) => this.#note(undefined, text), printsLogs, this.#time.signal)
+    return this.#execute().finally(stopCapture)
+  }
+
+  async #execute(): Promise<RunResult> {
+    await this.#world.begin(this.#replicaFrozenAt > 0)
+    // A cluster with a replica has drawn more numbers by now.
+    this.#time.reseed()
+    this.#time.timers.isLate = () => this.#isLate()
+    try {
+      let call = 0
+      for (; call < maxCalls; call++) {
+        const before = this.#writes.length
+        const end = await this.#follow(this.#process)
+        if (end === 'killed') {
+          await this.#kill()
+          this.#process = new Process()
+        } else if (end === 'failed' || (end === 'returned' && this.#writes.length > before)) continue
+        else if (this.#faultsEnded || !this.#world.frozen) break
+        else await this.#endFaults()
+      }
+      if (this.#world.frozen) await this.#endFaults()
+      if (call === maxCalls || this.#requests.length >= maxRequests) this.#coverage.recordCutOff()
+      this.#process.end()
+      await this.#check('eventually')
+    } catch (ended) {
+      if (!(ended instanceof Ended)) throw ended
+      const result = { trace: this.#trace, requests: this.#requests }
+      return ended.failure === undefined ? { ...result, known: true } : { ...result, failure: ended.failure }
+    } finally {
+      await this.#kill()
+    }
+    return { trace: this.#trace, requests: this.#requests }
+  }
+
+  /** Ends the program with its watches and timers, and waits for its clean-up. */
+  async #kill(): Promise<void> {
+    this.#process.end()
+    if (this.#world.openWatches > 0) this.#world.endWatches()
+    await this.#time.settle(() => false)
+    this.#time.timers.clear()
+  }
+
+  /** Thaws the caches and injects no more faults, so that the code can converge. */
+  async #endFaults(): Promise<void> {
+    this.#faultsEnded = true
+    this.#note(undefined, 'the caches catch up')
+    await this.#world.apply('calm', () => this.#world.thaw())
+  }
+
+  /** Calls the code, or lets it go on, until it has nothing to do. */
+  async #follow(process: Process): Promise<'returned' | 'failed' | 'idle' | 'killed'> {
+    process.call ??= this.#call(process)
+    this.#progress.note()
+    for (;;) {
+      if (this.#isKnown) throw new Ended()
+      await this.#time.settle(() => this.#served.length > 0 || this.#queue.length > 0 || process.call!.over)
+      const served = this.#served.shift()
+      const incoming = served === undefined ? this.#queue.shift() : undefined
+      if (served !== undefined) await this.#respond(served)
+      else if (incoming !== undefined) await this.#dispatch(incoming)
+      else if (process.call.over && this.#slow === 0) {
+        const { call } = process
+        process.call = undefined
+        if (!('error' in call)) return 'returned'
+        this.#onError(call.error)
+        return 'failed'
+      } else if (this.#isIdle()) return 'idle'
+      else {
+        // Another process may just be busy, so advance time only if the server could be waiting.
+        if (this.#time.isOutside && this.#open === 0 && this.#world.openWatches === 0) continue
+        await this.#world.leave()
+        this.#time.pass()
+        continue
+      }
+      if (process.over) return 'killed'
+    }
+  }
+
+  #isIdle(): boolean {
+    if (this.#requests.length >= maxRequests) return true
+    const isAsking = this.#open + this.#slow > 0
+    return this.#progress.idleMs >= this.#scenario.patience + (isAsking ? requestTimeoutMs : 0)
+  }
+
+  #call(process: Process): CodeCall {
+    if (!process.isStateful && this.#open === 0 && this.#time.timers.size === 0 && this.#world.openWatches === 0) {
+      process.hash = new Hash()
+    }
+    return callCode(this.#scenario.run, process, {
+      world: this.#world,
+      schedule: this.#schedule,
+      arrive: (request, isAbortable) => this.#arrive(process, request, isAbortable),
+    })
+  }
+
+  /** An error fails the run if no event preceded it. Otherwise the code is retried, as a controller is. */
+  #onError(error: unknown): void {
+    const isAssertion = isError(error) && error.name.startsWith('AssertionError')
+    this.#note(undefined, `run throws: ${messageOf(error).split('\n')[0]}`)
+    if (isAssertion || this.#eventCount === 0) throw new Ended({ error, check: 'run' })
+  }
+
+  #arrive(process: Process, request: KubeRequest, isAbortable: boolean): Promise<KubeResponse> {
+    return new Promise((resolve, reject) => {
+      // Requests of a crashed program never complete.
+      if (process.over) return
+      this.#queue.push({ process, request, resolve, reject })
+      if (!isAbortable) return
+      request.signal.addEventListener('abort', () => reject(request.signal.reason as Error), { once: true })
+    })
+  }
+
+  /** Applies the events scheduled for this request, then serves it. */
+  async #dispatch(incoming: IncomingRequest): Promise<void> {
+    const { process, request } = incoming
+    const number = this.#requests.push(request)
+    this.#timerRaces = 0
+    const { info, label } = this.#world.labels.of(request)
+    const at: SearchPoint = {
+      request,
+      info,
+      world: this.#world,
+      before: process.requests++,
+      others: this.#others,
+      replicaFreezePoints: this.#replicaFrozenAt > 0 ? [this.#replicaFrozenAt] : this.#writes,
+      nextTimer: this.#time.timers.next,
+    }
+    if (number === this.#replicaFrozenAt) await this.#world.apply('part', () => this.#world.freezeReplica())
+    const requestKey = new Hash()
+      .add(`${request.method} ${request.path}?${request.query}`)
+      .add(request.body ?? '').value
+    process.hash.count(requestKey)
+    this.#visit(at, number, process)
+
+    let outcome: Outcome | undefined
+    for (const event of this.#schedule) {
+      if (event.request === number && !isTimerEvent(event))
+        outcome = (await this.#apply(event, at, requestKey)) ?? outcome
+    }
+    if (outcome !== undefined && 'killed' in outcome) return process.end()
+    if (outcome !== undefined && 'broken' in outcome && outcome.broken === 'before') {
+      this.#note(number, label, 'no response')
+      return incoming.reject(brokenConnection())
+    }
+    await this.#serve(incoming, number, label, requestKey, outcome)
+  }
+
+  /** Queues the events that are possible here, or ends the run if this state is already explored. */
+  #visit(at: SearchPoint, number: number, process: Process): void {
+    const seen = process.hash.value
+    this.#cursor.compare(number, '', seen, () => `was ${at.request.method} ${at.request.path}`)
+    const isCovered = this.#coverage.includes(number, at.info) && !this.#faultsEnded
+    if (!this.#cursor.isOpenAt(number)) return
+    const who = this.#cursor.reach(this.#state(seen, ''), number, '')
+    if (who === 'another') throw new Ended()
+    if (who === 'itself') return
+    this.#coverage.record(at.info, isCovered)
+    if (!isCovered) return
+    for (const [name, point] of this.#scenario.possible) {
+      if (!point.possible(at)) continue
+      for (const variant of point.variants?.(at) ?? [''])
+        this.#cursor.offer(seen, variant === '' ? name : `${name} ${variant}`)
+    }
+  }
+
+  /** Hash of everything that determines the rest of the run. */
+  #state(seen: number, timer: string): number {
+    return new Hash()
+      .count(Number(this.#faultsEnded), this.#replicaFrozenAt, this.#time.elapsed, seen)
+      .count(this.#world.written ?? this.#hash.value)
+      .add(`${this.#world.state()} ${[...this.#others.keys()].join()} ${timer}`).value
+  }
+
+  /** Whether a timer of the code fires later than it is due, after another one. */
+  #isLate(): boolean {
+    const request = this.#requests.length + 1
+    const name = ++this.#timerRaces === 1 ? 'late' : `late ${this.#timerRaces}`
+    const { hash } = this.#process
+    const seen = hash.value
+    this.#cursor.compare(request, name, seen, () => 'came')
+    const isLate = this.#schedule.some((event) => event.request === request && event.name === name)
+    if (isLate) {
+      this.#eventCount++
+      this.#note(request, faultPoints['late']!.description)
+      // Timer order is part of the program's state.
+      hash.add(name)
+    } else if (this.#cursor.isOpenAt(request) && this.#timerRaces <= maxLate) {
+      const who = this.#cursor.reach(this.#state(seen, name), request, name)
+      this.#isKnown ||= who === 'another'
+      const isPossible =
+        !this.#faultsEnded &&
+        this.#coverage.includes(request) &&
+        this.#scenario.possible.some(([possible]) => possible === 'late')
+      if (who === 'nobody' && isPossible) this.#cursor.offer(seen, name)
+    }
+    return isLate
+  }
+
+  async #apply({ name, request }: Event, at: SearchPoint, requestKey: number): Promise<Outcome | undefined> {
+    const [kind = '', ...rest] = name.split(' ')
+    const variant = rest.join(' ')
+    const point = Object.hasOwn(faultPoints, kind) ? faultPoints[kind] : undefined
+    if (point === undefined || (kind === 'other' && !this.#others.has(variant))) {
+      throw new TypeError(
+        `explore: unknown event '${name}' in the schedule; use one of ${Object.keys(faultPoints).join(', ')}, and name actors in the option others`,
+      )
+    }
+    this.#eventCount++
+    this.#progress.noteEvent()
+    this.#note(request, variant === '' ? point.description : `${point.description}: ${variant}`)
+    const before = this.#world.revision
+    const { apply } = point
+    if (apply !== undefined) {
+      const where = kind === 'conflict' ? ` ${requestKey}` : ''
+      // An actor may have effects outside the cluster.
+      await this.#world.apply(name + where, () => apply(at, variant), kind === 'other')
+    }
+    if (kind === 'other') this.#others.delete(variant)
+    if (this.#world.revision !== before) {
+      this.#hash.add(`${request} ${name}`)
+      this.#noteWrite(request)
+      await this.#check('always')
+    }
+    return point.outcome && this.#world.decide(`${name} ${requestKey}`, () => point.outcome!(at, variant))
+  }
+
+  async #serve(
+    incoming: IncomingRequest,
+    number: number,
+    label: string,
+    requestKey: number,
+    outcome: Outcome | undefined,
+  ): Promise<void> {
+    const { revision } = this.#world
+    const by = outcome !== undefined && 'by' in outcome ? outcome.by : 'server'
+    const request = outcome !== undefined && 'request' in outcome ? outcome.request : incoming.request
+    const { result, entry } =
+      outcome !== undefined && 'response' in outcome
+        ? { result: Promise.resolve(outcome.response), entry: undefined }
+        : await this.#world.send(request, by)
+    this.#open++
+    void result.then((response) => {
+      this.#open--
+      this.#served.push({ ...incoming, number, label, requestKey, response, entry, outcome, revision })
+    })
+  }
+
+  /** Traces a response and delivers it to the code. */
+  async #respond(served: Served): Promise<void> {
+    const { process, request, reject, number, label, requestKey, response, entry, outcome, revision } = served
+    const now = this.#world.revision
+    // The server writes now and then, too.
+    const hasWritten = now !== revision && request.method !== 'GET'
+    this.#progress.noteResponse(request, response.status, hasWritten)
+    const summary = entry === undefined ? String(response.status) : describeResponse(entry, now)
+    const shown = entry?.givenResourceVersion === undefined ? undefined : Number(entry.givenResourceVersion)
+    const isLost = outcome !== undefined && 'broken' in outcome
+    const laterMs = outcome !== undefined && 'laterMs' in outcome ? outcome.laterMs : 0
+    const end = isLost ? ', response lost' : laterMs > 0 ? ', response delayed' : ''
+    this.#note(number, label, summary + end, shown)
+    if (hasWritten) {
+      this.#noteWrite(number)
+      this.#hash.count(requestKey)
+      await this.#check('always')
+    }
+    if (isLost) return reject(brokenConnection())
+    if (laterMs === 0) return deliver(served, response)
+    this.#slow++
+    this.#time.after(laterMs, () => {
+      this.#slow--
+      if (process.over || request.signal.aborted) return
+      this.#note(undefined, `the response to request ${number} arrives`)
+      process.hash.add(`slow ${number}`)
+      deliver(served, response)
+    })
+  }
+
+  #noteWrite(number: number): void {
+    if (this.#writes.at(-1) !== number) this.#writes.push(number)
+  }
+
+  async #check(check: 'always' | 'eventually'): Promise<void> {
+    const judge = this.#scenario[check]
+    if (judge === undefined) return
+    try {
+      await this.#world.show(judge)
+    } catch (error) {
+      throw new Ended({ error, check })
+    }
+  }
+
+  #note(request: number | undefined, text: string, summary?: string, shown?: number): void {
+    const line = { request, time: this.#time.elapsed, text, revision: this.#world.revision, shown }
+    this.#trace.lines.push(summary === undefined ? line : { ...line, response: summary })
+  }
+}

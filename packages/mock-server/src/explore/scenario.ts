@@ -1,0 +1,56 @@
+import type { FaultPoint } from '../control/fault-points.ts'
+import type { KubeServer } from '../server/kube-server.ts'
+import type { KubeRequest } from '../apiserver/endpoints/wire/message.ts'
+import type { Check, Trace } from './trace.ts'
+import type { Coverage } from './coverage.ts'
+
+/** The argument of `run`. */
+export interface RunContext {
+  /** Sends requests to the cluster, whatever the host. A path is enough. */
+  readonly fetch: typeof globalThis.fetch
+  /** For clients that need an address: pass it to `serve({ server })`. */
+  readonly server: KubeServer
+  /** This run's schedule, in the syntax of `schedules.only`. Empty for the fault-free run. */
+  readonly schedule: string
+  /** Aborted when the program is over. */
+  readonly signal: AbortSignal
+  /** How often `run` was called since the program started. Read it if your code keeps state between calls. */
+  readonly call: number
+}
+
+/** Another client's action, which runs at most once per run, before any request. */
+export type OtherActor = (kube: KubeServer) => unknown
+
+/** The code under test and its checks. */
+export interface Scenario {
+  readonly run: (context: RunContext) => unknown
+  readonly always: ((kube: KubeServer) => unknown) | undefined
+  readonly eventually: ((kube: KubeServer) => unknown) | undefined
+  readonly others: Readonly<Record<string, OtherActor>>
+  /** Which requests can get a fault. */
+  readonly coverage: Coverage
+  /** Idle milliseconds after which a program that does not return is considered finished. */
+  readonly patience: number
+  /** The enabled events. */
+  readonly possible: readonly [string, FaultPoint][]
+}
+
+/** How a run ended: normally, early in a state that is already `known`, or with a failed check. */
+export interface RunResult {
+  readonly trace: Trace
+  readonly requests: readonly KubeRequest[]
+  readonly known?: true
+  readonly failure?: { readonly error: unknown; readonly check: Check }
+}
+
+/** The code behaved differently in two runs of the same schedule. */
+export class NondeterminismError extends Error {
+  override readonly name: string = 'NondeterminismError'
+
+  constructor(difference: string) {
+    super(
+      `explore: the code under test does not do the same thing every time. ${difference} ` +
+        'Create its state inside `run`, and read external input such as files before calling explore().',
+    )
+  }
+}

@@ -1,0 +1,70 @@
+import type { JournalEntry } from '../control/journal.ts'
+import { firstValue, parseQuery } from '../apiserver/endpoints/wire/query.ts'
+import type { KubeRequest } from '../apiserver/endpoints/wire/message.ts'
+import type { RequestInfo } from '../apiserver/endpoints/wire/request-info.ts'
+
+/** The option whose function threw. */
+export type Check = 'run' | 'always' | 'eventually'
+
+/** A request, an event or a log message. */
+export interface Line {
+  /** The request's number, if the line belongs to one. */
+  readonly request: number | undefined
+  /** Milliseconds since the run began. */
+  readonly time: number
+  readonly text: string
+  /** A summary of the response. */
+  readonly response?: string
+  /** Storage's revision at that time, and the revision in the response. */
+  readonly revision: number
+  readonly shown?: number | undefined
+}
+
+/** The readable record of a run. */
+export class Trace {
+  readonly lines: Line[] = []
+
+  toString(): string {
+    const rows = this.lines.map(({ request, time, text, response = '' }) => [
+      request === undefined ? '' : String(request),
+      `${(time / 1000).toFixed(1)} s`,
+      text,
+      response,
+    ])
+    // Long log messages must not push the responses to the right.
+    const requests = rows.filter((row) => row[3] !== '')
+    const widths = [rows, rows, requests].map((some, column) => Math.max(0, ...some.map((row) => row[column]!.length)))
+    return rows
+      .map(([request, time, text, response]) =>
+        `${request!.padStart(widths[0]!)}  ${time!.padStart(widths[1]!)}  ${text!.padEnd(widths[2]!)}  ${response}`.trimEnd(),
+      )
+      .join('\n')
+  }
+}
+
+/** `GET pods/web-0`, `LIST pods at 0`. */
+export function describeRequest({ method, path, query }: KubeRequest, info: RequestInfo): string {
+  const { verb, resource, subresource, name, namespace } = info
+  if (!info.isResourceRequest) return `${method} ${path}`
+  const resourceVersion = firstValue(parseQuery(query), 'resourceVersion') ?? ''
+  const what = [resource, name, subresource].filter((part) => part !== '').join('/')
+  const where = namespace === '' || namespace === 'default' ? '' : ` in ${namespace}`
+  return `${verb.toUpperCase()} ${what}${where}${resourceVersion === '' ? '' : ` at ${resourceVersion}`}`
+}
+
+/** `200, from the cache as of 52, the storage is at 53`. */
+export function describeResponse(entry: JournalEntry, revision: number): string {
+  const { status, reason, source, givenResourceVersion, waitedMs } = entry
+  const parts = [reason === undefined ? String(status) : `${status} ${reason}`]
+  const behind = givenResourceVersion === undefined ? 0 : revision - Number(givenResourceVersion)
+  if (source === 'cache' && behind > 0)
+    parts.push(`from the cache as of ${givenResourceVersion}, the storage is at ${revision}`)
+  if (waitedMs !== undefined && waitedMs > 0) parts.push(`after ${(waitedMs / 1000).toFixed(1)} s`)
+  return parts.join(', ')
+}
+
+/** `always does not hold under the schedule '2 stale'`. */
+export function describeFailure(check: Check, schedule: string): string {
+  const verdict = check === 'run' ? 'run throws' : `${check} does not hold`
+  return `${verdict} ${schedule === '' ? 'without any fault' : `under the schedule '${schedule}'`}`
+}
