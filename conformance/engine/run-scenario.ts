@@ -92,11 +92,16 @@ class Run {
 
   async #collect(step: CollectStep): Promise<void> {
     const watch = this.#watches.get(step.collect)
-    if (!watch) throw new Error(`no watch ${step.collect} is open`)
+    const id = step.id ?? `${step.collect}-events`
+    if (!watch) {
+      if (!this.answers.some((one) => one.id === step.collect)) throw new Error(`no watch ${step.collect} is open`)
+      // Older Kubernetes versions reject some of the watches that a scenario opens.
+      this.answers.push({ id, failed: 'the watch was rejected' })
+      return
+    }
     await watch.gather(step, this.#clock)
     const { ended } = watch
     if (step.keepOpen !== true) watch.close()
-    const id = step.id ?? `${step.collect}-events`
     const events = watch.events.slice(step.from ?? 0)
     this.answers.push({ id, ended, events })
     this.#bodies[id] = { events }
