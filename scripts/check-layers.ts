@@ -32,7 +32,24 @@ const packages: readonly LayeredPackage[] = [
     // CEL's Kubernetes libraries call the API server's authorizer and name validation.
     exempt: ['lib/cel/authorizer-values.ts', 'lib/cel/functions/authorizer.ts', 'lib/cel/functions/format.ts'],
   },
-  { root: 'packages/client/src', layers: [['']] },
+  {
+    root: 'packages/client/src',
+    layers: [
+      // The entry points.
+      [''],
+      ['deprecated.ts'],
+      ['integrations/'],
+      ['runtime/'],
+      ['api/'],
+      // `session.fetch` makes the session class depend on the fetch adapter.
+      ['session/fresh-read-session.ts'],
+      ['adapters/'],
+      ['session/'],
+      ['retry/'],
+      ['protocol/'],
+      ['lib/'],
+    ],
+  },
 ]
 
 let failed = false

@@ -1,7 +1,4 @@
-/*
- * Values of the platform, told by what they have and not by their class: the environment of a test (jsdom) brings a
- * second class of the same name.
- */
+// These checks look at shape instead of using `instanceof`, because test environments such as jsdom replace the classes.
 
 export function isWebStream(value: unknown): value is ReadableStream<Uint8Array<ArrayBuffer>> {
   return 'getReader' in Object(value)
@@ -15,22 +12,24 @@ export function isBytes(value: unknown): value is ArrayBuffer | ArrayBufferView<
   return 'byteLength' in Object(value)
 }
 
-/** Whether `fetch` is a browser's, which lets nobody say what encodings of an answer he takes. */
+/** Whether `fetch` is a browser's, which does not allow setting Accept-Encoding. */
 export function isBrowserFetch(): boolean {
   return !new Request('http://localhost', { headers: { 'accept-encoding': 'identity' } }).headers.has('accept-encoding')
 }
 
-/** What text or bytes say as JSON, `undefined` where they are none; what was parsed already as it is. */
+let decoder: InstanceType<typeof TextDecoder> | undefined
+
+/** Parses a string or bytes as JSON, or returns `undefined` if that fails. Other values count as already parsed. */
 export function jsonOf(data: unknown): unknown {
   try {
-    const text = isBytes(data) ? new TextDecoder().decode(data) : data
+    const text = isBytes(data) ? (decoder ??= new TextDecoder()).decode(data) : data
     return typeof text === 'string' ? (JSON.parse(text) as unknown) : text
   } catch {
     return undefined
   }
 }
 
-/** What a thrown value says. */
+/** The message of any thrown value. */
 export function messageOf(thrown: unknown): string {
   const { message } = Object(thrown) as { message?: unknown }
   return typeof message === 'string' ? message : String(thrown)

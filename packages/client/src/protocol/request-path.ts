@@ -21,30 +21,31 @@ export interface RequestInfo {
 }
 
 /**
- * Finds an API server. It may live below a prefix, which may look like one itself (`/apis/kube/prod/api/v1`), and a name
- * further on may be "api": the first that is certain counts. That is one with a version as Kubernetes names its own, or
- * with a group that has a dot: those are free to name theirs.
+ * Finds the API server's URL. Its path prefix may resemble an API path (`/apis/kube/prod/api/v1`) and an object may be
+ * named "api", so this takes the first unambiguous match: a Kubernetes-style version, or a group with a dot.
  */
 const SERVER = /^(https?:\/\/.+?)\/(?=(?:api|apis\/[^/]+)\/v\d\w*\/|apis\/[^/]+\.[^/]+\/[^/]+\/)/
 
 /**
- * What follows: group, version, `watch/`, namespace, resource, name and subresource. What is below a namespace is in it,
- * but for what belongs to the namespace object itself.
+ * The rest of the path: group, version, `watch/`, namespace, resource, name and subresource. `status` and `finalize`
+ * below a namespace are its own subresources.
  */
 const PATH =
   /^\/(?:api|apis\/([^/]+))\/([^/]+)\/(watch\/)?(?:namespaces\/([^/]+)\/(?!(?:status|finalize)$))?([^/]+)\/?([^/]*)\/?([^/]*)/
 
-/** Where relative URLs begin: a page may say so in `<base href>`; workers have none. */
+const ABSOLUTE_URL = /^https?:\/\//
+
+/** The base of relative URLs. A page may set it with `<base href>`; workers have only a location. */
 export function baseUrl(): string {
   const { document, location } = globalThis as { document?: { baseURI: string }; location?: { href: string } }
   return document?.baseURI ?? location?.href ?? 'http://localhost'
 }
 
 /**
- * Reads a request as `pkg/endpoints/request/requestinfo.go` does. `undefined` for what is not about a
- * resource: discovery, health, other software on the same origin.
+ * Parses a request as kube-apiserver's `requestinfo.go` does. Returns `undefined` unless it is for a resource: discovery,
+ * health checks and other software on the same origin are not.
  *
- * @param servers ids of the API servers that are meant, by origin and path prefix; default: all that look like one
+ * @param servers server ids by origin and path prefix; default: every URL that looks like an API server
  */
 export function parseRequest(
   method: string,
@@ -53,39 +54,53 @@ export function parseRequest(
   servers?: ReadonlyMap<string, string>,
 ): RequestInfo | undefined {
   try {
-    const { origin, pathname, searchParams: query } = new URL(url, baseUrl())
+    const { origin, pathname, searchParams: query } = new URL(url, ABSOLUTE_URL.test(url) ? undefined : baseUrl())
     const address = origin + pathname
-    const server = servers
-      ? [...servers.keys()].find((one) => PATH.test(address.replace(one, '')))
-      : SERVER.exec(address)?.[1]
+    const server = findServer(address, servers)
     const parts = server && PATH.exec(address.slice(server.length))
     if (!parts) return undefined
-    const [, group, version, isWatch, namespace, resource, name, subresource] = parts.map((part = '') =>
-      decodeURIComponent(part),
-    ) as [string, string, string, string, string, string, string, string]
-    const writes: Readonly<Record<string, Verb>> = {
-      POST: 'create',
-      PUT: 'update',
-      PATCH: contentType?.includes('apply-patch') ? 'apply' : 'patch',
-      DELETE: name ? 'delete' : 'deletecollection',
-    }
-    const read = isWatch || isTrue(query.get('watch')) ? 'watch' : name ? 'get' : 'list'
-    const verb = writes[method.toUpperCase()] ?? read
+    const [, group, version, watchPrefix, namespace, resource, name, subresource] = parts
+    const readVerb = name ? 'get' : 'list'
+    const isWatch = watchPrefix || isTrue(query.get('watch'))
     return {
-      verb,
+      verb: writeVerb(method, name, contentType) ?? (isWatch ? 'watch' : readVerb),
       server: servers?.get(server) ?? server,
-      group,
-      version,
-      resource,
-      namespace,
-      name,
-      subresource,
+      group: decodeSegment(group),
+      version: decodeSegment(version),
+      resource: decodeSegment(resource),
+      namespace: decodeSegment(namespace),
+      name: decodeSegment(name),
+      subresource: decodeSegment(subresource),
       query,
     }
   } catch {
-    // No URL, or none that can be decoded.
+    // An invalid URL or escape sequence is for the transport or the server to report.
     return undefined
   }
+}
+
+function findServer(address: string, servers: ReadonlyMap<string, string> | undefined): string | undefined {
+  if (!servers) return SERVER.exec(address)?.[1]
+  return [...servers.keys()].find((server) => address.startsWith(server) && PATH.test(address.slice(server.length)))
+}
+
+function writeVerb(method: string, name: string | undefined, contentType?: string | null): Verb | undefined {
+  switch (method.toUpperCase()) {
+    case 'POST':
+      return 'create'
+    case 'PUT':
+      return 'update'
+    case 'PATCH':
+      return contentType?.includes('apply-patch') ? 'apply' : 'patch'
+    case 'DELETE':
+      return name ? 'delete' : 'deletecollection'
+    default:
+      return undefined
+  }
+}
+
+function decodeSegment(segment = ''): string {
+  return segment.includes('%') ? decodeURIComponent(segment) : segment
 }
 
 /** Subresources that are not backed by storage, and so have no resource version. */
