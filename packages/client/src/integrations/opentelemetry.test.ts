@@ -1,6 +1,7 @@
-import { SpanKind, SpanStatusCode, context, propagation, trace } from '@opentelemetry/api'
+import { SpanKind, SpanStatusCode, context, trace } from '@opentelemetry/api'
+import { AsyncLocalStorageContextManager } from '@opentelemetry/context-async-hooks'
 import { MeterProvider, MetricReader } from '@opentelemetry/sdk-metrics'
-import { InMemorySpanExporter, NodeTracerProvider, SimpleSpanProcessor } from '@opentelemetry/sdk-trace-node'
+import { InMemorySpanExporter, SimpleSpanProcessor, TracerProvider } from '@opentelemetry/sdk-trace'
 import { afterEach, expect, it } from 'vitest'
 import { NOT_YET, type Scripted, configMap } from '../../test/scripted.ts'
 import { LIST, OBJECT, after, setup, write } from '../../test/scripted-session.ts'
@@ -13,7 +14,8 @@ class ManualReader extends MetricReader {
 
 async function start(script: Scripted[]) {
   const exporter = new InMemorySpanExporter()
-  new NodeTracerProvider({ spanProcessors: [new SimpleSpanProcessor(exporter)] }).register()
+  context.setGlobalContextManager(new AsyncLocalStorageContextManager().enable())
+  trace.setGlobalTracerProvider(new TracerProvider({ spanProcessors: [new SimpleSpanProcessor({ exporter })] }))
   const reader = new ManualReader()
   const bench = setup([configMap('a', '7'), ...script])
   await bench.fetch(LIST, write)
@@ -22,7 +24,7 @@ async function start(script: Scripted[]) {
 }
 
 afterEach(() => {
-  for (const api of [trace, context, propagation]) api.disable()
+  for (const api of [trace, context]) api.disable()
 })
 
 const TEMPLATE = '/api/v1/namespaces/{namespace}/configmaps/{name}'
