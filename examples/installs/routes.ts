@@ -43,14 +43,14 @@ async function verifyEtcd(project: Project): Promise<void> {
   }
 }
 
-function besidePeers(peers: readonly string[], program: string): Route {
+function besidePeers(peers: readonly string[], check: readonly [command: string, ...args: string[]]): Route {
   return {
     name: `peers: ${peers.join(', ')}`,
     verify(project, { tarballs }) {
       project.run('npm', 'install', '--save-exact', '--ignore-scripts', ...peers)
       project.run('npm', 'install', ...tarballs)
       project.run('freshread', ...staleRead('@freshread'))
-      project.run('node', program)
+      project.run(...check)
     },
   }
 }
@@ -96,9 +96,9 @@ export const routes: readonly Route[] = [
       project.run('npx', '-y', gitUrl, ...staleRead('@freshread'))
     },
   },
-  besidePeers(['@kubernetes/client-node@1.4.0', 'axios@0.27.2', 'msw@2.0.0'], 'msw-2.js'),
+  besidePeers(['@kubernetes/client-node@1.4.0', 'axios@0.27.2', 'msw@2.0.0'], ['node', 'msw-2.js']),
   besidePeers(
     ['@kubernetes/client-node@0.22.3', '@tanstack/query-core@4.36.1', 'msw@1.3.5', 'vitest@0.31.4'],
-    'unsupported-peers.js',
+    ['vitest', 'run'],
   ),
 ]
