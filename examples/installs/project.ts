@@ -28,7 +28,8 @@ export class Project {
     const line = [command, ...args].join(' ')
     console.log(`  $ ${line}`)
     const inherited = Object.entries(process.env).filter(([name]) => !SCRIPT_VARIABLE.test(name))
-    const env = { ...Object.fromEntries(inherited), PATH: this.#path }
+    // Cached registry metadata can lack a version that a newly published package requires.
+    const env = { ...Object.fromEntries(inherited), PATH: this.#path, npm_config_prefer_online: 'true' }
     try {
       execFileSync(command, args, { cwd: this.directory, env, stdio: 'pipe', timeout: COMMAND_TIMEOUT_MS })
     } catch (cause) {
