@@ -38,5 +38,5 @@ body:
     id: freshread
     attributes:
       label: FreshRead's version
-      description: '`npx @freshread/mock-server --version`'
+      description: '`npx freshread --version`, in the project where it is installed'
     validations: { required: true }

@@ -6,6 +6,8 @@ import { urlMatcher } from '../msw/match.ts'
 import type { RequestRouter, Route } from '../msw/router.ts'
 import { setUp, type SetupOptions } from '../msw/setup.ts'
 
+const OLD_VITEST = 'The kube fixture needs a newer vitest: npm install --save-dev vitest@latest'
+
 /** What the fixture adds to a test's context. */
 export interface KubeFixture {
   /** Server options, for `test.extend({ kubeOptions: … })`. */
@@ -26,9 +28,7 @@ export function createTest(
   router: RequestRouter,
   prepare: (rank: Route['rank']) => Promise<Intercept>,
 ): TestAPI<KubeFixture> {
-  if (base.extend === undefined) {
-    throw new Error('The kube fixture needs test.extend, which this vitest lacks: npm install --save-dev vitest@latest')
-  }
+  if (base.extend === undefined) throw new Error(OLD_VITEST)
   expect.extend(kubeMatchers)
   const running = new Set<TestServer>()
   let lastOptions: SetupOptions = {}
@@ -54,6 +54,8 @@ export function createTest(
       { auto: true },
     ],
     kube: async ({ kubeTestServer: own }, use) => {
+      // A vitest without automatic fixtures passes on their declaration as the value.
+      if (Array.isArray(own)) throw new Error(OLD_VITEST)
       if ([...running].some((other) => other.isUsed && overlaps(own, other))) {
         throw new Error(
           'Concurrent tests cannot share a cluster address, because interception is process-wide. ' +
