@@ -23,7 +23,8 @@ const packages: readonly LayeredPackage[] = [
       ['explore/'],
       ['server/'],
       // `KubeServer.fetch` is built on this adapter.
-      ['hosts/fetch.ts', 'hosts/readable-body.ts'],
+      ['hosts/fetch.ts'],
+      ['hosts/readable-body.ts'],
       ['hosts/readable-body.ts'],
       ['control/'],
       ['apiserver/'],

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { messageOf } from '@freshread/core/apiserver'
 import { withFormatVersion } from '../control/schedule.ts'
 import { explore, type Fault, type RunContext } from '../explore/explore.ts'
-import { tellVerdict } from '../explore/story.ts'
+import { describeFailure } from '../explore/trace.ts'
 import { serve, type ServedKubeServer } from '../hosts/http.ts'
 import type { KubeServer } from '../server/kube-server.ts'
 import { execute, type Execution } from './execute.ts'
@@ -15,7 +15,7 @@ import { loadFromFlags, type LoadFlags } from './load-flags.ts'
 export interface ExploreFlags extends LoadFlags {
   readonly always?: string
   readonly eventually?: string
-  readonly upTo: number
+  readonly upTo?: number
   readonly faults?: readonly Fault[]
   readonly limit: number
   readonly seed: number
@@ -77,18 +77,25 @@ export async function exploreCommand([program, ...args]: readonly string[], flag
       ...(eventually !== undefined && { eventually: check(eventually) }),
       patience: Infinity,
       outsideMs,
-      onFailure: async ({ check, schedule, story, drawing, error }) => {
+      onFailure: async ({ check, schedule, trace, drawing, error }) => {
         const again = `To replay it and see its output: --only '${withFormatVersion(schedule)}' --seed ${seed}`
-        told = `${messageOf(error)}\n\n${tellVerdict(check, schedule)}:\n\n${story}\n\n${again}`
+        told = `${messageOf(error)}\n\n${describeFailure(check, schedule)}:\n\n${trace}\n\n${again}`
         if (file !== undefined) await writeFile(file, drawing)
       },
-      schedules: { upTo, limit, seed, ...(faults && { faults }), ...(only !== undefined && { only }) },
+      schedules: {
+        limit,
+        seed,
+        ...(upTo !== undefined && { upTo }),
+        ...(faults && { faults }),
+        ...(only !== undefined && { only }),
+      },
     })
-    const { schedules, equivalent, complete, unmet } = explored
+    const { schedules, equivalent, complete, unexplored, unmet } = explored
     console.log(
-      `${schedules} schedules passed (${complete ? 'complete' : 'incomplete'}); ${equivalent} equivalent schedules skipped`,
+      `${schedules} schedules passed and ${equivalent} were equivalent; the search is ${complete ? 'complete' : 'incomplete'}`,
     )
-    if (unmet.length > 0 && only === undefined) console.log(`Faults that applied to no request: ${unmet.join(', ')}`)
+    if (unexplored.length > 0) console.log(`Not explored (raise or omit --up-to): ${unexplored.join(', ')}`)
+    if (unmet.length > 0) console.log(`Faults never injected: ${unmet.join(', ')}`)
     return 0
   } catch (error) {
     console.error(`freshread: ${told ?? messageOf(error)}`)

@@ -52,7 +52,11 @@ export function createProgram(commands: Commands): Command {
     .passThroughOptions()
     .option('--always <command>', 'Invariant: a shell command that must succeed after every write')
     .option('--eventually <command>', 'Final check: a shell command that must succeed at the end')
-    .option('--up-to <n>', 'Inject faults into the first n requests of a run', wholeNumber(1, 1000), 4)
+    .option(
+      '--up-to <n>',
+      'Inject faults into the first n requests only (default: all of a fault-free run)',
+      wholeNumber(1, 1000),
+    )
     .option('--faults <names>', 'Faults to inject, such as stale,crash (default: all)', several)
     .option('--limit <n>', 'Maximum number of schedules', wholeNumber(1, 1_000_000), 100)
     .option('--seed <n>', 'Random seed', wholeNumber(1, 2_147_483_647), 1)

@@ -1,7 +1,18 @@
-import type { JournalEntry } from './journal.ts'
+/** The fields of a journal entry that are printed. */
+interface PrintedEntry {
+  readonly id: number
+  readonly method: string
+  readonly url: string
+  readonly status: number
+  readonly reason: string | undefined
+  readonly source: string | undefined
+  readonly givenResourceVersion: string | undefined
+  readonly waitedMs: number | undefined
+  readonly stale?: boolean
+}
 
 /** `#3 GET /api/v1/pods?resourceVersion=0 -> 200 (from cache, resourceVersion 52, STALE)`. */
-export function formatEntry(entry: JournalEntry): string {
+function formatEntry(entry: PrintedEntry): string {
   const { id, method, url, status, reason, source, givenResourceVersion, waitedMs, stale } = entry
   const outcome = status === 0 ? 'pending' : `${status} ${reason ?? ''}`.trim()
   const details = [
@@ -14,14 +25,14 @@ export function formatEntry(entry: JournalEntry): string {
 }
 
 /** The last `count` entries, one per line. */
-export function formatEntries(entries: readonly JournalEntry[], count: number = 20): string {
+export function formatEntries(entries: readonly PrintedEntry[], count: number = 20): string {
   const omitted = Math.max(0, entries.length - count)
   const lines = entries.slice(omitted).map(formatEntry)
   return [...(omitted > 0 ? [`(${omitted} earlier not shown)`] : []), ...lines].map((line) => `  ${line}`).join('\n')
 }
 
 /** The logger for the `debug` option, which defaults to the environment variable `FRESHREAD_DEBUG`. */
-export function requestLogger(debug: boolean | undefined): ((entry: JournalEntry) => void) | undefined {
+export function requestLogger(debug: boolean | undefined): ((entry: PrintedEntry) => void) | undefined {
   const isOn = debug ?? !['', '0', 'false'].includes(globalThis.process?.env?.['FRESHREAD_DEBUG'] ?? '')
   return isOn ? (entry) => console.error(`[freshread] ${formatEntry(entry)}`) : undefined
 }

@@ -1,1 +1,0 @@
-export { describeFailure as tellVerdict } from './trace.ts'
