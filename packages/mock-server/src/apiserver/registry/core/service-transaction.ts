@@ -47,7 +47,8 @@ export class ServiceTransaction {
     const used = await this.#usedValues()
     const { inFlight } = this.context.serviceClaims
     for (const value of candidates) {
-      if (!used.has(value) && !inFlight.has(value) && (await this.#acquire(value))) return value
+      if (used.has(value) || inFlight.has(value) || this.#attempted.has(value)) continue
+      if (await this.#acquire(value)) return value
     }
     return undefined
   }
