@@ -59,7 +59,14 @@ const nodeAdapters: readonly Adapter[] = [
       const dispatcherOf = perSession((session) => new undici.Agent().compose(freshReadInterceptor(session)))
       return {
         async call(session, { method = 'GET', path, body, signal }) {
-          const options = { origin: url, method, path, signal, headers: JSON_TYPE, body: bodyOf(body) ?? null }
+          const options = {
+            origin: url,
+            method,
+            path,
+            signal: signal ?? null,
+            headers: JSON_TYPE,
+            body: bodyOf(body) ?? null,
+          }
           const response = await dispatcherOf(session).request(options)
           return { status: response.statusCode, text: await response.body.text(), holder: response }
         },

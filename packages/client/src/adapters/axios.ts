@@ -44,8 +44,6 @@ export function attachFreshRead(instance: AxiosAttachable, session: Requester): 
   }
   // The adapter runs after every request interceptor, so it sees the final config.
   const wrapAdapter = (config: Config): Config => {
-    // The last 0.x releases have the defaults of 1.x, but not its AxiosHeaders.
-    if (config.headers && 'common' in config.headers && !config.headers.toJSON) throw new TypeError(UNSUPPORTED)
     const { adapter } = config
     config.adapter = (final) => send({ ...final, adapter } as Config, bare, session)
     return config
@@ -73,6 +71,8 @@ function createBareInstance(instance: AxiosAttachable): BareInstance {
 }
 
 async function send(config: Config, bare: BareInstance, session: Requester): Promise<AxiosResponse> {
+  // The last 0.x releases have the defaults of 1.x, but not its AxiosHeaders.
+  if (!config.headers.getContentType) throw new TypeError(UNSUPPORTED)
   try {
     const { response, error } =
       config.freshRead === false ? await sendAttempt(config, bare) : await sendThroughSession(config, bare, session)
@@ -91,8 +91,8 @@ async function sendThroughSession(config: Config, bare: BareInstance, session: R
   const { signal, cancelToken, params: _, transformResponse: _transform, 'axios-retry': _retry, ...identity } = config
   const url = bare.getUri(config)
   session.checkTimeout(config.timeout)
-  const controller = new AbortController()
-  const abort = (): void => controller.abort()
+  const controller = (signal ?? cancelToken) && new AbortController()
+  const abort = (): void => controller?.abort()
   signal?.addEventListener?.('abort', abort)
   cancelToken?.subscribe(abort)
   try {
@@ -103,7 +103,7 @@ async function sendThroughSession(config: Config, bare: BareInstance, session: R
       contentType: config.headers.getContentType() as string | null,
       body: config.data,
       replayable: !isStream(config.data),
-      signal: controller.signal,
+      signal: controller?.signal,
       options: config.freshRead || undefined,
       identity: config.responseType !== 'stream' && [bare, identity],
       customTransport: hasCustomTransport(config),

@@ -4,7 +4,8 @@ import { tmpdir } from 'node:os'
 import { delimiter, dirname, join } from 'node:path'
 import { FakeClock } from '@freshread/core/testing'
 import { KubeConfig } from '@kubernetes/client-node'
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { Agent, getGlobalDispatcher, setGlobalDispatcher } from 'undici'
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { type WebSocket, WebSocketServer } from 'ws'
 import {
   type ServingCertificate,
@@ -12,7 +13,6 @@ import {
   makeCertificate,
 } from '../../../mock-server/src/hosts/node/certificate.ts'
 import { clientNodeVersions } from '../../test/client-node-versions.ts'
-import { settle } from '../../test/cluster.ts'
 import type { ConfigMap } from '../../test/kube.ts'
 import { type TlsServer, startTlsServer } from '../../test/tls-server.ts'
 import { makeApi } from '../adapters/client-node/api-client.ts'
@@ -76,6 +76,33 @@ function execUser(status: object) {
 const whoAmI = async (kube: KubeClient, name = 'a') =>
   (await kube.resource<ConfigMap>('v1', 'configmaps', { namespace: 'team' }).get(name)).data
 
+async function expectRecoveryFromDeadConnection(config: KubeConfig) {
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
+  const clock = new FakeClock()
+  const kube = makeKubeClient(config, { session: new FreshReadSession({ clock }) })
+  await whoAmI(kube)
+  const dropped = tls.dropTraffic()
+  const waiting = new Promise((resolve) => kube.session.once('wait', resolve))
+  const read = whoAmI(kube)
+  await dropped
+  // The HTTP/1.1 timeout uses the session's clock; undici's pings use the global timers.
+  await clock.step(25_000)
+  await vi.advanceTimersByTimeAsync(30_000)
+  await waiting
+  await clock.step(1000)
+  expect(await read).toEqual({ token: 't' })
+  expect(tls.connections).toHaveLength(2)
+}
+
+it('replaces a dead connection to a cluster whose kubeconfig has no CA', async () => {
+  const previous = getGlobalDispatcher()
+  onTestFinished(() => setGlobalDispatcher(previous))
+  setGlobalDispatcher(new Agent({ connect: { ca: serving.cert } }))
+  const config = new KubeConfig()
+  config.loadFromClusterAndUser({ name: 'c', server: tls.url, skipTLSVerify: false }, { name: 'u', token: 't' })
+  await expectRecoveryFromDeadConnection(config)
+})
+
 describe.each(clientNodeVersions)('over TLS with client-node %s', (_, k8s) => {
   function configFor(user: object) {
     const config = new k8s.KubeConfig()
@@ -125,20 +152,7 @@ describe.each(clientNodeVersions)('over TLS with client-node %s', (_, k8s) => {
     expect(readFileSync(join(directory, 'runs'), 'utf8')).toBe('xx')
   })
 
-  it('replaces a dead connection within 30 seconds', async () => {
-    vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
-    const clock = new FakeClock()
-    const kube = makeKubeClient(configFor({ token: 't' }), { session: new FreshReadSession({ clock }) })
-    await whoAmI(kube)
-    const dropped = tls.dropTraffic()
-    const read = whoAmI(kube)
-    await dropped
-    // undici's pings use the global timers; the HTTP/1.1 timeout uses the session's clock.
-    await vi.advanceTimersByTimeAsync(30_000)
-    await clock.step(25_000)
-    expect(await settle(clock, read, 2)).toEqual({ token: 't' })
-    expect(tls.connections).toHaveLength(2)
-  })
+  it('replaces a dead connection within 30 seconds', () => expectRecoveryFromDeadConnection(configFor({ token: 't' })))
 
   it('shares reads only between callers with the same certificate', async () => {
     const session = new FreshReadSession()

@@ -3,7 +3,7 @@ import type { Informer } from '../runtime/informer.ts'
 import type { KubeList, KubeObject } from '../protocol/kube-types.ts'
 import type { ResourceClient, Selection } from '../api/resource-client.ts'
 import { isOlder } from '../protocol/resource-version.ts'
-import { checkQueryClient, refetch } from './tanstack-refetch.ts'
+import { checkQueryClient, refetch, restartable } from './tanstack-refetch.ts'
 
 /** The key prefix of every query for a resource, in any namespace. */
 export type ResourceKey = readonly ['kubernetes', server: string, apiVersion: string, resource: string]
@@ -44,7 +44,7 @@ function keyOf<Data>(resource: Resource, namespace: string, target: KubeQueryKey
 export function objectQuery<T extends KubeObject>(resource: ResourceClient<T>, name: string): KubeQuery<T> {
   return {
     queryKey: keyOf(resource, resource.namespace, { name }),
-    queryFn: ({ signal }) => resource.get(name, { signal }),
+    queryFn: restartable((signal) => resource.get(name, { signal })),
   }
 }
 
@@ -55,7 +55,7 @@ export function listQuery<T extends KubeObject>(
 ): KubeQuery<KubeList<T>> {
   return {
     queryKey: keyOf(resource, resource.namespace, selection),
-    queryFn: ({ signal }) => resource.list({ ...selection, signal }).all(),
+    queryFn: restartable((signal) => resource.list({ ...selection, signal }).all()),
   }
 }
 

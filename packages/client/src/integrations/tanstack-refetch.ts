@@ -1,5 +1,31 @@
-import type { Query, QueryClient, QueryFilters } from '@tanstack/query-core'
+import type { Query, QueryClient, QueryFilters, QueryKey } from '@tanstack/query-core'
 import { isNotFound } from '../api/kube-error.ts'
+
+/** The function that restarts each read in flight, by the key array of its query. */
+const readsInFlight = new WeakMap<QueryKey, () => Promise<unknown>>()
+
+/** Returns a query function whose read can start again without cancelling the query. */
+export function restartable<Data>(
+  read: (signal: AbortSignal) => Promise<Data>,
+): (context: { readonly signal: AbortSignal; readonly queryKey?: QueryKey }) => Promise<Data> {
+  return ({ signal, queryKey = [] }) =>
+    new Promise((resolve) => {
+      let latest: Promise<Data>
+      const start = (): Promise<Data> => {
+        const result = read(signal)
+        const settle = (): void => {
+          if (result !== latest) return
+          if (readsInFlight.get(queryKey) === start) readsInFlight.delete(queryKey)
+          resolve(result)
+        }
+        latest = result
+        result.then(settle, settle)
+        return result
+      }
+      readsInFlight.set(queryKey, start)
+      void start()
+    })
+}
 
 export function checkQueryClient(owner: string, queryClient: QueryClient): void {
   // Version 4 has getLogger, and version 3 has executeMutation.
@@ -14,20 +40,28 @@ export function checkQueryClient(owner: string, queryClient: QueryClient): void 
 export async function refetch(queryClient: QueryClient, filters: QueryFilters): Promise<void> {
   await queryClient.invalidateQueries({ ...filters, refetchType: 'none' })
   const queries = queryClient.getQueryCache().findAll(filters).filter(needsRefetch)
-  await Promise.all(queries.map(restart))
+  await Promise.all(queries.map((query) => restartRead(query) ?? fetchAgain(query)))
 }
 
 function needsRefetch(query: Query): boolean {
   return query.state.fetchStatus === 'fetching' || (query.isActive() && !query.isStatic?.())
 }
 
-async function restart(query: Query): Promise<void> {
-  // A silent cancellation hands pending `fetchQuery` calls over to the next fetch instead of rejecting them.
+/** Like `invalidateQueries`, never cancels a first or unobserved fetch: that could reject a pending `fetchQuery`. */
+function restartRead(query: Query): Promise<unknown> | undefined {
+  const restart = readsInFlight.get(query.queryKey)
+  const isBackgroundRefetch = query.state.data !== undefined && query.isActive()
+  if (!restart || query.state.fetchStatus !== 'fetching' || isBackgroundRefetch) return undefined
+  // query.fetch() joins the fetch in flight.
+  return Promise.all([restart(), query.fetch()]).catch(() => {})
+}
+
+async function fetchAgain(query: Query): Promise<void> {
   void query.cancel({ silent: true })
   query.setState({ fetchStatus: 'idle' })
   const { options } = query
   const fetched = query.fetch({ ...options, retry: unlessNotFound(options.retry) }).catch(() => {})
-  query.setOptions(options)
+  query.options = options
   // An offline query resumes later; the mutation does not wait for it.
   if (query.state.fetchStatus !== 'paused') await fetched
 }

@@ -5,7 +5,7 @@ import type { Listener } from '../../session/observe-stream.ts'
 import { checkSession } from '../check-session.ts'
 import { isNetworkFailure } from '../network-error.ts'
 import { isStream, observeWebStream } from '../streams.ts'
-import { agentIdentity, agentOf } from './agent-identity.ts'
+import { agentOf, agentOptions } from './agent-options.ts'
 import { checkClientNode } from './version.ts'
 
 interface Result extends Answered {
@@ -45,7 +45,8 @@ async function send(session: Requester, library: HttpLibrary, request: RequestCo
   const header = (name: string): string | undefined =>
     Object.entries(headers).find(([key]) => key.toLowerCase() === name)?.[1]
   const agent = agentOf(request)
-  const connection = agent ? agentIdentity(agent) : 'default'
+  // client-node creates an agent for each request, so agents are compared by their options.
+  const connection = agent ? agentOptions(agent) : 'default'
   // Compared by name, because an application can have several copies of client-node.
   const isBuiltIn = library.constructor.name === 'IsomorphicFetchHttpLibrary' && !Object.hasOwn(library, 'send')
   const result = await session.request<Result>({

@@ -78,11 +78,11 @@ function loadFile(file: string): KubeConfig {
   }
 }
 
-/** Windows PowerShell writes redirected output as UTF-16, which kubectl accepts. */
+/** kubectl accepts any line ending, and the UTF-16 that Windows PowerShell writes. */
 function readText(file: string): string {
   const bytes = readFileSync(file)
   const encoding = { fffe: 'utf-16le', feff: 'utf-16be' }[bytes.toString('hex', 0, 2)]
-  return new TextDecoder(encoding).decode(bytes)
+  return new TextDecoder(encoding).decode(bytes).replaceAll(/\r\n?/g, '\n')
 }
 
 /** Adds what client-node's loader leaves out: `tokenFile`, and an exec command relative to the kubeconfig. */

@@ -6,10 +6,10 @@ export function agentOf(request: RequestContext & { getAgent?(): object | undefi
 }
 
 /**
- * client-node creates an agent for each request, so agents are compared by their options, certificates included.
- * Returns `undefined` for an agent that its options do not fully describe: a proxy, a subclass or a composed one.
+ * The options that an agent was created with, certificates included. Returns `undefined` for an agent that they do not
+ * fully describe: a proxy, a subclass or a composed one.
  */
-export function agentIdentity(agent: object): unknown {
+export function agentOptions(agent: object): object | undefined {
   const prototype = Object.getPrototypeOf(agent) as object
   const isOverridden = (method: string): boolean => Reflect.get(agent, method) !== Reflect.get(prototype, method)
   if (agent.constructor.name !== 'Agent' || ['dispatch', 'addRequest', 'createConnection'].some(isOverridden))
@@ -19,5 +19,5 @@ export function agentIdentity(agent: object): unknown {
     return key && Reflect.get(agent, key)
   }
   const options = 'options' in agent ? agent.options : undiciField('options')
-  return options && [options, undiciField('factory')]
+  return options ? { ...options, factory: undiciField('factory') } : undefined
 }
