@@ -4,7 +4,7 @@ import { LIST, OBJECT, PINNED_GET, PINNED_LIST, setup, write, after } from '../.
 import { triesOf } from './exchange.ts'
 import { FreshReadSession } from './fresh-read-session.ts'
 
-describe('"not yet"', () => {
+describe('ResourceVersionTooLarge', () => {
   it('is waited out once on a GET, which is then read unpinned', async () => {
     const { fetch, clock, queries, times, events } = setup([configMap('a', '7'), NOT_YET, NOT_YET, configMap('a', '8')])
     await fetch(LIST, write)
@@ -98,14 +98,14 @@ describe('"not yet"', () => {
     expect(queries()).toEqual(['?resourceVersion=99', '?resourceVersion=99'])
   })
 
-  it('is not waited out when its hint goes beyond the deadline: the object is read unpinned at once', async () => {
+  it('is not waited out when its Retry-After goes beyond the deadline: the object is read unpinned at once', async () => {
     const { fetch, clock, queries } = setup([configMap('a', '7'), NOT_YET, configMap('a', '8')], { maxWaitMs: 3900 })
     await fetch(LIST, write)
     expect((await after(clock, 3000, fetch(OBJECT))).status).toBe(200)
     expect(queries().slice(1, 3)).toEqual([PINNED_GET, ''])
   })
 
-  it('costs one read its tries; while that is fresh, others are read unpinned at once', async () => {
+  it('costs one read its attempts; while that is fresh, others are read unpinned at once', async () => {
     const { fetch, clock, queries, times } = setup(
       [configMap('a', '7'), (url) => (url.searchParams.has('resourceVersion') ? NOT_YET : configMap('a', '7'))],
       { plainReads: 'pin' },
@@ -220,7 +220,7 @@ describe('timing', () => {
     },
   )
 
-  it('never tries before a hint has passed, with jitter only above', async () => {
+  it('never retries before Retry-After has passed, with jitter only above', async () => {
     for (const random of [0, 0.3, 0.999]) {
       const { fetch, clock, times } = setup([configMap('a', '7'), NOT_YET, NOT_YET, NOT_YET, configMapList('8')], {
         random: () => random,

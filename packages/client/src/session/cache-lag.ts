@@ -5,7 +5,6 @@ const PROBE_TIMEOUT_MS = 5000
 const MAX_PROBE_INTERVAL_MS = 60_000
 /** How long a cache is bypassed after a conflict. */
 const CONFLICT_BYPASS_MS = 1000
-const OLDEST_VERSION = '1'
 
 /**
  * A circuit breaker for one resource's watch cache. After a pinned read times out, other reads bypass the cache instead
@@ -16,6 +15,7 @@ export class CacheLag {
   #missedVersion: string | undefined
   #behindSince = 0
   #nextProbeAt = 0
+  #bypassUntil = -Infinity
 
   /** Whether the cache was behind `version` when it was last read. */
   isBehind(version: string): boolean {
@@ -24,6 +24,7 @@ export class CacheLag {
 
   /** Whether a read may be pinned at `version` now. If a probe is due, this read becomes the probe. */
   admit(version: string, now: number): boolean {
+    if (now < this.#bypassUntil) return false
     if (!this.isBehind(version)) return true
     if (now < this.#nextProbeAt) return false
     this.#nextProbeAt = now + PROBE_TIMEOUT_MS
@@ -39,7 +40,7 @@ export class CacheLag {
 
   /** A conflict suggests that the caller had read from a lagging cache. */
   recordConflict(now: number): void {
-    this.recordTimeout(OLDEST_VERSION, now, now, CONFLICT_BYPASS_MS)
+    this.#bypassUntil = now + CONFLICT_BYPASS_MS
   }
 
   recordSuccess(version: string): void {

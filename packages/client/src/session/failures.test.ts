@@ -60,13 +60,13 @@ describe('429', () => {
     expect(queries()).toHaveLength(1)
   })
 
-  it('without a hint is surfaced on a write', async () => {
+  it('without Retry-After is surfaced on a write', async () => {
     const { fetch, clock, queries } = setup([{ status: 429, body: '' }])
     expect((await after(clock, 0, fetch(LIST, write))).status).toBe(429)
     expect(queries()).toHaveLength(1)
   })
 
-  it('without a hint is backed off from on a read', async () => {
+  it('without Retry-After is backed off from on a read', async () => {
     const { fetch, clock, times } = setup([{ status: 429, body: '' }, { status: 429, body: '' }, configMapList('7')])
     await after(clock, 1500, fetch(LIST))
     expect(times()).toEqual([0, 500, 1500])

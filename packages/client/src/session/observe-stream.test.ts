@@ -24,7 +24,7 @@ function heard(cuts: readonly number[], text: string): unknown[] {
   return versions
 }
 
-describe('a list’s own version is heard', () => {
+describe('a list’s own version is found', () => {
   it.each([
     ['as servers write it', JSON.stringify(typed)],
     ['as they write it for browsers', JSON.stringify(typed, null, 2)],
@@ -45,7 +45,7 @@ describe('a list’s own version is heard', () => {
   })
 })
 
-it('each event of a watch is heard, however it is cut', () => {
+it('each event of a watch is observed, however it is cut', () => {
   const events = [
     { type: 'ADDED', object: { kind: 'Pod', apiVersion: 'v1', metadata: { name: 'ü', resourceVersion: '5' } } },
     {

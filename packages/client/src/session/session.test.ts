@@ -106,6 +106,14 @@ describe('the session', () => {
 describe('conflicts', () => {
   const conflict: Scripted = { status: 409, body: { kind: 'Status', reason: 'Conflict', code: 409 } }
 
+  it('bypass the cache for one second each, however long ago the first one was', async () => {
+    const { fetch, queries, clock } = setup([conflict, conflict, configMap('a', '7')])
+    for (const ms of [60_000, 1000]) await after(clock, ms, fetch(`${LIST}/b`, { method: 'PUT', body: '{}' }))
+    await fetch(LIST, write)
+    await fetch(OBJECT)
+    expect(queries().at(-1)).toBe(PINNED_GET)
+  })
+
   it('surface, and the object is next read as it is now, until the cache has had time to follow', async () => {
     const { fetch, queries, clock } = setup([configMap('a', '7'), conflict, configMap('a', '9')], { plainReads: 'pin' })
     await fetch(LIST, write)
