@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { decodeBase64, encodeBase64 } from './base64.ts'
+import { decodeBase64, encodeBase64, normalizeBase64 } from './base64.ts'
 
 describe('base64', () => {
   it('gives back what it was given', () => {
@@ -10,6 +10,10 @@ describe('base64', () => {
         expect(encodeBase64(bytes)).toBe(Buffer.from(bytes).toString('base64'))
       }),
     )
+  })
+
+  it('normalizes line breaks and unused bits', () => {
+    expect(['', 'YWJj', 'YWJj\nYR==', 'YWJ='].map(normalizeBase64)).toEqual(['', 'YWJj', 'YWJjYQ==', 'YWI='])
   })
 
   it('passes over line breaks', () => {

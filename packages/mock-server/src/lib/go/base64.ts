@@ -10,7 +10,11 @@ export function decodePlainBase64(text: string): Uint8Array<ArrayBuffer> {
 
 /** Returns the string that Go produces by decoding and encoding `text`. Throws like {@link decodeBase64}. */
 export function normalizeBase64(text: string): string {
-  return btoa(strictAtob(text))
+  strictAtob(text)
+  const line = withoutLineBreaks(text)
+  // Only the last group can have unused bits, which encoding clears.
+  const tail = btoa(atob(line.slice(-4)))
+  return line.endsWith(tail) ? line : line.slice(0, -4) + tail
 }
 
 /** Stays below the engine's limit on the number of arguments. */
