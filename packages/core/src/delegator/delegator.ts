@@ -89,7 +89,7 @@ export class CacheDelegator<T extends KubeObject = KubeObject> implements Storag
     }
     const fromCache = (): Promise<ListResult<T>> => this.cacher.getList(key, options)
 
-    validateStorageListOptions(this.#prefix, options)
+    if (this.#gates.isAtLeast('1.33')) validateStorageListOptions(this.#prefix, options)
     const decision = shouldDelegateList(options, this.#helper())
     if (decision.shouldDelegate) return await fromStorage()
     const requested = parseResourceVersion(options.resourceVersion)

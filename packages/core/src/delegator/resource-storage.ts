@@ -95,6 +95,7 @@ export function createResourceStorage<T extends KubeObject = KubeObject>(
     clock,
     decode: options.decode,
     watchList: featureGates.enabled('WatchList'),
+    rawFutureRevisionError: !featureGates.isAtLeast('1.34'),
     observer: storageObserver(metrics),
     ...(compactor !== undefined && { compactor }),
   })

@@ -1,4 +1,4 @@
-import { parseResourceVersion } from '../storage/resource-version.ts'
+import { parseRequestedVersion } from '../storage/validate-list-options.ts'
 import type { ListOptions } from '../storage/storage.ts'
 import { decodeContinueKey } from '../cacher/watch-cache.ts'
 
@@ -34,7 +34,7 @@ export function shouldDelegateList(options: ListOptions, cache: DelegateHelper):
   if (cache.paginates === false && predicate.limit > 0 && resourceVersion !== '0') return fromStorage
   switch (options.resourceVersionMatch) {
     case 'Exact':
-      return exact(parseResourceVersion(resourceVersion), recursive, cache)
+      return exact(parseRequestedVersion(resourceVersion), recursive, cache)
     case 'NotOlderThan':
       return fromCache
     case '':
@@ -45,7 +45,7 @@ export function shouldDelegateList(options: ListOptions, cache: DelegateHelper):
         return consistent(cache)
       }
       if (predicate.limit > 0 && resourceVersion !== '' && resourceVersion !== '0') {
-        return exact(parseResourceVersion(resourceVersion), recursive, cache)
+        return exact(parseRequestedVersion(resourceVersion), recursive, cache)
       }
       return resourceVersion === '' ? consistent(cache) : fromCache
     default:

@@ -19,6 +19,7 @@ export interface StoreContextOptions<T extends KubeObject> {
   readonly clock: Clock
   readonly observer: StorageObserver
   readonly watchList: boolean
+  readonly rawFutureRevisionError: boolean
   readonly decode: ObjectDecoder<T> | undefined
 }
 
@@ -27,6 +28,7 @@ export class StoreContext<T extends KubeObject> {
   readonly kv: KV
   readonly groupResource: GroupResource
   readonly observer: StorageObserver
+  readonly rawFutureRevisionError: boolean
   /** The WatchList feature gate. */
   readonly watchList: boolean
   readonly #clock: Clock
@@ -46,6 +48,7 @@ export class StoreContext<T extends KubeObject> {
     this.groupResource = options.groupResource
     this.observer = options.observer
     this.watchList = options.watchList
+    this.rawFutureRevisionError = options.rawFutureRevisionError
     this.#clock = options.clock
     this.#decode = options.decode ?? decodeJson
     this.#resourcePrefix = resourcePrefix

@@ -149,7 +149,8 @@ class ListRead<T extends KubeObject> {
       const kvs = found.kv === undefined ? [] : [found.kv]
       return { kvs, revision: found.revision, count: kvs.length }
     } catch (error) {
-      if (error instanceof KVError && error.code === 'future-revision') return this.#tooLarge()
+      if (error instanceof KVError && error.code === 'future-revision' && !this.#context.rawFutureRevisionError)
+        return this.#tooLarge()
       if (error instanceof KVError && error.code === 'compacted') throw this.#expired()
       throw error
     }

@@ -41,6 +41,8 @@ export interface StoreOptions<T extends KubeObject = KubeObject> {
   readonly decode?: ObjectDecoder<T> | undefined
   /** The WatchList feature gate. Default true. */
   readonly watchList?: boolean
+  /** A list at a future revision fails with etcd's own error instead of 504, as before Kubernetes 1.34. Default false. */
+  readonly rawFutureRevisionError?: boolean
   /** Knows what is compacted. Default: nobody does. */
   readonly compactor?: { compactRevision(): number }
   /** Is told what the store does, for metrics. */
@@ -62,8 +64,18 @@ export class Store<T extends KubeObject = KubeObject> implements Storage<T> {
 
   constructor(options: StoreOptions<T>) {
     const { kv, groupResource, resourcePrefix, pathPrefix = '/registry', clock = systemClock } = options
-    const { watchList = true, observer = {}, decode } = options
-    const shared = { kv, groupResource, resourcePrefix, pathPrefix, clock, watchList, observer, decode }
+    const { watchList = true, rawFutureRevisionError = false, observer = {}, decode } = options
+    const shared = {
+      kv,
+      groupResource,
+      resourcePrefix,
+      pathPrefix,
+      clock,
+      watchList,
+      rawFutureRevisionError,
+      observer,
+      decode,
+    }
     this.#context = new StoreContext<T>(shared)
     this.#leases = new LeaseManager(kv, clock, (count) => observer.leaseReplaced?.(count))
     this.#compactor = options.compactor
