@@ -21,7 +21,13 @@ const PROGRAM = `
   const kube = await setupKubeServer({ controllers: ['namespace'] })
   kube.control.freeze()
   await use('https://any.cluster')
+  const socket = new WebSocket('wss://any.cluster/api/v1/pods?watch=true')
+  await new Promise((resolve) => (socket.onopen = resolve))
+  const closed = new Promise((resolve) => (socket.onclose = resolve))
   await kube.close()
+  await closed
+  // This fires only if something else keeps the process alive.
+  setTimeout(() => console.log('still running'), 20_000).unref()
   console.log('closed')
 `
 

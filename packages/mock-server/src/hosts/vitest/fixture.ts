@@ -1,4 +1,4 @@
-import { expect, test as base, type TestAPI } from 'vitest'
+import { expect, test as base, type TestAPI, type TestContext } from 'vitest'
 import { kubeMatchers } from '../matchers.ts'
 import { guardRoute } from '../msw/guard.ts'
 import type { Intercept, InterceptedServer } from '../msw/interception.ts'
@@ -37,7 +37,7 @@ export function createTest(
   return base.extend<KubeFixture & { kubeTestServer: TestServer }>({
     kubeOptions: {},
     kubeTestServer: [
-      async ({ kubeOptions, onTestFailed }, use) => {
+      async ({ kubeOptions, onTestFailed, onTestFinished }, use) => {
         const usage = { isUsed: false }
         const rank: Route['rank'] = () => (usage.isUsed ? 'explicit' : 'implicit')
         const server = await setUp('setupKubeServer', kubeOptions, () => prepare(rank))
@@ -46,6 +46,7 @@ export function createTest(
         running.add(own)
         const report = { text: '' }
         onTestFailed(printer(report))
+        onTestFinished(releaseServer)
         await use(own)
         report.text = server.journal.format()
         running.delete(own)
@@ -73,6 +74,11 @@ function printer(report: { readonly text: string }): () => void {
   return () => {
     if (report.text !== '') console.error(`Last Kubernetes requests of the failed test:\n${report.text}`)
   }
+}
+
+/** vitest keeps each test's context until the file ends. A failed test's callbacks may still need the server. */
+function releaseServer({ task }: TestContext): void {
+  if (task.result?.state !== 'fail') Object.assign(task.context, { kube: undefined, kubeTestServer: undefined })
 }
 
 function overlaps({ baseUrl: a }: TestServer, { baseUrl: b }: TestServer): boolean {

@@ -65,8 +65,10 @@ function serverEnd(socket: Socket): Duplex {
       done(error)
     },
   })
-  socket.on('data', (chunk) => end.push(chunk))
-  socket.once('finish', () => end.push(null))
-  socket.once('close', () => end.destroy())
+  // The client can reply from within a write. A real socket never does, and ws would leave its close timer running.
+  const later = (callback: () => unknown): void => void Promise.resolve().then(callback)
+  socket.on('data', (chunk) => later(() => end.push(chunk)))
+  socket.once('finish', () => later(() => end.push(null)))
+  socket.once('close', () => later(() => end.destroy()))
   return end
 }
