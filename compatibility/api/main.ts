@@ -12,6 +12,9 @@ import { entryPoints } from './entry-points.ts'
 import { apiReports } from './reports.ts'
 import { Surface } from './surface.ts'
 
+/** The one exception: protected session internals of 3ce9822, whose types were never exported. */
+const SESSION_INTERNALS = /^client\S* type:(FreshRead)?Session \.(knowledge|plan|run)( |$)/
+
 const { values } = parseArgs({ options: { update: { type: 'boolean' }, release: { type: 'string' } } })
 const reportFolder = join(import.meta.dirname, '../reports')
 const entries = entryPoints(join(import.meta.dirname, '../..'))
@@ -57,7 +60,9 @@ function outdatedReports(): string[] {
 }
 
 function removedSince(release: string): string[] {
-  const removed = readReleaseLines(release, 'api.txt').filter((path) => !surface.has(path))
+  const removed = readReleaseLines(release, 'api.txt').filter(
+    (path) => !surface.has(path) && !SESSION_INTERNALS.test(path),
+  )
   for (const [name, lines] of snapshots) {
     removed.push(...readReleaseLines(release, name).filter((line) => !lines.includes(line)))
   }
