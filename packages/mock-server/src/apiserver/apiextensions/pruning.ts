@@ -47,12 +47,17 @@ function skipPrune(x: object, schema: JsonSchemaProps | undefined, path: string,
     })
     return
   }
+  if (!describesFields(schema)) return
   for (const [name, value] of Object.entries(x)) {
     if (schema['x-kubernetes-embedded-resource'] === true && metaFields.has(name)) continue
     const property = propertySchema(schema, name)
     if (property !== undefined) pruneNode(value, property, childPath(path, name), unknown)
     else if (hasAdditional(schema)) pruneNode(value, additionalSchema(schema), childPath(path, name), unknown)
   }
+}
+
+function describesFields(schema: JsonSchemaProps | undefined): boolean {
+  return schema?.properties !== undefined || hasAdditional(schema)
 }
 
 /** `additionalProperties: false` counts as given, too. */
@@ -69,7 +74,7 @@ export function pruneNonNullableNulls(x: unknown, schema: JsonSchemaProps | unde
     for (const item of x) pruneNonNullableNulls(item, schema?.items)
     return
   }
-  if (!isJsonObject(x)) return
+  if (!isJsonObject(x) || !describesFields(schema)) return
   for (const name in x) {
     const value = x[name]
     if (typeof value !== 'object') continue
