@@ -4,11 +4,11 @@ import { withAdminToken } from './admin-fetch.ts'
 import { App } from './app.tsx'
 import { Cluster } from './cluster.ts'
 import { Page, PageProvider } from './page.ts'
+import { pathPrefix } from './path-prefix.ts'
 import './styles.css'
 
 // A page that is served shows its own server; a site has one in the visitor's browser.
 const isSite = import.meta.env.MODE === 'site'
-const pathPrefix = location.pathname.replace(/\/_freshread\/$/, '')
 const cluster = isSite
   ? await (await import('./server-in-page.ts')).startCluster()
   : new Cluster(withAdminToken((path, init) => fetch(pathPrefix + path, init)))

@@ -2,6 +2,7 @@ import { useComputed, useSignal, useSignalEffect } from '@preact/signals'
 import type { JSX } from 'preact'
 import { useEffect, useRef } from 'preact/hooks'
 import { usePage } from '../page.ts'
+import { pathPrefix } from '../path-prefix.ts'
 import { SERVED, type Served } from '../served.ts'
 import { TimelineChart } from './chart.ts'
 import { Described } from './described.tsx'
@@ -196,7 +197,7 @@ function Nothing(): JSX.Element | null {
   return (
     <div class="nothing">
       <p>Nobody has asked anything yet. Try</p>
-      <code>kubectl --server {location.origin} get namespaces</code>
+      <code>kubectl --server {location.origin + pathPrefix} get namespaces</code>
       <button type="button" onClick={() => page.toggleSamples()}>
         or send some requests
       </button>
