@@ -68,9 +68,6 @@ importers:
       ws:
         specifier: ^8.23.0
         version: 8.23.0
-      yaml:
-        specifier: ^2.9.1
-        version: 2.9.1
     devDependencies:
       '@arethetypeswrong/cli':
         specifier: 0.18.5
@@ -132,6 +129,9 @@ importers:
       '@freshread/mock-server':
         specifier: workspace:*
         version: link:../packages/mock-server
+      '@kubernetes/client-node':
+        specifier: 2.0.1
+        version: 2.0.1(bare-buffer@3.7.3)(supports-color@7.2.0)
       axios:
         specifier: ^1.21.1
         version: 1.21.1(debug@4.4.3(supports-color@7.2.0))(supports-color@7.2.0)
@@ -250,9 +250,6 @@ importers:
       ws:
         specifier: ^8.23.0
         version: 8.23.0
-      yaml:
-        specifier: ^2.9.1
-        version: 2.9.1
     devDependencies:
       '@freshread/core':
         specifier: workspace:*
