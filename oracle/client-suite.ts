@@ -7,6 +7,7 @@ import { readOptions } from '../scripts/options.ts'
 import { built } from './build.ts'
 import { RealServer } from './real-server.ts'
 
+/** Run in this order: the first expects an empty namespace, and the second leaves objects in it. */
 const SUITES = ['packages/client/test/behaviours.test.ts', 'packages/client/test/real-server.test.ts']
 const root = join(import.meta.dirname, '..')
 
@@ -25,7 +26,7 @@ for (const apiServer of binaries) {
   const server = new RealServer({ apiServer })
   try {
     await server.start()
-    const passed = runSuites(server)
+    const passed = SUITES.map((suite) => runSuite(suite, server)).every(Boolean)
     console.log(`${version}: ${passed ? 'passed' : 'FAILED'}`)
     if (!passed) process.exitCode = 1
   } finally {
@@ -33,9 +34,8 @@ for (const apiServer of binaries) {
   }
 }
 
-function runSuites({ base, controlBase }: RealServer): boolean {
+function runSuite(suite: string, { base, controlBase }: RealServer): boolean {
   const env = { ...process.env, FRESHREAD_REAL_BEHAVIOURS: '1', KUBE_API: base, KUBE_CONTROL: controlBase }
-  // One worker, because freezing the caches affects the whole server.
-  const args = ['run', '--maxWorkers=1', '--testTimeout=120000', `--testNamePattern=${values.test}`, ...SUITES]
+  const args = ['run', '--testTimeout=120000', `--testNamePattern=${values.test}`, suite]
   return spawnSync(join(root, 'node_modules/.bin/vitest'), args, { cwd: root, env, stdio: 'inherit' }).status === 0
 }
