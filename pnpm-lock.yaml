@@ -68,6 +68,9 @@ importers:
       ws:
         specifier: ^8.23.0
         version: 8.23.0
+      yaml:
+        specifier: ^2.9.1
+        version: 2.9.1
     devDependencies:
       '@arethetypeswrong/cli':
         specifier: 0.18.5
@@ -250,6 +253,9 @@ importers:
       ws:
         specifier: ^8.23.0
         version: 8.23.0
+      yaml:
+        specifier: ^2.9.1
+        version: 2.9.1
     devDependencies:
       '@freshread/core':
         specifier: workspace:*
