@@ -361,6 +361,9 @@ importers:
       '@bufbuild/cel':
         specifier: 0.6.2
         version: 0.6.2(@bufbuild/protobuf@2.17.0)
+      '@freshread/client':
+        specifier: workspace:*
+        version: link:../client
       '@freshread/core':
         specifier: workspace:*
         version: link:../core

@@ -1,5 +1,7 @@
 import type { KubeObject } from '@freshread/core'
 import type { AuditLog } from '../apiserver/filters/audit/audit-log.ts'
+import type { Cluster } from '../cluster/cluster.ts'
+import { clusterControls } from './cluster-controls.ts'
 import type { Control } from '../control/control.ts'
 import { controlOverHttp } from '../control/http.ts'
 import type { Journal } from '../control/journal.ts'
@@ -22,6 +24,8 @@ export interface KubeServer {
   handleControl(request: KubeRequest): Promise<KubeResponse>
   /** Makes the server lag, fail and restart. */
   readonly control: Control
+  /** Controls the simulated cluster of the `cluster` option. */
+  readonly cluster: Cluster
   /** What was asked and how it was served. */
   readonly journal: Journal
   /** A bearer token of the cluster's admin, for clients that have no credentials of their own. */
@@ -71,6 +75,7 @@ export function kubeServerOver(server: Server): KubeServer {
     fetch: (input: Request | string | URL, init?: RequestInit) => fetchFrom(api, input, init),
     handleControl: controlOverHttp(server),
     control: server.control,
+    cluster: clusterControls(server.cluster),
     journal: server.journal,
     adminToken: server.adminToken,
     audit: server.audit,

@@ -6,6 +6,7 @@ import type { KubeRequest } from '../apiserver/endpoints/wire/message.ts'
 import { ADMISSION_PLUGINS, type AdmissionPluginName } from '../apiserver/resources/admission-plugins.ts'
 import type { UserInfo } from '../apiserver/resources/strategy.ts'
 import type { WebhookTarget } from '../apiserver/resources/webhook-target.ts'
+import type { ClusterOptions } from '../cluster/options.ts'
 import { parseClusterRanges } from '../apiserver/resources/service-ranges.ts'
 
 /** The controllers that the server can run itself. */
@@ -23,6 +24,8 @@ export type ControllerName = (typeof CONTROLLERS)[number]
 export interface KubeServerOptions {
   /** Where objects are kept. Default: a new store in memory. Servers that share one are replicas of one control plane. */
   readonly storage?: KV
+  /** Simulates nodes, a scheduler and controllers, so that pods run and rollouts finish. Default false. */
+  readonly cluster?: boolean | ClusterOptions
   /**
    * The resourceVersion of the empty storage, at the start and after every reset. By default `createKubeServer` starts at
    * 1, and versions keep rising across resets, `setupKubeServer()` calls and fixtures, so that a client can be reused.
@@ -176,6 +179,7 @@ const checks: Readonly<Record<keyof KubeServerOptions, Check>> = {
       ? undefined
       : 'one CIDR per IP family with 8 to 2^64 addresses, such as 10.96.0.0/12 or 10.96.0.0/12,fd00::/108',
   journalLimit: (value) => (Number.isInteger(value) && (value as number) > 0 ? undefined : 'a positive integer'),
+  cluster: (value) => (isObject(value) ? undefined : isBoolean(value)),
   journalBodies: isBoolean,
   allowForeignReset: isBoolean,
   coldCaches: isBoolean,

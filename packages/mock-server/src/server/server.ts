@@ -12,6 +12,7 @@ import type { LoadInput } from './load/source.ts'
 import type { KubeServerOptions } from './options.ts'
 import { ADMIN } from '../apiserver/resources/users.ts'
 import type { KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
+import { ClusterHost } from './cluster-host.ts'
 import { Components, type InternalOptions } from './components.ts'
 
 /** The lifecycle of an API server: restart, reset and close. {@link Components} builds its parts. */
@@ -22,6 +23,7 @@ export class Server {
   readonly adminToken: string
   readonly control: Control
   readonly access: AccessControl
+  readonly cluster: ClusterHost
   readonly #parts: Components
   readonly #makeReplica: () => Server
   #replica: Server | undefined
@@ -31,6 +33,7 @@ export class Server {
   constructor(options: KubeServerOptions, internal: InternalOptions = {}) {
     this.#parts = new Components(options, internal)
     const { clock, journal, audit, verbs, faults, registry } = this.#parts
+    this.cluster = new ClusterHost(this.#parts, options)
     this.clock = clock
     this.journal = journal
     this.audit = audit
@@ -38,7 +41,10 @@ export class Server {
     this.adminToken = verbs.authenticator.adminToken
     this.#makeReplica = () => {
       const tokens = options.tokens && { ...options.tokens, [this.adminToken]: ADMIN }
-      return new Server({ ...options, ...(tokens && { tokens }), storage: this.#parts.backend.kv }, internal)
+      return new Server(
+        { ...options, ...(tokens && { tokens }), cluster: false, storage: this.#parts.backend.kv },
+        internal,
+      )
     }
     this.control = createControl({
       clock,
@@ -172,6 +178,7 @@ export class Server {
   }
 
   async close(): Promise<void> {
+    void this.cluster.stop()
     this.#parts.streams.drop(undefined, true)
     for (const listener of this.#onClose) listener()
     await Promise.all([this.#endReplica(), this.#parts.backend.close()])

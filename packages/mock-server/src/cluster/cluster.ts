@@ -1,0 +1,14 @@
+/** Test controls of the simulated cluster. They reject unless the server has the `cluster` option. */
+export interface Cluster {
+  /**
+   * Resolves when the cluster has nothing left to do before its next timer. It never advances a fake clock.
+   *
+   * @param options `timeoutMs` is in real time
+   * @throws Error on timeout, listing what is still busy
+   */
+  settled(options?: { readonly timeoutMs?: number }): Promise<void>
+  /** Makes a node unreachable. Its pods become unready at once, and are evicted when their tolerations expire. */
+  failNode(name: string): Promise<void>
+  /** Makes a failed node ready again. */
+  recoverNode(name: string): Promise<void>
+}

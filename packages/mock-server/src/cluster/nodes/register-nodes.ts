@@ -1,0 +1,30 @@
+import type { ClusterContext } from '../framework/component.ts'
+import { ignoreStatus } from '../framework/errors.ts'
+import { hasCondition, timestamp } from '../framework/objects.ts'
+import { healthyConditions, newNode, unreachableConditions } from './node-object.ts'
+
+export interface NodeControl {
+  /** A node's health lives only in its conditions, so that it is part of a snapshot. */
+  setReachable(name: string, isReachable: boolean): Promise<void>
+}
+
+/** Creates the configured Nodes, unless they exist. */
+export function registerNodes(context: ClusterContext): NodeControl {
+  const { clock, client, options } = context
+  const api = context.api('nodes')
+  context.onStart(async () => {
+    const { nodes = 1 } = options
+    const { gitVersion } = await client.request<{ gitVersion: string }>({ method: 'GET', path: '/version' })
+    const described = typeof nodes === 'number' ? Array.from({ length: nodes }, () => ({})) : nodes
+    for (const [index, node] of described.entries()) {
+      await api.create(newNode(node, index, gitVersion, timestamp(clock.now()))).catch(ignoreStatus(409))
+    }
+  })
+  return {
+    async setReachable(name, isReachable) {
+      if (hasCondition(await api.get(name), 'Ready') === isReachable) return
+      const conditions = (isReachable ? healthyConditions : unreachableConditions)(timestamp(clock.now()))
+      await api.status.patch(name, { status: { conditions } }, 'strategic')
+    },
+  }
+}
