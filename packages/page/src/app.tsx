@@ -42,9 +42,9 @@ function Header(): JSX.Element {
       {state !== undefined && (
         <dl class="facts">
           <Fact name="resourceVersion" value={state.revision} />
-          <Fact name="held-back changes" value={state.pending} />
+          <Fact name="changes held" value={state.pending} />
           <Fact name="waiting reads" value={waiting} />
-          <Fact name="open watches" value={state.watches} />
+          <Fact name="watches" value={state.watches} />
         </dl>
       )}
       <div class="tools" role="group" aria-label="All caches">

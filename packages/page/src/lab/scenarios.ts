@@ -76,7 +76,7 @@ console.log('there are', names(list))`,
   controller: {
     title: 'A controller under a schedule',
     about:
-      'It wants one pod. From its second request on the caches hear of nothing for a second: it makes two. explore() finds such schedules.',
+      'It wants one pod. From its second request on the caches are frozen for a second, so it creates two. explore() finds such schedules.',
     code: {
       axios: `const pod = { metadata: { generateName: 'web-' }, spec: { containers: [{ name: 'web', image: 'nginx' }] } }
 async function reconcile() {

@@ -30,7 +30,7 @@ export function Metrics(): JSX.Element {
     <aside class="metrics">
       <section aria-labelledby="waits-title">
         <h2 id="waits-title" title="apiserver_watch_cache_read_wait_seconds">
-          Waits for the cache
+          Reads by wait time
         </h2>
         {figures.waits.length === 0 && <p class="weak">Nothing read yet.</p>}
         <table class="bars" hidden={figures.waits.length === 0}>
