@@ -213,6 +213,8 @@ export class Run {
   /** Applies the events scheduled for this request, then serves it. */
   async #dispatch(incoming: IncomingRequest): Promise<void> {
     const { process, request } = incoming
+    // The code first handles the watch events that it has received, so that they do not race with this request.
+    if (this.#world.openWatches > 0) await this.#time.rest()
     const number = this.#requests.push(request)
     this.#timerRaces = 0
     const { info, label } = this.#world.labels.of(request)
@@ -243,6 +245,8 @@ export class Run {
       return incoming.reject(brokenConnection())
     }
     await this.#serve(incoming, number, label, requestKey, outcome)
+    // Otherwise concurrent requests race, and their responses arrive in an order that differs between runs.
+    await this.#time.settle(() => this.#served.some((served) => served.number === number))
   }
 
   /** Queues the events that are possible here, or ends the run if this state is already explored. */
