@@ -40,7 +40,7 @@ export function newObjects(recorded: () => unknown): (clock: Clock) => KubeObjec
  * The objects a new server holds, in the order a real one writes them: the four namespaces, the `kubernetes`
  * Service with its address, priority classes, flow schemas, API services.
  */
-export const bootstrapObjects: (clock: Clock) => KubeObject[] = newObjects(() => data)
+const bootstrapObjects: (clock: Clock) => KubeObject[] = newObjects(() => data)
 
 /** Flow schemas and priority levels that the server cannot do without. */
 const MANDATORY = new Set(['exempt', 'catch-all'])
