@@ -6,11 +6,13 @@ import { startServer } from '../../packages/mock-server/src/cli/start-server.ts'
 import { readOptions } from '../../scripts/options.ts'
 
 const { only = '' } = readOptions({ options: { only: { type: 'string' } } }).values
-const program = new URL('../../packages/mock-server/src/cli/main.ts', import.meta.url)
-const { server } = await startServer(
-  { port: 0, bind: '127.0.0.1', control: false, controlFrom: 'loopback', authorizationMode: 'AlwaysAllow' },
-  program,
-)
+const { server } = await startServer({
+  port: 0,
+  bind: '127.0.0.1',
+  control: false,
+  controlFrom: 'loopback',
+  authorizationMode: 'AlwaysAllow',
+})
 
 const encoder = new TextEncoder()
 const JSON_TYPE = 'application/json'
