@@ -31,7 +31,7 @@ async function* decodeUtf8(stream: ByteStream): AsyncGenerator<string> {
 }
 
 /** Splits streamed text into lines in linear time. */
-export class LineSplitter {
+class LineSplitter {
   #rest = ''
 
   /** The text after the last newline. */
