@@ -152,7 +152,7 @@ describe.skipIf(!launchOptions)('the page of a server', { timeout: 60_000 }, () 
     await page.getByRole('slider').press('End')
     await page.getByRole('slider').press('Enter')
     const request = page.getByRole('article')
-    await request.getByText('answered from the watch cache when it had caught up').waitFor()
+    await request.getByText('served from the watch cache after it caught up').waitFor()
     await request
       .getByRole('paragraph')
       .getByText(/^cache, wait;dur=/)
