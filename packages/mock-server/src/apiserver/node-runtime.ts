@@ -1,0 +1,62 @@
+export interface PodRef {
+  readonly namespace: string
+  readonly name: string
+  readonly uid: string
+}
+
+export interface ContainerRef extends PodRef {
+  readonly container: string
+}
+
+export interface LogOptions {
+  readonly follow: boolean
+  readonly previous: boolean
+  readonly timestamps: boolean
+  /** Skips lines written before this time, in milliseconds since the epoch. */
+  readonly since: number | undefined
+  readonly tailLines: number | undefined
+  readonly limitBytes: number | undefined
+  /** Ends a followed log. */
+  readonly signal: AbortSignal
+}
+
+/** The client's end of an exec or attach session. Output that the client did not request is discarded. */
+export interface ProcessStreams {
+  /** Undefined unless requested. Ends when the client closes it or disconnects. */
+  readonly stdin: AsyncIterable<Uint8Array> | undefined
+  readonly stdout: (data: Uint8Array) => void
+  readonly stderr: (data: Uint8Array) => void
+  readonly tty: boolean
+  /** Aborts when the client disconnects. */
+  readonly signal: AbortSignal
+}
+
+/** One end of a TCP-like connection. Closing `writable` is a half-close. */
+export interface ByteConnection {
+  readonly readable: ReadableStream<Uint8Array>
+  readonly writable: WritableStream<Uint8Array>
+}
+
+/** What listens on a pod's port: an HTTP handler, or a handler of raw connections. */
+export type PortListener = {
+  /** Aborts when the container stops. */
+  readonly signal: AbortSignal
+} & (
+  | { readonly fetch: (request: Request) => Response | Promise<Response> }
+  /** Receives the container's end of a new connection. */
+  | { readonly connect: (connection: ByteConnection) => unknown }
+)
+
+/** How the API server reaches the kubelet. A StatusError that a method throws becomes the HTTP response. */
+export interface NodeRuntime {
+  /** Throws at once if the container has no such log. */
+  logs(ref: ContainerRef, options: LogOptions): AsyncIterable<Uint8Array>
+  /** Whether the container is running, which exec and attach require. */
+  isRunning(ref: ContainerRef): boolean
+  /** Resolves to the exit code. */
+  exec(ref: ContainerRef, command: readonly string[], streams: ProcessStreams): Promise<number>
+  /** Resolves when the container exits or the client detaches. */
+  attach(ref: ContainerRef, streams: ProcessStreams): Promise<void>
+  /** Undefined if no running container listens on the port. */
+  port(ref: PodRef, port: number): PortListener | undefined
+}
