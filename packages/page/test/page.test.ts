@@ -259,7 +259,7 @@ describe.skipIf(!launchOptions)('the page of a server', { timeout: 60_000 }, () 
   })
 
   it('plays the schedule of a link on each side, and leaves the caches as they were', async () => {
-    const changed = encodeURIComponent(JSON.stringify({ schedule: '2 stale, 3 unavailable', meanwhile: '0.2 thaw' }))
+    const changed = encodeURIComponent(JSON.stringify({ schedule: '2 stale, 3 unavailable', meanwhile: '1.5 thaw' }))
     await page.evaluate((hash) => void (location.hash = hash), `lab/controller/fetch/${changed}`)
     const schedule = page.getByRole('textbox', { name: 'Schedule' })
     await expect.poll(() => schedule.inputValue()).toBe('2 stale, 3 unavailable')

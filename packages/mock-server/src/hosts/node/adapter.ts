@@ -7,6 +7,7 @@ import {
   type KubeRequest,
   type KubeResponse,
 } from '../../apiserver/endpoints/wire/message.ts'
+import { yieldMacrotask } from '@freshread/core/apiserver'
 
 /** A request from node:http or from node:http2's compatibility API. */
 export type IncomingRequest = IncomingMessage | Http2ServerRequest
@@ -99,7 +100,8 @@ function pipe(body: BodyStream, response: Writable, streams: Set<BodyStream>): v
     },
     fail(error) {
       streams.delete(body)
-      response.destroy(error)
+      // Node holds writes until the next tick. A browser repeats a request whose connection closes without headers.
+      void yieldMacrotask().then(() => response.destroy(error))
     },
   })
 }
