@@ -1,0 +1,37 @@
+import type { ClusterContext } from '../framework/component.ts'
+import { ignoreStatus } from '../framework/errors.ts'
+
+/** Creates objects that tools expect of any cluster: a default StorageClass, and a running pod in kube-system. */
+export function addOns(context: ClusterContext): void {
+  context.onBootstrap(async () => {
+    await context
+      .api('storageclasses')
+      .create({
+        metadata: { name: 'standard', annotations: { 'storageclass.kubernetes.io/is-default-class': 'true' } },
+        provisioner: 'freshread.dev/memory',
+        allowVolumeExpansion: true,
+      })
+      .catch(ignoreStatus(409))
+    const { items: [node] } = await context.api('nodes').list().all()
+    if (!node) return
+    const { name: nodeName, uid } = node.metadata
+    // A mirror pod, as under kubeadm: `kubectl drain` skips it, and it adds no workload object to a test's lists.
+    await context
+      .api('pods', 'kube-system')
+      .create({
+        metadata: {
+          name: `kube-apiserver-${nodeName}`,
+          labels: { component: 'kube-apiserver', tier: 'control-plane' },
+          annotations: { 'kubernetes.io/config.mirror': 'freshread' },
+          ownerReferences: [{ apiVersion: 'v1', kind: 'Node', name: nodeName, uid, controller: true }],
+        },
+        spec: {
+          nodeName,
+          hostNetwork: true,
+          tolerations: [{ operator: 'Exists' }],
+          containers: [{ name: 'kube-apiserver', image: `registry.k8s.io/kube-apiserver:${node.status.nodeInfo?.kubeletVersion.split('+')[0]}` }],
+        },
+      })
+      .catch(ignoreStatus(409))
+  })
+}

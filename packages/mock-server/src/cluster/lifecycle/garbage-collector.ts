@@ -1,0 +1,168 @@
+import type { Controller, ResourceClient } from '@freshread/client'
+import type { ClusterContext } from '../framework/component.ts'
+import { ignoreStatus } from '../framework/errors.ts'
+import type { ApiObject, OwnerReference } from '../framework/objects.ts'
+import { nodeKey, OwnerGraph, type GraphNode } from './owner-graph.ts'
+import type { CatalogResource, ResourceCatalog } from './resource-catalog.ts'
+
+const ORPHAN = 'orphan'
+const FOREGROUND = 'foregroundDeletion'
+
+/** `waiting`: the owner is being deleted in the foreground. `unknown`: it cannot be looked up. */
+type OwnerState = 'present' | 'absent' | 'waiting' | 'unknown'
+
+const ownersOf = (object: ApiObject | undefined): OwnerReference[] => object?.metadata.ownerReferences ?? []
+
+function awaits({ metadata }: ApiObject, finalizer: string): boolean {
+  return Boolean(metadata.deletionTimestamp && metadata.finalizers?.includes(finalizer))
+}
+
+/** Deletes objects whose owners are gone, and handles orphan and foreground deletion. */
+export function garbageCollector(context: ClusterContext, catalog: ResourceCatalog): void {
+  catalog.subscribe(new GarbageCollector(context, catalog))
+}
+
+/** The graph only suggests work. An owner's absence is confirmed with the server, and every write has a precondition. */
+class GarbageCollector {
+  readonly #context: ClusterContext
+  readonly #catalog: ResourceCatalog
+  readonly #graph = new OwnerGraph()
+  readonly #controller: Controller<ApiObject>
+  /** Keys of objects with an owner of an unknown kind, which a new CRD may define. */
+  readonly #unresolved = new Set<string>()
+
+  constructor(context: ClusterContext, catalog: ResourceCatalog) {
+    this.#context = context
+    this.#catalog = catalog
+    this.#controller = context
+      .controller({
+        name: 'garbage-collector',
+        // Keys come from the graph instead of one informer.
+        informer: catalog.crds,
+        filter: () => false,
+        concurrency: 20,
+        reconcile: (_, key) => this.#reconcile(key),
+      })
+      .watches(catalog.crds, () => [...this.#unresolved])
+  }
+
+  onChange(object: ApiObject, resource: CatalogResource): void {
+    const before = this.#graph.set({ object, resource })
+    const needsCheck = !object.metadata.deletionTimestamp && !ownersOf(object).every((owner) => this.#isKnownPresent(owner, object))
+    if (needsCheck || awaits(object, ORPHAN) || awaits(object, FOREGROUND)) this.#enqueue(object)
+    if (awaits(object, FOREGROUND) && !(before && awaits(before, FOREGROUND))) this.#enqueueDependents(object)
+    this.#enqueueWaitingOwners(before)
+  }
+
+  onDelete(object: ApiObject): void {
+    this.#unresolved.delete(nodeKey(object))
+    this.#enqueueWaitingOwners(this.#graph.delete(object))
+    this.#enqueueDependents(object)
+  }
+
+  #enqueue(object: ApiObject): void {
+    this.#controller.enqueue(nodeKey(object))
+  }
+
+  #enqueueDependents(owner: ApiObject): void {
+    for (const { object } of this.#graph.dependentsOf(owner)) this.#enqueue(object)
+  }
+
+  #enqueueWaitingOwners(object: ApiObject | undefined): void {
+    for (const { uid } of ownersOf(object)) {
+      const owner = this.#graph.byUid(uid)
+      if (owner && awaits(owner, FOREGROUND)) this.#enqueue(owner)
+    }
+  }
+
+  async #reconcile(key: string): Promise<void> {
+    this.#unresolved.delete(key)
+    const node = this.#graph.get(key)
+    if (!node) return
+    if (awaits(node.object, ORPHAN)) await this.#orphanDependents(node)
+    else if (awaits(node.object, FOREGROUND)) await this.#finishForeground(node)
+    else if (!node.object.metadata.deletionTimestamp) await this.#collect(node)
+  }
+
+  async #orphanDependents(owner: GraphNode): Promise<void> {
+    // A dependent that the graph has not seen yet would later be deleted.
+    await this.#context.informers.caughtUp()
+    for (const { object, resource } of this.#graph.dependentsOf(owner.object)) {
+      const metadata = { uid: object.metadata.uid, ownerReferences: ownersOf(object).filter(({ uid }) => uid !== owner.object.metadata.uid) }
+      await this.#patchMetadata({ object, resource }, metadata)
+    }
+    await this.#removeFinalizer(owner, ORPHAN)
+  }
+
+  async #finishForeground(owner: GraphNode): Promise<void> {
+    const blocks = ({ uid, blockOwnerDeletion }: OwnerReference): boolean => uid === owner.object.metadata.uid && blockOwnerDeletion === true
+    const isBlocked = (): boolean => this.#graph.dependentsOf(owner.object).some(({ object }) => ownersOf(object).some(blocks))
+    if (isBlocked()) return
+    await this.#context.informers.caughtUp()
+    if (!isBlocked()) await this.#removeFinalizer(owner, FOREGROUND)
+  }
+
+  async #collect(node: GraphNode): Promise<void> {
+    const owners = ownersOf(node.object)
+    const states = await Promise.all(owners.map((owner) => this.#stateOf(owner, node.object)))
+    const present = owners.filter((_, index) => states[index] === 'present')
+    if (present.length === owners.length || states.includes('unknown')) return
+    if (present.length > 0) return this.#patchMetadata(node, { ownerReferences: present })
+
+    const dependents = states.includes('waiting') ? this.#graph.dependentsOf(node.object) : []
+    const mayBeCycle = dependents.some(({ object }) => awaits(object, FOREGROUND))
+    if (mayBeCycle && owners.some(({ blockOwnerDeletion }) => blockOwnerDeletion)) {
+      // The update queues the object again.
+      return this.#patchMetadata(node, { ownerReferences: owners.map((owner) => ({ ...owner, blockOwnerDeletion: false })) })
+    }
+    const { name, namespace, uid, resourceVersion } = node.object.metadata
+    const propagationPolicy = dependents.length > 0 ? 'Foreground' : policyOf(node.object)
+    await this.#api(node.resource, namespace).delete(name, { propagationPolicy, preconditions: { uid, resourceVersion } }).catch(ignoreStatus(404))
+  }
+
+  #isKnownPresent({ uid, kind, name }: OwnerReference, dependent: ApiObject): boolean {
+    const owner = this.#graph.byUid(uid)
+    if (owner?.kind !== kind || owner.metadata.name !== name) return false
+    return isInScope(owner, dependent) && !awaits(owner, FOREGROUND)
+  }
+
+  async #stateOf(reference: OwnerReference, dependent: ApiObject): Promise<OwnerState> {
+    if (this.#isKnownPresent(reference, dependent)) return 'present'
+    const { apiVersion, kind, name, uid } = reference
+    const { namespace = '' } = dependent.metadata
+    const known = this.#graph.byUid(uid)
+    if (known && !isInScope(known, dependent)) {
+      const message = `ownerRef [${apiVersion}/${kind}, namespace: ${namespace}, name: ${name}, uid: ${uid}] does not exist in namespace "${namespace}"`
+      this.#context.recorder({ component: 'garbage-collector-controller' }).warning(dependent, 'OwnerRefInvalidNamespace', message)
+    }
+    const resource = this.#catalog.find(apiVersion, kind)
+    if (!resource) this.#unresolved.add(nodeKey(dependent))
+    if (!resource || (resource.namespaced && !namespace)) return 'unknown'
+    const owner = await this.#api(resource, namespace).get(name).catch(ignoreStatus(404))
+    if (owner?.metadata.uid !== uid) return 'absent'
+    return awaits(owner, FOREGROUND) ? 'waiting' : 'present'
+  }
+
+  #removeFinalizer(node: GraphNode, finalizer: string): Promise<void> {
+    return this.#patchMetadata(node, { finalizers: node.object.metadata.finalizers?.filter((other) => other !== finalizer) })
+  }
+
+  async #patchMetadata({ object, resource }: GraphNode, changes: object): Promise<void> {
+    const { name, namespace, resourceVersion } = object.metadata
+    await this.#api(resource, namespace).patch(name, { metadata: { ...changes, resourceVersion } }).catch(ignoreStatus(404))
+  }
+
+  #api({ apiVersion, name, namespaced }: CatalogResource, namespace = ''): ResourceClient<ApiObject> {
+    return this.#context.client.resource(apiVersion, name, { namespace: namespaced ? namespace : '' })
+  }
+}
+
+function isInScope({ metadata }: ApiObject, dependent: ApiObject): boolean {
+  return !metadata.namespace || metadata.namespace === dependent.metadata.namespace
+}
+
+/** A finalizer that is already set determines how an object is deleted. */
+function policyOf({ metadata }: ApiObject): 'Orphan' | 'Foreground' | 'Background' {
+  if (metadata.finalizers?.includes(ORPHAN)) return 'Orphan'
+  return metadata.finalizers?.includes(FOREGROUND) ? 'Foreground' : 'Background'
+}

@@ -1,0 +1,121 @@
+import type { Informer, KubeClient } from '@freshread/client'
+import type { V1CustomResourceDefinition } from '@kubernetes/client-node'
+import type { ClusterContext } from '../framework/component.ts'
+import { hasCondition, type ApiObject, type Json } from '../framework/objects.ts'
+
+type Crd = ApiObject & Json<V1CustomResourceDefinition>
+
+/** A resource whose objects can be listed, watched and deleted. */
+export interface CatalogResource {
+  readonly group: string
+  readonly apiVersion: string
+  readonly name: string
+  readonly kind: string
+  readonly namespaced: boolean
+}
+
+interface ObjectListener {
+  onChange(object: ApiObject, resource: CatalogResource): void
+  onDelete(object: ApiObject): void
+}
+
+interface AggregatedDiscovery {
+  readonly items: readonly {
+    readonly metadata: { readonly name?: string }
+    readonly versions: readonly {
+      readonly version: string
+      readonly resources?: readonly { resource: string; scope: string; verbs?: string[]; responseKind?: { kind: string } }[]
+    }[]
+  }[]
+}
+
+/** Watches every resource of the server, including custom ones as their CRDs come and go. */
+export class ResourceCatalog {
+  readonly crds: Informer<ApiObject>
+  readonly #context: ClusterContext
+  readonly #resources = new Map<string, CatalogResource>()
+  readonly #listeners: ObjectListener[] = []
+
+  constructor(context: ClusterContext) {
+    this.#context = context
+    this.crds = context.informers.get('apiextensions.k8s.io/v1', 'customresourcedefinitions')
+    this.crds
+      .on('add', (crd) => this.#syncCrd(crd as Crd))
+      .on('update', (crd) => this.#syncCrd(crd as Crd))
+      .on('delete', (crd) => this.#remove(crd.metadata.name))
+    context.onStart(async () => {
+      for (const path of ['/api', '/apis']) {
+        for (const resource of await discover(context.client, path)) this.#add(resource)
+      }
+    })
+  }
+
+  resources(): CatalogResource[] {
+    return [...this.#resources.values()]
+  }
+
+  /** Finds the resource of a kind, in any version of its group. */
+  find(apiVersion: string, kind: string): CatalogResource | undefined {
+    const group = apiVersion.includes('/') ? apiVersion.split('/')[0] : ''
+    return this.resources().find((resource) => resource.kind === kind && resource.group === group)
+  }
+
+  /** Call it during set-up. */
+  subscribe(listener: ObjectListener): void {
+    this.#listeners.push(listener)
+  }
+
+  #syncCrd(crd: Crd): void {
+    const { group, names, scope, versions } = crd.spec
+    // The storage version needs no conversion webhook.
+    const version = versions.find(({ served, storage }) => served && storage) ?? versions.find(({ served }) => served)
+    if (!version || !hasCondition(crd, 'Established')) return this.#remove(crd.metadata.name)
+    const apiVersion = `${group}/${version.name}`
+    if (this.#resources.get(crd.metadata.name)?.apiVersion !== apiVersion) this.#remove(crd.metadata.name)
+    this.#add({ group, apiVersion, name: names.plural, kind: names.kind, namespaced: scope === 'Namespaced' })
+  }
+
+  #add(resource: CatalogResource): void {
+    const key = `${resource.name}.${resource.group}`
+    if (this.#resources.has(key) || key === 'events.events.k8s.io') return
+    this.#resources.set(key, resource)
+    // As upstream, do not watch Events: they are many, and expire by themselves.
+    if (key === 'events.') return
+    const informer = this.#context.informers.get(resource.apiVersion, resource.name)
+    for (const listener of this.#listeners) {
+      const onChange = (object: ApiObject): void => listener.onChange(object, resource)
+      for (const object of informer.store.list()) onChange(object)
+      informer.on('add', onChange).on('update', onChange).on('delete', (object) => listener.onDelete(object))
+    }
+  }
+
+  #remove(key: string): void {
+    const resource = this.#resources.get(key)
+    if (!resource) return
+    this.#resources.delete(key)
+    const informer = this.#context.informers.get(resource.apiVersion, resource.name)
+    this.#context.informers.remove(informer)
+    for (const object of informer.store.list()) {
+      for (const listener of this.#listeners) listener.onDelete(object)
+    }
+  }
+}
+
+/** Preferred versions come first. */
+async function discover(client: KubeClient, path: string): Promise<CatalogResource[]> {
+  const accept = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList'
+  const { items } = await client.request<AggregatedDiscovery>({ method: 'GET', path, accept })
+  return items.flatMap(({ metadata: { name: group = '' }, versions }) =>
+    versions.flatMap(({ version, resources = [] }) =>
+      resources
+        .filter(({ verbs }) => ['list', 'watch', 'delete'].every((verb) => verbs?.includes(verb)))
+        .map(({ resource, scope, responseKind }) => ({
+          group,
+          apiVersion: group ? `${group}/${version}` : version,
+          name: resource,
+          kind: responseKind?.kind ?? '',
+          namespaced: scope === 'Namespaced',
+        })),
+    ),
+  )
+}

@@ -1,0 +1,48 @@
+import type { ClusterContext } from '../framework/component.ts'
+import { hasCondition, timestamp, type Node, type Taint } from '../framework/objects.ts'
+
+export function readyStatus({ status }: Node): string | undefined {
+  return status.conditions?.find(({ type }) => type === 'Ready')?.status
+}
+
+const RULES: readonly (readonly [name: string, effect: string, applies: (node: Node) => boolean])[] = [
+  ['not-ready', 'NoSchedule', (node) => (readyStatus(node) ?? 'False') === 'False'],
+  ['not-ready', 'NoExecute', (node) => readyStatus(node) === 'False'],
+  ['unreachable', 'NoSchedule', (node) => readyStatus(node) === 'Unknown'],
+  ['unreachable', 'NoExecute', (node) => readyStatus(node) === 'Unknown'],
+  ['memory-pressure', 'NoSchedule', (node) => hasCondition(node, 'MemoryPressure')],
+  ['disk-pressure', 'NoSchedule', (node) => hasCondition(node, 'DiskPressure')],
+  ['pid-pressure', 'NoSchedule', (node) => hasCondition(node, 'PIDPressure')],
+  ['network-unavailable', 'NoSchedule', (node) => hasCondition(node, 'NetworkUnavailable')],
+  ['unschedulable', 'NoSchedule', (node) => node.spec.unschedulable === true],
+]
+
+/** Keeps the `node.kubernetes.io/` taints in step with each node's conditions and cordon. */
+export function nodeTaintController(context: ClusterContext): void {
+  const nodes = context.informer('nodes')
+  const recorder = context.recorder({ component: 'node-controller' })
+  nodes.on('update', (node, before) => {
+    if (!hasCondition(before, 'Ready') || hasCondition(node, 'Ready')) return
+    recorder.normal(node, 'NodeNotReady', `Node ${node.metadata.name} status is now: NodeNotReady`)
+  })
+  context.controller({
+    name: 'node-taints',
+    informer: nodes,
+    async reconcile(node) {
+      const taints = node && changedTaints(node, timestamp(context.clock.now()))
+      if (taints) await context.api('nodes').update({ ...node, spec: { ...node.spec, taints } })
+    },
+  })
+}
+
+function changedTaints(node: Node, timeAdded: string): Taint[] | undefined {
+  const current = node.spec.taints ?? []
+  let taints = current
+  for (const [name, effect, applies] of RULES) {
+    const key = `node.kubernetes.io/${name}`
+    const index = taints.findIndex((taint) => taint.key === key && taint.effect === effect)
+    if (index < 0 && applies(node)) taints = [...taints, { key, effect, timeAdded }]
+    if (index >= 0 && !applies(node)) taints = taints.toSpliced(index, 1)
+  }
+  return taints === current ? undefined : taints
+}

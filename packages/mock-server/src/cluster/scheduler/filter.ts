@@ -1,0 +1,40 @@
+import type { ReadonlyStore } from '@freshread/client'
+import type { Namespace, Node, Pod } from '../framework/objects.ts'
+import type { Placements } from './placements.ts'
+
+/** The state that scheduling decisions read. */
+export interface ClusterState {
+  readonly nodes: ReadonlyStore<Node>
+  readonly namespaces: ReadonlyStore<Namespace>
+  readonly placements: Placements
+}
+
+/** Why a pod does not fit on a node. */
+export interface Rejection {
+  readonly reasons: readonly string[]
+  /** Whether removing other pods could help. */
+  readonly isResolvable: boolean
+}
+
+/** Checks a node for one pod. */
+export type Filter = (node: Node) => Rejection | undefined
+
+export const resolvable = (reason: string): Rejection => ({ reasons: [reason], isResolvable: true })
+export const unresolvable = (reason: string): Rejection => ({ reasons: [reason], isResolvable: false })
+
+/** Upstream's `FitError` message, given each node's rejection. Pods are never preempted. */
+export function unschedulableMessage(pod: Pod, rejections: readonly Rejection[], summary?: string): string {
+  if (rejections.length === 0) return 'no nodes available to schedule pods'
+  const prefix = `0/${rejections.length} nodes are available:`
+  const outcomes = rejections.map(({ isResolvable }) =>
+    isResolvable ? 'No preemption victims found for incoming pod' : 'Preemption is not helpful for scheduling',
+  )
+  const preemption = pod.spec.preemptionPolicy === 'Never' ? 'not eligible due to preemptionPolicy=Never' : `${prefix} ${histogram(outcomes)}`
+  return `${prefix} ${summary ?? histogram(rejections.flatMap(({ reasons }) => reasons))}. preemption: ${preemption}.`
+}
+
+function histogram(reasons: readonly string[]): string {
+  const counts = new Map<string, number>()
+  for (const reason of reasons) counts.set(reason, (counts.get(reason) ?? 0) + 1)
+  return Array.from(counts, ([reason, count]) => `${count} ${reason}`).toSorted().join(', ')
+}

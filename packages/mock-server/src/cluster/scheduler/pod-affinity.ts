@@ -1,0 +1,77 @@
+import type { V1PodAffinityTerm } from '@kubernetes/client-node'
+import type { Json, Node, Pod } from '../framework/objects.ts'
+import { matchesSelector } from '../framework/selectors.ts'
+import { resolvable, unresolvable, type ClusterState, type Filter } from './filter.ts'
+
+type Term = Json<V1PodAffinityTerm>
+
+/** Counts pods by topology domain: the nodes that share one value of a label. */
+class DomainCounts {
+  readonly #byLabel = new Map<string, Map<string | undefined, number>>()
+
+  get isEmpty(): boolean {
+    return this.#byLabel.size === 0
+  }
+
+  add(label: string, node: Node | undefined): void {
+    const value = node?.metadata.labels?.[label]
+    if (value === undefined) return
+    const counts = this.#byLabel.get(label) ?? new Map<string | undefined, number>()
+    this.#byLabel.set(label, counts.set(value, (counts.get(value) ?? 0) + 1))
+  }
+
+  around({ metadata }: Node): number {
+    let sum = 0
+    for (const [label, counts] of this.#byLabel) sum += counts.get(metadata.labels?.[label]) ?? 0
+    return sum
+  }
+}
+
+function requiredTerms({ spec }: Pod, type: 'podAffinity' | 'podAntiAffinity'): Term[] {
+  return spec.affinity?.[type]?.requiredDuringSchedulingIgnoredDuringExecution ?? []
+}
+
+/** Whether a term of `owner` selects a pod. */
+function selects(term: Term, owner: Pod, { metadata }: Pod, state: ClusterState): boolean {
+  const { labelSelector, namespaceSelector, namespaces = namespaceSelector ? [] : [owner.metadata.namespace!] } = term
+  const { namespace = '', labels } = metadata
+  if (!matchesSelector(labelSelector, labels)) return false
+  return namespaces.includes(namespace) || matchesSelector(namespaceSelector, state.namespaces.get(namespace)?.metadata.labels)
+}
+
+/** Counts the pods that all of `terms` select. */
+function countSelected(terms: readonly Term[], topologyKey: string, owner: Pod, state: ClusterState): DomainCounts {
+  const counts = new DomainCounts()
+  for (const { pod, nodeName } of state.placements.all()) {
+    if (terms.every((term) => selects(term, owner, pod, state))) counts.add(topologyKey, state.nodes.get(nodeName))
+  }
+  return counts
+}
+
+export function podAffinityFilter(pod: Pod, state: ClusterState): Filter | undefined {
+  const terms = requiredTerms(pod, 'podAffinity')
+  if (terms.length === 0) return undefined
+  const counts = terms.map(({ topologyKey }) => countSelected(terms, topologyKey, pod, state))
+  // The first of a group of pods that attract each other may go anywhere.
+  const isFirst = counts.every(({ isEmpty }) => isEmpty) && terms.every((term) => selects(term, pod, pod, state))
+  return (node) => {
+    const fits = isFirst
+      ? terms.every(({ topologyKey }) => node.metadata.labels?.[topologyKey] !== undefined)
+      : counts.every((count) => count.around(node) > 0)
+    return fits ? undefined : unresolvable("node(s) didn't match pod affinity rules")
+  }
+}
+
+export function podAntiAffinityFilter(pod: Pod, state: ClusterState): Filter {
+  const avoided = requiredTerms(pod, 'podAntiAffinity').map((term) => countSelected([term], term.topologyKey, pod, state))
+  const repelling = new DomainCounts()
+  for (const other of state.placements.withAntiAffinity) {
+    for (const term of requiredTerms(other.pod, 'podAntiAffinity')) {
+      if (selects(term, other.pod, pod, state)) repelling.add(term.topologyKey, state.nodes.get(other.nodeName))
+    }
+  }
+  return (node) => {
+    if (avoided.some((count) => count.around(node) > 0)) return resolvable("node(s) didn't match pod anti-affinity rules")
+    return repelling.around(node) > 0 ? resolvable("node(s) didn't satisfy existing pods anti-affinity rules") : undefined
+  }
+}
