@@ -1,12 +1,37 @@
-import { FreshReadSession, KubeClient } from '@freshread/client'
+import { FreshReadSession, KubeClient, type ResourceClient } from '@freshread/client'
 import { onTestFinished } from 'vitest'
 import { API_VERSIONS, type ResourceName } from '../src/cluster/framework/resources.ts'
-import { createKubeServer, FakeClock, type KubeServerOptions } from '../src/index.ts'
+import { createKubeServer, FakeClock, type KubeServer, type KubeServerOptions } from '../src/index.ts'
+
+/** A pod with one container that runs until it is stopped. */
+export function plainPod(name: string, spec: object = {}, metadata: object = {}): any {
+  return {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name, ...metadata },
+    spec: { containers: [{ name: 'app', image: 'app' }], ...spec },
+  }
+}
 
 const CLUSTER_SCOPED = new Set(['namespaces', 'nodes', 'persistentvolumes', 'storageclasses'])
 
+interface TestCluster {
+  kube: KubeServer
+  clock: FakeClock
+  client: KubeClient
+  settled: () => Promise<void>
+  api: (resource: ResourceName, namespace?: string) => ResourceClient<any>
+  /** Stored objects outside the system namespaces. */
+  list: (resource: string) => Promise<any[]>
+  /** Settles, advances the clock and settles again. */
+  step: (ms: number) => Promise<void>
+}
+
 /** Starts a settled cluster on a fake clock, and closes it after the test. */
-export async function startCluster(cluster: KubeServerOptions['cluster'] = true, options: KubeServerOptions = {}) {
+export async function startCluster(
+  cluster: KubeServerOptions['cluster'] = true,
+  options: KubeServerOptions = {},
+): Promise<TestCluster> {
   const clock = new FakeClock()
   const kube = createKubeServer({ clock, cluster, ...options })
   onTestFinished(() => kube.close())
@@ -21,10 +46,8 @@ export async function startCluster(cluster: KubeServerOptions['cluster'] = true,
     settled,
     api: (resource: ResourceName, namespace = CLUSTER_SCOPED.has(resource) ? '' : 'default') =>
       client.resource<any>(API_VERSIONS[resource], resource, { namespace }),
-    /** Stored objects outside the system namespaces. */
     list: async (resource: string): Promise<any[]> =>
       (await kube.dump(resource)).filter(({ metadata }) => !metadata.namespace?.startsWith('kube-')),
-    /** Settles, advances the clock and settles again. */
     async step(ms: number) {
       await settled()
       await clock.step(ms)

@@ -31,6 +31,8 @@ export interface ControllerOptions<T extends KubeObject> {
    * error is emitted and the key is retried with backoff.
    */
   readonly reconcile: (key: string, context: ReconcileContext) => Promise<ReconcileResult | void>
+  /** Skips a change in `informer` unless the object passes before or after it. Default: every change is reconciled. */
+  readonly filter?: (object: T) => boolean
   /** How many keys are reconciled at a time. Default 1. */
   readonly concurrency?: number
   /** Milliseconds before a key's first retry, doubling with each failure. Default 5, as in client-go. */
@@ -42,6 +44,7 @@ export interface ControllerOptions<T extends KubeObject> {
 const RULES: Rules<ControllerOptions<KubeObject>> = {
   informer: { expected: 'an Informer', test: (value) => 'whenSynced' in Object(value) },
   reconcile: ofType('function'),
+  filter: ofType('function'),
   concurrency: atLeast(1),
   baseDelayMs: duration,
   maxDelayMs: duration,
@@ -100,12 +103,12 @@ export class Controller<T extends KubeObject = KubeObject> extends Emitter<Contr
     for (const name of ['informer', 'reconcile'] as const) {
       if (!this.#options[name]) throw new TypeError(`Controller: option "${name}" is required`)
     }
-    const { informer, baseDelayMs = 5, maxDelayMs = 1_000_000 } = this.#options
+    const { informer, filter, baseDelayMs = 5, maxDelayMs = 1_000_000 } = this.#options
     this.#session = informer.resource.client.session
     this.#queue = new WorkQueue(this.#session.options.clock, { baseDelayMs, maxDelayMs }, () =>
       this.#scheduleDispatch(),
     )
-    this.watches(informer, (object) => [storeKey(object)])
+    this.watches(informer, (object) => (!filter || filter(object) ? [storeKey(object)] : []))
   }
 
   /** Reconciles the controlling owner of each object that changes in `informer`. Call it before {@link run}. */

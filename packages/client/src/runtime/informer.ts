@@ -161,6 +161,11 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
     this.#versionWaiters.rejectAll(this.#stopReason)
   }
 
+  /** Ends the wait before the next connection attempt, for example when the network is back. Otherwise does nothing. */
+  retryNow(): void {
+    this.#reflector?.skipBackoff()
+  }
+
   /** Resolves when the store is complete. */
   whenSynced(limits: CallLimits = {}): Promise<void> {
     return this.#wait('sync', limits, (signal) => this.#syncWaiters.until(() => this.#synced, signal))

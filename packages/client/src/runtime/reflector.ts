@@ -79,6 +79,8 @@ export class Reflector<T extends KubeObject> {
   #emptyWatches = 0
   /** Aborts the list or watch in flight. */
   #connection: AbortController | undefined
+  /** Present between two connections. */
+  #backoff: AbortController | undefined
   #isCatchingUp = false
 
   constructor(options: ReflectorOptions<T>) {
@@ -93,13 +95,21 @@ export class Reflector<T extends KubeObject> {
     const { signal } = this.#stopped
     while (!signal.aborted) {
       const delayMs = await this.#connect()
-      if (delayMs) await delay(clock, withJitter(delayMs, random()), signal).catch(() => {})
+      if (!delayMs || signal.aborted) continue
+      this.#backoff = new AbortController()
+      await delay(clock, withJitter(delayMs, random()), this.#backoff.signal).catch(() => {})
+      this.#backoff = undefined
     }
   }
 
   stop(): void {
     this.#stopped.abort()
     this.#connection?.abort()
+    this.skipBackoff()
+  }
+
+  skipBackoff(): void {
+    this.#backoff?.abort()
   }
 
   /** Lists to recover events that the watch may have lost. Does nothing while the store is being filled. */

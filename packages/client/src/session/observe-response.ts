@@ -90,8 +90,9 @@ function isEffective({ request, exchange }: Call<Answered>, status: number, retu
 }
 
 /** Removing the last finalizer deletes the object. Before 1.38 the response has the version from before the delete. */
-function mayHaveFinalized({ verb }: RequestInfo, { deletionTimestamp, finalizers }: Metadata): boolean {
-  return verb !== 'delete' && Boolean(deletionTimestamp) && !finalizers?.length
+function mayHaveFinalized({ verb }: RequestInfo, metadata: Metadata): boolean {
+  const { deletionTimestamp, deletionGracePeriodSeconds, finalizers } = metadata
+  return verb !== 'delete' && Boolean(deletionTimestamp) && !deletionGracePeriodSeconds && !finalizers?.length
 }
 
 function writtenAddress({ request, exchange }: Call<Answered>): Address {

@@ -7,6 +7,7 @@ export interface Metadata {
   readonly uid?: unknown
   readonly resourceVersion?: unknown
   readonly deletionTimestamp?: unknown
+  readonly deletionGracePeriodSeconds?: unknown
   readonly finalizers?: readonly unknown[] | null
 }
 

@@ -62,6 +62,8 @@ export interface VerbHost {
   readonly plugins: ReadonlySet<AdmissionPluginName>
   /** Where webhooks are; undefined when none is to be called. */
   readonly webhooks: Readonly<Record<string, WebhookTarget>> | undefined
+  /** Whether a controller creates the `default` ServiceAccount of each namespace. */
+  readonly createsDefaultAccounts?: boolean
   /** Whether privileged containers are valid. Default true. */
   readonly allowPrivileged?: boolean | undefined
   /** Whether a feature gate is on. */

@@ -2,6 +2,7 @@ import { emulatedVersions, parseFeatureGates, type CacherTuning } from '@freshre
 import { messageOf } from '@freshread/core/apiserver'
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import { OFF_BY_DEFAULT } from '../apiserver/resources/admission-plugins.ts'
+import { MAX_NODES } from '../cluster/options.ts'
 import type { ServeOptions } from '../hosts/http.ts'
 import { CONTROLLERS, type ControllerName } from '../server/options.ts'
 import { ACCESS_FLAGS, type AccessFlags } from './access-flags.ts'
@@ -26,6 +27,8 @@ export interface ServerFlags extends AccessFlags, EtcdFlags, LoadFlags, TlsFlags
   readonly emulatedVersion?: string
   readonly coldCaches?: boolean
   readonly watchCacheMaxEvents?: number
+  readonly cluster?: boolean
+  readonly nodes?: number
   readonly controllers?: readonly ControllerName[]
   readonly enableAdmissionPlugins?: readonly string[]
   readonly disableAdmissionPlugins?: readonly string[]
@@ -52,6 +55,12 @@ export function addServerFlags(command: Command, defaultPort: number): Command {
       '--watch-cache-max-events <n>',
       'Most events in the history of each watch cache; 0 for the default',
       maxEvents,
+    )
+    .option('--cluster', 'Simulate nodes, a scheduler and controllers, so that pods run')
+    .addOption(
+      new Option('--nodes <n>', 'Number of simulated nodes; implies --cluster (default: 1)')
+        .argParser(wholeNumber(0, MAX_NODES))
+        .implies({ cluster: true }),
     )
     .option('--controllers <names>', `Controllers to run: ${CONTROLLERS.join(', ')}`, several)
     .option('--enable-admission-plugins <names>', `Admission plugins to enable: ${OFF_BY_DEFAULT.join(', ')}`, several)

@@ -1,5 +1,6 @@
 import { serve, type ServedKubeServer } from '../hosts/http.ts'
-import { makeAdminCertificate, trustedClientCAs } from '../hosts/node/certificate.ts'
+import { makeAdminCertificate, makeCertificate, namesOf, trustedClientCAs } from '../hosts/node/certificate.ts'
+import { clusterOption } from '../hosts/node/cluster-option.ts'
 import { createKubeServer } from '../server/kube-server.ts'
 import { accessOptions, readClientCa, writeAuditLog } from './access-flags.ts'
 import { connectEtcd } from './etcd-flags.ts'
@@ -13,7 +14,9 @@ export async function startServer(flags: ServerFlags): Promise<ServedKubeServer>
   const tuning = tuningOption(flags)
   const access = await accessOptions(flags)
   // Clients such as kubectl send their tokens over TLS only.
-  const tls = await readTls({ tls: access.tokens !== undefined || flags.clientCertificate === true, ...flags })
+  const wantedTls = await readTls({ tls: access.tokens !== undefined || flags.clientCertificate === true, ...flags })
+  const tls =
+    wantedTls === true ? await makeCertificate([...namesOf(flags.bind), ...(flags.hostName ?? [])]) : wantedTls
   const storage = await connectEtcd(flags)
   const options = {
     ...(featureGates && { featureGates }),
@@ -21,6 +24,7 @@ export async function startServer(flags: ServerFlags): Promise<ServedKubeServer>
     ...(coldCaches && { coldCaches }),
     ...(tuning && { tuning }),
     ...(controllers && { controllers }),
+    ...clusterOption(flags.cluster && { nodes: flags.nodes ?? 1 }, tls),
     admissionPlugins: {
       ...switched(flags.enableAdmissionPlugins, true),
       ...switched(flags.disableAdmissionPlugins, false),
@@ -42,6 +46,7 @@ export async function startServer(flags: ServerFlags): Promise<ServedKubeServer>
     ...(trusted && { clientCA: trusted }),
     journalBodies: flags.control,
   })
+  if (flags.cluster) await server.ready()
   await loadFromFlags(server, flags)
   const endAuditLog = flags.auditLogPath === undefined ? undefined : writeAuditLog(server.audit, flags.auditLogPath)
   const served = await serve({

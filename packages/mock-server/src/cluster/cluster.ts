@@ -3,7 +3,7 @@ export interface Cluster {
   /**
    * Resolves when the cluster has nothing left to do before its next timer. It never advances a fake clock.
    *
-   * @param options `timeoutMs` is in real time
+   * @param options `timeoutMs` is in real time. Default: 60 s, or 3 s without progress while a cache holds back changes
    * @throws Error on timeout, listing what is still busy
    */
   settled(options?: { readonly timeoutMs?: number }): Promise<void>

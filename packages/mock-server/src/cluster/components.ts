@@ -1,7 +1,25 @@
+import { addOns } from './bootstrap/add-ons.ts'
+import { defaultServiceAccountController, rootCAPublisher } from './bootstrap/namespace-defaults.ts'
+import { tokenSecretController } from './bootstrap/token-secrets.ts'
 import { workloadControllers } from './controllers/index.ts'
 import type { ComponentManager } from './framework/manager.ts'
+import { garbageCollector } from './lifecycle/garbage-collector.ts'
+import { namespaceController } from './lifecycle/namespace-controller.ts'
+import { ResourceCatalog } from './lifecycle/resource-catalog.ts'
+import { nodeTaintController } from './nodes/node-taints.ts'
+import { podEvictionController } from './nodes/pod-eviction.ts'
 import { registerNodes, type NodeControl } from './nodes/register-nodes.ts'
 import { scheduler } from './scheduler/scheduler.ts'
+
+const CONTROLLER_MANAGER = 'kube-controller-manager'
+const CONTROLLERS = [
+  defaultServiceAccountController,
+  rootCAPublisher,
+  tokenSecretController,
+  nodeTaintController,
+  podEvictionController,
+  ...workloadControllers,
+]
 
 /** The components that tests and the API server call. */
 export interface ClusterHandles {
@@ -12,6 +30,18 @@ export interface ClusterHandles {
 export function addClusterComponents(manager: ComponentManager): ClusterHandles {
   const nodes = manager.add('kubelet', registerNodes)
   manager.add('kube-scheduler', scheduler)
-  for (const controller of workloadControllers) manager.add('kube-controller-manager', controller)
+  manager.add('freshread', addOns)
+  const catalog = addGarbageCollector(manager)
+  manager.add(CONTROLLER_MANAGER, (context) => namespaceController(context, catalog))
+  for (const controller of CONTROLLERS) manager.add(CONTROLLER_MANAGER, controller)
   return { nodes }
+}
+
+/** Returns the collector's catalog, for other components to share. */
+export function addGarbageCollector(manager: ComponentManager): ResourceCatalog {
+  return manager.add(CONTROLLER_MANAGER, (context) => {
+    const catalog = new ResourceCatalog(context)
+    garbageCollector(context, catalog)
+    return catalog
+  })
 }

@@ -16,4 +16,15 @@ export interface NodeOptions {
 export interface ClusterOptions {
   /** The number of nodes, or a description of each. Default 1. */
   readonly nodes?: number | readonly NodeOptions[]
+  /** Subjects the cluster's requests after start-up to the journal, audit log and faults. Default false. */
+  readonly visibleTraffic?: boolean
+  /** The PEM certificates in `kube-root-ca.crt`. Default: the CA of a server with TLS, else a placeholder. */
+  readonly rootCA?: string
+}
+
+/** Upstream's limit. */
+export const MAX_NODES = 5000
+
+export function nodeName({ name }: NodeOptions, index: number): string {
+  return name ?? `node-${index + 1}`
 }

@@ -1,6 +1,6 @@
 import { faultPoints, faults, type Fault } from '../control/fault-points.ts'
 import { parseSchedule, type Schedule } from '../control/schedule.ts'
-import type { KubeServer } from '../server/kube-server.ts'
+import type { KubeServer, KubeServerOptions } from '../server/kube-server.ts'
 import type { OtherActor, RunContext, Scenario } from './scenario.ts'
 import type { Check } from './trace.ts'
 import type { WorldOptions } from './world.ts'
@@ -103,6 +103,12 @@ export function checkOptions(options: ExploreOptions): SearchSettings {
   }
   if (options.signal !== undefined && typeof options.signal?.addEventListener !== 'function') {
     throw new TypeError('explore: signal must be an AbortSignal')
+  }
+  const { cluster, controllers }: KubeServerOptions = options.server ?? {}
+  if (cluster || controllers?.includes('garbagecollector')) {
+    throw new TypeError(
+      'explore: the simulated cluster and its garbage collector are not supported; remove them from server',
+    )
   }
   const { upTo, faults: wanted = faults, limit = 500, seed = 1, only, ...rest } = options.schedules ?? {}
   const [unknown] = Object.keys(rest)

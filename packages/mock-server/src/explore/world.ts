@@ -7,7 +7,10 @@ import { Server } from '../server/server.ts'
 import type { KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
 
 /** Options of the servers that code is explored on. */
-export type WorldOptions = Omit<KubeServerOptions, 'storage' | 'clock' | 'journalLimit' | 'initialResourceVersion'>
+export type WorldOptions = Omit<
+  KubeServerOptions,
+  'cluster' | 'storage' | 'clock' | 'journalLimit' | 'initialResourceVersion'
+>
 
 /** Caches that begin earlier or later must not change the random numbers that others draw. */
 const role = { jitter: () => 0.5 }

@@ -12,6 +12,7 @@ import {
 } from './node/certificate.ts'
 import { checkGivenServer, checkHostOptions } from './check-server.ts'
 import type { ControlAccess } from './node/control-guard.ts'
+import { clusterOption } from './node/cluster-option.ts'
 import { createRouter } from './node/router.ts'
 import { isOrigin, type OriginPolicy } from './node/origin-policy.ts'
 import { kubeconfigFor } from './kubeconfig.ts'
@@ -151,7 +152,12 @@ export async function serve(given: ServeOptions = {}): Promise<ServedKubeServer>
   const trusted = trustedClientCAs(clientCA, client)
   const server =
     existing ??
-    create({ ...(clientCA !== undefined && { tokens: {} }), ...(trusted && { clientCA: trusted }), ...rest })
+    create({
+      ...(clientCA !== undefined && { tokens: {} }),
+      ...(trusted && { clientCA: trusted }),
+      ...rest,
+      ...clusterOption(rest.cluster, certificate),
+    })
   const streams = new Set<BodyStream>()
   const origins: OriginPolicy = { cors, hostNames: [host.toLowerCase(), ...names] }
   const listener = new Listener(
@@ -161,6 +167,7 @@ export async function serve(given: ServeOptions = {}): Promise<ServedKubeServer>
   )
   let address: AddressInfo
   try {
+    if (rest.cluster) await server.ready()
     address = await listener.listen(port, host)
   } catch (error) {
     if (existing === undefined) await server.close()

@@ -1,47 +1,126 @@
-import { yieldMacrotask } from '@freshread/core/apiserver'
-import { ADMIN } from '../apiserver/resources/users.ts'
+import { messageOf, yieldMacrotask } from '@freshread/core/apiserver'
 import type { ClusterHandles } from '../cluster/components.ts'
 import type { ComponentManager } from '../cluster/framework/manager.ts'
-import { fetchFrom, type RequestHandler } from '../hosts/fetch.ts'
+import type { ClusterOptions } from '../cluster/options.ts'
+import { loopbackConnection } from './cluster-connection.ts'
 import type { Components } from './components.ts'
 import type { KubeServerOptions } from './options.ts'
 
+const DISABLED = 'The server has no simulated cluster; pass the option cluster: true, or the flag --cluster'
+const MAX_TIMEOUT_MS = 2 ** 31 - 1
+
 /** Loads the simulated cluster on demand, and ties it to the server's lifecycle. */
 export class ClusterHost {
-  readonly #running: Promise<{ manager: ComponentManager; handles: ClusterHandles }> | undefined
+  /** Whether there is a whole cluster, rather than none or only the garbage collector. */
+  readonly enabled: boolean
+  readonly #hasComponents: boolean
+  readonly #parts: Components
+  readonly #options: ClusterOptions
+  #manager: ComponentManager | undefined
+  #handles: ClusterHandles | undefined
+  #ready: Promise<void> = Promise.resolve()
+  #starting: Promise<void> | undefined
+  /** Snapshots from this revision on already contain the nodes and add-ons, unless a test deleted them. */
+  #bootstrappedAt = Infinity
+  #isClosed = false
 
-  constructor(parts: Components, { cluster }: KubeServerOptions) {
-    if (!cluster) return
-    const handle: RequestHandler['handle'] = (request) => parts.loopback.handle(request, ADMIN)
-    const fetch = (url: string, init: RequestInit): Promise<Response> =>
-      fetchFrom({ handle, handleControl: handle }, url, init)
-    this.#running = (async () => {
-      const framework = await import('../cluster/framework/manager.ts')
-      const { addClusterComponents } = await import('../cluster/components.ts')
-      const manager = new framework.ComponentManager(
-        { baseURL: 'https://loopback', fetch, clock: parts.clock },
-        cluster === true ? {} : cluster,
-      )
-      const handles = addClusterComponents(manager)
-      await manager.start()
-      return { manager, handles }
-    })()
+  constructor(parts: Components, { cluster = false, controllers = [] }: KubeServerOptions) {
+    this.#parts = parts
+    this.#options = typeof cluster === 'object' ? cluster : {}
+    this.enabled = cluster !== false
+    this.#hasComponents = this.enabled || controllers.includes('garbagecollector')
+    if (this.#hasComponents) this.#holdClientsUntil(this.#start(true))
+  }
+
+  /** Set while client requests must wait, so that the first one finds a ready node. Never rejects. */
+  get starting(): Promise<void> | undefined {
+    return this.#starting
+  }
+
+  ready(): Promise<void> {
+    return this.#ready
   }
 
   async handles(): Promise<ClusterHandles> {
-    return (await this.#running!).handles
+    await this.#ready
+    if (this.#isClosed) throw new Error('The server is closed')
+    if (!this.#handles) throw new Error(DISABLED)
+    return this.#handles
   }
 
-  async settled({ timeoutMs = 4000 }: { readonly timeoutMs?: number } = {}): Promise<void> {
-    const { manager } = await this.#running!
-    const deadline = Date.now() + timeoutMs
-    do {
-      if (Date.now() > deadline) throw new Error(`Still busy: ${manager.busy().join('; ')}`)
-      await yieldMacrotask()
-    } while (manager.busy().length > 0)
+  async settled(options: { readonly timeoutMs?: number } = {}): Promise<void> {
+    if (!this.#hasComponents) throw new Error(DISABLED)
+    const { timeoutMs, ...others } = options
+    if (typeof options !== 'object' || Object.keys(others).length > 0 || !(timeoutMs === undefined || timeoutMs > 0)) {
+      throw new TypeError(`settled: expected { timeoutMs } with a number > 0, got ${JSON.stringify(options)}`)
+    }
+    // A reset during the wait replaces the components.
+    for (let ready; ready !== this.#ready;) {
+      await (ready = this.#ready)
+      await this.#manager?.settled({ timeoutMs: timeoutMs && Math.min(Math.ceil(timeoutMs), MAX_TIMEOUT_MS) })
+    }
   }
 
-  async stop(): Promise<void> {
-    ;(await this.#running)?.manager.stop()
+  /** Holds back reconciles during `work`: half a dump has dependents without owners, and owners without dependents. */
+  pausedDuring<T>(work: () => Promise<T>): Promise<T> {
+    return this.#manager?.pausedDuring(work) ?? work()
+  }
+
+  /**
+   * Stops the components while `work` replaces the storage's content, then starts new ones.
+   *
+   * @param revision of the snapshot that is restored, if any
+   */
+  async restartAround(work: () => Promise<void>, revision = 0): Promise<void> {
+    if (!this.#hasComponents) return work()
+    const replaced = this.#stopAfter(this.#starting).then(work)
+    const start = (): Promise<void> => this.#start(revision < this.#bootstrappedAt)
+    this.#holdClientsUntil(replaced.then(start, start))
+    await Promise.all([replaced, this.#ready])
+  }
+
+  close(): void {
+    this.#isClosed = true
+    this.#manager?.stop()
+  }
+
+  async #stopAfter(starting: Promise<void> | undefined): Promise<void> {
+    await starting
+    this.#manager?.stop()
+    // Lets requests in flight finish, so that they cannot write to the new storage.
+    await yieldMacrotask()
+  }
+
+  #holdClientsUntil(started: Promise<void>): void {
+    const ready = (this.#ready = started.catch((error: unknown) => {
+      if (!this.#isClosed)
+        throw new Error(`The simulated cluster failed to start: ${messageOf(error)}`, { cause: error })
+    }))
+    this.#starting = ready
+      // A program that never calls ready() would otherwise only see pods that stay Pending.
+      .catch((error: unknown) => console.warn(messageOf(error)))
+      .then(() => {
+        if (this.#ready === ready) this.#starting = undefined
+      })
+  }
+
+  async #start(bootstrap: boolean): Promise<void> {
+    const { backend, registry } = this.#parts
+    const [cluster] = await Promise.all([import('../cluster/index.ts'), backend.ready()])
+    if (this.#isClosed) return
+    const isVisible = (): boolean => this.#options.visibleTraffic === true && !this.#starting
+    const manager = (this.#manager = new cluster.ComponentManager(
+      loopbackConnection(this.#parts, isVisible),
+      this.#options,
+    ))
+    if (this.enabled) this.#handles = cluster.addClusterComponents(manager)
+    else cluster.addGarbageCollector(manager)
+    // Clients must not wait for a watch that the test has frozen, or that is broken.
+    const giveUp = (): boolean =>
+      manager.hasFailingWatch || registry.all().some((resource) => backend.cacheBacklog(resource))
+    const started = manager.start({ bootstrap })
+    const settled = manager.settled({ giveUp, timeoutMs: MAX_TIMEOUT_MS })
+    await Promise.race([settled, started.then(() => settled)])
+    if (bootstrap) this.#bootstrappedAt = backend.highestRevision || Infinity
   }
 }

@@ -30,7 +30,7 @@ import { versionInfo } from '../apiserver/endpoints/discovery/version.ts'
 import type { LoopbackClient } from './loopback-client.ts'
 import { builtInResources } from '../apiserver/registry/catalogue.ts'
 import type { KindRecord } from '../apiserver/registry/kind.ts'
-import type { KubeServerOptions } from './options.ts'
+import { enabledControllers, type KubeServerOptions } from './options.ts'
 import { Auditor } from '../apiserver/filters/audit/auditor.ts'
 import { HandlerChain } from './handler-chain.ts'
 import { enabledPlugins } from '../apiserver/resources/admission-plugins.ts'
@@ -73,7 +73,8 @@ export class Components {
 
   constructor(options: KubeServerOptions, { kinds, jitter, versionFloor }: InternalOptions) {
     const usesRbac = options.authorize === 'rbac'
-    const { journalLimit = DEFAULT_JOURNAL_LIMIT, controllers = usesRbac ? ['clusterrole-aggregation'] : [] } = options
+    const { journalLimit = DEFAULT_JOURNAL_LIMIT } = options
+    const controllers = enabledControllers(options)
     const clock = (this.clock = options.clock ?? systemClock)
     const registry = (this.registry = new MutableRegistry(builtInResources(kinds)))
     this.#gates = new FeatureGates({ emulatedVersion: options.emulatedVersion, overrides: options.featureGates })
@@ -141,7 +142,8 @@ export class Components {
       clock,
       registry,
       admissionObjects: admission,
-      plugins: enabledPlugins(options.admissionPlugins),
+      plugins: enabledPlugins({ ServiceAccount: Boolean(options.cluster), ...options.admissionPlugins }),
+      createsDefaultAccounts: Boolean(options.cluster),
       webhooks: options.webhooks,
       allowPrivileged: options.allowPrivileged,
       storageOf: (resource) => skipCacheWaits(this.#storageOf(resource)),

@@ -6,7 +6,7 @@ import type { KubeRequest } from '../apiserver/endpoints/wire/message.ts'
 import { ADMISSION_PLUGINS, type AdmissionPluginName } from '../apiserver/resources/admission-plugins.ts'
 import type { UserInfo } from '../apiserver/resources/strategy.ts'
 import type { WebhookTarget } from '../apiserver/resources/webhook-target.ts'
-import type { ClusterOptions } from '../cluster/options.ts'
+import { MAX_NODES, nodeName, type ClusterOptions, type NodeOptions } from '../cluster/options.ts'
 import { parseClusterRanges } from '../apiserver/resources/service-ranges.ts'
 
 /** The controllers that the server can run itself. */
@@ -15,6 +15,7 @@ export const CONTROLLERS = [
   'resourcequota',
   'clusterrole-aggregation',
   'validatingadmissionpolicy-status',
+  'garbagecollector',
 ] as const
 
 /** A controller that the server can run itself, as kube-controller-manager calls it. */
@@ -59,7 +60,7 @@ export interface KubeServerOptions {
    * Controllers to run. `namespace` empties and ends namespaces that are deleted, `resourcequota` counts what is used of
    * quotas, `validatingadmissionpolicy-status` says which expressions of policies do not fit the kinds that they are for,
    * `clusterrole-aggregation` gathers the rules of roles such as `view`. Default: the last where stored roles decide, else
-   * none, as with envtest.
+   * none, as with envtest. `garbagecollector` deletes objects whose owners are gone. A `cluster` runs them all.
    */
   readonly controllers?: readonly ControllerName[]
   /**
@@ -105,6 +106,12 @@ export interface KubeServerOptions {
   readonly audit?: AuditPolicy | Exclude<AuditLevel, 'None'>
 }
 
+/** The controllers to run. A cluster brings its own namespace controller, which lets pods terminate gracefully. */
+export function enabledControllers({ cluster, controllers, authorize }: KubeServerOptions): readonly ControllerName[] {
+  if (cluster) return CONTROLLERS.filter((name) => name !== 'namespace')
+  return controllers ?? (authorize === 'rbac' ? ['clusterrole-aggregation'] : [])
+}
+
 type Check = (value: unknown) => string | undefined
 
 const isObject = (value: unknown): value is Record<string, unknown> => typeof value === 'object' && value !== null
@@ -145,6 +152,33 @@ const tuningChecks: Readonly<Record<keyof CacherTuning, Check>> = {
   incomingQueueSize: isPositive,
 }
 
+const isPem: Check = (value) =>
+  typeof value === 'string' && value.includes('-----BEGIN CERTIFICATE-----') ? undefined : 'certificates in PEM'
+
+/** The API server validates the values when the Node is created. */
+const nodeChecks: Readonly<Record<keyof NodeOptions, Check>> = {
+  name: (value) => (typeof value === 'string' ? undefined : 'a string'),
+  labels: (value) => (isObject(value) ? undefined : 'an object of strings'),
+  taints: (value) => (Array.isArray(value) ? undefined : 'a list of {key, value, effect}'),
+  capacity: (value) => (isObject(value) ? undefined : 'an object of quantities'),
+}
+
+function wrongNodes(value: unknown): string | undefined {
+  const count = Array.isArray(value) ? value.length : (value as number)
+  if (!Number.isInteger(count) || count < 0 || count > MAX_NODES)
+    return `a number from 0 to ${MAX_NODES}, or a list of that many nodes`
+  if (!Array.isArray(value)) return undefined
+  const expected = value.map((node) => wrongPart(node, nodeChecks)).find(Boolean)
+  if (expected !== undefined) return `a list in which each node is ${expected}`
+  return new Set(value.map(nodeName)).size === count ? undefined : 'a list of nodes with distinct names'
+}
+
+const clusterChecks: Readonly<Record<keyof ClusterOptions, Check>> = {
+  nodes: wrongNodes,
+  visibleTraffic: isBoolean,
+  rootCA: isPem,
+}
+
 /** What an object of options must be, by the first of its parts that is wrong. */
 function wrongPart(value: unknown, parts: Readonly<Record<string, Check>>): string | undefined {
   if (!isObject(value)) return 'an object'
@@ -179,13 +213,13 @@ const checks: Readonly<Record<keyof KubeServerOptions, Check>> = {
       ? undefined
       : 'one CIDR per IP family with 8 to 2^64 addresses, such as 10.96.0.0/12 or 10.96.0.0/12,fd00::/108',
   journalLimit: (value) => (Number.isInteger(value) && (value as number) > 0 ? undefined : 'a positive integer'),
-  cluster: (value) => (isObject(value) ? undefined : isBoolean(value)),
+  cluster: (value) =>
+    isObject(value) ? wrongPart(value, clusterChecks) : isBoolean(value) && 'a boolean or an object',
   journalBodies: isBoolean,
   allowForeignReset: isBoolean,
   coldCaches: isBoolean,
   allowPrivileged: isBoolean,
-  clientCA: (value) =>
-    typeof value === 'string' && value.includes('-----BEGIN CERTIFICATE-----') ? undefined : 'certificates in PEM',
+  clientCA: isPem,
   debug: isBoolean,
   initialResourceVersion: (value) =>
     Number.isInteger(value) && (value as number) > 0 && (value as number) <= 2 ** 52

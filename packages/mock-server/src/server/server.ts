@@ -53,13 +53,17 @@ export class Server {
       resources: () => registry.all(),
       caches: () => this.#parts.backend.storages.caches(),
       compact: (revision) => this.#parts.backend.compact(revision),
-      restart: (snapshot) => this.restart({ snapshot }),
+      restart: (snapshot) =>
+        snapshot === undefined
+          ? this.restart()
+          : this.cluster.restartAround(() => this.restart({ snapshot }), snapshot.revision),
       restartCache: (resource) => this.#parts.backend.storages.restart(resource),
-      reset: async () => {
-        const prepared = this.#prepareReset(options)
-        await this.#parts.backend.reset(prepared)
-        await prepared
-      },
+      reset: () =>
+        this.cluster.restartAround(async () => {
+          const prepared = this.#prepareReset(options)
+          await this.#parts.backend.reset(prepared)
+          await prepared
+        }),
       openWatches: () => this.openWatches,
       replica: () => this.replica,
       handle: (request) => this.handleUnseen(request),
@@ -69,7 +73,7 @@ export class Server {
   }
 
   handle(request: KubeRequest): Promise<KubeResponse> {
-    return this.#parts.handler.handle(request)
+    return this.cluster.starting?.then(() => this.handle(request)) ?? this.#parts.handler.handle(request)
   }
 
   handleUnseen(request: KubeRequest): Promise<KubeResponse> {
@@ -144,7 +148,7 @@ export class Server {
 
   async load(input: LoadInput, options?: LoadOptions): Promise<readonly KubeObject[]> {
     await this.ready()
-    return loadObjects(this.#parts, input, options)
+    return this.cluster.pausedDuring(() => loadObjects(this.#parts, input, options))
   }
 
   async dump(resource?: string): Promise<readonly KubeObject[]> {
@@ -152,8 +156,9 @@ export class Server {
     return dumpObjects(this.#parts.loopback, resource)
   }
 
-  ready(): Promise<void> {
-    return this.#parts.backend.ready()
+  async ready(): Promise<void> {
+    await this.#parts.backend.ready()
+    await this.cluster.ready()
   }
 
   /** Calls `listener` when a restart or reset disconnects clients. Returns an unsubscribe function. */
@@ -178,7 +183,7 @@ export class Server {
   }
 
   async close(): Promise<void> {
-    void this.cluster.stop()
+    this.cluster.close()
     this.#parts.streams.drop(undefined, true)
     for (const listener of this.#onClose) listener()
     await Promise.all([this.#endReplica(), this.#parts.backend.close()])

@@ -23,6 +23,11 @@ export class OpenStreams {
     return true
   }
 
+  /** Exempts an internal client's body from {@link size} and {@link drop}. */
+  untrack(body: BodyStream | Uint8Array | undefined): void {
+    if (body instanceof TrackedStream) this.#streams.delete(body)
+  }
+
   /** Ends streams: cleanly, or as a connection that breaks. */
   drop(filter: ((resource: Resource) => boolean) | undefined, clean: boolean): void {
     for (const [stream, resource] of this.#streams) {

@@ -12,7 +12,9 @@ export function addOns(context: ClusterContext): void {
         allowVolumeExpansion: true,
       })
       .catch(ignoreStatus(409))
-    const { items: [node] } = await context.api('nodes').list().all()
+    const {
+      items: [node],
+    } = await context.api('nodes').list().all()
     if (!node) return
     const { name: nodeName, uid } = node.metadata
     // A mirror pod, as under kubeadm: `kubectl drain` skips it, and it adds no workload object to a test's lists.
@@ -29,7 +31,12 @@ export function addOns(context: ClusterContext): void {
           nodeName,
           hostNetwork: true,
           tolerations: [{ operator: 'Exists' }],
-          containers: [{ name: 'kube-apiserver', image: `registry.k8s.io/kube-apiserver:${node.status.nodeInfo?.kubeletVersion.split('+')[0]}` }],
+          containers: [
+            {
+              name: 'kube-apiserver',
+              image: `registry.k8s.io/kube-apiserver:${node.status.nodeInfo?.kubeletVersion.split('+')[0]}`,
+            },
+          ],
         },
       })
       .catch(ignoreStatus(409))

@@ -16,7 +16,10 @@ export function defaultServiceAccountController(context: ClusterContext): void {
   const { store } = context.informer('serviceaccounts')
   inEachNamespace(context, 'serviceaccounts', 'default', async (namespace) => {
     if (store.get('default', namespace)) return
-    await context.api('serviceaccounts', namespace).create({ metadata: { name: 'default' } }).catch(ignoreStatus(409))
+    await context
+      .api('serviceaccounts', namespace)
+      .create({ metadata: { name: 'default' } })
+      .catch(ignoreStatus(409))
   })
 }
 
@@ -33,7 +36,12 @@ export function rootCAPublisher(context: ClusterContext): void {
 }
 
 /** Calls `ensure` for each active namespace, and again when its object `name` changes. */
-function inEachNamespace(context: ClusterContext, resource: 'configmaps' | 'serviceaccounts', name: string, ensure: (namespace: string) => Promise<void>): void {
+function inEachNamespace(
+  context: ClusterContext,
+  resource: 'configmaps' | 'serviceaccounts',
+  name: string,
+  ensure: (namespace: string) => Promise<void>,
+): void {
   context
     .controller({
       name: `default-${resource}`,
@@ -42,5 +50,7 @@ function inEachNamespace(context: ClusterContext, resource: 'configmaps' | 'serv
         if (namespace && !namespace.metadata.deletionTimestamp) await ensure(namespace.metadata.name)
       },
     })
-    .watches(context.informers.builtIn(resource), ({ metadata }: ApiObject) => (metadata.name === name ? [`/${metadata.namespace}`] : []))
+    .watches(context.informers.builtIn(resource), ({ metadata }: ApiObject) =>
+      metadata.name === name ? [`/${metadata.namespace}`] : [],
+    )
 }

@@ -35,7 +35,10 @@ export function tokenSecretController(context: ClusterContext): void {
 async function syncSecret(context: ClusterContext, secret: Secret): Promise<void> {
   const { name, namespace = '', uid, resourceVersion, annotations = {} } = secret.metadata
   const api = context.api('secrets', namespace)
-  const account = await context.api('serviceaccounts', namespace).get(annotations[ACCOUNT_NAME]!).catch(ignoreStatus(404))
+  const account = await context
+    .api('serviceaccounts', namespace)
+    .get(annotations[ACCOUNT_NAME]!)
+    .catch(ignoreStatus(404))
   if (!account || (annotations[ACCOUNT_UID] && annotations[ACCOUNT_UID] !== account.metadata.uid)) {
     await api.delete(name, { preconditions: { uid } })
     return

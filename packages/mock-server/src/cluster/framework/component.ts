@@ -21,6 +21,8 @@ export interface ControllerSpec<T extends ApiObject> {
    * a 404 or 409 is retried without a timer, and others with backoff.
    */
   readonly reconcile: (object: T | undefined, key: string) => Promise<ReconcileResult | void>
+  /** Skips a change in `informer` unless the object passes before or after it. */
+  readonly filter?: (object: T) => boolean
   /** How many keys are reconciled at a time. Default 1. */
   readonly concurrency?: number
 }
@@ -51,4 +53,6 @@ export interface ClusterContext {
   track(description: string, work: Promise<unknown>): void
   /** Runs `task` after the informers have synced and before controllers start. */
   onStart(task: () => Promise<void>): void
+  /** Runs `task` before the informers start, to create initial objects. It is skipped after a restore. */
+  onBootstrap(task: () => Promise<void>): void
 }

@@ -3,22 +3,18 @@ import type { Clock } from '@freshread/core'
 import { toError, yieldMacrotask } from '@freshread/core/apiserver'
 import type { ClusterOptions } from '../options.ts'
 import type { ClusterContext, Component, ControllerSpec } from './component.ts'
+import type { Connection } from './connection.ts'
 import { hasStatus } from './errors.ts'
 import { EventBroadcaster } from './event-recorder.ts'
 import { SharedInformers } from './informers.ts'
 import type { ApiObject } from './objects.ts'
 import { API_VERSIONS } from './resources.ts'
 import { scopedClock } from './scoped-clock.ts'
-
-/** How components reach an API server, ours or a real one. */
-export interface Connection {
-  readonly baseURL: string
-  readonly fetch: (url: string, init: RequestInit) => Promise<Response>
-  readonly clock: Clock
-}
+import { settle, type SettleOptions } from './settle.ts'
 
 /** A stale read is retried this often without a timer, which a fake clock would never fire. */
 const IMMEDIATE_RETRIES = 5
+const KEYS_LISTED = 3
 
 /** Runs components over shared informers: `add()` them, `start()` once, `stop()` once. */
 export class ComponentManager {
@@ -31,6 +27,9 @@ export class ComponentManager {
   readonly #events: EventBroadcaster
   readonly #controllers = new Map<Pick<Controller, 'run' | 'pendingKeys'>, string>()
   readonly #startTasks: (() => Promise<void>)[] = []
+  readonly #bootstrapTasks: (() => Promise<void>)[] = []
+  readonly #pauses = new Set<Promise<unknown>>()
+  readonly #children: AbortController[] = []
   readonly #work = new Map<Promise<unknown>, string>()
 
   constructor(connection: Connection, options: ClusterOptions = {}) {
@@ -39,7 +38,7 @@ export class ComponentManager {
     this.#clock = scopedClock(connection.clock, this.#stopped.signal)
     // Components read from informers. They ask the server only when they need its current state.
     this.#session = new FreshReadSession({ clock: this.#clock, plainReads: 'keep', warn: () => {} })
-    this.#informers = new SharedInformers(this.#createClient('shared-informers'))
+    this.#informers = new SharedInformers(this.#createClient('shared-informers'), connection.progress)
     this.#events = new EventBroadcaster(this.#clock, (work) => this.#track('recording Events', work))
   }
 
@@ -59,12 +58,24 @@ export class ComponentManager {
       recorder: (source) => this.#events.recorder(client, source),
       track: (description, work) => this.#track(description, work),
       onStart: (task) => void this.#startTasks.push(task),
+      onBootstrap: (task) => void this.#bootstrapTasks.push(task),
     })
   }
 
-  async start(): Promise<void> {
+  start({ bootstrap = true }: { readonly bootstrap?: boolean } = {}): Promise<void> {
+    const started = this.#start(bootstrap)
+    this.#track(
+      'starting',
+      started.catch(() => {}),
+    )
+    return started
+  }
+
+  async #start(bootstrap: boolean): Promise<void> {
+    if (bootstrap) for (const task of this.#bootstrapTasks) await task()
     await this.#informers.start()
     for (const task of this.#startTasks) await task()
+    this.#stopped.signal.throwIfAborted()
     for (const [controller, name] of this.#controllers) {
       controller.run({ signal: this.#createSignal() }).catch((error: unknown) => this.#report(name, error))
     }
@@ -75,19 +86,44 @@ export class ComponentManager {
     const busy = [...new Set(this.#work.values())]
     for (const [controller, name] of this.#controllers) {
       const keys = controller.pendingKeys()
-      if (keys.length > 0) busy.push(`${name}: ${keys.slice(0, 3).join(', ')}`)
+      const more = keys.length > KEYS_LISTED ? ` and ${keys.length - KEYS_LISTED} more` : ''
+      if (keys.length > 0) busy.push(`${name}: ${keys.slice(0, KEYS_LISTED).join(', ')}${more}`)
     }
     return busy
   }
 
+  get hasFailingWatch(): boolean {
+    return this.#informers.all().some(({ lastError }) => lastError)
+  }
+
+  settled(options: SettleOptions = {}): Promise<void> {
+    return settle({ informers: this.#informers, signal: this.#stopped.signal, busy: () => this.busy() }, options)
+  }
+
+  /** Starts no reconcile until `work` has ended and the informers have stopped advancing. */
+  pausedDuring<T>(work: () => Promise<T>): Promise<T> {
+    const result = work()
+    const pause = Promise.allSettled([result]).then(async () => {
+      for (let position; position !== this.#informers.position(); await yieldMacrotask())
+        position = this.#informers.position()
+      this.#pauses.delete(pause)
+    })
+    this.#pauses.add(pause)
+    this.#track('loading objects', pause)
+    return result
+  }
+
   stop(): void {
     this.#stopped.abort()
+    for (const child of this.#children) child.abort(this.#stopped.signal.reason)
     this.#informers.stop()
   }
 
   /** Separate signals, because Node warns about more than ten listeners on one. */
   #createSignal(): AbortSignal {
-    return AbortSignal.any([this.#stopped.signal])
+    const child = new AbortController()
+    this.#children.push(child)
+    return child.signal
   }
 
   #createClient(userAgent: string): KubeClient {
@@ -103,16 +139,12 @@ export class ComponentManager {
     })
   }
 
-  #createController<T extends ApiObject>({
-    name,
-    informer,
-    reconcile,
-    concurrency = 1,
-  }: ControllerSpec<T>): Controller<T> {
+  #createController<T extends ApiObject>({ name, informer, reconcile, ...options }: ControllerSpec<T>): Controller<T> {
     const controller: Controller<T> = new Controller({
       informer,
-      concurrency,
+      ...options,
       reconcile: async (key, { failures }) => {
+        for (const pause of this.#pauses) await pause
         const [namespace, objectName = ''] = key.split('/')
         try {
           return await reconcile(informer.store.get(objectName, namespace), key)

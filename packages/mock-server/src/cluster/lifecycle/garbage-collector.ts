@@ -48,7 +48,8 @@ class GarbageCollector {
 
   onChange(object: ApiObject, resource: CatalogResource): void {
     const before = this.#graph.set({ object, resource })
-    const needsCheck = !object.metadata.deletionTimestamp && !ownersOf(object).every((owner) => this.#isKnownPresent(owner, object))
+    const needsCheck =
+      !object.metadata.deletionTimestamp && !ownersOf(object).every((owner) => this.#isKnownPresent(owner, object))
     if (needsCheck || awaits(object, ORPHAN) || awaits(object, FOREGROUND)) this.#enqueue(object)
     if (awaits(object, FOREGROUND) && !(before && awaits(before, FOREGROUND))) this.#enqueueDependents(object)
     this.#enqueueWaitingOwners(before)
@@ -88,15 +89,20 @@ class GarbageCollector {
     // A dependent that the graph has not seen yet would later be deleted.
     await this.#context.informers.caughtUp()
     for (const { object, resource } of this.#graph.dependentsOf(owner.object)) {
-      const metadata = { uid: object.metadata.uid, ownerReferences: ownersOf(object).filter(({ uid }) => uid !== owner.object.metadata.uid) }
+      const metadata = {
+        uid: object.metadata.uid,
+        ownerReferences: ownersOf(object).filter(({ uid }) => uid !== owner.object.metadata.uid),
+      }
       await this.#patchMetadata({ object, resource }, metadata)
     }
     await this.#removeFinalizer(owner, ORPHAN)
   }
 
   async #finishForeground(owner: GraphNode): Promise<void> {
-    const blocks = ({ uid, blockOwnerDeletion }: OwnerReference): boolean => uid === owner.object.metadata.uid && blockOwnerDeletion === true
-    const isBlocked = (): boolean => this.#graph.dependentsOf(owner.object).some(({ object }) => ownersOf(object).some(blocks))
+    const blocks = ({ uid, blockOwnerDeletion }: OwnerReference): boolean =>
+      uid === owner.object.metadata.uid && blockOwnerDeletion === true
+    const isBlocked = (): boolean =>
+      this.#graph.dependentsOf(owner.object).some(({ object }) => ownersOf(object).some(blocks))
     if (isBlocked()) return
     await this.#context.informers.caughtUp()
     if (!isBlocked()) await this.#removeFinalizer(owner, FOREGROUND)
@@ -113,11 +119,15 @@ class GarbageCollector {
     const mayBeCycle = dependents.some(({ object }) => awaits(object, FOREGROUND))
     if (mayBeCycle && owners.some(({ blockOwnerDeletion }) => blockOwnerDeletion)) {
       // The update queues the object again.
-      return this.#patchMetadata(node, { ownerReferences: owners.map((owner) => ({ ...owner, blockOwnerDeletion: false })) })
+      return this.#patchMetadata(node, {
+        ownerReferences: owners.map((owner) => ({ ...owner, blockOwnerDeletion: false })),
+      })
     }
     const { name, namespace, uid, resourceVersion } = node.object.metadata
     const propagationPolicy = dependents.length > 0 ? 'Foreground' : policyOf(node.object)
-    await this.#api(node.resource, namespace).delete(name, { propagationPolicy, preconditions: { uid, resourceVersion } }).catch(ignoreStatus(404))
+    await this.#api(node.resource, namespace)
+      .delete(name, { propagationPolicy, preconditions: { uid, resourceVersion } })
+      .catch(ignoreStatus(404))
   }
 
   #isKnownPresent({ uid, kind, name }: OwnerReference, dependent: ApiObject): boolean {
@@ -133,9 +143,12 @@ class GarbageCollector {
     const known = this.#graph.byUid(uid)
     if (known && !isInScope(known, dependent)) {
       const message = `ownerRef [${apiVersion}/${kind}, namespace: ${namespace}, name: ${name}, uid: ${uid}] does not exist in namespace "${namespace}"`
-      this.#context.recorder({ component: 'garbage-collector-controller' }).warning(dependent, 'OwnerRefInvalidNamespace', message)
+      this.#context
+        .recorder({ component: 'garbage-collector-controller' })
+        .warning(dependent, 'OwnerRefInvalidNamespace', message)
     }
     const resource = this.#catalog.find(apiVersion, kind)
+    if (!resource && this.#catalog.isDeleted(apiVersion, kind)) return 'absent'
     if (!resource) this.#unresolved.add(nodeKey(dependent))
     if (!resource || (resource.namespaced && !namespace)) return 'unknown'
     const owner = await this.#api(resource, namespace).get(name).catch(ignoreStatus(404))
@@ -144,12 +157,16 @@ class GarbageCollector {
   }
 
   #removeFinalizer(node: GraphNode, finalizer: string): Promise<void> {
-    return this.#patchMetadata(node, { finalizers: node.object.metadata.finalizers?.filter((other) => other !== finalizer) })
+    return this.#patchMetadata(node, {
+      finalizers: node.object.metadata.finalizers?.filter((other) => other !== finalizer),
+    })
   }
 
   async #patchMetadata({ object, resource }: GraphNode, changes: object): Promise<void> {
     const { name, namespace, resourceVersion } = object.metadata
-    await this.#api(resource, namespace).patch(name, { metadata: { ...changes, resourceVersion } }).catch(ignoreStatus(404))
+    await this.#api(resource, namespace)
+      .patch(name, { metadata: { ...changes, resourceVersion } })
+      .catch(ignoreStatus(404))
   }
 
   #api({ apiVersion, name, namespaced }: CatalogResource, namespace = ''): ResourceClient<ApiObject> {

@@ -38,7 +38,11 @@ async function terminate(context: ClusterContext, catalog: ResourceCatalog, name
   if (leftovers.errors[0]) throw leftovers.errors[0]
   if (leftovers.objects.size > 0) return
   const finalizers = updated.spec.finalizers?.filter((finalizer) => finalizer !== FINALIZER)
-  await context.client.request({ method: 'PUT', path: `/api/v1/namespaces/${name}/finalize`, body: { ...updated, spec: { finalizers } } })
+  await context.client.request({
+    method: 'PUT',
+    path: `/api/v1/namespaces/${name}/finalize`,
+    body: { ...updated, spec: { finalizers } },
+  })
 }
 
 /** Pods go first, so that they never run without their NetworkPolicies or Secrets. */
@@ -59,7 +63,11 @@ async function deleteContent(context: ClusterContext, catalog: ResourceCatalog, 
 }
 
 /** Returns the objects that remain. */
-async function deleteAll({ client, informers }: ClusterContext, resource: CatalogResource, namespace: string): Promise<ApiObject[]> {
+async function deleteAll(
+  { client, informers }: ClusterContext,
+  resource: CatalogResource,
+  namespace: string,
+): Promise<ApiObject[]> {
   const api = client.resource<ApiObject>(resource.apiVersion, resource.name, { namespace })
   const informer = informers.find(resource.apiVersion, resource.name)
   const list = async (): Promise<ApiObject[]> => {

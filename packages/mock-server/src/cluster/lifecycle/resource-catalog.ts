@@ -24,7 +24,12 @@ interface AggregatedDiscovery {
     readonly metadata: { readonly name?: string }
     readonly versions: readonly {
       readonly version: string
-      readonly resources?: readonly { resource: string; scope: string; verbs?: string[]; responseKind?: { kind: string } }[]
+      readonly resources?: readonly {
+        resource: string
+        scope: string
+        verbs?: string[]
+        responseKind?: { kind: string }
+      }[]
     }[]
   }[]
 }
@@ -34,6 +39,8 @@ export class ResourceCatalog {
   readonly crds: Informer<ApiObject>
   readonly #context: ClusterContext
   readonly #resources = new Map<string, CatalogResource>()
+  /** `kind.group` of each CRD that has been deleted. */
+  readonly #deletedKinds = new Set<string>()
   readonly #listeners: ObjectListener[] = []
 
   constructor(context: ClusterContext) {
@@ -42,7 +49,7 @@ export class ResourceCatalog {
     this.crds
       .on('add', (crd) => this.#syncCrd(crd as Crd))
       .on('update', (crd) => this.#syncCrd(crd as Crd))
-      .on('delete', (crd) => this.#remove(crd.metadata.name))
+      .on('delete', (crd) => this.#onCrdDeleted(crd as Crd))
     context.onStart(async () => {
       for (const path of ['/api', '/apis']) {
         for (const resource of await discover(context.client, path)) this.#add(resource)
@@ -56,8 +63,13 @@ export class ResourceCatalog {
 
   /** Finds the resource of a kind, in any version of its group. */
   find(apiVersion: string, kind: string): CatalogResource | undefined {
-    const group = apiVersion.includes('/') ? apiVersion.split('/')[0] : ''
+    const group = groupOf(apiVersion)
     return this.resources().find((resource) => resource.kind === kind && resource.group === group)
+  }
+
+  /** Whether a kind's CRD, and so every object of it, has been deleted. */
+  isDeleted(apiVersion: string, kind: string): boolean {
+    return this.#deletedKinds.has(`${kind}.${groupOf(apiVersion)}`)
   }
 
   /** Call it during set-up. */
@@ -65,8 +77,14 @@ export class ResourceCatalog {
     this.#listeners.push(listener)
   }
 
+  #onCrdDeleted({ metadata, spec }: Crd): void {
+    this.#deletedKinds.add(`${spec.names.kind}.${spec.group}`)
+    this.#remove(metadata.name)
+  }
+
   #syncCrd(crd: Crd): void {
     const { group, names, scope, versions } = crd.spec
+    this.#deletedKinds.delete(`${names.kind}.${group}`)
     // The storage version needs no conversion webhook.
     const version = versions.find(({ served, storage }) => served && storage) ?? versions.find(({ served }) => served)
     if (!version || !hasCondition(crd, 'Established')) return this.#remove(crd.metadata.name)
@@ -81,11 +99,17 @@ export class ResourceCatalog {
     this.#resources.set(key, resource)
     // As upstream, do not watch Events: they are many, and expire by themselves.
     if (key === 'events.') return
-    const informer = this.#context.informers.get(resource.apiVersion, resource.name)
+    this.#context.informers.whenUsed(resource.apiVersion, resource.name, (informer) => this.#listen(informer, resource))
+  }
+
+  #listen(informer: Informer<ApiObject>, resource: CatalogResource): void {
     for (const listener of this.#listeners) {
       const onChange = (object: ApiObject): void => listener.onChange(object, resource)
       for (const object of informer.store.list()) onChange(object)
-      informer.on('add', onChange).on('update', onChange).on('delete', (object) => listener.onDelete(object))
+      informer
+        .on('add', onChange)
+        .on('update', onChange)
+        .on('delete', (object) => listener.onDelete(object))
     }
   }
 
@@ -93,13 +117,15 @@ export class ResourceCatalog {
     const resource = this.#resources.get(key)
     if (!resource) return
     this.#resources.delete(key)
-    const informer = this.#context.informers.get(resource.apiVersion, resource.name)
-    this.#context.informers.remove(informer)
-    for (const object of informer.store.list()) {
+    const informer = this.#context.informers.find(resource.apiVersion, resource.name)
+    this.#context.informers.remove(resource.apiVersion, resource.name)
+    for (const object of informer?.store.list() ?? []) {
       for (const listener of this.#listeners) listener.onDelete(object)
     }
   }
 }
+
+const groupOf = (apiVersion: string): string => apiVersion.split('/').at(-2) ?? ''
 
 /** Preferred versions come first. */
 async function discover(client: KubeClient, path: string): Promise<CatalogResource[]> {

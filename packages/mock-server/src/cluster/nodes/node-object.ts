@@ -1,5 +1,5 @@
 import type { Draft, Node } from '../framework/objects.ts'
-import type { NodeOptions } from '../options.ts'
+import { nodeName, type NodeOptions } from '../options.ts'
 
 type NodeCondition = NonNullable<Node['status']['conditions']>[number]
 
@@ -36,7 +36,8 @@ export function unreachableConditions(now: string): NodeCondition[] {
 
 /** The Node that a kubelet registers. `index` determines its default name and its addresses. */
 export function newNode(options: NodeOptions, index: number, kubeletVersion: string, now: string): Draft<Node> {
-  const { name = `node-${index + 1}`, labels, taints = [] } = options
+  const name = nodeName(options, index)
+  const { labels, taints = [] } = options
   const capacity = Object.fromEntries(
     Object.entries({ ...DEFAULT_CAPACITY, ...options.capacity }).map(([resource, amount]) => [
       resource,

@@ -67,7 +67,9 @@ async function markUnready(context: ClusterContext, pod: Pod): Promise<void> {
 async function evict(context: ClusterContext, pod: Pod): Promise<void> {
   const { name, namespace, uid } = pod.metadata
   await markDisrupted(context, pod, 'DeletionByTaintManager', 'Taint manager: deleting due to NoExecute taint')
-  context.recorder({ component: 'taint-eviction-controller' }).normal(pod, 'TaintManagerEviction', `Marking for deletion Pod ${keyOf(pod)}`)
+  context
+    .recorder({ component: 'taint-eviction-controller' })
+    .normal(pod, 'TaintManagerEviction', `Marking for deletion Pod ${keyOf(pod)}`)
   await context.api('pods', namespace).delete(name, { preconditions: { uid } })
 }
 

@@ -12,7 +12,7 @@ export interface NodeControl {
 export function registerNodes(context: ClusterContext): NodeControl {
   const { clock, client, options } = context
   const api = context.api('nodes')
-  context.onStart(async () => {
+  context.onBootstrap(async () => {
     const { nodes = 1 } = options
     const { gitVersion } = await client.request<{ gitVersion: string }>({ method: 'GET', path: '/version' })
     const described = typeof nodes === 'number' ? Array.from({ length: nodes }, () => ({})) : nodes

@@ -29,12 +29,17 @@ export function unschedulableMessage(pod: Pod, rejections: readonly Rejection[],
   const outcomes = rejections.map(({ isResolvable }) =>
     isResolvable ? 'No preemption victims found for incoming pod' : 'Preemption is not helpful for scheduling',
   )
-  const preemption = pod.spec.preemptionPolicy === 'Never' ? 'not eligible due to preemptionPolicy=Never' : `${prefix} ${histogram(outcomes)}`
+  const preemption =
+    pod.spec.preemptionPolicy === 'Never'
+      ? 'not eligible due to preemptionPolicy=Never'
+      : `${prefix} ${histogram(outcomes)}`
   return `${prefix} ${summary ?? histogram(rejections.flatMap(({ reasons }) => reasons))}. preemption: ${preemption}.`
 }
 
 function histogram(reasons: readonly string[]): string {
   const counts = new Map<string, number>()
   for (const reason of reasons) counts.set(reason, (counts.get(reason) ?? 0) + 1)
-  return Array.from(counts, ([reason, count]) => `${count} ${reason}`).toSorted().join(', ')
+  return Array.from(counts, ([reason, count]) => `${count} ${reason}`)
+    .toSorted()
+    .join(', ')
 }

@@ -14,7 +14,9 @@ export function nodeFilter({ spec }: Pod): Filter {
   return (node) => {
     if (node.spec.unschedulable && !findToleration(spec, CORDON)) return unresolvable('node(s) were unschedulable')
     if (untoleratedTaint(spec, node)) return unresolvable('node(s) had untolerated taint(s)')
-    return matchesNodeAffinity(spec, node) ? undefined : unresolvable("node(s) didn't match Pod's node affinity/selector")
+    return matchesNodeAffinity(spec, node)
+      ? undefined
+      : unresolvable("node(s) didn't match Pod's node affinity/selector")
   }
 }
 
@@ -43,7 +45,9 @@ export function resourceFilter(pod: Pod, placements: Placements): Filter {
   return (node) => {
     const allocatable = allocatableOf(node)
     const { requested } = placements.on(node.metadata.name)
-    const lacking = requests.filter(([name, amount]) => amount + (requested.get(name) ?? 0) > (allocatable.get(name) ?? 0))
+    const lacking = requests.filter(
+      ([name, amount]) => amount + (requested.get(name) ?? 0) > (allocatable.get(name) ?? 0),
+    )
     if (lacking.length === 0) return undefined
     return {
       reasons: lacking.map(([name]) => (name === 'pods' ? 'Too many pods' : `Insufficient ${name}`)),

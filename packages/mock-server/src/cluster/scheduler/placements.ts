@@ -43,7 +43,8 @@ export class Placements {
     this.delete(pod)
     const placement = { pod, nodeName, requests: podRequests(pod.spec) }
     this.#byUid.set(pod.metadata.uid, placement)
-    if (pod.spec.affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution) this.withAntiAffinity.add(placement)
+    if (pod.spec.affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution)
+      this.withAntiAffinity.add(placement)
     if (!this.#byNode.has(nodeName)) this.#byNode.set(nodeName, newUsage())
     this.on(nodeName).pods.add(pod)
     this.#count(placement, 1)

@@ -36,7 +36,10 @@ function selects(term: Term, owner: Pod, { metadata }: Pod, state: ClusterState)
   const { labelSelector, namespaceSelector, namespaces = namespaceSelector ? [] : [owner.metadata.namespace!] } = term
   const { namespace = '', labels } = metadata
   if (!matchesSelector(labelSelector, labels)) return false
-  return namespaces.includes(namespace) || matchesSelector(namespaceSelector, state.namespaces.get(namespace)?.metadata.labels)
+  return (
+    namespaces.includes(namespace) ||
+    matchesSelector(namespaceSelector, state.namespaces.get(namespace)?.metadata.labels)
+  )
 }
 
 /** Counts the pods that all of `terms` select. */
@@ -63,7 +66,9 @@ export function podAffinityFilter(pod: Pod, state: ClusterState): Filter | undef
 }
 
 export function podAntiAffinityFilter(pod: Pod, state: ClusterState): Filter {
-  const avoided = requiredTerms(pod, 'podAntiAffinity').map((term) => countSelected([term], term.topologyKey, pod, state))
+  const avoided = requiredTerms(pod, 'podAntiAffinity').map((term) =>
+    countSelected([term], term.topologyKey, pod, state),
+  )
   const repelling = new DomainCounts()
   for (const other of state.placements.withAntiAffinity) {
     for (const term of requiredTerms(other.pod, 'podAntiAffinity')) {
@@ -71,7 +76,10 @@ export function podAntiAffinityFilter(pod: Pod, state: ClusterState): Filter {
     }
   }
   return (node) => {
-    if (avoided.some((count) => count.around(node) > 0)) return resolvable("node(s) didn't match pod anti-affinity rules")
-    return repelling.around(node) > 0 ? resolvable("node(s) didn't satisfy existing pods anti-affinity rules") : undefined
+    if (avoided.some((count) => count.around(node) > 0))
+      return resolvable("node(s) didn't match pod anti-affinity rules")
+    return repelling.around(node) > 0
+      ? resolvable("node(s) didn't satisfy existing pods anti-affinity rules")
+      : undefined
   }
 }

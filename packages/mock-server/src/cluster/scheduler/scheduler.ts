@@ -28,7 +28,11 @@ class Scheduler {
 
   constructor(context: ClusterContext) {
     this.#context = context
-    this.#state = { nodes: context.informer('nodes').store, namespaces: context.informer('namespaces').store, placements: this.#placements }
+    this.#state = {
+      nodes: context.informer('nodes').store,
+      namespaces: context.informer('namespaces').store,
+      placements: this.#placements,
+    }
     this.#volumes = new VolumeBinder(context)
     this.#recorder = context.recorder({ component: SCHEDULER_NAME })
     this.#controller = context.controller({
@@ -46,7 +50,13 @@ class Scheduler {
       .on('update', (pod, before) => this.#observe(pod, before))
       .on('delete', (pod) => this.#release(pod))
     const retry = (): void => this.#retry(() => true)
-    for (const resource of ['nodes', 'namespaces', 'persistentvolumeclaims', 'persistentvolumes', 'storageclasses'] as const) {
+    for (const resource of [
+      'nodes',
+      'namespaces',
+      'persistentvolumeclaims',
+      'persistentvolumes',
+      'storageclasses',
+    ] as const) {
       this.#context.informers.builtIn(resource).on('add', retry).on('update', retry).on('delete', retry)
     }
   }
@@ -57,7 +67,10 @@ class Scheduler {
     this.#placements.set(pod, pod.spec.nodeName)
     if (!before?.spec.nodeName) {
       this.#retry(({ spec }) => Boolean(spec.affinity?.podAffinity ?? spec.topologySpreadConstraints))
-    } else if (pod.metadata.generation !== before.metadata.generation || !deepEqual(pod.metadata.labels, before.metadata.labels)) {
+    } else if (
+      pod.metadata.generation !== before.metadata.generation ||
+      !deepEqual(pod.metadata.labels, before.metadata.labels)
+    ) {
       this.#retry(() => true)
     }
   }
@@ -114,5 +127,11 @@ class Scheduler {
 
 function isSchedulable(pod: Pod): boolean {
   const { nodeName, schedulerName, schedulingGates } = pod.spec
-  return !nodeName && schedulerName === SCHEDULER_NAME && !schedulingGates?.length && !pod.metadata.deletionTimestamp && !isPodTerminal(pod)
+  return (
+    !nodeName &&
+    schedulerName === SCHEDULER_NAME &&
+    !schedulingGates?.length &&
+    !pod.metadata.deletionTimestamp &&
+    !isPodTerminal(pod)
+  )
 }

@@ -11,7 +11,12 @@ import type { VolumeBinder } from './volume-binder.ts'
 export function selectNode(pod: Pod, state: ClusterState, volumes: VolumeBinder): Node | string {
   const nodes = state.nodes.list()
   const claimProblem = volumes.claimProblem(pod)
-  if (claimProblem) return unschedulableMessage(pod, nodes.map(() => ({ reasons: [], isResolvable: false })), claimProblem)
+  if (claimProblem)
+    return unschedulableMessage(
+      pod,
+      nodes.map(() => ({ reasons: [], isResolvable: false })),
+      claimProblem,
+    )
   // In upstream's order, because only the first rejection of each node is reported.
   const filters = [
     nodeFilter(pod),

@@ -9,8 +9,10 @@ const MISMATCH = "node(s) didn't match pod topology spread constraints"
 
 /** One filter for each `DoNotSchedule` constraint. */
 export function topologySpreadFilters(pod: Pod, state: ClusterState): Filter[] {
-  const constraints = pod.spec.topologySpreadConstraints?.filter((one) => one.whenUnsatisfiable === 'DoNotSchedule') ?? []
-  const hasAllLabels = ({ metadata }: Node): boolean => constraints.every(({ topologyKey }) => metadata.labels?.[topologyKey] !== undefined)
+  const constraints =
+    pod.spec.topologySpreadConstraints?.filter((one) => one.whenUnsatisfiable === 'DoNotSchedule') ?? []
+  const hasAllLabels = ({ metadata }: Node): boolean =>
+    constraints.every(({ topologyKey }) => metadata.labels?.[topologyKey] !== undefined)
   return constraints.map((constraint) => {
     const { topologyKey, maxSkew, minDomains = 1, labelSelector } = constraint
     const counts = countByDomain(pod, constraint, state.nodes.list().filter(hasAllLabels), state)
@@ -24,9 +26,16 @@ export function topologySpreadFilters(pod: Pod, state: ClusterState): Filter[] {
   })
 }
 
-function countByDomain(pod: Pod, constraint: Constraint, nodes: readonly Node[], { placements }: ClusterState): Map<string, number> {
+function countByDomain(
+  pod: Pod,
+  constraint: Constraint,
+  nodes: readonly Node[],
+  { placements }: ClusterState,
+): Map<string, number> {
   const isCounted = ({ metadata }: Pod): boolean =>
-    metadata.namespace === pod.metadata.namespace && !metadata.deletionTimestamp && matchesSelector(constraint.labelSelector, metadata.labels)
+    metadata.namespace === pod.metadata.namespace &&
+    !metadata.deletionTimestamp &&
+    matchesSelector(constraint.labelSelector, metadata.labels)
   const counts = new Map<string, number>()
   for (const node of nodes) {
     if (constraint.nodeAffinityPolicy !== 'Ignore' && !matchesNodeAffinity(pod.spec, node)) continue

@@ -27,11 +27,15 @@ export class VolumeBinder {
     for (const { name, isEphemeral } of claimReferences(pod)) {
       const claim = this.#claims.get(name, pod.metadata.namespace)
       const subject = `persistentvolumeclaim "${name}"`
-      if (!claim) return isEphemeral ? `waiting for ephemeral volume controller to create the ${subject}` : `${subject} not found`
-      if (claim.status.phase === 'Lost') return `${subject} bound to non-existent persistentvolume "${claim.spec.volumeName}"`
+      if (!claim)
+        return isEphemeral ? `waiting for ephemeral volume controller to create the ${subject}` : `${subject} not found`
+      if (claim.status.phase === 'Lost')
+        return `${subject} bound to non-existent persistentvolume "${claim.spec.volumeName}"`
       if (claim.metadata.deletionTimestamp) return `${subject} is being deleted`
     }
-    const isBlocked = this.#claimsOf(pod).some((claim) => !isBound(claim) && this.#classOf(claim)?.volumeBindingMode !== 'WaitForFirstConsumer')
+    const isBlocked = this.#claimsOf(pod).some(
+      (claim) => !isBound(claim) && this.#classOf(claim)?.volumeBindingMode !== 'WaitForFirstConsumer',
+    )
     return isBlocked ? 'pod has unbound immediate PersistentVolumeClaims' : undefined
   }
 
@@ -40,8 +44,11 @@ export class VolumeBinder {
     if (claims.length === 0) return undefined
     const volumes = claims.flatMap(({ spec }) => this.#volumes.get(spec.volumeName ?? '') ?? [])
     return (node) => {
-      if (!volumes.every((volume) => isReachable(volume, node))) return unresolvable("node(s) didn't match PersistentVolume's node affinity")
-      const canBind = claims.every((claim) => claim.spec.volumeName || this.#findVolume(claim, node) || this.#canProvision(claim, node))
+      if (!volumes.every((volume) => isReachable(volume, node)))
+        return unresolvable("node(s) didn't match PersistentVolume's node affinity")
+      const canBind = claims.every(
+        (claim) => claim.spec.volumeName || this.#findVolume(claim, node) || this.#canProvision(claim, node),
+      )
       return canBind ? undefined : unresolvable("node(s) didn't find available persistent volumes to bind")
     }
   }
@@ -54,10 +61,15 @@ export class VolumeBinder {
     if (claim.spec.volumeName || annotations?.[SELECTED_NODE]) return false
     const volume = this.#findVolume(claim, node)
     if (!volume) {
-      await this.#context.api('persistentvolumeclaims', namespace).patch(name, { metadata: { uid, annotations: { [SELECTED_NODE]: node.metadata.name } } })
+      await this.#context
+        .api('persistentvolumeclaims', namespace)
+        .patch(name, { metadata: { uid, annotations: { [SELECTED_NODE]: node.metadata.name } } })
     } else if (!volume.spec.claimRef) {
       await this.#context.api('persistentvolumes').patch(volume.metadata.name, {
-        metadata: { resourceVersion: volume.metadata.resourceVersion, annotations: { 'pv.kubernetes.io/bound-by-controller': 'yes' } },
+        metadata: {
+          resourceVersion: volume.metadata.resourceVersion,
+          annotations: { 'pv.kubernetes.io/bound-by-controller': 'yes' },
+        },
         spec: { claimRef: { apiVersion: 'v1', kind: 'PersistentVolumeClaim', namespace, name, uid } },
       })
     }
@@ -82,18 +94,24 @@ export class VolumeBinder {
     const volumes = this.#volumes.list()
     const reserved = volumes.find(({ spec }) => spec.claimRef?.uid === claim.metadata.uid)
     const candidates = reserved ? [reserved] : volumes.filter((volume) => satisfies(volume, claim))
-    return candidates.toSorted((a, b) => sizeOf(a.spec.capacity) - sizeOf(b.spec.capacity)).find((volume) => isReachable(volume, node))
+    return candidates
+      .toSorted((a, b) => sizeOf(a.spec.capacity) - sizeOf(b.spec.capacity))
+      .find((volume) => isReachable(volume, node))
   }
 }
 
 function claimReferences({ metadata, spec }: Pod): { name: string; isEphemeral: boolean }[] {
   return (spec.volumes ?? [])
     .filter((volume) => volume.persistentVolumeClaim ?? volume.ephemeral)
-    .map(({ name, persistentVolumeClaim: claim }) => ({ name: claim?.claimName ?? `${metadata.name}-${name}`, isEphemeral: !claim }))
+    .map(({ name, persistentVolumeClaim: claim }) => ({
+      name: claim?.claimName ?? `${metadata.name}-${name}`,
+      isEphemeral: !claim,
+    }))
 }
 
 const isBound = ({ status }: PersistentVolumeClaim): boolean => status.phase === 'Bound'
-const isReachable = ({ spec }: PersistentVolume, node: Node): boolean => matchesNodeSelector(spec.nodeAffinity?.required, node)
+const isReachable = ({ spec }: PersistentVolume, node: Node): boolean =>
+  matchesNodeSelector(spec.nodeAffinity?.required, node)
 const sizeOf = (quantities: Record<string, string> | undefined): number => parseAmounts(quantities).get('storage') ?? 0
 
 function satisfies({ metadata, spec }: PersistentVolume, { spec: wanted }: PersistentVolumeClaim): boolean {

@@ -59,6 +59,7 @@ export async function setUp(
   ]
   const kept = clusters.map((cluster) => cluster.server)
   try {
+    if (rest.cluster) await server.ready()
     const interception = await intercept({ handlers: all, unhandled: onUnhandledRequest, matches })
     return interceptedServer(server, interception, existing === undefined ? kept : [existing, ...kept])
   } catch (error) {

@@ -64,6 +64,8 @@ async function accountOf(write: AdmissionWrite): Promise<KubeObject> {
   const name = stringAt(specOf(write.object!), 'serviceAccountName')
   const found = await host.lookup('', 'serviceaccounts', namespace, name)
   if (found !== undefined) return found
+  // Upstream waits for the controller to create it, which a fake clock would not allow.
+  if (name === DEFAULT && host.createsDefaultAccounts === true) return { metadata: { name, namespace } }
   const why = `serviceaccount ${goQuote(name)} not found`
   throw refusal(write, `error looking up service account ${namespace}/${name}: ${why}`)
 }

@@ -1,0 +1,17 @@
+import type { Clock } from '@freshread/core'
+
+/** How components reach an API server, ours or a real one. */
+export interface Connection {
+  readonly baseURL: string
+  readonly fetch: (url: string, init: RequestInit) => Promise<Response>
+  readonly clock: Clock
+  /** Without it, informers send lists to find out whether they are up to date. */
+  readonly progress?: StorageProgress | undefined
+}
+
+/** How far the storage has advanced for each resource. It carries no objects: those arrive only through watches. */
+export interface StorageProgress {
+  isEmpty(apiVersion: string, resource: string): boolean
+  /** Reports the resourceVersion of each later change, synchronously. Returns a function that unsubscribes. */
+  subscribe(apiVersion: string, resource: string, listener: (resourceVersion: number) => void): () => void
+}

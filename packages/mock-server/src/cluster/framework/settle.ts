@@ -1,0 +1,74 @@
+import { messageOf, yieldMacrotask } from '@freshread/core/apiserver'
+import type { SharedInformers } from './informers.ts'
+import type { SharedInformer } from './shared-informer.ts'
+
+const DEFAULT_TIMEOUT_MS = 60_000
+/** A frozen cache is reported within the five seconds that test runners allow by default. */
+const STALL_TIMEOUT_MS = 3000
+
+export interface SettleOptions {
+  readonly timeoutMs?: number | undefined
+  /** Ends the wait early. Asked whenever no informer has advanced. */
+  readonly giveUp?: () => boolean
+}
+
+interface Activity {
+  readonly informers: SharedInformers
+  readonly signal: AbortSignal
+  busy(): string[]
+}
+
+/**
+ * Resolves after a turn of the event loop in which no component had work and the informers, unchanged, were confirmed
+ * to be up to date. Work only arises from informers and timers, so nothing can follow before the next timer.
+ */
+export async function settle(
+  { informers, signal, busy }: Activity,
+  { timeoutMs, giveUp }: SettleOptions,
+): Promise<void> {
+  // Unlike setTimeout, AbortSignal.timeout is not affected by fake timers.
+  const deadline = AbortSignal.timeout(timeoutMs ?? DEFAULT_TIMEOUT_MS)
+  let stall: AbortSignal | undefined
+  let confirmation: Confirmation | undefined
+  while (!signal.aborted) {
+    const position = informers.position()
+    await yieldMacrotask()
+    const hasAdvanced = informers.position() !== position
+    const behind = informers.all().filter(({ isBehind }) => isBehind)
+    const pending = [...behind.map(describeInformer), ...busy()]
+
+    if (hasAdvanced || pending.length > 0 || confirmation?.state === 'failed') confirmation = undefined
+    else if ((confirmation ??= confirm(informers)).state === 'done') return
+
+    if (hasAdvanced || behind.length === 0) stall = undefined
+    else if (timeoutMs === undefined) stall ??= AbortSignal.timeout(STALL_TIMEOUT_MS)
+    if (!hasAdvanced && giveUp?.()) return
+    if (stall?.aborted) throw timeoutError(STALL_TIMEOUT_MS, pending)
+    if (deadline.aborted) throw timeoutError(timeoutMs ?? DEFAULT_TIMEOUT_MS, pending)
+    for (const informer of behind) informer.retryNow()
+  }
+}
+
+interface Confirmation {
+  state: 'pending' | 'done' | 'failed'
+}
+
+/** Not awaited, because it needs requests if the storage is external, and those may outlast the timeout. */
+function confirm(informers: SharedInformers): Confirmation {
+  const confirmation: Confirmation = { state: 'pending' }
+  informers.caughtUp().then(
+    () => (confirmation.state = 'done'),
+    () => (confirmation.state = 'failed'),
+  )
+  return confirmation
+}
+
+function describeInformer({ resource, lastError }: SharedInformer): string {
+  const cause = lastError ? `last error: ${messageOf(lastError)}` : 'is its cache frozen or lagging?'
+  return `the watch of ${resource.name} is behind (${cause})`
+}
+
+function timeoutError(ms: number, pending: readonly string[]): Error {
+  const reasons = pending.length > 0 ? pending : ['objects keep changing, or the storage does not respond']
+  return new Error(`Timed out after ${ms} ms waiting for the cluster to settle. Still busy:\n- ${reasons.join('\n- ')}`)
+}

@@ -1,0 +1,135 @@
+import { describe, expect, test } from 'vitest'
+import { plainPod, startCluster } from '../../../test/cluster.ts'
+
+const HOLD = { finalizers: ['example.com/hold'] }
+const RELEASE = { metadata: { finalizers: null } }
+const ownedBy = (...owners: any[]) => ({
+  ownerReferences: owners.map(({ apiVersion, kind, metadata: { name, uid } }) => ({
+    apiVersion,
+    kind,
+    name,
+    uid,
+    blockOwnerDeletion: true,
+  })),
+})
+const configMap = (name: string, metadata = {}) => ({
+  apiVersion: 'v1',
+  kind: 'ConfigMap',
+  metadata: { name, ...metadata },
+})
+const crd = {
+  apiVersion: 'apiextensions.k8s.io/v1',
+  kind: 'CustomResourceDefinition',
+  metadata: { name: 'widgets.example.com' },
+  spec: {
+    group: 'example.com',
+    scope: 'Namespaced',
+    names: { plural: 'widgets', kind: 'Widget' },
+    versions: [{ name: 'v1', served: true, storage: true, schema: { openAPIV3Schema: { type: 'object' } } }],
+  },
+}
+
+async function collectorAlone() {
+  const cluster = await startCluster(false, { controllers: ['garbagecollector'] })
+  const maps = cluster.api('configmaps')
+  const names = async (resource = 'configmaps') => {
+    await cluster.settled()
+    return (await cluster.list(resource)).map(({ metadata }) => metadata.name)
+  }
+  return { ...cluster, maps, names, create: (name: string, metadata = {}) => maps.create(configMap(name, metadata)) }
+}
+
+describe('garbage collection', () => {
+  test('cascades in the background, and keeps an object that has another owner', async () => {
+    const { maps, create, names } = await collectorAlone()
+    const [a, b] = [await create('a'), await create('b')]
+    await create('grandchild', ownedBy(await create('child', ownedBy(a))))
+    await create('shared', ownedBy(a, b))
+    await maps.delete('a')
+    expect(await names()).toEqual(['b', 'shared'])
+    expect((await maps.get('shared')).metadata).toMatchObject(ownedBy(b))
+    expect(await names('nodes')).toEqual([])
+  })
+
+  test('keeps owners in the foreground until their dependents are gone', async () => {
+    const { maps, create, names } = await collectorAlone()
+    await create('c', { ...HOLD, ...ownedBy(await create('b', ownedBy(await create('a')))) })
+    await maps.delete('a', { propagationPolicy: 'Foreground' })
+    expect(await names()).toEqual(['a', 'b', 'c'])
+    await maps.patch('c', RELEASE)
+    expect(await names()).toEqual([])
+  })
+
+  test('deletes a cycle in the foreground', async () => {
+    const { maps, create, names } = await collectorAlone()
+    await maps.patch('a', { metadata: ownedBy(await create('b', ownedBy(await create('a')))) })
+    await maps.delete('a', { propagationPolicy: 'Foreground' })
+    expect(await names()).toEqual([])
+  })
+
+  test('orphans a dependent that a frozen cache hides', async () => {
+    const { kube, clock, api, maps, create, names } = await collectorAlone()
+    kube.control.freeze({ resource: 'secrets' })
+    await api('secrets').create({ metadata: { name: 'child', ...ownedBy(await create('a')) } })
+    await maps.delete('a', { propagationPolicy: 'Orphan' })
+    await clock.step(10)
+    kube.control.thaw()
+    expect(await names()).toEqual([])
+    expect((await api('secrets').get('child')).metadata.ownerReferences).toBeUndefined()
+  })
+
+  test('keeps a dependent whose owner a frozen cache hides', async () => {
+    const { kube, clock, api, create, names } = await collectorAlone()
+    kube.control.freeze({ resource: 'secrets' })
+    await create('child', ownedBy(await api('secrets').create({ metadata: { name: 'owner' } })))
+    await clock.step(10)
+    kube.control.thaw()
+    expect(await names()).toEqual(['child'])
+  })
+
+  test('follows custom resources as their CRD comes and goes', async () => {
+    const { kube, client, maps, create, names } = await collectorAlone()
+    const widgets = client.resource('example.com/v1', 'widgets', { namespace: 'default' })
+    await create('early', ownedBy({ apiVersion: 'example.com/v1', kind: 'Widget', metadata: { name: 'x', uid: '1' } }))
+    expect(await names()).toEqual(['early'])
+    for (let round = 0; round < 2; round++) {
+      await kube.load(crd)
+      await widgets.create({ metadata: { name: 'owned', ...ownedBy(await create('a')) } })
+      await create('child', ownedBy(await widgets.create({ metadata: { name: 'owner' } })))
+      await maps.delete('a')
+      expect([await names('widgets.example.com'), await names()]).toEqual([['owner'], ['child']])
+      await client.resource(crd.apiVersion, 'customresourcedefinitions').delete(crd.metadata.name)
+      expect(await names()).toEqual([])
+    }
+  })
+
+  test('waits for load() to reach the owner', async () => {
+    const { kube, names } = await collectorAlone()
+    const owner = configMap('owner', { uid: 'owner' })
+    const children = Array.from({ length: 30 }, (_, i) => configMap(`c${i}`, { uid: `c${i}`, ...ownedBy(owner) }))
+    await kube.load([...children, owner])
+    expect(await names()).toHaveLength(31)
+  })
+})
+
+test('empties a namespace, pods first, and reports what remains', async () => {
+  const { kube, api, settled } = await startCluster()
+  const inTeam = { namespace: 'team' }
+  const widget = { apiVersion: 'example.com/v1', kind: 'Widget', metadata: { name: 'w', ...inTeam } }
+  await kube.load([
+    crd,
+    widget,
+    configMap('c', inTeam),
+    plainPod('p', { schedulerName: 'none' }, { ...inTeam, ...HOLD }),
+  ])
+  await api('namespaces').delete('team')
+  await settled()
+  expect((await api('namespaces').get('team')).status.conditions.slice(3)).toMatchObject([
+    { message: 'Some resources are remaining: pods. has 1 resource instances' },
+    { message: 'Some content in the namespace has finalizers remaining: example.com/hold in 1 resource instances' },
+  ])
+  await expect(api('configmaps', 'team').get('c')).resolves.toBeDefined()
+  await api('pods', 'team').patch('p', RELEASE)
+  await settled()
+  expect((await kube.dump()).filter(({ metadata }) => (metadata.namespace ?? metadata.name) === 'team')).toEqual([])
+})

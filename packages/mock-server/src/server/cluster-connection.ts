@@ -1,0 +1,55 @@
+import { MemoryKV } from '@freshread/core'
+import { prefixEnd } from '@freshread/core/apiserver'
+import type { MutableRegistry } from '../apiserver/resources/mutable-registry.ts'
+import { ADMIN } from '../apiserver/resources/users.ts'
+import type { Connection, StorageProgress } from '../cluster/framework/connection.ts'
+import { storagePrefixOf } from '../control/cache-status.ts'
+import { fetchFrom, type RequestHandler } from '../hosts/fetch.ts'
+import type { Components } from './components.ts'
+
+/**
+ * Connects the cluster to the server's current storage.
+ *
+ * @param isVisible whether a request is treated like any client's, with the journal, faults and filters
+ */
+export function loopbackConnection(parts: Components, isVisible: () => boolean): Connection {
+  const { backend, clock, handler, registry, streams, verbs } = parts
+  const authorization = `Bearer ${verbs.authenticator.adminToken}`
+  const handle: RequestHandler['handle'] = async (request) => {
+    if (isVisible()) return handler.handle({ ...request, headers: { ...request.headers, authorization } })
+    const response = await handler.handleLoopback(request, ADMIN)
+    streams.untrack(response.body)
+    return response
+  }
+  return {
+    baseURL: 'https://kubernetes.default.svc',
+    fetch: (url, init) => fetchFrom({ handle, handleControl: handle }, url, init),
+    clock,
+    progress: backend.kv instanceof MemoryKV ? progressOf(backend.kv, registry) : undefined,
+  }
+}
+
+/** Only a storage in memory reports changes synchronously. */
+function progressOf(kv: MemoryKV, registry: MutableRegistry): StorageProgress {
+  const prefixOf = (apiVersion: string, name: string): string => {
+    const group = apiVersion.split('/').at(-2) ?? ''
+    const resource = registry.preferred(group, name)
+    // A CRD is established a moment before it is served.
+    return resource ? storagePrefixOf(resource) : `/registry/${group}/${name}/`
+  }
+  return {
+    isEmpty(apiVersion, resource) {
+      const start = prefixOf(apiVersion, resource)
+      return kv.read({ start, end: prefixEnd(start), countOnly: true }).count === 0
+    },
+    subscribe(apiVersion, resource, listener) {
+      const watch = kv.watch({
+        key: prefixOf(apiVersion, resource),
+        prefix: true,
+        startRevision: kv.revision + 1,
+        onResponse: (response) => response.type === 'events' && listener(response.revision),
+      })
+      return () => watch.cancel()
+    },
+  }
+}
