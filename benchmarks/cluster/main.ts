@@ -1,0 +1,32 @@
+// CPU time and peak memory from import to a ready Deployment, beside webernetes. Measures the built packages.
+//   pnpm build && node benchmarks/cluster/main.ts
+import { execFileSync } from 'node:child_process'
+import { cpus, loadavg } from 'node:os'
+import { join } from 'node:path'
+import type { Measurement } from './rollout.ts'
+
+const BOTH = ['freshread', 'webernetes']
+const CASES = [
+  { replicas: 3, nodes: 3, rounds: 7, simulators: BOTH },
+  { replicas: 500, nodes: 3, rounds: 1, simulators: BOTH },
+  ...[1250, 2500, 5000].map((replicas) => ({ replicas, nodes: 100, rounds: 1, simulators: ['freshread'] })),
+]
+
+function measure(simulator: string, replicas: number, nodes: number): Measurement {
+  const args = [join(import.meta.dirname, 'rollout.ts'), simulator, String(replicas), String(nodes)]
+  return JSON.parse(execFileSync(process.execPath, args, { encoding: 'utf8' })) as Measurement
+}
+
+function formatMedian(measurements: readonly Measurement[]): string {
+  const median = measurements.toSorted((a, b) => a.cpuSeconds - b.cpuSeconds)[measurements.length >> 1]
+  return median ? `${median.cpuSeconds.toFixed(2)} s, ${Math.round(median.peakMegabytes)} MB` : ''
+}
+
+console.log(`| Pods | Nodes | ${BOTH.join(' | ')} |\n|--:|--:|--:|--:|`)
+for (const { replicas, nodes, rounds, simulators } of CASES) {
+  // Alternating, so that both see the same load.
+  const results = Array.from({ length: rounds }, () => simulators.map((name) => measure(name, replicas, nodes)))
+  const cells = BOTH.map((_, index) => formatMedian(results.flatMap((round) => round[index] ?? [])))
+  console.log(`| ${replicas} | ${nodes} | ${cells.join(' | ')} |`)
+}
+console.log(`\nNode ${process.version}, ${cpus().length} x ${cpus()[0]?.model}, load ${loadavg()[0]?.toFixed(1)}`)
