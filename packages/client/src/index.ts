@@ -51,6 +51,8 @@ export type {
   WriteOptions,
 } from './api/resource-client.ts'
 export type { KubeList, KubeObject, ObjectMeta, Status, WatchEvent } from './protocol/kube-types.ts'
+export type { CustomKinds, CustomResources, DeepPartial, KindType, ResourceType } from './api/types/inference.ts'
+export type { Wire } from './api/types/wire.ts'
 export { KubeError, isConflict, isGone, isNotFound } from './api/kube-error.ts'
 export type { CallLimits } from './lib/deadline.ts'
 export type { ByteStream } from './protocol/json-lines.ts'

@@ -6,6 +6,7 @@ import type { CallOptions, KubeSender } from './kube-request.ts'
 import { type Listing, paginate } from './pager.ts'
 import { collectionPath, objectPath } from './paths.ts'
 import { readStream } from './read-stream.ts'
+import type { DeepPartial } from './types/inference.ts'
 
 export type { Listing, Page } from './pager.ts'
 
@@ -71,10 +72,10 @@ export interface Scale extends KubeObject {
 }
 
 /** A subresource that is read and written like an object. */
-export interface SubresourceClient<T> {
+export interface SubresourceClient<T, Input = never> {
   get(name: string, options?: GetOptions): Promise<T>
   /** Replaces the subresource of the object named by `metadata.name`. */
-  update(object: T, options?: WriteOptions): Promise<T>
+  update(object: T | Input, options?: WriteOptions): Promise<T>
   patch(
     name: string,
     patch: unknown,
@@ -83,14 +84,18 @@ export interface SubresourceClient<T> {
   ): Promise<T>
 }
 
-/** Reads and writes one resource. Created by `KubeClient.resource` and `KubeClient.kind`. */
-export class ResourceClient<T extends KubeObject = KubeObject> {
+/**
+ * Reads and writes one resource. Created by `KubeClient.resource` and `KubeClient.kind`.
+ *
+ * @typeParam Input - what writes accept besides `T`. A client whose `T` was inferred accepts any `KubeObject`
+ */
+export class ResourceClient<T extends KubeObject = KubeObject, Input extends KubeObject = never> {
   readonly client: KubeSender
   readonly apiVersion: string
   readonly name: string
   readonly namespace: string
   /** The `status` subresource. */
-  readonly status: SubresourceClient<T>
+  readonly status: SubresourceClient<T, Input>
   /** The `scale` subresource. */
   readonly scale: SubresourceClient<Scale>
   #kind: string | undefined
@@ -109,8 +114,8 @@ export class ResourceClient<T extends KubeObject = KubeObject> {
   }
 
   /** Returns a client for the same resource in another namespace. */
-  in(namespace: string): ResourceClient<T> {
-    return new ResourceClient<T>(this.client, this.apiVersion, this.name, namespace, this.#kind)
+  in(namespace: string): ResourceClient<T, Input> {
+    return new ResourceClient<T, Input>(this.client, this.apiVersion, this.name, namespace, this.#kind)
   }
 
   /** Reads an object. */
@@ -167,7 +172,7 @@ export class ResourceClient<T extends KubeObject = KubeObject> {
   }
 
   /** Creates an object. */
-  create(object: T, options: WriteOptions = {}): Promise<T> {
+  create(object: T | Input, options: WriteOptions = {}): Promise<T> {
     return this.#writeObject('POST', this.#path(this.#namespaceOf(object)), object, options)
   }
 
@@ -178,15 +183,15 @@ export class ResourceClient<T extends KubeObject = KubeObject> {
    * @param mutate changes its argument or returns a replacement; called once per attempt
    */
   createOrUpdate(
-    object: T,
-    mutate: (object: T) => T | void | Promise<T | void>,
+    object: T | Input,
+    mutate: (object: T) => T | Input | void | Promise<T | Input | void>,
     options: CallOptions = {},
   ): Promise<T> {
-    return createOrUpdate(this.in(this.#namespaceOf(object)), object, mutate, options)
+    return createOrUpdate<T>(this.in(this.#namespaceOf(object)), object as T, mutate as (object: T) => T, options)
   }
 
   /** Replaces an object; its `metadata.resourceVersion`, if any, must be the current one. */
-  update(object: T, options: WriteOptions = {}): Promise<T> {
+  update(object: T | Input, options: WriteOptions = {}): Promise<T> {
     return this.#writeObject('PUT', this.#item(nameOf(object), this.#namespaceOf(object)), object, options)
   }
 
@@ -202,7 +207,7 @@ export class ResourceClient<T extends KubeObject = KubeObject> {
 
   /** Server-side apply. `force` takes over fields that others manage; `fieldManager` is `freshread` by default. */
   apply(
-    object: T,
+    object: T | Input | (DeepPartial<T> & KubeObject),
     { fieldManager = 'freshread', ...options }: WriteOptions & { readonly force?: boolean } = {},
   ): Promise<T> {
     // JSON is YAML.
@@ -224,7 +229,7 @@ export class ResourceClient<T extends KubeObject = KubeObject> {
     return this.#delete<KubeList<T>>(this.#path(), { labelSelector, fieldSelector }, rest)
   }
 
-  #subresource<S extends KubeObject>(subresource: string): SubresourceClient<S> {
+  #subresource<S extends KubeObject>(subresource: string): SubresourceClient<S, KubeObject> {
     return {
       get: (name, options = {}) => this.#get<S>(`${this.#item(name)}/${subresource}`, options),
       update: (object, options = {}) => {
@@ -248,7 +253,7 @@ export class ResourceClient<T extends KubeObject = KubeObject> {
   async #writeObject<O extends KubeObject>(
     method: string,
     path: string,
-    object: O,
+    object: KubeObject,
     options: WriteOptions,
     contentType?: string,
   ): Promise<O> {

@@ -14,7 +14,7 @@ export interface ObjectMeta {
   ownerReferences?: { apiVersion: string; kind: string; name: string; uid: string; controller?: boolean }[]
 }
 
-/** Any Kubernetes object; client-node's models fit. */
+/** Any Kubernetes object. */
 export interface KubeObject {
   apiVersion?: string
   kind?: string

@@ -17,6 +17,10 @@ export async function main(entry: URL): Promise<void> {
         const { runCommand } = await import('./run-command.ts')
         process.exit(await runCommand(command, flags))
       },
+      async types(paths, flags) {
+        const { typesCommand } = await import('./types-command.ts')
+        await typesCommand(paths, flags)
+      },
     }).parseAsync()
   } catch (error) {
     const isSaid = error instanceof CommanderError

@@ -22,18 +22,19 @@ export function addLoadFlags(command: Command): Command {
 
 /** Loads the objects that the flags name. */
 export async function loadFromFlags(server: KubeServer, { load = [], strict = false }: LoadFlags): Promise<void> {
-  await server.load(await Promise.all([...new Set(load)].map(sourceOf)), {
+  await server.load(await Promise.all([...new Set(load)].map((path) => sourceOf(path, '--load'))), {
     strict,
     onProgress: progressOn(process.stderr),
     onWarning: (message) => console.error(`freshread: warning: ${message}`),
   })
 }
 
-async function sourceOf(path: string): Promise<URL | File> {
-  if (path === '') throw new Error('--load: the path is empty')
-  if (/^https?:\/\//.test(path)) throw new Error(`--load: cannot download ${path}; pipe it to --load - instead`)
+/** Resolves a path, or reads stdin for `-`. Errors name `usage`, the flag or command that received the path. */
+export async function sourceOf(path: string, usage: string): Promise<URL | File> {
+  if (path === '') throw new Error(`${usage}: the path is empty`)
+  if (/^https?:\/\//.test(path)) throw new Error(`${usage}: cannot download ${path}; pipe it to ${usage} - instead`)
   if (path !== '-') return pathToFileURL(resolve(path))
   const bytes = await buffer(process.stdin)
-  if (bytes.length === 0) throw new Error('--load -: stdin is empty; check the command that writes to it')
+  if (bytes.length === 0) throw new Error(`${usage} -: stdin is empty; check the command that writes to it`)
   return new File([bytes], 'stdin')
 }

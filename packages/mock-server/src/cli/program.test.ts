@@ -17,6 +17,7 @@ async function read(...args: string[]): Promise<ServerFlags | ExploreFlags | str
   const program = createProgram({
     serve: async (given) => void (flags = given),
     run: async (command, given) => void (flags = Object.assign({ command }, given)),
+    types: async () => {},
     explore: async (command, given) => void (flags = Object.assign({ command }, given)),
   })
   await program.parseAsync(args, { from: 'user' }).catch(() => undefined)

@@ -7,12 +7,14 @@ import { addLoadFlags } from './load-flags.ts'
 import type { RunFlags } from './run-command.ts'
 import { addServerFlags } from './server-flags.ts'
 import type { ServeFlags } from './serve-command.ts'
+import type { TypesFlags } from './types-command.ts'
 
 /** What the commands do. */
 export interface Commands {
   serve(flags: ServeFlags): Promise<void>
   run(command: readonly string[], flags: RunFlags): Promise<void>
   explore(command: readonly string[], flags: ExploreFlags): Promise<void>
+  types(paths: readonly string[], flags: TypesFlags): Promise<void>
 }
 
 /** The command line. Its `parseAsync` rejects with a `CommanderError` for what it cannot read, after it has said so. */
@@ -65,6 +67,16 @@ export function createProgram(commands: Commands): Command {
     .option('--timeout <seconds>', 'Time limit for one run of the command', wholeNumber(1, 86_400), 60)
     .version(version)
     .action((command: readonly string[], flags: ExploreFlags) => commands.explore(command, flags))
+  program
+    .command('types')
+    .description('Generate TypeScript types for the client from CRDs')
+    .argument('<file...>', 'YAML or JSON file, directory, glob or - (stdin)')
+    .option('-o, --output <file>', 'Write to this .ts file instead of stdout')
+    .option(
+      '--module <name>',
+      'Import name of the client (default: @freshread/client or freshread/client, as installed)',
+    )
+    .action((paths: readonly string[], flags: TypesFlags) => commands.types(paths, flags))
   addLoadFlags(explore)
   addServerFlags(serve, 8001).version(version)
   addServerFlags(run, 0).version(version)

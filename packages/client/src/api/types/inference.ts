@@ -1,0 +1,43 @@
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import type { BuiltInKinds, BuiltInResources } from './built-in.generated.ts'
+
+/** Object types by `group/version/Kind`, for `kind()` and `apply()`. Add yours by module augmentation. */
+export interface CustomKinds {}
+
+/** Object types by `group/version/plural`, for `resource()`. Add yours by module augmentation. */
+export interface CustomResources {}
+
+type Lookup<Key, Custom, BuiltIn> = Key extends keyof Custom
+  ? Extract<Custom[Key], KubeObject>
+  : Key extends keyof BuiltIn
+    ? Extract<BuiltIn[Key], KubeObject>
+    : KubeObject
+
+/** The object type of a kind, such as `KindType<'apps/v1', 'Deployment'>`, or `KubeObject` if it is not registered. */
+export type KindType<ApiVersion extends string, Kind extends string> = Lookup<
+  `${ApiVersion}/${Kind}`,
+  CustomKinds,
+  BuiltInKinds
+>
+
+/** The object type of a resource, such as `ResourceType<'v1', 'pods'>`, or `KubeObject` if it is not registered. */
+export type ResourceType<ApiVersion extends string, Plural extends string> = Lookup<
+  `${ApiVersion}/${Plural}`,
+  CustomResources,
+  BuiltInResources
+>
+
+/** Any string. The literal member keeps TypeScript from widening an argument such as `'Pod'` to `string`. */
+type StringLiteral = '' | (string & {})
+
+/** An object that names its own kind. */
+export interface Manifest extends KubeObject {
+  apiVersion: StringLiteral
+  kind: StringLiteral
+}
+
+/** The type that the server returns for a manifest. */
+export type ManifestType<M> = M extends Manifest ? KindType<M['apiVersion'], M['kind']> : never
+
+/** `T` with every field optional, at any depth. */
+export type DeepPartial<T> = { [Key in keyof T]?: T[Key] | DeepPartial<T[Key]> }

@@ -1,0 +1,1 @@
+export type * from './api/types/objects.generated.ts'

@@ -1,0 +1,155 @@
+// Prints TypeScript types for the built-in kinds. OpenAPI says which fields are required, but not which can be null,
+// so field types come from the server's Go types.
+import discovery from '../packages/mock-server/data/resources.json' with { type: 'json' }
+import { type GoField, type GoType, goTypeOfSchema } from '../packages/mock-server/src/lib/go/types.ts'
+import { builtInSchemas, schemaOfKind } from '../packages/mock-server/src/lib/schema/built-in.ts'
+
+const BANNER = '// Generated from packages/mock-server/data by `pnpm generate:types`. Do not edit.'
+
+/** Go types with their own JSON encoding. */
+const CUSTOM_TYPES: Readonly<Record<string, string>> = {
+  FieldsV1: 'Record<string, unknown>',
+  IntOrString: 'number | string',
+  JSON: 'unknown',
+  JSONSchemaPropsOrArray: 'JSONSchemaProps | JSONSchemaProps[]',
+  JSONSchemaPropsOrBool: 'JSONSchemaProps | boolean',
+  JSONSchemaPropsOrStringArray: 'JSONSchemaProps | string[]',
+  MicroTime: 'string',
+  Quantity: 'string',
+  RawExtension: 'unknown',
+  Time: 'string',
+}
+
+/** Fields that OpenAPI calls required, but that validation allows to be empty. */
+const NOT_ENFORCED: ReadonlySet<string> = new Set([
+  'CSINodeSpec.drivers',
+  'EventsV1Event.eventTime',
+  'EventsV1EventSeries.lastObservedTime',
+  'LimitRangeSpec.limits',
+  'PodFailurePolicy.rules',
+])
+
+interface Resource {
+  readonly apiVersion: string
+  readonly kind: string
+  readonly plural: string
+  readonly type: GoType
+}
+
+/** Returns the contents of each generated file, by its path in the repository. */
+export function builtInTypeFiles(): Record<string, string> {
+  const resources = builtInResources()
+  const kinds = resources.map(({ type }) => type)
+  const structs = reachableStructs(kinds)
+  const names = new Map(structs.map((struct) => [struct.id, uniqueName(struct, structs, kinds)]))
+  const lookup = (key: 'kind' | 'plural'): string[] =>
+    resources.map((resource) => `'${resource.apiVersion}/${resource[key]}': k8s.${names.get(resource.type.id)}`)
+  const objectTypes = structs.map((struct) =>
+    printObjectType(
+      names.get(struct.id)!,
+      [...struct.fields.values()].map((field) => printField(struct, field, names)),
+    ),
+  )
+  return {
+    'packages/client/src/api/types/objects.generated.ts': printFile(objectTypes),
+    'packages/client/src/api/types/built-in.generated.ts': printFile([
+      "import type * as k8s from './objects.generated.ts'",
+      printObjectType('BuiltInKinds', lookup('kind')),
+      printObjectType('BuiltInResources', lookup('plural')),
+    ]),
+  }
+}
+
+function builtInResources(): Resource[] {
+  return Object.values(discovery.lists).flatMap(({ groupVersion: apiVersion, resources }) => {
+    const [version = '', group = ''] = apiVersion.split('/').toReversed()
+    return resources
+      .filter(({ name }) => !name.includes('/'))
+      .map(({ name: plural, kind }) => {
+        const type = goTypeOfSchema(schemaOfKind(group, version, kind))
+        if (!type) throw new Error(`No Go type for ${apiVersion} ${kind}; regenerate packages/mock-server/data`)
+        return { apiVersion, kind, plural, type }
+      })
+  })
+}
+
+function reachableStructs(roots: readonly GoType[]): GoType[] {
+  const types = new Set(roots)
+  for (const { element, fields } of types) {
+    if (element) types.add(element)
+    for (const field of fields.values()) types.add(field.type)
+  }
+  return [...types].filter(({ kind }) => kind === 'struct').sort((a, b) => (a.id < b.id ? -1 : 1))
+}
+
+function shortName({ id }: GoType): string {
+  return id.split('.').at(-1)!
+}
+
+/** Where several packages use a name, a kind keeps it, then the core group. The rest add their group and version. */
+function uniqueName(struct: GoType, all: readonly GoType[], kinds: readonly GoType[]): string {
+  const namesakes = all.filter((other) => shortName(other) === shortName(struct))
+  const namesakeKinds = namesakes.filter((other) => kinds.includes(other))
+  const candidates = namesakeKinds.length > 0 ? namesakeKinds : namesakes
+  const preferred = candidates.length === 1 ? candidates[0] : candidates.find(({ id }) => id.startsWith('api.core.'))
+  if (struct === preferred) return shortName(struct)
+  const parts = struct.id.split('.').slice(-3)
+  return parts.map((part) => part[0]!.toUpperCase() + part.slice(1)).join('')
+}
+
+function printField(struct: GoType, field: GoField, names: ReadonlyMap<string, string>): string {
+  const key = field.name.includes('-') ? `'${field.name}'` : field.name
+  const type = printType(field.type, names)
+  const isRequired =
+    builtInSchemas()[`io.k8s.${struct.id}`]?.required?.includes(field.name) &&
+    !NOT_ENFORCED.has(`${names.get(struct.id)}.${field.name}`)
+  if (isRequired) return `${key}: ${type}`
+  return `${key}?: ${type}${isNullWhenUnset(field) ? ' | null' : ''}`
+}
+
+function isNullWhenUnset({ type, omitEmpty, omitZero }: GoField): boolean {
+  if (omitZero) return false
+  // Times are structs, which `omitempty` never omits.
+  if (type.kind === 'custom') return shortName(type).endsWith('Time')
+  return !omitEmpty && ['pointer', 'list', 'map', 'bytes'].includes(type.kind)
+}
+
+function printType(type: GoType, names: ReadonlyMap<string, string>): string {
+  switch (type.kind) {
+    case 'struct':
+      return names.get(type.id)!
+    case 'pointer':
+      return printType(type.element!, names)
+    case 'list': {
+      const element = printType(type.element!, names)
+      return element.includes('|') ? `(${element})[]` : `${element}[]`
+    }
+    case 'map':
+      return `Record<string, ${printType(type.element!, names)}>`
+    case 'string':
+    case 'bytes':
+      return 'string'
+    case 'int':
+    case 'float':
+      return 'number'
+    case 'bool':
+      return 'boolean'
+    case 'any':
+      return 'unknown'
+    case 'custom': {
+      const custom = CUSTOM_TYPES[shortName(type)]
+      if (!custom) throw new Error(`${type.id} has its own JSON encoding; add it to CUSTOM_TYPES`)
+      return custom
+    }
+  }
+}
+
+/** An alias, because an interface could not be cast to `Record<string, unknown>`. */
+function printObjectType(name: string, members: readonly string[]): string {
+  if (members.length === 0) return `export type ${name} = object`
+  return `export type ${name} = {\n${members.map((member) => `  ${member}\n`).join('')}}`
+}
+
+function printFile(declarations: readonly string[]): string {
+  return `${[BANNER, ...declarations].join('\n\n')}\n`
+}

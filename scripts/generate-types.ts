@@ -1,0 +1,8 @@
+// Usage: pnpm generate:types
+// Rewrites the client's types of built-in kinds. Run it after packages/mock-server/data changes.
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { builtInTypeFiles } from './built-in-types.ts'
+import { ROOT } from './packaging/workspace.ts'
+
+for (const [path, text] of Object.entries(builtInTypeFiles())) writeFileSync(join(ROOT, path), text)
