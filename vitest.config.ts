@@ -8,7 +8,7 @@ const together = [
   'packages/client/src/**/*.test.ts',
   'packages/core/src/!(storage)/**/!(memory|yield-macrotask).test.ts',
   'packages/core/src/storage/*.test.ts',
-  'packages/mock-server/src/{apiserver,control,lib,server/controllers}/**/*.test.ts',
+  'packages/mock-server/src/{apiserver,cluster,control,lib,server/controllers}/**/*.test.ts',
 ]
 const all = ['{packages,examples,compatibility,conformance,consistency,oracle,scripts}/**/*.test.ts']
 

@@ -1,3 +1,4 @@
+// oxlint-disable typescript/no-explicit-any -- tests write partial manifests and read any field
 import { FreshReadSession, KubeClient, type ResourceClient } from '@freshread/client'
 import { onTestFinished } from 'vitest'
 import { API_VERSIONS, type ResourceName } from '../src/cluster/framework/resources.ts'

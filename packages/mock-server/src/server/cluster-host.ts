@@ -52,7 +52,7 @@ export class ClusterHost {
     if (!this.#hasComponents) throw new Error(DISABLED)
     const { timeoutMs, ...others } = options
     if (typeof options !== 'object' || Object.keys(others).length > 0 || !(timeoutMs === undefined || timeoutMs > 0)) {
-      throw new TypeError(`settled: expected { timeoutMs } with a number > 0, got ${JSON.stringify(options)}`)
+      throw new TypeError('settled: the only option is timeoutMs, a number > 0, as in settled({ timeoutMs: 5000 })')
     }
     // A reset during the wait replaces the components.
     for (let ready; ready !== this.#ready;) {

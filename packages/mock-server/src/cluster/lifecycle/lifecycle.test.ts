@@ -3,7 +3,7 @@ import { plainPod, startCluster } from '../../../test/cluster.ts'
 
 const HOLD = { finalizers: ['example.com/hold'] }
 const RELEASE = { metadata: { finalizers: null } }
-const ownedBy = (...owners: any[]) => ({
+const ownedBy = (...owners: { apiVersion: string; kind: string; metadata: { name: string; uid?: string } }[]) => ({
   ownerReferences: owners.map(({ apiVersion, kind, metadata: { name, uid } }) => ({
     apiVersion,
     kind,

@@ -1,9 +1,6 @@
 import type { Informer, KubeClient } from '@freshread/client'
-import type { V1CustomResourceDefinition } from '@kubernetes/client-node'
 import type { ClusterContext } from '../framework/component.ts'
-import { hasCondition, type ApiObject, type Json } from '../framework/objects.ts'
-
-type Crd = ApiObject & Json<V1CustomResourceDefinition>
+import { hasCondition, type ApiObject, type CustomResourceDefinition as Crd } from '../framework/objects.ts'
 
 /** A resource whose objects can be listed, watched and deleted. */
 export interface CatalogResource {

@@ -1,9 +1,6 @@
-import type { V1PodAffinityTerm } from '@kubernetes/client-node'
-import type { Json, Node, Pod } from '../framework/objects.ts'
+import type { Node, Pod, PodAffinityTerm as Term } from '../framework/objects.ts'
 import { matchesSelector } from '../framework/selectors.ts'
 import { resolvable, unresolvable, type ClusterState, type Filter } from './filter.ts'
-
-type Term = Json<V1PodAffinityTerm>
 
 /** Counts pods by topology domain: the nodes that share one value of a label. */
 class DomainCounts {

@@ -7,13 +7,13 @@ const nodes = [
   { name: 'b', labels: { zone: 'west', size: '2' }, capacity: { cpu: 2 } },
   { name: 'gpu', taints: [{ key: 'gpu', effect: 'NoSchedule' as const }], capacity: { 'example.com/gpu': 1 } },
 ]
-const container = (requests: object, more = {}): any => ({
+const container = (requests: Record<string, string>, more = {}) => ({
   name: 'app',
   image: 'app',
   resources: { requests, limits: requests },
   ...more,
 })
-const needs = (requests: object) => ({ containers: [container(requests)] })
+const needs = (requests: Record<string, string>) => ({ containers: [container(requests)] })
 const required = (type: string, value: object) => ({
   affinity: { [type]: { requiredDuringSchedulingIgnoredDuringExecution: value } },
 })
@@ -37,7 +37,9 @@ async function setUp() {
 
 test('explains why a pod does not fit, and schedules the highest priority when room is freed', async () => {
   const { api, client, place, outcome, list } = await setUp()
-  await client.resource<any>('scheduling.k8s.io/v1', 'priorityclasses').create({ metadata: { name: 'high' }, value: 9 })
+  await client
+    .resource<{ metadata: object; value: number }>('scheduling.k8s.io/v1', 'priorityclasses')
+    .create({ metadata: { name: 'high' }, value: 9 })
   expect(await place('first', needs({ cpu: '1500m' }))).toBe('b')
   const message =
     '0/3 nodes are available: 1 node(s) had untolerated taint(s), 2 Insufficient cpu. preemption: 0/3 nodes are ' +
