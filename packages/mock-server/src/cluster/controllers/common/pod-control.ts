@@ -1,0 +1,77 @@
+import type { ClusterContext } from '../../framework/component.ts'
+import type { EventRecorder } from '../../framework/event-recorder.ts'
+import { keyOf, type ApiObject, type Draft, type Pod } from '../../framework/objects.ts'
+import { deleteObject } from './metadata.ts'
+import type { AnyController } from './reconciler.ts'
+import { failureMessage } from './status.ts'
+
+/** The most pods that one reconcile creates or deletes, so that a large workload does not starve the others. */
+export const BURST_REPLICAS = 500
+
+/** The message of an Event about a pod. `failure` is the server's error message. */
+export type PodEventMessage = (
+  verb: 'Create' | 'Delete',
+  owner: ApiObject,
+  podName?: string,
+  failure?: string,
+) => string
+
+const defaultMessage: PodEventMessage = (verb, _owner, podName, failure) =>
+  failure ? `Error ${verb === 'Create' ? 'creating' : 'deleting'}: ${failure}` : `${verb}d pod: ${podName}`
+
+/** Creates and deletes pods, and records Events on their owner. */
+export class PodControl {
+  readonly #context: ClusterContext
+  readonly #recorder: EventRecorder
+  readonly #message: PodEventMessage
+  /** The keys of owners whose last create has not succeeded. */
+  readonly #blocked = new Set<string>()
+
+  constructor(
+    context: ClusterContext,
+    controller: AnyController,
+    recorder: EventRecorder,
+    message: PodEventMessage = defaultMessage,
+  ) {
+    this.#context = context
+    this.#recorder = recorder
+    this.#message = message
+    // Upstream relies on backoff alone, which would stall under a fake clock.
+    for (const resource of ['serviceaccounts', 'resourcequotas']) {
+      controller.watches(context.informers.get('v1', resource), ({ metadata }) => {
+        const keys = [...this.#blocked].filter((key) => key.startsWith(`${metadata.namespace}/`))
+        for (const key of keys) this.#blocked.delete(key)
+        return keys
+      })
+    }
+  }
+
+  async create(owner: ApiObject, draft: Draft<Pod>): Promise<Pod> {
+    this.#blocked.add(keyOf(owner))
+    try {
+      const pod = await this.#context.api('pods', owner.metadata.namespace).create(draft)
+      this.#blocked.delete(keyOf(owner))
+      this.#recorder.normal(owner, 'SuccessfulCreate', this.#message('Create', owner, pod.metadata.name))
+      return pod
+    } catch (error) {
+      this.#recorder.warning(
+        owner,
+        'FailedCreate',
+        this.#message('Create', owner, draft.metadata.name, failureMessage(error)),
+      )
+      throw error
+    }
+  }
+
+  async delete(owner: ApiObject, pod: Pod): Promise<void> {
+    const { name } = pod.metadata
+    try {
+      if (await deleteObject(this.#context, 'pods', pod)) {
+        this.#recorder.normal(owner, 'SuccessfulDelete', this.#message('Delete', owner, name))
+      }
+    } catch (error) {
+      this.#recorder.warning(owner, 'FailedDelete', this.#message('Delete', owner, name, failureMessage(error)))
+      throw error
+    }
+  }
+}

@@ -1,0 +1,40 @@
+import { goMapJSON } from '../../../lib/go/text.ts'
+import type { ApiObject, Deployment, Draft, Pod, PodSpec } from '../../framework/objects.ts'
+import { controllerReference } from './metadata.ts'
+
+export type PodTemplate = Deployment['spec']['template']
+
+export type PodDraft = Draft<Pod> & {
+  metadata: { labels: Record<string, string>; annotations: Record<string, string>; finalizers: string[] }
+  spec: PodSpec
+}
+
+/** The pod's `spec`, labels, annotations and finalizers are shallow copies, which the caller may change. */
+export function podFromTemplate(owner: ApiObject, { metadata = {}, spec }: PodTemplate): PodDraft {
+  return {
+    metadata: {
+      generateName: `${owner.metadata.name}-`,
+      labels: { ...metadata.labels },
+      annotations: { ...metadata.annotations },
+      finalizers: [...(metadata.finalizers ?? [])],
+      ownerReferences: [controllerReference(owner)],
+    },
+    spec: { ...spec! },
+  }
+}
+
+/** Replaces the decimal digits, as upstream's `SafeEncodeString` does. */
+const HASH_DIGITS = '456789bcdf'
+const MAX_NAME_LENGTH = 253
+
+/** A 32-bit FNV-1a hash. It has upstream's format but not its value, which comes from a dump of Go structs. */
+export function templateHash(template: PodTemplate, collisionCount = 0): string {
+  let hash = 0x811c9dc5
+  for (const character of goMapJSON([template, collisionCount]))
+    hash = Math.imul(hash ^ character.codePointAt(0)!, 0x01000193)
+  return String(hash >>> 0).replace(/\d/g, (digit) => HASH_DIGITS.charAt(Number(digit)))
+}
+
+export function nameWithHash({ metadata }: ApiObject, hash: string): string {
+  return `${metadata.name.slice(0, MAX_NAME_LENGTH - hash.length - 1)}-${hash}`
+}

@@ -1,0 +1,61 @@
+import type { Controller, Informer } from '@freshread/client'
+import { yieldMacrotask } from '@freshread/core/apiserver'
+import type { ClusterContext } from '../../framework/component.ts'
+import type { ApiObject } from '../../framework/objects.ts'
+import type { ResourceName, ResourceTypes } from '../../framework/resources.ts'
+
+/** Creates a controller for the existing objects of a resource. `sync` may return the time at which to run again. */
+export function reconcileEach<R extends ResourceName>(
+  context: ClusterContext,
+  name: string,
+  resource: R,
+  sync: (object: ResourceTypes[R]) => Promise<number | void>,
+): Controller<ResourceTypes[R]> {
+  return context.controller({
+    name,
+    informer: context.informer(resource),
+    async reconcile(object) {
+      const dueAt = (object && (await sync(object))) ?? Infinity
+      return { requeueAfterMs: dueAt - context.clock.now() }
+    },
+  })
+}
+
+/**
+ * Like `controller.watches()`, for reconciles that read many of the informer's objects: one for each change would be
+ * quadratic. Keys are queued when the changes pause, or once there have been as many changes as there are objects.
+ */
+export function watchInBatches<T extends ApiObject>(
+  context: ClusterContext,
+  controller: AnyController,
+  informer: Informer<T>,
+  keysOf: (object: T) => readonly string[],
+): void {
+  const batch = new Set<string>()
+  let changes = 0
+
+  async function flushWhenQuiet(): Promise<void> {
+    let seen: number
+    do {
+      seen = changes
+      await yieldMacrotask()
+    } while (changes > seen && changes < informer.store.size)
+    for (const key of batch) controller.enqueue(key)
+    batch.clear()
+    changes = 0
+  }
+
+  controller.watches(informer, (object) => {
+    const keys = keysOf(object)
+    for (const key of keys) batch.add(key)
+    if (keys.length > 0 && changes++ === 0)
+      context.track(`changed ${informer.resource.name} of ${keys[0]}`, flushWhenQuiet())
+    return []
+  })
+}
+
+/** A controller of any resource. */
+export interface AnyController {
+  watches<T extends ApiObject>(informer: Informer<T>, keysOf: (object: T) => readonly string[]): unknown
+  enqueue(key: string): void
+}

@@ -1,0 +1,51 @@
+import type { Informer } from '@freshread/client'
+import { keyOf, type ApiObject, type LabelSelector } from '../../framework/objects.ts'
+import { matchesSelector } from '../../framework/selectors.ts'
+import { ObjectIndex } from './object-index.ts'
+
+/** Relates objects that have a selector to the targets that they select, without scanning a namespace. */
+export class SelectorIndex<Source extends ApiObject, Target extends ApiObject> {
+  readonly #selectorOf: (source: Source) => LabelSelector | undefined
+  readonly #sources: ObjectIndex<Source>
+  readonly #targets: ObjectIndex<Target>
+
+  constructor(
+    sources: Informer<Source>,
+    selectorOf: (source: Source) => LabelSelector | undefined,
+    targets: Informer<Target>,
+    isCandidate: (target: Target) => boolean = () => true,
+  ) {
+    this.#selectorOf = selectorOf
+    // A target has every required label, so one of them is enough to find the source.
+    this.#sources = new ObjectIndex(sources, (source) => terms(source, selectorOf(source)?.matchLabels).slice(-1))
+    this.#targets = new ObjectIndex(targets, (target) =>
+      isCandidate(target) ? terms(target, target.metadata.labels) : [],
+    )
+  }
+
+  targetsOf(source: Source): Target[] {
+    const selector = this.#selectorOf(source)
+    if (!selector) return []
+    const rarest = terms(source, selector.matchLabels).reduce((a, b) =>
+      this.#targets.count(a) <= this.#targets.count(b) ? a : b,
+    )
+    return this.#targets.get(rarest).filter((target) => this.selects(source, target))
+  }
+
+  sourceKeysOf(target: Target): string[] {
+    return terms(target, target.metadata.labels)
+      .flatMap((term) => this.#sources.get(term))
+      .filter((source) => this.selects(source, target))
+      .map(keyOf)
+  }
+
+  selects(source: Source, target: Target): boolean {
+    const selector = this.#selectorOf(source)
+    return selector !== undefined && matchesSelector(selector, target.metadata.labels ?? {})
+  }
+}
+
+/** The object's namespace, followed by each label in that namespace. */
+function terms({ metadata: { namespace = '' } }: ApiObject, labels: Record<string, string> = {}): string[] {
+  return [namespace, ...Object.entries(labels).map(([key, value]) => `${namespace}/${key}=${value}`)]
+}

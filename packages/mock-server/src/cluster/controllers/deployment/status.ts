@@ -1,0 +1,117 @@
+import { timestamp, type Deployment } from '../../framework/objects.ts'
+import { sumOf } from '../common/counts.ts'
+import { findCondition, withoutCondition } from '../common/status.ts'
+import { allReplicaSets, availableOf, minAvailable, sizeOf, type Rollout } from './strategy.ts'
+
+type Status = Deployment['status']
+export type Condition = NonNullable<Status['conditions']>[number]
+
+/** The value of `progressDeadlineSeconds` that turns progress tracking off. */
+const NO_DEADLINE = 2 ** 31 - 1
+const COMPLETE = 'NewReplicaSetAvailable'
+const UPDATED = 'ReplicaSetUpdated'
+const TIMED_OUT = 'ProgressDeadlineExceeded'
+const PAUSED = 'DeploymentPaused'
+
+export function progressing(status: string, reason: string, message: string): Condition {
+  return { type: 'Progressing', status, reason, message }
+}
+
+/** @param creation the outcome of creating a ReplicaSet in this reconcile, if any */
+export function deploymentStatus(rollout: Rollout, now: number, creation: Condition | undefined): Status {
+  const { deployment } = rollout
+  const status = { ...deployment.status, ...replicaCounts(rollout) }
+  const replicaFailure = allReplicaSets(rollout)
+    .map((replicaSet) => findCondition(replicaSet.status, 'ReplicaFailure'))
+    .findLast(Boolean)
+
+  setCondition(status, availability(deployment, status), now)
+  if (deployment.spec.progressDeadlineSeconds === NO_DEADLINE) {
+    status.conditions = withoutCondition(status.conditions, 'Progressing')
+  } else {
+    const progress = creation ?? pauseChange(deployment) ?? progressChange(rollout, status, now)
+    if (progress) setCondition(status, progress, now)
+  }
+  if (replicaFailure) setCondition(status, replicaFailure, now)
+  else status.conditions = withoutCondition(status.conditions, 'ReplicaFailure')
+  return status
+}
+
+export function isComplete(deployment: Deployment, status: Status): boolean {
+  return [status.replicas, status.updatedReplicas, status.availableReplicas].every(
+    (count = 0) => count === sizeOf(deployment),
+  )
+}
+
+/** When the rollout times out unless it makes progress, or `Infinity`. */
+export function progressDeadline({ spec, status }: Deployment): number {
+  const { reason, lastUpdateTime } = findCondition(status, 'Progressing') ?? {}
+  if (spec.paused || !lastUpdateTime || reason === COMPLETE || reason === TIMED_OUT) return Infinity
+  return Date.parse(lastUpdateTime) + spec.progressDeadlineSeconds! * 1000
+}
+
+function replicaCounts(rollout: Rollout): Status {
+  const all = allReplicaSets(rollout)
+  const availableReplicas = sumOf(all, availableOf)
+  return {
+    observedGeneration: rollout.deployment.metadata.generation ?? 0,
+    replicas: sumOf(all, ({ status }) => status.replicas),
+    updatedReplicas: rollout.current?.status.replicas ?? 0,
+    readyReplicas: sumOf(all, ({ status }) => status.readyReplicas),
+    availableReplicas,
+    unavailableReplicas: Math.max(0, sumOf(all, sizeOf) - availableReplicas),
+    terminatingReplicas: sumOf(all, ({ status }) => status.terminatingReplicas),
+  }
+}
+
+function availability(deployment: Deployment, { availableReplicas = 0 }: Status): Condition {
+  const type = 'Available'
+  return availableReplicas >= minAvailable(deployment)
+    ? { type, status: 'True', reason: 'MinimumReplicasAvailable', message: 'Deployment has minimum availability.' }
+    : {
+        type,
+        status: 'False',
+        reason: 'MinimumReplicasUnavailable',
+        message: 'Deployment does not have minimum availability.',
+      }
+}
+
+function pauseChange({ spec, status }: Deployment): Condition | undefined {
+  const previous = findCondition(status, 'Progressing')
+  if (spec.paused)
+    return previous?.reason === TIMED_OUT ? previous : progressing('Unknown', PAUSED, 'Deployment is paused')
+  return previous?.reason === PAUSED ? progressing('Unknown', 'DeploymentResumed', 'Deployment is resumed') : undefined
+}
+
+function progressChange({ deployment, current }: Rollout, status: Status, now: number): Condition | undefined {
+  const previous = findCondition(status, 'Progressing')
+  // Scaling or losing pods after a rollout does not start another one.
+  if (previous?.reason === COMPLETE && status.replicas === status.updatedReplicas) return undefined
+  const { kind, metadata } = current ?? deployment
+  const subject = `${kind} "${metadata.name}"`
+  if (isComplete(deployment, status)) return progressing('True', COMPLETE, `${subject} has successfully progressed.`)
+  if (hasProgressed(deployment.status, status)) return progressing('True', UPDATED, `${subject} is progressing.`)
+  if (now >= progressDeadline(deployment))
+    return progressing('False', TIMED_OUT, `${subject} has timed out progressing.`)
+  if (current && !previous) return progressing('True', 'FoundNewReplicaSet', `Found new replica set "${metadata.name}"`)
+  return undefined
+}
+
+function hasProgressed(before: Status, after: Status): boolean {
+  const outdated = ({ replicas = 0, updatedReplicas = 0 }: Status): number => replicas - updatedReplicas
+  const counts = ['updatedReplicas', 'readyReplicas', 'availableReplicas'] as const
+  return outdated(after) < outdated(before) || counts.some((count) => (after[count] ?? 0) > (before[count] ?? 0))
+}
+
+function setCondition(status: Status, condition: Condition, now: number): void {
+  const previous = findCondition(status, condition.type)
+  const isSameStatus = previous?.status === condition.status
+  // Each step of progress renews the deadline.
+  if (isSameStatus && previous.reason === condition.reason && condition.reason !== UPDATED) return
+  const lastUpdateTime = timestamp(now)
+  const lastTransitionTime = (isSameStatus && previous.lastTransitionTime) || lastUpdateTime
+  status.conditions = [
+    ...withoutCondition(status.conditions, condition.type),
+    { ...condition, lastUpdateTime, lastTransitionTime },
+  ]
+}

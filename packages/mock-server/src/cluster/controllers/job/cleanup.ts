@@ -1,0 +1,41 @@
+import type { ClusterContext } from '../../framework/component.ts'
+import { keyOf, type Job } from '../../framework/objects.ts'
+import { controllerOf, isDeleting, removeFinalizer } from '../common/metadata.ts'
+import { reconcileEach } from '../common/reconciler.ts'
+import { isJobFinished, isManagedExternally, isTracked, TRACKING_FINALIZER } from './job-state.ts'
+
+/** Removes the tracking finalizer from pods that no Job will count. */
+export function orphanedJobPodController(context: ClusterContext): void {
+  const jobs = context.informer('jobs')
+  const pods = context.informer('pods')
+  const controller = reconcileEach(context, 'job-controller (orphaned pods)', 'pods', async (pod) => {
+    if (!isTracked(pod)) return
+    const reference = controllerOf(pod)
+    if (reference && (reference.kind !== 'Job' || reference.apiVersion !== 'batch/v1')) return
+    const job = reference && jobs.store.get(reference.name, pod.metadata.namespace)
+    if (job && job.metadata.uid === reference.uid && (isManagedExternally(job) || !isJobFinished(job))) return
+    await removeFinalizer(context, 'pods', pod, TRACKING_FINALIZER)
+  })
+  const enqueuePods = ({ metadata }: Job): void => {
+    for (const pod of pods.store.byIndex('owner', metadata.uid).filter(isTracked)) controller.enqueue(keyOf(pod))
+  }
+  jobs.on('delete', enqueuePods).on('update', (job) => isJobFinished(job) && enqueuePods(job))
+}
+
+/** Deletes finished Jobs after `ttlSecondsAfterFinished`. */
+export function ttlAfterFinishedController(context: ClusterContext): void {
+  reconcileEach(context, 'ttl-after-finished-controller', 'jobs', async (job) => {
+    const ttl = job.spec.ttlSecondsAfterFinished
+    const finished = job.status.conditions?.find(
+      ({ type, status }) => status === 'True' && (type === 'Complete' || type === 'Failed'),
+    )
+    if (ttl === undefined || !finished?.lastTransitionTime || isDeleting(job)) return
+    const expiresAt = Date.parse(finished.lastTransitionTime) + ttl * 1000
+    if (expiresAt > context.clock.now()) return expiresAt
+    const { namespace, name, uid, resourceVersion } = job.metadata
+    // The precondition fails if the TTL has just been extended.
+    await context
+      .api('jobs', namespace)
+      .delete(name, { propagationPolicy: 'Foreground', preconditions: { uid, resourceVersion } })
+  })
+}

@@ -1,0 +1,212 @@
+import type { ClusterContext } from '../../framework/component.ts'
+import type { EventRecorder } from '../../framework/event-recorder.ts'
+import { hasCondition, isPodTerminal, timestamp, type Job, type Pod } from '../../framework/objects.ts'
+import { Dependents } from '../common/dependents.ts'
+import { isDeleting, removeFinalizer } from '../common/metadata.ts'
+import { PodControl } from '../common/pod-control.ts'
+import { isPodActive, isPodReady, isPodTerminating } from '../common/pods.ts'
+import { reconcileEach } from '../common/reconciler.ts'
+import { updateStatus, withoutCondition, type Changes } from '../common/status.ts'
+import { backoffAfter, NO_BACKOFF, type Backoff } from './backoff.ts'
+import { isFailureIgnored } from './failure-policy.ts'
+import {
+  hasFailed,
+  hasSucceeded,
+  isIndexed,
+  isJobFinished,
+  isManagedExternally,
+  isTracked,
+  TRACKING_FINALIZER,
+} from './job-state.ts'
+import { activeDeadline, outcomeOf, type Outcome } from './outcome.ts'
+import { missingPods, surplusPods } from './pod-plan.ts'
+import { tallyPods, type Tally } from './tally.ts'
+
+type Condition = NonNullable<Job['status']['conditions']>[number]
+
+interface Services {
+  readonly context: ClusterContext
+  readonly recorder: EventRecorder
+  readonly podControl: PodControl
+  /** By the Job's uid. As in upstream, a restart forgets them. */
+  readonly backoffs: Map<string, Backoff>
+}
+
+export function jobController(context: ClusterContext): void {
+  const component = 'job-controller'
+  const controller = reconcileEach(context, component, 'jobs', async (job): Promise<number | void> => {
+    if (!isJobFinished(job) && !isManagedExternally(job)) return new JobSync(services, job, await pods.claim(job)).run()
+  })
+  const recorder = context.recorder({ component })
+  const services: Services = {
+    context,
+    recorder,
+    podControl: new PodControl(context, controller, recorder),
+    backoffs: new Map(),
+  }
+  const pods = new Dependents(context, controller, {
+    owners: 'jobs',
+    dependents: 'pods',
+    selectorOf: ({ spec }) => spec.selector,
+    ignore: (pod) => isPodTerminal(pod) && !isTracked(pod),
+    finalizers: [TRACKING_FINALIZER],
+  })
+  context.informer('jobs').on('delete', ({ metadata }) => services.backoffs.delete(metadata.uid))
+}
+
+/** One reconcile. */
+class JobSync {
+  readonly #services: Services
+  readonly #now: number
+  readonly #pods: readonly Pod[]
+  readonly #tally: Tally
+  readonly #backoff: Backoff
+  readonly #outcome: Outcome | undefined
+  readonly #active: Set<Pod>
+  #terminating: number
+  #job: Job
+  #retryAt = Infinity
+
+  constructor(services: Services, job: Job, pods: readonly Pod[]) {
+    this.#services = services
+    this.#now = services.context.clock.now()
+    this.#job = job
+    this.#pods = pods
+    this.#tally = tallyPods(job, pods)
+    this.#backoff = backoffAfter(services.backoffs.get(job.metadata.uid) ?? NO_BACKOFF, this.#tally.newlyFinished)
+    this.#outcome = outcomeOf(job, pods, this.#tally, this.#now)
+    this.#active = new Set(pods.filter(isPodActive))
+    this.#terminating = pods.filter(isPodTerminating).length
+  }
+
+  /** Returns the time of the next reconcile. */
+  async run(): Promise<number> {
+    if (this.#outcome) {
+      for (const pod of this.#active) await this.#delete(pod)
+      await this.#countPods()
+      if (this.#terminating === 0) await this.#finish(this.#outcome)
+      return Infinity
+    }
+    try {
+      if (!isDeleting(this.#job)) await this.#managePods()
+    } finally {
+      await this.#countPods()
+    }
+    await this.#syncSuspension()
+    return Math.min(this.#retryAt, activeDeadline(this.#job))
+  }
+
+  async #managePods(): Promise<void> {
+    for (const pod of surplusPods(this.#job, this.#pods, this.#tally)) {
+      // Without the finalizer, the pod does not count as failed.
+      await this.#untrack(pod)
+      await this.#delete(pod)
+    }
+    for (const { draft, notBefore } of missingPods(this.#job, this.#pods, this.#tally, this.#backoff)) {
+      if (notBefore > this.#now) this.#retryAt = Math.min(this.#retryAt, notBefore)
+      else this.#active.add(await this.#services.podControl.create(this.#job, draft))
+    }
+  }
+
+  async #delete(pod: Pod): Promise<void> {
+    await this.#services.podControl.delete(this.#job, pod)
+    this.#active.delete(pod)
+    this.#terminating++
+  }
+
+  #untrack(pod: Pod): Promise<void> {
+    return removeFinalizer(this.#services.context, 'pods', pod, TRACKING_FINALIZER)
+  }
+
+  /** Lists finished pods in the status, releases them, then counts them: each counts once, whichever write fails. */
+  async #countPods(): Promise<void> {
+    const released = this.#releasablePods()
+    const uncounted = this.#uncountedPods(released)
+    await this.#writeStatus({ ...this.#progress(), uncountedTerminatedPods: uncounted })
+    this.#services.backoffs.set(this.#job.metadata.uid, this.#backoff)
+    for (const pod of released) await this.#untrack(pod)
+    const { succeeded = 0, failed = 0 } = this.#job.status
+    await this.#writeStatus({
+      succeeded: succeeded + uncounted.succeeded.length,
+      failed: failed + uncounted.failed.length,
+      uncountedTerminatedPods: {},
+    })
+  }
+
+  #releasablePods(): Pod[] {
+    const tracked = this.#pods.filter(isTracked)
+    if (this.#outcome || isDeleting(this.#job)) return tracked
+    const retained = new Set(this.#tally.awaitingRetry.values())
+    return tracked.filter((pod) => (hasSucceeded(pod) || hasFailed(this.#job, pod)) && !retained.has(pod))
+  }
+
+  #uncountedPods(released: readonly Pod[]): { succeeded: string[]; failed: string[] } {
+    const job = this.#job
+    const finished = new Set(this.#tally.newlyFinished)
+    const succeeded = new Set(job.status.uncountedTerminatedPods?.succeeded)
+    const failed = new Set(job.status.uncountedTerminatedPods?.failed)
+    for (const pod of released) {
+      if (hasSucceeded(pod)) {
+        if (finished.has(pod) && !isIndexed(job)) succeeded.add(pod.metadata.uid)
+      } else if (finished.has(pod) || this.#outcome?.type === 'FailureTarget') {
+        if (!isFailureIgnored(job, pod)) failed.add(pod.metadata.uid)
+      }
+    }
+    return { succeeded: [...succeeded], failed: [...failed] }
+  }
+
+  #progress(): Changes<Job['status']> {
+    const { spec, status } = this.#job
+    const { succeeded, completedIndexes, failedIndexes } = this.#tally
+    const outcome = this.#outcome
+    return {
+      active: this.#active.size,
+      ready: [...this.#active].filter(isPodReady).length,
+      terminating: this.#terminating,
+      ...(!status.startTime && !spec.suspend && { startTime: timestamp(this.#now) }),
+      ...(isIndexed(this.#job) && { succeeded, completedIndexes: String(completedIndexes) }),
+      ...(spec.backoffLimitPerIndex !== undefined && { failedIndexes: String(failedIndexes) }),
+      ...(outcome &&
+        !hasCondition(this.#job, outcome.type) && { conditions: this.#conditionsWith({ ...outcome, status: 'True' }) }),
+    }
+  }
+
+  async #syncSuspension(): Promise<void> {
+    const { suspend = false } = this.#job.spec
+    if (suspend === hasCondition(this.#job, 'Suspended')) return
+    const change = suspend ? 'Suspended' : 'Resumed'
+    const message = `Job ${change.toLowerCase()}`
+    await this.#writeStatus({
+      conditions: this.#conditionsWith({
+        type: 'Suspended',
+        status: suspend ? 'True' : 'False',
+        reason: `Job${change}`,
+        message,
+      }),
+      ...(suspend && { startTime: undefined }),
+    })
+    this.#services.recorder.normal(this.#job, change, message)
+  }
+
+  async #finish({ type, reason, message }: Outcome): Promise<void> {
+    const isSuccess = type === 'SuccessCriteriaMet'
+    await this.#writeStatus({
+      conditions: this.#conditionsWith({ type: isSuccess ? 'Complete' : 'Failed', status: 'True', reason, message }),
+      ...(isSuccess && { completionTime: timestamp(this.#now) }),
+    })
+    if (isSuccess) this.#services.recorder.normal(this.#job, 'Completed', 'Job completed')
+    else this.#services.recorder.warning(this.#job, reason, message)
+  }
+
+  #conditionsWith(condition: Condition): Condition[] {
+    const time = timestamp(this.#now)
+    return [
+      ...withoutCondition(this.#job.status.conditions, condition.type),
+      { ...condition, lastProbeTime: time, lastTransitionTime: time },
+    ]
+  }
+
+  async #writeStatus(changes: Changes<Job['status']>): Promise<void> {
+    this.#job = await updateStatus(this.#services.context, 'jobs', this.#job, changes)
+  }
+}
