@@ -16,19 +16,42 @@ const FIELDS: readonly Bounds[] = [
   { min: 1, max: 12, names: MONTHS },
   { min: 0, max: 6, names: DAYS },
 ]
-const DESCRIPTORS = new Set(['@yearly', '@annually', '@monthly', '@weekly', '@daily', '@midnight', '@hourly'])
+const DESCRIPTORS = new Map([
+  ['@yearly', '0 0 1 1 *'],
+  ['@annually', '0 0 1 1 *'],
+  ['@monthly', '0 0 1 * *'],
+  ['@weekly', '0 0 * * 0'],
+  ['@daily', '0 0 * * *'],
+  ['@midnight', '0 0 * * *'],
+  ['@hourly', '0 * * * *'],
+])
 const EVERY = '@every '
+
+interface CronField {
+  readonly values: readonly number[]
+  /** Whether it contains `*` or `?` without a step. */
+  readonly isWildcard: boolean
+}
+
+/** A fixed interval, or the fields minute, hour, day of month, month and day of week. */
+export type CronSchedule = { readonly everyMs: number } | { readonly fields: readonly CronField[] }
 
 /** What is wrong with a schedule, in the words of the cron library that Kubernetes uses; `undefined` when nothing is. */
 export function cronError(schedule: string): string | undefined {
+  const parsed = parseCron(schedule)
+  return typeof parsed === 'string' ? parsed : undefined
+}
+
+/** Returns the schedule, or an error message. */
+export function parseCron(schedule: string): CronSchedule | string {
   if (schedule === '') return 'empty spec string'
   const spec = schedule.replace(/^(TZ|CRON_TZ)=\S+\s+/, '').trim()
   if (spec.startsWith('@')) {
-    if (DESCRIPTORS.has(spec)) return undefined
+    if (DESCRIPTORS.has(spec)) return parseCron(DESCRIPTORS.get(spec)!)
     if (!spec.startsWith(EVERY)) return `unrecognized descriptor: ${spec}`
     try {
-      parseGoDuration(spec.slice(EVERY.length))
-      return undefined
+      const seconds = Number(parseGoDuration(spec.slice(EVERY.length)) / 1_000_000_000n)
+      return { everyMs: Math.max(1, seconds) * 1000 }
     } catch (error) {
       return `failed to parse duration ${spec}: ${(error as Error).message}`
     }
@@ -37,16 +60,23 @@ export function cronError(schedule: string): string | undefined {
   if (fields.length !== FIELDS.length) {
     return `expected exactly 5 fields, found ${fields.length}: [${fields.join(' ')}]`
   }
+  const parsed: CronField[] = []
   for (const [i, field] of fields.entries()) {
-    for (const range of field.split(',').filter((part) => part !== '')) {
-      const error = rangeError(range, FIELDS[i]!)
-      if (error !== undefined) return error
+    const ranges: CronField[] = []
+    for (const expression of field.split(',').filter((part) => part !== '')) {
+      const range = parseRange(expression, FIELDS[i]!)
+      if (typeof range === 'string') return range
+      ranges.push(range)
     }
+    parsed.push({
+      values: ranges.flatMap(({ values }) => values),
+      isWildcard: ranges.some(({ isWildcard }) => isWildcard),
+    })
   }
-  return undefined
+  return { fields: parsed }
 }
 
-function rangeError(expression: string, bounds: Bounds): string | undefined {
+function parseRange(expression: string, bounds: Bounds): CronField | string {
   const [range, step, ...slashes] = expression.split('/')
   const ends = range!.split('-')
   const all = ends[0] === '*' || ends[0] === '?'
@@ -70,7 +100,10 @@ function rangeError(expression: string, bounds: Bounds): string | undefined {
   if (start < bounds.min) return `beginning of range (${start}) below minimum (${bounds.min}): ${expression}`
   if (end > bounds.max) return `end of range (${end}) above maximum (${bounds.max}): ${expression}`
   if (start > end) return `beginning of range (${start}) beyond end of range (${end}): ${expression}`
-  return every === 0 ? `step of range should be a positive number: ${expression}` : undefined
+  if (every === 0) return `step of range should be a positive number: ${expression}`
+  const values: number[] = []
+  for (let value = start; value <= end; value += every) values.push(value)
+  return { values, isWildcard: all && every === 1 }
 }
 
 /** The number of a text or a name; a string is an error. */

@@ -48,3 +48,11 @@ export async function deleteObject(
     .delete(name, { preconditions: { uid }, propagationPolicy: 'Background' })
   return (await deletion.catch(ignoreStatus(404, 409))) !== undefined
 }
+
+export function objectReference({
+  apiVersion,
+  kind,
+  metadata: { namespace = '', name, uid, resourceVersion },
+}: ApiObject): Record<'apiVersion' | 'kind' | 'namespace' | 'name' | 'uid' | 'resourceVersion', string> {
+  return { apiVersion, kind, namespace, name, uid, resourceVersion }
+}

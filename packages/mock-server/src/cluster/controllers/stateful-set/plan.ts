@@ -1,0 +1,61 @@
+import { isPodTerminal, type Pod, type StatefulSet } from '../../framework/objects.ts'
+import { scaledValue } from '../common/counts.ts'
+import { isDeleting } from '../common/metadata.ts'
+import { BURST_REPLICAS } from '../common/pod-control.ts'
+import { isPodActive, type Availability } from '../common/pods.ts'
+import { revisionLabelOf } from '../common/revision-history.ts'
+import { firstOrdinal, isCondemned, ordinalOf } from './identity.ts'
+
+interface Plan {
+  /** Ordinals. */
+  readonly create: number[]
+  readonly remove: Pod[]
+}
+
+/** Whether the partition holds the ordinal at the current revision. */
+export function isBelowPartition(set: StatefulSet, ordinal: number): boolean {
+  return ordinal < firstOrdinal(set) + (set.spec.updateStrategy?.rollingUpdate?.partition ?? 0)
+}
+
+/** Scales up, then down, then updates. With `OrderedReady`, each step waits for the one before it. */
+export function planStatefulSet(
+  set: StatefulSet,
+  pods: readonly Pod[],
+  updateRevision: string,
+  { isAvailable }: Availability,
+): Plan {
+  const isHealthy = (pod: Pod): boolean => isPodActive(pod) && isAvailable(pod)
+  const isOrdered = set.spec.podManagementPolicy !== 'Parallel'
+  const byOrdinal = new Map(pods.map((pod) => [ordinalOf(pod), pod]))
+  const plan: Plan = { create: [], remove: [] }
+  const replicas: Pod[] = []
+
+  for (let ordinal = firstOrdinal(set); ordinal < firstOrdinal(set) + set.spec.replicas!; ordinal++) {
+    const pod = byOrdinal.get(ordinal)
+    if (!pod) plan.create.push(ordinal)
+    else if (isPodTerminal(pod)) plan.remove.push(pod)
+    else if (!isDeleting(pod)) replicas.push(pod)
+    if ((isOrdered && !(pod && isHealthy(pod))) || plan.create.length === BURST_REPLICAS) return plan
+  }
+
+  const condemned = pods.filter((pod) => isCondemned(set, pod)).sort((a, b) => ordinalOf(b) - ordinalOf(a))
+  const [highest, ...lower] = condemned
+  if (isOrdered && highest) return { create: [], remove: isHealthy(highest) || lower.every(isHealthy) ? [highest] : [] }
+  return { ...plan, remove: [...plan.remove, ...condemned, ...podsToUpdate(set, replicas, updateRevision, isHealthy)] }
+}
+
+function podsToUpdate(
+  set: StatefulSet,
+  replicas: readonly Pod[],
+  updateRevision: string,
+  isHealthy: (pod: Pod) => boolean,
+): Pod[] {
+  const { updateStrategy, replicas: desired = 0 } = set.spec
+  if (updateStrategy?.type === 'OnDelete') return []
+  const maxUnavailable = Math.max(1, scaledValue(updateStrategy?.rollingUpdate?.maxUnavailable, desired, Math.floor))
+  const budget = Math.max(0, maxUnavailable - (desired - replicas.filter(isHealthy).length))
+  const outdated = replicas
+    .filter((pod) => revisionLabelOf(pod) !== updateRevision && !isBelowPartition(set, ordinalOf(pod)))
+    .toReversed()
+  return [...outdated.filter((pod) => !isHealthy(pod)), ...outdated.filter(isHealthy).slice(0, budget)]
+}

@@ -1,0 +1,63 @@
+import type { ClusterContext } from '../../framework/component.ts'
+import { isPodTerminal, keyOf, timestamp, type PersistentVolumeClaim, type Pod } from '../../framework/objects.ts'
+import { controllerOf, controllerReference, isDeleting, removeFinalizer } from '../common/metadata.ts'
+import { ObjectIndex } from '../common/object-index.ts'
+import { reconcileEach, watchInBatches } from '../common/reconciler.ts'
+import { findCondition, updateStatus, withoutCondition } from '../common/status.ts'
+
+const USED = { status: 'False', reason: 'PodUsingPVC', message: 'A pod is currently referencing this PVC' }
+const UNUSED = { status: 'True', reason: 'NoPodsUsingPVC', message: 'No pods are currently referencing this PVC' }
+
+/** Keeps a deleted claim while a scheduled pod uses it, and maintains the `Unused` condition. */
+export function claimProtectionController(context: ClusterContext): void {
+  const pods = context.informer('pods')
+  const podsByClaim = new ObjectIndex(pods, claimKeysOf)
+  watchInBatches(
+    context,
+    reconcileEach(context, 'pvc-protection-controller', 'persistentvolumeclaims', sync),
+    pods,
+    claimKeysOf,
+  )
+
+  async function sync(claim: PersistentVolumeClaim): Promise<void> {
+    const users = podsByClaim.get(keyOf(claim))
+    if (isDeleting(claim)) {
+      if (users.some(({ spec }) => spec.nodeName)) return
+      return removeFinalizer(context, 'persistentvolumeclaims', claim, 'kubernetes.io/pvc-protection')
+    }
+    const usage = users.every(isPodTerminal) ? UNUSED : USED
+    if (findCondition(claim.status, 'Unused')?.status === usage.status) return
+    const condition = { type: 'Unused', ...usage, lastTransitionTime: timestamp(context.clock.now()) }
+    await updateStatus(context, 'persistentvolumeclaims', claim, {
+      conditions: [...withoutCondition(claim.status.conditions, 'Unused'), condition],
+    })
+  }
+}
+
+/** Creates the claims of generic ephemeral volumes. */
+export function ephemeralVolumeController(context: ClusterContext): void {
+  const claims = context.informer('persistentvolumeclaims')
+  reconcileEach(context, 'ephemeral-volume-controller', 'pods', async (pod) => {
+    const { namespace } = pod.metadata
+    for (const volume of pod.spec.volumes ?? []) {
+      const template = volume.ephemeral?.volumeClaimTemplate
+      const name = `${pod.metadata.name}-${volume.name}`
+      if (!template || isDeleting(pod) || claims.store.get(name, namespace)) continue
+      const metadata = { ...template.metadata, name, ownerReferences: [controllerReference(pod)] }
+      await context.api('persistentvolumeclaims', namespace).create({ metadata, spec: template.spec })
+    }
+  }).watches(claims, (claim) => {
+    // By name, because a recreated pod has to wait until its predecessor's claim is gone.
+    const owner = controllerOf(claim)
+    return owner?.kind === 'Pod' ? [`${claim.metadata.namespace}/${owner.name}`] : []
+  })
+}
+
+function claimKeysOf(pod: Pod): string[] {
+  const { namespace, deletionGracePeriodSeconds } = pod.metadata
+  return (pod.spec.volumes ?? []).flatMap(({ name, persistentVolumeClaim, ephemeral }) => {
+    if (persistentVolumeClaim) return `${namespace}/${persistentVolumeClaim.claimName}`
+    // A stopped pod lets go of its own claims, or its foreground deletion would never end.
+    return ephemeral && deletionGracePeriodSeconds !== 0 ? `${keyOf(pod)}-${name}` : []
+  })
+}
