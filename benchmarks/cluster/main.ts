@@ -3,6 +3,8 @@
 import { execFileSync } from 'node:child_process'
 import { cpus, loadavg } from 'node:os'
 import { join } from 'node:path'
+import { fileURLToPath, pathToFileURL } from 'node:url'
+import { build } from 'tsdown'
 import type { Measurement } from './rollout.ts'
 
 const BOTH = ['freshread', 'webernetes']
@@ -21,6 +23,12 @@ function formatMedian(measurements: readonly Measurement[]): string {
   const median = measurements.toSorted((a, b) => a.cpuSeconds - b.cpuSeconds)[measurements.length >> 1]
   return median ? `${median.cpuSeconds.toFixed(2)} s, ${Math.round(median.peakMegabytes)} MB` : ''
 }
+
+// Node cannot import webernetes as published, because its imports lack file extensions.
+const outDir = join(import.meta.dirname, '../node_modules/.cache/webernetes')
+const entry = { index: fileURLToPath(import.meta.resolve('@ngrok/webernetes')) }
+await build({ config: false, entry, outDir, dts: false, logLevel: 'error' })
+process.env['WEBERNETES_BUNDLE'] = pathToFileURL(join(outDir, 'index.mjs')).href
 
 console.log(`| Pods | Nodes | ${BOTH.join(' | ')} |\n|--:|--:|--:|--:|`)
 for (const { replicas, nodes, rounds, simulators } of CASES) {

@@ -1,5 +1,6 @@
 // One measurement, in a process of its own: rollout.ts SIMULATOR REPLICAS NODES. Prints a Measurement as JSON.
 import { setTimeout as sleep } from 'node:timers/promises'
+import type * as Webernetes from '@ngrok/webernetes'
 
 export interface Measurement {
   readonly cpuSeconds: number
@@ -39,7 +40,7 @@ const simulators: Record<string, () => Promise<() => Promise<Deployment>>> = {
     }
   },
   async webernetes() {
-    const { BaseImage, Cluster } = await import('@ngrok/webernetes')
+    const { BaseImage, Cluster } = (await import(process.env['WEBERNETES_BUNDLE']!)) as typeof Webernetes
     const cluster = new Cluster({ nodes })
     cluster.registerImage(
       class extends BaseImage {

@@ -35,6 +35,11 @@ export class BookmarkTimeBuckets<R extends BookmarkReceiver> {
     return this.#bucketOf.size
   }
 
+  /** The time from which {@link popExpired} returns a watcher, or `Infinity`. */
+  get nextDueAt(): number {
+    return this.#created + Math.min(...this.#buckets.keys()) * bucketSize
+  }
+
   /** Plans the watcher's next bookmark; answers false when it gets no more. */
   add(watcher: R): boolean {
     const now = this.#clock.now()

@@ -73,6 +73,8 @@ export class Cacher<T extends KubeObject = KubeObject> {
   /** Milliseconds before the next run begins to fill the cache. */
   #startDelay = 0
   #bookmarkTimer: TimerHandle | undefined
+  /** The ticks that the bookmark timer follows, and the one that it waits for. */
+  #bookmarkTicks = { start: 0, period: 0, awaited: 0 }
   #startedCaching: number
   #run = new AbortController()
   #closed = false
@@ -492,16 +494,26 @@ export class Cacher<T extends KubeObject = KubeObject> {
     this.#armBookmarks()
   }
 
+  /** Skips ticks in which nothing is due, which would slow down tests that advance a fake clock by hours. */
   #armBookmarks(): void {
-    if (this.#bookmarkTimer !== undefined || this.#bookmarks.size === 0 || this.#closed) return
-    const tick = this.#tuning.bookmarkTick ?? bookmarkTick
+    if (this.#bookmarks.size === 0 || this.#closed) return
+    const now = this.#clock.now()
+    if (this.#bookmarkTimer === undefined) {
+      const period = (this.#tuning.bookmarkTick ?? bookmarkTick) * (1 + 0.25 * this.#random())
+      this.#bookmarkTicks = { start: now, period, awaited: Infinity }
+    }
+    const { start, period, awaited } = this.#bookmarkTicks
+    const tick = Math.ceil((Math.max(now + 1, this.#bookmarks.nextDueAt) - start) / period)
+    if (tick >= awaited) return
+    this.#bookmarkTicks.awaited = tick
+    if (this.#bookmarkTimer !== undefined) this.#clock.clearTimeout(this.#bookmarkTimer)
     this.#bookmarkTimer = this.#clock.setTimeout(
       () => {
         this.#bookmarkTimer = undefined
         this.#dispatcher.bookmarks()
         this.#armBookmarks()
       },
-      tick * (1 + 0.25 * this.#random()),
+      Math.min(start - now + tick * period, 2 ** 31 - 1),
     )
   }
 
