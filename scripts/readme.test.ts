@@ -1,21 +1,22 @@
 import { spawnSync } from 'node:child_process'
-import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest'
+import { serve } from '../packages/mock-server/src/hosts/http.ts'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
-const pages = globSync(['README.md', 'packages/*/README.md', 'docs/*.md'], { cwd: root }).sort()
+const pages = globSync(['README.md', 'packages/*/README.md', 'docs/*.md', 'docs/client/*.md'], { cwd: root }).sort()
 
-/** A block of TypeScript of a page. */
-interface Block {
+/** A TypeScript code block. */
+interface Sample {
   readonly page: string
-  /** Line of its first line in the page, from 1. */
+  /** Its first line in the page, from 1. */
   readonly line: number
   readonly code: string
 }
 
-function blocksOf(page: string): Block[] {
+function samplesOf(page: string): Sample[] {
   const text = readFileSync(join(root, page), 'utf8')
   return [...text.matchAll(/^```ts\n(.*?)^```$/gms)].map(({ 1: code = '', index }) => ({
     page,
@@ -24,76 +25,96 @@ function blocksOf(page: string): Block[] {
   }))
 }
 
-const blocks = pages.flatMap(blocksOf)
 const readersOwn = readFileSync(new URL('readers-own.d.ts', import.meta.url), 'utf8')
 const readersNames = [...readersOwn.matchAll(/^ {2}const (\w+)/gm)].map(([, name]) => name)
 
-/** Blocks that bring all they use. Tests cannot run in a test, nor pages in Node. */
-const runnable = blocks.filter(({ code }) => {
+/** Whether a sample can run in Node without anything that the reader supplies. */
+function isComplete({ code }: Sample): boolean {
   const names = code.replaceAll(/'[^'\n]*'|\/\/.*$/gm, '')
-  const lacks = (name: string | undefined): boolean =>
-    new RegExp(`(?<![.\\w])${name}\\b(?!:)`).test(names) && !new RegExp(`const [^=]*\\b${name}\\b`).test(names)
+  const uses = (name?: string): boolean => new RegExp(`(?<![.\\w/])${name}\\b(?!:)`).test(names)
+  const declares = (name?: string): boolean => new RegExp(`(const |async \\()([{[][^=]*\\b)?${name}\\b`).test(names)
   return (
     /^import .* from '@freshread\//m.test(code) &&
-    /\bawait\b/.test(code) &&
-    !/'(@freshread\/mock-server\/browser|.*vitest)'/.test(code) &&
-    !readersNames.some(lacks)
+    !/^declare |'@freshread\/mock-server\/browser'|@vitest-environment/m.test(code) &&
+    readersNames.every((name) => !uses(name) || declares(name))
   )
-})
+}
 
-/** Blocks become files beside the examples, whose packages they import; hidden from what looks for the sources of those. */
-let folder: string
-const fileOf = ({ page, line }: Block): string => join(folder, `${page.replaceAll(/\W/g, '-')}-${line}.ts`)
-
-beforeAll(() => {
-  folder = mkdtempSync(join(root, 'examples', '.readme-'))
-  for (const block of blocks) {
-    const file = fileOf(block)
-    mkdirSync(dirname(file), { recursive: true })
-    // Lines of errors are those of the page; a file without imports is a module all the same.
-    writeFileSync(file, `${'\n'.repeat(block.line - 1)}${block.code}\nexport {}\n`)
-  }
-})
+// Inside examples/, whose dependencies the samples import. The dot hides the folder from other tools.
+const folder = mkdtempSync(join(root, 'examples', '.readme-'))
 afterAll(() => rmSync(folder, { recursive: true }))
 
-describe('the code of the READMEs and of docs/', () => {
-  test('type-checks', { timeout: 60_000 }, () => {
+/** Writes a sample as a module whose line numbers are those of its page, and returns its path. */
+function write({ page, line, code }: Sample): string {
+  const file = join(folder, `${page.replaceAll(/\W/g, '-')}-${line}.ts`)
+  writeFileSync(file, `${'\n'.repeat(line - 1)}${code}\nexport {}\n`)
+  return file
+}
+
+async function run(sample: Sample): Promise<void> {
+  await import(pathToFileURL(write(sample)).href)
+}
+
+/** Points KUBECONFIG at a new server, so that `connect()` never finds the developer's cluster. */
+async function useTemporaryCluster(): Promise<void> {
+  const { kubeconfig, close } = await serve({ port: 0 })
+  writeFileSync(join(folder, 'kubeconfig'), kubeconfig)
+  vi.stubEnv('KUBECONFIG', join(folder, 'kubeconfig'))
+  onTestFinished(() => close())
+}
+
+/** Marks the tests that a page presents as failing. */
+const expectFailure = (sample: Sample): Sample => ({
+  ...sample,
+  page: `failing ${sample.page}`,
+  code: sample.code.replace(/^test\(/m, 'test.fails('),
+})
+
+const samples = pages.flatMap(samplesOf)
+const complete = samples.filter(isComplete)
+const suites = complete.filter(({ code }) => /^import .*\btest\b.*vitest'$/m.test(code))
+const programs = complete.filter((sample) => !suites.includes(sample))
+
+describe('the samples in the READMEs and docs/', () => {
+  test('type-check', { timeout: 60_000 }, () => {
     writeFileSync(join(folder, 'readers-own.d.ts'), readersOwn)
     writeFileSync(
       join(folder, 'tsconfig.json'),
       JSON.stringify({
         extends: join(root, 'tsconfig.base.json'),
         compilerOptions: { types: ['node'] },
-        files: ['readers-own.d.ts', ...blocks.map(fileOf)],
+        files: ['readers-own.d.ts', ...samples.map(write)],
       }),
     )
     const { stdout, stderr } = spawnSync(join(root, 'node_modules/.bin/tsc'), ['-p', folder, '--pretty', 'false'], {
       cwd: root,
       encoding: 'utf8',
     })
-    // What is wrong in the packages themselves is for their own type check.
-    const ofPages = stdout.split('\n').filter((line) => /^(examples\/\.readme|error)/.test(line))
-    expect([...ofPages, stderr].join('\n')).toBe('')
+    // The packages have their own type check.
+    const errors = stdout.split('\n').filter((line) => /^(examples\/\.readme|error)/.test(line))
+    expect([...errors, stderr].join('\n')).toBe('')
   })
 
-  // The first loads all packages.
-  test.each(runnable)('runs: $page, line $line', { timeout: 60_000 }, async (block) => {
-    await import(pathToFileURL(fileOf(block)).href)
-  })
-
-  test('is found and, where it needs nothing of its reader, run', () => {
-    expect(blocks.length).toBeGreaterThan(10)
-    const run = new Set(runnable.map(({ page }) => page))
-    expect(run).toEqual(
-      new Set([
-        'docs/access.md',
-        'docs/environments.md',
-        'docs/moving-from-mocks.md',
-        'docs/start.md',
-        'docs/testing.md',
-        'packages/core/README.md',
-        'packages/mock-server/README.md',
-      ]),
+  test('include programs and tests that run', () => {
+    expect(programs.map(({ page }) => page)).toEqual(
+      expect.arrayContaining(['docs/start.md', 'docs/testing.md', 'docs/client/retries.md', 'packages/core/README.md']),
     )
+    expect(suites.map(({ page }) => page)).toEqual(
+      expect.arrayContaining(['README.md', 'docs/start.md', 'docs/explore.md']),
+    )
+  })
+
+  test.each(programs)('run: $page, line $line', { timeout: 60_000 }, async (sample) => {
+    await useTemporaryCluster()
+    await run(sample)
+  })
+
+  describe.each(suites)('$page, line $line', async (sample) => {
+    await run(sample.code.includes('// This test fails') ? expectFailure(sample) : sample)
+  })
+
+  describe('README.md, without the session', async () => {
+    const sample = suites.find(({ page }) => page === 'README.md')!
+    await run(expectFailure({ ...sample, code: sample.code.replace(/^.*without this line.*$/m, '') }))
   })
 })

@@ -14,7 +14,7 @@ const notPages = ['**/CHANGELOG.md', 'AGENTS.md', '**/{node_modules,dist}/**', '
 const isPage = (file: string): boolean =>
   file.endsWith('.md') && !/(^|\/)(CHANGELOG|AGENTS)\.md$|^\./.test(file) && existsSync(join(root, file))
 
-const packages = ['@freshread/mock-server', '@freshread/client', '@freshread/core']
+const packages = ['@freshread/client', '@freshread/mock-server', '@freshread/core']
 /** The pages of the API, made by `reference.ts`. */
 const reference = JSON.parse(readFileSync(join(root, 'docs/reference/navigation.json'), 'utf8')) as {
   title: string
@@ -23,7 +23,7 @@ const reference = JSON.parse(readFileSync(join(root, 'docs/reference/navigation.
 
 export default defineConfig({
   title: 'FreshRead',
-  description: 'A Kubernetes API server for tests whose watch cache can fall behind, and read-your-writes for clients',
+  description: 'A Kubernetes client with read-your-writes consistency, and a mock API server to test against',
   base,
   srcDir: root,
   srcExclude: notPages,
@@ -58,7 +58,8 @@ export default defineConfig({
     outline: [2, 3],
     nav: [
       { text: 'Start', link: '/start' },
-      { text: 'Recipes', link: '/recipes' },
+      { text: 'Client', link: '/packages/client' },
+      { text: 'Testing', link: '/testing' },
       { text: 'Playground', link: '/playground/index.html', target: '_self' },
       { text: 'Reference', link: '/reference/' },
     ],
@@ -66,41 +67,60 @@ export default defineConfig({
       {
         text: 'Start',
         items: [
-          { text: 'What it is', link: '/' },
-          { text: 'In a test, on a port, in a program', link: '/start' },
+          { text: 'Overview', link: '/' },
+          { text: 'Getting started', link: '/start' },
+          { text: 'Install', link: '/install' },
+          { text: 'Recipes', link: '/recipes' },
+          { text: 'Examples', link: '/examples' },
         ],
       },
       {
-        text: 'How the watch cache answers',
+        text: 'Client',
         items: [
-          { text: 'A read, and who answers it', link: '/watch-cache' },
-          { text: 'The article and the server', link: '/article-and-server' },
+          { text: 'Adapters', link: '/client/adapters' },
+          { text: 'Consistency', link: '/client/consistency' },
+          { text: 'Retries', link: '/client/retries' },
+          { text: 'Connecting', link: '/client/connecting' },
+          { text: 'KubeClient', link: '/client/kube-client' },
+          { text: 'Pods and waiting', link: '/client/pods' },
+          { text: 'Informers', link: '/client/informers' },
+          { text: 'Controllers', link: '/client/controllers' },
+          { text: 'TanStack Query', link: '/client/tanstack-query' },
+          { text: 'Observability', link: '/client/observability' },
+          { text: 'Support', link: '/client/support' },
         ],
       },
       {
         text: 'Testing',
         items: [
-          { text: 'With a cache that lags', link: '/testing' },
-          { text: 'Under every schedule', link: '/explore' },
-          { text: 'A dashboard', link: '/dashboard' },
-          { text: 'Who may do what', link: '/access' },
-          { text: 'On the command line', link: '/command-line' },
+          { text: 'Writing tests', link: '/testing' },
+          { text: 'Exploring faults', link: '/explore' },
+          { text: 'Testing a web UI', link: '/dashboard' },
+          { text: 'Interception', link: '/interception' },
+          { text: 'Test runners and runtimes', link: '/environments' },
+          { text: 'Migrating from mocks', link: '/moving-from-mocks' },
         ],
       },
       {
-        text: 'Recipes',
+        text: 'Mock server',
         items: [
-          { text: 'By what you use', link: '/recipes' },
-          { text: 'Where tests run', link: '/environments' },
-          { text: 'Examples', link: '/examples' },
+          { text: 'Command line', link: '/command-line' },
+          { text: 'Loading objects', link: '/loading' },
+          { text: 'Authentication and RBAC', link: '/access' },
+          { text: 'Service IPs and node ports', link: '/services' },
         ],
       },
       {
-        text: 'Choosing',
+        text: 'Background',
         items: [
-          { text: 'Which test double for which test', link: '/compare' },
-          { text: 'Moving from hand-written mocks', link: '/moving-from-mocks' },
+          { text: 'The watch cache', link: '/watch-cache' },
+          { text: 'Conformance', link: '/conformance' },
+          { text: 'Comparison and performance', link: '/compare' },
         ],
+      },
+      {
+        text: 'Help',
+        items: [{ text: 'Compatibility', link: '/compatibility' }],
       },
       {
         text: 'Reference',
@@ -114,17 +134,11 @@ export default defineConfig({
         })),
       },
       {
-        text: 'Conformance',
-        items: [
-          { text: 'How close to the real server', link: '/conformance' },
-          { text: 'How the truth is made', link: '/oracle' },
-          { text: 'Random histories', link: '/consistency' },
-        ],
-      },
-      {
-        text: 'The project',
+        text: 'Development',
         items: [
           { text: 'Contributing', link: '/CONTRIBUTING' },
+          { text: 'Recording a real server', link: '/oracle' },
+          { text: 'Consistency checks', link: '/consistency' },
           { text: 'Benchmarks', link: '/benchmarks' },
           { text: 'Security', link: '/SECURITY' },
         ],
