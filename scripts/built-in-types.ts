@@ -103,7 +103,9 @@ function printField(struct: GoType, field: GoField, names: ReadonlyMap<string, s
   const isRequired =
     builtInSchemas()[`io.k8s.${struct.id}`]?.required?.includes(field.name) &&
     !NOT_ENFORCED.has(`${names.get(struct.id)}.${field.name}`)
-  if (isRequired) return `${key}: ${type}`
+  // OpenAPI calls the type and status of some conditions optional, but the server always sends them.
+  const isConditionKey = struct.id.endsWith('Condition') && ['type', 'status'].includes(field.name) && !field.omitEmpty
+  if (isRequired || isConditionKey) return `${key}: ${type}`
   return `${key}?: ${type}${isNullWhenUnset(field) ? ' | null' : ''}`
 }
 

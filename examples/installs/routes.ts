@@ -1,4 +1,5 @@
 // The installation routes of docs/install.md.
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { runEtcd } from '../../packages/core/src/storage/etcd/run-etcd.ts'
 import { externalTool } from '../../scripts/external-tool.ts'
@@ -26,10 +27,21 @@ function staleRead(scope: '@freshread' | 'freshread', ...flags: readonly string[
   return ['run', ...flags, '--', 'node', 'stale-read.js', scope]
 }
 
+/** Generates types from a CRD and compiles a program that depends on them, as ESM and as CommonJS. */
+function verifyInference(project: Project, scope: '@freshread' | 'freshread'): void {
+  const program = readFileSync(join(project.directory, 'inference.ts'), 'utf8').replaceAll('@freshread', scope)
+  for (const extension of ['mts', 'cts']) {
+    writeFileSync(join(project.directory, `inference.${extension}`), program)
+    project.run('freshread', 'types', join(ROOT, 'examples/controller/website.yaml'), '-o', `crds.${extension}`)
+    project.run('node', TSC, ...TSC_FLAGS, `crds.${extension}`, `inference.${extension}`)
+  }
+}
+
 function verifyRootPackage(project: Project): void {
   project.run('freshread', ...staleRead('freshread'))
   project.run('node', 'entry-points.js')
   project.run('node', TSC, ...TSC_FLAGS, 'entry-points.ts', 'types.ts')
+  verifyInference(project, 'freshread')
 }
 
 async function verifyEtcd(project: Project): Promise<void> {
@@ -62,6 +74,7 @@ export const routes: readonly Route[] = [
     async verify(project, { tarballs }) {
       project.run('npm', 'install', ...tarballs)
       project.run('freshread', ...staleRead('@freshread'))
+      verifyInference(project, '@freshread')
       await verifyEtcd(project)
     },
   },
@@ -69,6 +82,7 @@ export const routes: readonly Route[] = [
     name: 'tarballs with pnpm',
     verify(project, { tarballs }) {
       project.run('npx', ...PNPM_ADD, ...tarballs)
+      verifyInference(project, '@freshread')
       project.run('freshread', ...staleRead('@freshread'))
     },
   },

@@ -12,6 +12,8 @@ import type { CallOptions, KubeRequest, KubeSender } from './kube-request.ts'
 import { explainOmittedNamespace } from './missing-namespace.ts'
 import { ResourceClient } from './resource-client.ts'
 import { Transport, sessionOptions } from './transport.ts'
+import type { KindType, Manifest, ManifestType, ResourceType } from './types/inference.ts'
+import type { IfDateModel } from './types/wire.ts'
 import { type WebSocketConnection, type WebSocketFactory, globalWebSocket } from './websocket.ts'
 
 /** Options of a {@link KubeClient}. */
@@ -89,13 +91,30 @@ export class KubeClient implements KubeSender {
   }
 
   /**
-   * Returns a client for one resource, without contacting the server.
+   * Returns a client for one resource, without contacting the server. The object type is inferred from the arguments.
    *
    * @param apiVersion `v1`, `apps/v1`
    * @param resource the plural, as in URLs: `pods`
    * @param options omit `namespace` for a cluster-scoped resource, or for all namespaces
    */
+  resource<ApiVersion extends string, Plural extends string, T extends KubeObject = ResourceType<ApiVersion, Plural>>(
+    apiVersion: ApiVersion,
+    resource: Plural,
+    options?: { readonly namespace?: string },
+  ): ResourceClient<T, KubeObject>
+  /** @deprecated Timestamps are strings, not Dates. Omit the type argument, or wrap it: `Wire<V1Pod>`. */
+  resource<T extends KubeObject>(
+    apiVersion: IfDateModel<T, string>,
+    resource: string,
+    options?: { readonly namespace?: string },
+  ): ResourceClient<T>
+  /** Returns a client whose objects have the given type. */
   resource<T extends KubeObject = KubeObject>(
+    apiVersion: string,
+    resource: string,
+    options?: { readonly namespace?: string },
+  ): ResourceClient<T>
+  resource<T extends KubeObject>(
     apiVersion: string,
     resource: string,
     options: { readonly namespace?: string } = {},
@@ -105,12 +124,29 @@ export class KubeClient implements KubeSender {
   }
 
   /**
-   * Returns a client for the resource of a kind, found by discovery.
+   * Returns a client for the resource of a kind, found by discovery. The object type is inferred from the arguments.
    *
    * @param options `namespace` defaults to the client's, and `''` means all. Cluster-scoped kinds ignore it
    * @throws KubeError with code 404 if the server has no such kind
    */
-  async kind<T extends KubeObject = KubeObject>(
+  kind<ApiVersion extends string, Kind extends string, T extends KubeObject = KindType<ApiVersion, Kind>>(
+    apiVersion: ApiVersion,
+    kind: Kind,
+    options?: CallOptions & { readonly namespace?: string },
+  ): Promise<ResourceClient<T, KubeObject>>
+  /** @deprecated Timestamps are strings, not Dates. Omit the type argument, or wrap it: `Wire<V1Pod>`. */
+  kind<T extends KubeObject>(
+    apiVersion: IfDateModel<T, string>,
+    kind: string,
+    options?: CallOptions & { readonly namespace?: string },
+  ): Promise<ResourceClient<T>>
+  /** Returns a client whose objects have the given type. */
+  kind<T extends KubeObject = KubeObject>(
+    apiVersion: string,
+    kind: string,
+    options?: CallOptions & { readonly namespace?: string },
+  ): Promise<ResourceClient<T>>
+  async kind<T extends KubeObject>(
     apiVersion: string,
     kind: string,
     options: CallOptions & { readonly namespace?: string } = {},
@@ -133,6 +169,9 @@ export class KubeClient implements KubeSender {
    * @param input YAML or JSON documents (text or bytes), an object, or an array of objects. Lists are flattened
    * @throws TypeError for invalid input, before anything is sent; ApplyError if some objects were not applied
    */
+  apply<M extends Manifest>(input: M | readonly M[], options?: ApplyOptions): Promise<ManifestType<M>[]>
+  /** Applies YAML, JSON or objects whose kinds are not known at compile time. Lists are flattened. */
+  apply(input: string | Uint8Array | KubeObject | readonly KubeObject[], options?: ApplyOptions): Promise<KubeObject[]>
   apply(
     input: string | Uint8Array | KubeObject | readonly KubeObject[],
     options: ApplyOptions = {},

@@ -41,6 +41,9 @@ function keyOf<Data>(resource: Resource, namespace: string, target: KubeQueryKey
 }
 
 /** A query for one object. */
+export function objectQuery<T extends KubeObject>(resource: ResourceClient<T>, name: string): KubeQuery<T>
+/** Accepts a union of different kinds, as `KubeObject`. */
+export function objectQuery(resource: ResourceClient, name: string): KubeQuery<KubeObject>
 export function objectQuery<T extends KubeObject>(resource: ResourceClient<T>, name: string): KubeQuery<T> {
   return {
     queryKey: keyOf(resource, resource.namespace, { name }),
@@ -49,6 +52,12 @@ export function objectQuery<T extends KubeObject>(resource: ResourceClient<T>, n
 }
 
 /** A query for a list. */
+export function listQuery<T extends KubeObject>(
+  resource: ResourceClient<T>,
+  selection?: Selection,
+): KubeQuery<KubeList<T>>
+/** Accepts a union of different kinds, as `KubeObject`. */
+export function listQuery(resource: ResourceClient, selection?: Selection): KubeQuery<KubeList<KubeObject>>
 export function listQuery<T extends KubeObject>(
   resource: ResourceClient<T>,
   selection: Selection = {},
@@ -77,6 +86,9 @@ export function freshMutation<Data, Variables>(
  *
  * @returns a function that stops the updates. The informer keeps running
  */
+export function followInformer<T extends KubeObject>(queryClient: QueryClient, informer: Informer<T>): () => void
+/** Accepts a union of different kinds, as `KubeObject`. */
+export function followInformer(queryClient: QueryClient, informer: Informer): () => void
 export function followInformer<T extends KubeObject>(queryClient: QueryClient, informer: Informer<T>): () => void {
   checkQueryClient('followInformer', queryClient)
   if (informer.metadataOnly) {

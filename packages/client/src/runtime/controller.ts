@@ -32,7 +32,7 @@ export interface ControllerOptions<T extends KubeObject> {
    */
   readonly reconcile: (key: string, context: ReconcileContext) => Promise<ReconcileResult | void>
   /** Skips a change in `informer` unless the object passes before or after it. Default: every change is reconciled. */
-  readonly filter?: (object: T) => boolean
+  filter?(object: T): boolean
   /** How many keys are reconciled at a time. Default 1. */
   readonly concurrency?: number
   /** Milliseconds before a key's first retry, doubling with each failure. Default 5, as in client-go. */
@@ -112,11 +112,17 @@ export class Controller<T extends KubeObject = KubeObject> extends Emitter<Contr
   }
 
   /** Reconciles the controlling owner of each object that changes in `informer`. Call it before {@link run}. */
+  owns<O extends KubeObject>(informer: Informer<O>): this
+  /** Accepts a union of different kinds, as `KubeObject`. */
+  owns(informer: Informer): this
   owns<O extends KubeObject>(informer: Informer<O>): this {
     return this.watches(informer, (object) => this.#ownerKeys(object))
   }
 
   /** Reconciles the `keys` of each object that changes in `informer`. Call it before {@link run}. */
+  watches<O extends KubeObject>(informer: Informer<O>, keys: (object: O) => readonly string[]): this
+  /** Accepts a union of different kinds, as `KubeObject`. */
+  watches(informer: Informer, keys: (object: KubeObject) => readonly string[]): this
   watches<O extends KubeObject>(informer: Informer<O>, keys: (object: O) => readonly string[]): this {
     const enqueue = (object: O): void => {
       for (const key of keys(object)) this.#queue.add(key)

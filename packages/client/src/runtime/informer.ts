@@ -1,3 +1,4 @@
+import type { EventEmitter } from 'eventemitter3'
 import { KubeError } from '../api/kube-error.ts'
 import type { ResourceClient, Selection } from '../api/resource-client.ts'
 import { type Clock, startTimer } from '../lib/clock.ts'
@@ -68,7 +69,7 @@ const WARN_AFTER_FAILURES = 3
 
 /** Keeps a local copy of a collection up to date, and emits each change once, across reconnects and relists. */
 export class Informer<T extends KubeObject = KubeObject> extends Emitter<InformerEvents<T>> {
-  readonly resource: ResourceClient<T>
+  readonly resource: ResourceClient<T, KubeObject>
   readonly selection: Selection
   /** Whether the store holds metadata instead of whole objects. */
   readonly metadataOnly: boolean
@@ -90,6 +91,9 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
   #hasWarned = false
 
   /** @throws TypeError for an unknown or invalid option */
+  constructor(resource: ResourceClient<T>, options?: InformerOptions<T>)
+  /** Accepts a union of different kinds, as `KubeObject`. */
+  constructor(resource: KubeObject extends T ? ResourceClient : never, options?: InformerOptions<T>)
   constructor(resource: ResourceClient<T>, options: InformerOptions<T> = {}) {
     super()
     if (typeof resource?.list !== 'function') {
@@ -107,7 +111,11 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
       onUpdate: (object, before) => this.emit('update', object, before),
       onDelete: (object) => this.emit('delete', object),
     })
-    this.#listWatch = new ListWatch(resource, { selection: this.selection, metadataOnly, transform })
+    this.#listWatch = new ListWatch(resource, {
+      selection: this.selection,
+      metadataOnly,
+      ...(transform && { transform }),
+    })
     this.#writes = new SessionWrites(resource, () => this.#reflector?.rewind())
     this.#syncWaiters = new Waiters(this.#clock)
     this.#versionWaiters = new Waiters(this.#clock)
@@ -131,6 +139,18 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
   /** The most recent error since the last `synced` event, if any. */
   get lastError(): unknown {
     return this.#lastError
+  }
+
+  override on<E extends keyof InformerEvents<T>>(
+    event: E,
+    listener: EventEmitter.EventListener<InformerEvents<T>, E>,
+    context?: unknown,
+  ): this
+  override on<E extends keyof InformerEvents<T>>(event: E, listener: InformerEvents<T>[E]): this
+  /** The only signature that does not depend on `T`, and so can be called on a union of different kinds. */
+  override on<E extends keyof InformerEvents<KubeObject>>(event: E, listener: InformerEvents<KubeObject>[E]): Informer
+  override on(...args: unknown[]): unknown {
+    return Reflect.apply(super.on, this, args)
   }
 
   /** Starts the informer. After {@link stop}, it emits what changed in between. Idempotent. */

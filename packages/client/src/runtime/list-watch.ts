@@ -14,7 +14,7 @@ const EVENT_TYPES: ReadonlySet<string> = new Set(['ADDED', 'MODIFIED', 'DELETED'
 interface ListWatchOptions<T> {
   readonly selection: Selection
   readonly metadataOnly: boolean
-  readonly transform: ((object: T) => T | void) | undefined
+  transform?(object: T): T | void
 }
 
 interface WatchRequest {
@@ -28,15 +28,19 @@ interface WatchRequest {
 export class ListWatch<T extends KubeObject> {
   readonly #resource: ResourceClient<T>
   readonly #query: Selection & { readonly metadataOnly?: boolean }
-  readonly #prepare: (object: T) => T
+  readonly #options: ListWatchOptions<T>
 
-  constructor(resource: ResourceClient<T>, { selection, metadataOnly, transform }: ListWatchOptions<T>) {
+  constructor(resource: ResourceClient<T>, options: ListWatchOptions<T>) {
+    const { selection, metadataOnly } = options
     this.#resource = resource
     this.#query = { ...selection, ...(metadataOnly && { metadataOnly }) }
-    this.#prepare = (received) => {
-      const object = metadataOnly ? toPartialMetadata(received) : received
-      return transform ? applyTransform(object, transform) : object
-    }
+    this.#options = options
+  }
+
+  #prepare(received: T): T {
+    const { metadataOnly, transform } = this.#options
+    const object = metadataOnly ? toPartialMetadata(received) : received
+    return transform ? applyTransform(object, transform) : object
   }
 
   /** Lists at `resourceVersion` or later; `''` for the most recent state. */
@@ -44,7 +48,7 @@ export class ListWatch<T extends KubeObject> {
     const list = (options: ListOptions): Promise<KubeList<T>> =>
       collectPages(
         this.#resource.list({ ...this.#query, ...options, pin: false, signal, timeoutMs: LIST_TIMEOUT_MS }),
-        this.#prepare,
+        (object) => this.#prepare(object),
       )
     // Not paged, as in client-go: older servers would send every relisting client to etcd.
     if (resourceVersion) return list({ resourceVersion, resourceVersionMatch: 'NotOlderThan' })

@@ -2,7 +2,10 @@ import type { KubeList, KubeObject, WatchEvent } from '../protocol/kube-types.ts
 import { isComparable, isOlder } from '../protocol/resource-version.ts'
 
 /** Returns the values under which an object is indexed. */
-export type IndexFunction<T> = (object: T) => readonly string[]
+export type IndexFunction<T> = {
+  // Declared as a method, so that an Informer<Pod> is assignable to an Informer<KubeObject>.
+  index(object: T): readonly string[]
+}['index']
 
 /** A local copy of a collection. Objects are shared: copy before changing. */
 export interface ReadonlyStore<T> {

@@ -30,6 +30,19 @@ export function waitFor<T extends KubeObject>(
   resource: ResourceClient<T>,
   name: string,
   condition: (object: T | undefined) => boolean,
+  limits?: CallLimits,
+): Promise<T | undefined>
+/** Accepts a union of different kinds, as `KubeObject`. */
+export function waitFor(
+  resource: ResourceClient,
+  name: string,
+  condition: (object: KubeObject | undefined) => boolean,
+  limits?: CallLimits,
+): Promise<KubeObject | undefined>
+export function waitFor<T extends KubeObject>(
+  resource: ResourceClient<T>,
+  name: string,
+  condition: (object: T | undefined) => boolean,
   limits: CallLimits = {},
 ): Promise<T | undefined> {
   if (typeof condition !== 'function') throw new TypeError('waitFor: condition must be a function')
@@ -37,6 +50,19 @@ export function waitFor<T extends KubeObject>(
 }
 
 /** Waits for an entry of `status.conditions`, like `kubectl wait --for=condition=Ready`. The object need not exist yet. */
+export function waitForCondition<T extends KubeObject>(
+  resource: ResourceClient<T>,
+  name: string,
+  type: string,
+  options?: WaitForConditionOptions,
+): Promise<T>
+/** Accepts a union of different kinds, as `KubeObject`. */
+export function waitForCondition(
+  resource: ResourceClient,
+  name: string,
+  type: string,
+  options?: WaitForConditionOptions,
+): Promise<KubeObject>
 export async function waitForCondition<T extends KubeObject>(
   resource: ResourceClient<T>,
   name: string,
@@ -56,8 +82,8 @@ export async function waitForCondition<T extends KubeObject>(
 }
 
 /** Waits until the object is gone, or has been replaced by another of the same name. */
-export async function waitForDeletion<T extends KubeObject>(
-  resource: ResourceClient<T>,
+export async function waitForDeletion(
+  resource: ResourceClient,
   name: string,
   options: CallLimits & {
     /** The object to wait for. Default: the one that exists when the wait starts. */
@@ -65,7 +91,7 @@ export async function waitForDeletion<T extends KubeObject>(
   } = {},
 ): Promise<void> {
   let { uid } = validateOptions('waitForDeletion', options, { ...LIMIT_RULES, uid: ofType('string') })
-  const isMet = (object: T | undefined): boolean => {
+  const isMet = (object: KubeObject | undefined): boolean => {
     uid ??= object?.metadata?.uid
     return !object || object.metadata?.uid !== uid
   }
@@ -76,6 +102,13 @@ export async function waitForDeletion<T extends KubeObject>(
  * Waits for a Deployment, StatefulSet or DaemonSet like `kubectl rollout status`. Rejects if it does not exist, is
  * deleted, or exceeds its progress deadline.
  */
+export function waitForRollout<T extends KubeObject>(
+  resource: ResourceClient<T>,
+  name: string,
+  limits?: CallLimits,
+): Promise<T>
+/** Accepts a union of different kinds, as `KubeObject`. */
+export function waitForRollout(resource: ResourceClient, name: string, limits?: CallLimits): Promise<KubeObject>
 export async function waitForRollout<T extends KubeObject>(
   resource: ResourceClient<T>,
   name: string,

@@ -1,6 +1,6 @@
+import { existsSync } from 'node:fs'
 import { mkdir, readFile, writeFile } from 'node:fs/promises'
-import { createRequire } from 'node:module'
-import { dirname, resolve } from 'node:path'
+import { dirname, join, resolve } from 'node:path'
 import { sourceOf } from './load-flags.ts'
 import { BANNER, printDeclarations } from './types/declarations.ts'
 import { readCrds } from './types/read-crds.ts'
@@ -11,14 +11,13 @@ export interface TypesFlags {
   readonly module?: string
 }
 
-/** The client's name when it is installed as its own package, and from a git URL. */
-const CLIENT_MODULES = ['@freshread/client', 'freshread/client'] as const
+const CLIENT_PACKAGE = '@freshread/client'
 
 /** Generates TypeScript types for the CRDs in `paths`. */
 export async function typesCommand(paths: readonly string[], flags: TypesFlags): Promise<void> {
-  const { output, module = installedClient(resolve(output ?? 'types.ts')) } = flags
+  const { output, module = installedClient(resolve(dirname(output ?? '.'))) } = flags
   if (!/^[\w@#~./:-]+$/.test(module)) {
-    throw new Error(`types: invalid --module ${JSON.stringify(module)}; expected a name such as ${CLIENT_MODULES[0]}`)
+    throw new Error(`types: invalid --module ${JSON.stringify(module)}; expected a name such as ${CLIENT_PACKAGE}`)
   }
   if (output !== undefined) await checkOutput(output)
   const sources = await Promise.all([...new Set(paths)].map((path) => sourceOf(path, 'types')))
@@ -40,15 +39,9 @@ async function checkOutput(path: string): Promise<void> {
   }
 }
 
-function installedClient(importer: string): string {
-  const require = createRequire(importer)
-  const isInstalled = (name: string): boolean => {
-    try {
-      require.resolve(`${name}/package.json`)
-      return true
-    } catch {
-      return false
-    }
-  }
-  return CLIENT_MODULES.find(isInstalled) ?? CLIENT_MODULES[0]
+/** The client's name in the nearest node_modules: a git URL installs all packages as one, named `freshread`. */
+function installedClient(directory: string): string {
+  if (existsSync(join(directory, 'node_modules', CLIENT_PACKAGE))) return CLIENT_PACKAGE
+  if (existsSync(join(directory, 'node_modules/freshread'))) return 'freshread/client'
+  return dirname(directory) === directory ? CLIENT_PACKAGE : installedClient(dirname(directory))
 }

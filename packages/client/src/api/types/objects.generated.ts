@@ -223,8 +223,8 @@ export type DaemonSet = {
 }
 
 export type DaemonSetCondition = {
-  type?: string
-  status?: string
+  type: string
+  status: string
   lastTransitionTime?: string | null
   reason?: string
   message?: string
@@ -265,8 +265,8 @@ export type Deployment = {
 }
 
 export type DeploymentCondition = {
-  type?: string
-  status?: string
+  type: string
+  status: string
   lastUpdateTime?: string | null
   lastTransitionTime?: string | null
   reason?: string
@@ -310,8 +310,8 @@ export type ReplicaSet = {
 }
 
 export type ReplicaSetCondition = {
-  type?: string
-  status?: string
+  type: string
+  status: string
   lastTransitionTime?: string | null
   reason?: string
   message?: string
@@ -358,8 +358,8 @@ export type StatefulSet = {
 }
 
 export type StatefulSetCondition = {
-  type?: string
-  status?: string
+  type: string
+  status: string
   lastTransitionTime?: string | null
   reason?: string
   message?: string

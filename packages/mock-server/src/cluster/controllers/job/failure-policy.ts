@@ -1,6 +1,5 @@
+import type { PodFailurePolicyRule as Rule } from '@freshread/client/types'
 import { keyOf, type Job, type Pod } from '../../framework/objects.ts'
-
-type Rule = NonNullable<Job['spec']['podFailurePolicy']>['rules'][number]
 
 /** The first rule of `podFailurePolicy` that matches a failed pod. */
 export function matchFailurePolicy({ spec }: Job, pod: Pod): { action: string; message: string } | undefined {

@@ -1,0 +1,90 @@
+// Code written for releases without type inference. Checked by `pnpm typecheck`, and never run.
+import {
+  Controller,
+  Informer,
+  KubeClient,
+  type KubeObject,
+  LeaderElector,
+  type ResourceClient,
+  waitFor,
+} from '@freshread/client'
+import { listQuery, objectQuery } from '@freshread/client/tanstack-query'
+import type { V1Pod } from '@kubernetes/client-node'
+import { expectTypeOf, test } from 'vitest'
+
+interface OwnPod extends KubeObject {
+  spec: { nodeName: string }
+}
+
+declare const kube: KubeClient
+declare const object: KubeObject
+declare const model: V1Pod
+const pods = kube.resource('v1', 'pods')
+const deployments = kube.resource('apps/v1', 'deployments')
+
+test('a type argument overrides inference', async () => {
+  expectTypeOf(kube.resource<V1Pod>('v1', 'pods')).toEqualTypeOf<ResourceClient<V1Pod>>()
+  expectTypeOf(await kube.kind<OwnPod>('v1', 'Pod')).toEqualTypeOf<ResourceClient<OwnPod>>()
+  expectTypeOf<ReturnType<KubeClient['resource']>>().toEqualTypeOf<ResourceClient>()
+})
+
+test('the expected type overrides inference', async () => {
+  const own: ResourceClient<OwnPod> = kube.resource('v1', 'pods')
+  const models: ResourceClient<V1Pod> = await kube.kind('v1', 'Pod')
+  const generic = <T extends KubeObject>(plural: string): ResourceClient<T> => kube.resource('v1', plural)
+  return [own, models, generic, new Informer<OwnPod>(kube.resource('v1', 'pods'))]
+})
+
+test('writes accept any object', async () => {
+  const incomplete = { metadata: { name: 'a' }, spec: { replicas: 1 } }
+  await deployments.create(incomplete)
+  await deployments.create({ metadata: { name: 'a' } })
+  await pods.create(model)
+  await pods.in('a').update(object)
+  await pods.status.update(object)
+  await pods.apply(model)
+  await pods.createOrUpdate(object, (current: KubeObject) => current)
+  await new Informer(deployments).resource.update(object)
+})
+
+test('inferred clients fit where untyped ones did', async () => {
+  const clients: ResourceClient[] = [pods, deployments]
+  const informer = new Informer(pods)
+  const informers: Informer[] = [informer, ...[pods, deployments].map((client) => new Informer(client))]
+  for (const client of [pods, deployments]) await client.update(await client.get('a'))
+  await waitFor(pods, 'a', (pod: KubeObject | undefined) => pod !== undefined)
+  const leases = kube.resource('coordination.k8s.io/v1', 'leases')
+  return [clients, informers, new LeaderElector(leases, { name: 'a', identity: 'a' })]
+})
+
+test('clients of different kinds can be mixed', async () => {
+  const inferred = new Controller({ informer: new Informer(pods), async reconcile() {} })
+  const controller: Controller = inferred
+  for (const informer of [new Informer(pods), new Informer(deployments)]) {
+    controller.owns(informer).watches(informer, ({ metadata }) => [metadata?.name ?? ''])
+    informer.on('add', (added) => added.metadata?.name)
+  }
+  for (const client of [pods, deployments]) {
+    expectTypeOf(new Informer(client)).toEqualTypeOf<Informer>()
+    await waitFor(client, 'a', (current) => current?.metadata?.name === 'a')
+    objectQuery(client, 'a')
+    listQuery(client)
+  }
+})
+
+test('results can be cast', async () => [
+  (await pods.get('a')) as OwnPod,
+  (await deployments.get('a')) as { spec: { replicas: number } },
+  (await deployments.get('a')) as Record<string, unknown>,
+  pods as ResourceClient<OwnPod>,
+])
+
+test('a subclass can override the methods', () =>
+  class extends KubeClient {
+    override resource<T extends KubeObject = KubeObject>(apiVersion: string, plural: string): ResourceClient<T> {
+      return super.resource<T>(apiVersion, plural, { namespace: 'a' })
+    }
+    override apply(input: string | KubeObject | readonly KubeObject[]): Promise<KubeObject[]> {
+      return super.apply(input)
+    }
+  })
