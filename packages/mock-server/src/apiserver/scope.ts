@@ -12,13 +12,14 @@ import type {
 } from '@freshread/core'
 import type { WatchMetrics } from '@freshread/core/apiserver'
 import type { WarningRecorder } from './endpoints/wire/headers.ts'
-import type { KubeRequest } from './endpoints/wire/message.ts'
+import type { KubeRequest, KubeResponse } from './endpoints/wire/message.ts'
 import type { Query } from './endpoints/wire/query.ts'
 import type { AuditContext } from './filters/audit/audit-context.ts'
 import type { Authenticator } from './filters/authentication/authenticator.ts'
 import { alwaysAllow, type Authorizer } from './filters/authorization/authorizer.ts'
 import { forbidden } from './filters/authorization/forbidden.ts'
 import type { EscalationCheck } from './filters/authorization/escalation.ts'
+import type { NodeRuntime } from './node-runtime.ts'
 import type { WebhookTarget } from './resources/webhook-target.ts'
 import type { AdmissionObjects } from './resources/admission-objects.ts'
 import type { AdmissionPluginName } from './resources/admission-plugins.ts'
@@ -64,6 +65,8 @@ export interface VerbHost {
   readonly webhooks: Readonly<Record<string, WebhookTarget>> | undefined
   /** Whether a controller creates the `default` ServiceAccount of each namespace. */
   readonly createsDefaultAccounts?: boolean
+  /** The kubelet; undefined without a simulated cluster. */
+  readonly nodeRuntime?: (() => Promise<NodeRuntime>) | undefined
   /** Whether privileged containers are valid. Default true. */
   readonly allowPrivileged?: boolean | undefined
   /** Whether a feature gate is on. */
@@ -160,6 +163,8 @@ export type VerbResult =
   | { readonly type: 'watch'; readonly watch: Watch; readonly timeoutMs: number; readonly watchList: boolean }
   | { readonly type: 'status'; readonly code: number; readonly status: Status }
   | { readonly type: 'text'; readonly code: number; readonly text: string }
+  /** A response from a pod: logs, exec, attach, port-forward or proxy. */
+  | { readonly type: 'stream'; readonly response: KubeResponse }
   | { readonly type: 'empty'; readonly code: number }
 
 /** The strategy's view of a request. */

@@ -2,7 +2,7 @@ import { CONTROL_PREFIX } from '../control/http.ts'
 import { unsentAnswer } from '../apiserver/endpoints/wire/status.ts'
 import { concatBytes } from '../apiserver/endpoints/wire/body-stream.ts'
 import { MAX_BODY_BYTES, type KubeRequest, type KubeResponse } from '../apiserver/endpoints/wire/message.ts'
-import { readableBody } from './readable-body.ts'
+import { pacedBody, readableBody } from './readable-body.ts'
 
 /** What answers requests: a server. */
 export interface RequestHandler {
@@ -108,7 +108,7 @@ async function answerTo(
 }
 
 function responseOf(
-  { status, headers: given, body }: KubeResponse,
+  { status, headers: given, body, isWatch }: KubeResponse,
   asker: Asker,
   extra: Readonly<Record<string, string>> = {},
   { Response: Class = Response, unreadBytes }: FetchHost = {},
@@ -128,7 +128,7 @@ function responseOf(
   }
   // Without it an interceptor takes an error in the stream for a clean end.
   headers.push(['transfer-encoding', 'chunked'])
-  return new Class(readableBody(body, asker, unreadBytes), { status, headers })
+  return new Class(isWatch ? readableBody(body, asker, unreadBytes) : pacedBody(body, asker), { status, headers })
 }
 
 /**

@@ -9,7 +9,7 @@ const GRACE_TURNS = 3
 type Chunk = Uint8Array<ArrayBuffer>
 
 /**
- * Adapts a streamed body to a ReadableStream. It ends the body if the client stops reading, instead of applying
+ * Adapts a watch to a ReadableStream. It ends the body if the client stops reading, instead of applying
  * backpressure: the cache would wait for that watcher on a timer, which stalls all others under fake time.
  *
  * @param request is retained, because Node's Request stops following its caller's signal once it is collected
@@ -24,17 +24,25 @@ export function readableBody(
   return new ReadableStream<Chunk>(source, { highWaterMark: 0, size: (chunk) => chunk.length })
 }
 
+/** Adapts any other body, with backpressure: a slow client must still receive all of a log or a proxied response. */
+export function pacedBody(body: BodyStream, request: Pick<Request, 'signal'>): ReadableStream<Chunk> {
+  const source = new BodySource(body, request, () => 0, true)
+  return new ReadableStream<Chunk>(source, { highWaterMark: MAX_UNREAD_BYTES, size: (chunk) => chunk.length })
+}
+
 class BodySource implements BodySink {
   readonly #body: BodyStream
   readonly #request: Pick<Request, 'signal'>
   readonly #unreadDownstream: () => number
+  readonly #isPaced: boolean
   #controller!: ReadableStreamDefaultController<Chunk>
   #written = 0
   #limit = Infinity
   #isChecking = false
   #isDone = false
 
-  constructor(body: BodyStream, request: Pick<Request, 'signal'>, unreadDownstream: () => number) {
+  constructor(body: BodyStream, request: Pick<Request, 'signal'>, unreadDownstream: () => number, isPaced = false) {
+    this.#isPaced = isPaced
     this.#body = body
     this.#request = request
     this.#unreadDownstream = unreadDownstream
@@ -51,6 +59,10 @@ class BodySource implements BodySink {
     this.#limit = this.#written + MAX_UNREAD_BYTES
   }
 
+  pull(): void {
+    if (this.#isPaced) this.#body.drain()
+  }
+
   cancel(): void {
     if (this.#finish()) this.#body.cancel()
   }
@@ -58,6 +70,7 @@ class BodySource implements BodySink {
   write(chunk: Uint8Array): boolean {
     if (this.#isDone) return true
     this.#controller.enqueue(chunk as Chunk)
+    if (this.#isPaced) return this.#controller.desiredSize! > 0
     this.#written += chunk.length
     if (!this.#isChecking && this.#unread > this.#limit) void this.#endIfStalled()
     return true

@@ -1,7 +1,5 @@
 import type { BodyStream, KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
-
-/** Browsers cannot set headers on a WebSocket, so they send the token as a subprotocol (`wsstream: bearerProtocolPrefix`). */
-const BEARER_PREFIX = 'base64url.bearer.authorization.k8s.io.'
+import { offeredProtocols, offeredToken } from '../apiserver/endpoints/wire/subprotocols.ts'
 
 /** The server's end of an open WebSocket. Each host implements it over its own transport. */
 export interface WebSocketPeer {
@@ -29,9 +27,7 @@ type RequestHeaders = KubeRequest['headers']
 
 /** Moves a bearer token from the offered subprotocols to the Authorization header. */
 export function withProtocolToken(headers: RequestHeaders): RequestHeaders {
-  const encoded = offeredProtocols(headers)
-    .find((name) => name.startsWith(BEARER_PREFIX))
-    ?.slice(BEARER_PREFIX.length)
+  const encoded = offeredToken(headers)
   return encoded === undefined ? headers : { authorization: `Bearer ${decodeToken(encoded)}`, ...headers }
 }
 
@@ -44,29 +40,32 @@ function decodeToken(base64url: string): string {
   }
 }
 
-function offeredProtocols(headers: RequestHeaders): string[] {
-  return headers['sec-websocket-protocol']?.split(/\s*,\s*/).filter((name) => name !== '') ?? []
-}
-
 /** Returns the session that continues `response` over a WebSocket, or undefined if it is a plain HTTP response. */
 export function webSocketSession(headers: RequestHeaders, response: KubeResponse): WebSocketSession | undefined {
-  const { body } = response
-  if (response.isWatch !== true || body === undefined || ArrayBuffer.isView(body)) return undefined
-  const protocol = offeredProtocols(headers).find((name) => !name.startsWith(BEARER_PREFIX))
-  return watchSession(body, String(response.headers['content-type']), protocol)
+  const { body, webSocket } = response
+  if (body === undefined || ArrayBuffer.isView(body)) return undefined
+  if (webSocket !== undefined) {
+    const { protocol, messageType, receive } = webSocket
+    return { protocol, onMessage: receive, ...sendBody(body, messageType, (chunk) => [chunk]) }
+  }
+  if (response.isWatch !== true) return undefined
+  // One message per event (`pkg/endpoints/handlers/watch.go: HandleWS`).
+  const isJson = String(response.headers['content-type']).startsWith('application/json')
+  const events = isJson ? sendBody(body, 'text', splitLines) : sendBody(body, 'binary', splitLengthPrefixed)
+  return { protocol: offeredProtocols(headers)[0], ...events }
 }
 
-/** One message per event: text for JSON, binary for protobuf (`pkg/endpoints/handlers/watch.go: HandleWS`). */
-function watchSession(body: BodyStream, contentType: string, protocol: string | undefined): WebSocketSession {
-  const isJson = contentType.startsWith('application/json')
-  const split = isJson ? splitLines : splitLengthPrefixed
+function sendBody(
+  body: BodyStream,
+  type: 'text' | 'binary',
+  split: (chunk: Uint8Array) => Iterable<Uint8Array>,
+): Omit<WebSocketSession, 'protocol'> {
   return {
-    protocol,
     onOpen: (peer) =>
       body.start({
         write(chunk) {
           let hasRoom = true
-          for (const event of split(chunk)) hasRoom = peer.send(event, isJson ? 'text' : 'binary')
+          for (const message of split(chunk)) hasRoom = peer.send(message, type)
           return hasRoom
         },
         end: () => peer.close(),

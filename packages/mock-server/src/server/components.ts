@@ -28,7 +28,8 @@ import { OpenApi } from '../apiserver/endpoints/discovery/openapi.ts'
 import type { DiscoverySources } from '../apiserver/endpoints/discovery/respond-discovery.ts'
 import { versionInfo } from '../apiserver/endpoints/discovery/version.ts'
 import type { LoopbackClient } from './loopback-client.ts'
-import { builtInResources } from '../apiserver/registry/catalogue.ts'
+import { builtInResources, selfDescribedResources } from '../apiserver/registry/catalogue.ts'
+import { metricsKinds } from '../apiserver/registry/metrics/resource-metrics.ts'
 import type { KindRecord } from '../apiserver/registry/kind.ts'
 import { enabledControllers, type KubeServerOptions } from './options.ts'
 import { Auditor } from '../apiserver/filters/audit/auditor.ts'
@@ -48,6 +49,8 @@ const DEFAULT_MIN_REQUEST_TIMEOUT_SECONDS = 1800
 
 /** Settings for tests and `explore` that are not public options. */
 export interface InternalOptions {
+  /** The kubelet of this server's cluster. A replica shares it. */
+  readonly nodeRuntime?: VerbHost['nodeRuntime']
   /** Replaces the built-in kinds. */
   readonly kinds?: readonly KindRecord[] | undefined
   /** Returns a number from 0 to 1 to jitter cache timers. Default: random. */
@@ -71,12 +74,13 @@ export class Components {
   readonly #gates: FeatureGates
   readonly #controllers: BuiltInControllers
 
-  constructor(options: KubeServerOptions, { kinds, jitter, versionFloor }: InternalOptions) {
+  constructor(options: KubeServerOptions, { kinds, jitter, versionFloor, nodeRuntime }: InternalOptions) {
     const usesRbac = options.authorize === 'rbac'
     const { journalLimit = DEFAULT_JOURNAL_LIMIT } = options
     const controllers = enabledControllers(options)
     const clock = (this.clock = options.clock ?? systemClock)
-    const registry = (this.registry = new MutableRegistry(builtInResources(kinds)))
+    const metrics = nodeRuntime === undefined ? [] : selfDescribedResources(metricsKinds)
+    const registry = (this.registry = new MutableRegistry([...builtInResources(kinds), ...metrics]))
     this.#gates = new FeatureGates({ emulatedVersion: options.emulatedVersion, overrides: options.featureGates })
     for (const gate of this.#gates.withoutEffect) console.warn(`feature gate ${gate}: known, but without effect here`)
 
@@ -92,7 +96,7 @@ export class Components {
     const aggregates = controllers.includes('clusterrole-aggregation')
     const admission = new AdmissionFollower(clock, registry)
     const roles = new RbacFollower(clock, registry, () => (usesRbac ? rbacPolicy(clock, aggregates) : []))
-    this.verbs = this.#createVerbHost(options, admission, roles)
+    this.verbs = { ...this.#createVerbHost(options, admission, roles), nodeRuntime }
     this.loopback = this.#createLoopback()
     this.#controllers = createControllers(controllers, {
       verbs: this.verbs,

@@ -1,6 +1,9 @@
 import { createBinding } from './subresources/binding.ts'
 import { getComponentStatus, listComponentStatuses } from './virtual/component-status.ts'
-import { podConnect, podLog, proxy } from './subresources/connect.ts'
+import { podConnect } from './subresources/connect.ts'
+import { podLog } from './subresources/log.ts'
+import { proxy } from './subresources/proxy.ts'
+import { getMetrics, listMetrics } from './virtual/resource-metrics.ts'
 import { createEviction } from './subresources/eviction.ts'
 import {
   createSelfSubjectAccessReview,
@@ -58,11 +61,14 @@ const virtual: Readonly<Record<string, Handlers>> = {
   'authorization.k8s.io/selfsubjectaccessreviews': { create: createSelfSubjectAccessReview },
   'authorization.k8s.io/selfsubjectrulesreviews': { create: createSelfSubjectRulesReview },
   'authorization.k8s.io/subjectaccessreviews': { create: createSubjectAccessReview },
+  'metrics.k8s.io/nodes': { get: getMetrics, list: listMetrics, watch: listMetrics },
+  'metrics.k8s.io/pods': { get: getMetrics, list: listMetrics, watch: listMetrics },
 }
 
 /** What serves a route: the verb itself, or what a subresource or a kind without storage has in its place. */
 export function handlerOf({ resource, subresource, verb }: Route): VerbHandler {
-  const special =
-    subresource === undefined ? virtual[`${resource.group}/${resource.resource}`] : subresources[subresource.name]
+  // Without a cluster, a CRD may stand in for the metrics API.
+  const unstored = resource.builtIn ? virtual[`${resource.group}/${resource.resource}`] : undefined
+  const special = subresource === undefined ? unstored : subresources[subresource.name]
   return special?.[verb] ?? verbs[verb]!
 }

@@ -4,6 +4,7 @@ import type { Resource } from '../resources/resource.ts'
 /** The bodies that are being streamed to clients, so that they can be ended. */
 export class OpenStreams {
   readonly #streams = new Map<TrackedStream, Resource>()
+  readonly #podStreams = new Map<TrackedStream, { readonly endsCleanly: boolean }>()
 
   get size(): number {
     return this.#streams.size
@@ -14,6 +15,21 @@ export class OpenStreams {
     const stream = new TrackedStream(body, () => this.#streams.delete(stream))
     this.#streams.set(stream, resource)
     return stream
+  }
+
+  /**
+   * Tracks a stream from a pod, which is not a watch: {@link size} and {@link drop} ignore it.
+   *
+   * @param endsCleanly false if a client would mistake a clean end for success
+   */
+  trackPodStream(body: BodyStream, endsCleanly: boolean): BodyStream {
+    const stream = new TrackedStream(body, () => this.#podStreams.delete(stream))
+    this.#podStreams.set(stream, { endsCleanly })
+    return stream
+  }
+
+  dropPodStreams(): void {
+    for (const [stream, { endsCleanly }] of this.#podStreams) stream.drop(endsCleanly)
   }
 
   /** Runs `then` when a body that is tracked has ended, however it does. Answers whether it is tracked. */

@@ -43,7 +43,8 @@ export class ResourceHandler {
     }
     if (route.verb === 'patch') checkPatchType(scope)
     for (const text of resource.requestWarnings ?? []) warnings.add(text)
-    const format = negotiateFormat(context, resource)
+    // The Accept header of a proxied request is meant for the pod.
+    const format = negotiateFormat(route.verb === 'connect' ? { ...context, requestHeaders: {} } : context, resource)
     if (route.verb === 'list') await this.#longLists.turn(resource)
     const began = this.#host.clock.now()
     const result = await handlerOf(route)(scope)
@@ -57,8 +58,11 @@ export class ResourceHandler {
       auditResult(audit, result, () => respond(scope, { ...context, local: true }, inJson, result, began))
     }
     const { body } = response
-    if (!(route.verb === 'watch' || watchPath || query.has('watch')) || body === undefined || ArrayBuffer.isView(body))
-      return response
+    if (body === undefined || ArrayBuffer.isView(body)) return response
+    if (result.type === 'stream') {
+      return { ...response, body: this.#streams.trackPodStream(body, subresource?.name === 'log') }
+    }
+    if (!(route.verb === 'watch' || watchPath || query.has('watch'))) return response
     return { ...response, body: this.#streams.track(body, resource) }
   }
 }

@@ -43,6 +43,8 @@ export function respond(
       return respondStatus(context, result.status, result.code, format)
     case 'text':
       return respondText(context, result.code, result.text)
+    case 'stream':
+      return { ...result.response, headers: answerHeaders(context, result.response.headers) }
     case 'empty':
       return { status: result.code, headers: answerHeaders(context, {}) }
   }

@@ -36,16 +36,25 @@ export function builtInResources(kinds?: readonly KindRecord[]): readonly Resour
 }
 
 function makeResources(kinds: readonly KindRecord[]): Resource[] {
-  const records = new Map(kinds.map((kind) => [`${kind.group}/${kind.resource}`, kind]))
+  const records = recordsByName(kinds)
   const known = builtInGroups.flatMap(({ name, versions }) =>
     versions.flatMap((version) =>
       resourcesOf(name, version, data.lists[pathOf(name, version)]?.resources ?? [], records),
     ),
   )
-  const own = kinds.flatMap(({ group, facts }) =>
+  return [...known, ...selfDescribedResources(kinds)]
+}
+
+/** The resources of the kinds that have `facts`. */
+export function selfDescribedResources(kinds: readonly KindRecord[]): Resource[] {
+  const records = recordsByName(kinds)
+  return kinds.flatMap(({ group, facts }) =>
     facts === undefined ? [] : resourcesOf(group, facts.version, facts.resources, records),
   )
-  return [...known, ...own]
+}
+
+function recordsByName(kinds: readonly KindRecord[]): Map<string, KindRecord> {
+  return new Map(kinds.map((kind) => [`${kind.group}/${kind.resource}`, kind]))
 }
 
 function resourcesOf(

@@ -79,7 +79,7 @@ export function send(response: OutgoingResponse, result: KubeResponse, streams: 
   writer.writeHead(status, headers)
   if (ArrayBuffer.isView(body)) return void response.end(body)
   pipe(body, response, streams)
-  if (result.isWatch === true && !('stream' in response)) endOnHalfClose(response, body)
+  if ((result.isWatch ?? result.isFollowed) === true && !('stream' in response)) endOnHalfClose(response, body)
 }
 
 function pipe(body: BodyStream, response: Writable, streams: Set<BodyStream>): void {

@@ -62,7 +62,7 @@ async function handleRequest(
   send(response, await respond(options, request, readHead(request), disconnectSignal(response)), options.streams)
 }
 
-/** Sends a watch over a WebSocket. Any other result is sent as an ordinary response. */
+/** Sends a watch or a pod's stream over a WebSocket. Any other result is sent as an ordinary response. */
 async function handleUpgrade(
   options: RouterOptions,
   request: IncomingMessage,
@@ -77,11 +77,14 @@ async function handleUpgrade(
   // WebSocket messages are not compressed.
   const headers = { ...withProtocolToken(head.headers), 'accept-encoding': undefined }
   const result = await respond(options, request, { ...head, headers }, abort.signal)
-  const watch = result.isWatch === true ? (result.body as BodyStream) : undefined
-  if (watch !== undefined && head.headers['origin'] !== undefined && !socket.destroyed) {
-    streams.add(watch)
-    socket.once('close', () => streams.delete(watch))
-    upgradeSocket(request, socket, buffered, webSocketSession(headers, result)!)
+  const session = webSocketSession(headers, result)
+  // Upstream rejects a watch without an Origin (`golang.org/x/net/websocket: checkOrigin`).
+  const lacksOrigin = result.isWatch === true && head.headers['origin'] === undefined
+  if (session !== undefined && !lacksOrigin && !socket.destroyed) {
+    const body = result.body as BodyStream
+    streams.add(body)
+    socket.once('close', () => streams.delete(body))
+    upgradeSocket(request, socket, buffered, session)
     return
   }
   const response = new ServerResponse(request)
@@ -89,9 +92,8 @@ async function handleUpgrade(
   response.assignSocket(socket as Socket)
   response.once('finish', () => socket.end())
   socket.on('drain', () => response.emit('drain'))
-  watch?.cancel()
-  // Upstream rejects a handshake without an Origin (`golang.org/x/net/websocket: checkOrigin`).
-  send(response, watch === undefined ? result : { status: 403, headers: {} }, streams)
+  session?.onClose()
+  send(response, session === undefined ? result : { status: 403, headers: {} }, streams)
 }
 
 /** Applies the origin policy and the path prefix to a request and to its response. */

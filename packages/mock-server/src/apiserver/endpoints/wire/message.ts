@@ -61,6 +61,18 @@ export interface KubeResponse {
   readonly object?: KubeObject
   /** The body is a stream of events, each chunk of it whole events. */
   readonly isWatch?: true | undefined
+  /** The body is a followed log, which like a watch may stay quiet indefinitely. */
+  readonly isFollowed?: boolean | undefined
+  /** Accepts a WebSocket handshake. Each chunk of the body is one message. */
+  readonly webSocket?: WebSocketUpgrade | undefined
+}
+
+/** The terms of an accepted WebSocket. */
+export interface WebSocketUpgrade {
+  readonly protocol: string | undefined
+  readonly messageType: 'text' | 'binary'
+  /** Called with each message from the client, once the body has started. */
+  readonly receive: (message: Uint8Array) => void
 }
 
 /** Larger request bodies are refused with 413 (`pkg/server/config.go: MaxRequestBodyBytes`). */

@@ -1,0 +1,70 @@
+import { decodeBase64, encodeBase64 } from '../../../lib/go/base64.ts'
+import { concatBytes } from '../wire/body-stream.ts'
+import type { KubeResponse } from '../wire/message.ts'
+import { ByteQueue, splitIntoMessages } from './byte-streams.ts'
+import { isBase64, upgrade } from './upgrade.ts'
+
+export const V5_PROTOCOL = 'v5.channel.k8s.io'
+export const V4_PROTOCOLS: readonly string[] = ['v4.channel.k8s.io', 'v4.base64.channel.k8s.io']
+
+/** In v5, a message on this channel closes the channel that it names. */
+const CLOSE_CHANNEL = 255
+/** Base64 protocols write the channel as a digit. */
+const DIGIT_ZERO = 48
+
+const encoder = new TextEncoder()
+const decoder = new TextDecoder()
+
+/** Numbered byte streams on one WebSocket (`httpstream/wsstream: Conn`). */
+export interface Channels {
+  /** Data for a channel that was not opened is discarded. */
+  readonly open: (channel: number) => ReadableStream<Uint8Array>
+  readonly write: (channel: number, data: Uint8Array | string) => Promise<unknown>
+  /** Aborts when the socket closes. */
+  readonly signal: AbortSignal
+}
+
+/** Accepts a WebSocket with a channel protocol, and closes it when `run` resolves. */
+export function serveChannels(protocol: string, run: (channels: Channels) => Promise<unknown>): KubeResponse {
+  const inputs = new Map<number, ByteQueue>()
+  const framing = isBase64(protocol) ? base64Framing : binaryFraming
+  return upgrade(protocol, {
+    async run({ write, signal }) {
+      signal.addEventListener('abort', () => inputs.forEach((input) => input.close()))
+      await run({
+        signal,
+        open(channel) {
+          const input = new ByteQueue()
+          inputs.set(channel, input)
+          return input.readable
+        },
+        write(channel, data) {
+          const bytes = typeof data === 'string' ? encoder.encode(data) : data
+          const messages = bytes.length === 0 ? [bytes] : splitIntoMessages(bytes)
+          return Promise.all(messages.map((message) => write(framing.encode(channel, message))))
+        },
+      })
+    },
+    receive(message) {
+      if (message.length === 0) return
+      const [channel, data] = framing.decode(message)
+      if (protocol === V5_PROTOCOL && channel === CLOSE_CHANNEL) inputs.get(data[0]!)?.close()
+      else inputs.get(channel)?.push(data)
+    },
+  })
+}
+
+interface Framing {
+  encode(channel: number, data: Uint8Array): Uint8Array
+  decode(message: Uint8Array): [channel: number, data: Uint8Array]
+}
+
+const binaryFraming: Framing = {
+  encode: (channel, data) => concatBytes([Uint8Array.of(channel), data]),
+  decode: (message) => [message[0]!, message.subarray(1)],
+}
+
+const base64Framing: Framing = {
+  encode: (channel, data) => encoder.encode(String.fromCharCode(DIGIT_ZERO + channel) + encodeBase64(data)),
+  decode: (message) => [message[0]! - DIGIT_ZERO, decodeBase64(decoder.decode(message.subarray(1)))],
+}

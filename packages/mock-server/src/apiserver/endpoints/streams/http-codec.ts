@@ -1,0 +1,91 @@
+import httpParser from 'http-parser-js'
+import { concatBytes } from '../wire/body-stream.ts'
+import { ByteQueue } from './byte-streams.ts'
+
+// Node's own parser is not available in browsers.
+const { HTTPParser } = httpParser
+
+/** An HTTP/1 request or response whose body may still be arriving. */
+export interface HttpMessage {
+  readonly method: string
+  readonly target: string
+  readonly status: number
+  readonly headers: Headers
+  /** Whether the connection persists and supports chunked bodies. */
+  readonly keepAlive: boolean
+  readonly body: ReadableStream<Uint8Array>
+}
+
+/** Parses a connection. Malformed or truncated input fails both the stream and the current body. */
+export function parseMessages(
+  type: 'REQUEST' | 'RESPONSE',
+  input: ReadableStream<Uint8Array>,
+): ReadableStream<HttpMessage> {
+  const parser = new HTTPParser(type)
+  let body = new ByteQueue()
+  parser[HTTPParser.kOnBody] = (chunk, offset, length) => body.push(chunk.subarray(offset, offset + length))
+  parser[HTTPParser.kOnMessageComplete] = () => body.close()
+  return new ReadableStream({
+    async start(messages) {
+      parser[HTTPParser.kOnHeadersComplete] = (head) => {
+        body = new ByteQueue()
+        messages.enqueue({
+          method: HTTPParser.methods[head.method]!,
+          target: head.url,
+          status: head.statusCode,
+          headers: toHeaders(head.headers),
+          keepAlive: head.shouldKeepAlive && head.versionMinor > 0,
+          body: body.readable,
+        })
+      }
+      try {
+        for await (const chunk of input) throwIfError(parser.execute(asBuffer(chunk)))
+        throwIfError(parser.finish())
+        messages.close()
+      } catch (error) {
+        body.fail(error)
+        throw error
+      }
+    },
+  })
+}
+
+function throwIfError(result: Error | number | void): void {
+  if (typeof result === 'object') throw new Error(`malformed HTTP message: ${result.message}`)
+}
+
+/** Adds the one Buffer method that the parser calls. */
+function asBuffer(bytes: Uint8Array): Buffer {
+  const toString = (_encoding: string, start: number, end: number): string =>
+    Array.from(bytes.subarray(start, end), (byte) => String.fromCharCode(byte)).join('')
+  return Object.assign(bytes.subarray(), { toString }) as Buffer
+}
+
+function toHeaders(namesAndValues: readonly string[]): Headers {
+  const headers = new Headers()
+  for (let at = 0; at < namesAndValues.length; at += 2) headers.append(namesAndValues[at]!, namesAndValues[at + 1]!)
+  return headers
+}
+
+export function encodeHead(startLine: string, headers: Iterable<[string, string]> = []): Uint8Array {
+  return latin1([startLine, ...Array.from(headers, ([name, value]) => `${name}: ${value}`), '', ''].join('\r\n'))
+}
+
+/** One chunk of a chunked body. An empty one ends the body. */
+export function encodeChunk(data: Uint8Array): Uint8Array {
+  return concatBytes([latin1(`${data.length.toString(16)}\r\n`), data, latin1('\r\n')])
+}
+
+export function responseHasBody(method: string, status: number): boolean {
+  return method !== 'HEAD' && ![204, 205, 304].includes(status)
+}
+
+/** A Request as a container receives it. Fetch allows no body on GET and HEAD. */
+export function createRequest(url: string, init: RequestInit & { readonly method: string }): Request {
+  const body = ['GET', 'HEAD'].includes(init.method) ? null : init.body
+  return new Request(url, { ...init, body, duplex: 'half' } as RequestInit)
+}
+
+function latin1(text: string): Uint8Array {
+  return Uint8Array.from(text, (character) => character.charCodeAt(0))
+}

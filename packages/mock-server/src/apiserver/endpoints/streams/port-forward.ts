@@ -1,0 +1,84 @@
+import { goQuote, messageOf, newBadRequest } from '@freshread/core/apiserver'
+import type { NodeRuntime, PodRef } from '../../node-runtime.ts'
+import type { RequestScope } from '../../scope.ts'
+import type { KubeResponse } from '../wire/message.ts'
+import type { Query } from '../wire/query.ts'
+import { copy } from './byte-streams.ts'
+import { serveChannels, V4_PROTOCOLS, type Channels } from './channels.ts'
+import { connectToPort } from './pod-port.ts'
+import { SpdyServer, type SpdyStream } from './spdy.ts'
+import { negotiateProtocol, upgrade } from './upgrade.ts'
+
+const TUNNEL_PROTOCOL = 'SPDY/3.1+portforward.k8s.io'
+/** A channel number is one byte, and each port needs two. */
+const MAX_PORTS = 128
+
+type DataStream = Pick<SpdyStream, 'readable' | 'write' | 'signal'>
+/** Forwards one connection until it ends, and resolves to the error message if it failed. */
+type Forward = (port: number, client: DataStream) => Promise<string | undefined>
+
+/** Serves `portforward`, over channels for client libraries and over tunnelled SPDY for kubectl. */
+export function portForward({ request, query }: RequestScope, runtime: NodeRuntime, pod: PodRef): KubeResponse {
+  const protocol = negotiateProtocol(request, [TUNNEL_PROTOCOL, ...V4_PROTOCOLS])
+  const forward = forwarder(runtime, pod)
+  if (protocol === TUNNEL_PROTOCOL) return upgrade(protocol, spdyTunnel(forward))
+  const ports = requestedPorts(query)
+  return serveChannels(protocol, (channels) =>
+    Promise.all(ports.map((port, index) => forwardChannel(forward, channels, port, 2 * index))),
+  )
+}
+
+function forwarder(runtime: NodeRuntime, pod: PodRef): Forward {
+  return async (port, client) => {
+    try {
+      const listener = runtime.port(pod, port)
+      if (listener === undefined) throw new Error(`dial tcp4 127.0.0.1:${port}: connect: connection refused`)
+      const signal = AbortSignal.any([client.signal, listener.signal])
+      await copy(connectToPort(listener, client.readable, signal), client.write, signal)
+      return undefined
+    } catch (error) {
+      // kubectl exits on any error, so a connection that the client itself reset must not report one.
+      if (client.signal.aborted) return undefined
+      return `error forwarding port ${port} to pod ${pod.name}, uid ${pod.uid}: ${messageOf(error)}`
+    }
+  }
+}
+
+function requestedPorts(query: Query): number[] {
+  const ports = query.get('ports')?.flatMap((list) => list.split(',')) ?? []
+  if (ports.length === 0) throw newBadRequest('query parameter "ports" is required')
+  if (ports.length > MAX_PORTS) throw newBadRequest(`at most ${MAX_PORTS} ports can be forwarded on one connection`)
+  return ports.map((text) => {
+    const port = Number(text)
+    if (/^\d+$/.test(text) && port >= 1 && port <= 65_535) return port
+    throw newBadRequest(`unable to parse ${goQuote(text)} as a port: expected a number from 1 to 65535`)
+  })
+}
+
+/** The data channel and the error channel after it both start with the port, in little-endian order. */
+async function forwardChannel(forward: Forward, channels: Channels, port: number, channel: number): Promise<void> {
+  const { open, write, signal } = channels
+  for (const each of [channel, channel + 1]) void write(each, Uint8Array.of(port, port >> 8))
+  const error = await forward(port, { readable: open(channel), write: (data) => write(channel, data), signal })
+  if (error !== undefined) await write(channel + 1, error)
+}
+
+/** For each connection, the client opens an error stream and a data stream with the same request ID. */
+function spdyTunnel(forward: Forward): SpdyServer {
+  const unpaired = new Map<string | undefined, SpdyStream>()
+  return new SpdyServer((stream) => {
+    const id = stream.headers.get('requestid')
+    const other = unpaired.get(id)
+    if (other === undefined) return void unpaired.set(id, stream)
+    unpaired.delete(id)
+    const [data, errors] = stream.headers.get('streamtype') === 'data' ? [stream, other] : [other, stream]
+    void forwardStreams(forward, data, errors)
+  })
+}
+
+async function forwardStreams(forward: Forward, data: SpdyStream, errors: SpdyStream): Promise<void> {
+  const error = await forward(Number(data.headers.get('port')), data)
+  if (error !== undefined) await errors.write(new TextEncoder().encode(error))
+  data.close()
+  errors.close()
+}

@@ -1,0 +1,66 @@
+import { toError } from '@freshread/core/apiserver'
+import type { BodySink, BodyStream } from '../wire/message.ts'
+
+/** How far either end of a stream may fall behind before the connection is dropped. */
+export const MAX_BACKLOG_BYTES: number = 256 * 1024 * 1024
+
+export interface Output {
+  /** Sends at once, and resolves when the client has room for more. Never rejects. */
+  readonly write: (chunk: Uint8Array) => Promise<void>
+  /** Aborts when the stream is over. Later writes are discarded. */
+  readonly signal: AbortSignal
+}
+
+/** A body that an async function writes. It ends when the function returns, and breaks if the function throws. */
+export class ProducedBody implements BodyStream {
+  readonly #produce: (output: Output) => Promise<void>
+  readonly #over: AbortController
+  #sink: BodySink | undefined
+  #drained: PromiseWithResolvers<void> | undefined
+  #backlog = 0
+
+  /** @param over is aborted when the stream is over, even if it never started */
+  constructor(produce: (output: Output) => Promise<void>, over: AbortController = new AbortController()) {
+    this.#produce = produce
+    this.#over = over
+  }
+
+  start(sink: BodySink): void {
+    const { signal } = this.#over
+    if (signal.aborted) return
+    this.#sink = sink
+    this.#produce({ write: (chunk) => this.#write(chunk), signal }).then(
+      () => this.#release()?.end(),
+      (error: unknown) => this.fail(toError(error)),
+    )
+  }
+
+  drain(): void {
+    this.#drained?.resolve()
+    this.#drained = undefined
+    this.#backlog = 0
+  }
+
+  cancel(): void {
+    this.#release()
+  }
+
+  fail(error: Error): void {
+    this.#release()?.fail(error)
+  }
+
+  async #write(chunk: Uint8Array): Promise<void> {
+    if (this.#sink?.write(chunk) !== false || this.#over.signal.aborted) return
+    this.#backlog += chunk.length
+    if (this.#backlog > MAX_BACKLOG_BYTES) return this.fail(new Error('The client stopped reading'))
+    await (this.#drained ??= Promise.withResolvers()).promise
+  }
+
+  #release(): BodySink | undefined {
+    const sink = this.#sink
+    this.#sink = undefined
+    this.#over.abort()
+    this.drain()
+    return sink
+  }
+}

@@ -1,0 +1,72 @@
+import { messageOf, newRequestEntityTooLarge, newServiceUnavailable } from '@freshread/core/apiserver'
+import type { NodeRuntime, PodRef } from '../../node-runtime.ts'
+import { MAX_BODY_BYTES, type KubeRequest, type KubeResponse } from '../wire/message.ts'
+import { copy } from './byte-streams.ts'
+import { createRequest, responseHasBody } from './http-codec.ts'
+import { fetchFromPort } from './pod-port.ts'
+import { ProducedBody } from './produced-body.ts'
+
+const HOP_BY_HOP = /^(:.*|connection|keep-alive|proxy-.*|te|trailer|transfer-encoding|upgrade)$/
+/** These are meant for the API server. The subprotocols may hold a token. */
+const NOT_FORWARDED = /^(authorization|impersonate-.*|sec-websocket-.*|expect)$/
+/** Splits a path after `/api/v1/namespaces/NAMESPACE/RESOURCE/NAME/proxy`. */
+const PROXY_PATH = /^((?:\/[^/]*){7})(.*)$/s
+
+export interface ProxyTarget {
+  readonly pod: PodRef
+  readonly ip: string
+  readonly port: number
+}
+
+/** Passes a request to the function that handles a pod's port. It never opens a network connection. */
+export async function proxyRequest(
+  request: KubeRequest,
+  runtime: NodeRuntime,
+  { pod, ip, port }: ProxyTarget,
+): Promise<KubeResponse> {
+  const [, prefix = '', path = ''] = PROXY_PATH.exec(request.path) ?? []
+  const search = request.query === '' ? '' : `?${request.query}`
+  if (path === '' && ['GET', 'HEAD'].includes(request.method)) {
+    return { status: 301, headers: { location: `${prefix}/${search}` } }
+  }
+  if ((request.body?.length ?? 0) > MAX_BODY_BYTES) throw newRequestEntityTooLarge(`limit is ${MAX_BODY_BYTES}`)
+  const address = `${ip.includes(':') ? `[${ip}]` : ip}:${port}`
+  const over = new AbortController()
+  try {
+    const listener = runtime.port(pod, port)
+    if (listener === undefined) throw new Error(`dial tcp ${address}: connect: connection refused`)
+    const signal = AbortSignal.any([request.signal, listener.signal, over.signal])
+    const url = new URL(`http://${address}${path}${search}`)
+    const response = await fetchFromPort(listener, forwardedRequest(request, url, signal), signal)
+    const { status, body } = response
+    const headers = responseHeaders(response.headers, url, prefix)
+    if (body !== null && responseHasBody(request.method, status)) {
+      return { status, headers, body: new ProducedBody(({ write }) => copy(body, write, signal), over) }
+    }
+    over.abort()
+    return { status, headers }
+  } catch (error) {
+    over.abort()
+    throw newServiceUnavailable(`error trying to reach service: ${messageOf(error)}`)
+  }
+}
+
+function forwardedRequest(request: KubeRequest, url: URL, signal: AbortSignal): Request {
+  const headers = new Headers()
+  for (const [name, value] of Object.entries(request.headers)) {
+    if (value !== undefined && !HOP_BY_HOP.test(name) && !NOT_FORWARDED.test(name)) headers.set(name, value)
+  }
+  headers.set('x-forwarded-uri', request.path)
+  const body = request.body === undefined ? null : new Uint8Array(request.body)
+  return createRequest(url.href, { method: request.method, headers, body, signal })
+}
+
+function responseHeaders(received: Headers, url: URL, prefix: string): KubeResponse['headers'] {
+  // The host frames the body again.
+  const kept = [...received].filter(([name]) => !HOP_BY_HOP.test(name) && name !== 'content-length')
+  const headers: Record<string, string | string[]> = Object.fromEntries(kept)
+  if (received.has('set-cookie')) headers['set-cookie'] = received.getSetCookie()
+  const location = received.has('location') ? URL.parse(received.get('location')!, url) : null
+  if (location?.host === url.host) headers['location'] = prefix + location.pathname + location.search + location.hash
+  return headers
+}

@@ -1,0 +1,69 @@
+import { errorToStatus } from '@freshread/core'
+import { goQuote, messageOf, newBadRequest, newInternalError } from '@freshread/core/apiserver'
+import type { ContainerRef, NodeRuntime, ProcessStreams } from '../../node-runtime.ts'
+import type { RequestScope } from '../../scope.ts'
+import type { KubeResponse } from '../wire/message.ts'
+import { queryBoolean, type Query } from '../wire/query.ts'
+import { serveChannels, V4_PROTOCOLS, V5_PROTOCOL, type Channels } from './channels.ts'
+import { negotiateProtocol } from './upgrade.ts'
+
+/** These report the result as a Status. Older ones send only the message of a failure. */
+const STATUS_PROTOCOLS = [V5_PROTOCOL, ...V4_PROTOCOLS]
+const PROTOCOLS = [...STATUS_PROTOCOLS, 'channel.k8s.io', 'base64.channel.k8s.io']
+const CHANNEL = { stdin: 0, stdout: 1, stderr: 2, error: 3 } as const
+
+type StreamOptions = Readonly<Record<'stdin' | 'stdout' | 'stderr' | 'tty', boolean>>
+
+/** Serves `exec` or `attach` (`pkg/util/proxy: StreamTranslatorHandler`). */
+export function remoteCommand(scope: RequestScope, runtime: NodeRuntime, ref: ContainerRef): KubeResponse {
+  const options = streamOptions(scope.query)
+  const command = scope.query.get('command') ?? []
+  const isExec = scope.subresource?.name === 'exec'
+  // Before the negotiation, because kubectl retries with SPDY and shows only that error.
+  if (!runtime.isRunning(ref)) throw new Error(`container not found (${goQuote(ref.container)})`)
+  const protocol = negotiateProtocol(scope.request, PROTOCOLS)
+  const first = (['stdout', 'stderr', 'stdin'] as const).find((name) => options[name])
+  if (first === undefined) throw newBadRequest('you must specify at least 1 of stdin, stdout, stderr')
+  if (isExec && command.length === 0) throw newBadRequest('you must specify at least one command for the container')
+
+  const run = async (streams: ProcessStreams): Promise<number> =>
+    isExec ? runtime.exec(ref, command, streams) : runtime.attach(ref, streams).then(() => 0)
+  return serveChannels(protocol, async (channels) => {
+    // An empty message on the lowest output channel signals that the session is established.
+    void channels.write(CHANNEL[first === 'stdin' ? 'error' : first], '')
+    const status = await run(processStreams(channels, options)).then(exitStatus, (error: unknown) =>
+      errorToStatus(newInternalError(`error executing command in container: ${messageOf(error)}`)),
+    )
+    const result = STATUS_PROTOCOLS.includes(protocol) ? JSON.stringify(status) : status.message
+    if (result !== undefined) await channels.write(CHANNEL.error, result)
+  })
+}
+
+function streamOptions(query: Query): StreamOptions {
+  const flag = (name: string): boolean => queryBoolean(query, name) ?? false
+  return { stdin: flag('stdin'), stdout: flag('stdout'), stderr: flag('stderr') && !flag('tty'), tty: flag('tty') }
+}
+
+function processStreams({ open, write, signal }: Channels, options: StreamOptions): ProcessStreams {
+  const output = (name: 'stdout' | 'stderr') => (data: Uint8Array) => {
+    if (options[name] && data.length > 0) void write(CHANNEL[name], data)
+  }
+  return {
+    stdin: options.stdin ? open(CHANNEL.stdin) : undefined,
+    stdout: output('stdout'),
+    stderr: output(options.tty ? 'stdout' : 'stderr'),
+    tty: options.tty,
+    signal,
+  }
+}
+
+function exitStatus(code: number): { readonly message?: string; readonly [field: string]: unknown } {
+  if (code === 0) return { metadata: {}, status: 'Success' }
+  return {
+    metadata: {},
+    status: 'Failure',
+    message: `command terminated with non-zero exit code: command terminated with exit code ${code}`,
+    reason: 'NonZeroExitCode',
+    details: { causes: [{ reason: 'ExitCode', message: String(code) }] },
+  }
+}

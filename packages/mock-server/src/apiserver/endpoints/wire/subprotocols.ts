@@ -1,0 +1,20 @@
+import type { KubeRequest } from './message.ts'
+
+/** Browsers cannot set headers on a WebSocket, so they send the token as a subprotocol (`wsstream: bearerProtocolPrefix`). */
+const BEARER_PREFIX = 'base64url.bearer.authorization.k8s.io.'
+
+/** The WebSocket subprotocols that a request offers, without the token. */
+export function offeredProtocols(headers: KubeRequest['headers']): string[] {
+  return entries(headers).filter((name) => !name.startsWith(BEARER_PREFIX))
+}
+
+/** The bearer token among the subprotocols, still in base64url. */
+export function offeredToken(headers: KubeRequest['headers']): string | undefined {
+  return entries(headers)
+    .find((name) => name.startsWith(BEARER_PREFIX))
+    ?.slice(BEARER_PREFIX.length)
+}
+
+function entries(headers: KubeRequest['headers']): string[] {
+  return headers['sec-websocket-protocol']?.split(/\s*,\s*/).filter((name) => name !== '') ?? []
+}

@@ -1,0 +1,31 @@
+import { Quantity } from '../../lib/go/quantity.ts'
+
+export const METRICS_GROUP = 'metrics.k8s.io'
+export const METRICS_VERSION = 'v1beta1'
+
+/** CPU and memory as Kubernetes quantities. */
+export type Usage = Readonly<Record<'cpu' | 'memory', string>>
+
+/** The annotation that sets the usage of a container, or of a node if no container is named. */
+export function usageAnnotation(container: string = 'node'): string {
+  return `usage.freshread.dev/${container}`
+}
+
+/** Parses an annotation such as `cpu=250m,memory=64Mi`. */
+export function parseUsage(text: string): Partial<Usage> {
+  const entries = text.split(',').filter((entry) => entry.trim() !== '')
+  return Object.fromEntries(
+    entries.map((entry) => {
+      const [, name, value] = /^\s*(cpu|memory)=([^\s-]\S*)\s*$/.exec(entry) ?? []
+      const quantity = value === undefined ? undefined : Quantity.tryParse(value)
+      if (quantity !== undefined) return [name, quantity.toString()]
+      throw new TypeError(`Invalid usage "${entry}": expected a quantity such as cpu=250m or memory=64Mi`)
+    }),
+  )
+}
+
+export function totalUsage(parts: readonly Usage[]): Usage {
+  const total = (name: keyof Usage, zero: Quantity): string =>
+    parts.reduce((sum, part) => sum.add(Quantity.parse(part[name])), zero).toString()
+  return { cpu: total('cpu', Quantity.zero()), memory: total('memory', Quantity.zero('BinarySI')) }
+}
