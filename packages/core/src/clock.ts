@@ -1,20 +1,17 @@
-/** A running timer, as {@link Clock.setTimeout} gave it. */
+/** A handle returned by {@link Clock.setTimeout}. */
 export type TimerHandle = unknown
 
-/**
- * The one source of time. Everything that waits, measures or stamps takes one of these, so that a
- * test can step time instead of sleeping for it.
- */
+/** The source of time and timers. Tests inject a fake clock instead of sleeping. */
 export interface Clock {
   /** Milliseconds since the Unix epoch. */
   now(): number
   /** Calls `callback` once, `ms` milliseconds from now; never synchronously. */
   setTimeout(callback: () => void, ms: number): TimerHandle
-  /** Takes a timer back; one that has run or was taken back already is no error. */
+  /** Cancels a timer. Does nothing if it has already fired or been cancelled. */
   clearTimeout(handle: TimerHandle): void
 }
 
-/** The machine's clock. It reads the globals at each call, so that fake timers installed later are obeyed. */
+/** The system clock. It reads the globals on each call, so it follows fake timers installed later. */
 export const systemClock: Clock = {
   now: () => Date.now(),
   setTimeout(callback, ms) {

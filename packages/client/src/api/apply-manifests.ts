@@ -13,7 +13,7 @@ import { sessionOptions } from './transport.ts'
 export interface ApplyOptions extends CallOptions {
   /** The manager of the applied fields. Default `freshread`. */
   readonly fieldManager?: string
-  /** Whether to take over fields that others manage. Default false: that is a conflict. */
+  /** Takes over fields that another manager owns, instead of failing with a conflict. Default false. */
   readonly force?: boolean
   /** For objects without a namespace. Default: the client's, or `default`. */
   readonly namespace?: string

@@ -10,9 +10,9 @@ import type { DeepPartial } from './types/inference.ts'
 
 export type { Listing, Page } from './pager.ts'
 
-/** Options of a read of one object. */
+/** Options for reading one object. */
 export interface GetOptions extends CallOptions {
-  /** `''` for the most recent, `'0'` for any, else at least that. The session pins only the first two. */
+  /** `''` for the most recent state, `'0'` for any, or a minimum version. The session pins only the first two. */
   readonly resourceVersion?: string
   /** Asks the server for `PartialObjectMetadata`: objects without their spec, status or data. */
   readonly metadataOnly?: boolean
@@ -27,7 +27,7 @@ export interface Selection {
 /** Options of a list. */
 export interface ListOptions extends GetOptions, Selection {
   readonly resourceVersionMatch?: 'NotOlderThan' | 'Exact'
-  /** Objects in a page. Default: all in one. */
+  /** Page size. Default: one page with all objects. */
   readonly limit?: number
 }
 
@@ -55,7 +55,7 @@ export interface DeleteOptions extends CallOptions {
   readonly preconditions?: { readonly uid?: string; readonly resourceVersion?: string }
 }
 
-/** The types of a patch. */
+/** The supported patch formats. */
 export type PatchType = 'json' | 'merge' | 'strategic' | 'apply'
 
 const PATCH_TYPES: Readonly<Record<PatchType, string>> = {
@@ -65,7 +65,7 @@ const PATCH_TYPES: Readonly<Record<PatchType, string>> = {
   apply: 'application/apply-patch+yaml',
 }
 
-/** `spec.replicas` and more of a Deployment, ReplicaSet, StatefulSet or custom resource. */
+/** The `scale` subresource of a Deployment, ReplicaSet, StatefulSet or custom resource. */
 export interface Scale extends KubeObject {
   spec?: { replicas?: number }
   readonly status?: { readonly replicas?: number; readonly selector?: string }
@@ -195,7 +195,7 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
     return this.#writeObject('PUT', this.#item(nameOf(object), this.#namespaceOf(object)), object, options)
   }
 
-  /** Patches an object. `json`: a list of operations; `merge` (the default), `strategic`: a part of an object. */
+  /** Patches an object. Pass a partial object for `merge` (the default) and `strategic`, or operations for `json`. */
   patch(
     name: string,
     patch: unknown,

@@ -1,4 +1,4 @@
-/** Metadata of an object, as far as this package looks at it. */
+/** The metadata fields that this package uses. */
 export interface ObjectMeta {
   name?: string
   generateName?: string

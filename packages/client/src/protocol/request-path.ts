@@ -1,10 +1,10 @@
-/** What a request does, as RBAC names it; `apply` is a patch of type apply. */
+/** A request's RBAC verb, or `apply` for a server-side apply patch. */
 export type Verb = 'get' | 'list' | 'watch' | 'create' | 'update' | 'patch' | 'apply' | 'delete' | 'deletecollection'
 
-/** What a method and a URL ask of a Kubernetes API server. */
+/** A Kubernetes request, parsed from its method and URL. */
 export interface RequestInfo {
   readonly verb: Verb
-  /** The API server: its origin and path prefix, `https://host:6443/k8s/clusters/x`, or the id that it was given. */
+  /** The API server's origin and path prefix, such as `https://host:6443/k8s/clusters/x`, or its id in `servers`. */
   readonly server: string
   /** The name returned by the session's `cluster` option, when `server` is a proxy for several clusters. */
   readonly cluster?: string | undefined

@@ -10,8 +10,8 @@ export function isComparable(rv: unknown): rv is string {
 }
 
 /**
- * Orders two comparable resource versions: negative, zero or positive. By length, then by digits: they may
- * be longer than a JavaScript number is exact. `undefined` when either cannot be ordered.
+ * Compares resource versions of any length. Returns a negative number, zero or a positive number, or `undefined` if
+ * either is not comparable.
  */
 export function compareResourceVersions(a: unknown, b: unknown): number | undefined {
   if (!isComparable(a) || !isComparable(b)) return undefined

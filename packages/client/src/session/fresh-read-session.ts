@@ -63,7 +63,7 @@ export class FreshReadSession extends Emitter<SessionEvents> implements Requeste
     this.#tracker.scopes.clear(server)
   }
 
-  /** The pins as plain JSON. */
+  /** Returns the pins as plain JSON. */
   exportPins(): ExportedPins {
     return pinsToJson(collectPins(this.#tracker))
   }

@@ -72,17 +72,17 @@ function causeOf(error: Error | string): Error | undefined {
   return typeof error === 'string' ? undefined : error
 }
 
-/** 400 */
+/** Creates a 400 BadRequest error. */
 export function newBadRequest(message: string): StatusError {
   return failure(400, 'BadRequest', message)
 }
 
-/** 401; an empty reason reads `not authorized`. */
+/** Creates a 401 Unauthorized error. An empty reason becomes `not authorized`. */
 export function newUnauthorized(reason: string): StatusError {
   return failure(401, 'Unauthorized', reason === '' ? 'not authorized' : reason)
 }
 
-/** 403 */
+/** Creates a 403 Forbidden error. */
 export function newForbidden(gr: GroupResource, name: string, error: Error | string): StatusError {
   const what = groupResourceText(gr)
   const subject =
@@ -90,18 +90,18 @@ export function newForbidden(gr: GroupResource, name: string, error: Error | str
   return failure(403, 'Forbidden', `${subject}forbidden: ${text(error)}`, resourceDetails(gr, name), causeOf(error))
 }
 
-/** 404 */
+/** Creates a 404 NotFound error. */
 export function newNotFound(gr: GroupResource, name: string): StatusError {
   return failure(404, 'NotFound', `${groupResourceText(gr)} ${goQuote(name)} not found`, resourceDetails(gr, name))
 }
 
-/** 405 */
+/** Creates a 405 MethodNotAllowed error. */
 export function newMethodNotSupported(gr: GroupResource, action: string): StatusError {
   const message = `${action} is not supported on resources of kind ${goQuote(groupResourceText(gr))}`
   return failure(405, 'MethodNotAllowed', message, resourceDetails(gr, ''))
 }
 
-/** 406 */
+/** Creates a 406 NotAcceptable error. */
 export function newNotAcceptable(accepted: readonly string[]): StatusError {
   return failure(406, 'NotAcceptable', `only the following media types are accepted: ${accepted.join(', ')}`)
 }
@@ -112,40 +112,40 @@ export function newAlreadyExists(gr: GroupResource, name: string): StatusError {
   return failure(409, 'AlreadyExists', message, resourceDetails(gr, name))
 }
 
-/** 409 after every generated name that was tried is taken. */
+/** Creates the 409 error for when every generated name was already in use. */
 export function newGenerateNameConflict(gr: GroupResource, name: string, retryAfterSeconds: number): StatusError {
   const message = `${groupResourceText(gr)} ${goQuote(name)} already exists, the server was not able to generate a unique name for the object`
   return failure(409, 'AlreadyExists', message, resourceDetails(gr, name, retryAfterSeconds))
 }
 
-/** 409 */
+/** Creates a 409 Conflict error. */
 export function newConflict(gr: GroupResource, name: string, error: Error | string): StatusError {
   const message = `Operation cannot be fulfilled on ${groupResourceText(gr)} ${goQuote(name)}: ${text(error)}`
   return failure(409, 'Conflict', message, resourceDetails(gr, name), causeOf(error))
 }
 
-/** 409 of a server-side apply, a cause for each field and its manager. */
+/** Creates a 409 error for server-side apply, with one cause per conflicting field. */
 export function newApplyConflict(causes: readonly StatusCause[], message: string): StatusError {
   return failure(409, 'Conflict', message, detailsOf({ causes }))
 }
 
-/** 410 */
+/** Creates a 410 Expired error. */
 export function newResourceExpired(message: string): StatusError {
   return failure(410, 'Expired', message)
 }
 
-/** 413 */
+/** Creates a 413 RequestEntityTooLarge error. */
 export function newRequestEntityTooLarge(message: string): StatusError {
   return failure(413, 'RequestEntityTooLarge', `Request entity too large: ${message}`)
 }
 
-/** 415 */
+/** Creates a 415 UnsupportedMediaType error. */
 export function newUnsupportedMediaType(accepted: readonly string[]): StatusError {
   const message = `the body of the request was in an unknown format - accepted media types include: ${accepted.join(', ')}`
   return failure(415, 'UnsupportedMediaType', message)
 }
 
-/** 422, a cause for each error. */
+/** Creates a 422 Invalid error, with one cause per field error. */
 export function newInvalid(gk: GroupKind, name: string, errors: readonly FieldError[]): StatusError {
   const told = withinLimit(inOrderOfTelling(errors))
   const causes = told.map((error): StatusCause => ({ reason: error.type, message: error.body, field: error.field }))
@@ -161,10 +161,7 @@ export function errorText(errors: readonly FieldError[], told: readonly FieldErr
   return aggregateMessage(messages)
 }
 
-/**
- * Most characters that the errors of one object may have together. Upstream has no such limit: there a request with
- * more mistakes than this ends in its timeout of half a minute.
- */
+/** Maximum total length of one object's validation errors. Upstream has no limit, and times out on such a request. */
 export const MAX_ERROR_TEXT: number = 1024 * 1024
 
 /** The first errors whose texts are not too long together; one alone may be as long as it likes. */
@@ -177,12 +174,12 @@ function withinLimit(errors: readonly FieldError[]): readonly FieldError[] {
   return errors
 }
 
-/** 429 */
+/** Creates a 429 TooManyRequests error. */
 export function newTooManyRequests(message: string, retryAfterSeconds: number): StatusError {
   return failure(429, 'TooManyRequests', message, detailsOf({ retryAfterSeconds }))
 }
 
-/** 500 */
+/** Creates a 500 InternalError error. */
 export function newInternalError(error: Error | string): StatusError {
   const causes = [{ message: text(error) }]
   return failure(500, 'InternalError', `Internal error occurred: ${text(error)}`, detailsOf({ causes }), causeOf(error))
@@ -194,19 +191,20 @@ export function newServerTimeout(gr: GroupResource, operation: string, retryAfte
   return failure(500, 'ServerTimeout', message, resourceDetails(gr, operation, retryAfterSeconds))
 }
 
-/** 503 */
+/** Creates a 503 ServiceUnavailable error. */
 export function newServiceUnavailable(message: string): StatusError {
   return failure(503, 'ServiceUnavailable', message)
 }
 
-/** 504 */
+/** Creates a 504 Timeout error. */
 export function newTimeoutError(message: string, retryAfterSeconds: number): StatusError {
   return failure(504, 'Timeout', `Timeout: ${message}`, detailsOf({ retryAfterSeconds }))
 }
 
 /**
- * 504 for a resource version that is not there yet (`pkg/storage/errors.go: NewTooLargeResourceVersionError`).
- * Waiting for it and trying again is the right answer to it: see {@link isTooLargeResourceVersion}.
+ * Creates the 504 error for a resource version that has not been reached
+ * (`pkg/storage/errors.go: NewTooLargeResourceVersionError`). Callers should wait and retry; see
+ * {@link isTooLargeResourceVersion}.
  */
 export function newTooLargeResourceVersionError(
   minimumResourceVersion: bigint | number,
@@ -218,7 +216,7 @@ export function newTooLargeResourceVersionError(
   return failure(504, 'Timeout', message, detailsOf({ causes, retryAfterSeconds }))
 }
 
-/** What a code alone says, for answers that have no Status of their own (`NewGenericServerResponse`). */
+/** Creates an error from the status code of a response that has no Status body (`NewGenericServerResponse`). */
 export function newGenericServerResponse(
   code: number,
   options: {

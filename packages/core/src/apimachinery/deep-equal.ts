@@ -6,7 +6,7 @@ import { JSONNumber, setOwn } from './json.ts'
  */
 const WrittenNumber = JSONNumber
 
-/** Whether two JSON values are the same (`reflect.DeepEqual`). Fields that are `undefined` are not there. */
+/** Whether two JSON values are equal (`reflect.DeepEqual`). Ignores `undefined` fields. */
 export function deepEqual(a: unknown, b: unknown): boolean {
   if (a === b) return true
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false
@@ -31,8 +31,8 @@ export function deepEqual(a: unknown, b: unknown): boolean {
 }
 
 /**
- * A value with the parts that it has in common with another one as the other's very own: they are kept once, and that
- * they are equal is seen at once from then on. Gives the other value itself where all is equal, else changes `value`.
+ * Structural sharing: mutates `value` to reuse the equal parts of `other`, which saves memory and speeds up later
+ * comparisons. Returns `other` if the two are equal.
  */
 export function withPartsOf(value: unknown, other: unknown): unknown {
   if (value === other || typeof value !== 'object' || typeof other !== 'object' || value === null || other === null)

@@ -1,4 +1,4 @@
-/** Characters that are written as a letter behind a backslash in Go, CEL, JSONPath and YAML, as in C. */
+/** The C-style backslash escapes that Go, CEL, JSONPath and YAML share. */
 export const LETTER_ESCAPES: Readonly<Record<string, string>> = {
   a: '\x07',
   b: '\b',

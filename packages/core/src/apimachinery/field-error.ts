@@ -42,10 +42,10 @@ const typeText: Readonly<Record<FieldErrorType, string>> = {
   InternalError: 'Internal error',
 }
 
-/** Given as the value of an error, leaves the value out of its text. */
+/** Pass this as an error's value to omit the value from the message. */
 export const omitValue: unique symbol = Symbol('omitValue')
 
-/** Given as the value of an error, is printed as it stands: for values that JSON.stringify cannot print as Go does. */
+/** An error value that is printed verbatim, for values that Go formats differently from `JSON.stringify`. */
 export class PrintedValue {
   readonly text: string
 
@@ -104,7 +104,7 @@ let made: FieldError[] | undefined
 /** Stands for every error beyond {@link MOST_ERRORS}: of a million wrong items, each is one, and none takes memory. */
 export const untold: FieldError = new LazyFieldError('InternalError', '', omitValue, 'more errors')
 
-/** What a validation finds. Of more errors than anybody is told, the others are {@link untold}. */
+/** Runs a validation and returns its errors. Those beyond the reporting limit are placeholders. */
 export function errorsOf(validate: () => readonly FieldError[]): readonly FieldError[] {
   const outer = made
   const own: FieldError[] = []
@@ -121,7 +121,7 @@ export function errorsOf(validate: () => readonly FieldError[]): readonly FieldE
 }
 
 /**
- * Marks an error as one that upstream's types declare. Those are told behind all that is checked by hand
+ * Marks an error as coming from declarative validation, which is reported after all other errors
  * (`apiserver: pkg/registry/rest/validate.go`).
  */
 export function declared(error: FieldError): FieldError {
@@ -143,7 +143,7 @@ function printValue(value: unknown): string {
   return goJSON(value)
 }
 
-/** A value is needed and there is none. */
+/** A required value is missing. */
 export function required(field: string, detail: string): FieldError {
   return fieldError('FieldValueRequired', field, omitValue, detail)
 }
@@ -153,39 +153,39 @@ export function invalid(field: string, value: unknown, detail: string): FieldErr
   return fieldError('FieldValueInvalid', field, value, detail)
 }
 
-/** The value is of another type than the schema's. */
+/** The value's type does not match the schema. */
 export function typeInvalid(field: string, value: unknown, detail: string): FieldError {
   return fieldError('FieldValueTypeInvalid', field, value, detail)
 }
 
-/** The value is none of those that are allowed, which are named in the order given. */
+/** The value is not one of `validValues`, which the message lists in order. */
 export function notSupported(field: string, value: unknown, validValues: readonly string[] = []): FieldError {
   if (isEnough()) return untold
   const detail = validValues.length === 0 ? '' : `supported values: ${validValues.map(goQuote).join(', ')}`
   return fieldError('FieldValueNotSupported', field, value, detail)
 }
 
-/** The value is well-formed, but not allowed as things are. */
+/** The value is well-formed, but not allowed in this context. */
 export function forbidden(field: string, detail: string): FieldError {
   return fieldError('FieldValueForbidden', field, omitValue, detail)
 }
 
-/** A value that must be unique is there twice. */
+/** A value that must be unique is repeated. */
 export function duplicate(field: string, value: unknown, detail = ''): FieldError {
   return fieldError('FieldValueDuplicate', field, value, detail)
 }
 
-/** The value refers to something that is not there. */
+/** The value refers to something that does not exist. */
 export function notFound(field: string, value: unknown): FieldError {
   return fieldError('FieldValueNotFound', field, value, '')
 }
 
-/** The value has more than `maxLength` bytes; a negative maximum is not named. */
+/** The value exceeds `maxLength` bytes. The message omits a negative maximum. */
 export function tooLong(field: string, maxLength: number): FieldError {
   return fieldError('FieldValueTooLong', field, omitValue, atMost(maxLength, 'byte'))
 }
 
-/** The value has more than `maxLength` characters; a negative maximum is not named. */
+/** The value exceeds `maxLength` characters. The message omits a negative maximum. */
 export function tooLongCharacters(field: string, maxLength: number): FieldError {
   return fieldError('FieldValueTooLong', field, omitValue, atMost(maxLength, 'character'))
 }
@@ -201,7 +201,7 @@ export function tooShort(field: string, minLength: number): FieldError {
   return fieldError('FieldValueTooShort', field, omitValue, detail)
 }
 
-/** The list has more than `maxQuantity` items. Negative numbers are not named. */
+/** The list exceeds `maxQuantity` items. The message omits negative numbers. */
 export function tooMany(field: string, actualQuantity: number, maxQuantity: number): FieldError {
   const detail =
     maxQuantity < 0 ? 'has too many items' : `must have at most ${maxQuantity} ${plural(maxQuantity, 'item')}`
@@ -219,14 +219,13 @@ function plural(count: number, unit: string): string {
   return count === 1 ? unit : unit + 's'
 }
 
-/** Something failed that is not the value's fault. */
+/** Validation failed for a reason unrelated to the value. */
 export function internalFieldError(field: string, error: Error | string): FieldError {
   return fieldError('InternalError', field, omitValue, typeof error === 'string' ? error : error.message)
 }
 
 /**
- * Several errors in one text (`apimachinery: pkg/util/errors: aggregate.Error`): one stands bare, more are
- * listed in brackets, equal texts only once.
+ * Joins distinct error messages, in brackets if there are several (`apimachinery: pkg/util/errors: aggregate.Error`).
  */
 export function aggregateMessage(messages: readonly string[]): string {
   const unique = [...new Set(messages)]

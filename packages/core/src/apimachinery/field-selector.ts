@@ -1,6 +1,6 @@
 import { sortedUtf8 } from './utf8-order.ts'
 
-/** Fields that a selector can ask for, by their label; a missing one counts as `''`. */
+/** Selectable field values by name. A missing field counts as `''`. */
 export type FieldSet = Readonly<Record<string, string>>
 
 /** One condition of a field selector. */
@@ -11,8 +11,8 @@ export interface FieldRequirement {
 }
 
 /**
- * Selects objects by fields of theirs (`apimachinery: pkg/fields: Selector`): all requirements must hold,
- * none at all selects everything.
+ * Selects objects whose fields meet all requirements (`apimachinery: pkg/fields: Selector`). An empty selector matches
+ * everything.
  */
 export class FieldSelector {
   readonly requirements: readonly FieldRequirement[]
@@ -46,7 +46,7 @@ export class FieldSelector {
     return new FieldSelector(requirements)
   }
 
-  /** Selects everything. */
+  /** Whether the selector matches everything. */
   get empty(): boolean {
     return this.requirements.length === 0
   }
@@ -86,7 +86,7 @@ export class FieldSelector {
     return this.requirements.find((requirement) => requirement.operator === '=' && requirement.field === field)?.value
   }
 
-  /** Each requirement with another field and value; one that becomes empty altogether is left out. */
+  /** Maps each requirement's field and value, and drops requirements where both become empty. */
   transform(convert: (field: string, value: string) => readonly [field: string, value: string]): FieldSelector {
     const requirements: FieldRequirement[] = []
     for (const requirement of this.requirements) {
@@ -96,7 +96,7 @@ export class FieldSelector {
     return new FieldSelector(requirements)
   }
 
-  /** A text that {@link FieldSelector.parse} makes the same selector of. */
+  /** Formats the selector for {@link FieldSelector.parse}. */
   toString(): string {
     return this.requirements.map(({ field, operator, value }) => field + operator + escapeValue(value)).join(',')
   }

@@ -38,7 +38,7 @@ function escapeRune(rune: number): string {
   return '\\U' + rune.toString(16).padStart(8, '0')
 }
 
-/** Prints a number of JSON as Go's `%v` does. What a number holds exactly is an int64; see {@link goFloat} for others. */
+/** Formats a JSON number like Go's `%v`. Exact integers are treated as int64; see {@link goFloat} for other values. */
 export function goNumber(value: number | bigint): string {
   return typeof value === 'bigint' || Number.isSafeInteger(value) ? String(value) : goFloat(value)
 }

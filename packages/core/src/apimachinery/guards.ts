@@ -50,17 +50,17 @@ export function isNotFound(error: unknown): boolean {
   return hasReason(error, 'NotFound', 404)
 }
 
-/** 409 of a create: the name is taken. */
+/** 409 on create: the name is in use. */
 export function isAlreadyExists(error: unknown): boolean {
   return hasReason(error, 'AlreadyExists')
 }
 
-/** 409: the object is no longer the one that the update started from. Read it again and retry. */
+/** 409: the object has changed since it was read. Read it again and retry. */
 export function isConflict(error: unknown): boolean {
   return hasReason(error, 'Conflict', 409)
 }
 
-/** A resource version or a continue token is too old: list or watch anew. */
+/** 410: the resource version or continue token is too old. Restart the list or watch. */
 export function isResourceExpired(error: unknown): boolean {
   return hasReason(error, 'Expired')
 }
@@ -70,7 +70,7 @@ export function isTimeout(error: unknown): boolean {
   return hasReason(error, 'Timeout', 504)
 }
 
-/** 429: too many requests, or a budget that an eviction would overdraw; `details.retryAfterSeconds` says how long to wait. */
+/** 429: throttling, or an eviction blocked by a PodDisruptionBudget. `details.retryAfterSeconds` has the delay. */
 export function isTooManyRequests(error: unknown): boolean {
   return hasReason(error, 'TooManyRequests') || findStatusError(error)?.status.code === 429
 }
@@ -80,7 +80,10 @@ export function statusCause(error: unknown, reason: string): StatusCause | undef
   return findStatusError(error)?.status.details?.causes?.find((cause) => cause.reason === reason)
 }
 
-/** The resource version asked for is not there *yet* (`pkg/storage/errors.go: IsTooLargeResourceVersion`); a plain 504 is none. */
+/**
+ * The server has not reached the requested resource version (`pkg/storage/errors.go: IsTooLargeResourceVersion`). False
+ * for other 504 errors.
+ */
 export function isTooLargeResourceVersion(error: unknown): boolean {
   return isTimeout(error) && statusCause(error, 'ResourceVersionTooLarge') !== undefined
 }

@@ -8,7 +8,7 @@ import { isErrorNamed } from './thrown.ts'
 /** Where a text may have a number of more digits than are safe: behind a key, or in a list. */
 const LONG_INTEGER = /(?:^|"\s*:|[[,])\s*-?\d{16}/
 
-/** Parses JSON; integers that a number would bend are bigints. Throws a SyntaxError as `JSON.parse` does. */
+/** Like `JSON.parse`, but returns a bigint for an integer that would lose precision. */
 export function parseJSON(text: string): unknown {
   const value: unknown = JSON.parse(text)
   return LONG_INTEGER.test(text) ? readJSON(text, (literal) => untypedNumber(literal) ?? Infinity) : value
@@ -18,11 +18,10 @@ const INTEGER = /^-?\d+$/
 const MAX_INT64 = 2n ** 63n - 1n
 
 /**
- * What Go makes of a number that has no type: an int64 where it is written as one, else a float64, which has become an
- * integer too once it was stored. `undefined` for one that is too large for a float64 (`sigs.k8s.io/json:
- * convertNumber`).
+ * Converts an untyped number literal as Go does: to an int64 if written as one, otherwise to a float64
+ * (`sigs.k8s.io/json: convertNumber`). Returns `undefined` if it overflows a float64.
  *
- * @param stored false for one that is still as its writer sent it, and a float64 if it was written as one
+ * @param stored whether it has been through storage, which turns a whole float64 into an integer
  */
 export function untypedNumber(literal: string, stored = true): number | bigint | undefined {
   const value = Number(literal)
@@ -31,19 +30,19 @@ export function untypedNumber(literal: string, stored = true): number | bigint |
   return int64(INTEGER.test(literal) ? BigInt(literal) : BigInt(value)) ?? value
 }
 
-/** An integer in the form it has here; `undefined` for one that no int64 holds. */
+/** Returns a number if that is exact, otherwise a bigint, or `undefined` outside the int64 range. */
 export function int64(value: bigint): number | bigint | undefined {
   if (value > MAX_INT64 || value < -MAX_INT64 - 1n) return undefined
   const number = Number(value)
   return Number.isSafeInteger(number) ? number : value
 }
 
-/** Whether a value is an integer, of whatever size. */
+/** Whether a value is an integer number or a bigint. */
 export function isInteger(value: unknown): value is number | bigint {
   return typeof value === 'bigint' || Number.isInteger(value)
 }
 
-/** A number as it was written: Go's `json.Number`. It is no value of any object, but can stand in raw JSON. */
+/** A number's source text, like Go's `json.Number`. It appears only in raw JSON, never in stored objects. */
 export class JSONNumber {
   readonly text: string
 
@@ -60,7 +59,7 @@ export class JSONNumber {
   }
 }
 
-/** An object whose keys stay in the order in which they are set; of a plain one, those that look like indices come first. */
+/** A JSON object that keeps insertion order. Plain objects put integer-like keys first. */
 export class OrderedObject extends Map<string, unknown> {
   toJSON(): never {
     throw new NotForJavaScript()
@@ -81,10 +80,10 @@ interface Frame {
 }
 
 /**
- * Reads valid JSON of any depth, with a say in what numbers become, and in members that are there twice.
+ * Parses valid JSON of any depth, with hooks for numbers and duplicate keys.
  *
- * @param toNumber makes a value of a number as it is written
- * @param again makes one value of two under the same name; by default the last one counts
+ * @param toNumber converts a number literal
+ * @param again merges the values of a duplicate key; by default the last wins
  */
 export function readJSON(
   text: string,
@@ -131,7 +130,7 @@ const codes = (chars: string): ReadonlySet<number> => new Set(Array.from(chars, 
 const SEPARATORS = codes(' \t\r\n,:')
 const ENDS = codes(' \t\r\n,]}')
 
-/** Where a string ends that begins at `start`: the index of its closing quote. The text must be valid JSON. */
+/** Returns the index of the closing quote of the string at `start`. `text` must be valid JSON. */
 export function endOfString(text: string, start: number): number {
   for (let end = text.indexOf('"', start + 1); ; end = text.indexOf('"', end + 1)) {
     let escapes = 0
@@ -140,7 +139,7 @@ export function endOfString(text: string, start: number): number {
   }
 }
 
-/** Sets a member of a map, whatever it is called: assigned to, `__proto__` is none. */
+/** Sets an own property. Unlike assignment, this works for the key `__proto__`. */
 export function setOwn(map: object, key: string, value: unknown): void {
   if (key === '__proto__') {
     Object.defineProperty(map, key, { value, enumerable: true, configurable: true, writable: true })
@@ -150,19 +149,19 @@ export function setOwn(map: object, key: string, value: unknown): void {
   ;(map as Record<string, unknown>)[key] = value
 }
 
-/** A copy of a JSON value. */
+/** Deep-copies a JSON value. */
 export function copyJSON<T>(value: T): T {
   return copyWith(value, (number) => number) as T
 }
 
-/** A number that no float64 holds; `message` is what Go says of it. */
+/** A number overflows a float64. `message` is Go's error text. */
 export class TooLargeNumber extends Error {
   constructor(literal: string, target = 'Go value') {
     super(`json: cannot unmarshal number ${literal} into ${target} of type float64`)
   }
 }
 
-/** A copy of a JSON value for which nobody has a type: see {@link untypedNumber}. Throws a {@link TooLargeNumber}. */
+/** Copies a schemaless JSON value, converting numbers with {@link untypedNumber}. Throws {@link TooLargeNumber}. */
 export function untypedJSON<T>(value: T, stored = true): T {
   return copyWith(value, ({ text }) => {
     const number = untypedNumber(text, stored)
@@ -186,7 +185,7 @@ function copyWith(value: unknown, number: (number: JSONNumber) => unknown, depth
   return copy
 }
 
-/** A copy of a map, whose values are shared. Of a wide one a spread takes twice as long. */
+/** Shallow-copies a map. Faster than a spread when there are many keys. */
 export function copyMap<T>(map: Readonly<Record<string, T>>): Record<string, T> {
   return isWide(map) ? mapped(map, (member) => member) : { ...map }
 }
@@ -236,13 +235,13 @@ const htmlEscapes: Readonly<Record<string, string>> = {
   '\u2029': '\\u2029',
 }
 
-/** Encodes a value as Go's `json.Marshal` does, whose strings are safe within HTML. Keys stay in the order they have. */
+/** Encodes a value like Go's `json.Marshal`, with HTML-safe strings. Preserves key order. */
 export function goJSON(value: unknown): string {
   if (typeof value === 'string' && PLAIN.test(value)) return `"${value}"`
   return stringifyJSON(value).replace(UNSAFE_IN_HTML, (char) => htmlEscapes[char]!)
 }
 
-/** The JSON of a value that {@link parseJSON} made: `JSON.stringify` for any depth, and with integers of any size. */
+/** The inverse of {@link parseJSON}: `JSON.stringify` with support for bigints and any depth. */
 export function stringifyJSON(value: unknown): string {
   try {
     return JSON.stringify(value) ?? 'null'
@@ -293,9 +292,9 @@ export function printJSON(value: unknown): string {
 }
 
 /**
- * JSON over several lines, as Go's `json.Indent` makes it. The text must be as {@link goJSON} writes it.
+ * Indents the output of {@link goJSON} like Go's `json.Indent`.
  *
- * @param prefix what all lines but the first begin with
+ * @param prefix prepended to every line after the first
  */
 export function indentJSON(text: string, prefix = ''): string {
   let out = ''

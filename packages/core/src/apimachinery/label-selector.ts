@@ -4,10 +4,10 @@ import { compareUtf8, sortedUtf8 } from './utf8-order.ts'
 import { isLabelKey, isLabelValue } from './names.ts'
 import { tryParseInt64 } from './parse-int.ts'
 
-/** Labels, or anything that labels are selected like. */
+/** Label values by key. */
 export type LabelSet = Readonly<Record<string, string>>
 
-/** How a requirement's values relate to a label's (`apimachinery: pkg/selection`). */
+/** A label selector operator (`apimachinery: pkg/selection`). */
 export type LabelOperator = 'in' | 'notin' | '=' | '==' | '!=' | 'gt' | 'lt' | 'exists' | '!'
 
 const binaryOperators: readonly LabelOperator[] = ['in', 'notin', '=', '==', '!=', 'gt', 'lt']
@@ -34,14 +34,14 @@ export class LabelRequirement {
     this.#bound = operator === 'gt' || operator === 'lt' ? tryParseInt64(values[0] ?? '') : undefined
   }
 
-  /** Throws a SyntaxError that names all that is wrong (`labels.NewRequirement`). */
+  /** Creates a requirement, or throws a SyntaxError that lists every problem (`labels.NewRequirement`). */
   static of(key: string, operator: LabelOperator, values: readonly string[]): LabelRequirement {
     const errors = errorsOf(() => validateRequirement(key, operator, values))
     if (errors.length > 0) throw new SyntaxError(errorText(errors))
     return new LabelRequirement(key, operator, values)
   }
 
-  /** Without any check, for keys and values that come from stored objects. */
+  /** Skips validation, for keys and values from stored objects. */
   static unchecked(key: string, operator: LabelOperator, values: readonly string[]): LabelRequirement {
     return new LabelRequirement(key, operator, values)
   }
@@ -189,8 +189,8 @@ function labelKeyError(key: string, path: string): FieldError | undefined {
 }
 
 /**
- * Selects objects by their labels (`apimachinery: pkg/labels: Selector`): all requirements must hold, none
- * at all selects everything.
+ * Selects objects whose labels meet all requirements (`apimachinery: pkg/labels: Selector`). An empty selector matches
+ * everything.
  */
 export class LabelSelector {
   readonly requirements: readonly LabelRequirement[]
@@ -217,7 +217,7 @@ export class LabelSelector {
     )
   }
 
-  /** Selects everything. */
+  /** Whether the selector matches everything. */
   get empty(): boolean {
     return this.requirements.length === 0
   }
@@ -266,7 +266,7 @@ export class LabelSelector {
     return operator === '=' || operator === '==' || operator === 'in' ? requirement.values[0] : undefined
   }
 
-  /** A text that {@link LabelSelector.parse} makes the same selector of. */
+  /** Formats the selector for {@link LabelSelector.parse}. */
   toString(): string {
     return [...this.requirements].sort((a, b) => compareUtf8(a.key, b.key)).join(',')
   }

@@ -4,7 +4,7 @@ import { FieldSelector } from './field-selector.ts'
 import { LabelSelector } from './label-selector.ts'
 import { parseInt64 } from './parse-int.ts'
 
-/** What a client can ask of a list or a watch (`apimachinery: pkg/apis/meta/internalversion: ListOptions`). */
+/** The parameters of a list or watch request (`apimachinery: pkg/apis/meta/internalversion: ListOptions`). */
 export interface RequestListOptions {
   readonly labelSelector: LabelSelector
   readonly fieldSelector: FieldSelector
@@ -14,10 +14,10 @@ export interface RequestListOptions {
   readonly resourceVersion: string
   readonly resourceVersionMatch: string
   readonly timeoutSeconds: number | undefined
-  /** 0 or less: none. */
+  /** Page size; 0 or less means no limit. */
   readonly limit: number
   readonly continue: string
-  /** `undefined` when the client did not say. */
+  /** `undefined` if the request omits it. */
   readonly sendInitialEvents: boolean | undefined
   readonly shardSelector: string
 }
@@ -158,13 +158,13 @@ function selectName(fieldSelector: FieldSelector, name: string): FieldSelector {
   return fieldSelector
 }
 
-/** Field labels of kinds that have none of their own (`DefaultMetaV1FieldSelectorConversion`). */
+/** Field label conversion for kinds without additional selectable fields (`DefaultMetaV1FieldSelectorConversion`). */
 export function defaultFieldLabelConversion(label: string, value: string): readonly [label: string, value: string] {
   if (label === 'metadata.name' || label === 'metadata.namespace') return [label, value]
   throw new SyntaxError(`"${label}" is not a known field selector: only "metadata.name", "metadata.namespace"`)
 }
 
-/** A watch that begins with the state as it is and says when it has told it (`isListWatchRequest`). */
+/** Whether a watch streams the initial state and ends it with a bookmark (`isListWatchRequest`). */
 export function isListWatchRequest(options: {
   readonly sendInitialEvents?: boolean | undefined
   readonly allowWatchBookmarks: boolean

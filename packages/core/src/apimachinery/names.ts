@@ -18,7 +18,7 @@ export function maxLengthError(length: number): string {
   return `must be no more than ${length} bytes`
 }
 
-/** `message (e.g. 'a',  or 'b', regex used for validation is '…')`, odd commas and all. */
+/** Formats a regular expression validation error exactly as upstream does, including its spacing. */
 export function regexError(message: string, regex: string, ...examples: string[]): string {
   if (examples.length === 0) return `${message} (regex used for validation is '${regex}')`
   const shown = examples.map((example) => `'${example}', `).join(' or ')
@@ -76,7 +76,7 @@ export function isDNS1123Subdomain(value: string): string[] {
   return errors
 }
 
-/** A label's or an annotation's key: `name`, or `subdomain/name`. */
+/** Validates a label or annotation key (`name` or `subdomain/name`), and returns the errors. */
 export function isLabelKey(value: string): string[] {
   const slash = value.indexOf('/')
   if (slash < 0 && isShortName(value)) return []
@@ -98,7 +98,7 @@ export function isLabelKey(value: string): string[] {
   return errors
 }
 
-/** A label's value: empty, or formed as a label's name. */
+/** Validates a label value, which may be empty, and returns the errors. */
 export function isLabelValue(value: string): string[] {
   if (value === '' || isShortName(value)) return []
   const errors: string[] = []

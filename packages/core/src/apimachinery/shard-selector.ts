@@ -1,10 +1,10 @@
 import { Fnv64 } from './fnv.ts'
 import type { KubeObject } from './types.ts'
 
-/** What of an object its shard is computed from. */
+/** The field that determines an object's shard. */
 export type ShardKey = 'object.metadata.uid' | 'object.metadata.namespace'
 
-/** A range of hashes, as 16 hexadecimal digits behind `0x`; the end, which is not in it, may be 2^64. */
+/** A half-open hash range. Bounds are `0x` and 16 hexadecimal digits; the end may be 2^64. */
 export interface ShardRange {
   readonly key: ShardKey
   readonly start: string
@@ -20,7 +20,7 @@ export function hexLess(a: string, b: string): boolean {
 export class ShardSelector {
   readonly ranges: readonly ShardRange[]
 
-  /** @param ranges at least one, all of one key */
+  /** @param ranges one or more ranges with the same key */
   constructor(ranges: readonly ShardRange[]) {
     if (ranges.length === 0 || ranges.some(({ key }) => key !== ranges[0]!.key)) {
       throw new TypeError('a shard selector needs ranges, all of one key')
@@ -36,7 +36,7 @@ export class ShardSelector {
     return this.ranges.some(({ start, end }) => !hexLess(value, start) && hexLess(value, end))
   }
 
-  /** As a request says it. */
+  /** Formats the selector as a query parameter value. */
   toString(): string {
     return this.ranges.map(({ key, start, end }) => `shardRange(${key}, '${start}', '${end}')`).join(' || ')
   }

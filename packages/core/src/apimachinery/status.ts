@@ -15,7 +15,7 @@ export interface StatusDetails {
   retryAfterSeconds?: number
 }
 
-/** What Kubernetes answers instead of an object (`apimachinery: pkg/apis/meta/v1/types.go: Status`), keys in wire order. */
+/** A Kubernetes Status response, with keys in wire order (`apimachinery: pkg/apis/meta/v1/types.go: Status`). */
 export interface Status {
   kind?: 'Status'
   apiVersion?: 'v1'
@@ -27,10 +27,7 @@ export interface Status {
   code?: number
 }
 
-/**
- * An error that has a Status form; HTTP answers carry {@link StatusError.status} as their body and its
- * code as their status code.
- */
+/** An error with a Kubernetes Status. {@link StatusError.status} supplies the HTTP response's body and status code. */
 export class StatusError extends Error {
   override readonly name: string = 'StatusError'
   readonly status: Status
@@ -50,7 +47,7 @@ export class StatusError extends Error {
     return this.status.reason ?? ''
   }
 
-  /** How many seconds the server asks to wait before another try; 0 when it does not say. */
+  /** Seconds to wait before retrying, or 0 if unspecified. */
   get retryAfterSeconds(): number {
     return this.status.details?.retryAfterSeconds ?? 0
   }

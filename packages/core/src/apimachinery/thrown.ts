@@ -3,28 +3,28 @@
  * errors of one only.
  */
 
-/** Whether a value is an Error, of whatever realm. */
+/** Whether a value is an Error from any realm. */
 export function isError(value: unknown): value is Error {
   const { name, message } = Object(value) as Partial<Error>
   return typeof message === 'string' && typeof name === 'string'
 }
 
-/** Whether a value is one of the platform's errors: `RangeError`, `SyntaxError`, …, of whatever realm. */
+/** Whether a value is an Error from any realm with this name, such as `RangeError`. */
 export function isErrorNamed(value: unknown, name: string): value is Error {
   return isError(value) && value.name === name
 }
 
-/** The value itself where it is an Error, else one that says it. */
+/** Returns an Error unchanged, and wraps any other value in one. */
 export function toError(thrown: unknown): Error {
   return isError(thrown) ? thrown : new Error(String(thrown))
 }
 
-/** What a thrown value says. */
+/** Returns the message of a thrown value. */
 export function messageOf(thrown: unknown): string {
   return isError(thrown) ? thrown.message : String(thrown)
 }
 
-/** Whether the stack had no room for a walk through something that is nested very deeply. */
+/** Whether a thrown value is a stack overflow. */
 export function isStackOverflow(thrown: unknown): boolean {
   return isErrorNamed(thrown, 'RangeError') && /call stack/.test(thrown.message)
 }

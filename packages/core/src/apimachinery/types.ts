@@ -38,7 +38,7 @@ export interface ObjectMeta {
   managedFields?: ManagedFieldsEntry[]
 }
 
-/** Any Kubernetes object, as JSON has it. */
+/** Any Kubernetes object, as parsed JSON. */
 export interface KubeObject {
   apiVersion?: string
   kind?: string

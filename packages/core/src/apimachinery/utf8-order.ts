@@ -3,7 +3,7 @@
  * beyond U+FFFF meets one from U+E000 on.
  */
 
-/** Compares texts by their UTF-8 bytes. */
+/** Compares strings by their UTF-8 bytes. */
 export function compareUtf8(a: string, b: string): -1 | 0 | 1 {
   if (a === b) return 0
   if (wide.test(a) && wide.test(b)) return orderKey(a) < orderKey(b) ? -1 : 1

@@ -9,82 +9,82 @@ import type { HistoryEvent, HistoryOptions } from './history.ts'
 import type { Indexers } from './indexer.ts'
 import type { WatchTrigger } from './watchers.ts'
 
-/** Constants of the mechanism, with upstream's values as defaults; times in milliseconds. */
+/** Watch cache timeouts and sizes. Defaults are upstream's, and durations are in milliseconds. */
 export interface CacherTuning {
-  /** Longest wait of a read; default 3 s. */
+  /** How long a read waits for the cache. Default 3 s. */
   readonly blockTimeout?: number
-  /** Default 100 ms. */
+  /** Interval between progress requests while reads wait. Default 100 ms. */
   readonly progressRequestPeriod?: number
-  /** Asks for progress at once whenever somebody begins to wait; for storages in the same process. Default false. */
+  /** Requests progress as soon as a read starts waiting, which suits in-process storage. Default false. */
   readonly eagerProgress?: boolean
-  /** Default 60 s. */
+  /** Interval between a watch's bookmarks. Default 60 s. */
   readonly bookmarkFrequency?: number
-  /** Default 1 s. */
+  /** How often to check for bookmarks that are due. Default 1 s. */
   readonly bookmarkTick?: number
-  /** How long events are kept; default and least 75 s. */
+  /** How long events are kept. The default and minimum is 75 s. */
   readonly eventsHistoryWindow?: number
   /** Bounds and initial capacity of the history. */
   readonly history?: Omit<HistoryOptions, 'eventFreshDuration' | 'onResize'>
-  /** Default 1 s. */
+  /** Delay before refilling the cache after its storage watch ends. Default 1 s. */
   readonly restartPause?: number
-  /** Default 15 s. */
+  /** How often to check for storage compaction. Default 15 s. */
   readonly compactorPeriod?: number
-  /** Objects per page when the cache is filled by lists; default 10 000. */
+  /** Page size of the lists that fill the cache. Default 10,000. */
   readonly pageSize?: number
-  /** Events that may wait for slow watchers; default 100. */
+  /** Maximum number of events queued behind slow watchers. Default 100. */
   readonly incomingQueueSize?: number
 }
 
 /**
- * What a cache knows of a resource of which nothing was ever changed: as much as one that began with the storage, though it
- * begins later.
+ * The initial state of a lazily started cache whose objects were never modified. It gives the cache the history that it
+ * would have if it had started with the storage.
  */
 export interface CacheBeginning<T extends KubeObject = KubeObject> {
   /** The version at which the storage was empty. */
   readonly listed: number
-  /** What was stored since then, the oldest first. */
+  /** Objects created since then, oldest first. */
   readonly created: readonly StoredObject<T>[]
-  /** When that was, in milliseconds since the epoch. */
+  /** Their creation time, in milliseconds since the epoch. */
   readonly createdAt: number
   /** The version that the cache has reached. */
   readonly reached: number
-  /** A version up to which there is nothing else to be told: the cache watches what comes after it. */
+  /** The version after which the storage watch starts. There are no other events up to it. */
   readonly watched: number
 }
 
 /** Options of the watch cache of one resource. */
 export interface CacherOptions<T extends KubeObject = KubeObject> {
-  /** What is cached. */
+  /** The underlying storage. */
   readonly storage: Storage<T>
   readonly groupResource: GroupResource
-  /** What the keys of the resource start with: `/configmaps`. */
+  /** The resource's key prefix, such as `/configmaps`. */
   readonly resourcePrefix: string
   readonly getAttributes: GetAttributes<T>
-  /** The storage can be asked for progress; default true. Consistent reads from the cache need it. */
+  /** Whether storage supports progress requests, which consistent reads from the cache need. Default true. */
   readonly supportsProgress?: (() => boolean) | undefined
   readonly indexers?: Indexers<T> | undefined
-  /** At most one: the field by which watches are told apart early. */
+  /** The field used to index watchers for dispatch. */
   readonly trigger?: WatchTrigger<T> | undefined
   readonly clock?: Clock | undefined
   readonly metrics?: MetricsRegistry | undefined
   readonly featureGates?: FeatureGates | undefined
   readonly tuning?: CacherTuning | undefined
-  /** 0 … 1, for jitter; default Math.random. */
+  /** Random source for jitter, from 0 to 1. Default `Math.random`. */
   readonly random?: (() => number) | undefined
-  /** Default: the cache is filled from the storage. */
+  /** The cache's initial state. Default: loaded from storage. */
   readonly beginning?: CacheBeginning<T> | undefined
-  /** Told of errors that the cache survives. */
+  /** Receives recoverable errors. */
   readonly onError?: ((error: unknown) => void) | undefined
 }
 
-/** What a cache looks like from outside. */
+/** A cache's observable state. */
 export interface CacherState {
   readonly ready: boolean
   readonly resourceVersion: number
   readonly listResourceVersion: number
   readonly objects: number
   readonly watchers: number
-  /** Reads that wait for a version. */
+  /** Number of reads waiting for a version. */
   readonly waiters: number
   readonly historyLength: number
   readonly historyCapacity: number

@@ -48,8 +48,8 @@ const bookmarkTick = 1_000
 const sizedObjects = 20
 
 /**
- * The watch cache of one resource (`pkg/storage/cacher/cacher.go: Cacher`): follows a storage and serves
- * reads and watches in its place. It lags behind by nature; reads say how fresh their answer has to be.
+ * The watch cache of one resource (`pkg/storage/cacher/cacher.go: Cacher`). It follows storage asynchronously, and
+ * serves reads and watches. Each read specifies how fresh its result must be.
  */
 export class Cacher<T extends KubeObject = KubeObject> {
   readonly groupResource: GroupResource
@@ -80,7 +80,7 @@ export class Cacher<T extends KubeObject = KubeObject> {
   #closed = false
   #caching: Promise<void>
 
-  /** Begins to fill the cache at once. Throws a TypeError for options that make no sense. */
+  /** Starts filling the cache. Throws a TypeError for invalid options. */
   constructor(options: CacherOptions<T>) {
     const { storage, tuning = {}, clock = systemClock } = options
     const gates = options.featureGates ?? new FeatureGates()
@@ -154,12 +154,12 @@ export class Cacher<T extends KubeObject = KubeObject> {
     return this.#supportsProgress()
   }
 
-  /** What the compactor has followed; `undefined` where there is none. */
+  /** The last compaction that the cache applied, or `undefined` without a compactor. */
   get compactRevision(): number | undefined {
     return this.#compactor?.compactRevision
   }
 
-  /** Drops the past states that the storage has compacted, which else happens within 15 seconds. */
+  /** Drops compacted snapshots now, instead of at the next periodic check. */
   followCompaction(): void {
     this.#compactor?.follow()
   }
@@ -183,7 +183,7 @@ export class Cacher<T extends KubeObject = KubeObject> {
     }
   }
 
-  /** Bytes of all objects together, judged by a few of them (`SizeBasedListCostEstimate`). */
+  /** Total size of all objects in bytes, estimated from a sample (`SizeBasedListCostEstimate`). */
   estimatedSize(): number {
     const { latest } = this.watchCache.storage
     let [seen, bytes] = [0, 0]
@@ -224,17 +224,17 @@ export class Cacher<T extends KubeObject = KubeObject> {
     await this.#caching
   }
 
-  /** The object as it is in the cache, without waiting; a first guess at what the storage holds. */
+  /** Returns the cached object without waiting. It may be stale. */
   peek(key: string): StoredObject<T> | undefined {
     return this.watchCache.storage.get(key)?.object
   }
 
-  /** Stops or resumes keeping past states, see {@link WatchCacheStorage.markConsistent}. */
+  /** Disables or re-enables snapshots after a consistency check. */
   markConsistent(consistent: boolean): void {
     this.watchCache.storage.markConsistent(consistent)
   }
 
-  /** Reads one object, at least as new as asked for. The caller has seen that the cache is ready. */
+  /** Reads one object at the requested version or later. The caller must check that the cache is ready. */
   async get(key: string, options: GetOptions): Promise<StoredObject<T> | undefined> {
     const prepared = prepareKey(this.#prefix, key, false)
     const requested = parseResourceVersion(options.resourceVersion ?? '')
@@ -246,7 +246,7 @@ export class Cacher<T extends KubeObject = KubeObject> {
     throw newKeyNotFoundError(prepared, resourceVersion)
   }
 
-  /** Lists, at least as new as asked for, or exactly that. 429 while the cache is not ready. */
+  /** Lists at the requested exact or minimum version. Fails with 429 while the cache is not ready. */
   async getList(key: string, options: ListOptions): Promise<ListResult<T>> {
     const prepared = prepareKey(this.#prefix, key, options.recursive)
     parseResourceVersion(options.resourceVersion)
@@ -276,8 +276,7 @@ export class Cacher<T extends KubeObject = KubeObject> {
   }
 
   /**
-   * Starts a watch (`pkg/storage/cacher/cacher.go: Watch`). Throws for what is wrong before the watch begins;
-   * what goes wrong from there on is told by an ERROR event.
+   * Starts a watch (`pkg/storage/cacher/cacher.go: Watch`). Throws if it cannot start; later failures are ERROR events.
    */
   async watch(key: string, options: WatchOptions): Promise<Watch<T>> {
     const prepared = prepareKey(this.#prefix, key, options.recursive)

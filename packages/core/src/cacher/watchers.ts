@@ -26,7 +26,7 @@ export interface WatcherGroup<T extends KubeObject = KubeObject> {
 
 type Groups<T extends KubeObject> = Map<string, WatcherGroup<T>>
 
-/** Reads the value of the resource's trigger, the one field by which watches are told apart early. */
+/** The field used to index watchers for dispatch, and how to read its value. */
 export interface WatchTrigger<T extends KubeObject = KubeObject> {
   /** The field: `spec.nodeName`. */
   readonly field: string

@@ -8,10 +8,7 @@ const { setImmediate: found, MessageChannel: Channel } = globals
 // They may be installed even earlier. Those of jest and vitest have a `clock` property.
 const immediate = found !== undefined && 'clock' in found && Channel !== undefined ? undefined : found
 
-/**
- * Lets the platform run what waits: input, output, other tasks. A zero timeout would do as well, were it not
- * stretched by browsers and faked by tests.
- */
+/** Yields to the event loop. Avoids `setTimeout(0)`, which browsers clamp and tests fake. */
 export function yieldMacrotask(): Promise<void> {
   return new Promise((resolve) => {
     if (immediate !== undefined) {

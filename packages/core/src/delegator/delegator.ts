@@ -33,7 +33,7 @@ import { shouldDelegateList, type DelegateHelper } from './should-delegate.ts'
 export type CacheDelegatorOptions<T extends KubeObject = KubeObject> = CacherOptions<T>
 
 /**
- * The storage that everybody sees: decides for each call whether the cache or the storage answers it
+ * Routes each storage call to the watch cache or the underlying storage
  * (`pkg/storage/cacher/delegator.go: CacheDelegator`).
  */
 export class CacheDelegator<T extends KubeObject = KubeObject> implements Storage<T> {
@@ -123,7 +123,7 @@ export class CacheDelegator<T extends KubeObject = KubeObject> implements Storag
     return this.#write(key, options, (prepared) => this.#storage.delete(key, prepared))
   }
 
-  /** As {@link delete}. */
+  /** Updates storage, using the cached object as a first guess at its current state. */
   guaranteedUpdate(key: string, options: GuaranteedUpdateOptions<T>): Promise<StoredObject<T>> {
     return this.#write(key, options, (prepared) => this.#storage.guaranteedUpdate(key, prepared))
   }

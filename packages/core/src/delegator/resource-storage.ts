@@ -17,62 +17,62 @@ import { Store } from '../storage/store.ts'
 import type { ObjectDecoder } from '../storage/store-context.ts'
 import { CacheDelegator } from './delegator.ts'
 
-/** A {@link CacheBeginning} with what was stored as the KV has it. */
+/** A cache's initial state, with its objects as KV entries. */
 export interface StorageBeginning extends Omit<CacheBeginning, 'created'> {
   readonly created: readonly KeyValue[]
 }
 
 /** Options of {@link createResourceStorage}. */
 export interface ResourceStorageOptions<T extends KubeObject = KubeObject> {
-  /** Where everything is kept; shared by all resources. */
+  /** The key-value store, shared by all resources. */
   readonly kv: KV
   /** Named in errors and metrics. */
   readonly groupResource: GroupResource
-  /** What the resource's keys start with: `/configmaps`. */
+  /** The resource's key prefix, such as `/configmaps`. */
   readonly resourcePrefix: string
-  /** Makes objects of what is stored. Default: it is JSON. */
+  /** Decodes stored values. Default: JSON. */
   readonly decode?: ObjectDecoder<T> | undefined
-  /** Decides what selectors can look at unless {@link ResourceStorageOptions.getAttributes} does; default true. */
+  /** Chooses the selectable fields, unless {@link ResourceStorageOptions.getAttributes} is set. Default true. */
   readonly namespaced?: boolean
   readonly getAttributes?: GetAttributes<T> | undefined
   readonly indexers?: Indexers<T> | undefined
   readonly trigger?: WatchTrigger<T> | undefined
-  /** Keeps a watch cache before the storage; default true. */
+  /** Enables the watch cache. Default true. */
   readonly watchCache?: boolean
-  /** Knows what is compacted in the KV. */
+  /** Reports the KV's compacted revision. */
   readonly compactor?: { compactRevision(): number } | undefined
   readonly clock?: Clock | undefined
   readonly metrics?: MetricsRegistry | undefined
   readonly featureGates?: FeatureGates | undefined
-  /** Constants of the cache. Here `eagerProgress` is on unless said otherwise: reads of the latest state then wait for no period. */
+  /** Cache timeouts and sizes. `eagerProgress` defaults to true here, so consistent reads skip the polling delay. */
   readonly tuning?: CacherTuning | undefined
-  /** Default: the cache is filled from the storage. */
+  /** The cache's initial state. Default: loaded from storage. */
   readonly beginning?: StorageBeginning | undefined
-  /** 0 … 1, for jitter; default Math.random. */
+  /** Random source for jitter, from 0 to 1. Default `Math.random`. */
   readonly random?: (() => number) | undefined
-  /** Told of errors that the cache survives. */
+  /** Receives recoverable errors. */
   readonly onError?: ((error: unknown) => void) | undefined
 }
 
-/** The storage of one resource, with or without a cache before it. */
+/** The storage of one resource, with an optional watch cache. */
 export interface ResourceStorage<T extends KubeObject = KubeObject> {
   readonly storage: Storage<T>
-  /** Resolves when reads can be served from the cache; at once where there is none. */
+  /** Resolves when the cache can serve reads, or immediately without a cache. */
   ready(signal?: AbortSignal): Promise<void>
-  /** Starts the cache anew: open watches end without an error. Nothing happens where there is none. */
+  /** Restarts the cache, if any. Open watches end without an error. */
   restart(options?: { readonly delayMs?: number }): void
-  /** Drops the cache's past states that the storage has compacted. Nothing happens where there is none. */
+  /** Drops the cache's compacted snapshots, if any. */
   followCompaction(): void
-  /** The cache's state; `undefined` where there is none. */
+  /** The cache's state, or `undefined` without a cache. */
   state(): CacherState | undefined
   /** Ends the cache and the resource's watches; the KV stays open. Idempotent. */
   close(): Promise<void>
 }
 
 /**
- * Puts the storage of one resource together, as kube-apiserver does (`pkg/registry/generic/registry: StorageWithCacher`).
+ * Creates the store, watch cache and delegator of one resource (`pkg/registry/generic/registry: StorageWithCacher`).
  *
- * @throws TypeError when an option is missing or wrong
+ * @throws TypeError if an option is missing or invalid
  */
 export function createResourceStorage<T extends KubeObject = KubeObject>(
   options: ResourceStorageOptions<T>,

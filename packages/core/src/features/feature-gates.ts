@@ -31,11 +31,11 @@ export const defaultEmulatedVersion: EmulatedVersion = '1.37'
 export interface FeatureGatesOptions {
   /** The version whose defaults apply. Default {@link defaultEmulatedVersion}. */
   readonly emulatedVersion?: string | undefined
-  /** What is to be on or off, whatever the defaults. */
+  /** Gate values that override the defaults. */
   readonly overrides?: Readonly<Record<string, boolean>> | undefined
 }
 
-/** A feature as it stands. */
+/** A feature gate's current state. */
 export interface FeatureState {
   readonly name: FeatureName
   readonly stage: FeatureStage
@@ -48,11 +48,11 @@ export interface FeatureState {
  */
 export class FeatureGates {
   readonly emulatedVersion: EmulatedVersion
-  /** Features that were asked for and that nothing here depends on. */
+  /** Requested gates that FreshRead recognizes but does not implement. */
   readonly withoutEffect: readonly FeatureName[]
   readonly #states = new Map<string, FeatureState>()
 
-  /** Throws a TypeError for a version that cannot be emulated, an unknown feature, and one that cannot be changed. */
+  /** Throws a TypeError for an unsupported version, or an unknown or locked gate. */
   constructor(options: FeatureGatesOptions = {}) {
     this.emulatedVersion = checkVersion(options.emulatedVersion ?? defaultEmulatedVersion)
     const specs = new Map<string, VersionedFeature | undefined>()
@@ -74,7 +74,7 @@ export class FeatureGates {
     if (problems.length > 0) throw new TypeError(problems.length === 1 ? problems[0] : `[${problems.join(', ')}]`)
   }
 
-  /** Whether the feature is on; one that is younger than the emulated version is off. */
+  /** Whether a gate is on. Gates newer than the emulated version are off. */
   enabled(name: FeatureName): boolean {
     return this.#states.get(name)?.enabled ?? false
   }
@@ -84,7 +84,7 @@ export class FeatureGates {
     return minor(this.emulatedVersion) >= minor(version)
   }
 
-  /** The features that the emulated version has, by name. */
+  /** The emulated version's gates, sorted by name. */
   list(): FeatureState[] {
     return [...this.#states.values()]
   }
@@ -109,10 +109,7 @@ export class FeatureGates {
   }
 }
 
-/**
- * Reads overrides as a command line has them, `Name=true,Other=false`. Throws a TypeError with upstream's
- * text for what cannot be read.
- */
+/** Parses `Name=true,Other=false`. Throws a TypeError with upstream's message for invalid input. */
 export function parseFeatureGates(text: string): Record<string, boolean> {
   const overrides: Record<string, boolean> = {}
   for (const part of text.split(',')) {

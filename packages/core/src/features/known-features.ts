@@ -1,4 +1,4 @@
-/** How far along a feature is. */
+/** A feature's maturity. */
 export type FeatureStage = 'ALPHA' | 'BETA' | 'GA' | 'DEPRECATED'
 
 /** What holds for a feature from a version on. */

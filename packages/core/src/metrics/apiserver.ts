@@ -19,7 +19,7 @@ export interface WatchMetrics {
   ): HistogramSeries
 }
 
-/** Registers the metrics of watches that are served (`pkg/endpoints/metrics/metrics.go`), once however often it is called. */
+/** Registers the watch metrics (`pkg/endpoints/metrics/metrics.go`). Idempotent. */
 export function watchMetrics(registry: MetricsRegistry): WatchMetrics {
   const labelNames = ['group', 'version', 'resource'] as const
   const events = registry.counter({
@@ -50,28 +50,28 @@ export function watchMetrics(registry: MetricsRegistry): WatchMetrics {
   }
 }
 
-/** Which requests a metric is about; `''` for what a request has not. */
+/** Labels of the request metrics. A label that does not apply is `''`. */
 export interface RequestMetricLabels {
   /** `GET`, `LIST`, `WATCH`, `POST`, `APPLY`, `CONNECT`, … */
   readonly verb: string
   readonly group: string
   readonly version: string
   readonly resource: string
-  /** The path of a request that is for no resource. */
+  /** The subresource, or the path of a non-resource request. */
   readonly subresource: string
   readonly scope: '' | 'resource' | 'namespace' | 'cluster'
   readonly component: '' | 'apiserver'
 }
 
-/** Metrics of the requests that are answered (`pkg/endpoints/metrics/metrics.go: MonitorRequest`). */
+/** Request metrics (`pkg/endpoints/metrics/metrics.go: MonitorRequest`). */
 export interface RequestMetrics {
-  /** Counts an answer; a watch is answered when it ends. */
+  /** Records a completed request. A watch completes when it ends. */
   answered(labels: RequestMetricLabels, answer: { dryRun: string; code: number; seconds: number }): void
-  /** How many requests that stay open are. */
+  /** The number of open long-running requests. */
   longRunning(labels: RequestMetricLabels): GaugeSeries
 }
 
-/** Registers the metrics of requests, once however often it is called. */
+/** Registers the request metrics. Idempotent. */
 export function requestMetrics(registry: MetricsRegistry): RequestMetrics {
   const labelNames = ['verb', 'group', 'version', 'resource', 'subresource', 'scope', 'component'] as const
   const total = registry.counter({

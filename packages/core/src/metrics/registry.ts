@@ -1,9 +1,9 @@
 import { formatFloat, formatLabels, escapeHelp } from './text.ts'
 
-/** How settled a metric is, as its help text shows it. */
+/** A metric's stability level, shown in its help text. */
 export type StabilityLevel = 'INTERNAL' | 'ALPHA' | 'BETA' | 'STABLE'
 
-/** What every metric has. */
+/** Options common to all metrics. */
 export interface MetricOptions {
   readonly name: string
   readonly help: string
@@ -12,19 +12,19 @@ export interface MetricOptions {
   readonly stability?: StabilityLevel
 }
 
-/** What a histogram has, too. */
+/** Options of a histogram. */
 export interface HistogramOptions extends MetricOptions {
   /** Upper bounds, inclusive and ascending; `+Inf` is added. */
   readonly buckets: readonly number[]
 }
 
-/** The metrics of one server, apart from all others (`component-base: metrics/registry.go`). */
+/** The metrics of one server (`component-base: metrics/registry.go`). */
 export class MetricsRegistry {
   readonly #metrics = new Map<string, Metric<Series>>()
   readonly #collectors = new Set<() => void>()
   readonly #shared = new Map<(registry: MetricsRegistry) => unknown, unknown>()
 
-  /** Makes a counter, or gives the one of that name. */
+  /** Creates a counter, or returns the existing one with that name. */
   counter(options: MetricOptions): Counter {
     return this.#register(options.name, () => new Counter(options), Counter)
   }
@@ -37,13 +37,13 @@ export class MetricsRegistry {
     return this.#register(options.name, () => new Histogram(options), Histogram)
   }
 
-  /** What `make` registers here, made once for all who ask by that function. */
+  /** Calls `make` once per registry, and caches its result. */
   shared<M>(make: (registry: MetricsRegistry) => M): M {
     if (!this.#shared.has(make)) this.#shared.set(make, make(this))
     return this.#shared.get(make) as M
   }
 
-  /** Calls `collect` before metrics are read, to bring gauges up to date. Answers how to stop that. */
+  /** Calls `collect` before metrics are read, to update gauges. Returns a function that unsubscribes. */
   onCollect(collect: () => void): () => void {
     this.#collectors.add(collect)
     return () => void this.#collectors.delete(collect)
@@ -57,7 +57,7 @@ export class MetricsRegistry {
     return text
   }
 
-  /** The series of one metric, by its labels; for tests and assertions. */
+  /** Looks up a metric by name, for assertions. */
   get(name: string): Metric<Series> | undefined {
     for (const collect of this.#collectors) collect()
     return this.#metrics.get(name)
@@ -76,7 +76,7 @@ export class MetricsRegistry {
 
 export interface Series {
   readonly labelValues: readonly string[]
-  /** It is exposed from its first use on. */
+  /** Whether the series has been used. Only used series are exposed. */
   touched: boolean
 }
 
@@ -97,8 +97,8 @@ export abstract class Metric<S extends Series> {
   }
 
   /**
-   * The series with those labels. It is exposed from its first use on, so that it may be kept at hand.
-   * Throws a TypeError for missing or unknown labels.
+   * Returns the series with these labels, which is exposed once it is used. Throws a TypeError for missing or unknown
+   * labels.
    */
   labels(labels: Readonly<Record<string, string>> = {}): S {
     let key = ''
@@ -143,7 +143,7 @@ export abstract class Metric<S extends Series> {
   protected abstract seriesText(series: S): string
 }
 
-/** A number that only grows. */
+/** One series of a counter. */
 export class CounterSeries implements Series {
   readonly labelValues: readonly string[]
   touched = false
@@ -164,7 +164,7 @@ export class CounterSeries implements Series {
   }
 }
 
-/** Numbers that only grow, by their labels. */
+/** A metric whose values only increase. */
 export class Counter extends Metric<CounterSeries> {
   readonly type = 'counter'
 
@@ -177,7 +177,7 @@ export class Counter extends Metric<CounterSeries> {
   }
 }
 
-/** A number that goes up and down. */
+/** One series of a gauge. */
 export class GaugeSeries implements Series {
   readonly labelValues: readonly string[]
   touched = false
@@ -201,7 +201,7 @@ export class GaugeSeries implements Series {
   }
 }
 
-/** Numbers that go up and down, by their labels. */
+/** A metric whose values can increase and decrease. */
 export class Gauge extends Metric<GaugeSeries> {
   readonly type = 'gauge'
 
@@ -214,7 +214,7 @@ export class Gauge extends Metric<GaugeSeries> {
   }
 }
 
-/** How often values fell below each of several bounds. */
+/** One series of a histogram. */
 export class HistogramSeries implements Series {
   readonly labelValues: readonly string[]
   readonly #bounds: readonly number[]
@@ -237,7 +237,7 @@ export class HistogramSeries implements Series {
     return this.#count
   }
 
-  /** Counts `value`, as often as `times` says. */
+  /** Records `times` observations of `value`. */
   observe(value: number, times: number = 1): void {
     this.touched = true
     this.#sum += value * times
@@ -250,7 +250,7 @@ export class HistogramSeries implements Series {
     }
   }
 
-  /** How many values were at most each bound, the last being infinity. */
+  /** Cumulative counts by upper bound. The last bound is infinity. */
   cumulative(): { readonly bound: number; readonly count: number }[] {
     let sum = 0
     const out = this.#bounds.map((bound, i) => ({ bound, count: (sum += this.#counts[i]!) }))
@@ -258,7 +258,7 @@ export class HistogramSeries implements Series {
   }
 }
 
-/** How values are spread, by their labels. */
+/** A metric that counts observations in buckets. */
 export class Histogram extends Metric<HistogramSeries> {
   readonly type = 'histogram'
   readonly #bounds: readonly number[]

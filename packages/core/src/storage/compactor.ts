@@ -9,7 +9,7 @@ export const compactRevisionKey = 'compact_rev_key'
 /** 5 minutes, in milliseconds (`pkg/storage/storagebackend/config.go: DefaultCompactInterval`). */
 export const defaultCompactInterval: number = 300_000
 
-/** Compacts to `revision`, which somebody may have done already. */
+/** Compacts to `revision`, unless it is already compacted. */
 export async function ensureCompacted(kv: KV, revision: number): Promise<void> {
   try {
     await kv.compact(revision)
@@ -21,18 +21,17 @@ export async function ensureCompacted(kv: KV, revision: number): Promise<void> {
 /** Options of a {@link Compactor}. */
 export interface CompactorOptions {
   readonly kv: KV
-  /** Default: the machine's. */
+  /** Default: the system clock. */
   readonly clock?: Clock
-  /** Milliseconds between ticks; 0 never compacts, and only learns of what others compact. Default 5 minutes. */
+  /** Milliseconds between compactions. With 0, it only tracks other compactors. Default 5 minutes. */
   readonly interval?: number
-  /** Is told of a tick that failed; the next one comes all the same. */
+  /** Receives the error of a failed compaction. Later compactions still run. */
   readonly onError?: (error: unknown) => void
 }
 
 /**
- * Compacts a KV on a timer (`pkg/storage/etcd3/compact.go`). Each tick compacts what was current at the tick
- * before, so that everything stays readable for one to two intervals. Several compactors share one KV: the
- * first to tick does the work for all.
+ * Periodically compacts a KV to its revision at the previous tick, so history lasts one to two intervals
+ * (`pkg/storage/etcd3/compact.go`). If several compactors share a KV, the first to tick does the work.
  */
 export class Compactor {
   readonly #kv: KV
@@ -63,7 +62,7 @@ export class Compactor {
     return this.#compactRevision
   }
 
-  /** Compacts at once to `revision`, as a tick would, so that every compactor of this KV learns of it. */
+  /** Compacts to `revision` now, and notifies the KV's other compactors. */
   async compact(revision: number): Promise<void> {
     const { kv } = await this.#kv.get(compactRevisionKey)
     await this.#kv.txn({

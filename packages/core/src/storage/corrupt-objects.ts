@@ -2,7 +2,7 @@ import { StatusError, type StatusCause } from '../apimachinery/status.ts'
 import { newCorruptObjectError, type StorageError } from './storage-error.ts'
 import { groupResourceText, type GroupResource } from '../apimachinery/types.ts'
 
-/** An object's data is no object (`pkg/storage/etcd3/corrupt_obj_deleter.go`). */
+/** A stored value is corrupt (`pkg/storage/etcd3/corrupt_obj_deleter.go`). */
 export class CorruptObjectError extends Error {
   override readonly name = 'CorruptObjectError'
 
@@ -10,12 +10,12 @@ export class CorruptObjectError extends Error {
     super(`${what} revision=${revision}: ${cause.message}`, { cause })
   }
 
-  /** It can be read, and is not what it should be. */
+  /** The value is readable but cannot be decoded. */
   static undecodable(revision: number, cause: Error): CorruptObjectError {
     return new CorruptObjectError('object not decodable', revision, cause)
   }
 
-  /** It cannot be read. */
+  /** The value is unreadable, for example because it is encrypted. */
   static untransformable(cause: Error): CorruptObjectError {
     return new CorruptObjectError('data from the storage is not transformable', 0, cause)
   }
@@ -35,14 +35,14 @@ const maxCollected = 100
 export class CorruptObjectCollector {
   readonly #errors: StorageError[] = []
 
-  /** Answers whether it is enough. Anything but a corrupt object is thrown on. */
+  /** Records a corrupt object, and returns whether the limit is reached. Rethrows other errors. */
   add(key: string, error: unknown): boolean {
     if (!(error instanceof CorruptObjectError)) throw error
     this.#errors.push(newCorruptObjectError(key, error))
     return this.#errors.length >= maxCollected
   }
 
-  /** Throws what the list is answered with, if there was any corrupt object. */
+  /** Throws the list's error if any object was corrupt. */
   throwIfAny(resource: GroupResource): void {
     const [first, ...more] = this.#errors
     if (first === undefined) return

@@ -17,31 +17,31 @@ import { InternalStorageError, isStorageError, StorageError } from './storage-er
 
 const retryAfterSeconds = 2
 
-/** Of a read of one object: a missing key is a 404. */
+/** Converts a get's storage error to an API error: a missing key is 404. */
 export function interpretGetError(error: unknown, gr: GroupResource, name: string): unknown {
   if (isStorageError(error, 'key not found')) return newNotFound(gr, name)
   return interpretCommon(error, gr, 'get')
 }
 
-/** Of a list: a missing key is a 404, a storage that took too long a 504 to retry after two seconds. */
+/** Converts a list's storage error to an API error, such as 404 for a missing key. */
 export function interpretListError(error: unknown, gr: GroupResource): unknown {
   if (isStorageError(error, 'key not found')) return newNotFound(gr, '')
   if (isStorageError(error, 'request timeout')) return newServerTimeout(gr, 'list', retryAfterSeconds)
   return interpretCommon(error, gr, 'list')
 }
 
-/** Of a create: a key that is there is a 409 `AlreadyExists`. */
+/** Converts a create's storage error to an API error: an existing key is 409 `AlreadyExists`. */
 export function interpretCreateError(error: unknown, gr: GroupResource, name: string): unknown {
   if (isStorageError(error, 'key exists')) return newAlreadyExists(gr, name)
   return interpretCommon(error, gr, 'create')
 }
 
-/** Of an update: a missing key is a 404, a wrong resource version or precondition a 409 `Conflict`. */
+/** Converts an update's storage error to an API error: 404 for a missing key, 409 for a failed precondition. */
 export function interpretUpdateError(error: unknown, gr: GroupResource, name: string): unknown {
   return interpretWrite(error, gr, name, 'update')
 }
 
-/** Of a delete: as of an update. */
+/** Converts a delete's storage error to an API error, as for an update. */
 export function interpretDeleteError(error: unknown, gr: GroupResource, name: string): unknown {
   return interpretWrite(error, gr, name, 'delete')
 }
@@ -63,8 +63,8 @@ function interpretCommon(error: unknown, gr: GroupResource, operation: string): 
 }
 
 /**
- * The Status to answer with for any error (`pkg/endpoints/handlers/responsewriters/status.go:
- * ErrorToAPIStatus`): its own, or a 500 (409 for a storage conflict) that has its message and no reason.
+ * Converts any error to a Status (`pkg/endpoints/handlers/responsewriters/status.go: ErrorToAPIStatus`). An error
+ * without its own Status becomes a 500 (409 for a storage conflict) with its message and no reason.
  */
 export function errorToStatus(error: unknown): Status {
   if (error instanceof StatusError) {

@@ -4,7 +4,7 @@ import { goQuote } from '../apimachinery/go-text.ts'
  * Storage keys, which are ordered by the bytes of their UTF-8 form, see `apimachinery/utf8-order.ts`.
  */
 
-/** The first key after all that start with `prefix`: the end of its range. `''` has no end that a key could name. */
+/** The exclusive end of the key range that starts with `prefix`. Throws for `''`, whose range is unbounded. */
 export function prefixEnd(prefix: string): string {
   const end = prefix.charCodeAt(prefix.length - 1)
   if (end < 0x7f) return prefix.slice(0, -1) + String.fromCharCode(end + 1)

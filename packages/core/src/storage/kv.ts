@@ -4,17 +4,17 @@ import type { StoredValue } from './value.ts'
 export interface KeyValue {
   readonly key: string
   readonly value: StoredValue
-  /** Revision of the write that created the key, since it was last absent. */
+  /** Revision of the key's most recent creation. */
   readonly createRevision: number
   /** Revision of the write that made this version. */
   readonly modRevision: number
   /** 1 on create, +1 with each put. */
   readonly version: number
-  /** The lease the key hangs on; 0 for none. */
+  /** The key's lease, or 0 for none. */
   readonly lease: number
 }
 
-/** What {@link KV.get} answers. */
+/** The result of {@link KV.get}. */
 export interface GetResult {
   /** The store's current revision, not the one asked for. */
   readonly revision: number
@@ -33,12 +33,12 @@ export interface RangeOptions {
   readonly signal?: AbortSignal | undefined
 }
 
-/** What {@link KV.range} answers. */
+/** The result of {@link KV.range}. */
 export interface RangeResult {
   /** The store's current revision, not the one asked for. */
   readonly revision: number
   readonly kvs: readonly KeyValue[]
-  /** Keys in the whole range at that revision, whatever the limit. */
+  /** Number of keys in the range, regardless of the limit. */
   readonly count: number
   /** Keys were left out because of the limit. */
   readonly more: boolean
@@ -55,25 +55,25 @@ export interface TxnRequest {
   readonly signal?: AbortSignal | undefined
 }
 
-/** What {@link KV.txn} answers. */
+/** The result of {@link KV.txn}. */
 export interface TxnResult {
   readonly succeeded: boolean
-  /** Revision of the write where it succeeded, else the store's current revision. */
+  /** The write's revision on success, otherwise the store's current revision. */
   readonly revision: number
-  /** Where the compare failed: what the key holds instead. */
+  /** The key's current value, if the comparison failed. */
   readonly current: KeyValue | undefined
 }
 
 /** One change of one key. */
 export interface KVEvent {
   readonly type: 'put' | 'delete'
-  /** A delete has the key and the delete's revision as `modRevision`; its value is the tombstone's, empty. */
+  /** The new version. For a delete, the value is empty and `modRevision` is the delete's revision. */
   readonly kv: KeyValue
-  /** The version before, where asked for and not compacted away. */
+  /** The previous version, if requested and not compacted. */
   readonly previous: KeyValue | undefined
 }
 
-/** What a watch tells; everything of one revision comes in one response. */
+/** A watch response. All events of one revision arrive together. */
 export type KVWatchResponse =
   | { readonly type: 'events'; readonly revision: number; readonly events: readonly KVEvent[] }
   /** Everything up to and including `revision` has been delivered. */
@@ -83,15 +83,15 @@ export type KVWatchResponse =
   /** The watch has ended. */
   | { readonly type: 'error'; readonly error: Error }
 
-/** How to watch. */
+/** Options of {@link KV.watch}. */
 export interface KVWatchOptions {
-  /** A key, or with `prefix` every key that starts so. */
+  /** The key to watch, or a key prefix if `prefix` is set. */
   readonly key: string
   readonly prefix?: boolean
   /** First revision to deliver. A future one waits; one below the compaction ends with `compacted`. */
   readonly startRevision: number
   readonly previous?: boolean
-  /** Also tell progress by itself, now and then, without being asked. */
+  /** Requests periodic progress notifications. */
   readonly progressNotify?: boolean
   /** Called in commit order, one response at a time; may be called before `watch` has returned. */
   readonly onResponse: (response: KVWatchResponse) => void
@@ -104,9 +104,8 @@ export interface KVWatch {
 }
 
 /**
- * The small store that everything is built on: what etcd v3 offers and no more, so that memory and a real
- * etcd are interchangeable. Revision arithmetic, errors and watch semantics are etcd's
- * (`server/storage/mvcc`). Failures are {@link KVError}s.
+ * A subset of the etcd v3 API, so that memory and etcd are interchangeable. Revisions, errors and watches behave as in
+ * etcd (`server/storage/mvcc`). Methods fail with {@link KVError}.
  */
 export interface KV {
   get(
@@ -120,7 +119,7 @@ export interface KV {
   requestProgress(): Promise<void>
   /** Whether {@link KV.requestProgress} works here (`pkg/storage/feature: RequestWatchProgress`). */
   readonly supportsProgress: boolean
-  /** Drops what only revisions below `revision` need. */
+  /** Discards history older than `revision`. */
   compact(revision: number): Promise<void>
   /** Grants a lease; its keys vanish together when it expires. */
   grantLease(ttlSeconds: number): Promise<number>
@@ -128,7 +127,7 @@ export interface KV {
   close(): Promise<void>
 }
 
-/** Why a KV refused (etcd: `api/v3rpc/rpctypes`). */
+/** The cause of a KV failure (etcd: `api/v3rpc/rpctypes`). */
 export type KVErrorCode = 'compacted' | 'future-revision' | 'unavailable' | 'timeout' | 'closed' | 'too-large' | 'other'
 
 /** An error of the KV, with etcd's text as its message. */

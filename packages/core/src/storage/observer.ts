@@ -11,11 +11,11 @@ export type StorageOperation =
   | 'delete'
   | 'getCurrentResourceVersion'
 
-/** What a list cost. */
+/** The cost of a list. */
 export interface ListCost {
   /** Objects read, before any selection. */
   readonly fetched: number
-  /** Objects held against the selector. */
+  /** Objects tested against the selector. */
   readonly evaluated: number
   readonly returned: number
   /** Read in one go rather than in pages. */
@@ -23,16 +23,16 @@ export interface ListCost {
   readonly durationMs: number
 }
 
-/** Is told what a store does, for metrics. */
+/** Receives a store's activity, for metrics. */
 export interface StorageObserver {
   request?(operation: StorageOperation, resource: GroupResource, durationMs: number, error: unknown): void
-  /** A list ended, well or not. */
+  /** A list succeeded or failed. */
   list?(resource: GroupResource, cost: ListCost): void
   /** A change arrived on a watch. */
   eventReceived?(resource: GroupResource): void
   /** A progress notification arrived on a watch. */
   bookmarkReceived?(resource: GroupResource): void
   decodeError?(resource: GroupResource): void
-  /** A lease was given up for a new one, after it had served so many objects. */
+  /** A lease was replaced after `objectCount` objects were attached to it. */
   leaseReplaced?(objectCount: number): void
 }

@@ -3,7 +3,7 @@ import { KVError, type TxnRequest } from './kv.ts'
 /** Most bytes that a request may have once it has arrived (etcd: `--max-request-bytes`). */
 export const defaultMaxRequestBytes: number = 1.5 * 1024 * 1024
 
-/** Most bytes that the client of etcd sends at all (etcd: `client/v3/options.go: defaultMaxCallSendMsgSize`). */
+/** The etcd client's maximum message size in bytes (etcd: `client/v3/options.go: defaultMaxCallSendMsgSize`). */
 export const maxSendBytes: number = 2 * 1024 * 1024
 
 /** What etcd adds to a request when it hands it on to its peers. */

@@ -3,7 +3,7 @@ import { LabelSelector, type LabelSet } from '../apimachinery/label-selector.ts'
 import type { ShardSelector } from '../apimachinery/shard-selector.ts'
 import type { KubeObject } from '../apimachinery/types.ts'
 
-/** What of an object selectors look at. */
+/** An object's labels and selectable fields. */
 export interface ObjectAttributes {
   readonly labels: LabelSet | undefined
   readonly fields: FieldSet
@@ -24,7 +24,7 @@ export function defaultNamespaceScopedAttributes(object: KubeObject): ObjectAttr
   return { labels, fields: { 'metadata.name': name, 'metadata.namespace': namespace } }
 }
 
-/** An index that can answer a predicate, and the value to look up in it. */
+/** An index that can serve a predicate, and the value to look up. */
 export interface MatchValue {
   readonly indexName: string
   readonly value: string
@@ -40,14 +40,14 @@ export function fieldIndex(field: string): string {
   return `f:${field}`
 }
 
-/** The parts of a {@link SelectionPredicate}; what is left out selects everything, without a limit. */
+/** Options of a {@link SelectionPredicate}. The defaults match everything, without a limit. */
 export interface SelectionPredicateOptions {
   readonly label?: LabelSelector
   readonly field?: FieldSelector
   readonly getAttributes?: GetAttributes
   readonly indexLabels?: readonly string[]
   readonly indexFields?: readonly string[]
-  /** 0 or less: none. */
+  /** Page size; 0 or less means no limit. */
   readonly limit?: number
   /** Continue token. */
   readonly continue?: string
@@ -56,7 +56,7 @@ export interface SelectionPredicateOptions {
   readonly shard?: ShardSelector | undefined
 }
 
-/** Which objects are wanted, and how many at once (`pkg/storage/selection_predicate.go: SelectionPredicate`). */
+/** The selectors and pagination of a list or watch (`pkg/storage/selection_predicate.go: SelectionPredicate`). */
 export class SelectionPredicate {
   readonly label: LabelSelector
   readonly field: FieldSelector
@@ -67,7 +67,7 @@ export class SelectionPredicate {
   readonly continue: string
   readonly allowWatchBookmarks: boolean
   readonly shard: ShardSelector | undefined
-  /** It selects everything: no attributes need to be read. */
+  /** Whether it matches everything, so that attributes need not be read. */
   readonly empty: boolean
 
   constructor(options: SelectionPredicateOptions = {}) {
@@ -96,29 +96,30 @@ export class SelectionPredicate {
     return this.matchesShard(object) && this.matchesAttributes(labels, fields)
   }
 
-  /** What the selectors of labels and fields say of an object whose attributes are known already. */
+  /** Tests precomputed attributes against the label and field selectors. */
   matchesAttributes(labels: LabelSet | undefined, fields: FieldSet): boolean {
     return this.empty || (this.label.matches(labels) && this.field.matches(fields))
   }
 
-  /** Whether an object is in a shard that is wanted. */
+  /** Whether an object is in a selected shard. */
   matchesShard(object: KubeObject): boolean {
     return this.shard === undefined || this.shard.matches(object)
   }
 
-  /** The one name that can match; `undefined` when there is none, and for a list that goes on. */
+  /** The only name that can match, if any. `undefined` for a continued list. */
   matchesSingle(): string | undefined {
     return this.continue === '' ? this.field.requiresExactMatch('metadata.name') : undefined
   }
 
-  /** The one namespace that can match; `undefined` when there is none, and for a list that goes on. */
+  /** The only namespace that can match, if any. `undefined` for a continued list. */
   matchesSingleNamespace(): string | undefined {
     return this.continue === '' ? this.field.requiresExactMatch('metadata.namespace') : undefined
   }
 
   /**
-   * The indexes that hold all that can match.
-   * @param namespace the request's namespace, `''` when it is for all of them
+   * The index lookups that contain every match.
+   *
+   * @param namespace the request's namespace, or `''` for all namespaces
    */
   matcherIndex(namespace: string = ''): MatchValue[] {
     const result: MatchValue[] = []

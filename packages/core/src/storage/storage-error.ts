@@ -1,7 +1,7 @@
 import type { FieldError } from '../apimachinery/field-error.ts'
 import { aggregateMessage } from '../apimachinery/field-error.ts'
 
-/** What a storage refused for (`pkg/storage/errors.go`). */
+/** The cause of a storage error (`pkg/storage/errors.go`). */
 export type StorageErrorCode =
   | 'key not found'
   | 'key exists'
@@ -21,10 +21,7 @@ const codeNumbers: Readonly<Record<StorageErrorCode, number>> = {
   'corrupt object': 7,
 }
 
-/**
- * An error of the storage. Its text is visible to clients within the messages of 409 answers, the full
- * storage key included.
- */
+/** A storage error. Clients see its message, including the full key, in 409 responses. */
 export class StorageError extends Error {
   override readonly name = 'StorageError'
   readonly code: StorageErrorCode
@@ -48,12 +45,12 @@ export class StorageError extends Error {
   }
 }
 
-/** There is nothing at the key. */
+/** The key does not exist. */
 export function newKeyNotFoundError(key: string, resourceVersion: number): StorageError {
   return new StorageError('key not found', key, { resourceVersion })
 }
 
-/** There is something at the key that a create wants. */
+/** The key to create already exists. */
 export function newKeyExistsError(key: string, resourceVersion: number): StorageError {
   return new StorageError('key exists', key, { resourceVersion })
 }
@@ -73,12 +70,12 @@ export function newStorageTimeoutError(key: string, message: string): StorageErr
   return new StorageError('request timeout', key, { cause: new Error(message) })
 }
 
-/** A precondition does not hold for what is at the key; `message` says which. */
+/** The stored object fails the precondition that `message` describes. */
 export function newInvalidObjectError(key: string, message: string): StorageError {
   return new StorageError('invalid object', key, { cause: new Error(message) })
 }
 
-/** What is at the key cannot be decoded. */
+/** The stored value cannot be decoded. */
 export function newCorruptObjectError(key: string, error: Error): StorageError {
   return new StorageError('corrupt object', key, { cause: error })
 }

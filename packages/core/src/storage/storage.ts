@@ -3,15 +3,13 @@ import type { KubeObject } from '../apimachinery/types.ts'
 import type { SelectionPredicate } from './selection-predicate.ts'
 import type { StoredObject } from './stored-object.ts'
 
-/**
- * How a read was served, filled in by whoever serves it. Callers that want to know pass an empty object.
- */
+/** How a read was served. Pass an empty object, and the storage fills it in. */
 export interface ReadTrace {
-  /** Who answered. */
+  /** Which layer served the read. */
   source?: 'cache' | 'storage'
   /** Milliseconds spent waiting for the cache to become fresh enough; absent when it did not have to wait. */
   waitedMs?: number
-  /** The cache could not answer in time and the storage did instead, or was skipped for a 429. */
+  /** After a cache timeout: `'true'` if storage served the read, `'skipped'` if it failed with 429. */
   fallback?: 'true' | 'skipped'
   /** Name of the index used, if any. */
   index?: string
@@ -33,9 +31,9 @@ export interface ConditionalWriteOptions<T extends KubeObject> extends CallOptio
 
 /** `pkg/storage: GetOptions`. */
 export interface GetOptions extends CallOptions {
-  /** As the client sent it: `''` for the most recent, `'0'` for any, else at least that. */
+  /** As sent by the client: `''` for the most recent state, `'0'` for any, or a minimum version. */
   readonly resourceVersion?: string
-  /** Answers `undefined` instead of throwing not-found. */
+  /** Returns `undefined` for a missing key instead of throwing. */
   readonly ignoreNotFound?: boolean
 }
 
@@ -44,15 +42,15 @@ export interface ListOptions extends CallOptions {
   readonly resourceVersion: string
   readonly resourceVersionMatch: string
   readonly predicate: SelectionPredicate
-  /** The key is a prefix of many, not one object's. */
+  /** Treats the key as a prefix. */
   readonly recursive: boolean
 }
 
-/** `pkg/storage: ListOptions` as a watch takes them. */
+/** Options of a watch (`pkg/storage: ListOptions`). */
 export interface WatchOptions extends ListOptions {
-  /** `undefined` when the client did not say. */
+  /** `undefined` if the request omits it. */
   readonly sendInitialEvents?: boolean | undefined
-  /** Wants progress notifications as bookmarks; only the cache asks for them. */
+  /** Delivers progress notifications as bookmarks. Only the cache uses this. */
   readonly progressNotify?: boolean
   /** When the watch will be ended by its caller, in milliseconds since the epoch; a bookmark is sent shortly before. */
   readonly deadline?: number | undefined
@@ -61,34 +59,34 @@ export interface WatchOptions extends ListOptions {
   readonly name?: string
 }
 
-/** A list as storage or cache give it. */
+/** A page of results from storage or the cache. */
 export interface ListResult<T extends KubeObject = KubeObject> {
   readonly resourceVersion: string
   /** Continue token; `''` at the end. */
   readonly continue: string
   readonly remainingItemCount: number | undefined
-  /** The shards that the list is of, as they were asked for. */
+  /** The requested shard selector. */
   readonly shardSelector?: string | undefined
   /** In key order. */
   readonly items: readonly StoredObject<T>[]
 }
 
-/** What a watch tells. */
+/** A watch event. */
 export type WatchEvent<T extends KubeObject = KubeObject> =
   | { readonly type: 'ADDED' | 'MODIFIED' | 'DELETED'; readonly object: StoredObject<T> }
   | { readonly type: 'BOOKMARK'; readonly resourceVersion: number; readonly initialEventsEnd: boolean }
   | { readonly type: 'ERROR'; readonly status: Status }
 
 /**
- * A running watch (`apimachinery: pkg/watch: Interface`). It is pulled: what nobody takes stays in the
- * watch's own bounded queue, which is how a slow watcher is told from a fast one.
+ * A pull-based watch (`apimachinery: pkg/watch: Interface`). Unread events stay in a bounded queue, which is how slow
+ * watchers are detected.
  */
 export interface Watch<T extends KubeObject = KubeObject> extends AsyncIterable<WatchEvent<T>> {
   /** Takes the next event if there is one, without waiting. */
   poll(): WatchEvent<T> | undefined
   /** No event is left and none will come. */
   readonly ended: boolean
-  /** Called when `poll` may have something again or the watch has ended; never from within `poll`. One listener. */
+  /** Called when events may be available or the watch has ended. Never called from within `poll`. */
   onReadable: (() => void) | undefined
   /** Ends the watch. Idempotent. */
   stop(): void
@@ -100,24 +98,24 @@ export interface Preconditions {
   readonly resourceVersion?: string | undefined
 }
 
-/** What `tryUpdate` gets to know about the version it is shown. */
+/** Metadata of the version passed to `tryUpdate`. */
 export interface ResponseMeta {
   readonly resourceVersion: number
 }
 
-/** What `tryUpdate` gives back. */
+/** The result of `tryUpdate`. */
 export interface UpdateOutcome<T extends KubeObject> {
   readonly object: T
-  /** Lets the object expire; absent or 0 for never. */
+  /** Time to live. Absent or 0 means no expiry. */
   readonly ttlSeconds?: number
 }
 
 /** Options of {@link Storage.guaranteedUpdate}. */
 export interface GuaranteedUpdateOptions<T extends KubeObject> extends ConditionalWriteOptions<T> {
-  /** Shows `tryUpdate` an absent object as `undefined` instead of throwing not-found; the write then creates it. */
+  /** Passes `undefined` to `tryUpdate` for a missing object, and creates it, instead of throwing. */
   readonly ignoreNotFound?: boolean
   readonly preconditions?: Preconditions | undefined
-  /** Makes the new object from the current one; may be called again when the current one was stale. Must not change what it is given. */
+  /** Computes the new object without mutating the current one. Called again if the current one was stale. */
   readonly tryUpdate: (
     current: StoredObject<T> | undefined,
     meta: ResponseMeta,
@@ -129,30 +127,29 @@ export interface GuaranteedUpdateOptions<T extends KubeObject> extends Condition
 /** Options of {@link Storage.delete}. */
 export interface DeleteOptions<T extends KubeObject> extends ConditionalWriteOptions<T> {
   readonly preconditions?: Preconditions | undefined
-  /** Throws to refuse the deletion of what it is shown. */
+  /** Throws to reject the deletion. */
   readonly validateDeletion?: (current: StoredObject<T>) => void | Promise<void>
   readonly cachedExistingObject?: StoredObject<T> | undefined
 }
 
 /**
- * Where objects of one resource are kept (`pkg/storage/interfaces.go: Interface`): the store over a KV, the
- * cache, and the delegator that chooses between them all have this shape. Keys lack the storage's own
- * prefix: `/configmaps/default/a`.
+ * The storage of one resource (`pkg/storage/interfaces.go: Interface`), implemented by the store and the cache
+ * delegator. Keys omit the storage's own prefix: `/configmaps/default/a`.
  */
 export interface Storage<T extends KubeObject = KubeObject> {
-  /** Throws a storage error `key exists` when there is one already. */
+  /** Creates an object, or throws the storage error `key exists`. */
   create(key: string, object: T, options?: CallOptions & { readonly ttlSeconds?: number }): Promise<StoredObject<T>>
   get(key: string, options: GetOptions & { readonly ignoreNotFound: true }): Promise<StoredObject<T> | undefined>
   get(key: string, options?: GetOptions): Promise<StoredObject<T>>
   getList(key: string, options: ListOptions): Promise<ListResult<T>>
   watch(key: string, options: WatchOptions): Promise<Watch<T>>
-  /** Answers the last state, with the delete's resource version. */
+  /** Deletes an object and returns its last state, with the deletion's resource version. */
   delete(key: string, options?: DeleteOptions<T>): Promise<StoredObject<T>>
-  /** Answers the new state, or the unchanged current one (same resource version, no event) for a no-op. */
+  /** Updates an object and returns its new state. A no-op keeps the resource version and emits no event. */
   guaranteedUpdate(key: string, options: GuaranteedUpdateOptions<T>): Promise<StoredObject<T>>
   currentResourceVersion(options?: CallOptions): Promise<number>
   requestWatchProgress(): Promise<void>
-  /** The highest compacted revision known here; 0 when none is. */
+  /** The highest known compacted revision, or 0. */
   compactRevision(): number
   /** Throws while reads cannot be served. */
   readinessCheck(): void

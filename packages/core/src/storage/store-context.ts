@@ -7,7 +7,7 @@ import type { StorageObserver, StorageOperation } from './observer.ts'
 import { StoredObject } from './stored-object.ts'
 import type { StoredValue } from './value.ts'
 
-/** Makes an object of a value; its error's message says why it is none. The object is not changed by anybody. */
+/** Decodes a stored value, or throws an error that explains why it cannot. Callers never mutate the result. */
 export type ObjectDecoder<T extends KubeObject = KubeObject> = (value: StoredValue) => T
 
 /** What the parts of a {@link Store} share. */

@@ -28,28 +28,28 @@ import { StoredValue } from './value.ts'
 
 /** Options of a {@link Store}. */
 export interface StoreOptions<T extends KubeObject = KubeObject> {
-  /** May be shared: every store keeps to its own keys. */
+  /** The key-value store, which stores with different prefixes can share. */
   readonly kv: KV
   readonly groupResource: GroupResource
-  /** Where the resource's objects lie, and where callers' keys start: `/configmaps`. */
+  /** The resource's key prefix, such as `/configmaps`. */
   readonly resourcePrefix: string
-  /** What comes before that in the KV. Default `/registry`. */
+  /** Prepended to every key in the KV. Default `/registry`. */
   readonly pathPrefix?: string
-  /** Default: the machine's. */
+  /** Default: the system clock. */
   readonly clock?: Clock
-  /** Makes objects of what is stored. Default: it is JSON. */
+  /** Decodes stored values. Default: JSON. */
   readonly decode?: ObjectDecoder<T> | undefined
   /** The WatchList feature gate. Default true. */
   readonly watchList?: boolean
   /** A list at a future revision fails with etcd's own error instead of 504, as before Kubernetes 1.34. Default false. */
   readonly rawFutureRevisionError?: boolean
-  /** Knows what is compacted. Default: nobody does. */
+  /** Reports the KV's compacted revision. */
   readonly compactor?: { compactRevision(): number }
-  /** Is told what the store does, for metrics. */
+  /** Receives the store's activity, for metrics. */
   readonly observer?: StorageObserver
 }
 
-/** How much there is of a resource. */
+/** A resource's storage statistics. */
 export interface StorageStats {
   readonly objectCount: number
 }
@@ -86,7 +86,7 @@ export class Store<T extends KubeObject = KubeObject> implements Storage<T> {
     return this.#context.kv.supportsProgress
   }
 
-  /** The object of a version as this store answers it. Throws where it is none. */
+  /** Decodes a KV entry. Throws if it is corrupt. */
   decode(kv: KeyValue): StoredObject<T> {
     return this.#context.decode(kv)
   }
@@ -132,7 +132,7 @@ export class Store<T extends KubeObject = KubeObject> implements Storage<T> {
     return listFromStore(this.#context, key, options)
   }
 
-  /** Throws for what is wrong with the request, a malformed resource version for one; later errors are events. */
+  /** Throws for an invalid request, such as a malformed resource version. Later errors are events. */
   async watch(key: string, options: WatchOptions): Promise<Watch<T>> {
     const fullKey = this.#context.fullKey(key, options.recursive)
     const resourceVersion = parseResourceVersion(options.resourceVersion)
@@ -167,7 +167,7 @@ export class Store<T extends KubeObject = KubeObject> implements Storage<T> {
     return this.#compactor?.compactRevision() ?? 0
   }
 
-  /** Storage is always ready; what it cannot do it says when it is asked to. */
+  /** Never throws: a store reports failures on each call instead. */
   readinessCheck(): void {}
 
   /** Counts the resource's objects. */

@@ -15,9 +15,8 @@ function deprecatedValue<V>(owner: object, name: string, create: () => V): V {
 }
 
 /**
- * One version of one object: its key, its revision, and the object with `metadata.resourceVersion` set.
- * Lists, watchers and reads of the same version share one of these, and with it what they make of it.
- * `object` is frozen by agreement: copy before changing.
+ * One version of an object, with its key and `metadata.resourceVersion`. All readers share it and its cached encodings,
+ * so copy `object` before changing it.
  */
 export class StoredObject<T extends KubeObject = KubeObject> {
   readonly key: string
@@ -34,7 +33,7 @@ export class StoredObject<T extends KubeObject = KubeObject> {
     this.object = object
   }
 
-  /** From an object that carries no resourceVersion (as the storage keeps it), or another one. */
+  /** Wraps an object, and sets or replaces its resourceVersion. */
   static at<T extends KubeObject>(key: string, resourceVersion: number, object: T): StoredObject<T> {
     return new StoredObject(key, resourceVersion, {
       ...object,
@@ -47,15 +46,12 @@ export class StoredObject<T extends KubeObject = KubeObject> {
     return StoredObject.at(this.key, resourceVersion, this.object)
   }
 
-  /**
-   * What a reader has made of this version, under a key of its own; kept with it so that all share it. A WeakMap would do
-   * the same, at several times the cost to those who read and to the garbage collector.
-   */
+  /** Returns a derived value, such as an encoding, cached under `key`. This is cheaper than a WeakMap. */
   form(key: unknown): unknown {
     return this.#formKey === key ? this.#form : this.#otherForms?.get(key)
   }
 
-  /** Keeps what {@link StoredObject.form} gives. */
+  /** Caches a value for {@link StoredObject.form}. */
   keepForm(key: unknown, form: unknown): void {
     if (this.#formKey === key || (this.#formKey === undefined && this.#otherForms?.has(key) !== true)) {
       this.#formKey = key
@@ -67,7 +63,7 @@ export class StoredObject<T extends KubeObject = KubeObject> {
     others.set(key, form)
   }
 
-  /** Lets go of what {@link StoredObject.keepForm} has kept. */
+  /** Removes a value cached by {@link StoredObject.keepForm}. */
   dropForm(key: unknown): void {
     if (this.#formKey === key) {
       this.#formKey = undefined

@@ -5,12 +5,11 @@ const encoder = new TextEncoder()
 const decoder = new TextDecoder()
 
 /**
- * A value as a KV holds it: an object, its JSON text, or both. Each form is made from the other when first
- * asked for, so that memory never encodes what nobody reads and etcd never decodes what nobody looks at.
- * The object is frozen by agreement: whoever wants to change it copies it first.
+ * A KV value, held as an object, as JSON text or both. Each form is computed lazily from the other. The object is
+ * shared, so copy it before changing it.
  */
 export class StoredValue {
-  /** What the reader made of this value, kept with it so that all share it; no KV looks at it. */
+  /** The decoded value, cached for all readers. The KV ignores it. */
   decoded?: unknown
   #object: KubeObject | undefined
   #text: string | undefined
@@ -33,7 +32,7 @@ export class StoredValue {
     return new StoredValue(undefined, text)
   }
 
-  /** What a KV outside of this process holds, which need not be JSON. */
+  /** Wraps bytes from an external KV, which need not be JSON. */
   static fromBytes(bytes: Uint8Array): StoredValue {
     return new StoredValue(undefined, undefined, bytes)
   }
@@ -51,12 +50,12 @@ export class StoredValue {
     return this.#raw ?? encoder.encode(this.text)
   }
 
-  /** The bytes of a value that others may have written; `undefined` for one that was made here. */
+  /** The bytes of an external value, or `undefined` for one created in this process. */
   get raw(): Uint8Array | undefined {
     return this.#raw
   }
 
-  /** Length of the text in bytes where that is above `limit`, else `undefined`; does not encode what is far below. */
+  /** The encoded size in bytes if it exceeds `limit`, otherwise `undefined`. Avoids encoding small values. */
   byteLengthAbove(limit: number): number | undefined {
     if (this.#raw === undefined && this.#fitsInto(limit)) return undefined
     const { length } = this.bytes
@@ -73,12 +72,12 @@ export class StoredValue {
   }
 }
 
-/** Whether a value's JSON has at most `limit` bytes whatever its characters are; false when it only may have. */
+/** Whether a value's JSON is certainly at most `limit` bytes. False if the estimate is inconclusive. */
 export function fitsInto(limit: number, value: unknown): boolean {
   return sizeUpTo(limit, value, most) <= limit
 }
 
-/** Whether a value's JSON has more than `limit` bytes whatever its characters are; false when it only may have. */
+/** Whether a value's JSON certainly exceeds `limit` bytes. False if the estimate is inconclusive. */
 export function exceeds(limit: number, value: unknown): boolean {
   return sizeUpTo(limit, value, least) > limit
 }

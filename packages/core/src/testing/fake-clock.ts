@@ -7,9 +7,8 @@ interface FakeTimer {
 }
 
 /**
- * A clock that stands still until it is stepped. Timers fire in order of their time, and after each one
- * everything that can run without time passing is run first, so that what a timer starts happens at that
- * timer's time.
+ * A clock that advances only when you call `step`. Timers fire in order, and the work that each one starts runs before
+ * time advances further.
  */
 export class FakeClock implements Clock {
   #now: number
@@ -35,12 +34,12 @@ export class FakeClock implements Clock {
     this.#timers.delete(handle as number)
   }
 
-  /** How many timers are armed: 0 shows that nothing was left behind. */
+  /** The number of pending timers, for leak checks. */
   get pendingTimers(): number {
     return this.#timers.size
   }
 
-  /** Moves time on by `ms`, firing what falls due on the way, and settles what that sets in motion. */
+  /** Advances by `ms`, fires the timers that fall due, and waits for the work that they start. */
   async step(ms: number): Promise<void> {
     if (!Number.isFinite(ms) || ms < 0) {
       throw new TypeError(`step: ms must be a number of milliseconds ≥ 0, got ${String(ms)}`)

@@ -12,7 +12,7 @@ import type {
   TxnResult,
 } from '../storage/kv.ts'
 
-/** How far the watches of some keys are held back. */
+/** The lag applied to the watches of a key range. */
 export interface Lag {
   /** Nothing is delivered until this is false again. */
   readonly frozen: boolean
@@ -26,10 +26,8 @@ interface Rule {
 }
 
 /**
- * A KV whose watches lag: responses (events and progress notifications alike) are held back while frozen or
- * delayed by a number of milliseconds, always in order. Everything else passes through at once, so writes and
- * direct reads see the newest state: what a cache built on this sees late is exactly what it would see late
- * behind a slow network.
+ * Wraps a KV to freeze or delay its watch events and progress notifications, preserving their order. Writes and direct
+ * reads are unaffected, so a cache on top of it lags as it would behind a slow network.
  */
 export class LaggedKV implements KV {
   readonly #kv: KV
@@ -87,20 +85,20 @@ export class LaggedKV implements KV {
     return watch
   }
 
-  /** Holds back everything, or only keys below `prefix`. What is said of everything holds for single prefixes too. */
+  /** Holds back watch responses for keys under `prefix`, or for all keys. */
   freeze(prefix?: string): void {
     this.#change(prefix, (rule) => (rule.frozen = true))
   }
 
-  /** Lets everything go that was held back, in order. */
+  /** Ends a freeze and delivers the held responses in order. */
   thaw(prefix?: string): void {
     this.#change(prefix, (rule) => (rule.frozen = false))
   }
 
   /**
-   * Lets the next changes through that are held back, of everything or of keys below `prefix`. What comes after them stays.
+   * Delivers the next held changes for keys under `prefix`, or for all keys. Later changes stay held.
    *
-   * @param changes how many: what a revision has changed goes to all who watch it
+   * @param changes the number of revisions to deliver to every watch
    */
   letThrough(changes: number, prefix: string = ''): void {
     const watches = [...this.#watches].filter(({ key }) => key.startsWith(prefix))
@@ -109,25 +107,25 @@ export class LaggedKV implements KV {
     if (last !== undefined) for (const watch of watches) watch.deliver(last)
   }
 
-  /** Delays each response that comes from now on by `ms`; 0 ends the delay. */
+  /** Delays subsequent responses by `ms`. 0 removes the delay. */
   lag(ms: number, prefix?: string): void {
     this.#change(prefix, (rule) => (rule.ms = ms))
   }
 
-  /** What holds now for all keys, or for those below `prefix`. */
+  /** The current lag for keys under `prefix`, or for all keys. */
   state(prefix?: string): Lag {
     const rule = prefix === undefined ? this.#rule : this.#ruleFor(prefix)
     return { frozen: rule.frozen, ms: rule.ms }
   }
 
-  /** Changes that are held back at this moment, once for each watch; word of progress is none. */
+  /** The number of held changes, counted once per watch. Excludes progress notifications. */
   get pending(): number {
     let sum = 0
     for (const watch of this.#watches) sum += watch.pending
     return sum
   }
 
-  /** The same, of watches of keys below `prefix`. */
+  /** The number of held changes for watches under `prefix`. */
   pendingBelow(prefix: string): number {
     let sum = 0
     for (const watch of this.#watches) if (watch.key.startsWith(prefix)) sum += watch.pending

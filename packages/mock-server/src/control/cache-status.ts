@@ -2,27 +2,27 @@ import type { CacherState } from '@freshread/core'
 import type { LaggedKV } from '@freshread/core/testing'
 import type { Resource } from '../apiserver/resources/resource.ts'
 
-/** A resource's watch cache at this moment. */
+/** The current state of a resource's watch cache. */
 export interface CacheStatus {
   /** `pods`, `deployments.apps`. */
   readonly resource: string
-  /** Whether it can be read; not while it is being filled. */
+  /** False while the cache is initializing. */
   readonly ready: boolean
   readonly frozen: boolean
   readonly lagMs: number
   /** Changes held back between the storage and this cache. */
   readonly pending: number
-  /** What it has reached: of its last change, or of the last word that there is none. */
+  /** The version of its last event or progress notification. */
   readonly resourceVersion: number
   readonly objects: number
   readonly watchers: number
-  /** Reads that wait for it to catch up. */
+  /** The number of reads waiting for it to catch up. */
   readonly waiting: number
   /** Past events, from which watches can begin. */
   readonly history: {
     readonly length: number
     readonly capacity: number
-    /** The oldest event and when the cache heard of it, in milliseconds since the epoch. */
+    /** The oldest event, and when the cache received it, in milliseconds since the epoch. */
     readonly oldest?: { readonly resourceVersion: number; readonly time: number }
   }
 }

@@ -18,9 +18,9 @@ import { orderSchedule, type ScheduleActors, type Replica } from './schedule-con
 import type { LaggedKV } from '@freshread/core/testing'
 import { suggestion } from './filter-check.ts'
 
-/** Which caches an operation is for. */
+/** Selects the caches that an operation affects. */
 export interface ResourceFilter {
-  /** `pods`, or `deployments.apps` where a name alone is not enough. */
+  /** A plural name such as `pods`, with its group if ambiguous: `deployments.apps`. */
   readonly resource?: string
 }
 
@@ -36,24 +36,24 @@ export interface CompactOptions {
   readonly known?: boolean
 }
 
-/** What holds in a server at this moment. */
+/** A server's current lag, revision and watches. */
 export interface ControlState {
-  /** Whether all caches stand still, and by how many milliseconds they are delayed. */
+  /** Whether all caches are frozen. */
   readonly frozen: boolean
   readonly lagMs: number
-  /** Resources that are frozen or delayed in their own way. */
+  /** Per-resource freeze and lag settings. */
   readonly resources: Readonly<Record<string, { readonly frozen: boolean; readonly lagMs: number }>>
   /** Changes held back between storage and caches. */
   readonly pending: number
   /** The storage's revision, which is what the next consistent read waits for. */
   readonly revision: number
-  /** Open watches of clients. */
+  /** The number of open client watches. */
   readonly watches: number
   /** The resourceVersion that each cache in use has reached, by resource: `pods`, `deployments.apps`. */
   readonly caches: Readonly<Record<string, number>>
 }
 
-/** A state of the storage to go back to. */
+/** A storage snapshot for {@link Control.restore}. */
 export interface Snapshot {
   readonly revision: number
 }
@@ -83,47 +83,47 @@ export interface ControlTarget {
   readonly dropWatches: (filter: ((resource: Resource) => boolean) | undefined, clean: boolean) => void
 }
 
-/** Makes a server lag, fail and restart: everything that happens to a control plane in its bad moments. */
+/** Injects cache lag, failures and restarts into a server. */
 export interface Control {
-  /** Holds back all that the caches would hear of from now on; writes and direct reads go on. */
+  /** Stops delivering changes to the watch caches. Writes and storage reads continue. */
   freeze(filter?: ResourceFilter): void
-  /** Lets the next changes through that are held back, one or `changes`; what comes after them stays. */
+  /** Delivers the next `changes` held changes (default 1). Later ones stay held. */
   deliver(changes?: number, filter?: ResourceFilter): void
-  /** Lets everything go that was held back, in order. */
+  /** Ends a freeze and delivers the held changes in order. */
   thaw(filter?: ResourceFilter): void
-  /** Delays what the caches hear by `ms` milliseconds; 0 ends it. */
+  /** Delays each change to the caches by `ms` milliseconds. 0 removes the delay. */
   lag(ms: number, filter?: ResourceFilter): void
-  /** Compacts the storage; a number is the revision. See {@link CompactOptions}. */
+  /** Compacts storage. Pass a revision or options. */
   compact(options?: number | CompactOptions): Promise<void>
   /**
-   * Starts every cache anew from the storage; freeze and lag stay. Connections end, and watches without an ERROR. Reads
-   * that wait for a cache are told to come again (429), where a real server would let them wait to their end first.
-   * For one resource it is as if its cache had lost the storage: only its watches end, and who waits goes on waiting.
+   * Reloads every cache from storage, keeping freeze and lag. Connections close, and watches end without an ERROR
+   * event. Waiting reads get 429, whereas a real server would let them finish first.
+   *
+   * With a `resource`, only that cache reloads: its watches end, and its reads keep waiting.
    */
   restart(filter?: ResourceFilter): Promise<void>
-  /** Makes the server as new: nothing but what a new one holds, no freeze, lag or fault. Its journal goes on. */
+  /** Restores the initial objects, and removes any freeze, lag and faults. Keeps the journal. */
   reset(): Promise<void>
-  /** What holds the caches back, and how far they are. Rejects when the storage does not answer within 2 s. */
+  /** Returns the current lag and cache versions. Rejects if storage does not respond within 2 s. */
   state(): Promise<ControlState>
   /** Every cache in use. */
   caches(): readonly CacheStatus[]
-  /** Remembers the storage as it is. Only for storages in memory. */
+  /** Takes a snapshot. Requires in-memory storage. */
   snapshot(): Snapshot
-  /** Takes the storage back to a snapshot, as a restored backup does: revisions too. The caches start anew. */
+  /** Restores a snapshot like an etcd backup: the revision goes back, and the caches restart. */
   restore(snapshot: Snapshot): Promise<void>
-  /** Lets the next matching request fail. */
+  /** Fails the next matching request. */
   failNext(fault: StatusFault | FaultResponder): void
   /**
-   * Lets things happen before the requests that come from now on, as `explore` of `@freshread/mock-server/explore` names
-   * them: `'2 stale, 4 unavailable'`.
+   * Replays a schedule from `explore()`, such as `'2 stale, 4 unavailable'`. The next request is number 1.
    *
-   * @param actors what a server cannot do: `crash` ends the program and starts it anew, others act under their names
-   * @throws TypeError for what cannot happen here: something that `actors` lacks, or timers of the program that are late
+   * @param actors callbacks by name: `crash` restarts your program, and the rest run for `other` events
+   * @throws TypeError if the schedule needs a missing actor or contains `late`
    */
   schedule(schedule: string, actors?: ScheduleActors): void
   /** Delays matching requests; `latency(0)` ends all delays. */
   latency(ms: number, match?: FaultMatch): void
-  /** Forgets all faults and delays that were ordered. */
+  /** Removes all injected failures and latency. */
   clearFaults(): void
   /** Breaks open watches, as a lost connection does; with `clean` they end as at their timeout. */
   dropWatches(options?: ResourceFilter & { readonly clean?: boolean }): void

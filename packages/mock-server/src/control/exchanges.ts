@@ -2,15 +2,15 @@ import { concatBytes } from '../apiserver/endpoints/wire/body-stream.ts'
 import type { BodySink, BodyStream, KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
 import { redactBody, redactHeaders } from './redact.ts'
 
-/** The beginning of a body. */
+/** A recorded body, possibly truncated. */
 export interface KeptBody {
   /** At most {@link KEPT_BYTES}, as they went over the wire, with tokens masked: `content-encoding` holds for them. */
   readonly bytes: Uint8Array
-  /** How long the whole body is; of one that is still being sent, so far. */
+  /** The full size in bytes, or the bytes sent so far for an open stream. */
   readonly size: number
 }
 
-/** A request and its answer, whole. */
+/** The headers and bodies of a request and its response. */
 export interface KeptExchange {
   readonly request: { readonly headers: KubeRequest['headers']; readonly body?: KeptBody }
   readonly response: { readonly headers: KubeResponse['headers']; readonly body?: KeptBody }

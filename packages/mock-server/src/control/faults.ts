@@ -5,7 +5,7 @@ import type { RequestInfo } from '../apiserver/endpoints/wire/request-info.ts'
 import type { Resource } from '../apiserver/resources/resource.ts'
 import { filterProblems, suggestion, VERBS, type FieldTypes } from './filter-check.ts'
 
-/** Which requests a fault hits: all given fields must be equal, or the function must say so. */
+/** Selects the requests that a fault affects: fields that must be equal, or a predicate. */
 export type FaultMatch =
   | {
       readonly method?: string
@@ -18,7 +18,7 @@ export type FaultMatch =
     }
   | ((request: KubeRequest, info: RequestInfo) => boolean)
 
-/** A fault told by the Status it answers with. */
+/** A fault that returns a Kubernetes Status. */
 export interface StatusFault {
   /** HTTP status code, 400 to 599. */
   readonly status: number
@@ -27,11 +27,11 @@ export interface StatusFault {
   /** Also sent as the header `Retry-After`. */
   readonly retryAfterSeconds?: number
   readonly match?: FaultMatch
-  /** How many matching requests are hit. Default 1. */
+  /** The number of matching requests to fail. Default 1. */
   readonly times?: number
 }
 
-/** Answers a request instead of the server; `undefined` lets the server answer it after all. */
+/** Returns a response in place of the server's, or `undefined` to let the request through. */
 export type FaultResponder = (
   request: KubeRequest,
   info: RequestInfo,

@@ -12,7 +12,7 @@ import type { KeptBody } from './exchanges.ts'
 import { ServerEventStream } from './server-events.ts'
 import type { Journal } from './journal.ts'
 
-/** Where the control operations are, over HTTP. Hosts decide who may use them. */
+/** The path prefix of the control routes. Each host controls access to them. */
 export const CONTROL_PREFIX = '/_freshread/'
 
 /** What can be controlled: a server. */

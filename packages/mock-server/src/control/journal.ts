@@ -6,32 +6,32 @@ import { formatEntries } from './journal-format.ts'
 
 /** One request and how it was served. */
 export interface JournalEntry extends RequestAttributes {
-  /** 1 for the first request the server ever got. */
+  /** The sequence number, from 1. */
   readonly id: number
-  /** When it came, in milliseconds since the epoch. */
+  /** The arrival time, in milliseconds since the epoch. */
   readonly time: number
   readonly method: string
   /** Path with the query, as sent. */
   readonly url: string
-  /** The resourceVersion asked for; `undefined` when the request named none. */
+  /** The requested resourceVersion, if any. */
   readonly resourceVersion: string | undefined
   readonly resourceVersionMatch: string | undefined
   readonly userAgent: string | undefined
-  /** HTTP status of the answer; 0 until there is one. */
+  /** The HTTP status, or 0 while the request is pending. */
   status: number
-  /** `reason` of a Status answer. */
+  /** The `reason` of a Status response. */
   reason: string | undefined
-  /** The resourceVersion given: of the object or of the list. */
+  /** The resourceVersion of the returned object or list. */
   givenResourceVersion: string | undefined
-  /** Who answered a read. */
+  /** Which layer served a read. */
   source: 'cache' | 'storage' | undefined
   /** Milliseconds the read waited for the cache to catch up; `undefined` when it did not have to. */
   waitedMs: number | undefined
-  /** A late consistent read that the storage answered instead (`true`), or that was refused with 429 (`skipped`). */
+  /** After a cache timeout: `'true'` if storage served the read, `'skipped'` if it failed with 429. */
   fallback: 'true' | 'skipped' | undefined
   /** A get or list whose result missed a change that was committed before the request, because the cache lagged. */
   stale?: boolean
-  /** Milliseconds from the request to the answer's headers. */
+  /** Milliseconds until the response headers. */
   durationMs: number
 }
 
@@ -65,7 +65,7 @@ const FIELD_TYPES: Readonly<Record<keyof JournalEntry, FieldTypes[string]>> = {
 
 const READS: ReadonlySet<string> = new Set(['get', 'list', 'watch'])
 
-/** The latest requests of a server, oldest first; older ones are forgotten. */
+/** A server's most recent requests, oldest first. */
 export class Journal {
   readonly #limit: number
   readonly #exchanges: Exchanges | undefined
@@ -86,7 +86,7 @@ export class Journal {
     this.#exchanges = exchanges
   }
 
-  /** Takes in the entry of a request that has come in; its answer is filled in later. */
+  /** Records an incoming request. Its response fields are filled in later. */
   add(entry: Omit<JournalEntry, 'id'>): JournalEntry {
     const added = entry as Omit<JournalEntry, 'id'> & { id: number }
     added.id = this.#nextId++
@@ -122,27 +122,24 @@ export class Journal {
     return formatEntries(this.entries(), count)
   }
 
-  /** Entries after the one of that id. */
+  /** Returns the entries after `id`. */
   since(id: number): readonly JournalEntry[] {
     const kept = this.#entries.slice(-this.#limit)
     // Ids have no gaps.
     return kept.slice(Math.max(0, id + 1 - (kept[0]?.id ?? 0)))
   }
 
-  /**
-   * Headers and bodies of a request and its answer, by the entry's id. Only with the option `journalBodies`, and when
-   * there is an answer.
-   */
+  /** Returns an entry's headers and bodies, once it has a response. Requires the option `journalBodies`. */
   exchange(id: number): KeptExchange | undefined {
     return this.#exchanges?.get(id)
   }
 
-  /** Entries that are reads of a resource: get, list and watch. */
+  /** Returns the matching get, list and watch requests. */
   reads(filter?: JournalFilter): readonly JournalEntry[] {
     return this.#ofKind('reads', filter)
   }
 
-  /** Entries that are writes of a resource. */
+  /** Returns the matching writes. */
   writes(filter?: JournalFilter): readonly JournalEntry[] {
     return this.#ofKind('writes', filter)
   }
@@ -161,7 +158,7 @@ export class Journal {
     this.#warned.add(problem)
   }
 
-  /** Forgets everything; numbers go on. */
+  /** Removes all entries. Ids keep increasing. */
   clear(): void {
     this.#entries = []
     this.#firstId = this.#nextId

@@ -21,7 +21,7 @@ export interface ScheduleTarget {
   readonly checkResource: (resource: string) => void
 }
 
-/** What only who runs the program can do, by the name that the schedule has for it: `crash`, or that of another actor. */
+/** Callbacks for the schedule events that a server cannot perform: `crash`, and other actors by name. */
 export type ScheduleActors = Readonly<Record<string, () => unknown>>
 
 /**

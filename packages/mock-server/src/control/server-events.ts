@@ -5,14 +5,14 @@ import type { CacheStatus } from './cache-status.ts'
 import type { Control, ControlState } from './control.ts'
 import type { Journal, JournalEntry } from './journal.ts'
 
-/** What has changed in a server since the last time this was told. */
+/** The changes in a server since the previous event. */
 export interface ServerEvent {
   /** The server's time, in milliseconds since the epoch. */
   readonly time: number
   readonly state: ControlState
   /** Every cache, when one of them has changed. */
   readonly caches?: readonly CacheStatus[]
-  /** Requests that have come in, or been answered. */
+  /** Requests that have arrived or completed. */
   readonly journal?: readonly JournalEntry[]
 }
 

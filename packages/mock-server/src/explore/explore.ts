@@ -28,7 +28,7 @@ export interface Exploration {
   readonly complete: boolean
   /** Requests at which no fault was injected because of `upTo`, such as `CREATE pods`. */
   readonly unexplored: readonly string[]
-  /** Requests of the longest run. */
+  /** The number of requests in the longest run. */
   readonly requests: number
   /** Faults that were never injected. */
   readonly unmet: readonly Fault[]

@@ -22,11 +22,11 @@ export interface ScheduleOptions {
   readonly only?: string
 }
 
-/** A schedule under which a check did not hold. */
+/** A failed check and the schedule that caused it. */
 export interface Failure {
   /** The option whose function threw. */
   readonly check: Check
-  /** The shortest that was found, for {@link ScheduleOptions.only}. */
+  /** The shortest failing schedule found. Replay it with {@link ScheduleOptions.only}. */
   readonly schedule: string
   /** The requests, events and logged errors, one per line. */
   readonly trace: string

@@ -12,7 +12,7 @@ export interface RunContext {
   readonly server: KubeServer
   /** This run's schedule, in the syntax of `schedules.only`. Empty for the fault-free run. */
   readonly schedule: string
-  /** Aborted when the program is over. */
+  /** Aborts when the program must stop. */
   readonly signal: AbortSignal
   /** How often `run` was called since the program started. Read it if your code keeps state between calls. */
   readonly call: number

@@ -6,7 +6,7 @@ import type { KubeServerOptions } from '../server/options.ts'
 import { Server } from '../server/server.ts'
 import type { KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
 
-/** Options of the servers that code is explored on. */
+/** Server options that `explore()` accepts. */
 export type WorldOptions = Omit<
   KubeServerOptions,
   'cluster' | 'storage' | 'clock' | 'journalLimit' | 'initialResourceVersion'

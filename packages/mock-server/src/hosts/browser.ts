@@ -9,7 +9,7 @@ export type { InterceptedServer as InterceptedKubeBrowser } from './msw/intercep
 export type { ServerAddress } from './msw/match.ts'
 export type { UnhandledRequest } from './msw/unhandled.ts'
 
-/** How {@link setupKubeBrowser} intercepts. */
+/** Options of {@link setupKubeBrowser}. */
 export interface SetupKubeBrowserOptions extends SetupOptions {
   /**
    * `page` (default) patches fetch, XMLHttpRequest and WebSocket of this page. `worker` uses MSW's service worker
@@ -22,10 +22,11 @@ export interface SetupKubeBrowserOptions extends SetupOptions {
 }
 
 /**
- * Makes fetch, XMLHttpRequest and everything built on them (axios too) in this page talk to a Kubernetes API
- * in the page's memory. Needs msw 3.
+ * Starts a mock server in this page, and intercepts the Kubernetes requests of fetch and XMLHttpRequest (including
+ * axios). Requires msw 3.
  *
- * @throws TypeError when an option is wrong; Error when the installed msw is older than 3
+ * @throws TypeError if an option is invalid
+ * @throws Error if msw is older than version 3
  */
 export async function setupKubeBrowser(options: SetupKubeBrowserOptions = {}): Promise<InterceptedServer> {
   const { via = 'page', workerUrl, ...rest } = options ?? {}

@@ -21,19 +21,19 @@ import { createSuccessorServer } from './rising-versions.ts'
 import { servedPorts } from './served-ports.ts'
 import { closeIdleSocketsUnderFakeTimers } from './idle-sockets.ts'
 
-/** How to put a server on a port. */
+/** Options of {@link serve}. */
 export interface ServeOptions extends KubeServerOptions {
-  /** TCP port; 0, the default, takes a free one. */
+  /** TCP port. The default, 0, picks a free one. */
   readonly port?: number
   /** Address to listen on. Default `127.0.0.1`. */
   readonly host?: string
   /** Serves everything under this path, such as `/api/kubernetes`. `url` and `kubeconfig` include it. Default: none. */
   readonly pathPrefix?: string
-  /** A server to put on the port, instead of a new one; it is not closed with the port. */
+  /** An existing server to use. `close()` leaves it running. */
   readonly server?: KubeServer
   /**
-   * Who may use `/_freshread/…`: `loopback` (default) takes it only from this machine and never from a web
-   * page of another origin, `anyone` asks nothing, `off` answers 404.
+   * Access to `/_freshread/`. `loopback` (default) allows local clients, except cross-origin pages. `anyone` allows all
+   * addresses and origins, and `off` returns 404.
    */
   readonly control?: ControlAccess
   /**
@@ -44,18 +44,17 @@ export interface ServeOptions extends KubeServerOptions {
    */
   readonly cors?: readonly string[] | boolean
   /**
-   * Names by which the server is reached. `localhost`, `host` and every address need none; a request for any other name
-   * is refused, as a web page can give a name of its own to this server. Default none.
+   * Host names to accept besides `localhost`, `host` and IP addresses. Others are rejected to prevent DNS rebinding.
    */
   readonly hostNames?: readonly string[]
   /**
-   * Speaks TLS, and HTTP/2 with those who ask for it. `true` makes a certificate, and an authority that is told in
-   * {@link ServedKubeServer.ca}; or a certificate and its key, both PEM. Default false.
+   * Serves HTTPS and HTTP/2. Pass a PEM certificate and key, or `true` to generate them along with
+   * {@link ServedKubeServer.ca}. Default false.
    */
   readonly tls?: boolean | ServingCertificate
   /**
-   * Authorities whose client certificates say who asks (PEM); needs `tls`. A request without a certificate and without a
-   * token then comes from nobody, unless `user` says otherwise. Default: nobody is asked for a certificate.
+   * PEM CA certificates for client certificate authentication. Requires `tls`. Requests without credentials are then
+   * anonymous, unless `user` is set.
    */
   readonly clientCA?: string
   /**
@@ -67,12 +66,12 @@ export interface ServeOptions extends KubeServerOptions {
 
 /** A server on a port. */
 export interface ServedKubeServer {
-  /** `http://127.0.0.1:41234`, without a slash at its end. */
+  /** The base URL without a trailing slash, such as `http://127.0.0.1:41234`. */
   readonly url: string
   readonly port: number
-  /** The authority that clients are to trust (PEM), where the server's certificate brings one. */
+  /** The PEM CA certificate for clients to trust, if the serving certificate includes one. */
   readonly ca?: string
-  /** A kubeconfig that leads here, as text. */
+  /** The contents of a kubeconfig file for this server. */
   readonly kubeconfig: string
   readonly server: KubeServer
   /** Ends watches and connections and frees the port. Idempotent. */
@@ -127,9 +126,10 @@ function isCertificate(value: unknown): boolean {
 }
 
 /**
- * Serves a Kubernetes API on a real port, for kubectl, for clients in any language and for web pages.
+ * Serves a Kubernetes API on a TCP port, for kubectl, browsers and clients in any language.
  *
- * @throws TypeError when an option is wrong; the listening error (such as `EADDRINUSE`) when the port cannot be had
+ * @throws TypeError if an option is invalid
+ * @throws Error, such as `EADDRINUSE`, if it cannot listen
  */
 export async function serve(given: ServeOptions = {}): Promise<ServedKubeServer> {
   checkHostOptions('serve', given)

@@ -11,9 +11,8 @@ export type { SetupOptions as SetupKubeServerOptions } from './msw/setup.ts'
 export type { UnhandledRequest } from './msw/unhandled.ts'
 
 /**
- * Makes every HTTP client of this process talk to a Kubernetes API in memory: `@kubernetes/client-node`,
- * undici, fetch and axios alike. Needs msw 3 and Node 22.12. In a page, where a bundler takes this import to
- * `…/browser`, it is `setupKubeBrowser`.
+ * Starts a mock server, and intercepts this process's Kubernetes requests from fetch, axios, undici and
+ * `@kubernetes/client-node`. Requires msw 3 and Node 22.12. In a browser bundle, it is `setupKubeBrowser`.
  *
  * ```ts
  * const kube = await setupKubeServer()
@@ -23,8 +22,8 @@ export type { UnhandledRequest } from './msw/unhandled.ts'
  * await kube.close()
  * ```
  *
- * @throws TypeError when an option is wrong; Error where requests cannot be intercepted: with an older msw or Node, in
- * Bun and in Deno
+ * @throws TypeError if an option is invalid
+ * @throws Error with an older msw or Node, and in Bun and Deno
  */
 export async function setupKubeServer(options: SetupOptions = {}): Promise<InterceptedServer> {
   return setUp('setupKubeServer', options, async () => {

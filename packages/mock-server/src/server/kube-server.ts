@@ -16,21 +16,21 @@ export type { KubeServerOptions } from './options.ts'
 
 /** A Kubernetes API server in memory. */
 export interface KubeServer {
-  /** Answers one request; never rejects. Everything else is built on this. */
+  /** Handles one request and never rejects. All hosts call this. */
   handle(request: KubeRequest): Promise<KubeResponse>
-  /** The same for the platform's fetch; the URL's host plays no role. */
+  /** A `fetch` that sends requests to this server, ignoring the URL's host. */
   fetch(input: Request | string | URL, init?: RequestInit): Promise<Response>
-  /** Answers a request below `/_freshread/`; whether it may come is the host's business. */
+  /** Handles a request under `/_freshread/`. The host must check the client's address and origin. */
   handleControl(request: KubeRequest): Promise<KubeResponse>
-  /** Makes the server lag, fail and restart. */
+  /** Injects cache lag, failures and restarts. */
   readonly control: Control
   /** Controls the simulated cluster of the `cluster` option. */
   readonly cluster: Cluster
-  /** What was asked and how it was served. */
+  /** Recent requests and how they were served. */
   readonly journal: Journal
-  /** A bearer token of the cluster's admin, for clients that have no credentials of their own. */
+  /** The cluster admin's bearer token. */
   readonly adminToken: string
-  /** The audit log, where the option `audit` asks for one. */
+  /** The audit log. Empty unless the option `audit` is set. */
   readonly audit: AuditLog
   /**
    * Loads YAML or JSON text, objects, files, directories or globs, and returns the stored objects. Objects with a uid
@@ -39,28 +39,28 @@ export interface KubeServer {
    * @throws TypeError for unreadable input; a `LoadError` that lists every rejected object
    */
   load(input: LoadInput, options?: LoadOptions): Promise<readonly KubeObject[]>
-  /** All objects as they are stored, or those of one resource (`pods`, `deployments.apps`). */
+  /** Returns all stored objects, or those of one resource (`pods`, `deployments.apps`). */
   dump(resource?: string): Promise<readonly KubeObject[]>
   /** Metrics in Prometheus' text format. */
   metrics(): string
-  /** Makes the server as new, see {@link Control.reset}. */
+  /** Restores the initial state; see {@link Control.reset}. */
   reset(): Promise<void>
-  /** Resolves when the server is ready; requests wait for that by themselves. */
+  /** Resolves when the server is ready. Requests wait for this automatically. */
   ready(): Promise<void>
   /**
-   * Calls back at each restart and reset, when the connections of clients are to end; hosts that have some need it.
-   * Answers the function that ends that.
+   * Calls `listener` on each restart and reset, so that a host can close its connections. Returns a function that
+   * unsubscribes.
    */
   onRestart(listener: () => void): () => void
-  /** Ends open watches and timers, and the storage if it is the server's own. Idempotent. */
+  /** Ends watches and timers, and closes the storage unless you supplied it. Idempotent. */
   close(): Promise<void>
 }
 
 /**
- * Makes a Kubernetes API server: a function that answers requests, with a watch cache over a storage. Give its
- * `fetch` to MSW, or put it on a port with `serve` of `@freshread/mock-server/http`.
+ * Creates a Kubernetes API server without intercepting or listening. Call its `fetch`, or pass the server to
+ * `kubeHandlers` or `serve`.
  *
- * @throws TypeError when an option is wrong
+ * @throws TypeError if an option is invalid
  */
 export function createKubeServer(options: KubeServerOptions = {}): KubeServer {
   checkOptions(options)

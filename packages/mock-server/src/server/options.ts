@@ -23,7 +23,7 @@ export type ControllerName = (typeof CONTROLLERS)[number]
 
 /** Options of `createKubeServer`. */
 export interface KubeServerOptions {
-  /** Where objects are kept. Default: a new store in memory. Servers that share one are replicas of one control plane. */
+  /** The key-value store. Default: a new in-memory one. Servers that share one are replicas of a control plane. */
   readonly storage?: KV
   /** Simulates nodes, a scheduler and controllers, so that pods run and rollouts finish. Default false. */
   readonly cluster?: boolean | ClusterOptions
@@ -40,7 +40,7 @@ export interface KubeServerOptions {
   readonly allowPrivileged?: boolean
   /** Client certificate CAs (PEM) to publish in the ConfigMap `kube-system/extension-apiserver-authentication`. */
   readonly clientCA?: string
-  /** The source of time; default the machine's clock. */
+  /** The source of time, such as a `FakeClock`. Default: the system clock. */
   readonly clock?: Clock
   /** Feature gates that differ from their defaults, such as `{ ConsistentListFromCacheSkipTimeoutFallback: true }`. */
   readonly featureGates?: Readonly<Record<string, boolean>>
@@ -52,8 +52,8 @@ export interface KubeServerOptions {
   /** The Kubernetes version whose watch cache is emulated, `1.29` to `1.38`. Kinds and validation stay those of the default, `1.37`. */
   readonly emulatedVersion?: string
   /**
-   * Constants of the watch caches that differ from a real server's, times in milliseconds: `{ blockTimeout: 300 }` makes
-   * reads give up sooner, `{ history: { upperBoundCapacity: 100 } }` makes old watches 410 early.
+   * Overrides watch cache timeouts (in milliseconds) and sizes. `{ blockTimeout: 300 }` makes reads time out sooner,
+   * and `{ history: { upperBoundCapacity: 100 } }` makes old watches return 410 sooner.
    */
   readonly tuning?: CacherTuning
   /**
@@ -64,45 +64,42 @@ export interface KubeServerOptions {
    */
   readonly controllers?: readonly ControllerName[]
   /**
-   * Admission plugins that are on or off against their defaults, by upstream's names: `{ ServiceAccount: true }` gives pods
-   * an account that has to exist, and its token. Default: those of a real server, without ServiceAccount.
+   * Enables or disables admission plugins by name. `{ ServiceAccount: true }` requires each pod's service account to
+   * exist, and mounts its token. Default: kube-apiserver's plugins, except ServiceAccount.
    */
   readonly admissionPlugins?: Partial<Readonly<Record<AdmissionPluginName, boolean>>>
-  /** Seconds that a watch without `timeoutSeconds` lasts at least (up to twice as long). Default 1800. */
+  /** A watch without `timeoutSeconds` lasts one to two times this long. Default 1,800. */
   readonly minRequestTimeoutSeconds?: number
   /** The CIDR for cluster IPs, or two for dual-stack: `10.96.0.0/12,fd00::/108`. Default `10.0.0.0/24`. */
   readonly serviceClusterIPRange?: string
-  /** Requests the journal keeps. Default 1000. */
+  /** The number of requests that the journal keeps. Default 1,000. */
   readonly journalLimit?: number
-  /** The journal keeps headers and bodies too, of each body the first 64 KiB. Default false. */
+  /** Also records headers and the first 64 KiB of each body in the journal. Default false. */
   readonly journalBodies?: boolean
   /**
-   * Who requests without credentials come from. Default `admin` of the group `system:masters`; where there are `tokens`,
-   * `system:anonymous`.
+   * The identity of requests without credentials. Default: `admin` in `system:masters`, or `system:anonymous` if
+   * `tokens` is set.
    */
   readonly user?: UserInfo | ((request: KubeRequest) => UserInfo)
   /**
-   * Who has which bearer token: `{ secret: { username: 'jane', groups: ['dev'] } }`. Any other token is then refused
-   * with 401, but for those of service accounts, which are known in any case. Default: other tokens count as none.
+   * Users by bearer token: `{ secret: { username: 'jane', groups: ['dev'] } }`. When set, unknown tokens get 401.
+   * Service account tokens and `adminToken` are always accepted.
    */
   readonly tokens?: Readonly<Record<string, UserInfo>>
-  /** Whether a request may come without credentials where there are `tokens`. Default true. */
+  /** Whether to accept requests without credentials when `tokens` is set. Default true. */
   readonly anonymousAuth?: boolean
   /**
-   * Where the webhooks for admission and conversion are, by `namespace/name` of their service or by the origin of their
-   * URL: a function that answers the review, or an origin such as `http://127.0.0.1:9443`. Others with a URL are called
-   * there. Default: no webhook is called, and versions of a custom resource differ in nothing but their `apiVersion`.
+   * Enables admission and conversion webhooks. Maps a service's `namespace/name`, or a URL's origin, to a handler
+   * function or an origin such as `http://127.0.0.1:9443`. Unmapped webhooks with a URL are called at that URL. By
+   * default no webhook is called, and CRD conversion changes only `apiVersion`.
    */
   readonly webhooks?: Readonly<Record<string, WebhookTarget>>
   /**
-   * Decides what is allowed: `rbac` lets the Roles and ClusterRoles that are stored decide, as a cluster does; a function
-   * answers true, or refuses, a text with that reason. Default: everything is allowed.
+   * `'rbac'` enforces the stored Roles and ClusterRoles. A function returns true to allow a request, or a string to
+   * deny it with that reason. Default: allow everything.
    */
   readonly authorize?: 'rbac' | Authorize
-  /**
-   * What the audit log keeps: a policy as kube-apiserver reads it, or one level for all requests. `KubeServer.audit` has
-   * the log. Default: nothing.
-   */
+  /** Enables `KubeServer.audit` with an audit policy, or with one level for all requests. Default: off. */
   readonly audit?: AuditPolicy | Exclude<AuditLevel, 'None'>
 }
 

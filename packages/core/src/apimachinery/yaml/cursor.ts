@@ -1,4 +1,4 @@
-/** A text that is not YAML, or no JSON can be made of, told in the words of Go's libraries: `yaml: line 3: …`. */
+/** The input is invalid YAML or cannot be converted to JSON. The message matches Go's: `yaml: line 3: …`. */
 export class YAMLSyntaxError extends Error {
   override readonly name: string = 'YAMLSyntaxError'
 }

@@ -6,9 +6,9 @@ import { mapKey, type MapKey } from './map-key.ts'
 import type { YAMLNode } from './nodes.ts'
 import { resolveScalar, type Resolved } from './resolve.ts'
 
-/** What a YAML document came to. */
+/** A parsed YAML document. */
 export interface ParsedYAML {
-  /** As JSON has it: keys are strings, times too. */
+  /** The JSON value. Keys and timestamps are strings. */
   readonly value: unknown
   /** `line 7: key "a" already set in map`, in order. */
   readonly duplicates: readonly string[]

@@ -14,17 +14,17 @@ export type { ParsedYAML } from './decode.ts'
  */
 
 /**
- * Reads the first document of a YAML text as `sigs.k8s.io/yaml` does: YAML 1.1 booleans (`on`, `y`), octal numbers,
- * merge keys. Of a key that is there twice the last value counts. Throws a {@link YAMLSyntaxError}.
+ * Parses the first YAML document like `sigs.k8s.io/yaml`, with YAML 1.1 booleans (`on`, `y`), octal numbers and merge
+ * keys. The last duplicate key wins. Throws {@link YAMLSyntaxError}.
  *
- * @param exact integers that no int64 holds stay as they are written, for a Go type to refuse or to take
+ * @param exact preserves integers outside the int64 range, for the target type to accept or reject
  */
 export function parseYAML(input: string | Uint8Array, exact = false): ParsedYAML {
   for (const document of readDocuments(input, exact)) return document
   return { value: null, duplicates: [] }
 }
 
-/** Reads all documents of a YAML text, one after the other. Throws a {@link YAMLSyntaxError}. */
+/** Parses each YAML document in turn. Throws {@link YAMLSyntaxError}. */
 export function* readDocuments(input: string | Uint8Array, exact = false): Generator<ParsedYAML> {
   const events = new EventReader(new Scanner(openText(input)))
   for (let root = readNodes(events); root !== undefined; root = readNodes(events)) yield new Decoder(exact).decode(root)

@@ -3,10 +3,10 @@ import type { KubeObject } from '../../apimachinery/types.ts'
 import { KVError, type KV, type KVEvent, type KVWatchOptions, type KVWatchResponse } from '../kv.ts'
 import { StoredValue } from '../value.ts'
 
-/** A KV to be tested, and what a test needs besides. */
+/** A KV and its test helpers. */
 export interface KVUnderTest {
   readonly kv: KV
-  /** Makes time pass, where it does not by itself. */
+  /** Advances the KV's clock, if it is fake. */
   readonly advance: (ms: number) => Promise<void>
   readonly close: () => Promise<void>
 }
@@ -54,7 +54,7 @@ function value(data: string): StoredValue {
   return StoredValue.fromObject({ metadata: { name: data } })
 }
 
-/** What every KV must do, whatever it is made of. */
+/** Registers the vitest contract tests that every KV must pass. */
 export function describeKV(name: string, open: () => Promise<KVUnderTest>): void {
   describe(`KV: ${name}`, () => {
     let tested: KVUnderTest

@@ -15,7 +15,7 @@ import { StoredValue } from '../value.ts'
 /** A storage to be tested. */
 export interface StorageUnderTest {
   readonly storage: Storage
-  /** What lies below it. */
+  /** The underlying KV. */
   readonly kv: KV
   readonly close: () => Promise<void>
 }
@@ -26,8 +26,9 @@ let tests = 0
 const groupResource = { group: '', resource: 'widgets' }
 
 /**
- * What every storage over a KV must do, whatever the KV is made of.
- * @param cached there is a watch cache before the storage: what that answers differently is left out
+ * Registers the vitest contract tests that every Storage must pass.
+ *
+ * @param cached skips the tests whose results differ with a watch cache
  */
 export function describeStorage(
   name: string,

@@ -1,7 +1,7 @@
 import { KVError } from '../kv.ts'
 import { untilAborted } from './until-aborted.ts'
 
-/** Whom etcd shall take us for, where it asks (`etcdctl auth enable`). */
+/** Credentials for etcd's password authentication (`etcdctl auth enable`). */
 export interface EtcdUser {
   readonly name: string
   readonly password: string

@@ -2,11 +2,11 @@ import { Client, connectivityState, credentials, type ChannelCredentials } from 
 import { closedError } from './errors.ts'
 import { untilAborted } from './until-aborted.ts'
 
-/** TLS to etcd, all PEM. */
+/** TLS options for etcd, in PEM format. */
 export interface EtcdTlsOptions {
-  /** Whom to trust; default: the machine's authorities. */
+  /** Trusted CA certificates. Default: the system's. */
   readonly ca?: Uint8Array
-  /** Who we are, for an etcd that asks its clients; comes with {@link EtcdTlsOptions.key}. */
+  /** The client certificate. Requires {@link EtcdTlsOptions.key}. */
   readonly cert?: Uint8Array
   readonly key?: Uint8Array
 }

@@ -20,20 +20,20 @@ import type { WatchPool } from './watch-pool.ts'
 
 /** Options of an {@link EtcdKV}. */
 export interface EtcdKVOptions {
-  /** `http://127.0.0.1:2379`, or the members of one cluster, any of which may come and go: a list, or with commas. */
+  /** One cluster's member URLs, such as `http://127.0.0.1:2379`, as an array or separated by commas. */
   readonly endpoints: string | readonly string[]
   readonly tls?: EtcdTlsOptions
-  /** Whom etcd shall take us for. Default: nobody, or whom the certificate names. */
+  /** Password credentials. Default: the client certificate's identity, if any. */
   readonly user?: EtcdUser
   /** Milliseconds until {@link EtcdKV.connect} gives up. Default 3 s. */
   readonly connectTimeout?: number
-  /** Milliseconds for one request, the time to wait for a member included. Default 60 s, as kube-apiserver's requests have. */
+  /** Request timeout in milliseconds, including the wait for a member. Default 60 s, as in kube-apiserver. */
   readonly timeout?: number
-  /** Times reconnection. Default: the machine's clock. */
+  /** The clock for reconnection delays. Default: the system clock. */
   readonly clock?: Clock
 }
 
-/** A real etcd, version 3.4 or later. Runs in Node only, and needs `@grpc/grpc-js` and `@grpc/proto-loader`. */
+/** A KV backed by etcd 3.4 or later. Node only. */
 export class EtcdKV implements KV {
   readonly supportsProgress: boolean
   /** etcd's version: `3.7.3`. */
@@ -54,11 +54,10 @@ export class EtcdKV implements KV {
   }
 
   /**
-   * Connects and asks for the version.
+   * Connects to etcd and reads its version.
    *
-   * @throws KVError `unavailable` when no member answers in time, with what is wrong with each; others as etcd words them
-   * @throws TypeError for endpoints or certificates that are none
-   * @throws Error when gRPC is not installed
+   * @throws KVError `unavailable`, with each member's failure, if none responds in time; otherwise etcd's own error
+   * @throws TypeError for invalid endpoints or certificates
    */
   static async connect(options: EtcdKVOptions): Promise<EtcdKV> {
     const { endpoints, tls = {}, user, connectTimeout = 3_000, timeout = 60_000, clock = systemClock } = options

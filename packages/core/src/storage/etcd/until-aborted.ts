@@ -1,4 +1,4 @@
-/** Waits for `work`, but no longer than the signal lets it: an abort rejects with its reason. */
+/** Waits for `work`, or rejects with the signal's reason when it aborts. */
 export async function untilAborted<R>(work: Promise<R>, signal: AbortSignal): Promise<R> {
   signal.throwIfAborted()
   let abort = (): void => undefined

@@ -18,13 +18,13 @@ import { Watcher, WatcherGroup } from './watchers.ts'
 
 /** Options of a {@link MemoryKV}. */
 export interface MemoryKVOptions {
-  /** Times leases and progress notifications. Default: the machine's clock. */
+  /** The clock for leases and progress notifications. Default: the system clock. */
   readonly clock?: Clock
-  /** Whether progress can be asked for; without it reads are routed as on an old etcd. Default true. */
+  /** Whether progress requests work. If false, reads are routed as with an old etcd. Default true. */
   readonly supportsProgress?: boolean
-  /** Milliseconds between automatic progress notifications, plus up to a tenth. Default 10 minutes. */
+  /** Milliseconds between progress notifications, plus up to 10% jitter. Default 10 minutes. */
   readonly progressNotifyInterval?: number
-  /** Bytes that one write may have (etcd: `--max-request-bytes`). Default 1.5 MiB. */
+  /** Maximum size of a write, like etcd's `--max-request-bytes`. Default 1.5 MiB. */
   readonly maxRequestBytes?: number
   /** The revision of the empty store. Default 1. */
   readonly initialRevision?: number
@@ -32,7 +32,7 @@ export interface MemoryKVOptions {
   readonly maxHistoryBytes?: number
 }
 
-/** A copy of all that a {@link MemoryKV} holds. */
+/** A copy of a {@link MemoryKV}'s contents. */
 export interface MemoryKVSnapshot {
   readonly revision: number
 }
@@ -43,8 +43,8 @@ interface SavedState extends MemoryKVSnapshot {
 }
 
 /**
- * An etcd in memory: every revision is kept until it is compacted. Reads and writes take effect when they
- * are called, and watches are told before the call returns, in commit order.
+ * An in-memory etcd that keeps every revision until it is compacted. Calls take effect synchronously, and notify
+ * watches in commit order before they return.
  */
 export class MemoryKV implements KV {
   readonly supportsProgress: boolean
@@ -110,7 +110,7 @@ export class MemoryKV implements KV {
     return this.read(options)
   }
 
-  /** What {@link MemoryKV.range} answers, at once. */
+  /** A synchronous {@link MemoryKV.range}. */
   read(options: RangeOptions): RangeResult {
     this.#check(options.signal)
     const { start, end, revision = 0, limit = 0, countOnly = false } = options
@@ -231,10 +231,10 @@ export class MemoryKV implements KV {
   }
 
   /**
-   * Goes back to a snapshot, as if etcd were restored from a backup: revisions count on from there, and all
-   * watches end as compacted, so that whoever watches reads anew.
+   * Restores a snapshot like an etcd backup. Revisions continue from the snapshot's, and all watches end as compacted,
+   * so watchers relist.
    *
-   * @throws TypeError when `snapshot` is none
+   * @throws TypeError if `snapshot` is invalid
    */
   restore(snapshot: MemoryKVSnapshot): void {
     this.#load('restore', snapshot)
@@ -248,10 +248,10 @@ export class MemoryKV implements KV {
   }
 
   /**
-   * Goes back to a snapshot as if nothing had happened since, where nobody can tell: watches go on. Answers false, with
-   * nothing changed, when one of them was told of anything after it.
+   * Restores a snapshot without ending watches. Returns false and changes nothing if a watch has already received a
+   * later revision.
    *
-   * @throws TypeError when `snapshot` is none
+   * @throws TypeError if `snapshot` is invalid
    */
   rewind(snapshot: MemoryKVSnapshot): boolean {
     for (const { nextRevision } of this.#watchers) if (nextRevision > snapshot.revision + 1) return false

@@ -46,7 +46,7 @@ export interface AskedRight {
   readonly name?: string
 }
 
-/** Who asks (`authentication.k8s.io/v1: UserInfo`). */
+/** An authenticated user (`authentication.k8s.io/v1: UserInfo`). */
 export interface UserInfo {
   readonly username: string
   readonly uid?: string

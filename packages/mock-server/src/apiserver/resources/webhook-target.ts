@@ -1,6 +1,6 @@
 import type { KubeObject } from '@freshread/core'
 
-/** What a webhook is asked, and what it answers (`admission.k8s.io/v1: AdmissionReview`). */
+/** An admission webhook's request and response (`admission.k8s.io/v1: AdmissionReview`). */
 export interface AdmissionReview {
   readonly apiVersion?: string
   readonly kind?: string
@@ -8,9 +8,9 @@ export interface AdmissionReview {
   readonly response?: AdmissionResponse
 }
 
-/** What a webhook says to a write. */
+/** An admission webhook's decision. */
 export interface AdmissionResponse {
-  /** That of the request. */
+  /** The request's uid. */
   readonly uid: string
   /** Default false. */
   readonly allowed?: boolean
@@ -21,19 +21,19 @@ export interface AdmissionResponse {
   readonly warnings?: readonly string[]
 }
 
-/** How objects of a definition are asked for in another version (`apiextensions.k8s.io/v1: ConversionReview`). */
+/** A CRD conversion webhook's request and response (`apiextensions.k8s.io/v1: ConversionReview`). */
 export interface ConversionReview {
   readonly apiVersion?: string
   readonly kind?: string
   readonly request?: {
     readonly uid: string
-    /** What all of them are to be in. */
+    /** The version to convert to. */
     readonly desiredAPIVersion: string
     readonly objects: readonly KubeObject[]
     readonly [field: string]: unknown
   }
   readonly response?: {
-    /** That of the request. */
+    /** The request's uid. */
     readonly uid: string
     readonly result: { readonly status: 'Success' | 'Failure'; readonly message?: string }
     /** In the order of the request. */
@@ -49,5 +49,5 @@ interface Webhook {
 
 type Review = AdmissionReview | ConversionReview
 
-/** A function of an AdmissionReview or a ConversionReview, or the origin where a webhook listens: `http://127.0.0.1:9443`. */
+/** A function that handles an AdmissionReview or ConversionReview, or an origin such as `http://127.0.0.1:9443`. */
 export type WebhookTarget = string | Webhook['answer']

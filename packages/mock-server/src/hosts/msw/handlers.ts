@@ -11,7 +11,7 @@ import { connections, upgrading } from './connection.ts'
 import { webSocketHandler } from './websocket-handler.ts'
 import { closeIdleSocketsUnderFakeTimers } from '../idle-sockets.ts'
 
-/** Where {@link kubeHandlers} listens. */
+/** Options of {@link kubeHandlers}. */
 export interface KubeHandlersOptions {
   /**
    * The cluster's URL, a pattern or a function. Default: every request with a path of the Kubernetes API

@@ -5,7 +5,7 @@ import type { KubeServer } from '../../server/kube-server.ts'
 import { beforePassthrough, type RequestRouter, type Route } from './router.ts'
 import { assertMayBypass, type UnhandledRequest } from './unhandled.ts'
 
-/** A running interception: the server, and what takes it down again. */
+/** A server that receives intercepted requests. */
 export interface InterceptedServer extends KubeServer {
   /** Adds handlers before all others, until {@link InterceptedServer.resetHandlers}. */
   use(...handlers: RequestHandler[]): void

@@ -1,4 +1,4 @@
-/** Which requests go to a server: those under a URL, those whose URL a pattern matches, or what a function says. */
+/** Selects a server's requests by URL prefix, pattern or predicate. */
 export type ServerAddress = string | RegExp | ((url: URL) => boolean)
 
 /** Decides on one URL: the path within the cluster (still encoded), or undefined when the request is not for it. */

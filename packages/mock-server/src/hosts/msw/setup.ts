@@ -7,18 +7,21 @@ import { checkUnhandled, type UnhandledRequest } from './unhandled.ts'
 import { createSuccessorServer } from '../rising-versions.ts'
 import { urlMatcher } from './match.ts'
 
-/** How requests are intercepted, in Node and in a page alike. */
+/** Interception options for Node and browsers. */
 export interface SetupOptions extends KubeServerOptions, KubeHandlersOptions {
-  /** A server to use instead of a new one; it is not closed with the interception. */
+  /** An existing server to use. `close()` leaves it running. */
   readonly server?: KubeServer
-  /** Further clusters, each at its own address. */
+  /** Additional clusters, each with its own address. */
   readonly clusters?: readonly {
     readonly server: KubeServer
     readonly baseUrl: NonNullable<KubeHandlersOptions['baseUrl']>
   }[]
-  /** Handlers of your own. They are asked first: a route that they answer is theirs, also one of the cluster's. */
+  /** Your own MSW handlers, which take precedence over the mock server. */
   readonly handlers?: readonly RequestHandler[]
-  /** What happens to requests nobody handles: `bypass` (default) lets them out, `error` fails them, or a function decides. */
+  /**
+   * The policy for unhandled requests: `bypass` (default) sends them to the network, `error` fails them, and a function
+   * decides for each.
+   */
   readonly onUnhandledRequest?: UnhandledRequest
 }
 

@@ -4,7 +4,7 @@ type OnUnhandledFrame = NonNullable<Parameters<typeof defineNetwork>[0]['onUnhan
 
 type Verdict = 'bypass' | 'error' | void
 
-/** What to do with a request that no handler takes. A function answers `error` to fail it, anything else lets it out. */
+/** The policy for unhandled requests. A function returns `error` to fail one, or anything else to let it through. */
 export type UnhandledRequest = 'bypass' | 'error' | ((request: Request) => Verdict | Promise<Verdict>)
 
 /** @throws TypeError when `value` is none of the forms */

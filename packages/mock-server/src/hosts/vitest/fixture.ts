@@ -8,7 +8,7 @@ import { setUp, type SetupOptions } from '../msw/setup.ts'
 
 const OLD_VITEST = 'The kube fixture needs a newer vitest: npm install --save-dev vitest@latest'
 
-/** What the fixture adds to a test's context. */
+/** The fixture's additions to the test context. */
 export interface KubeFixture {
   /** Server options, for `test.extend({ kubeOptions: … })`. */
   kubeOptions: SetupOptions

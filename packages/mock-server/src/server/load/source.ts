@@ -3,7 +3,7 @@ import { messageOf, stringifyJSON } from '@freshread/core/apiserver'
 import { parseDocuments } from './documents.ts'
 import { readFiles, RENDER_KUSTOMIZATION } from './files.ts'
 
-/** An object of any type, such as `V1Pod` of `@kubernetes/client-node`, which has Dates. */
+/** A typed Kubernetes object, such as client-node's `V1Pod`. It may contain Dates. */
 export interface TypedObject {
   readonly apiVersion?: string
   readonly kind?: string

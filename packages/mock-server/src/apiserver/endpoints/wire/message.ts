@@ -1,7 +1,7 @@
 import type { KubeObject } from '@freshread/core'
 import type { UserInfo } from '../../resources/strategy.ts'
 
-/** A request as the server's heart takes it, whichever host it came through. */
+/** An HTTP request, independent of the host that received it. */
 export interface KubeRequest {
   readonly method: string
   /** Path as sent, still percent-encoded, without the query: `/api/v1/namespaces/default/pods`. */
@@ -12,25 +12,24 @@ export interface KubeRequest {
   readonly headers: Readonly<Record<string, string | undefined>>
   /** The whole body; absent when there is none. Read by the host, at most {@link MAX_BODY_BYTES} + 1 bytes of it. */
   readonly body?: Uint8Array | undefined
-  /** Whom the client's certificate names; `invalid` for one that no known authority has signed. */
+  /** The client certificate's identity, or `invalid` if no trusted CA signed it. */
   readonly clientCertificate?: UserInfo | 'invalid' | undefined
-  /** Address of the connection's other end. */
+  /** The client's IP address. */
   readonly remoteAddress?: string | undefined
-  /** Aborted when the client goes away. */
+  /** Aborts when the client disconnects. */
   readonly signal: AbortSignal
-  /** The answer stays in this process: it is not compressed, and no list is streamed. Default false. */
+  /** Marks an in-process request: the response is not compressed, and lists are not streamed. Default false. */
   readonly local?: boolean | undefined
-  /** A stored object is answered as it is, in place of its bytes. It must not be changed. Default false. */
+  /** Returns the stored object, which must not be mutated, instead of its bytes. Default false. */
   readonly unencoded?: boolean | undefined
 }
 
-/** Where a streamed body goes. */
+/** The destination of a streamed body. */
 export interface BodySink {
   /**
-   * Takes a chunk; false asks the writer to wait for {@link BodyStream}'s `drain`. Nothing is lost when it does not.
+   * Writes a chunk. Returns false to request a pause until {@link BodyStream.drain}; later chunks are still buffered.
    *
-   * @param onSent called when the bytes are out, so that the array may be filled anew; never by a sink that hands the
-   *   array on
+   * @param onSent called when the array can be reused; never called if the sink passes the array on
    */
   write(chunk: Uint8Array, onSent?: () => void): boolean
   /** Ends the body cleanly. */
@@ -39,19 +38,19 @@ export interface BodySink {
   fail(error: Error): void
 }
 
-/** A body that comes in pieces: a watch, or a list too long for one piece. */
+/** A streamed body: a watch or a large list. */
 export interface BodyStream {
-  /** Bytes of all pieces together, where that is known before they are written. */
+  /** The total size in bytes, if known in advance. */
   readonly length?: number | undefined
-  /** Begins to write; called once, by the host, when the headers are out. */
+  /** Starts writing. The host calls it once, after sending the headers. */
   start(sink: BodySink): void
-  /** The sink has room again. */
+  /** Resumes writing after backpressure. */
   drain(): void
-  /** The client is gone or the host is closing: nothing must be written any more. Idempotent. */
+  /** Stops writing because the client disconnected or the host is closing. Idempotent. */
   cancel(): void
 }
 
-/** An answer, for a host to send. */
+/** An HTTP response for a host to send. */
 export interface KubeResponse {
   readonly status: number
   /** Names in lower case; a list for a header that is sent several times (`warning`). */
@@ -59,7 +58,7 @@ export interface KubeResponse {
   readonly body?: Uint8Array | BodyStream | undefined
   /** In place of the body, for a request that is {@link KubeRequest.unencoded}. */
   readonly object?: KubeObject
-  /** The body is a stream of events, each chunk of it whole events. */
+  /** The body is an event stream, and each chunk holds complete events. */
   readonly isWatch?: true | undefined
   /** The body is a followed log, which like a watch may stay quiet indefinitely. */
   readonly isFollowed?: boolean | undefined

@@ -3,8 +3,8 @@ import { goQuote } from '@freshread/core/apiserver'
 import { percentDecode, queryBoolean, firstValue, type Query } from './query.ts'
 
 /**
- * What a request's method and path say (`pkg/endpoints/request/requestinfo.go: RequestInfo`). Strings are
- * empty where the path has nothing for them.
+ * A request's parsed method and path (`pkg/endpoints/request/requestinfo.go: RequestInfo`). Missing parts are empty
+ * strings.
  */
 export interface RequestInfo {
   readonly isResourceRequest: boolean
@@ -20,7 +20,7 @@ export interface RequestInfo {
   readonly resource: string
   readonly subresource: string
   readonly name: string
-  /** See {@link splitPath}. */
+  /** The path's segments. */
   readonly segments: readonly string[]
   /** @deprecated The path from the resource on. Use `resource`, `name` and `subresource`, or `segments`. */
   readonly parts: readonly string[]
@@ -30,9 +30,9 @@ export interface RequestInfo {
   readonly labelSelector: string
 }
 
-/** What a request is for, as the journal and authorizers name it. */
+/** A request's verb and target, for the journal and authorizers. */
 export interface RequestAttributes {
-  /** `get`, `list`, `watch`, `create`, …; the method in lower case when the request is for no resource. */
+  /** `get`, `list`, `watch`, `create` and so on, or the lowercase method of a non-resource request. */
   readonly verb: string
   readonly group: string
   readonly version: string

@@ -1,12 +1,12 @@
 import type { AuditEvent } from './event.ts'
 
-/** What was asked of a server, as kube-apiserver's audit log has it. */
+/** A server's audit log, in kube-apiserver's format. */
 export interface AuditLog {
-  /** All events, oldest first, or those that `filter` lets through; a filter's fields must be equal to the event's. */
+  /** Returns matching events, oldest first. `filter` is a predicate, or fields that must be equal. */
   events(filter?: Partial<AuditEvent> | ((event: AuditEvent) => boolean)): readonly AuditEvent[]
-  /** Calls back with each event; answers the function that ends that. */
+  /** Calls `listener` for each event. Returns a function that unsubscribes. */
   onEvent(listener: (event: AuditEvent) => void): () => void
-  /** Forgets everything. */
+  /** Removes all events. */
   clear(): void
 }
 

@@ -1,16 +1,16 @@
 import type { Status } from '@freshread/core'
 import type { UserInfo } from '../../resources/strategy.ts'
 
-/** How much an audit log keeps of a request; each level keeps what the one before it does. */
+/** How much of a request is logged. Each level includes the previous one. */
 export type AuditLevel = 'None' | 'Metadata' | 'Request' | 'RequestResponse'
 
-/** When an event is written: `ResponseStarted` only for requests that last, such as watches. */
+/** When an event is logged. `ResponseStarted` applies only to long-running requests, such as watches. */
 export type AuditStage = 'RequestReceived' | 'ResponseStarted' | 'ResponseComplete' | 'Panic'
 
 export const LEVELS: readonly AuditLevel[] = ['None', 'Metadata', 'Request', 'RequestResponse']
 export const STAGES: readonly AuditStage[] = ['RequestReceived', 'ResponseStarted', 'ResponseComplete', 'Panic']
 
-/** What a request is about. */
+/** The target of an audited request. */
 export interface AuditObjectReference {
   resource?: string
   namespace?: string
@@ -43,6 +43,6 @@ export interface AuditEvent {
   readonly responseObject?: unknown
   readonly requestReceivedTimestamp: string
   readonly stageTimestamp: string
-  /** What authorization and admission have to say. */
+  /** Annotations from authorization and admission. */
   readonly annotations?: Readonly<Record<string, string>>
 }

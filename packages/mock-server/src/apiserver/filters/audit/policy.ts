@@ -5,29 +5,29 @@ import { listAt, stringAt, stringsAt, type Fields } from '../../resources/fields
 import { isDNSSubdomain } from '../../registry/validation/names.ts'
 import { LEVELS, STAGES, type AuditLevel, type AuditStage } from './event.ts'
 
-/** Which requests a rule is for; a list that is empty or missing is for all. */
+/** A rule of an audit policy. An empty or missing list matches everything. */
 export interface AuditPolicyRule {
   readonly level: AuditLevel
   readonly users?: readonly string[]
   readonly userGroups?: readonly string[]
   readonly verbs?: readonly string[]
   readonly resources?: readonly AuditResources[]
-  /** `''` is for what is in no namespace. */
+  /** `''` matches cluster-scoped resources. */
   readonly namespaces?: readonly string[]
-  /** Paths that are of no resource; a star at the end stands for all that follows. */
+  /** Non-resource paths. A trailing `*` matches any suffix. */
   readonly nonResourceURLs?: readonly string[]
   readonly omitStages?: readonly AuditStage[]
   readonly omitManagedFields?: boolean
 }
 
-/** Resources of an API group: `pods`, `pods/log`, `pods/*`; a star alone, or before a subresource, is for all. */
+/** Resources of an API group, such as `pods`, `pods/log` or `pods/*`. `*` as the resource matches all resources. */
 export interface AuditResources {
   readonly group?: string
   readonly resources?: readonly string[]
   readonly resourceNames?: readonly string[]
 }
 
-/** What an audit log keeps (`audit.k8s.io/v1: Policy`): the first rule that matches a request decides. */
+/** An audit policy (`audit.k8s.io/v1: Policy`). The first matching rule applies. */
 export interface AuditPolicy {
   readonly apiVersion?: string
   readonly kind?: string

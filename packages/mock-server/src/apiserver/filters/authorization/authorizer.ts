@@ -1,10 +1,10 @@
 import type { UserInfo } from '../../resources/strategy.ts'
 import { requestAttributes, type RequestAttributes, type RequestInfo } from '../../endpoints/wire/request-info.ts'
 
-/** What an authorizer is asked. */
+/** The input of an authorization decision. */
 export interface AuthorizationAttributes extends RequestAttributes {
   readonly user: UserInfo
-  /** Path of a request that is for no resource; `''` for one that is. */
+  /** The path of a non-resource request, otherwise `''`. */
   readonly path: string
 }
 
@@ -64,7 +64,7 @@ const YES: Decision = { allowed: true, reason: '' }
 /** Allows everything to everybody. */
 export const alwaysAllow: Authorizer = { authorize: () => YES, rulesFor: () => EVERYTHING }
 
-/** A function of the server's user that decides; a text refuses with that reason. */
+/** A custom authorizer. Return true to allow a request, or a string to deny it with that reason. */
 export type Authorize = (attributes: AuthorizationAttributes) => boolean | string | Promise<boolean | string>
 
 /** Lets a function decide. Nobody can tell what it would say to a question that has not been asked. */
