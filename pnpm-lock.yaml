@@ -50,12 +50,18 @@ importers:
       eventemitter3:
         specifier: ^5.0.4
         version: 5.0.4
+      http-parser-js:
+        specifier: ^0.5.10
+        version: 0.5.10
       is-network-error:
         specifier: ^1.3.2
         version: 1.3.2
       json-schema-to-typescript-lite:
         specifier: ^15.0.0
         version: 15.0.0
+      modern-tar:
+        specifier: ^0.8.7
+        version: 0.8.7
       msw:
         specifier: '*'
         version: 3.0.5(@types/node@24.19.4)(graphql@16.15.0)(supports-color@7.2.0)(typescript@7.0.2)(vite@8.4.0(@types/node@24.19.4)(esbuild@0.28.2)(jiti@2.7.0)(yaml@2.9.1))
@@ -68,6 +74,9 @@ importers:
       reflect-metadata:
         specifier: ^0.2.2
         version: 0.2.2
+      unbash:
+        specifier: ^6.0.6
+        version: 6.0.6
       ws:
         specifier: ^8.23.0
         version: 8.23.0
@@ -357,12 +366,18 @@ importers:
       json-schema-to-typescript-lite:
         specifier: ^15.0.0
         version: 15.0.0
+      modern-tar:
+        specifier: ^0.8.7
+        version: 0.8.7
       re2js:
         specifier: ^2.10.0
         version: 2.10.0
       reflect-metadata:
         specifier: ^0.2.2
         version: 0.2.2
+      unbash:
+        specifier: ^6.0.6
+        version: 6.0.6
       vitest:
         specifier: '*'
         version: 5.1.2(@opentelemetry/api@1.10.0)(@types/node@24.19.4)(happy-dom@21.0.4)(jsdom@31.3.0(@noble/hashes@2.5.1))(msw@3.0.5(@types/node@24.19.4)(graphql@16.15.0)(supports-color@7.2.0)(typescript@7.0.2)(vite@8.4.0(@types/node@24.19.4)(esbuild@0.28.2)(jiti@2.7.0)(yaml@2.9.1)))(vite@8.4.0(@types/node@24.19.4)(esbuild@0.28.2)(jiti@2.7.0)(yaml@2.9.1))
@@ -2875,6 +2890,10 @@ packages:
   mitata@1.0.34:
     resolution: {integrity: sha512-Mc3zrtNBKIMeHSCQ0XqRLo1vbdIx1wvFV9c8NJAiyho6AjNfMY8bVhbS12bwciUdd1t4rj8099CH3N3NFahaUA==}
 
+  modern-tar@0.8.7:
+    resolution: {integrity: sha512-q17gyzLiCw2wf/Rcl5c3EA5ynB2hOHb5+qMpbaILOQBaTiBx9bumfXC5sMk0wQrVoLtlBhW77dJTnLArlczsGg==}
+    engines: {node: '>=18.0.0'}
+
   mri@1.2.0:
     resolution: {integrity: sha512-tzzskb3bG8LvYGFF/mDTpq3jpI6Q9wc3LEmBaghu+DdCssd1FakN7Bc0hVNmEyGq1bq3RgfkCb3cmQLpNPOroA==}
     engines: {node: '>=4'}
@@ -3508,8 +3527,8 @@ packages:
     engines: {node: '>=16.20.0'}
     hasBin: true
 
-  unbash@6.0.4:
-    resolution: {integrity: sha512-t3OptUArewg9OpYGDskTSlxhyLDahfmZ4d36hE44Efb1y3HRLLpzsVqwH+AwBVymP4t7pP71xN+nnduudn2awA==}
+  unbash@6.0.6:
+    resolution: {integrity: sha512-1PnNuUgmJofwJNBuwpzV2EbopxyF+Y2lx25oQQ/PnVHGXLrWKUOQKrZXK7es5eg1vPjprbpu7NBDSegtfryHdw==}
     engines: {node: '>=14'}
 
   unconfig-core@7.5.0:
@@ -5789,7 +5808,7 @@ snapshots:
       smol-toml: 1.9.1
       strip-json-comments: 5.0.3
       tinyglobby: 0.2.17
-      unbash: 6.0.4
+      unbash: 6.0.6
       yaml: 2.9.1
       zod: 4.6.7
 
@@ -5897,6 +5916,8 @@ snapshots:
       brace-expansion: 2.1.8
 
   mitata@1.0.34: {}
+
+  modern-tar@0.8.7: {}
 
   mri@1.2.0: {}
 
@@ -6648,7 +6669,7 @@ snapshots:
       '@typescript/typescript-win32-arm64': 7.0.2
       '@typescript/typescript-win32-x64': 7.0.2
 
-  unbash@6.0.4: {}
+  unbash@6.0.6: {}
 
   unconfig-core@7.5.0:
     dependencies:

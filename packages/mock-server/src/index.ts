@@ -16,6 +16,18 @@ export { isLoadError, type LoadError, type LoadFailure } from './server/load/err
 export type { LoadOptions } from './server/load/load.ts'
 export type { LoadInput, LoadSource, TypedObject } from './server/load/source.ts'
 export type { Cluster } from './cluster/cluster.ts'
+export type {
+  ContainerContext,
+  ContainerFileSystem,
+  ContainerFunction,
+  ContainerInput,
+  ContainerOutput,
+  ContainerRequestHandler,
+  ContainerSocketHandler,
+  CrashOptions,
+  ImageDefinition,
+  Images,
+} from './cluster/kubelet/container-api.ts'
 export type { ClusterOptions, NodeOptions } from './cluster/options.ts'
 export type { CacheStatus } from './control/cache-status.ts'
 export type { Control, ControlState, ResourceFilter, Snapshot } from './control/control.ts'

@@ -29,6 +29,7 @@ export interface ServerFlags extends AccessFlags, EtcdFlags, LoadFlags, TlsFlags
   readonly watchCacheMaxEvents?: number
   readonly cluster?: boolean
   readonly nodes?: number
+  readonly images?: string
   readonly controllers?: readonly ControllerName[]
   readonly enableAdmissionPlugins?: readonly string[]
   readonly disableAdmissionPlugins?: readonly string[]
@@ -61,6 +62,12 @@ export function addServerFlags(command: Command, defaultPort: number): Command {
       new Option('--nodes <n>', 'Number of simulated nodes; implies --cluster (default: 1)')
         .argParser(wholeNumber(0, MAX_NODES))
         .implies({ cluster: true }),
+    )
+    .addOption(
+      new Option(
+        '--images <module>',
+        'Module whose default export maps images to functions; implies --cluster',
+      ).implies({ cluster: true }),
     )
     .option('--controllers <names>', `Controllers to run: ${CONTROLLERS.join(', ')}`, several)
     .option('--enable-admission-plugins <names>', `Admission plugins to enable: ${OFF_BY_DEFAULT.join(', ')}`, several)

@@ -1,3 +1,5 @@
+import type { ContainerFunction, CrashOptions, ImageDefinition } from './kubelet/container-api.ts'
+
 /** Test controls of the simulated cluster. They reject unless the server has the `cluster` option. */
 export interface Cluster {
   /**
@@ -7,6 +9,10 @@ export interface Cluster {
    * @throws Error on timeout, listing what is still busy
    */
   settled(options?: { readonly timeoutMs?: number }): Promise<void>
+  /** Adds or replaces an image, for containers that start from now on. It stays registered after a reset or restore. */
+  registerImage(name: string, image: ContainerFunction | ImageDefinition): Promise<void>
+  /** Ends a running container at once. The pod's restart policy decides what follows. */
+  crashContainer(pod: string, options?: CrashOptions): Promise<void>
   /** Makes a node unreachable. Its pods become unready at once, and are evicted when their tolerations expire. */
   failNode(name: string): Promise<void>
   /** Makes a failed node ready again. */

@@ -1,3 +1,5 @@
+import type { Images } from './kubelet/container-api.ts'
+
 /** A node of the simulated cluster. */
 export interface NodeOptions {
   /** Default `node-1`, `node-2` and so on. */
@@ -16,6 +18,8 @@ export interface NodeOptions {
 export interface ClusterOptions {
   /** The number of nodes, or a description of each. Default 1. */
   readonly nodes?: number | readonly NodeOptions[]
+  /** The functions that containers run, by image name. Other images need no set-up. */
+  readonly images?: Images
   /** Subjects the cluster's requests after start-up to the journal, audit log and faults. Default false. */
   readonly visibleTraffic?: boolean
   /** The PEM certificates in `kube-root-ca.crt`. Default: the CA of a server with TLS, else a placeholder. */

@@ -5,6 +5,8 @@ import type { ClusterHost } from './cluster-host.ts'
 export function clusterControls(host: ClusterHost): Cluster {
   return {
     settled: (options) => host.settled(options),
+    registerImage: (name, image) => host.registerImage(name, image),
+    crashContainer: async (pod, options) => (await host.handles()).kubelet.crashContainer(pod, options),
     failNode: async (name) => (await host.handles()).nodes.setReachable(name, false),
     recoverNode: async (name) => (await host.handles()).nodes.setReachable(name, true),
   }

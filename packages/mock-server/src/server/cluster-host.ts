@@ -1,6 +1,7 @@
 import { messageOf, yieldMacrotask } from '@freshread/core/apiserver'
 import type { ClusterHandles } from '../cluster/components.ts'
 import type { ComponentManager } from '../cluster/framework/manager.ts'
+import type { ContainerFunction, ImageDefinition } from '../cluster/kubelet/container-api.ts'
 import type { ClusterOptions } from '../cluster/options.ts'
 import { loopbackConnection } from './cluster-connection.ts'
 import type { Components } from './components.ts'
@@ -15,7 +16,7 @@ export class ClusterHost {
   readonly enabled: boolean
   readonly #hasComponents: boolean
   readonly #parts: Components
-  readonly #options: ClusterOptions
+  #options: ClusterOptions
   #manager: ComponentManager | undefined
   #handles: ClusterHandles | undefined
   #ready: Promise<void> = Promise.resolve()
@@ -46,6 +47,13 @@ export class ClusterHost {
     if (this.#isClosed) throw new Error('The server is closed')
     if (!this.#handles) throw new Error(DISABLED)
     return this.#handles
+  }
+
+  async registerImage(name: string, image: ContainerFunction | ImageDefinition): Promise<void> {
+    const { kubelet } = await this.handles()
+    kubelet.registerImage(name, image)
+    // The kubelet that a reset creates reads the options.
+    this.#options = { ...this.#options, images: { ...this.#options.images, [name]: image } }
   }
 
   async settled(options: { readonly timeoutMs?: number } = {}): Promise<void> {

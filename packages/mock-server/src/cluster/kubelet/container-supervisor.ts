@@ -1,0 +1,140 @@
+import { yieldMacrotask } from '@freshread/core/apiserver'
+import type { ContainerEvents } from './container-types.ts'
+import { runHandler, type Probe } from './handlers.ts'
+import type { ContainerInstance } from './runtime/container-instance.ts'
+import { pause, withTimeout } from './runtime/signals.ts'
+import type { Sandbox } from './sandbox.ts'
+
+type ProbeKind = 'Startup' | 'Readiness' | 'Liveness'
+
+/** Runs the lifecycle hooks and probes of one container instance, and stops it gracefully. */
+export class ContainerSupervisor {
+  readonly instance: ContainerInstance
+  readonly #sandbox: Sandbox
+  readonly #events: ContainerEvents
+  #isStarted: boolean
+  #passesReadiness: boolean
+  #killAt = Infinity
+
+  /** @param reported the status of a container that was already running, before a restore for example */
+  constructor(
+    instance: ContainerInstance,
+    sandbox: Sandbox,
+    events: ContainerEvents,
+    reported: { started?: boolean; ready?: boolean } = {},
+  ) {
+    const { startupProbe, readinessProbe, livenessProbe, lifecycle } = instance.spec
+    this.instance = instance
+    this.#sandbox = sandbox
+    this.#events = events
+    this.#isStarted = reported.started || !(startupProbe || lifecycle?.postStart)
+    this.#passesReadiness = reported.ready || !readinessProbe
+    if (startupProbe || readinessProbe || livenessProbe || lifecycle?.postStart) void this.#supervise()
+  }
+
+  get isStarted(): boolean {
+    return this.#isStarted
+  }
+
+  get isReady(): boolean {
+    return this.#isStarted && this.#passesReadiness && this.#isActive
+  }
+
+  /** Runs the preStop hook, sends SIGTERM, and kills the container at `deadline`. A later call can only shorten it. */
+  stop(message: string, deadline: number = this.#deadlineAfter()): void {
+    const { host, exited } = this.instance
+    if (deadline >= this.#killAt || exited.aborted) return
+    if (this.#isActive) {
+      this.#events.normal('Killing', message)
+      void this.#runHook('preStop').then(() => this.instance.terminate())
+    }
+    this.#killAt = deadline
+    void pause(host.clock, deadline - host.clock.now(), exited).then(() => this.instance.kill())
+    this.#sandbox.requestSync()
+  }
+
+  get #isActive(): boolean {
+    return this.#killAt === Infinity && !this.instance.exit
+  }
+
+  #deadlineAfter(graceSeconds = this.#sandbox.pod.spec.terminationGracePeriodSeconds ?? 30): number {
+    return this.instance.host.clock.now() + graceSeconds * 1000
+  }
+
+  async #supervise(): Promise<void> {
+    const { startupProbe, readinessProbe, livenessProbe } = this.instance.spec
+    // Lets the main process run up to its first wait, so that the first probe sees its files and ports.
+    await this.instance.host.track(yieldMacrotask())
+    if (!(await this.#runHook('postStart'))) return this.stop('FailedPostStartHook')
+    if (startupProbe && !this.#isStarted) {
+      const { value: hasStarted } = await this.#results('Startup', startupProbe).next()
+      if (!hasStarted) return this.#restart('startup', startupProbe)
+    }
+    this.#isStarted = true
+    this.#sandbox.requestSync()
+    if (readinessProbe) void this.#watchReadiness(readinessProbe)
+    if (!livenessProbe) return
+    for await (const isAlive of this.#results('Liveness', livenessProbe)) {
+      if (!isAlive) return this.#restart('liveness', livenessProbe)
+    }
+  }
+
+  async #watchReadiness(probe: Probe): Promise<void> {
+    for await (const passes of this.#results('Readiness', probe)) {
+      if (passes !== this.#passesReadiness) this.#sandbox.requestSync()
+      this.#passesReadiness = passes
+    }
+  }
+
+  #restart(kind: string, probe: Probe): void {
+    if (!this.#isActive) return
+    const outcome = this.#sandbox.pod.spec.restartPolicy === 'Never' ? '' : ', will be restarted'
+    this.stop(
+      `Container ${this.instance.spec.name} failed ${kind} probe${outcome}`,
+      this.#deadlineAfter(probe.terminationGracePeriodSeconds),
+    )
+  }
+
+  /** Probes periodically until the container stops, and yields each result that has reached its threshold. */
+  async *#results(kind: ProbeKind, probe: Probe): AsyncGenerator<boolean, void> {
+    const {
+      initialDelaySeconds = 0,
+      periodSeconds = 10,
+      timeoutSeconds = 1,
+      successThreshold = 1,
+      failureThreshold = 3,
+    } = probe
+    const {
+      host: { clock, ports, startedAt },
+      exited,
+    } = this.instance
+    let streak = { passed: false, length: 0 }
+    await pause(clock, startedAt + initialDelaySeconds * 1000 - clock.now(), exited)
+    while (this.#isActive) {
+      const result = await withTimeout(clock, timeoutSeconds * 1000, exited, (signal) =>
+        runHandler(probe, this.instance, signal),
+      )
+      if (!this.#isActive) return
+      const passed = typeof result === 'string'
+      if (!passed) this.#events.warning('Unhealthy', `${kind} probe failed: ${result.failure}`)
+      streak = { passed, length: passed === streak.passed ? streak.length + 1 : 1 }
+      const isDecided = streak.length >= (passed ? successThreshold : failureThreshold)
+      if (isDecided) yield passed
+      // An unhandled probe cannot change until a port opens, so thousands of idle pods need no timers.
+      await (isDecided && result === 'unhandled' ? ports.nextOpen(exited) : pause(clock, periodSeconds * 1000, exited))
+    }
+  }
+
+  /** Returns whether the hook is absent or has succeeded. */
+  async #runHook(name: 'postStart' | 'preStop'): Promise<boolean> {
+    const { spec, exited } = this.instance
+    const hook = spec.lifecycle?.[name]
+    if (!hook) return true
+    const result = await runHandler(hook, this.instance, exited)
+    // The kubelet ignores the status code of an HTTP hook.
+    if (typeof result === 'string' || hook.httpGet || exited.aborted) return true
+    const label = name === 'postStart' ? 'PostStartHook' : 'PreStopHook'
+    this.#events.warning(`Failed${label}`, `${label} failed`)
+    return false
+  }
+}

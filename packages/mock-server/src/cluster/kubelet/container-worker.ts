@@ -1,0 +1,281 @@
+import { deepEqual, messageOf } from '@freshread/core/apiserver'
+import { sha256 } from '@noble/hashes/sha2.js'
+import { encodeHex } from '../../lib/go/hex.ts'
+import { timestamp, type Container } from '../framework/objects.ts'
+import { Backoff, formatDelay } from './backoff.ts'
+import { ContainerSupervisor } from './container-supervisor.ts'
+import type { ContainerEvents, ContainerRole, ContainerState, ContainerStatus, Waiting } from './container-types.ts'
+import { ImagePuller } from './image-puller.ts'
+import { repositoryOf } from './images.ts'
+import type { PodVolumes } from './pod-volumes.ts'
+import { toBytes } from './runtime/bytes.ts'
+import type { ContainerInstance } from './runtime/container-instance.ts'
+import type { LogBuffer } from './runtime/log-buffer.ts'
+import { EXIT_KILLED, onAbort } from './runtime/signals.ts'
+import { formatPod, type Sandbox } from './sandbox.ts'
+import { startContainer } from './start-container.ts'
+
+const SPEC_FIELDS = {
+  init: 'initContainers',
+  sidecar: 'initContainers',
+  app: 'containers',
+  ephemeral: 'ephemeralContainers',
+} as const
+
+const NEVER_STARTED: ContainerState = {
+  terminated: {
+    exitCode: EXIT_KILLED,
+    reason: 'ContainerStatusUnknown',
+    message: 'The container could not be located when the pod was terminated',
+  },
+}
+
+/** The state machine of one container across its restarts: waiting, running, terminated. */
+export class ContainerWorker {
+  readonly name: string
+  readonly role: ContainerRole
+  readonly #sandbox: Sandbox
+  readonly #volumes: PodVolumes
+  readonly #events: ContainerEvents
+  readonly #puller: ImagePuller
+  /** The logs of the last two instances, by container ID. */
+  readonly #logs = new Map<string, LogBuffer>()
+  /** Without the fields that `status()` derives. */
+  readonly #status: ContainerStatus & { state: ContainerState; lastState: ContainerState }
+  #backoff: Backoff
+  #supervisor: ContainerSupervisor | undefined
+  #finishedAt: number
+  /** The image of the last instance, as the spec named it. */
+  #startedImage: string | undefined
+  /** What the container function has passed to `setReady`. */
+  #declared = { isReady: true }
+
+  /** Continues from the container's status in the pod, if it has one. */
+  constructor(name: string, role: ContainerRole, sandbox: Sandbox, volumes: PodVolumes) {
+    this.name = name
+    this.role = role
+    this.#sandbox = sandbox
+    this.#volumes = volumes
+    const fieldPath = `spec.${SPEC_FIELDS[role]}{${name}}`
+    this.#events = {
+      normal: (reason, message) => sandbox.events.normal(sandbox.pod, reason, message, fieldPath),
+      warning: (reason, message) => sandbox.events.warning(sandbox.pod, reason, message, fieldPath),
+    }
+    this.#puller = new ImagePuller(sandbox, this.#events)
+    const { containerStatuses = [], initContainerStatuses = [], ephemeralContainerStatuses = [] } = sandbox.pod.status
+    const reported = [...containerStatuses, ...initContainerStatuses, ...ephemeralContainerStatuses].find(
+      (status) => status.name === name,
+    )
+    const waiting = { reason: sandbox.pod.spec.initContainers?.length ? 'PodInitializing' : 'ContainerCreating' }
+    this.#startedImage = this.spec.image
+    this.#status = {
+      name,
+      state: { waiting },
+      lastState: {},
+      ready: false,
+      restartCount: 0,
+      image: this.spec.image ?? '',
+      imageID: '',
+      ...reported,
+    }
+    this.#finishedAt = Date.parse(this.#lastExit?.finishedAt ?? '') || 0
+    this.#backoff = new Backoff(this.#status.restartCount, this.#finishedAt)
+  }
+
+  get spec(): Container {
+    return this.#sandbox.pod.spec[SPEC_FIELDS[this.role]]!.find(({ name }) => name === this.name)!
+  }
+
+  /** The running instance. */
+  get instance(): ContainerInstance | undefined {
+    const instance = this.#supervisor?.instance
+    return instance?.exit ? undefined : instance
+  }
+
+  get isRunning(): boolean {
+    return this.#status.state.running !== undefined
+  }
+
+  get hasRun(): boolean {
+    return this.isRunning || this.#lastExit !== undefined
+  }
+
+  /** Whether the container runs and has passed its postStart hook and startup probe. */
+  get isStarted(): boolean {
+    return this.#supervisor?.isStarted ?? false
+  }
+
+  get hasSucceeded(): boolean {
+    return this.#status.state.terminated?.exitCode === 0
+  }
+
+  /** Whether the container has exited and will not be restarted. */
+  get isFinished(): boolean {
+    const { terminated } = this.#status.state
+    return terminated !== undefined && !this.#shouldRestart(terminated.exitCode)
+  }
+
+  logOf(containerID = ''): LogBuffer | undefined {
+    return this.#logs.get(containerID)
+  }
+
+  /** Moves to the terminated state if the instance has exited. Returns whether it did. */
+  observeExit(): boolean {
+    const instance = this.#supervisor?.instance
+    if (!instance?.exit) return false
+    const { exitCode, reason, time } = instance.exit
+    const { state, containerID = '' } = this.#status
+    const message = instance.terminationMessage()
+    this.#status.state = {
+      terminated: {
+        exitCode,
+        reason,
+        ...(message && { message }),
+        ...state.running,
+        finishedAt: timestamp(time),
+        containerID,
+      },
+    }
+    this.#finishedAt = time
+    this.#supervisor = undefined
+    return true
+  }
+
+  /** Runs a container again that the pod reports as running, after a restore or a load. Its status does not change. */
+  resume(): void {
+    if (this.isRunning && !this.#supervisor) this.#launch(this.#status.restartCount, this.#status)
+  }
+
+  /** Starts or restarts the container if it is due. */
+  ensureRunning(): void {
+    const hasNewImage = this.spec.image !== this.#startedImage
+    if (hasNewImage) {
+      this.#backoff = new Backoff()
+      this.#supervisor?.stop(`Container ${this.name} definition changed, will be restarted`)
+    }
+    if (this.isRunning || this.isFinished || this.#isInBackoff()) return
+    const isImagePresent = this.#status.state.waiting?.reason === 'CreateContainerConfigError' && !hasNewImage
+    const waiting = isImagePresent ? undefined : this.#puller.ensureImage(this.spec)
+    if (!waiting) this.#start()
+    else if (this.#wait(waiting)) this.#puller.report(this.spec, waiting)
+  }
+
+  stop(deadline: number): void {
+    this.#supervisor?.stop(`Stopping container ${this.name}`, deadline)
+  }
+
+  /** Gives a container without an instance its final state, because its pod has been stopped. */
+  abandon(): void {
+    const { state, lastState } = this.#status
+    if (state.terminated || this.#supervisor) return
+    this.#status.state = state.waiting && lastState.terminated ? lastState : NEVER_STARTED
+    this.#status.lastState = {}
+  }
+
+  status(): ContainerStatus {
+    const { resources = {} } = this.spec
+    const isServing =
+      this.#supervisor?.isReady === true && this.#declared.isReady && !this.#sandbox.pod.metadata.deletionTimestamp
+    return {
+      ...this.#status,
+      ready: this.role === 'init' ? this.hasSucceeded : isServing && this.role !== 'ephemeral',
+      started: this.isStarted,
+      ...(this.hasRun && { resources }),
+      ...(this.hasRun && resources.requests && { allocatedResources: resources.requests }),
+    }
+  }
+
+  get #lastExit(): ContainerState['terminated'] {
+    return this.#status.state.terminated ?? this.#status.lastState.terminated
+  }
+
+  #shouldRestart(exitCode: number): boolean {
+    if (this.role === 'ephemeral' || (this.role === 'init' && exitCode === 0)) return false
+    const { image, restartPolicyRules = [], restartPolicy = this.#sandbox.pod.spec.restartPolicy } = this.spec
+    const matchesRule = restartPolicyRules.some(
+      ({ exitCodes }) => (exitCodes?.values ?? []).includes(exitCode) === (exitCodes?.operator === 'In'),
+    )
+    return (
+      matchesRule ||
+      image !== this.#startedImage ||
+      restartPolicy === 'Always' ||
+      (restartPolicy === 'OnFailure' && exitCode !== 0)
+    )
+  }
+
+  #isInBackoff(): boolean {
+    const { context, pod, requestSync } = this.#sandbox
+    const delay = this.#backoff.delayAfter(this.#finishedAt)
+    const remaining = this.#finishedAt + delay - context.clock.now()
+    if (delay === 0 || remaining <= 0) return false
+    const message = `back-off ${formatDelay(delay)} restarting failed container=${this.name} pod=${formatPod(pod)}`
+    if (this.#wait({ reason: 'CrashLoopBackOff', message })) {
+      this.#events.warning('BackOff', `Back-off restarting failed container ${this.name} in pod ${formatPod(pod)}`)
+    }
+    requestSync(remaining)
+    return true
+  }
+
+  #start(): void {
+    const { context, pod } = this.#sandbox
+    const { image = '' } = this.spec
+    const restartCount = this.#status.restartCount + (this.hasRun ? 1 : 0)
+    const containerID = `freshread://${digest(`${pod.metadata.uid}/${this.name}/${restartCount}`)}`
+    this.#startedImage = image
+    if (!this.#launch(restartCount, { containerID })) return
+    if (this.hasRun) this.#backoff.recordAttempt(context.clock.now())
+    this.#enter({ running: { startedAt: timestamp(context.clock.now()) } })
+    const imageID = `${repositoryOf(image)}@${image.split('@')[1] ?? `sha256:${digest(image)}`}`
+    Object.assign(this.#status, { restartCount, containerID, image, imageID })
+    this.#events.normal('Created', 'Container created')
+    this.#events.normal('Started', 'Container started')
+  }
+
+  /** Creates an instance. Returns false, and waits, if its configuration is incomplete. */
+  #launch(restartCount: number, status: Partial<ContainerStatus>): boolean {
+    const { requestSync } = this.#sandbox
+    // A killed function may still call `setReady`, so each instance has its own object.
+    const declared = { isReady: true }
+    this.#declared = declared
+    const setReady = (isReady: boolean): void => {
+      declared.isReady = Boolean(isReady)
+      requestSync()
+    }
+    try {
+      const instance = startContainer(this.#sandbox, {
+        spec: this.spec,
+        role: this.role,
+        restartCount,
+        volumes: this.#volumes,
+        setReady,
+      })
+      this.#supervisor = new ContainerSupervisor(instance, this.#sandbox, this.#events, status)
+      this.#logs.set(status.containerID ?? '', instance.log)
+      if (this.#logs.size > 2) this.#logs.delete(this.#logs.keys().next().value!)
+      onAbort(instance.exited, requestSync)
+      return true
+    } catch (error) {
+      const message = messageOf(error)
+      if (this.#wait({ reason: 'CreateContainerConfigError', message }))
+        this.#events.warning('Failed', `Error: ${message}`)
+      return false
+    }
+  }
+
+  /** Returns whether the state has changed. */
+  #wait(waiting: Waiting): boolean {
+    if (deepEqual(waiting, this.#status.state.waiting)) return false
+    this.#enter({ waiting })
+    this.#status.image = this.spec.image ?? ''
+    return true
+  }
+
+  #enter(state: ContainerState): void {
+    if (this.#status.state.terminated) this.#status.lastState = this.#status.state
+    this.#status.state = state
+  }
+}
+
+function digest(text: string): string {
+  return encodeHex(sha256(toBytes(text)))
+}

@@ -1,0 +1,138 @@
+import type { Controller } from '@freshread/client'
+import { deepEqual } from '@freshread/core/apiserver'
+import type { ClusterContext } from '../framework/component.ts'
+import { ignoreStatus } from '../framework/errors.ts'
+import { hasCondition, isPodTerminal, keyOf, type ApiObject, type Node, type Pod } from '../framework/objects.ts'
+import type { ContainerFunction, CrashOptions, ImageDefinition } from './container-api.ts'
+import { ImageRegistry } from './images.ts'
+import { PodAddresses } from './pod-addresses.ts'
+import { PodReferences, REFERENCED_RESOURCES } from './pod-references.ts'
+import { PodWorker } from './pod-worker.ts'
+import { Ports } from './runtime/ports.ts'
+import { EXIT_KILLED } from './runtime/signals.ts'
+import { Volume } from './runtime/volume.ts'
+import type { NodeState } from './sandbox.ts'
+
+/** Runs the pods of every ready node. One instance serves all nodes, so a node costs no informer or timer. */
+export class Kubelet {
+  readonly #context: ClusterContext
+  readonly #controller: Controller<Pod>
+  readonly #images: ImageRegistry
+  readonly #workers = new Map<string, PodWorker>()
+  readonly #nodes = new Map<string, NodeState>()
+  readonly #persistentVolumes = new Map<string, Volume>()
+  readonly #addresses = new PodAddresses()
+
+  constructor(context: ClusterContext) {
+    this.#context = context
+    this.#images = new ImageRegistry(context.options.images)
+    const pods = context.informer('pods')
+    this.#controller = context
+      .controller({
+        name: 'kubelet',
+        informer: pods,
+        filter: ({ spec }) => Boolean(spec.nodeName),
+        reconcile: (pod, key) => this.#syncPod(pod, key),
+      })
+      .watches(context.informer('nodes'), ({ metadata }) => pods.store.byIndex('node', metadata.name).map(keyOf))
+    this.#watchReferences()
+    // Read for the environment variables of service links.
+    context.informer('services')
+    context.informer('nodes').on('delete', ({ metadata }) => this.#nodes.delete(metadata.name))
+    context.informer('persistentvolumes').on('delete', ({ metadata }) => this.#persistentVolumes.delete(metadata.name))
+    pods.on('add', ({ status }) => status.podIP && this.#addresses.reserve(status.podIP))
+    context.signal.addEventListener('abort', () => {
+      for (const key of this.#workers.keys()) this.#removeWorker(key)
+    })
+  }
+
+  podWorker(namespace: string, name: string): PodWorker | undefined {
+    return this.#workers.get(`${namespace}/${name}`)
+  }
+
+  /** Applies to containers that start from now on, including those that wait for the image. */
+  registerImage(name: string, image: ContainerFunction | ImageDefinition): void {
+    this.#images.register(name, image)
+    for (const key of this.#workers.keys()) this.#controller.enqueue(key)
+  }
+
+  crashContainer(pod: string, options: CrashOptions = {}): void {
+    const { namespace = 'default', reason, exitCode = reason === 'OOMKilled' ? EXIT_KILLED : 1 } = options
+    const refuse = (problem: string): Error =>
+      new Error(`Cannot crash a container of Pod ${namespace}/${pod}: ${problem}`)
+    if (exitCode !== (exitCode & 0xff)) throw refuse(`exitCode must be an integer from 0 to 255, got ${exitCode}`)
+    const worker = this.podWorker(namespace, pod)
+    if (!worker) throw refuse('no node runs it. Check the name and namespace, and await cluster.settled() first')
+    const names = worker.sandbox.pod.spec.containers.map(({ name }) => name)
+    const container = worker.container(options.container ?? names[0]!)
+    if (!container) throw refuse(`it has no container "${options.container}". Choose one of: ${names.join(', ')}`)
+    if (!container.instance) throw refuse(`container "${container.name}" is not running`)
+    container.instance.kill(exitCode, reason)
+  }
+
+  #watchReferences(): void {
+    const pods = this.#context.informer('pods').store
+    for (const resource of REFERENCED_RESOURCES) {
+      const syncUsers = ({ metadata: { namespace = '', name } }: ApiObject): void => {
+        for (const key of pods.byIndex('namespace', namespace).map(keyOf)) {
+          if (this.#workers.get(key)?.sandbox.references.uses(resource, name)) this.#controller.enqueue(key)
+        }
+      }
+      this.#context.informer(resource).on('add', syncUsers).on('update', syncUsers).on('delete', syncUsers)
+    }
+  }
+
+  async #syncPod(pod: Pod | undefined, key: string): Promise<void> {
+    if (this.#workers.get(key)?.sandbox.pod.metadata.uid !== pod?.metadata.uid) this.#removeWorker(key)
+    const node = this.#context.informer('nodes').store.get(pod?.spec.nodeName ?? '')
+    // A failed node reports nothing, like one that is cut off from the network.
+    if (!pod || !node || !hasCondition(node, 'Ready')) return
+    const { name, namespace, uid, deletionGracePeriodSeconds } = pod.metadata
+    const api = this.#context.api('pods', namespace)
+    const status = await (this.#workers.get(key) ?? this.#addWorker(key, pod, node)).sync(pod)
+    if (!deepEqual(status, pod.status)) {
+      await api.status.update({ ...pod, status })
+    } else if (deletionGracePeriodSeconds && isPodTerminal(pod)) {
+      await api.delete(name, { gracePeriodSeconds: 0, preconditions: { uid } }).catch(ignoreStatus(404, 409))
+    }
+  }
+
+  #addWorker(key: string, pod: Pod, node: Node): PodWorker {
+    const { namespace = '' } = pod.metadata
+    const hostIP = node.status.addresses?.find(({ type }) => type === 'InternalIP')?.address ?? ''
+    const worker = new PodWorker({
+      ...this.#nodeState(node.metadata.name),
+      context: this.#context,
+      images: this.#images,
+      persistentVolumes: this.#persistentVolumes,
+      pod,
+      namespace,
+      node,
+      hostIP,
+      podIP: pod.status.podIP ?? (pod.spec.hostNetwork ? hostIP : this.#addresses.allocate(node)),
+      references: new PodReferences(this.#context, namespace),
+      ports: new Ports(),
+      requestSync: (afterMs) => this.#controller.enqueue(key, afterMs),
+    })
+    this.#workers.set(key, worker)
+    return worker
+  }
+
+  #removeWorker(key: string): void {
+    const worker = this.#workers.get(key)
+    if (!worker) return
+    this.#workers.delete(key)
+    this.#addresses.release(worker.sandbox.podIP)
+    worker.kill()
+  }
+
+  #nodeState(host: string): NodeState {
+    const state = this.#nodes.get(host) ?? {
+      events: this.#context.recorder({ component: 'kubelet', host }),
+      pulledImages: new Set(),
+      disk: new Volume(),
+    }
+    this.#nodes.set(host, state)
+    return state
+  }
+}

@@ -1,0 +1,53 @@
+import { decodeBase64 } from '../../lib/go/base64.ts'
+import type { ClusterContext } from '../framework/component.ts'
+import type { ResourceTypes } from '../framework/resources.ts'
+import { toBytes } from './runtime/bytes.ts'
+
+export const REFERENCED_RESOURCES = ['configmaps', 'secrets', 'persistentvolumeclaims'] as const
+
+type ReferencedResource = (typeof REFERENCED_RESOURCES)[number]
+
+export interface Reference {
+  readonly name?: string | undefined
+  readonly optional?: boolean | undefined
+}
+
+/** Reads the objects that one pod refers to, and remembers their names so that a change syncs the pod. */
+export class PodReferences {
+  readonly #context: ClusterContext
+  readonly #namespace: string
+  readonly #used = new Set<string>()
+
+  constructor(context: ClusterContext, namespace: string) {
+    this.#context = context
+    this.#namespace = namespace
+  }
+
+  uses(resource: ReferencedResource, name: string): boolean {
+    return this.#used.has(`${resource}/${name}`)
+  }
+
+  /** @throws Error if a required object does not exist */
+  get<R extends ReferencedResource>(resource: R, { name = '', optional }: Reference): ResourceTypes[R] | undefined {
+    this.#used.add(`${resource}/${name}`)
+    const object = this.#context.informer(resource).store.get(name, this.#namespace)
+    if (!object && !optional) throw new Error(`${resource.slice(0, -1)} "${name}" not found`)
+    return object
+  }
+
+  configMapFiles(reference: Reference): Map<string, Uint8Array> {
+    const { data, binaryData } = this.get('configmaps', reference) ?? {}
+    return new Map([...decodeValues(data, toBytes), ...decodeValues(binaryData, decodeBase64)])
+  }
+
+  secretFiles(reference: Reference): Map<string, Uint8Array> {
+    return new Map(decodeValues(this.get('secrets', reference)?.data, decodeBase64))
+  }
+}
+
+function decodeValues(
+  data: Record<string, string | null> | undefined,
+  decode: (value: string) => Uint8Array,
+): [string, Uint8Array][] {
+  return Object.entries(data ?? {}).map(([key, value]) => [key, decode(value ?? '')])
+}

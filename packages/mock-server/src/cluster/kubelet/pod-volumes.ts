@@ -1,0 +1,169 @@
+import { messageOf } from '@freshread/core/apiserver'
+import { ignoreStatus } from '../framework/errors.ts'
+import type { Container, PodSpec } from '../framework/objects.ts'
+import { downwardValue } from './downward-api.ts'
+import { expandVariables } from './environment.ts'
+import { toBytes } from './runtime/bytes.ts'
+import type { Mount } from './runtime/file-system.ts'
+import { DIRECTORY, Volume, normalizePath } from './runtime/volume.ts'
+import type { Sandbox } from './sandbox.ts'
+
+type VolumeSpec = NonNullable<PodSpec['volumes']>[number]
+type Projection = NonNullable<NonNullable<VolumeSpec['projected']>['sources']>[number]
+type TokenProjection = NonNullable<Projection['serviceAccountToken']>
+
+interface ProjectedFile {
+  readonly path: string
+  readonly data: Uint8Array
+  readonly mode?: number | undefined
+}
+
+/** The kubelet replaces a token after this share of its lifetime. */
+const TOKEN_REFRESH_RATIO = 0.8
+
+/** The volumes of one pod. All of them are in memory, including `hostPath`. */
+export class PodVolumes {
+  readonly #sandbox: Sandbox
+  readonly #volumes = new Map<string, Volume>()
+  readonly #errors = new Map<string, string>()
+  readonly #tokens = new Map<string, { readonly token: string; readonly refreshAt: number }>()
+
+  constructor(sandbox: Sandbox) {
+    this.#sandbox = sandbox
+  }
+
+  /** Sets up the volumes that containers mount, and updates projected files. Returns whether all are available. */
+  sync(): boolean {
+    const { pod, events } = this.#sandbox
+    const specs = mountedVolumes(pod.spec)
+    for (const spec of specs) {
+      try {
+        this.#volumes.set(spec.name, this.#setUp(spec))
+        this.#errors.delete(spec.name)
+      } catch (error) {
+        const message = `MountVolume.SetUp failed for volume "${spec.name}" : ${messageOf(error)}`
+        if (this.#errors.get(spec.name) !== message) events.warning(pod, 'FailedMount', message)
+        this.#errors.set(spec.name, message)
+      }
+    }
+    return specs.every(({ name }) => this.#volumes.has(name))
+  }
+
+  /** Requests missing and old service account tokens for the next `sync()`. Returns when to call it again. */
+  async refreshTokens(): Promise<number> {
+    const { pod, context } = this.#sandbox
+    for (const spec of mountedVolumes(pod.spec)) {
+      for (const { serviceAccountToken: source } of projectionsOf(spec) ?? []) {
+        const key = `${spec.name}/${source?.path}`
+        const now = context.clock.now()
+        if (!source || now < (this.#tokens.get(key)?.refreshAt ?? now)) continue
+        const refreshAt = now + (source.expirationSeconds ?? 3600) * 1000 * TOKEN_REFRESH_RATIO
+        this.#tokens.set(key, { token: await this.#requestToken(source), refreshAt })
+      }
+    }
+    return Math.min(...[...this.#tokens.values()].map(({ refreshAt }) => refreshAt))
+  }
+
+  mountsOf(container: Container, variables: ReadonlyMap<string, string>): Mount[] {
+    return (container.volumeMounts ?? []).map(({ name, mountPath, readOnly = false, ...mount }) => {
+      const spec = this.#sandbox.pod.spec.volumes!.find((volume) => volume.name === name)!
+      const isProjected = projectionsOf(spec) !== undefined
+      const subPath =
+        normalizePath(spec.hostPath?.path ?? '') +
+        normalizePath(mount.subPath || expandVariables(mount.subPathExpr ?? '', variables))
+      const shared = this.#volumes.get(name)!
+      // A subPath mount does not receive updates.
+      const volume = isProjected && subPath ? shared.clone() : shared
+      const isFile = spec.hostPath?.type?.startsWith('File')
+      if (!volume.get(subPath))
+        volume.set(subPath, isFile ? { type: 'file', mode: 0o644, data: toBytes('') } : DIRECTORY)
+      return {
+        path: normalizePath(mountPath),
+        volume,
+        subPath,
+        readOnly: readOnly || isProjected || spec.persistentVolumeClaim?.readOnly === true,
+      }
+    })
+  }
+
+  #setUp(spec: VolumeSpec): Volume {
+    const existing = this.#volumes.get(spec.name)
+    if (spec.hostPath) return this.#sandbox.disk
+    if (spec.persistentVolumeClaim) return existing ?? this.#claimedVolume(spec.persistentVolumeClaim.claimName)
+    const volume = existing ?? new Volume()
+    const files = projectionsOf(spec)?.flatMap((projection) => this.#project(spec.name, projection))
+    if (!files) return volume
+    const { defaultMode = 0o644 } = spec.configMap ?? spec.secret ?? spec.downwardAPI ?? spec.projected ?? {}
+    volume.delete('')
+    for (const { path, data, mode = defaultMode } of files)
+      volume.set(normalizePath(path), { type: 'file', mode, data })
+    return volume
+  }
+
+  #claimedVolume(name: string): Volume {
+    const { references, persistentVolumes } = this.#sandbox
+    const { volumeName } = references.get('persistentvolumeclaims', { name })!.spec
+    if (!volumeName) throw new Error('PVC is not bound')
+    if (!persistentVolumes.has(volumeName)) persistentVolumes.set(volumeName, new Volume())
+    return persistentVolumes.get(volumeName)!
+  }
+
+  #project(volume: string, { configMap, secret, downwardAPI, serviceAccountToken }: Projection): ProjectedFile[] {
+    const { references } = this.#sandbox
+    if (configMap)
+      return selectKeys(references.configMapFiles(configMap), configMap, 'configmap references non-existent config key')
+    if (secret) return selectKeys(references.secretFiles(secret), secret, 'references non-existent secret key')
+    if (serviceAccountToken) {
+      const { path } = serviceAccountToken
+      return [{ path, data: toBytes(this.#tokens.get(`${volume}/${path}`)?.token ?? '') }]
+    }
+    return (downwardAPI?.items ?? []).map((item) => ({ ...item, data: toBytes(downwardValue(this.#sandbox, item)) }))
+  }
+
+  /** The token is empty if the service account is gone or the server issues no tokens. */
+  async #requestToken({ audience, expirationSeconds }: TokenProjection): Promise<string> {
+    const { context, pod, namespace } = this.#sandbox
+    const boundObjectRef = { apiVersion: 'v1', kind: 'Pod', name: pod.metadata.name, uid: pod.metadata.uid }
+    const response = await context.client
+      .request<{ status: { token: string } }>({
+        method: 'POST',
+        path: `/api/v1/namespaces/${namespace}/serviceaccounts/${pod.spec.serviceAccountName ?? 'default'}/token`,
+        body: { spec: { audiences: audience ? [audience] : [], expirationSeconds, boundObjectRef } },
+      })
+      .catch(ignoreStatus(403, 404))
+    return response?.status.token ?? ''
+  }
+}
+
+function mountedVolumes({
+  volumes = [],
+  containers,
+  initContainers = [],
+  ephemeralContainers = [],
+}: PodSpec): VolumeSpec[] {
+  const mounts = [...containers, ...initContainers, ...ephemeralContainers].flatMap(
+    ({ volumeMounts = [] }) => volumeMounts,
+  )
+  return volumes.filter(({ name }) => mounts.some((mount) => mount.name === name))
+}
+
+/** The sources of a volume whose files come from the API, or `undefined` for any other. */
+function projectionsOf({ configMap, secret, downwardAPI, projected }: VolumeSpec): Projection[] | undefined {
+  if (configMap) return [{ configMap }]
+  if (secret) return [{ secret: { ...secret, name: secret.secretName ?? '' } }]
+  if (downwardAPI) return [{ downwardAPI }]
+  return projected && (projected.sources ?? [])
+}
+
+function selectKeys(
+  values: Map<string, Uint8Array>,
+  { items, optional }: NonNullable<Projection['secret']>,
+  missingMessage: string,
+): ProjectedFile[] {
+  if (!items?.length) return [...values].map(([path, data]) => ({ path, data }))
+  return items.flatMap(({ key, path, mode }) => {
+    const data = values.get(key)
+    if (!data && !optional) throw new Error(`${missingMessage}: ${key}`)
+    return data ? [{ path, data, mode }] : []
+  })
+}

@@ -1,0 +1,158 @@
+import { hasCondition, isPodTerminal, type Pod } from '../framework/objects.ts'
+import type { ContainerRole } from './container-types.ts'
+import { ContainerWorker } from './container-worker.ts'
+import { buildPodStatus, type PodPhase } from './pod-status.ts'
+import { PodVolumes } from './pod-volumes.ts'
+import type { Sandbox } from './sandbox.ts'
+import { loadShell } from './start-container.ts'
+
+const DEADLINE_EXCEEDED = {
+  reason: 'DeadlineExceeded',
+  message: 'Pod was active on the node longer than the specified deadline',
+}
+
+/** Starts and stops the containers of one pod in order. */
+export class PodWorker {
+  readonly sandbox: Sandbox
+  /** Init containers and sidecars in order, then the others. */
+  readonly #containers = new Map<string, ContainerWorker>()
+  readonly #volumes: PodVolumes
+  #hasVolumes = false
+  #isPastDeadline = false
+  #killAt = Infinity
+
+  constructor(sandbox: Sandbox) {
+    this.sandbox = sandbox
+    this.#volumes = new PodVolumes(sandbox)
+    this.#addContainers()
+  }
+
+  container(name: string): ContainerWorker | undefined {
+    return this.#containers.get(name)
+  }
+
+  /** Advances the pod by one observable step, and returns the status to report. */
+  async sync(pod: Pod): Promise<Pod['status']> {
+    const { context, requestSync } = this.sandbox
+    this.sandbox.pod = pod
+    if (isPodTerminal(pod)) {
+      this.kill()
+      return pod.status
+    }
+    this.#addContainers()
+    await this.#prepare()
+    context.signal.throwIfAborted()
+    const containers = [...this.#containers.values()]
+    if (this.#hasVolumes) for (const container of containers) container.resume()
+    const exited = containers.filter((container) => container.observeExit())
+    this.#checkDeadline()
+    if (this.#isEnding) this.#stopContainers()
+    // Watchers see each exit before the restart, and ContainerCreating before the first start.
+    else if (exited.length > 0) requestSync()
+    else if (pod.status.startTime && this.#hasVolumes) this.#startContainers()
+    const phase = this.#phase()
+    const status = buildPodStatus(
+      this.sandbox,
+      containers,
+      phase,
+      this.#hasVolumes && pod.status.startTime !== undefined,
+    )
+    return this.#isPastDeadline && phase === 'Failed' ? { ...status, ...DEADLINE_EXCEEDED } : status
+  }
+
+  /** Provides the service account tokens that an idle pod has not needed so far. */
+  async prepareExec(): Promise<void> {
+    await this.#volumes.refreshTokens()
+    this.#volumes.sync()
+  }
+
+  /** Ends all containers without a grace period. */
+  kill(): void {
+    for (const container of this.#containers.values()) container.instance?.kill()
+  }
+
+  #withRole(...roles: readonly ContainerRole[]): ContainerWorker[] {
+    return [...this.#containers.values()].filter(({ role }) => roles.includes(role))
+  }
+
+  #addContainers(): void {
+    const { initContainers = [], containers, ephemeralContainers = [] } = this.sandbox.pod.spec
+    const add = (name: string, role: ContainerRole): void => {
+      if (!this.#containers.has(name))
+        this.#containers.set(name, new ContainerWorker(name, role, this.sandbox, this.#volumes))
+    }
+    for (const { name, restartPolicy } of initContainers) add(name, restartPolicy === 'Always' ? 'sidecar' : 'init')
+    for (const { name } of containers) add(name, 'app')
+    for (const { name } of ephemeralContainers) add(name, 'ephemeral')
+  }
+
+  /** Only a pod that runs code needs the shell and tokens. */
+  async #prepare(): Promise<void> {
+    const { context, images, pod, requestSync } = this.sandbox
+    if (pod.metadata.deletionTimestamp && this.#hasVolumes) return
+    const specs = [...this.#containers.values()].map(({ spec }) => spec)
+    const hasCommand = specs.some(({ command, args }) => command ?? args)
+    const hasFunction = specs.some(({ image = '' }) => images.find(image).run)
+    if (hasCommand) await loadShell()
+    if (hasCommand || hasFunction) {
+      const refreshAt = await this.#volumes.refreshTokens()
+      if (hasFunction) requestSync(refreshAt - context.clock.now())
+    }
+    this.#hasVolumes = this.#volumes.sync()
+  }
+
+  #checkDeadline(): void {
+    const { context, pod, events, requestSync } = this.sandbox
+    const { activeDeadlineSeconds } = pod.spec
+    if (!activeDeadlineSeconds || !pod.status.startTime || this.#isEnding) return
+    const remaining = Date.parse(pod.status.startTime) + activeDeadlineSeconds * 1000 - context.clock.now()
+    if (remaining > 0) return requestSync(remaining)
+    this.#isPastDeadline = true
+    events.normal(pod, DEADLINE_EXCEEDED.reason, DEADLINE_EXCEEDED.message)
+  }
+
+  get #isInterrupted(): boolean {
+    return this.#isPastDeadline || this.sandbox.pod.metadata.deletionTimestamp !== undefined
+  }
+
+  get #isEnding(): boolean {
+    return (
+      this.#isInterrupted ||
+      this.#withRole('app').every(({ isFinished }) => isFinished) ||
+      this.#withRole('init').some(({ isFinished, hasSucceeded }) => isFinished && !hasSucceeded)
+    )
+  }
+
+  #startContainers(): void {
+    for (const container of this.#withRole('ephemeral')) container.ensureRunning()
+    const ordered = this.#withRole('init', 'sidecar', 'app')
+    const reached = ordered.findLastIndex(({ hasRun }) => hasRun)
+    for (const [index, container] of ordered.entries()) {
+      container.ensureRunning()
+      // A sidecar that crashes later does not hold back the containers after it.
+      if (index < reached || container.role === 'app') continue
+      if (!(container.role === 'init' ? container.hasSucceeded : container.isStarted)) return
+    }
+  }
+
+  #stopContainers(): void {
+    const { context, pod } = this.sandbox
+    const graceSeconds = pod.metadata.deletionGracePeriodSeconds ?? pod.spec.terminationGracePeriodSeconds ?? 30
+    this.#killAt = Math.min(this.#killAt, context.clock.now() + graceSeconds * 1000)
+    if (this.#isInterrupted) for (const container of this.#containers.values()) container.abandon()
+    // A deleted pod is reported as not ready before any container receives its signal.
+    if (pod.metadata.deletionTimestamp && hasCondition(pod, 'Ready')) return
+    const main = this.#withRole('init', 'app', 'ephemeral').filter(({ isRunning }) => isRunning)
+    const sidecars = this.#withRole('sidecar').filter(({ isRunning }) => isRunning)
+    for (const container of main.length > 0 ? main : sidecars.slice(-1)) container.stop(this.#killAt)
+  }
+
+  #phase(): PodPhase {
+    const apps = this.#withRole('app')
+    if (this.#isEnding && ![...this.#containers.values()].some(({ isRunning }) => isRunning)) {
+      return !this.#isPastDeadline && apps.every(({ hasSucceeded }) => hasSucceeded) ? 'Succeeded' : 'Failed'
+    }
+    if (this.#isInterrupted) return this.sandbox.pod.status.phase === 'Running' ? 'Running' : 'Pending'
+    return apps.every(({ hasRun }) => hasRun) ? 'Running' : 'Pending'
+  }
+}

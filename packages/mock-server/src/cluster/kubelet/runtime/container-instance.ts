@@ -1,0 +1,191 @@
+import { messageOf } from '@freshread/core/apiserver'
+import type { ProcessStreams } from '../../../apiserver/node-runtime.ts'
+import type { Container } from '../../framework/objects.ts'
+import type { ContainerOutput } from '../container-api.ts'
+import { toBytes, toText } from './bytes.ts'
+import { CpuQuota } from './cpu-quota.ts'
+import type { FileSystem } from './file-system.ts'
+import { LogBuffer } from './log-buffer.ts'
+import { Pipe } from './pipe.ts'
+import type { Process, ProcessHost, Program } from './process.ts'
+import { terminationLogPath } from './root-file-system.ts'
+import { EXIT_KILLED, onAbort, raceAbort, whenAborted } from './signals.ts'
+import { terminalInput, terminalOutput } from './terminal.ts'
+
+interface InstanceConfig {
+  readonly spec: Container
+  readonly host: ProcessHost
+  readonly env: Readonly<Record<string, string>>
+  readonly fs: FileSystem
+}
+
+interface ContainerExit {
+  readonly exitCode: number
+  readonly reason: string
+  readonly time: number
+}
+
+// The kubelet's limits for a termination message.
+const MAX_MESSAGE_BYTES = 4096
+const FALLBACK_LOG_BYTES = 2048
+const FALLBACK_LOG_LINES = 80
+
+/** One run of a container, from its start to its exit. A restart creates a new instance. */
+export class ContainerInstance {
+  readonly spec: Container
+  readonly host: ProcessHost
+  readonly log: LogBuffer = new LogBuffer()
+  readonly #config: InstanceConfig
+  readonly #terminated = new AbortController()
+  readonly #exited = new AbortController()
+  readonly #stdin = new Pipe()
+  readonly #attached = new Set<ProcessStreams>()
+  #exit: ContainerExit | undefined
+
+  constructor(config: InstanceConfig) {
+    this.#config = config
+    this.spec = config.spec
+    this.host = config.host
+    if (!this.spec.stdin) this.#stdin.end()
+  }
+
+  get exit(): ContainerExit | undefined {
+    return this.#exit
+  }
+
+  /** Aborts when the container has exited. */
+  get exited(): AbortSignal {
+    return this.#exited.signal
+  }
+
+  start(main: Program, command: readonly string[], onUnknownCommand: Program): void {
+    const process: Process = {
+      ...this.#newProcess(this.spec.tty, (stream, data) => this.#emit(stream, data)),
+      command,
+      stdin: this.#stdin,
+      signal: this.#terminated.signal,
+      killed: this.exited,
+      onUnknownCommand,
+    }
+    void runToExit(main, process).then((exitCode) => this.kill(exitCode))
+  }
+
+  /** Sends SIGTERM. */
+  terminate(): void {
+    this.#terminated.abort()
+    this.#stdin.end()
+  }
+
+  /** Ends all processes now. Their later output is discarded. */
+  kill(exitCode: number = EXIT_KILLED, reason: string = exitCode === 0 ? 'Completed' : 'Error'): void {
+    if (this.#exit) return
+    this.#exit = { exitCode, reason, time: this.host.clock.now() }
+    this.log.close()
+    this.terminate()
+    this.#exited.abort()
+  }
+
+  /** Runs another process in the container, and returns its exit code. */
+  async exec(
+    command: readonly string[],
+    client: ProcessStreams,
+    onUnknownCommand: Program = notFound,
+  ): Promise<number> {
+    const controller = new AbortController()
+    const { signal } = controller
+    const kill = (): void => controller.abort()
+    const stdin = new Pipe()
+    const emit = (stream: 'stdout' | 'stderr', data: Uint8Array): void => {
+      if (!signal.aborted) client[stream](data)
+    }
+    const process: Process = {
+      ...this.#newProcess(client.tty, emit),
+      command,
+      stdin,
+      signal,
+      killed: signal,
+      onUnknownCommand,
+    }
+    const subscriptions = [onAbort(this.exited, kill), onAbort(client.signal, kill)]
+    void forwardInput(client, client.tty ? terminalInput(stdin, process.stdout, kill) : stdin).then(() => stdin.end())
+    const exitCode = await raceAbort(runToExit(this.host.spawn, process), signal, EXIT_KILLED)
+    for (const unsubscribe of subscriptions) unsubscribe()
+    kill()
+    stdin.end()
+    return exitCode
+  }
+
+  /** Connects a client to the main process, until either of them ends. */
+  async attach(client: ProcessStreams): Promise<void> {
+    const { tty, stdinOnce } = this.spec
+    const echo = terminalOutput({ write: (data) => this.#emit('stdout', toBytes(data)) })
+    const closeInput = (): void => {
+      if (stdinOnce && client.stdin) this.#stdin.end()
+    }
+    this.#attached.add(client)
+    void forwardInput(client, tty ? terminalInput(this.#stdin, echo, () => this.terminate()) : this.#stdin).then(
+      closeInput,
+    )
+    await raceAbort(whenAborted(client.signal), this.exited, undefined)
+    this.#attached.delete(client)
+    closeInput()
+  }
+
+  terminationMessage(): string {
+    const file = this.#config.fs.lstat(terminationLogPath(this.spec))
+    const message = file?.type === 'file' ? toText(file.data.subarray(-MAX_MESSAGE_BYTES)) : ''
+    const usesLog = this.spec.terminationMessagePolicy === 'FallbackToLogsOnError' && this.#exit?.exitCode !== 0
+    return message || !usesLog ? message : toText(this.log.tail(FALLBACK_LOG_LINES).subarray(-FALLBACK_LOG_BYTES))
+  }
+
+  #newProcess(
+    tty: boolean | undefined,
+    emit: (stream: 'stdout' | 'stderr', data: Uint8Array) => void,
+  ): Omit<Process, 'command' | 'stdin' | 'signal' | 'killed' | 'onUnknownCommand'> {
+    const { host, env, fs } = this.#config
+    const output = (stream: 'stdout' | 'stderr'): ContainerOutput => ({
+      write(data) {
+        if (data.length !== 0) emit(stream, toBytes(data))
+      },
+    })
+    const stdout = tty ? terminalOutput(output('stdout')) : output('stdout')
+    return {
+      host,
+      env,
+      fs,
+      tty: tty ?? false,
+      stdout,
+      stderr: tty ? stdout : output('stderr'),
+      cpu: new CpuQuota(host.clock),
+      depth: 0,
+    }
+  }
+
+  #emit(stream: 'stdout' | 'stderr', data: Uint8Array): void {
+    if (this.#exit) return
+    this.log.append(data, this.host.clock.now())
+    for (const client of this.#attached) client[stream](data)
+  }
+}
+
+async function runToExit(program: Program, process: Process): Promise<number> {
+  try {
+    return await program(process)
+  } catch (error) {
+    process.stderr.write(`${messageOf(error)}\n`)
+    return 1
+  }
+}
+
+async function forwardInput({ stdin }: ProcessStreams, target: ContainerOutput): Promise<void> {
+  try {
+    for await (const chunk of stdin ?? []) target.write(chunk)
+  } catch {
+    // The client has disconnected, or the process accepts no more input.
+  }
+}
+
+async function notFound({ command, stderr }: Process): Promise<number> {
+  stderr.write(`sh: ${command[0]}: not found\n`)
+  return 127
+}

@@ -1,0 +1,34 @@
+import type { Clock } from '@freshread/core'
+import { pause } from './signals.ts'
+
+const MAX_STEPS = 25_000
+const FIRST_PAUSE_MS = 1000
+
+/** Throttles a script that never sleeps, which would otherwise block the server and keep the cluster from settling. */
+export class CpuQuota {
+  readonly #clock: Clock
+  #steps = 0
+  #pauseMs = FIRST_PAUSE_MS
+  #pausedUntil = -Infinity
+
+  constructor(clock: Clock) {
+    this.#clock = clock
+  }
+
+  /** Counts one command. Each pause is twice as long as the last, so that advancing a fake clock by days stays cheap. */
+  spend(signal: AbortSignal): Promise<void> {
+    const now = this.#clock.now()
+    if (++this.#steps > MAX_STEPS) {
+      this.#steps = 0
+      this.#pausedUntil = now + this.#pauseMs
+      this.#pauseMs *= 2
+    }
+    return pause(this.#clock, this.#pausedUntil - now, signal)
+  }
+
+  /** Called when the script has slept. */
+  refill(): void {
+    this.#steps = 0
+    this.#pauseMs = FIRST_PAUSE_MS
+  }
+}

@@ -1,0 +1,96 @@
+import type { ContainerInput, ContainerOutput } from '../container-api.ts'
+import { NEWLINE, concatBytes, toBytes, toText } from './bytes.ts'
+import { SystemError } from './system-error.ts'
+import { MAX_VOLUME_BYTES } from './volume.ts'
+
+/** A bounded byte stream. Writes never block, and several readers may consume it in turn. */
+export class Pipe implements ContainerInput, ContainerOutput {
+  readonly #chunks: Uint8Array[] = []
+  readonly #readers: (() => void)[] = []
+  #bufferedBytes = 0
+  #isEnded = false
+
+  /** A pipe that holds `data` and has ended. */
+  static of(data: string | Uint8Array = ''): Pipe {
+    const pipe = new Pipe()
+    pipe.write(data)
+    pipe.end()
+    return pipe
+  }
+
+  write(data: string | Uint8Array): void {
+    if (this.#isEnded) throw new SystemError('EPIPE', 'write error')
+    if (this.#bufferedBytes + data.length > MAX_VOLUME_BYTES) throw new SystemError('ENOSPC', 'write error')
+    if (data.length === 0) return
+    const chunk = toBytes(data)
+    this.#bufferedBytes += chunk.length
+    this.#chunks.push(chunk)
+    this.#wakeReaders()
+  }
+
+  /** Buffered data can still be read. Later writes fail. */
+  end(): void {
+    this.#isEnded = true
+    this.#wakeReaders()
+  }
+
+  /** The next chunk, up to `limit` bytes, or `undefined` at the end. */
+  async read(limit: number = Infinity): Promise<Uint8Array | undefined> {
+    return (await this.#hasData()) ? this.#take(limit) : undefined
+  }
+
+  /** The next byte, which stays in the pipe. */
+  async peek(): Promise<number | undefined> {
+    return (await this.#hasData()) ? this.#chunks[0]?.[0] : undefined
+  }
+
+  /** The next line including its newline, or `undefined` at the end. */
+  async readLineBytes(): Promise<Uint8Array | undefined> {
+    const line = new Pipe()
+    while (line.#chunks.at(-1)?.at(-1) !== NEWLINE && (await this.#hasData())) {
+      line.write(this.#take((this.#chunks[0]?.indexOf(NEWLINE) ?? -1) + 1 || Infinity))
+    }
+    return line.#bufferedBytes > 0 ? concatBytes(line.#chunks) : undefined
+  }
+
+  async readLine(): Promise<string | undefined> {
+    const line = await this.readLineBytes()
+    return line && toText(line).replace(/\n$/, '')
+  }
+
+  async bytes(): Promise<Uint8Array<ArrayBuffer>> {
+    while (!this.#isEnded) await this.#changed()
+    this.#bufferedBytes = 0
+    return concatBytes(this.#chunks.splice(0))
+  }
+
+  async text(): Promise<string> {
+    return toText(await this.bytes())
+  }
+
+  async *[Symbol.asyncIterator](): AsyncGenerator<Uint8Array> {
+    while (await this.#hasData()) yield this.#take(Infinity)
+  }
+
+  async #hasData(): Promise<boolean> {
+    while (this.#bufferedBytes === 0 && !this.#isEnded) await this.#changed()
+    return this.#bufferedBytes > 0
+  }
+
+  /** The result is empty if another reader was first. */
+  #take(limit: number): Uint8Array {
+    const [chunk = new Uint8Array()] = this.#chunks
+    if (chunk.length > limit) this.#chunks[0] = chunk.subarray(limit)
+    else this.#chunks.shift()
+    this.#bufferedBytes -= Math.min(limit, chunk.length)
+    return chunk.subarray(0, limit)
+  }
+
+  #changed(): Promise<void> {
+    return new Promise((resolve) => this.#readers.push(resolve))
+  }
+
+  #wakeReaders(): void {
+    for (const wake of this.#readers.splice(0)) wake()
+  }
+}

@@ -1,0 +1,104 @@
+import type { Clock } from '@freshread/core'
+import { isErrorNamed, toError } from '@freshread/core/apiserver'
+import type { ContainerContext, ContainerFunction, ContainerOutput, ImageDefinition } from '../container-api.ts'
+import type { CpuQuota } from './cpu-quota.ts'
+import type { FileSystem } from './file-system.ts'
+import type { Pipe } from './pipe.ts'
+import type { PortHandler, Ports } from './ports.ts'
+import { EXIT_TERMINATED, pause, whenAborted } from './signals.ts'
+
+/** What the processes of one container share. */
+export interface ProcessHost {
+  readonly identity: Pick<ContainerContext, 'pod' | 'name' | 'image' | 'restartCount'>
+  readonly image: ImageDefinition
+  readonly userId: number
+  readonly startedAt: number
+  readonly clock: Clock
+  readonly ports: Ports
+  readonly setReady: (isReady: boolean) => void
+  /** Keeps `settled()` waiting for work that is not a microtask. */
+  readonly track: <T>(work: Promise<T>) => Promise<T>
+  /** Runs `process.command` as a registered or built-in command. */
+  readonly spawn: Program
+}
+
+export interface Stdio {
+  readonly stdin: Pipe
+  readonly stdout: ContainerOutput
+  readonly stderr: ContainerOutput
+}
+
+/** A simulated process. A child process is a copy with some members replaced. */
+export interface Process extends Stdio {
+  readonly host: ProcessHost
+  readonly command: readonly string[]
+  readonly env: Readonly<Record<string, string>>
+  readonly fs: FileSystem
+  readonly tty: boolean
+  /** SIGTERM. It aborts no later than `killed`. */
+  readonly signal: AbortSignal
+  /** SIGKILL. */
+  readonly killed: AbortSignal
+  readonly cpu: CpuQuota
+  /** The number of ancestors, which limits recursion. */
+  readonly depth: number
+  /** Replaces a command that does not exist. */
+  readonly onUnknownCommand: Program
+}
+
+/** Runs a process and returns its exit code. */
+export type Program = (process: Process) => Promise<number>
+
+/** Runs a function that a test has registered. */
+export async function runFunction(run: ContainerFunction, process: Process): Promise<number> {
+  let isServer = false
+  const context = createContext(process, (port, handler) => {
+    process.host.ports.open(port, handler, process.killed)
+    isServer = true
+  })
+  try {
+    const exitCode = await run(context)
+    if (typeof exitCode === 'number') return exitCode & 0xff
+    if (isServer) await whenAborted(process.signal)
+    return 0
+  } catch (error) {
+    if (process.signal.aborted && isErrorNamed(error, 'AbortError')) return EXIT_TERMINATED
+    const { stack, message } = toError(error)
+    // Only V8 includes the message in the stack.
+    process.stderr.write(`${stack?.includes(message) ? stack : message}\n`)
+    return 1
+  }
+}
+
+function createContext(process: Process, openPort: (port: number, handler: PortHandler) => void): ContainerContext {
+  const { host, command, env, fs, stdin, stdout, stderr, tty, signal } = process
+  return {
+    ...host.identity,
+    command,
+    env,
+    cwd: fs.cwd,
+    fs,
+    stdin,
+    stdout,
+    stderr,
+    tty,
+    signal,
+    sleep: (ms) => sleep(process, ms),
+    untilStopped: () => whenAborted(signal),
+    setReady: host.setReady,
+    serve: (port, fetch) => openPort(port, { fetch }),
+    listen: (port, connect) => openPort(port, { connect }),
+    exec: (child) => host.spawn({ ...process, command: child }),
+  }
+}
+
+function sleep({ host, signal, killed }: Process, ms: number): Promise<void> {
+  if (!(ms >= 0)) throw new TypeError(`sleep: expected a number of milliseconds, got ${ms}`)
+  // JavaScript cannot be killed. Never resuming it also ends a loop that catches every error.
+  if (killed.aborted) return new Promise(() => {})
+  // A sleep that starts during the grace period models a slow shutdown.
+  const interrupt = signal.aborted ? killed : signal
+  const sleeping = pause(host.clock, Math.max(1, ms), interrupt).then(() => interrupt.throwIfAborted())
+  sleeping.catch(() => {})
+  return sleeping
+}

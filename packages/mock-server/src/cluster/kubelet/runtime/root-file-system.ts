@@ -1,0 +1,42 @@
+import type { Container } from '../../framework/objects.ts'
+import type { ImageDefinition } from '../container-api.ts'
+import { toBytes } from './bytes.ts'
+import { FileSystem, type Mount } from './file-system.ts'
+import { DIRECTORY, Volume, normalizePath, type FileEntry } from './volume.ts'
+
+const DIRECTORIES = ['/bin', '/home', '/mnt', '/opt', '/root', '/run', '/tmp', '/usr/bin', '/var/log', '/var/tmp']
+const EMPTY_FILE: FileEntry = { type: 'file', mode: 0o666, data: new Uint8Array() }
+
+/** The files of a new container: a minimal Linux tree, the image's files and the mounted volumes. */
+export function createFileSystem(
+  spec: Container,
+  image: ImageDefinition,
+  hostname: string,
+  volumeMounts: readonly Mount[],
+): FileSystem {
+  const volume = new Volume()
+  const cwd = normalizePath(spec.workingDir ?? '')
+  const terminationLog = normalizePath(terminationLogPath(spec))
+  for (const path of DIRECTORIES) volume.set(path, DIRECTORY)
+  for (const path of ['/dev/null', terminationLog]) volume.set(path, EMPTY_FILE)
+  const files = { '/etc/hostname': `${hostname}\n`, '/etc/hosts': '127.0.0.1\tlocalhost\n', ...image.files }
+  for (const [path, data] of Object.entries(files)) {
+    volume.set(normalizePath(path), { type: 'file', mode: 0o644, data: toBytes(data) })
+  }
+  const mounts: Mount[] = [
+    { path: '', volume, subPath: '', readOnly: spec.securityContext?.readOnlyRootFilesystem ?? false },
+    { path: terminationLog, volume, subPath: terminationLog, readOnly: false },
+    ...volumeMounts,
+  ].sort((a, b) => a.path.length - b.path.length)
+  // The runtime creates the working directory before it makes anything read-only.
+  if (cwd)
+    new FileSystem(
+      mounts.map((mount) => ({ ...mount, readOnly: false })),
+      '/',
+    ).mkdir(cwd)
+  return new FileSystem(mounts, cwd || '/')
+}
+
+export function terminationLogPath(spec: Container): string {
+  return spec.terminationMessagePath ?? '/dev/termination-log'
+}

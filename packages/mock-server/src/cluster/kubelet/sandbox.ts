@@ -1,0 +1,38 @@
+import type { ClusterContext } from '../framework/component.ts'
+import type { EventRecorder } from '../framework/event-recorder.ts'
+import type { Node, Pod } from '../framework/objects.ts'
+import type { ImageRegistry } from './images.ts'
+import type { PodReferences } from './pod-references.ts'
+import type { Ports } from './runtime/ports.ts'
+import type { Volume } from './runtime/volume.ts'
+
+/** What the pods of one node share. */
+export interface NodeState {
+  readonly events: EventRecorder
+  readonly pulledImages: Set<string>
+  /** Backs `hostPath` volumes, in memory. */
+  readonly disk: Volume
+}
+
+/** What the containers of one pod share. */
+export interface Sandbox extends NodeState {
+  readonly context: ClusterContext
+  readonly images: ImageRegistry
+  /** The contents of persistent volumes, by volume name. */
+  readonly persistentVolumes: Map<string, Volume>
+  /** The latest version. */
+  pod: Pod
+  readonly namespace: string
+  readonly node: Node
+  readonly hostIP: string
+  readonly podIP: string
+  readonly references: PodReferences
+  readonly ports: Ports
+  /** Syncs the pod again, after `afterMs` or as soon as possible. */
+  readonly requestSync: (afterMs?: number) => void
+}
+
+/** A pod as the kubelet's messages name it. */
+export function formatPod({ metadata }: Pod): string {
+  return `${metadata.name}_${metadata.namespace}(${metadata.uid})`
+}

@@ -1,0 +1,124 @@
+import type { ContainerOutput } from '../container-api.ts'
+import { Pipe } from '../runtime/pipe.ts'
+import type { Process } from '../runtime/process.ts'
+import { SystemError } from '../runtime/system-error.ts'
+
+/** A built-in command. It returns its exit code (default 0), or throws to print a message and exit with 1. */
+export type Command = (process: Process, args: readonly string[]) => number | void | Promise<number | void>
+
+export type Commands = Readonly<Record<string, Command>>
+
+/** Syntax or an option that is not simulated. It is handled like an unknown command. */
+export class UnsupportedError extends Error {
+  constructor(feature: string) {
+    super(`${feature} is not supported by the simulated shell; register a function for the image or command`)
+  }
+}
+
+export const DISCARD: ContainerOutput = { write: () => {} }
+
+interface ParsedArguments {
+  /** By letter. A flag's value is `''`. */
+  readonly options: ReadonlyMap<string, string>
+  readonly operands: string[]
+}
+
+/**
+ * @param letters as for getopt: a letter followed by `:` has a value
+ * @param longNames the letter of each long option
+ */
+export function parseOptions(
+  args: readonly string[],
+  letters: string,
+  longNames: Readonly<Record<string, string>> = {},
+): ParsedArguments {
+  const options = new Map<string, string>()
+  const operands: string[] = []
+  const rest = args.toReversed()
+  while (rest.length > 0) {
+    const arg = rest.pop()!
+    if (arg === '--') return { options, operands: [...operands, ...rest.toReversed()] }
+    if (!/^-./.test(arg)) {
+      operands.push(arg)
+      continue
+    }
+    const [, long, attached = long ? '' : arg.slice(2)] = /^--([^=]+)=?(.*)/s.exec(arg) ?? []
+    const letter = long ? longNames[long] : arg[1]
+    if (!letter || !letters.includes(letter)) throw new UnsupportedError(`option ${arg}`)
+    const hasValue = letters.includes(`${letter}:`)
+    const value = hasValue ? attached || rest.pop() : ''
+    if (value === undefined) throw new Error(`option ${arg} requires an argument`)
+    options.set(letter, value)
+    if (!hasValue && !long && attached) rest.push(`-${attached}`)
+  }
+  return { options, operands }
+}
+
+export function parseInteger(text: string | undefined): number {
+  if (!/^[-+]?\d+$/.test(text?.trim() ?? '')) throw new Error(`invalid number '${text ?? ''}'`)
+  return Number(text)
+}
+
+export function openInput({ fs, stdin }: Pick<Process, 'fs' | 'stdin'>, path = '-'): Pipe {
+  return path === '-' || path === '/dev/stdin' ? stdin : Pipe.of(fs.readFile(path))
+}
+
+export function openOutput(
+  { fs, stdout, stderr }: Pick<Process, 'fs' | 'stdout' | 'stderr'>,
+  path: string,
+  append: boolean,
+): ContainerOutput {
+  if (path === '/dev/stdout') return stdout
+  if (path === '/dev/stderr') return stderr
+  if (append) fs.appendFile(path, '')
+  else fs.writeFile(path, '')
+  return { write: (data) => fs.appendFile(path, data) }
+}
+
+/** Reports a failing path and continues with the next. Returns the exit code. */
+export async function forEachPath(
+  { command, stderr }: Process,
+  paths: readonly string[],
+  action: (path: string) => unknown,
+): Promise<number> {
+  if (paths.length === 0) throw new Error('missing operand')
+  let exitCode = 0
+  for (const path of paths) {
+    try {
+      await action(path)
+    } catch (error) {
+      if (!(error instanceof SystemError) || error.code === 'EPIPE') throw error
+      stderr.write(`${command[0]}: ${error.message}\n`)
+      exitCode = 1
+    }
+  }
+  return exitCode
+}
+
+/** Reads each file, or stdin if there is none. */
+export function forEachInput(
+  process: Process,
+  paths: readonly string[],
+  action: (input: Pipe, path: string) => unknown,
+): Promise<number> {
+  return forEachPath(process, paths.length > 0 ? paths : ['-'], (path) => action(openInput(process, path), path))
+}
+
+export function forEachLine(
+  process: Process,
+  paths: readonly string[],
+  action: (line: string, path: string) => void,
+): Promise<number> {
+  return forEachInput(process, paths, async (input, path) => {
+    for (let line = await input.readLine(); line !== undefined; line = await input.readLine()) action(line, path)
+  })
+}
+
+export function writeLines(output: ContainerOutput, lines: readonly string[]): void {
+  output.write(lines.map((line) => `${line}\n`).join(''))
+}
+
+/** Starts another command as a child of `process`. */
+export function spawn(process: Process, command: readonly string[]): Promise<number> {
+  return process.host.spawn({ ...process, command, depth: process.depth + 1 })
+}

@@ -1,0 +1,77 @@
+import { concatBytes, toBytes } from '../../runtime/bytes.ts'
+import type { Process } from '../../runtime/process.ts'
+import { splitPath } from '../../runtime/volume.ts'
+import { UnsupportedError, parseInteger, type Commands } from '../command.ts'
+
+const ESCAPES: Readonly<Record<string, number>> = { a: 7, b: 8, t: 9, n: 10, v: 11, f: 12, r: 13, e: 27, '\\': 92 }
+const RADIXES: Readonly<Record<string, number>> = { d: 10, i: 10, u: 10, o: 8, x: 16 }
+/** `seq` and `yes` write this many lines per step of their CPU quota. */
+const LINES_PER_STEP = 10
+
+export const printCommands: Commands = {
+  echo({ stdout }, args) {
+    const firstWord = [...args, ''].findIndex((arg) => !/^-[neE]+$/.test(arg))
+    const flags = args.slice(0, firstWord).join('')
+    const text = args.slice(firstWord).join(' ') + (flags.includes('n') ? '' : '\n')
+    stdout.write(flags.includes('e') ? decodeEscapes(text) : text)
+  },
+  printf({ stdout }, args) {
+    const [format = '', ...values] = args.slice(args[0] === '--' ? 1 : 0)
+    const pieces = format.split(/(%[-\d.]*.)/s)
+    let used = 0
+    const next = (): string => values[used++] ?? ''
+    // The format repeats until it has consumed all values.
+    do
+      stdout.write(concatBytes(pieces.map((piece, index) => (index % 2 ? convert(piece, next) : decodeEscapes(piece)))))
+    while (used > 0 && used < values.length)
+  },
+  seq(process, args) {
+    if (args.some((arg) => /^-\D/.test(arg))) throw new UnsupportedError(`option ${args[0]}`)
+    const [first = 1, step = 1] = args.slice(0, -1).map(parseInteger)
+    const count = Math.floor((parseInteger(args.at(-1)) - first) / step) + 1
+    return generateLines(process, count, (index) => String(first + index * step))
+  },
+  yes: (process, args) => generateLines(process, Infinity, () => args.join(' ') || 'y'),
+  basename({ stdout }, [path = '', suffix]) {
+    const name = path.split('/').findLast(Boolean) ?? path
+    stdout.write(`${suffix && name.endsWith(suffix) ? name.slice(0, -suffix.length) : name}\n`)
+  },
+  dirname({ stdout }, [path = '']) {
+    stdout.write(`${splitPath(path.replace(/\/$/, ''))[0] || (path.startsWith('/') ? '/' : '.')}\n`)
+  },
+}
+
+/** Returns bytes, because an escape such as `\xff` need not be valid UTF-8. */
+export function decodeEscapes(text: string): Uint8Array {
+  const decode = (code: string): number =>
+    ESCAPES[code] ?? (code[0] === 'x' ? parseInt(code.slice(1), 16) : parseInt(code, 8))
+  const pieces = text.split(/\\([abtnvfre\\]|[0-7]{1,3}|x[\da-fA-F]{1,2})/)
+  return concatBytes(pieces.map((piece, index) => (index % 2 ? Uint8Array.of(decode(piece)) : toBytes(piece))))
+}
+
+function convert(specifier: string, next: () => string): Uint8Array {
+  if (specifier === '%%') return toBytes('%')
+  if (specifier === '%b') return decodeEscapes(next())
+  const [, flag, width, precision, type] = /^%([-0]?)(\d{0,7})(?:\.(\d+))?([sfdiuox])$/.exec(specifier) ?? []
+  if (!type) throw new UnsupportedError(`format ${specifier}`)
+  let text = next()
+  if (type === 's') text = text.slice(0, Number(precision ?? Infinity))
+  else if (type === 'f') text = Number(text).toFixed(Number(precision ?? 6))
+  else text = parseInteger(text || '0').toString(RADIXES[type])
+  return toBytes(flag === '-' ? text.padEnd(Number(width)) : text.padStart(Number(width), flag || ' '))
+}
+
+async function generateLines(
+  { cpu, signal, stdout }: Process,
+  count: number,
+  line: (index: number) => string,
+): Promise<void> {
+  for (let start = 0; start < count && !signal.aborted; start += LINES_PER_STEP) {
+    stdout.write(
+      Array.from({ length: Math.min(LINES_PER_STEP, count - start) }, (_, offset) => `${line(start + offset)}\n`).join(
+        '',
+      ),
+    )
+    await cpu.spend(signal)
+  }
+}

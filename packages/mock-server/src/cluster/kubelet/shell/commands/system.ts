@@ -1,0 +1,109 @@
+import { pause, raceAbort, withTimeout } from '../../runtime/signals.ts'
+import { UnsupportedError, parseOptions, spawn, writeLines, type Commands } from '../command.ts'
+
+const UNIT_MS: Readonly<Record<string, number>> = { s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 }
+const EXIT_TIMED_OUT = 124
+
+export const systemCommands: Commands = {
+  async sleep({ host, cpu, signal }, [first = '', ...rest]) {
+    const ms = [first, ...rest].reduce((sum, text) => sum + parseInterval(text), 0)
+    await pause(host.clock, ms, signal)
+    if (ms > 0 && !signal.aborted) cpu.refill()
+  },
+  timeout(process, [interval = '', ...command]) {
+    if (interval.startsWith('-')) throw new UnsupportedError(`option ${interval}`)
+    return withTimeout(process.host.clock, parseInterval(interval) || Infinity, process.signal, (signal) =>
+      raceAbort(spawn({ ...process, signal, killed: signal }, command), signal, EXIT_TIMED_OUT),
+    )
+  },
+  env(process, args) {
+    const rest = args.slice(args[0] === '-i' ? 1 : 0)
+    const variables = new Map(args[0] === '-i' ? [] : Object.entries(process.env))
+    while (rest[0]?.includes('=')) {
+      const [name = '', value = ''] = rest.shift()!.split(/=(.*)/s)
+      variables.set(name, value)
+    }
+    if (rest.length > 0) return spawn({ ...process, env: Object.fromEntries(variables) }, rest)
+    return writeLines(
+      process.stdout,
+      [...variables].map((variable) => variable.join('=')),
+    )
+  },
+  printenv(process, names) {
+    if (names.length === 0) return spawn(process, ['env'])
+    const defined = names.filter((name) => Object.hasOwn(process.env, name))
+    writeLines(
+      process.stdout,
+      defined.map((name) => process.env[name]!),
+    )
+    return defined.length === names.length ? 0 : 1
+  },
+  date({ host, stdout }, args) {
+    const isoFormat = args.includes('-Iseconds') ? '+%FT%T+00:00' : undefined
+    const [format = isoFormat ?? '+%a %b %e %T %Z %Y'] = parseOptions(
+      args.filter((arg) => arg !== '-Iseconds'),
+      'u',
+      { utc: 'u' },
+    ).operands
+    stdout.write(`${formatTime(format.slice(1), host.clock.now())}\n`)
+  },
+  uptime({ host: { clock, startedAt }, stdout }) {
+    const minutes = Math.floor((clock.now() - startedAt) / 60_000)
+    stdout.write(` ${formatTime('%T', clock.now())} up ${minutes} min,  0 users,  load average: 0.00, 0.00, 0.00\n`)
+  },
+  uname({ fs, stdout }, args) {
+    const { options } = parseOptions(args.length > 0 ? args : ['-s'], 'asnm')
+    const fields = Object.entries({ s: 'Linux', n: fs.readText('/etc/hostname').trim(), m: 'x86_64' })
+    stdout.write(
+      `${fields.flatMap(([letter, value]) => (options.has('a') || options.has(letter) ? [value] : [])).join(' ')}\n`,
+    )
+  },
+  hostname({ fs, stdout }, args) {
+    parseOptions(args, 'sf')
+    stdout.write(fs.readFile('/etc/hostname'))
+  },
+  id({ host: { userId }, stdout }, args) {
+    const description = `uid=${userId || '0(root)'} gid=0(root)`
+    stdout.write(`${parseOptions(args, 'u').options.has('u') ? userId : description}\n`)
+  },
+  whoami({ host: { userId }, stdout }) {
+    if (userId !== 0) throw new Error(`unknown uid ${userId}`)
+    stdout.write('root\n')
+  },
+  pwd: ({ fs, stdout }) => stdout.write(`${fs.cwd}\n`),
+  nohup: spawn,
+  busybox: spawn,
+}
+
+function parseInterval(text: string): number {
+  if (/^inf(?:inity)?$/i.test(text)) return Infinity
+  const [, amount, unit = 's'] = /^(\d+(?:\.\d*)?|\.\d+)([smhd])?$/.exec(text) ?? []
+  if (amount === undefined) throw new Error(`invalid time interval '${text}'`)
+  return Math.ceil(Number(amount) * UNIT_MS[unit]!)
+}
+
+/** `strftime` in UTC. */
+function formatTime(format: string, time: number): string {
+  const date = new Date(time)
+  const [Y, m, d, H, M, S, milliseconds] = date.toISOString().split(/\D/)
+  const [a, , b] = date.toUTCString().split(/,? /)
+  const fields: Record<string, string | undefined> = {
+    Y,
+    m,
+    d,
+    H,
+    M,
+    S,
+    a,
+    b,
+    e: String(date.getUTCDate()).padStart(2),
+    s: String(Math.floor(time / 1000)),
+    N: `${milliseconds}000000`,
+    F: `${Y}-${m}-${d}`,
+    T: `${H}:${M}:${S}`,
+    Z: 'UTC',
+    z: '+0000',
+    '%': '%',
+  }
+  return format.replaceAll(/%(.)/g, (match, letter: string) => fields[letter] ?? match)
+}

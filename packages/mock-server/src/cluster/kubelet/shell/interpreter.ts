@@ -1,0 +1,252 @@
+import type * as ast from 'unbash'
+import { Pipe } from '../runtime/pipe.ts'
+import { EXIT_BROKEN_PIPE, EXIT_TERMINATED, onAbort } from '../runtime/signals.ts'
+import { BUILTINS, catchReturn } from './builtins.ts'
+import { UnsupportedError, spawn } from './command.ts'
+import { binaryTest, unaryTest } from './commands/conditions.ts'
+import { evaluateArithmetic, expandFields, expandPattern, expandText } from './expansion.ts'
+import { matchesGlob } from './patterns.ts'
+import { applyRedirections, withRedirections } from './redirections.ts'
+import { Jump, currentProcess, nested, runSubshell, setVariable, type Shell } from './shell-state.ts'
+
+type Node = ast.Statement['command'] | ast.CompoundList
+
+/** Runs statements in order, and returns the last exit code. */
+export async function executeList(shell: Shell, statements: readonly ast.Statement[]): Promise<number> {
+  let exitCode = 0
+  for (const { command, background } of statements) {
+    shell.status = exitCode = background ? startJob(shell, command) : await execute(shell, command)
+  }
+  return exitCode
+}
+
+async function execute(shell: Shell, node: Node): Promise<number> {
+  const { cpu, signal } = shell.process
+  await cpu.spend(signal)
+  if (signal.aborted) throw new Jump('exit', EXIT_TERMINATED)
+  const exitCode = (shell.status = await executeNode(shell, node))
+  if (exitCode !== 0 && shell.options.has('errexit') && !shell.isInCondition && triggersErrexit(node))
+    throw new Jump('exit', exitCode)
+  return exitCode
+}
+
+function triggersErrexit(node: Node): boolean {
+  return node.type === 'Pipeline'
+    ? !isNegated(node)
+    : ['Command', 'Subshell', 'TestCommand', 'ArithmeticCommand'].includes(node.type)
+}
+
+async function executeNode(shell: Shell, node: Node): Promise<number> {
+  switch (node.type) {
+    case 'Command':
+      return executeCommand(shell, node)
+    case 'CompoundList':
+      return executeList(shell, node.commands)
+    case 'BraceGroup':
+      return execute(shell, node.body)
+    case 'Subshell':
+      return runSubshell(shell, {}, (child) => execute(child, node.body))
+    case 'Redirected':
+      return withRedirections(shell, node.redirects, () => execute(shell, node.command))
+    case 'Pipeline':
+      return isNegated(node) ? Number(await succeeds(shell, { ...node, prefixes: [] })) : executePipeline(shell, node)
+    case 'AndOr':
+      return executeAndOr(shell, node)
+    case 'If':
+      return executeIf(shell, node)
+    case 'Case':
+      return executeCase(shell, node)
+    case 'While':
+      return loop(shell, node.body, async () => (await succeeds(shell, node.clause)) === (node.kind === 'while'))
+    case 'For':
+      return executeFor(shell, node)
+    case 'ArithmeticFor':
+      return loop(shell, node.body, async (iteration) => {
+        await evaluateArithmetic(shell, iteration === 0 ? node.initialize : node.update)
+        return !node.test || (await evaluateArithmetic(shell, node.test)) !== 0n
+      })
+    case 'ArithmeticCommand':
+      return (await evaluateArithmetic(shell, node.expression)) ? 0 : 1
+    case 'TestCommand':
+      return (await evaluateTest(shell, node.expression)) ? 0 : 1
+    case 'Function':
+      shell.functions.set(node.name.value, node.body)
+      return 0
+    default:
+      throw new UnsupportedError(node.type.toLowerCase())
+  }
+}
+
+async function succeeds(shell: Shell, condition: Node): Promise<boolean> {
+  const { isInCondition } = shell
+  shell.isInCondition = true
+  return (await execute(shell, condition).finally(() => (shell.isInCondition = isInCondition))) === 0
+}
+
+function isNegated({ prefixes }: ast.Pipeline): boolean {
+  return prefixes.some(({ type }) => type === 'Negation')
+}
+
+function startJob(shell: Shell, node: Node): number {
+  const controller = new AbortController()
+  const { signal } = controller
+  const stop = (): void => controller.abort()
+  const parent = { ...shell, sigterm: signal, process: { ...shell.process, signal } }
+  const exitCode = runSubshell(parent, { stdin: Pipe.of() }, (child) => execute(child, node))
+    .catch(() => 2)
+    .finally(onAbort(shell.process.signal, stop))
+  shell.jobs.set(++shell.lastJob, { exitCode, stop })
+  return 0
+}
+
+async function executePipeline(shell: Shell, { commands, operators }: ast.Pipeline): Promise<number> {
+  if (commands.length === 1) return execute(shell, commands[0]!)
+  const pipes = operators.map(() => new Pipe())
+  const stages = commands.map((command, index) => {
+    const [stdin, stdout] = [pipes[index - 1], pipes[index]]
+    const stdio = {
+      ...(stdin && { stdin }),
+      ...(stdout && { stdout }),
+      ...(stdout && operators[index] === '|&' && { stderr: stdout }),
+    }
+    return runSubshell(shell, stdio, (child) => execute(child, command)).finally(() => {
+      stdin?.end()
+      stdout?.end()
+    })
+  })
+  const exitCodes = await Promise.all(stages)
+  return (shell.options.has('pipefail') ? exitCodes.findLast(Boolean) : exitCodes.at(-1)) ?? 0
+}
+
+async function executeAndOr(shell: Shell, { commands, operators }: ast.AndOr): Promise<number> {
+  for (const [index, command] of commands.entries()) {
+    if (index > 0 && (operators[index - 1] === '&&') !== (shell.status === 0)) continue
+    await (index < commands.length - 1 ? succeeds(shell, command) : execute(shell, command))
+  }
+  return shell.status
+}
+
+async function executeIf(shell: Shell, node: ast.If): Promise<number> {
+  for (const branch of [node, ...node.elif]) {
+    if (await succeeds(shell, branch.clause)) return execute(shell, branch.then)
+  }
+  return node.else ? execute(shell, node.else) : 0
+}
+
+async function executeCase(shell: Shell, { word, items }: ast.Case): Promise<number> {
+  const text = await expandText(shell, word)
+  for (const { pattern, body, terminator = ';;' } of items) {
+    if (terminator !== ';;') throw new UnsupportedError(terminator)
+    for (const alternative of pattern) {
+      if (matchesGlob(await expandPattern(shell, alternative), text)) return execute(shell, body)
+    }
+  }
+  return 0
+}
+
+async function executeFor(shell: Shell, { name, wordlist, body }: ast.For): Promise<number> {
+  const values = wordlist ? await expandArguments(shell, wordlist) : shell.args.slice(1)
+  return loop(shell, body, async (iteration) => {
+    if (iteration < values.length) setVariable(shell, name.value, values[iteration])
+    return iteration < values.length
+  })
+}
+
+async function loop(shell: Shell, body: Node, advance: (iteration: number) => Promise<boolean>): Promise<number> {
+  let exitCode = 0
+  for (let iteration = 0; await advance(iteration); iteration++) {
+    try {
+      exitCode = await execute(shell, body)
+    } catch (error) {
+      if (!(error instanceof Jump) || error.kind === 'exit' || error.kind === 'return') throw error
+      if (error.value > 1) throw new Jump(error.kind, error.value - 1)
+      exitCode = 0
+      if (error.kind === 'break') break
+    }
+  }
+  return exitCode
+}
+
+/** Evaluates `[[ ... ]]`. */
+async function evaluateTest(shell: Shell, node: ast.TestExpression): Promise<boolean> {
+  switch (node.type) {
+    case 'TestGroup':
+      return evaluateTest(shell, node.expression)
+    case 'TestNot':
+      return (await evaluateTest(shell, node.operand)) === (node.negations.length % 2 === 0)
+    case 'TestUnary':
+      return unaryTest({ ...shell.process, fs: shell.fs }, node.operator, await expandText(shell, node.operand))
+    case 'TestLogical': {
+      const decisive = node.operator === '||'
+      for (const operand of node.operands) if ((await evaluateTest(shell, operand)) === decisive) return decisive
+      return !decisive
+    }
+    default: {
+      const left = await expandText(shell, node.left)
+      if (!node.operator.endsWith('=')) return binaryTest(left, node.operator, await expandText(shell, node.right))
+      return matchesGlob(await expandPattern(shell, node.right), left) === (node.operator !== '!=')
+    }
+  }
+}
+
+async function executeCommand(shell: Shell, { name, args, prefix, redirects }: ast.Command): Promise<number> {
+  shell.substitutionStatus = 0
+  const command = await expandArguments(shell, name ? [name, ...args] : [])
+  const assignments = prefix.filter((item) => item.type === 'Assignment')
+  const saved = assignments.map(({ name: variable }) => ({
+    variable,
+    value: shell.variables.get(variable),
+    wasExported: shell.exported.has(variable),
+  }))
+  for (const assignment of assignments) setVariable(shell, assignment.name, await assignedValue(shell, assignment))
+  if (command.length === 0) return withRedirections(shell, redirects, async () => shell.substitutionStatus)
+  if (shell.options.has('xtrace')) shell.stdio.stderr.write(`+ ${command.join(' ')}\n`)
+  if (command.length === 1 && command[0] === 'exec') return (await applyRedirections(shell, redirects)) ? 0 : 1
+  // Assignments before a command apply to that command only.
+  for (const { variable } of saved) shell.exported.add(variable)
+  return withRedirections(shell, redirects, () => invoke(shell, command)).finally(() => {
+    for (const { variable, value, wasExported } of saved) {
+      setVariable(shell, variable, value)
+      if (!wasExported) shell.exported.delete(variable)
+    }
+  })
+}
+
+async function expandArguments(shell: Shell, words: readonly ast.CommandArgument[]): Promise<string[]> {
+  const fields: string[][] = []
+  for (const word of words) {
+    fields.push(
+      word.type === 'Word' ? await expandFields(shell, word) : [`${word.name}=${await assignedValue(shell, word)}`],
+    )
+  }
+  return fields.flat()
+}
+
+async function assignedValue(shell: Shell, { name, value, index, append }: ast.Assignment): Promise<string> {
+  if (index || value.type !== 'Word') throw new UnsupportedError('an array')
+  return (append ? (shell.variables.get(name) ?? '') : '') + (await expandText(shell, value))
+}
+
+async function invoke(shell: Shell, command: readonly string[]): Promise<number> {
+  const [name = '', ...args] = command
+  const body = shell.functions.get(name)
+  if (body) return callFunction(shell, body, args)
+  const builtin = BUILTINS.get(name)
+  if (builtin) return (await builtin(shell, args)) ?? 0
+  const exitCode = await spawn(currentProcess(shell), command)
+  // A real shell prints these itself, so SIGPIPE ends a loop whose reader has gone.
+  if (exitCode === EXIT_BROKEN_PIPE && (name === 'echo' || name === 'printf')) throw new Jump('exit', exitCode)
+  return exitCode
+}
+
+async function callFunction(shell: Shell, body: Node, parameters: readonly string[]): Promise<number> {
+  const { args, shadowed } = shell
+  shell.args = [args[0]!, ...parameters]
+  shell.shadowed = new Map()
+  try {
+    return await nested(shell, () => execute(shell, body)).catch(catchReturn)
+  } finally {
+    for (const [name, value] of shell.shadowed) setVariable(shell, name, value)
+    Object.assign(shell, { args, shadowed })
+  }
+}

@@ -1,0 +1,73 @@
+import { messageOf } from '@freshread/core/apiserver'
+import { forEachChild, parse, type SyntaxNode } from 'unbash'
+import type { Process } from '../runtime/process.ts'
+import { EXIT_TERMINATED, onAbort, raceAbort } from '../runtime/signals.ts'
+import { applyOptions, runFile } from './builtins.ts'
+import { executeList } from './interpreter.ts'
+import { Jump, createShell, runSource, runUntilExit, type Shell } from './shell-state.ts'
+
+/** `sh -c SCRIPT`, `sh FILE`, or a shell that runs each command from stdin as it arrives. */
+export async function sh(process: Process, args: readonly string[]): Promise<number> {
+  // Children stop with the shell, which may outlive SIGTERM.
+  const children = new AbortController()
+  const shell = createShell({ ...process, signal: children.signal }, process.signal, executeList)
+  const terminated = Promise.withResolvers<number>()
+  const unsubscribe = onAbort(process.signal, () => void handleSigterm(shell).catch(terminated.reject))
+  try {
+    const running = runUntilExit(shell, () => Promise.race([runScript(shell, args), terminated.promise]))
+    return await raceAbort(running, process.killed, EXIT_TERMINATED)
+  } finally {
+    unsubscribe()
+    children.abort()
+  }
+}
+
+/** Rejects with a `Jump` to end the shell. A trap runs at once, beside the current command. */
+async function handleSigterm(shell: Shell): Promise<void> {
+  const trap = shell.traps.get('TERM')
+  if (trap === undefined) throw new Jump('exit', EXIT_TERMINATED)
+  const { stdin, stdout, stderr } = shell.process
+  await runSource({ ...shell, stdio: { stdin, stdout, stderr } }, trap)
+  if (trap !== '') shell.interruptWait?.()
+}
+
+async function runScript(shell: Shell, args: readonly string[]): Promise<number> {
+  const [first, ...rest] = applyOptions(shell, args)
+  if (shell.options.has('c')) {
+    if (first === undefined) throw new Error('-c requires an argument')
+    if (rest.length > 0) shell.args = rest
+    return runSource(shell, first)
+  }
+  if (first === undefined) return runInteractive(shell)
+  shell.args = [first, ...rest]
+  return runFile(shell, first)
+}
+
+async function runInteractive(shell: Shell): Promise<number> {
+  const { stdin, stderr, tty } = shell.process
+  for (let source = ''; ;) {
+    if (tty) stderr.write(source ? '> ' : `${shell.fs.cwd} # `)
+    const line = await stdin.readLine()
+    if (line === undefined) return source ? runSource(shell, source) : shell.status
+    source += `${line}\n`
+    if (isIncomplete(source)) continue
+    await runSource(shell, source).catch((error: unknown) => {
+      if (!tty || error instanceof Jump) throw error
+      stderr.write(`sh: ${messageOf(error)}\n`)
+      shell.status = 2
+    })
+    source = ''
+  }
+}
+
+function isIncomplete(source: string): boolean {
+  const script = parse(source)
+  if (script.errors?.length) return !script.errors.some(({ message }) => message.startsWith('unexpected token'))
+  return source.endsWith('\\\n') || hasOpenHereDocument(script)
+}
+
+function hasOpenHereDocument(node: SyntaxNode): boolean {
+  let isOpen = node.type === 'HereDoc' && !node.closing
+  forEachChild(node, (child) => (isOpen ||= hasOpenHereDocument(child)))
+  return isOpen
+}

@@ -1,0 +1,160 @@
+import { messageOf } from '@freshread/core/apiserver'
+import { parse, type Function as FunctionNode, type Statement } from 'unbash'
+import type { FileSystem } from '../runtime/file-system.ts'
+import type { Process, Stdio } from '../runtime/process.ts'
+import { SystemError } from '../runtime/system-error.ts'
+import { UnsupportedError } from './command.ts'
+
+/** The limit for nested processes, subshells and function calls. */
+export const MAX_DEPTH = 64
+
+/** The state of one shell or subshell. */
+export interface Shell {
+  readonly process: Process
+  /** The signal sent to the shell itself. `process.signal` stops its children. */
+  readonly sigterm: AbortSignal
+  readonly variables: Map<string, string>
+  readonly exported: Set<string>
+  readonly functions: Map<string, FunctionNode['body']>
+  /** Scripts by signal name, such as `TERM` or `EXIT`. */
+  readonly traps: Map<string, string>
+  /** Long names, such as `errexit`. */
+  readonly options: Set<string>
+  /** Background jobs by process ID. */
+  readonly jobs: Map<number, { readonly exitCode: Promise<number>; readonly stop: () => void }>
+  /** The interpreter, which expansions and builtins call recursively. */
+  readonly execute: (shell: Shell, statements: readonly Statement[]) => Promise<number>
+  /** `$0`, `$1` and so on. */
+  args: readonly string[]
+  fs: FileSystem
+  stdio: Stdio
+  /** `$?` */
+  status: number
+  /** `$!` */
+  lastJob: number
+  depth: number
+  /** Whether the exit code is being tested, which suspends `set -e`. */
+  isInCondition: boolean
+  /** The exit code of the current command's last `$(...)`. */
+  substitutionStatus: number
+  /** The values that `local` has hidden in the current function. */
+  shadowed: Map<string, string | undefined>
+  /** Ends a running `wait`, as a trapped signal does. */
+  interruptWait?: () => void
+}
+
+/** Thrown by `exit`, `return`, `break` and `continue`. */
+export class Jump {
+  readonly kind: 'exit' | 'return' | 'break' | 'continue'
+  /** An exit code, or the number of loops to leave. */
+  readonly value: number
+
+  constructor(kind: Jump['kind'], value: number) {
+    this.kind = kind
+    this.value = value
+  }
+}
+
+export function createShell(process: Process, sigterm: AbortSignal, execute: Shell['execute']): Shell {
+  const { env, fs, stdin, stdout, stderr, depth } = process
+  return {
+    process,
+    sigterm,
+    execute,
+    fs,
+    depth,
+    variables: new Map([...Object.entries(env), ['PWD', fs.cwd]]),
+    exported: new Set(Object.keys(env)),
+    functions: new Map(),
+    traps: new Map(),
+    options: new Set(),
+    jobs: new Map(),
+    shadowed: new Map(),
+    args: process.command.slice(0, 1),
+    stdio: { stdin, stdout, stderr },
+    status: 0,
+    lastJob: 1,
+    isInCondition: false,
+    substitutionStatus: 0,
+  }
+}
+
+/** Runs `body` in a copy of the shell, and returns its exit code. */
+export function runSubshell(
+  parent: Shell,
+  stdio: Partial<Stdio>,
+  body: (shell: Shell) => Promise<number>,
+): Promise<number> {
+  const shell: Shell = {
+    ...parent,
+    variables: new Map(parent.variables),
+    exported: new Set(parent.exported),
+    functions: new Map(parent.functions),
+    options: new Set(parent.options),
+    traps: new Map(),
+    jobs: new Map(),
+    shadowed: new Map(),
+    stdio: { ...parent.stdio, ...stdio },
+  }
+  return runUntilExit(shell, () => nested(shell, () => body(shell)))
+}
+
+/** Runs `body` and then the EXIT trap. A fatal error is printed, and is exit code 2. */
+export async function runUntilExit(shell: Shell, body: () => Promise<number>): Promise<number> {
+  const exitCode = await body().catch((error: unknown) => {
+    if (error instanceof Jump) return error.kind === 'exit' || error.kind === 'return' ? error.value : 0
+    if (error instanceof UnsupportedError) throw error
+    if (!(error instanceof SystemError && error.code === 'EPIPE')) shell.stdio.stderr.write(`sh: ${messageOf(error)}\n`)
+    return 2
+  })
+  const trap = shell.traps.get('EXIT')
+  if (trap === undefined) return exitCode
+  shell.traps.delete('EXIT')
+  shell.status = exitCode
+  return runUntilExit(shell, () => runSource(shell, trap).then(() => exitCode))
+}
+
+export async function runSource(shell: Shell, source: string): Promise<number> {
+  const { commands, errors = [] } = parse(source)
+  if (errors[0]) throw new Error(`syntax error: ${errors[0].message}`)
+  return nested(shell, () => shell.execute(shell, commands))
+}
+
+export async function nested(shell: Shell, body: () => Promise<number>): Promise<number> {
+  if (shell.depth > MAX_DEPTH) throw new Error('recursion limit exceeded')
+  shell.depth++
+  return body().finally(() => shell.depth--)
+}
+
+/** The shell's process with its current environment, directory and redirections. */
+export function currentProcess({ process, variables, exported, fs, stdio, depth }: Shell): Process {
+  const env = Object.fromEntries([...variables].filter(([name]) => exported.has(name)))
+  return { ...process, ...stdio, env, fs, depth }
+}
+
+export function setVariable(shell: Shell, name: string, value: string | undefined): void {
+  if (value === undefined) shell.variables.delete(name)
+  else shell.variables.set(name, value)
+  if (shell.options.has('allexport')) shell.exported.add(name)
+}
+
+/** A variable, or a special or positional parameter. */
+export function getParameter({ args, status, lastJob, variables }: Shell, name: string): string | undefined {
+  switch (name) {
+    case '?':
+      return String(status)
+    case '#':
+      return String(args.length - 1)
+    case '$':
+      return '1'
+    case '!':
+      return String(lastJob)
+    case '@':
+    case '*':
+      return args.slice(1).join(' ')
+    case 'RANDOM':
+      return String(Math.floor(Math.random() * 32_768))
+    default:
+      return /^\d+$/.test(name) ? args[Number(name)] : variables.get(name)
+  }
+}
