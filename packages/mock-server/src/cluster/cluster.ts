@@ -1,5 +1,19 @@
 import type { ContainerFunction, CrashOptions, ImageDefinition } from './kubelet/container-api.ts'
 
+/** Quantities such as `250m` and `64Mi`, or numbers of cores and bytes. An omitted value stays as it is. */
+export interface ResourceUsage {
+  readonly cpu?: string | number
+  readonly memory?: string | number
+}
+
+/** The usage of one container. */
+export interface PodUsage extends ResourceUsage {
+  /** Default `default`. */
+  readonly namespace?: string
+  /** Default: the pod's first container. */
+  readonly container?: string
+}
+
 /** Test controls of the simulated cluster. They reject unless the server has the `cluster` option. */
 export interface Cluster {
   /**
@@ -17,4 +31,8 @@ export interface Cluster {
   failNode(name: string): Promise<void>
   /** Makes a failed node ready again. */
   recoverNode(name: string): Promise<void>
+  /** Sets the usage that `metrics.k8s.io` reports for a container, in place of its requests. */
+  setPodUsage(name: string, usage: PodUsage): Promise<void>
+  /** Sets the usage that `metrics.k8s.io` reports for a node, in place of the sum of its pods. */
+  setNodeUsage(name: string, usage: ResourceUsage): Promise<void>
 }

@@ -9,6 +9,7 @@ import { nodeRuntime } from './kubelet/node-runtime.ts'
 import { garbageCollector } from './lifecycle/garbage-collector.ts'
 import { namespaceController } from './lifecycle/namespace-controller.ts'
 import { ResourceCatalog } from './lifecycle/resource-catalog.ts'
+import { metricsServer, type UsageControl } from './metrics-server.ts'
 import { nodeTaintController } from './nodes/node-taints.ts'
 import { podEvictionController } from './nodes/pod-eviction.ts'
 import { registerNodes, type NodeControl } from './nodes/register-nodes.ts'
@@ -27,6 +28,7 @@ const CONTROLLERS = [
 /** The components that tests and the API server call. */
 export interface ClusterHandles {
   readonly nodes: NodeControl
+  readonly usage: UsageControl
   readonly kubelet: Kubelet
   readonly runtime: NodeRuntime
 }
@@ -40,7 +42,8 @@ export function addClusterComponents(manager: ComponentManager): ClusterHandles 
   const catalog = addGarbageCollector(manager)
   manager.add(CONTROLLER_MANAGER, (context) => namespaceController(context, catalog))
   for (const controller of CONTROLLERS) manager.add(CONTROLLER_MANAGER, controller)
-  return { nodes, kubelet, runtime: nodeRuntime(kubelet) }
+  const usage = manager.add('metrics-server', metricsServer)
+  return { nodes, usage, kubelet, runtime: nodeRuntime(kubelet) }
 }
 
 /** Returns the collector's catalog, for other components to share. */

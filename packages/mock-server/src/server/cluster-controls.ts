@@ -9,5 +9,7 @@ export function clusterControls(host: ClusterHost): Cluster {
     crashContainer: async (pod, options) => (await host.handles()).kubelet.crashContainer(pod, options),
     failNode: async (name) => (await host.handles()).nodes.setReachable(name, false),
     recoverNode: async (name) => (await host.handles()).nodes.setReachable(name, true),
+    setPodUsage: async (name, usage) => (await host.handles()).usage.setPodUsage(name, usage),
+    setNodeUsage: async (name, usage) => (await host.handles()).usage.setNodeUsage(name, usage),
   }
 }

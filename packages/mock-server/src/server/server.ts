@@ -31,7 +31,8 @@ export class Server {
   readonly #onClose = new Set<() => void>()
 
   constructor(options: KubeServerOptions, internal: InternalOptions = {}) {
-    this.#parts = new Components(options, internal)
+    const nodeRuntime = options.cluster ? async () => (await this.cluster.handles()).runtime : internal.nodeRuntime
+    this.#parts = new Components(options, { ...internal, nodeRuntime })
     const { clock, journal, audit, verbs, faults, registry } = this.#parts
     this.cluster = new ClusterHost(this.#parts, options)
     this.clock = clock
@@ -43,7 +44,7 @@ export class Server {
       const tokens = options.tokens && { ...options.tokens, [this.adminToken]: ADMIN }
       return new Server(
         { ...options, ...(tokens && { tokens }), cluster: false, storage: this.#parts.backend.kv },
-        internal,
+        { ...internal, nodeRuntime },
       )
     }
     this.control = createControl({
@@ -60,6 +61,7 @@ export class Server {
       restartCache: (resource) => this.#parts.backend.storages.restart(resource),
       reset: () =>
         this.cluster.restartAround(async () => {
+          this.#parts.streams.dropPodStreams()
           const prepared = this.#prepareReset(options)
           await this.#parts.backend.reset(prepared)
           await prepared
@@ -174,6 +176,7 @@ export class Server {
   }
 
   #disconnect(): void {
+    this.#parts.streams.dropPodStreams()
     this.#parts.streams.drop(undefined, true)
     for (const listener of this.#onRestart) listener()
   }
@@ -183,6 +186,7 @@ export class Server {
   }
 
   async close(): Promise<void> {
+    this.#parts.streams.dropPodStreams()
     this.cluster.close()
     this.#parts.streams.drop(undefined, true)
     for (const listener of this.#onClose) listener()

@@ -1,0 +1,47 @@
+import { once } from 'node:events'
+import { onTestFinished } from 'vitest'
+import { WebSocket } from 'ws'
+import { serve } from '../src/hosts/http.ts'
+import type { Images, KubeServerOptions } from '../src/index.ts'
+import { startCluster } from './cluster.ts'
+
+export const POD = '/api/v1/namespaces/default/pods/a'
+
+/** A pod named `a` with one container named `main`. */
+export function podWith(container: object = {}) {
+  const containers = [{ name: 'main', image: 'app', ...container }]
+  return { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'a', labels: { app: 'a' } }, spec: { containers } }
+}
+
+/** Runs {@link podWith} in a cluster that is served on a port. */
+export async function startPod(app: Images[string] = {}, container: object = {}, options: KubeServerOptions = {}) {
+  const cluster = await startCluster(true, options)
+  await cluster.kube.cluster.registerImage('app', app)
+  await cluster.kube.load([podWith(container)])
+  await cluster.settled()
+  const served = await serve({ server: cluster.kube })
+  onTestFinished(() => served.close())
+  const open = (path: string, ...protocols: string[]) => openSocket(`${served.url}${POD}/${path}`, protocols)
+  return { ...cluster, served, open }
+}
+
+/** Rejects with the status code and message if the handshake fails. */
+async function openSocket(url: string, protocols: string[]) {
+  const socket = new WebSocket(url, protocols)
+  const messages: string[] = []
+  socket.on('message', (data: Buffer) => messages.push(data.toString('latin1')))
+  socket.on('unexpected-response', async (_, response) => {
+    const { message } = JSON.parse((await response.toArray()).join(''))
+    socket.emit('error', new Error(`${response.statusCode} ${message}`))
+  })
+  const closed = new Promise<number>((resolve) => socket.on('close', resolve))
+  await once(socket, 'open')
+  return {
+    socket,
+    messages,
+    closed,
+    send: (channel: number, text: string) => socket.send(Buffer.from(String.fromCharCode(channel) + text, 'latin1')),
+    received: (channel: number) =>
+      messages.flatMap((message) => (message.charCodeAt(0) === channel ? message.slice(1) : [])).join(''),
+  }
+}
