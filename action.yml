@@ -1,5 +1,5 @@
 name: FreshRead
-description: A Kubernetes API server whose watch cache can fall behind, for the steps that follow
+description: Starts a mock Kubernetes API server for the following steps
 inputs:
   version:
     description: Ignored
@@ -9,10 +9,10 @@ inputs:
     default: ''
 outputs:
   url:
-    description: Where the server is
+    description: The URL of the server
     value: ${{ steps.start.outputs.url }}
   kubeconfig:
-    description: File that leads there; also in the environment as KUBECONFIG
+    description: The path of the kubeconfig file, also exported as KUBECONFIG
     value: ${{ steps.start.outputs.kubeconfig }}
 runs:
   using: composite

@@ -31,7 +31,7 @@ try {
 } catch (cause) {
   if (cause.code !== 'ERR_REQUIRE_ESM' && !/ES Module|import statement|'export'/.test(cause.message)) throw cause
   throw new Error(
-    '${specifier} is an ES module, which require() cannot load here. Node can from 22.12 on, jest in tests that are ES ' +
+    '${specifier} is an ES module, which require() cannot load here. Use Node 22.12 or later, or run jest with ES ' +
       'modules: https://github.com/freshread/freshread/blob/main/docs/environments.md#jest',
     { cause },
   )

@@ -15,7 +15,7 @@ const stop = new AbortController()
 for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => stop.abort())
 
 const controller = await websiteController(kube)
-controller.on('reconciled', (key) => console.log(`${key} is as it should be`))
+controller.on('reconciled', (key) => console.log(`Reconciled ${key}`))
 const leases = kube.resource('coordination.k8s.io/v1', 'leases', { namespace: 'default' })
 const elector = new LeaderElector(leases, {
   name: 'website-controller',

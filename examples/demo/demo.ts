@@ -1,5 +1,4 @@
-// The main job on real input: a cluster whose watch cache stalls, clients that write and read in it, and what
-// each of them gets to see.
+// Stalls a watch cache and compares the results of clients with and without a session.
 import { readFileSync } from 'node:fs'
 import { FreshReadSession } from '@freshread/client'
 import { attachFreshRead } from '@freshread/client/axios'
@@ -22,12 +21,12 @@ const manifest = <T>(file: string): T[] =>
     (document) => document.toJS() as T,
   )
 
-/** What an axios error says, in one line. */
-function told(error: unknown): never {
+/** Rethrows an axios error as a one-line summary. */
+function throwSummary(error: unknown): never {
   if (!(error instanceof AxiosError) || error.response === undefined) throw error
   const { status, headers, data } = error.response
-  const hint = headers['retry-after'] === undefined ? '' : ` (Retry-After: ${String(headers['retry-after'])})`
-  throw new Error(`${status} ${(data as { message?: string }).message ?? ''}${hint}`)
+  const retryAfter = headers['retry-after'] === undefined ? '' : ` (Retry-After: ${String(headers['retry-after'])})`
+  throw new Error(`${status} ${(data as { message?: string }).message ?? ''}${retryAfter}`)
 }
 
 const image = (deployment: V1Deployment): string =>
@@ -40,7 +39,7 @@ function kubeConfig(server: string): KubeConfig {
   return config
 }
 
-/** Runs the demo on a clock, telling it to a timeline. */
+/** Runs the demo and prints it to a timeline. */
 export async function runDemo(clock: Clock, timeline: Timeline): Promise<void> {
   const strict = createKubeServer({ clock, featureGates: { ConsistentListFromCacheSkipTimeoutFallback: true } })
   const kube = await setupKubeServer({
@@ -73,10 +72,10 @@ export async function runDemo(clock: Clock, timeline: Timeline): Promise<void> {
 
   timeline.heading('The watch cache stalls. A new image is rolled out.')
   kube.control.freeze()
-  timeline.event('control', 'freeze: no event reaches the watch caches any more')
+  timeline.event('control', 'freeze: the watch caches stop receiving events')
   const session = new FreshReadSession({ clock })
   session.on('wait', ({ reason, delayMs, attempt }) =>
-    timeline.note(`FreshRead: told "not yet" (${reason}), waits ${Math.round(delayMs)} ms, try ${attempt}`),
+    timeline.note(`FreshRead: attempt ${attempt} failed (${reason}), retrying in ${Math.round(delayMs)} ms`),
   )
 
   const fresh = axios.create({ baseURL: CLUSTER })
@@ -98,12 +97,12 @@ export async function runDemo(clock: Clock, timeline: Timeline): Promise<void> {
   )
   const written = version(patched!.data)
 
-  timeline.heading('Three reads of what was just written')
+  timeline.heading('Three reads of the updated Deployment')
   await timeline.ask(
     'axios',
-    'GET ?resourceVersion=0 (any state will do)',
+    'GET ?resourceVersion=0 (any cached version)',
     () => plain.get<V1Deployment>(DEPLOYMENT, { params: { resourceVersion: '0' } }),
-    ({ data }) => `image ${image(data)}, resourceVersion ${version(data)}: the past`,
+    ({ data }) => `image ${image(data)}, resourceVersion ${version(data)}: stale`,
   )
   const thaw = delay(clock, 4300).then(() => {
     kube.control.thaw()
@@ -113,22 +112,22 @@ export async function runDemo(clock: Clock, timeline: Timeline): Promise<void> {
     timeline.ask(
       'axios',
       `GET ?resourceVersion=${written} (pinned, plain client)`,
-      () => plain.get<V1Deployment>(DEPLOYMENT, { params: { resourceVersion: written } }).catch(told),
+      () => plain.get<V1Deployment>(DEPLOYMENT, { params: { resourceVersion: written } }).catch(throwSummary),
       ({ data }) => `image ${image(data)}`,
     ),
     timeline.ask(
       'FreshRead',
-      'GET (pins what it wrote)',
-      () => fresh.get<V1Deployment>(DEPLOYMENT).catch(told),
+      'GET (pinned by the session)',
+      () => fresh.get<V1Deployment>(DEPLOYMENT).catch(throwSummary),
       ({ data }) => `image ${image(data)}, resourceVersion ${version(data)}: its own write`,
     ),
     thaw,
   ])
 
-  timeline.heading('A cluster that says 429 instead of asking etcd: ConsistentListFromCacheSkipTimeoutFallback')
+  timeline.heading('A cluster that returns 429 instead of reading etcd: ConsistentListFromCacheSkipTimeoutFallback')
   const strictSession = new FreshReadSession({ clock })
   strictSession.on('wait', ({ reason, delayMs, attempt }) =>
-    timeline.note(`FreshRead: told "not yet" (${reason}), waits ${Math.round(delayMs)} ms, try ${attempt}`),
+    timeline.note(`FreshRead: attempt ${attempt} failed (${reason}), retrying in ${Math.round(delayMs)} ms`),
   )
   const strictPods = makeApi(kubeConfig(STRICT_CLUSTER), CoreV1Api, strictSession)
   const strictPlain = axios.create({ baseURL: STRICT_CLUSTER })
@@ -144,7 +143,7 @@ export async function runDemo(clock: Clock, timeline: Timeline): Promise<void> {
     timeline.ask(
       'axios',
       'LIST pods (consistent, plain client)',
-      () => strictPlain.get<{ items: V1Pod[] }>(PODS).catch(told),
+      () => strictPlain.get<{ items: V1Pod[] }>(PODS).catch(throwSummary),
       ({ data }) => `${data.items.length} pod`,
     ),
     timeline.ask(
@@ -157,20 +156,20 @@ export async function runDemo(clock: Clock, timeline: Timeline): Promise<void> {
     strictThaw,
   ])
 
-  timeline.heading('What the two servers measured')
-  for (const [name, url] of [
-    ['shop', CLUSTER],
-    ['strict', STRICT_CLUSTER],
+  timeline.heading('Server metrics and session statistics')
+  for (const [name, url, { sent, pinned, waitedMs }] of [
+    ['shop', CLUSTER, session.stats()],
+    ['strict', STRICT_CLUSTER, strictSession.stats()],
   ] as const) {
     const { data } = await plain.get<string>(`${url}/metrics`)
     for (const line of data.split('\n')) {
       if (/^apiserver_watch_cache_(read_wait_seconds_(count|sum)|consistent_read_total)\{/.test(line))
         timeline.line(`  ${name.padEnd(7)} ${line}`)
     }
+    timeline.line(
+      `  ${name.padEnd(7)} session: ${sent} requests, ${pinned} pinned, ${Math.round(waitedMs)} ms of backoff`,
+    )
   }
-  timeline.line(
-    `\nFreshRead's sessions: ${JSON.stringify(session.stats())}\n                      ${JSON.stringify(strictSession.stats())}`,
-  )
   await kube.close()
   await strict.close()
 }

@@ -13,7 +13,7 @@ export async function check({ setup, serve, KubeClient, Informer }) {
     kube = await setup()
     close = () => kube.close()
     const { kind } = await (await fetch(`${url}/api/v1/namespaces/default`)).json()
-    if (kind !== 'Namespace') throw new Error(`the in-process server answered a ${kind}`)
+    if (kind !== 'Namespace') throw new Error(`Expected a Namespace from the in-process server, got ${kind}`)
     result.server = 'works'
   } catch (error) {
     if (!serve || !/serve\(|kubeHandlers\(/.test(error.message)) throw error

@@ -5,22 +5,22 @@ const COLOURS = ['#4269d0', '#ff725c', '#3ca951', '#a463f2']
 const columns: readonly [string, (result: Result) => string][] = [
   ['behaviour', ({ behaviour }) => behaviour.name],
   ['lists from etcd', ({ storageReads }) => number(storageReads)],
-  ['most in 1 s', ({ peakStorageReads }) => number(peakStorageReads)],
-  ['revision asks', ({ revisionReads }) => number(revisionReads)],
+  ['peak per second', ({ peakStorageReads }) => number(peakStorageReads)],
+  ['revision requests', ({ revisionReads }) => number(revisionReads)],
   ['waits', ({ waits }) => number(waits)],
   ['retries', ({ retries }) => number(retries)],
   ['failed', ({ failures }) => number(failures)],
   ['stale', ({ stale }) => number(stale)],
   ['median', ({ medianMs }) => seconds(medianMs)],
   ['p99', ({ p99Ms }) => seconds(p99Ms)],
-  ['recovered after', ({ recoveryMs }) => (recoveryMs === undefined ? 'nothing was open' : seconds(recoveryMs))],
+  ['recovered after', ({ recoveryMs }) => (recoveryMs === undefined ? 'no reads pending' : seconds(recoveryMs))],
 ]
 
 /** One line saying what was played. */
 export function heading({ clients, objects, arrivalMs, stallMs }: Scenario): string {
   return (
     `${number(clients)} clients write and then list ${objects} objects, evenly over ${arrivalMs / 1000} s; ` +
-    `the cache stands still from 1 s to ${1 + stallMs / 1000} s`
+    `the cache is stalled from 1 s to ${1 + stallMs / 1000} s`
   )
 }
 
@@ -82,8 +82,8 @@ export function svg(scenario: Scenario, results: readonly Result[]): string {
     `<rect width="100%" height="100%" fill="#fff"/>`,
   ]
   const charts: readonly [string, (result: Result) => readonly number[]][] = [
-    ['Lists read from etcd, per second; in grey, the cache stands still', (result) => result.readsPerSecond],
-    ['Failed reads, per second; in grey, the cache stands still', (result) => result.failuresPerSecond],
+    ['Lists read from etcd per second (grey: cache stalled)', (result) => result.readsPerSecond],
+    ['Failed reads per second (grey: cache stalled)', (result) => result.failuresPerSecond],
   ]
   charts.forEach(([title, seriesOf], i) => {
     const top = 40 + i * (panel + 70)

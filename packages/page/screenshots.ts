@@ -63,7 +63,7 @@ for (const client of clients) clearInterval(client)
 
 await page.getByRole('tab', { name: 'Lab' }).click()
 await page.getByRole('button', { name: 'Run', exact: true }).click()
-await page.getByText('there are ["settings"]').waitFor()
+await page.getByText('found ["settings"]').waitFor()
 await page.getByRole('button', { name: 'Run', exact: true }).waitFor()
 await take('lab', page.locator('.lab'))
 

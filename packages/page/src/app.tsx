@@ -54,14 +54,14 @@ function Header(): JSX.Element {
         <LagField label="Lag of all caches" ms={state?.lagMs ?? 0} />
         <button
           type="button"
-          title="The storage forgets its past, and the caches with it: old pages and exact lists are 410"
+          title="Discard history: old continue tokens and exact lists return 410"
           onClick={() => page.control('compact', { known: true })}
         >
           Compact
         </button>
         <button
           type="button"
-          title="Start all caches anew; connections and watches end"
+          title="Restart all caches, closing connections and watches"
           onClick={() => page.control('restart')}
         >
           Restart
@@ -85,7 +85,7 @@ function conditionOf(caches: readonly CacheStatus[]): readonly [how: string, wor
   if (frozen.length > 0) return ['is-frozen', `${namesOf(frozen, caches)} frozen`]
   const late = caches.filter(({ lagMs }) => lagMs > 0)
   if (late.length === 0) return ['', 'caches fresh']
-  return ['is-late', `${namesOf(late, caches)} late by ${Math.max(...late.map(({ lagMs }) => lagMs))} ms`]
+  return ['is-late', `${namesOf(late, caches)} delayed ${Math.max(...late.map(({ lagMs }) => lagMs))} ms`]
 }
 
 function namesOf(some: readonly CacheStatus[], all: readonly CacheStatus[]): string {

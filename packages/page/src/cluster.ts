@@ -45,7 +45,7 @@ export async function told(answer: Promise<Response>): Promise<Response> {
   const response = await answer
   if (response.ok) return response
   const text = await response.text()
-  throw new Error(messageIn(text) ?? (text.trim() || `The server answered ${response.status}`))
+  throw new Error(messageIn(text) ?? (text.trim() || `The server returned ${response.status}`))
 }
 
 /** What a Status says, if a text is one. */

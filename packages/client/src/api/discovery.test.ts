@@ -32,12 +32,12 @@ it('finds the resource of a kind, and asks once for each version', async () => {
 it('says what there is when a kind or a version does not exist', async () => {
   const error = await run(kube.kind('apps/v1', 'Deploymentt')).catch((error: unknown) => error)
   expect(isNotFound(error)).toBe(true)
-  expect(String(error)).toMatch(/no kind Deploymentt in apps\/v1: it has .*\bDeployment\b/)
-  await expect(run(kube.kind('apps/v7', 'Deployment'))).rejects.toThrow('no such version')
+  expect(String(error)).toMatch(/no kind Deploymentt in apps\/v1: available kinds: .*\bDeployment\b/)
+  await expect(run(kube.kind('apps/v7', 'Deployment'))).rejects.toThrow('does not serve this API version')
 })
 
 it('finds a custom resource that came later, and fills in what its objects lack', async () => {
-  await expect(run(kube.kind('example.com/v1', 'Widget'))).rejects.toThrow('no such version')
+  await expect(run(kube.kind('example.com/v1', 'Widget'))).rejects.toThrow('does not serve this API version')
   await run(
     kube.apply(widgetDefinition({ 'x-kubernetes-preserve-unknown-fields': true }, { subresources: { status: {} } })),
   )

@@ -45,7 +45,9 @@ export class Discovery {
     if (resources) this.#known.set(apiVersion, resources)
     const found = resources?.find(matches)
     if (found) return found
-    const has = resources ? `it has ${resources.map(({ kind }) => kind).join(', ')}` : 'there is no such version'
+    const has = resources
+      ? `available kinds: ${resources.map(({ kind }) => kind).join(', ')}`
+      : 'the server does not serve this API version'
     throw new KubeError(404, {
       kind: 'Status',
       reason: 'NotFound',

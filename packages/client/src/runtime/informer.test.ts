@@ -247,7 +247,7 @@ describe.each([
     await cluster.clock.step(10_000)
     expect(names()).toEqual(['a'])
     expect(log.slice(4).sort()).toEqual(['delete b', 'delete c', 'delete d'])
-    expect(errors.map(String)).toEqual(['Error: the server went back in time'])
+    expect(errors.map(String)).toEqual(['Error: the resourceVersion of the server went backwards'])
     informer.stop()
   })
 

@@ -121,7 +121,7 @@ export class Reflector<T extends KubeObject> {
 
   /** Starts over, because the server's storage is older than the store. */
   rewind(): void {
-    const reason = new Error('the server went back in time')
+    const reason = new Error('the resourceVersion of the server went backwards')
     const wasWatching = this.#state.name === 'watch'
     this.#startOver()
     this.#options.onRewind(reason)

@@ -273,7 +273,7 @@ export function printJSON(value: unknown): string {
     else if (!(item instanceof OrderedObject) && 'toJSON' in item && typeof item.toJSON === 'function')
       left.push({ value: item.toJSON(), depth })
     else {
-      if (depth > MAX_DEPTH) throw new TypeError('a value that contains itself, or is nested too deeply, is no JSON')
+      if (depth > MAX_DEPTH) throw new TypeError('cannot encode as JSON: the value is circular or too deeply nested')
       const isList = Array.isArray(item)
       const members: Iterable<[string | number, unknown]> =
         isList || item instanceof OrderedObject ? item.entries() : Object.entries(item)

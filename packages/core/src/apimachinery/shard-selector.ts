@@ -23,7 +23,7 @@ export class ShardSelector {
   /** @param ranges one or more ranges with the same key */
   constructor(ranges: readonly ShardRange[]) {
     if (ranges.length === 0 || ranges.some(({ key }) => key !== ranges[0]!.key)) {
-      throw new TypeError('a shard selector needs ranges, all of one key')
+      throw new TypeError('a shard selector needs one or more ranges with the same key')
     }
     this.ranges = ranges
   }

@@ -195,15 +195,15 @@ export class Cacher<T extends KubeObject = KubeObject> {
   }
 
   /**
-   * Forgets everything and fills the cache anew: running watches end, without an error; reads that wait go on
-   * waiting; new ones are refused until the cache is ready again.
+   * Reloads the cache from storage. Open watches end without an error, waiting reads keep waiting, and new reads are
+   * rejected until the cache is ready.
    *
    * @param options `delayMs` keeps the cache initializing for that long
    */
   restart(options?: { readonly delayMs?: number }): void {
     if (this.#closed) return
     this.#startDelay = options?.delayMs ?? 0
-    this.#run.abort(new Error('the cache starts anew'))
+    this.#run.abort(new Error('the cache is restarting'))
     this.#ready.setPending()
     this.#terminateAllWatchers()
   }

@@ -83,7 +83,7 @@ export function createResourceStorage<T extends KubeObject = KubeObject>(
     throw new TypeError('createResourceStorage: option groupResource must be {group, resource}')
   }
   if (typeof resourcePrefix !== 'string') {
-    throw new TypeError('createResourceStorage: option resourcePrefix must be a text such as /pods')
+    throw new TypeError('createResourceStorage: option resourcePrefix must be a string such as /pods')
   }
   const clock = options.clock ?? systemClock
   const metrics = options.metrics ?? new MetricsRegistry()

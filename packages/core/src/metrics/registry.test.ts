@@ -131,7 +131,7 @@ describe('MetricsRegistry', () => {
     const registry = new MetricsRegistry()
     const options = { name: 'a_total', help: 'A.' }
     expect(registry.counter(options)).toBe(registry.counter(options))
-    expect(() => registry.gauge(options)).toThrow(new TypeError('metric a_total is registered already as a counter'))
+    expect(() => registry.gauge(options)).toThrow(new TypeError('metric a_total is already registered as a counter'))
   })
 
   it('refuses labels that a metric does not have, and counting down', () => {

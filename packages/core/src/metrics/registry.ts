@@ -69,7 +69,7 @@ export class MetricsRegistry {
       metric = make()
       this.#metrics.set(name, metric)
     }
-    if (!(metric instanceof type)) throw new TypeError(`metric ${name} is registered already as a ${metric.type}`)
+    if (!(metric instanceof type)) throw new TypeError(`metric ${name} is already registered as a ${metric.type}`)
     return metric
   }
 }
@@ -158,7 +158,7 @@ export class CounterSeries implements Series {
   }
 
   inc(by: number = 1): void {
-    if (!(by >= 0)) throw new TypeError(`a counter cannot grow by ${by}`)
+    if (!(by >= 0)) throw new TypeError(`a counter increment must be 0 or more, got ${by}`)
     this.#value += by
     this.touched = true
   }

@@ -14,7 +14,7 @@ export function prefixEnd(prefix: string): string {
     points.push(last === 0xd7ff ? 0xe000 : last + 1)
     return String.fromCodePoint(...points)
   }
-  throw new RangeError(`no key is greater than all that start with ${goQuote(prefix)}`)
+  throw new RangeError(`the key prefix ${goQuote(prefix)} has no upper bound`)
 }
 
 /** Whether `key` is `prefix` or lies under it, at a border between path segments (`pkg/storage/cacher/key: HasPathPrefix`). */

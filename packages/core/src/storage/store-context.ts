@@ -42,7 +42,7 @@ export class StoreContext<T extends KubeObject> {
   constructor(options: StoreContextOptions<T>) {
     const { resourcePrefix, pathPrefix } = options
     if (!resourcePrefix.startsWith('/') || resourcePrefix === '/') {
-      throw new TypeError(`resourcePrefix must start with a slash and a name, not be ${JSON.stringify(resourcePrefix)}`)
+      throw new TypeError(`resourcePrefix must start with a slash and a name, got ${JSON.stringify(resourcePrefix)}`)
     }
     this.kv = options.kv
     this.groupResource = options.groupResource

@@ -18,7 +18,7 @@ describe('the flags of etcd', () => {
       { etcd, etcdCafile: '/nowhere/ca.pem' },
       "--etcd-cafile: ENOENT: no such file or directory, open '/nowhere/ca.pem'",
     ],
-    [{ etcd: '127.0.0.1' }, 'not an etcd endpoint: "127.0.0.1"'],
+    [{ etcd: '127.0.0.1' }, 'invalid etcd endpoint "127.0.0.1"'],
     [{ etcd: ',' }, 'etcd needs at least one endpoint'],
   ])('are refused when they are wrong: %o', async (flags, why) => {
     await expect(connectEtcd(flags, {})).rejects.toThrow(why)

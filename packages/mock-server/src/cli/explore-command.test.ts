@@ -38,7 +38,7 @@ describe('freshread explore', { timeout: 60_000 }, () => {
     const always = `"${node}" "${join(folder, 'check.mjs')}"`
     expect(await exploreCommand([node, join(folder, 'naive.mjs')], { ...flags, always })).toBe(1)
     expect(said.mock.calls[0]![0]).toMatch(
-      /exited with code 3\n\nalways does not hold under the schedule '2 stale'[^]*: --only 'v1: 2 stale' --seed 1$/,
+      /exited with code 3\n\nThe `always` check failed under the schedule '2 stale'[^]*: --only 'v1: 2 stale' --seed 1$/,
     )
   })
 

@@ -27,7 +27,7 @@ export class Arguments {
   text(name: string): string | undefined {
     const value = this.#given[name]
     if (typeof value === 'object' && value !== null) {
-      throw new TypeError(`${name} must be a text or a number, got ${JSON.stringify(value).slice(0, 100)}`)
+      throw new TypeError(`${name} must be a string or a number, got ${JSON.stringify(value).slice(0, 100)}`)
     }
     return value === undefined || value === '' ? undefined : String(value)
   }
@@ -42,7 +42,7 @@ export class Arguments {
   /** An integer that must be given. */
   needed(name: string): number {
     const value = this.integer(name)
-    if (value === undefined) throw new TypeError(`${name} is missing, a whole number`)
+    if (value === undefined) throw new TypeError(`${name} is missing: expected a whole number`)
     return value
   }
 
@@ -88,7 +88,7 @@ export class Arguments {
    */
   describes(log: string, entry: object): boolean {
     return Object.entries(this.#given).every(([name, value]) => {
-      if (!Object.hasOwn(entry, name)) throw new TypeError(`${log}: an entry has no field ${name}`)
+      if (!Object.hasOwn(entry, name)) throw new TypeError(`${log}: unknown filter field ${name}`)
       return String((entry as Readonly<Record<string, unknown>>)[name] ?? '') === String(value)
     })
   }

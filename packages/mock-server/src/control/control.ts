@@ -24,14 +24,13 @@ export interface ResourceFilter {
   readonly resource?: string
 }
 
-/** How the storage is compacted. */
+/** Options of {@link Control.compact}. */
 export interface CompactOptions {
-  /** Everything below is gone; default the current revision. */
+  /** History older than this is discarded. Default: the current revision. */
   readonly revision?: number | undefined
   /**
-   * The server does it, as a real one does every five minutes, and its caches let go of the same states: exact lists
-   * and later pages from before are 410 at once. Default false: somebody else compacts etcd, which the caches
-   * do not notice and go on serving from what they have.
+   * Simulates kube-apiserver's periodic compaction: the caches also drop their snapshots, so older exact lists and
+   * continue tokens return 410. The default, false, simulates an external compaction that the caches do not notice.
    */
   readonly known?: boolean
 }
@@ -137,7 +136,7 @@ function checkFields(method: string, given: unknown, known: readonly string[]): 
   }
   const unknown = Object.keys(given).find((field) => !known.includes(field))
   if (unknown !== undefined) {
-    throw new TypeError(`${method}: unknown field ${unknown}; it takes ${known.join(', ')}`)
+    throw new TypeError(`${method}: unknown field ${unknown}; expected ${known.join(', ')}`)
   }
 }
 
@@ -161,7 +160,7 @@ export function createControl(target: ControlTarget): Control {
   const memory = (method: string): MemoryKV => {
     const { kv } = target.storage()
     if (kv instanceof MemoryKV) return kv
-    throw new TypeError(`${method}: needs a storage in memory`)
+    throw new TypeError(`${method}: requires in-memory storage`)
   }
   const stage: Stage = {
     get revision() {
@@ -179,7 +178,7 @@ export function createControl(target: ControlTarget): Control {
     freeze: (filter) => target.storage().lagged.freeze(prefix('freeze', filter)),
     deliver: (changes = 1, filter) => {
       if (!Number.isSafeInteger(changes) || changes < 1) {
-        throw new TypeError(`deliver: expected how many changes, got ${String(changes)}`)
+        throw new TypeError(`deliver: expected a number of changes, got ${String(changes)}`)
       }
       target.storage().lagged.letThrough(changes, prefix('deliver', filter))
     },
@@ -262,7 +261,7 @@ const STATE_MS = 2_000
 
 async function revisionOf(kv: KV, clock: Clock): Promise<number> {
   const late = new AbortController()
-  const silent = new KVError('unavailable', 'the storage does not answer')
+  const silent = new KVError('unavailable', 'storage is not responding')
   const timer = clock.setTimeout(() => late.abort(silent), STATE_MS)
   try {
     return (await untilAborted(kv.get('/registry', { signal: late.signal }), late.signal)).revision

@@ -109,11 +109,12 @@ export class Faults {
     if (typeof fault !== 'object' || fault === null) throw new TypeError('failNext: expected a function or {status, …}')
     for (const name of Object.keys(fault)) {
       if (!FAULT_FIELDS.includes(name))
-        throw new TypeError(`failNext: unknown field ${name}; known are ${FAULT_FIELDS.join(', ')}`)
+        throw new TypeError(`failNext: unknown field ${name}; expected ${FAULT_FIELDS.join(', ')}`)
     }
     const { status, match, times = 1, retryAfterSeconds = 0 } = fault
     for (const name of ['reason', 'message'] as const) {
-      if (!['string', 'undefined'].includes(typeof fault[name])) throw new TypeError(`failNext: ${name} must be a text`)
+      if (!['string', 'undefined'].includes(typeof fault[name]))
+        throw new TypeError(`failNext: ${name} must be a string`)
     }
     if (!Number.isInteger(retryAfterSeconds) || retryAfterSeconds < 0) {
       throw new TypeError(`failNext: retryAfterSeconds must be a whole number, got ${String(retryAfterSeconds)}`)
@@ -184,7 +185,7 @@ export class Faults {
     }
     for (const name of Object.keys(match)) {
       if (!MATCH_FIELDS.includes(name)) {
-        throw new TypeError(`${method}: match has an unknown field ${name}; known are ${MATCH_FIELDS.join(', ')}`)
+        throw new TypeError(`${method}: match has an unknown field ${name}; expected ${MATCH_FIELDS.join(', ')}`)
       }
     }
     const { verb, resource } = match

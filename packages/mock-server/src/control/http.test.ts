@@ -95,7 +95,7 @@ describe('control over HTTP', () => {
     expect(await cached()).toBe('abc')
     expect(await control('POST', 'deliver?n=0')).toEqual({
       status: 400,
-      text: 'deliver: expected how many changes, got 0\n',
+      text: 'deliver: expected a number of changes, got 0\n',
     })
   })
 
@@ -134,12 +134,15 @@ describe('control over HTTP', () => {
   })
 
   it.each([
-    ['1 late', "schedule: 'late' is about the program's timers; freshread explore and explore() play it"],
-    ['1 crash', "schedule: 'crash' needs who starts the program anew; freshread explore and explore() play it"],
-    ['1 other a user', "schedule: 'other' needs who acts; freshread explore and explore() play it"],
-    ['1 odd', "schedule: nothing is called 'odd'"],
+    ['1 late', "schedule: 'late' needs control of the program's timers; replay this schedule with explore()"],
+    [
+      '1 crash',
+      "schedule: 'crash' needs a crash callback that restarts the program; replay this schedule with explore()",
+    ],
+    ['1 other a user', "schedule: 'other' needs a callback with the actor's name; replay this schedule with explore()"],
+    ['1 odd', "schedule: unknown event 'odd'"],
     ['1 stale unicorns', 'schedule: no such resource: unicorns'],
-    ['stale', "a schedule reads like '2 stale, 4 crash', got 'stale' in it"],
+    ['stale', "Invalid schedule entry 'stale': expected a schedule such as '2 stale, 4 crash'"],
   ])('refuses the schedule %j', async (schedule, message) => {
     start()
     const answer = await control('POST', 'schedule', JSON.stringify({ schedule }))
@@ -246,10 +249,10 @@ describe('control over HTTP', () => {
   it.each<[path: string, why: string, body?: string]>([
     ['failNext', 'status must be an HTTP status from 400 to 599, got undefined'],
     ['failNext?status=200', 'status must be an HTTP status'],
-    ['failNext', 'message must be a text', '{"status":500,"message":{}}'],
-    ['failNext', 'reason must be a text', '{"status":500,"reason":5}'],
-    ['freeze', 'resource must be a text or a number, got {}', '{"resource":{}}'],
-    ['freeze?resouce=pods', 'freeze: unknown field resouce; it takes resource'],
+    ['failNext', 'message must be a string', '{"status":500,"message":{}}'],
+    ['failNext', 'reason must be a string', '{"status":500,"reason":5}'],
+    ['freeze', 'resource must be a string or a number, got {}', '{"resource":{}}'],
+    ['freeze?resouce=pods', 'freeze: unknown field resouce; expected resource'],
     ['lag?ms=5&resources=pods', 'lag: unknown field resources'],
     ['dropWatches?clean=true&kind=pods', 'dropWatches: unknown field kind'],
     ['lag', 'ms is missing'],
@@ -276,7 +279,7 @@ describe('control over HTTP', () => {
     storage.get = () => new Promise(() => undefined)
     const answer = control('GET', 'state')
     await clock.step(2000)
-    expect(await answer).toEqual({ status: 503, text: 'the storage does not answer\n' })
+    expect(await answer).toEqual({ status: 503, text: 'storage is not responding\n' })
   })
 
   it('refuses a body that it cannot read', async () => {

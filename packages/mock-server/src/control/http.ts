@@ -49,7 +49,7 @@ export function controlOverHttp(server: Controlled): (request: KubeRequest) => P
     if (name.startsWith(REPLICA)) {
       const path = name.slice(REPLICA.length - 1)
       // One is enough, and a path could name any number of them.
-      if (path.startsWith(CONTROL_PREFIX + REPLICA)) return text(404, 'a replica has no replica of its own')
+      if (path.startsWith(CONTROL_PREFIX + REPLICA)) return text(404, 'replica routes cannot be nested')
       const { replica } = server
       if (!path.startsWith(CONTROL_PREFIX)) return replica.handle({ ...request, path })
       if (!replicas.has(replica)) replicas.set(replica, controlOverHttp(replica))
@@ -59,7 +59,7 @@ export function controlOverHttp(server: Controlled): (request: KubeRequest) => P
     if (rejection !== undefined)
       return text(rejection, `${request.path} needs admin credentials, such as those in the server's kubeconfig`)
     if (name.startsWith(UNSEEN)) {
-      if (request.method !== 'GET') return text(405, 'unseen requests can only GET', { allow: 'GET' })
+      if (request.method !== 'GET') return text(405, 'the unseen route accepts only GET', { allow: 'GET' })
       return server.handleUnseen({ ...request, path: request.path.slice(CONTROL_PREFIX.length + UNSEEN.length - 1) })
     }
     if (name === EVENTS && request.method === 'GET') {
@@ -69,7 +69,7 @@ export function controlOverHttp(server: Controlled): (request: KubeRequest) => P
     const operation = Object.hasOwn(operations, name) ? operations[name]! : undefined
     if (operation === undefined) return text(404, `no such control operation: ${name}`)
     const [method, run] = operation
-    if (request.method !== method) return text(405, `control operation ${name} wants ${method}`, { allow: method })
+    if (request.method !== method) return text(405, `control operation ${name} requires ${method}`, { allow: method })
     if ((request.body?.length ?? 0) > MAX_BODY_BYTES)
       return text(413, `the body is longer than ${MAX_BODY_BYTES} bytes`)
     try {
@@ -184,7 +184,7 @@ class Snapshots {
   }
 
   async restore(name: string | undefined): Promise<void> {
-    if (name === undefined) throw new TypeError('snapshot is missing, the name of one that was taken')
+    if (name === undefined) throw new TypeError('snapshot is missing: pass the name that the snapshot route returned')
     const taken = this.#taken[Number(name) - 1]
     if (taken === undefined) throw new TypeError(`restore: no such snapshot: ${name}`)
     await this.#server.control.restore(taken)
@@ -194,7 +194,10 @@ class Snapshots {
 /** A request and its answer whole, their bodies in base64. */
 function exchangeOf(journal: Journal, id: number): object {
   const kept = journal.exchange(id)
-  if (kept === undefined) throw new TypeError(`exchange: nothing is kept of request ${id} (option journalBodies)`)
+  if (kept === undefined)
+    throw new TypeError(
+      `exchange: request ${id} was not recorded, or has left the journal; recording needs the option journalBodies`,
+    )
   const told = <T extends { readonly body?: KeptBody }>({ body, ...rest }: T): object => ({
     ...rest,
     ...(body && { body: { base64: encodeBase64(body.bytes), size: body.size } }),

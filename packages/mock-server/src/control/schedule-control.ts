@@ -35,10 +35,10 @@ export function orderSchedule(text: string, target: ScheduleTarget, actors: Sche
   const events = parseSchedule(text).map(({ request, name }) => {
     const [kind = '', ...variants] = name.split(' ')
     const variant = variants.join(' ')
-    if (!Object.hasOwn(faultPoints, kind)) throw new TypeError(`schedule: nothing is called '${name}'`)
+    if (!Object.hasOwn(faultPoints, kind)) throw new TypeError(`schedule: unknown event '${name}'`)
     const actor = kind === 'crash' ? 'crash' : variant
     if (kind === 'late' || ((kind === 'crash' || kind === 'other') && !others.has(actor))) {
-      throw new TypeError(`schedule: ${who[kind]!}; freshread explore and explore() play it`)
+      throw new TypeError(`schedule: ${who[kind]!}; replay this schedule with explore()`)
     }
     if (kind === 'stale' && variant !== '') target.checkResource(variant)
     return { request, kind, variant, point: faultPoints[kind]! }
@@ -70,9 +70,9 @@ export function orderSchedule(text: string, target: ScheduleTarget, actors: Sche
 
 /** Whose doing is what no server can do. */
 const who: Readonly<Record<string, string>> = {
-  crash: "'crash' needs who starts the program anew",
-  other: "'other' needs who acts",
-  late: "'late' is about the program's timers",
+  crash: "'crash' needs a crash callback that restarts the program",
+  other: "'other' needs a callback with the actor's name",
+  late: "'late' needs control of the program's timers",
 }
 
 async function responseOf(

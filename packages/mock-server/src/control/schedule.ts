@@ -32,7 +32,7 @@ export function parseSchedule(stored: string): Schedule {
   return text.split(',').map((part) => {
     const [, request, name] = /^\s*([1-9]\d*) +(\S.*?)\s*$/.exec(part) ?? []
     if (request === undefined || name === undefined) {
-      throw new TypeError(`a schedule reads like '2 stale, 4 crash', got '${part}' in it`)
+      throw new TypeError(`Invalid schedule entry '${part}': expected a schedule such as '2 stale, 4 crash'`)
     }
     return { request: Number(request), name }
   })

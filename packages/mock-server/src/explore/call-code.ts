@@ -22,7 +22,10 @@ export function callCode(
   const call: CodeCall = { over: false }
   const handler = {
     handle: (request: KubeRequest) => arrive(request, true),
-    handleControl: () => Promise.reject(new TypeError('explore: the schedule controls the server, not the code')),
+    handleControl: () =>
+      Promise.reject(
+        new TypeError('explore: the code under test cannot use the server controls; use schedules instead'),
+      ),
   }
   const unabortable = { ...handler, handle: (request: KubeRequest) => arrive(request, false) }
   const send: RunContext['fetch'] = (input, init) => {

@@ -53,7 +53,7 @@ describe('explore', () => {
       onFailure: (failure) => void failures.push(failure),
     })
     await expect(found).rejects.toThrow(
-      /expected 2 to be less than or equal to 1[^]*always does not hold under the schedule '2 stale'/,
+      /expected 2 to be less than or equal to 1[^]*The `always` check failed under the schedule '2 stale'/,
     )
     const [{ schedule, trace, story, drawing }] = failures as [Failure]
     expect(schedule).toBe('2 stale')
@@ -217,7 +217,7 @@ describe('explore', () => {
     [{ run: careful, allways: () => undefined }, 'unknown option allways'],
     [{ run: careful, schedules: { faults: ['odd'] } }, 'unknown fault odd'],
     [{ run: careful, schedules: { upTo: 0 } }, 'schedules.upTo must be a positive integer, got 0'],
-    [{ run: careful, schedules: { only: 'stale' } }, "a schedule reads like '2 stale, 4 crash'"],
+    [{ run: careful, schedules: { only: 'stale' } }, "expected a schedule such as '2 stale, 4 crash'"],
     [{ run: careful, schedules: { only: '1 odd' } }, "unknown event 'odd'"],
     [{ run: () => undefined }, 'the code made no request'],
   ])('refuses %j', async (options, message) => {

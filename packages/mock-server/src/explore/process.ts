@@ -8,7 +8,7 @@ export interface CodeCall {
 }
 
 /** Shared, because each new error captures a stack. */
-const ended = new DOMException('The program is over', 'AbortError')
+const ended = new DOMException('The program was stopped', 'AbortError')
 
 /** The program under test, from its start until it ends or crashes. */
 export class Process {

@@ -63,8 +63,8 @@ export function describeResponse(entry: JournalEntry, revision: number): string 
   return parts.join(', ')
 }
 
-/** `always does not hold under the schedule '2 stale'`. */
+/** Names the failed check and its schedule. */
 export function describeFailure(check: Check, schedule: string): string {
-  const verdict = check === 'run' ? 'run throws' : `${check} does not hold`
-  return `${verdict} ${schedule === '' ? 'without any fault' : `under the schedule '${schedule}'`}`
+  const verdict = check === 'run' ? 'The `run` function threw' : `The \`${check}\` check failed`
+  return `${verdict} ${schedule === '' ? 'with no faults injected' : `under the schedule '${schedule}'`}`
 }

@@ -23,6 +23,6 @@ export function checkGivenServer(caller: string, server: unknown, rest: object):
   checkServer(`${caller}: option server`, server)
   const [unheard] = Object.entries(rest).find(([, value]) => value !== undefined) ?? []
   if (unheard !== undefined) {
-    throw new TypeError(`${caller}: option ${unheard} has no effect on a given server; give it to createKubeServer`)
+    throw new TypeError(`${caller}: option ${unheard} has no effect on an existing server; pass it to createKubeServer`)
   }
 }

@@ -11,8 +11,8 @@ export function checkRuntime(caller: string, versions: Readonly<Record<string, s
   const { bun, deno, node = '' } = versions
   const [major = 0, minor = 0] = node.split('.').map(Number)
   let problem: string | undefined
-  if (bun !== undefined) problem = `intercepts nothing in Bun`
-  else if (deno !== undefined) problem = `intercepts nothing in Deno`
+  if (bun !== undefined) problem = `cannot intercept requests in Bun`
+  else if (deno !== undefined) problem = `cannot intercept requests in Deno`
   else if (major < NODE.major || (major === NODE.major && minor < NODE.minor))
     problem = `needs Node ${NODE.major}.${NODE.minor} or later, and this is ${node}`
   if (problem === undefined) return

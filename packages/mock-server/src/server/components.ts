@@ -82,7 +82,8 @@ export class Components {
     const metrics = nodeRuntime === undefined ? [] : selfDescribedResources(metricsKinds)
     const registry = (this.registry = new MutableRegistry([...builtInResources(kinds), ...metrics]))
     this.#gates = new FeatureGates({ emulatedVersion: options.emulatedVersion, overrides: options.featureGates })
-    for (const gate of this.#gates.withoutEffect) console.warn(`feature gate ${gate}: known, but without effect here`)
+    for (const gate of this.#gates.withoutEffect)
+      console.warn(`feature gate ${gate} is recognized but has no effect in FreshRead`)
 
     const exchanges = options.journalBodies === true ? new Exchanges(journalLimit) : undefined
     this.journal = new Journal(journalLimit, exchanges, () => registry.all())

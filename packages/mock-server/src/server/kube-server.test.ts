@@ -293,14 +293,17 @@ describe('a snapshot', () => {
 
 test('an option that is spelt as other libraries spell it is named with its spelling here', () => {
   expect(() => createKubeServer({ baseURL: 'https://my.cluster' } as KubeServerOptions)).toThrow(
-    'unknown option baseURL, which is baseUrl here',
+    'unknown option baseURL; did you mean baseUrl?',
   )
 })
 
 test.each<[object, string]>([
-  [{ tuning: { block: 300 } }, 'option tuning must be an object without block, of blockTimeout, '],
+  [{ tuning: { block: 300 } }, 'option tuning must be an object without block (valid keys: blockTimeout, '],
   [{ tuning: { history: { capacity: -1 } } }, 'option tuning must be an object whose history is'],
-  [{ admissionPlugins: { PodSec: true } }, 'option admissionPlugins must be an object without PodSec, of Name'],
+  [
+    { admissionPlugins: { PodSec: true } },
+    'option admissionPlugins must be an object without PodSec (valid keys: Name',
+  ],
   [
     { admissionPlugins: { PodSecurity: 'no' } },
     'option admissionPlugins must be an object whose PodSecurity is a boolean',

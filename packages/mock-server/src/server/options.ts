@@ -18,7 +18,7 @@ export const CONTROLLERS = [
   'garbagecollector',
 ] as const
 
-/** A controller that the server can run itself, as kube-controller-manager calls it. */
+/** A controller for the option `controllers`, named as in kube-controller-manager. */
 export type ControllerName = (typeof CONTROLLERS)[number]
 
 /** Options of `createKubeServer`. */
@@ -57,10 +57,10 @@ export interface KubeServerOptions {
    */
   readonly tuning?: CacherTuning
   /**
-   * Controllers to run. `namespace` empties and ends namespaces that are deleted, `resourcequota` counts what is used of
-   * quotas, `validatingadmissionpolicy-status` says which expressions of policies do not fit the kinds that they are for,
-   * `clusterrole-aggregation` gathers the rules of roles such as `view`. Default: the last where stored roles decide, else
-   * none, as with envtest. `garbagecollector` deletes objects whose owners are gone. A `cluster` runs them all.
+   * Controllers to run without a `cluster`, which runs them all. `namespace` finishes namespace deletion,
+   * `garbagecollector` deletes objects whose owners are gone, `resourcequota` maintains quota usage,
+   * `validatingadmissionpolicy-status` type-checks policies, and `clusterrole-aggregation` fills roles such as `view`.
+   * Default: `clusterrole-aggregation` with `authorize: 'rbac'`, otherwise none.
    */
   readonly controllers?: readonly ControllerName[]
   /**
@@ -180,7 +180,7 @@ const clusterChecks: Readonly<Record<keyof ClusterOptions, Check>> = {
 function wrongPart(value: unknown, parts: Readonly<Record<string, Check>>): string | undefined {
   if (!isObject(value)) return 'an object'
   for (const [name, part] of Object.entries(value)) {
-    if (!Object.hasOwn(parts, name)) return `an object without ${name}, of ${Object.keys(parts).join(', ')}`
+    if (!Object.hasOwn(parts, name)) return `an object without ${name} (valid keys: ${Object.keys(parts).join(', ')})`
     const expected = part === undefined ? undefined : parts[name]!(part)
     if (expected !== undefined) return `an object whose ${name} is ${expected}`
   }
@@ -253,7 +253,7 @@ export function checkOptions(options: unknown): asserts options is KubeServerOpt
   for (const [name, value] of Object.entries(options)) {
     if (!Object.hasOwn(checks, name)) {
       // Hosts take it as `baseUrl`, axios and the KubeClient of @freshread/client as this.
-      const meant = name === 'baseURL' ? ', which is baseUrl here' : ''
+      const meant = name === 'baseURL' ? '; did you mean baseUrl?' : ''
       throw new TypeError(`createKubeServer: unknown option ${name}${meant}`)
     }
     const expected = value === undefined ? undefined : checks[name as keyof KubeServerOptions](value)

@@ -25,7 +25,7 @@ export function Caches(): JSX.Element {
             checked={isAll.value}
             onChange={(event) => (isAll.value = event.currentTarget.checked)}
           />
-          also empty ones
+          show empty
         </label>
         <span class="count">
           {found.length} of {live.caches.value.length} caches
@@ -43,7 +43,7 @@ export function Caches(): JSX.Element {
               <th scope="col" class="number">
                 Version
               </th>
-              <th scope="col" class="number" title="Changes that are held back between the storage and the cache">
+              <th scope="col" class="number" title="Changes in storage that the cache has not received">
                 Held back
               </th>
               <th scope="col" class="number">
@@ -55,7 +55,7 @@ export function Caches(): JSX.Element {
               <th scope="col" class="number">
                 Objects
               </th>
-              <th scope="col" title="Past events from which watches can begin, of how many there is room for">
+              <th scope="col" title="Events kept for resuming watches, out of the capacity">
                 History
               </th>
             </tr>
@@ -84,7 +84,7 @@ const Row = memo(
     const { oldest } = history
     const [plural, ...rest] = resource.split('.')
     const group = rest.join('.')
-    const state = !cache.ready ? 'filling' : frozen ? 'frozen' : lagMs > 0 ? `late by ${lagMs} ms` : 'fresh'
+    const state = !cache.ready ? 'filling' : frozen ? 'frozen' : lagMs > 0 ? `delayed ${lagMs} ms` : 'fresh'
     return (
       <tr>
         <th scope="row" title={resource}>
@@ -107,7 +107,7 @@ const Row = memo(
             <button
               type="button"
               aria-label={`Restart ${resource}`}
-              title="Fill this cache anew; its watches end"
+              title="Reload this cache and close its watches"
               onClick={() => page.control('restart', { resource })}
             >
               Restart

@@ -29,12 +29,12 @@ export function Faults(): JSX.Element {
   return (
     <div class="panel faults">
       <Order
-        title="Let answers fail"
+        title="Fail requests"
         button="Fail"
         onOrder={({ times, status, retryAfterSeconds, ...match }) => {
-          const what = Number(times) === 1 ? 'The next request that matches' : `The next ${times} requests that match`
+          const what = Number(times) === 1 ? 'The next matching request' : `The next ${times} matching requests`
           const fault = { status, times, ...(retryAfterSeconds && { retryAfterSeconds }), match }
-          order('failNext', fault, `${what} will be answered ${status}.`)
+          order('failNext', fault, `${what} will return ${status}.`)
         }}
       >
         <label>
@@ -57,10 +57,10 @@ export function Faults(): JSX.Element {
         </label>
       </Order>
       <Order
-        title="Make answers slow"
+        title="Add latency"
         button="Delay"
         onOrder={({ ms, ...match }) =>
-          order('latency', { ms, match }, `Each request that matches takes ${ms} ms longer, until you forget it.`)
+          order('latency', { ms, match }, `Matching requests take ${ms} ms longer until you clear faults.`)
         }
       >
         <label>
@@ -70,21 +70,21 @@ export function Faults(): JSX.Element {
         </label>
       </Order>
       <Order
-        title="Break watches"
+        title="Drop watches"
         button="Drop"
         hasVerb={false}
         onOrder={({ clean, resource }) =>
-          order('dropWatches', { clean: clean === 'on', ...(resource && { resource }) }, 'The watches are gone.')
+          order('dropWatches', { clean: clean === 'on', ...(resource && { resource }) }, 'Watches dropped.')
         }
       >
         <label>
           <input name="clean" type="checkbox" />
-          cleanly, as at their timeout
+          close cleanly, like a timeout
         </label>
       </Order>
       <p class="said">
-        <button type="button" onClick={() => order('clearFaults', {}, 'Nothing fails or is delayed any more.')}>
-          Forget failures and delays
+        <button type="button" onClick={() => order('clearFaults', {}, 'Faults cleared.')}>
+          Clear faults
         </button>
         <span role="status">{said.value}</span>
       </p>

@@ -46,7 +46,7 @@ export function Exchange({
     <article class="exchange" aria-label={`Request ${entry.id}`}>
       <header>
         <h2>
-          {entry.method} <span class={entry.status >= 400 ? 'bad' : ''}>{entry.status || 'waits'}</span>
+          {entry.method} <span class={entry.status >= 400 ? 'bad' : ''}>{entry.status || 'pending'}</span>
         </h2>
         <button type="button" aria-label="Close the request" onClick={onClose}>
           ×
@@ -79,12 +79,12 @@ async function wholeOf(ask: () => Promise<Whole>): Promise<Whole> {
 function Facts({ entry }: { readonly entry: JournalEntry }): JSX.Element {
   const served = servedOf(entry)
   const facts: readonly (readonly [string, ComponentChildren])[] = [
-    ['came', clockTime(entry.time)],
-    ['took', entry.status !== 0 && duration(entry.durationMs)],
+    ['received', clockTime(entry.time)],
+    ['duration', entry.status !== 0 && duration(entry.durationMs)],
     ['served', isRead(entry) && served !== 'pending' && SERVED[served][1]],
     ['waited', entry.waitedMs !== undefined && duration(entry.waitedMs)],
-    ['asked for', entry.resourceVersion && `version ${entry.resourceVersion} ${entry.resourceVersionMatch ?? ''}`],
-    ['given', entry.givenResourceVersion && `version ${entry.givenResourceVersion}`],
+    ['requested', entry.resourceVersion && `version ${entry.resourceVersion} ${entry.resourceVersionMatch ?? ''}`],
+    ['returned', entry.givenResourceVersion && `version ${entry.givenResourceVersion}`],
     ['client', entry.userAgent],
   ]
   return (
@@ -109,12 +109,12 @@ function Tries({ entry }: { readonly entry: JournalEntry }): JSX.Element | null 
   if (tries.length < 2) return null
   return (
     <section>
-      <h3>Tries</h3>
+      <h3>Attempts</h3>
       <ol class="tries">
         {tries.map((each) => (
           <li key={each.id}>
             <button type="button" aria-current={each.id === entry.id} onClick={() => (request.value = each)}>
-              {clockTime(each.time)} · {each.status || 'waits'} · {duration(each.durationMs)}
+              {clockTime(each.time)} · {each.status || 'pending'} · {duration(each.durationMs)}
             </button>
           </li>
         ))}

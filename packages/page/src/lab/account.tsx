@@ -24,7 +24,7 @@ export function AccountOf({
         {account?.end !== undefined && <span class="weak"> {duration(account.end)}</span>}
       </h2>
       {account === undefined ? (
-        <p class="weak">What it asks, what it gets, and when.</p>
+        <p class="weak">Run the code to see its requests and output.</p>
       ) : (
         <ol>
           {account.events.map((event, index) =>
@@ -44,7 +44,7 @@ function Line({ said: { at, text, isError } }: { readonly said: Said }): JSX.Ele
   return (
     <li class={isError ? 'said is-error' : 'said'}>
       <span class="at">{duration(at)}</span>
-      <span>{isError ? `fails: ${text}` : text}</span>
+      <span>{isError ? `error: ${text}` : text}</span>
     </li>
   )
 }
@@ -78,9 +78,9 @@ function Request({
         ))}
       </code>
       <span class={`answer ${look}`}>
-        {status ?? (end === undefined ? 'waits' : 'no answer')}
+        {status ?? (end === undefined ? 'pending' : 'no response')}
         {served !== undefined && <span class="weak"> {wordsOf(served)}</span>}
-        {isReplica && <span class="weak"> of the other server</span>}
+        {isReplica && <span class="weak"> (replica)</span>}
       </span>
       <span class="bar" aria-hidden="true">
         <i class={look} style={{ insetInlineStart: percent(at), inlineSize: percent((end ?? now) - at) }} />

@@ -21,7 +21,7 @@ export function coreOver(fetch: Fetch, session: FreshReadSession | undefined): C
       })
       return new ResponseContext(response.status, Object.fromEntries(response.headers), {
         text: () => response.text(),
-        binary: () => Promise.reject(new Error('nothing here is binary')),
+        binary: () => Promise.reject(new Error('the lab does not support binary responses')),
         stream: () => response.body,
       })
     },

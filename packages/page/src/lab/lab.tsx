@@ -87,7 +87,7 @@ export function Lab(): JSX.Element {
           <input
             value={schedule}
             placeholder="none"
-            title="What happens before which request, such as 2 stale, 3 unavailable"
+            title="Faults by request number, such as 2 stale, 3 unavailable"
             onInput={(event) => show({ ...shown.value, schedule: event.currentTarget.value })}
           />
         </label>
@@ -96,19 +96,19 @@ export function Lab(): JSX.Element {
         </button>
         <CopyLink />
         {linkError !== undefined && <p role="alert">{linkError}</p>}
-        <p>{isForeign.value ? 'These lines came with the link: read them before you run them.' : about}</p>
+        <p>{isForeign.value ? 'This code came from a link. Read it before you run it.' : about}</p>
       </div>
       <div class="lines">
         <Lines
-          label="Lines"
-          hint={`They can use ${[CLIENTS[client].variable, ...VARIABLES].join(', ')}.`}
+          label="Code"
+          hint={`Variables: ${[CLIENTS[client].variable, ...VARIABLES].join(', ')}.`}
           text={code}
           onChange={(text) => show({ ...shown.value, code: text })}
           onSubmit={start}
         />
         <Lines
-          label="Meanwhile, at second"
-          hint="Seconds, and a control operation as in /_freshread/freeze."
+          label="Timed controls"
+          hint="One per line: seconds, then a control route, such as 2 thaw."
           text={meanwhile}
           onChange={(text) => show({ ...shown.value, meanwhile: text })}
           onSubmit={start}
@@ -171,7 +171,7 @@ function CopyLink(): JSX.Element {
   const said: Signal<string> = useSignal('')
   const copy = async (): Promise<void> => {
     await navigator.clipboard.writeText(location.href)
-    said.value = 'The link has all that is shown here.'
+    said.value = 'The link includes the code and settings.'
   }
   return (
     <>

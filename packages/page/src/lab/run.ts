@@ -147,7 +147,8 @@ function stepsOf(text: string): Step[] {
   const steps = text.split('\n').flatMap((line) => {
     if (line.trim() === '') return []
     const [, seconds, replica, operation] = /^\s*(\d+(?:\.\d+)?)\s+(replica\s+)?(\S+)\s*$/.exec(line) ?? []
-    if (operation === undefined) throw new SyntaxError(`“${line.trim()}”: seconds and a control operation are needed`)
+    if (operation === undefined)
+      throw new SyntaxError(`“${line.trim()}”: expected seconds and a control route, such as 2 thaw`)
     return { at: Number(seconds) * 1000, isReplica: replica !== undefined, operation }
   })
   return steps.toSorted((one, other) => one.at - other.at)

@@ -33,33 +33,32 @@ const STALLED = `0 freeze?resource=configmaps
 export const SCENARIOS: Readonly<Record<string, Scenario>> = {
   'write-then-list': {
     title: 'Write, then list',
-    about: 'The cache stands still for two seconds. A cheap list right after a write shows the time before it.',
+    about: 'The cache is frozen for two seconds, so a cached list misses the preceding write.',
     code: {
       axios: `await axios.post(maps, { metadata: { name: 'settings' } })
 const { data } = await axios.get(maps, { params: { resourceVersion: 0 } })
-console.log('there are', names(data))`,
+console.log('found', names(data))`,
       fetch: `await fetch(maps, json({ metadata: { name: 'settings' } }))
-const answer = await fetch(maps + '?resourceVersion=0')
-console.log('there are', names(await answer.json()))`,
+const response = await fetch(maps + '?resourceVersion=0')
+console.log('found', names(await response.json()))`,
       'client-node': `await core.createNamespacedConfigMap({ namespace, body: { metadata: { name: 'settings' } } })
 const list = await core.listNamespacedConfigMap({ namespace, resourceVersion: '0' })
-console.log('there are', names(list))`,
+console.log('found', names(list))`,
     },
     meanwhile: STALLED,
   },
   'get-or-create': {
     title: 'Get or create',
-    about:
-      'Read it, and create it when it is not there: done twice while the cache stands still, the second time fails.',
+    about: 'Create a ConfigMap if it is missing, twice. With a frozen cache, the second attempt fails.',
     code: {
       axios: `for (const time of ['first', 'second']) {
   const { data } = await axios.get(maps, { params: { resourceVersion: 0 } })
-  if (names(data).includes('settings')) console.log(time, 'time: it is there')
+  if (names(data).includes('settings')) console.log(time, 'time: already exists')
   else await axios.post(maps, { metadata: { name: 'settings' } })
 }`,
       fetch: `for (const time of ['first', 'second']) {
   const list = await (await fetch(maps + '?resourceVersion=0')).json()
-  if (names(list).includes('settings')) console.log(time, 'time: it is there')
+  if (names(list).includes('settings')) console.log(time, 'time: already exists')
   else {
     const { status } = await fetch(maps, json({ metadata: { name: 'settings' } }))
     if (status !== 201) throw new Error(\`\${time} time: \${status}\`)
@@ -67,7 +66,7 @@ console.log('there are', names(list))`,
 }`,
       'client-node': `for (const time of ['first', 'second']) {
   const list = await core.listNamespacedConfigMap({ namespace, resourceVersion: '0' })
-  if (names(list).includes('settings')) console.log(time, 'time: it is there')
+  if (names(list).includes('settings')) console.log(time, 'time: already exists')
   else await core.createNamespacedConfigMap({ namespace, body: { metadata: { name: 'settings' } } })
 }`,
     },
@@ -76,32 +75,32 @@ console.log('there are', names(list))`,
   controller: {
     title: 'A controller under a schedule',
     about:
-      'It wants one pod. From its second request on the caches are frozen for a second, so it creates two. explore() finds such schedules.',
+      'The controller should create one pod. The caches freeze for a second at its second request, so it creates two. explore() finds such schedules.',
     code: {
       axios: `const pod = { metadata: { generateName: 'web-' }, spec: { containers: [{ name: 'web', image: 'nginx' }] } }
 async function reconcile() {
   const { data } = await axios.get(pods, { params: { resourceVersion: 0 } })
-  if (names(data).length > 0) return console.log('there is a pod')
+  if (names(data).length > 0) return console.log('pod exists')
   await axios.post(pods, pod)
-  console.log('made a pod')
+  console.log('created a pod')
 }
 await reconcile()
 await reconcile()`,
       fetch: `const pod = { metadata: { generateName: 'web-' }, spec: { containers: [{ name: 'web', image: 'nginx' }] } }
 async function reconcile() {
   const list = await fetch(pods + '?resourceVersion=0')
-  if (names(await list.json()).length > 0) return console.log('there is a pod')
+  if (names(await list.json()).length > 0) return console.log('pod exists')
   await fetch(pods, json(pod))
-  console.log('made a pod')
+  console.log('created a pod')
 }
 await reconcile()
 await reconcile()`,
       'client-node': `const body = { metadata: { generateName: 'web-' }, spec: { containers: [{ name: 'web', image: 'nginx' }] } }
 async function reconcile() {
   const list = await core.listNamespacedPod({ namespace, resourceVersion: '0' })
-  if (names(list).length > 0) return console.log('there is a pod')
+  if (names(list).length > 0) return console.log('pod exists')
   await core.createNamespacedPod({ namespace, body })
-  console.log('made a pod')
+  console.log('created a pod')
 }
 await reconcile()
 await reconcile()`,
@@ -111,7 +110,7 @@ await reconcile()`,
   },
   replicas: {
     title: 'Two replicas',
-    about: 'Two API servers answer in turn, one of them late: what was there is gone with the next read.',
+    about: 'Reads alternate between two API servers. One lags, so the object appears and disappears.',
     code: {
       axios: `await axios.post(maps, { metadata: { name: 'settings' } })
 for (let read = 1; read <= 4; read++) {
@@ -120,8 +119,8 @@ for (let read = 1; read <= 4; read++) {
 }`,
       fetch: `await fetch(maps, json({ metadata: { name: 'settings' } }))
 for (let read = 1; read <= 4; read++) {
-  const answer = await fetch(maps + '?resourceVersion=0')
-  console.log('read', read, names(await answer.json()))
+  const response = await fetch(maps + '?resourceVersion=0')
+  console.log('read', read, names(await response.json()))
 }`,
       'client-node': `await core.createNamespacedConfigMap({ namespace, body: { metadata: { name: 'settings' } } })
 for (let read = 1; read <= 4; read++) {
@@ -134,43 +133,41 @@ for (let read = 1; read <= 4; read++) {
     hasReplicas: true,
   },
   herd: {
-    title: 'A herd, and 429',
-    about:
-      'Ten parts of a page want the same list while the server is too busy: it tells the next dozen lists to come later.',
+    title: 'Throttling (429)',
+    about: 'Ten components request the same list while the server returns 429 for the next twelve lists.',
     code: {
       axios: `const lists = Array.from({ length: 10 }, () => axios.get(maps))
-const ends = await Promise.allSettled(lists)
-console.log(ends.filter(({ status }) => status === 'fulfilled').length, 'of 10 have the list')`,
+const results = await Promise.allSettled(lists)
+console.log(results.filter(({ status }) => status === 'fulfilled').length, 'of 10 succeeded')`,
       fetch: `const lists = Array.from({ length: 10 }, () => fetch(maps))
-const answers = await Promise.all(lists)
-console.log(answers.filter(({ ok }) => ok).length, 'of 10 have the list')`,
+const responses = await Promise.all(lists)
+console.log(responses.filter(({ ok }) => ok).length, 'of 10 succeeded')`,
       'client-node': `const lists = Array.from({ length: 10 }, () => core.listNamespacedConfigMap({ namespace }))
-const ends = await Promise.allSettled(lists)
-console.log(ends.filter(({ status }) => status === 'fulfilled').length, 'of 10 have the list')`,
+const results = await Promise.allSettled(lists)
+console.log(results.filter(({ status }) => status === 'fulfilled').length, 'of 10 succeeded')`,
     },
     meanwhile: `0 failNext?status=429&retryAfterSeconds=1&times=12&verb=list&resource=configmaps
 6 clearFaults`,
   },
   restore: {
     title: 'A restored backup',
-    about:
-      'What was written is gone with the storage it was in. Who asks for at least that version waits for ever; a session finds out.',
+    about: 'A restore discards a write. Reads pinned to its version keep timing out; a session detects the restore.',
     code: {
       axios: `const { data: written } = await axios.post(maps, { metadata: { name: 'settings' } })
-await until(2) // a backup from before is restored
-const params = atLeast(written) // a session does that by itself
+await until(2) // an earlier backup is restored
+const params = atLeast(written) // a session does this automatically
 const { status } = await axios.get(maps + '/settings', { params, validateStatus: null })
-console.log('the server says', status)`,
+console.log('status', status)`,
       fetch: `const written = await (await fetch(maps, json({ metadata: { name: 'settings' } }))).json()
-await until(2) // a backup from before is restored
-const params = new URLSearchParams(atLeast(written)) // a session does that by itself
+await until(2) // an earlier backup is restored
+const params = new URLSearchParams(atLeast(written)) // a session does this automatically
 const { status } = await fetch(maps + '/settings?' + params)
-console.log('the server says', status)`,
+console.log('status', status)`,
       'client-node': `const written = await core.createNamespacedConfigMap({ namespace, body: { metadata: { name: 'settings' } } })
-await until(2) // a backup from before is restored
-const params = atLeast(written) // a session does that by itself
+await until(2) // an earlier backup is restored
+const params = atLeast(written) // a session does this automatically
 const list = await core.listNamespacedConfigMap({ namespace, ...params })
-console.log('there are', names(list))`,
+console.log('found', names(list))`,
     },
     meanwhile: `0 snapshot
 2 restore`,

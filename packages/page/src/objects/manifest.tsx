@@ -87,7 +87,7 @@ export function Manifest({
         </button>
         {object !== undefined && (
           <>
-            <button type="button" title="Read it anew from the storage" onClick={load}>
+            <button type="button" title="Reload from storage" onClick={load}>
               Reload
             </button>
             <button type="button" onClick={remove}>

@@ -18,10 +18,10 @@ export function Described({
 }): JSX.Element {
   const left = Math.max(4, Math.min(x + 14, width - WIDTH_PX - 4))
   const facts: readonly (readonly [string, string | undefined])[] = [
-    ['served', served === 'pending' ? 'waits' : SERVED[served][1]],
+    ['served', served === 'pending' ? 'pending' : SERVED[served][1]],
     ['waited', entry.waitedMs === undefined ? undefined : `${Math.round(entry.waitedMs)} ms`],
-    ['asked for', entry.resourceVersion === undefined ? 'the latest' : `version ${entry.resourceVersion}`],
-    ['given', entry.givenResourceVersion && `version ${entry.givenResourceVersion}`],
+    ['requested', entry.resourceVersion === undefined ? 'the latest' : `version ${entry.resourceVersion}`],
+    ['returned', entry.givenResourceVersion && `version ${entry.givenResourceVersion}`],
   ]
   return (
     <div class="described" style={{ left, top: y + 14, width: WIDTH_PX }} aria-hidden="true">

@@ -111,7 +111,7 @@ export function Timeline(): JSX.Element {
           <button
             type="button"
             aria-pressed={page.samples.value !== undefined}
-            title="A few clients that write and read a ConfigMap"
+            title="Generate sample ConfigMap reads and writes"
             onClick={() => page.toggleSamples()}
           >
             Sample requests
@@ -120,7 +120,7 @@ export function Timeline(): JSX.Element {
             Pause
           </button>
           <select
-            aria-label="Time shown"
+            aria-label="Time range"
             value={windowMs.value}
             onChange={(event) => (windowMs.value = Number(event.currentTarget.value))}
           >
@@ -142,7 +142,7 @@ export function Timeline(): JSX.Element {
           aria-valuemin={0}
           aria-valuemax={count.value}
           aria-valuenow={value.value}
-          aria-valuetext={pointed.value === undefined ? 'none chosen' : textOf(pointed.value)}
+          aria-valuetext={pointed.value === undefined ? 'none selected' : textOf(pointed.value)}
           onPointerMove={onPointerMove}
           onPointerLeave={() => point(undefined)}
           onBlur={() => point(undefined)}
@@ -196,7 +196,7 @@ function Nothing(): JSX.Element | null {
   if (live.journal.value.length > 0 || live.state.value === undefined || samples.value) return null
   return (
     <div class="nothing">
-      <p>Nobody has asked anything yet. Try</p>
+      <p>No requests yet. Try</p>
       <code>kubectl --server {location.origin + pathPrefix} get namespaces</code>
       <button type="button" onClick={() => page.toggleSamples()}>
         or send some requests

@@ -147,7 +147,7 @@ describe.skipIf(binary === undefined)('EtcdKV on an etcd that asks (skipped with
     const kv = await connect({ endpoints: etcd.endpoint, tls: { ca: Buffer.from(ca) } })
     expect(await create(kv, '/tls')).toBeGreaterThan(0)
     await expect(EtcdKV.connect({ endpoints: etcd.endpoint, connectTimeout: 300 })).rejects.toThrow(
-      /^no etcd answers: https:.*: self-signed certificate/,
+      /^no etcd member responded: https:.*: self-signed certificate/,
     )
   })
 

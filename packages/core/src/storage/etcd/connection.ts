@@ -114,7 +114,7 @@ export class EtcdConnection {
       const late = AbortSignal.timeout(faultWait)
       const why = await this.#send(endpoint, status, undefined, late).then(
         () => undefined,
-        (error: Error) => (late.aborted ? 'no answer' : connectionFault(error.cause as ServiceError)),
+        (error: Error) => (late.aborted ? 'no response' : connectionFault(error.cause as ServiceError)),
       )
       return why && `${endpoint.url}: ${why}`
     })

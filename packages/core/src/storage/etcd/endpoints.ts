@@ -114,11 +114,14 @@ function parseAddress(endpoint: string): { url: string; address: string; isSecur
   try {
     url = new URL(endpoint)
   } catch (cause) {
-    throw new TypeError(`not an etcd endpoint: ${JSON.stringify(endpoint)}`, { cause })
+    throw new TypeError(
+      `invalid etcd endpoint ${JSON.stringify(endpoint)}: expected a URL such as http://127.0.0.1:2379`,
+      { cause },
+    )
   }
   const isSecure = url.protocol === 'https:'
   if (!isSecure && url.protocol !== 'http:') {
-    throw new TypeError(`an etcd endpoint starts with http:// or https://, not ${JSON.stringify(endpoint)}`)
+    throw new TypeError(`an etcd endpoint must start with http:// or https://, got ${JSON.stringify(endpoint)}`)
   }
   return { url: endpoint, address: `${url.hostname}:${url.port || (isSecure ? '443' : '80')}`, isSecure }
 }

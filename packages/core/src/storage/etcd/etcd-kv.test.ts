@@ -69,7 +69,7 @@ function record(kv: KV, key: string, startRevision: number) {
 describe('EtcdKV', () => {
   it('refuses endpoints that are none', async () => {
     await expect(EtcdKV.connect({ endpoints: [] })).rejects.toThrow('etcd needs at least one endpoint')
-    await expect(EtcdKV.connect({ endpoints: 'nonsense' })).rejects.toThrow('not an etcd endpoint: "nonsense"')
+    await expect(EtcdKV.connect({ endpoints: 'nonsense' })).rejects.toThrow('invalid etcd endpoint "nonsense"')
     await expect(EtcdKV.connect({ endpoints: 'ftp://x' })).rejects.toThrow(TypeError)
   })
 

@@ -75,7 +75,7 @@ export class EtcdKV implements KV {
         // Who answers by now was slow, as was everything on this machine perhaps.
         if (code === 'timeout' && faults === undefined) continue
         connection.close()
-        if (faults !== undefined) throw new KVError('unavailable', `no etcd answers: ${faults}`, { cause })
+        if (faults !== undefined) throw new KVError('unavailable', `no etcd member responded: ${faults}`, { cause })
         throw new KVError(code, `etcd at ${list.join(', ')}: ${message}`, { cause })
       }
     }

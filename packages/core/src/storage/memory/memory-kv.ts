@@ -261,7 +261,7 @@ export class MemoryKV implements KV {
 
   #load(method: string, snapshot: MemoryKVSnapshot): void {
     const state = snapshot as SavedState
-    if (state?.mvcc === undefined) throw new TypeError(`${method}: expected what snapshot() gave`)
+    if (state?.mvcc === undefined) throw new TypeError(`${method}: expected a value from snapshot()`)
     this.#mvcc.load(state.mvcc)
     this.#leases.load(state.leases)
     this.#undelivered.length = 0

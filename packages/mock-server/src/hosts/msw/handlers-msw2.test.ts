@@ -68,5 +68,5 @@ it('cannot be set up with msw 2 alone, and says what can', async () => {
     ...(await import('msw-v2/experimental')),
   }))
   const { setupKubeServer } = await import('../msw.ts')
-  await expect(setupKubeServer()).rejects.toThrow('setupKubeServer needs msw 3; with msw 2 use kubeHandlers(server)')
+  await expect(setupKubeServer()).rejects.toThrow('setupKubeServer needs msw 3; with msw 2, add kubeHandlers(server)')
 })

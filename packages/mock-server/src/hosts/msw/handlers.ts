@@ -35,7 +35,7 @@ export function kubeHandlers(server: KubeServer, options: KubeHandlersOptions = 
   checkHostOptions('kubeHandlers', options)
   // Misspelt, it would mean every host.
   const unknown = Object.keys(options).find((name) => name !== 'baseUrl')
-  if (unknown !== undefined) throw new TypeError(`kubeHandlers: unknown option ${unknown}; it takes baseUrl`)
+  if (unknown !== undefined) throw new TypeError(`kubeHandlers: unknown option ${unknown}; the only option is baseUrl`)
   const match = urlMatcher(options.baseUrl)
   // Handlers have no teardown. Under jest a lasting subscription would leak the sandbox, and Node's fetch is not faked.
   if (globalThis.process?.env?.['JEST_WORKER_ID'] === undefined) closeIdleSocketsUnderFakeTimers()

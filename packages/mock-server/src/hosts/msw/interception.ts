@@ -67,7 +67,7 @@ export async function interceptWith(
   const { defineNetwork, InterceptorSource, NetworkReadyState } = api
   // msw 2 has the others, from 2.13 on.
   if (defineNetwork === undefined || InterceptorSource === undefined || NetworkReadyState === undefined) {
-    throw new Error(`${caller} needs msw 3; with msw 2 use kubeHandlers(server) in a set-up of your own`, { cause })
+    throw new Error(`${caller} needs msw 3; with msw 2, add kubeHandlers(server) to your own handlers`, { cause })
   }
   const { Relay } = await import('./relay.ts')
   return async ({ handlers, unhandled, matches }) => {

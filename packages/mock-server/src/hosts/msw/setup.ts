@@ -41,11 +41,11 @@ export async function setUp(
   checkUnhandled(caller, onUnhandledRequest)
   checkGivenServer(caller, existing, rest)
   for (const [name, list] of Object.entries({ clusters, handlers })) {
-    if (!Array.isArray(list)) throw new TypeError(`${caller}: option ${name} must be a list`)
+    if (!Array.isArray(list)) throw new TypeError(`${caller}: option ${name} must be an array`)
   }
   for (const [index, handler] of handlers.entries()) {
     if (typeof handler === 'object' && handler !== null) continue
-    throw new TypeError(`${caller}: option handlers[${index}] must be a handler of msw, got ${String(handler)}`)
+    throw new TypeError(`${caller}: option handlers[${index}] must be an MSW handler, got ${String(handler)}`)
   }
   for (const [index, cluster] of clusters.entries()) {
     checkServer(`${caller}: option clusters[${index}].server`, cluster.server)

@@ -2,9 +2,9 @@ import { X509Certificate } from 'node:crypto'
 import { isIP } from 'node:net'
 import { networkInterfaces } from 'node:os'
 
-/** What a server on a port shows to its clients, and the key to it; both PEM. */
+/** A TLS serving certificate and its private key, in PEM format. */
 export interface ServingCertificate {
-  /** The server's own certificate first, then those that lead to an authority. */
+  /** The certificate chain, leaf first. */
   readonly cert: string
   readonly key: string
 }

@@ -28,12 +28,12 @@ export function isOrigin(text: string): boolean {
  * credentials, so the origin is checked. The host name is checked to prevent DNS rebinding. */
 export function rejectionReason({ cors, hostNames }: OriginPolicy, { host, origin }: CorsHeaders): string | undefined {
   if (host !== undefined && !isKnown(nameOf(host), hostNames)) {
-    return `this server does not go by the name ${JSON.stringify(nameOf(host))}: give it with --host-name (option hostNames)`
+    return `host name ${JSON.stringify(nameOf(host))} is not allowed: add it with --host-name (option hostNames)`
   }
   if (origin === undefined || isOfThisMachine(origin, host) || allows(cors, origin) || allows(cors, '*')) {
     return undefined
   }
-  return `pages of ${JSON.stringify(origin)} may not use this server: let them with --cors (option cors)`
+  return `origin ${JSON.stringify(origin)} is not allowed: add it with --cors (option cors)`
 }
 
 /** The CORS response headers for an allowed request. */

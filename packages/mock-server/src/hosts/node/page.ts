@@ -44,7 +44,9 @@ export async function respondPage(path: string): Promise<KubeResponse> {
     return { status: 200, headers, body }
   } catch {
     const text =
-      name === 'index.html' ? 'The page is not built. In the sources of FreshRead: pnpm build:page' : 'no such file'
+      name === 'index.html'
+        ? 'The dashboard is not built. Run pnpm build:page in the FreshRead repository.'
+        : 'no such file'
     return { status: 404, headers: { 'content-type': TYPES['.html']! }, body: new TextEncoder().encode(`${text}\n`) }
   }
 }

@@ -159,5 +159,8 @@ const text = (status: number, line: string): KubeResponse => ({
 function controlDenied(control: ControlAccess): KubeResponse {
   return control === 'off'
     ? text(404, '404 page not found')
-    : text(403, 'control is open to this machine only, and not to web pages of another origin')
+    : text(
+        403,
+        'control routes accept only local, same-origin requests: allow others with --control-from anyone (option control)',
+      )
 }
