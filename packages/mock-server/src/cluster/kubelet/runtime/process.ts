@@ -88,7 +88,7 @@ function createContext(process: Process, openPort: (port: number, handler: PortH
     setReady: host.setReady,
     serve: (port, fetch) => openPort(port, { fetch }),
     listen: (port, connect) => openPort(port, { connect }),
-    exec: (child) => host.spawn({ ...process, command: child }),
+    exec: (child) => host.spawn({ ...process, command: child, depth: process.depth + 1 }),
   }
 }
 

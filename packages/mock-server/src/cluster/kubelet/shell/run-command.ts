@@ -7,6 +7,8 @@ import { splitPath } from '../runtime/volume.ts'
 import { DISCARD, UnsupportedError, spawn, writeLines, type Command } from './command.ts'
 import { fileCommands } from './commands/files.ts'
 import { filterCommands } from './commands/filters.ts'
+import { find } from './commands/find.ts'
+import { gzipCommands } from './commands/gzip.ts'
 import { printCommands } from './commands/print.ts'
 import { streamCommands } from './commands/streams.ts'
 import { systemCommands } from './commands/system.ts'
@@ -20,9 +22,11 @@ const COMMANDS = new Map<string, Command>(
     ...conditionCommands,
     ...fileCommands,
     ...filterCommands,
+    ...gzipCommands,
     ...printCommands,
     ...streamCommands,
     ...systemCommands,
+    find,
     tar,
     which,
     sh,

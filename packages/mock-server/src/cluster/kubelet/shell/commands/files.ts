@@ -90,6 +90,15 @@ export const fileCommands: Commands = {
       for (const [path, { mode }] of entries) fs.chmod(path, changeMode(mode, change))
     })
   },
+  stat(process, args) {
+    const { options, operands } = parseOptions(args, 'Lc:', { format: 'c' })
+    return forEachPath(process, operands, (path) => {
+      const entry = requireEntry(process.fs, path)
+      const fields: Record<string, string> = { '%n': path, '%s': String(sizeOf(entry)), '%a': entry.mode.toString(8) }
+      const text = (options.get('c') ?? '  File: %n\n  Size: %s').replaceAll(/%./g, (field) => fields[field] ?? '?')
+      process.stdout.write(`${text}\n`)
+    })
+  },
   // Files have no owners.
   chown: (process, args) =>
     forEachPath(process, parseOptions(args, 'Rhv').operands.slice(1), (path) => requireEntry(process.fs, path)),
@@ -128,9 +137,13 @@ function changeMode(mode: number, change: string): number {
   return operator === '+' ? mode | changed : mode & ~changed
 }
 
+function sizeOf(entry: FileEntry): number {
+  return entry.type === 'file' ? entry.data.length : 0
+}
+
 function longFormat(name: string, entry: FileEntry): string {
   const type = { file: '-', directory: 'd', symlink: 'l' }[entry.type]
   const permissions = [...'rwxrwxrwx'].map((letter, index) => (entry.mode & (0o400 >> index) ? letter : '-')).join('')
-  const size = String(entry.type === 'file' ? entry.data.length : 0).padStart(9)
+  const size = String(sizeOf(entry)).padStart(9)
   return `${type}${permissions} 1 root root ${size} Jan  1  1970 ${name}${entry.type === 'symlink' ? ` -> ${entry.target}` : ''}`
 }

@@ -45,6 +45,7 @@ export const systemCommands: Commands = {
       'u',
       { utc: 'u' },
     ).operands
+    if (!format.startsWith('+')) throw new Error(`invalid date '${format}'`)
     stdout.write(`${formatTime(format.slice(1), host.clock.now())}\n`)
   },
   uptime({ host: { clock, startedAt }, stdout }) {

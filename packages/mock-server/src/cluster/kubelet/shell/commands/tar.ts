@@ -5,6 +5,7 @@ import { Pipe } from '../../runtime/pipe.ts'
 import type { Process } from '../../runtime/process.ts'
 import { normalizePath, splitPath, type FileEntry } from '../../runtime/volume.ts'
 import { forEachPath, openInput, openOutput, parseInteger, parseOptions, writeLines } from '../command.ts'
+import { compress, decompress } from './gzip.ts'
 
 const BLOCK_BYTES = 512
 const GZIP_MAGIC = 0x1f
@@ -33,8 +34,10 @@ export async function tar(process: Process, [first = '', ...args]: readonly stri
     const exitCode = await forEachPath(process, operands, (root) => {
       for (const [path, entry] of fs.walk(root)) entries.push(toTarEntry(path, entry, process.host.clock.now()))
     })
-    const archive = await process.host.track(packTar(entries).then((bytes) => (options.has('z') ? gzip(bytes) : bytes)))
-    openOutput(process, file === '-' ? '/dev/stdout' : file, false).write(archive)
+    const archive = await process.host.track(packTar(entries))
+    const output = openOutput(process, file === '-' ? '/dev/stdout' : file, false)
+    if (options.has('z')) await process.host.track(compress(Pipe.of(archive), output))
+    else output.write(archive)
     return exitCode
   }
   if (!options.has('x') && !options.has('t')) throw new Error('expected one of -c, -x and -t')
@@ -103,27 +106,10 @@ async function readExactly(input: Pipe, length: number): Promise<Uint8Array> {
   return result.bytes()
 }
 
-function gzip(bytes: Uint8Array): Promise<Uint8Array> {
-  return transform(Pipe.of(bytes), new CompressionStream('gzip')).bytes()
-}
-
-function gunzip(input: Pipe): Pipe {
-  return transform(input, new DecompressionStream('gzip'))
-}
-
 /** On an error the output ends early, which its reader reports as a truncated archive. */
-function transform(input: Pipe, codec: CompressionStream | DecompressionStream): Pipe {
+function gunzip(input: Pipe): Pipe {
   const output = new Pipe()
   const end = (): void => output.end()
-  new ReadableStream<BufferSource>({
-    async pull(controller) {
-      const chunk = await input.read()
-      if (chunk) controller.enqueue(chunk.slice())
-      else controller.close()
-    },
-  })
-    .pipeThrough(codec)
-    .pipeTo(new WritableStream({ write: (chunk: Uint8Array) => output.write(chunk) }))
-    .then(end, end)
+  decompress(input, output).then(end, end)
   return output
 }
