@@ -6,6 +6,7 @@ import type { KubeRequest } from '../apiserver/endpoints/wire/message.ts'
 import { ADMISSION_PLUGINS, type AdmissionPluginName } from '../apiserver/resources/admission-plugins.ts'
 import type { UserInfo } from '../apiserver/resources/strategy.ts'
 import type { WebhookTarget } from '../apiserver/resources/webhook-target.ts'
+import { validateImages } from '../cluster/kubelet/validate-images.ts'
 import { MAX_NODES, nodeName, type ClusterOptions, type NodeOptions } from '../cluster/options.ts'
 import { parseClusterRanges } from '../apiserver/resources/service-ranges.ts'
 
@@ -172,6 +173,8 @@ function wrongNodes(value: unknown): string | undefined {
 
 const clusterChecks: Readonly<Record<keyof ClusterOptions, Check>> = {
   nodes: wrongNodes,
+  // Throws its own error, which names the image.
+  images: (value) => void validateImages(value),
   visibleTraffic: isBoolean,
   rootCA: isPem,
 }
