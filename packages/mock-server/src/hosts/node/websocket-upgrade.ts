@@ -23,9 +23,11 @@ export function upgradeSocket(
     noServer: true,
     clientTracking: false,
     maxPayload: session.onMessage === undefined ? MAX_IGNORED_BYTES : MAX_MESSAGE_BYTES,
-    handleProtocols: () => session.protocol ?? false,
   })
-  server.handleUpgrade(request as IncomingMessage, socket, head, (client) => {
+  // ws must not see the offered subprotocols: it rejects the slash in kubectl's `SPDY/3.1+portforward.k8s.io`.
+  const headers = { ...request.headers, 'sec-websocket-protocol': undefined }
+  server.on('headers', (lines) => session.protocol && lines.push(`Sec-WebSocket-Protocol: ${session.protocol}`))
+  server.handleUpgrade({ method: request.method, headers } as IncomingMessage, socket, head, (client) => {
     // ws closes the connection after an error, which ends the session.
     client.on('error', () => undefined)
     client.on('message', (data) => session.onMessage?.(data as Buffer))

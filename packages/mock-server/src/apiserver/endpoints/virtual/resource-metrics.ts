@@ -16,7 +16,8 @@ export async function getMetrics(scope: RequestScope): Promise<VerbResult> {
   const found = await scope.host.lookup('', scope.resource.resource, scope.namespace, scope.name)
   const [object] = found === undefined ? [] : await measure(scope, [found])
   if (object === undefined) throw newNotFound(scope.resource, scope.name)
-  return { type: 'value', code: 200, object }
+  const { kind, storageApiVersion: apiVersion } = scope.resource
+  return { type: 'value', code: 200, object: { kind, apiVersion, ...object } }
 }
 
 export async function listMetrics(scope: RequestScope): Promise<VerbResult> {
@@ -54,12 +55,10 @@ function isReachable(node: KubeObject): boolean {
   )
 }
 
-function sampleOf({ host, resource }: RequestScope, { metadata }: KubeObject): KubeObject {
+function sampleOf({ host }: RequestScope, { metadata }: KubeObject): KubeObject {
   const { name = '', namespace, labels } = metadata
   const now = timestamp(host.clock)
   return {
-    kind: resource.kind,
-    apiVersion: resource.storageApiVersion,
     metadata: { name, ...(namespace && { namespace }), creationTimestamp: now, ...(labels && { labels }) },
     timestamp: now,
     window: '15s',
