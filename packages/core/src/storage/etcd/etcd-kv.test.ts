@@ -76,7 +76,9 @@ describe('EtcdKV', () => {
   it('says whom it cannot reach', async () => {
     // Nothing listens on port 1.
     const connecting = EtcdKV.connect({ endpoints: 'http://127.0.0.1:1', connectTimeout: 50 })
-    await expect(connecting).rejects.toThrow('no etcd answers: http://127.0.0.1:1: connect ECONNREFUSED 127.0.0.1:1')
+    await expect(connecting).rejects.toThrow(
+      'no etcd member responded: http://127.0.0.1:1: connect ECONNREFUSED 127.0.0.1:1',
+    )
     await expect(connecting).rejects.toMatchObject({ code: 'unavailable' })
   })
 })
