@@ -1,12 +1,12 @@
-name: An answer differs from the real server's
-description: The best report there is. A request, and what a real kube-apiserver says to it
+name: A response differs from kube-apiserver's
+description: Report a request that the mock server handles differently
 labels: [conformance]
 body:
   - type: textarea
     id: before
     attributes:
-      label: What is there before
-      description: Objects to load, as YAML. Leave it empty when a new server will do.
+      label: Initial objects
+      description: Objects to load, as YAML. Leave this blank for an empty server.
       render: yaml
   - type: textarea
     id: request
@@ -18,20 +18,20 @@ body:
   - type: textarea
     id: real
     attributes:
-      label: What the real server says
-      description: Status, the headers that matter, and the body.
+      label: kube-apiserver's response
+      description: Status, relevant headers and body.
       render: text
     validations: { required: true }
   - type: input
     id: version
     attributes:
       label: The real server's version
-      description: '`kubectl version`, and its feature gates where they are not the defaults.'
+      description: '`kubectl version`, and any non-default feature gates.'
     validations: { required: true }
   - type: textarea
     id: ours
     attributes:
-      label: What FreshRead says
+      label: FreshRead's response
       render: text
     validations: { required: true }
   - type: input

@@ -1,27 +1,27 @@
-name: A session reads something old, or fails
-description: For @freshread/client
+name: Client bug
+description: A stale read, wrong retry or error in @freshread/client
 labels: [client]
 body:
   - type: textarea
     id: program
     attributes:
-      label: The shortest program that shows it
-      description: Against `@freshread/mock-server` where that is possible, so that everybody can run it.
+      label: Minimal reproduction
+      description: Use `@freshread/mock-server` if possible.
       render: ts
     validations: { required: true }
   - type: textarea
     id: tries
     attributes:
-      label: What was tried
-      description: What `triesOf(answerOrError)` says, and the session's events `wait`, `retry` and `unpin`.
+      label: Debug log
+      description: The output of `attachDebugLog(session)`.
       render: text
   - type: textarea
     id: expected
-    attributes: { label: What should have come }
+    attributes: { label: Expected behaviour }
     validations: { required: true }
   - type: input
     id: versions
     attributes:
       label: Versions
-      description: Of @freshread/client, of axios or @kubernetes/client-node, of Node or the browser, and of the cluster.
+      description: FreshRead, your HTTP client, Node or the browser, and Kubernetes.
     validations: { required: true }

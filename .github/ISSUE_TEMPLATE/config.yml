@@ -1,5 +1,5 @@
 blank_issues_enabled: false
 contact_links:
-  - name: A hole in its security
+  - name: Security vulnerability
     url: https://github.com/freshread/freshread/security/advisories/new
-    about: Tell us in private, please.
+    about: Please report it privately.

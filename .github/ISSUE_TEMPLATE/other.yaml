@@ -1,11 +1,11 @@
 name: Something else
-description: It does not start, it is slow, something is missing, a page is wrong
+description: Installation, performance, documentation or a feature request
 body:
   - type: textarea
     id: what
     attributes:
-      label: What you did, and what came of it
-      description: Commands or a short program, and their whole output.
+      label: Steps and result
+      description: Commands or a short program, and their full output.
     validations: { required: true }
   - type: input
     id: versions

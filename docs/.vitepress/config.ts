@@ -82,6 +82,7 @@ export default defineConfig({
           { text: 'Retries', link: '/client/retries' },
           { text: 'Connecting', link: '/client/connecting' },
           { text: 'KubeClient', link: '/client/kube-client' },
+          { text: 'Types', link: '/client/types' },
           { text: 'Pods and waiting', link: '/client/pods' },
           { text: 'Informers', link: '/client/informers' },
           { text: 'Controllers', link: '/client/controllers' },
@@ -104,6 +105,9 @@ export default defineConfig({
       {
         text: 'Mock server',
         items: [
+          { text: 'Options', link: '/packages/mock-server' },
+          { text: 'Simulated cluster', link: '/cluster' },
+          { text: 'Containers', link: '/containers' },
           { text: 'Command line', link: '/command-line' },
           { text: 'Loading objects', link: '/loading' },
           { text: 'Authentication and RBAC', link: '/access' },
@@ -120,7 +124,11 @@ export default defineConfig({
       },
       {
         text: 'Help',
-        items: [{ text: 'Compatibility', link: '/compatibility' }],
+        items: [
+          { text: 'Troubleshooting', link: '/troubleshooting' },
+          { text: 'Limits', link: '/limits' },
+          { text: 'Compatibility', link: '/compatibility' },
+        ],
       },
       {
         text: 'Reference',

@@ -76,10 +76,10 @@ function cellsOf(code: number | null, output: string): string[] | undefined {
   const [, result] = /RECIPE (\{.*\})/.exec(output) ?? []
   if (result !== undefined && code === 0) {
     const parts = JSON.parse(result) as Record<string, string>
-    return PARTS.map((part) => (parts[part] === 'works' ? 'works' : `refuses: ${reason(parts[part]!)}`))
+    return PARTS.map((part) => (parts[part] === 'works' ? 'works' : `unsupported: ${reason(parts[part]!)}`))
   }
   const isRefused = /@freshread\/\S+ is an ES module, which require\(\) cannot load here/.test(output)
-  return isRefused ? PARTS.map(() => 'refuses: an ES module') : undefined
+  return isRefused ? PARTS.map(() => 'unsupported: ESM only') : undefined
 }
 
 /** The first sentence of a refusal, without the name of what refused. */
