@@ -20,7 +20,10 @@ export async function recordVersion(apiServer: string, names: readonly string[])
   const printed = execFileSync(apiServer, ['--version'], { encoding: 'utf8' })
   const [gitVersion, version] = /v(1\.\d+)\.\d+/.exec(printed) ?? []
   if (version === undefined) throw new Error(`${apiServer} --version printed no Kubernetes version: ${printed}`)
-  const scenarios = loadVersion(version)?.scenarios ?? {}
+  const known = loadVersion(version)?.scenarios ?? {}
+  // Drops the recordings of scenarios that no longer exist.
+  const current = new Set(cacheScenarios(version).map(({ name }) => name))
+  const scenarios = Object.fromEntries(Object.entries(known).filter(([name]) => current.has(name)))
   const wanted = cacheScenarios(version).filter(({ name, group }) =>
     ['all', name, group].some((one) => names.includes(one)),
   )

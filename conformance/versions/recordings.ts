@@ -14,7 +14,12 @@ export interface VersionRecording {
 export function cacheScenarios(version: string): Recording[] {
   const has429Gate = Number(version.split('.')[1]) >= 37
   const groups = ['rv', 'lag', 'watch', 'restart', 'versions', ...(has429Gate ? ['lag429'] : [])]
-  return groups.flatMap((group) => loadScenarios(join(recordingsFolder, group)).map((one) => ({ ...one, group })))
+  return (
+    groups
+      .flatMap((group) => loadScenarios(join(recordingsFolder, group)).map((one) => ({ ...one, group })))
+      // This one enumerates the kinds of 1.37, which do not follow the emulated version.
+      .filter(({ name }) => name !== 'bookmarks-of-kinds')
+  )
 }
 
 export function versionFile(version: string): string {
