@@ -41,12 +41,12 @@ describe('an operator that removes the volumes of deleted clusters', () => {
         }
       },
       others: user,
-      schedules: { faults: ['replica'], limit: 1000 },
+      schedules: { upTo: 8, faults: ['replica'], limit: 1000 },
     })
 
   test('removes the volume of a living one when a replica shows it the deletion of the former', async () => {
     const story =
-      /the user deletes the cluster[^]*the user makes it again[^]*another replica responds[^]*DELETE configmaps/
+      /the user deletes the cluster[^]*the user makes it again[^]*another replica answers[^]*DELETE configmaps/
     await expect(play({ mended: false })).rejects.toThrow(story)
   })
 
@@ -89,7 +89,7 @@ describe('an operator that restarts a program for a new setting', () => {
         ),
       run: (context) => reconcileSetting(context, variant),
       eventually: async (kube) => expect(await dataOf(kube, 'db-program')).toEqual({ setting: 'new' }),
-      schedules: { faults: ['crash'] },
+      schedules: { faults: ['crash'], upTo: 8 },
     })
 
   test('forgets to when it is killed before it has noted that', async () => {

@@ -17,7 +17,7 @@ const play = (isConsistent: boolean): Promise<unknown> =>
   })
 
 test('the ReplicaSet controller makes a pod twice when it expects to see the first one no longer', async () => {
-  await expect(play(false)).rejects.toThrow(/301.0 s +another actor runs.*\n.*WATCH pods.*\n.* CREATE pods/)
+  await expect(play(false)).rejects.toThrow(/301.0 s +somebody else acts.*\n.*WATCH pods.*\n.* CREATE pods/)
 })
 
 test('it does not when it looks for what it wrote', async () => {

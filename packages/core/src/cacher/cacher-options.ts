@@ -66,6 +66,8 @@ export interface CacherOptions<T extends KubeObject = KubeObject> {
   /** The field used to index watchers for dispatch. */
   readonly trigger?: WatchTrigger<T> | undefined
   readonly clock?: Clock | undefined
+  /** Times the periodic compaction and consistency checks. Default: `clock`. */
+  readonly housekeepingClock?: Clock | undefined
   readonly metrics?: MetricsRegistry | undefined
   readonly featureGates?: FeatureGates | undefined
   readonly tuning?: CacherTuning | undefined

@@ -135,7 +135,7 @@ export class Cacher<T extends KubeObject = KubeObject> {
     })
     this.#compactor = snapshots
       ? new CacheCompactor({
-          clock,
+          clock: options.housekeepingClock ?? clock,
           compactRevision: () => storage.compactRevision(),
           compact: (revision) => this.watchCache.storage.compact(revision),
           period: tuning.compactorPeriod,

@@ -53,7 +53,7 @@ export class CacheDelegator<T extends KubeObject = KubeObject> implements Storag
     this.cacher = new Cacher({ ...options, metrics, featureGates: this.#gates })
     this.#checker = this.#gates.enabled('DetectCacheInconsistency')
       ? new ConsistencyChecker({
-          clock: options.clock ?? systemClock,
+          clock: options.housekeepingClock ?? options.clock ?? systemClock,
           cacher: this.cacher,
           storage: options.storage,
           resourcePrefix: options.resourcePrefix,

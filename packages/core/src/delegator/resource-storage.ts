@@ -42,6 +42,8 @@ export interface ResourceStorageOptions<T extends KubeObject = KubeObject> {
   /** Reports the KV's compacted revision. */
   readonly compactor?: { compactRevision(): number } | undefined
   readonly clock?: Clock | undefined
+  /** Times the periodic compaction and consistency checks. Default: `clock`. */
+  readonly housekeepingClock?: Clock | undefined
   readonly metrics?: MetricsRegistry | undefined
   readonly featureGates?: FeatureGates | undefined
   /** Cache timeouts and sizes. `eagerProgress` defaults to true here, so consistent reads skip the polling delay. */
@@ -119,6 +121,7 @@ export function createResourceStorage<T extends KubeObject = KubeObject>(
     supportsProgress: () => kv.supportsProgress,
     indexers: options.indexers,
     trigger: options.trigger,
+    housekeepingClock: options.housekeepingClock,
     clock,
     metrics,
     featureGates,

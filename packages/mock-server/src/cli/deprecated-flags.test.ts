@@ -1,4 +1,5 @@
 import { describe, expect, it, onTestFinished } from 'vitest'
+import { createKubeServer, FakeClock } from '../index.ts'
 import { serve } from '../hosts/http.ts'
 import { createProgram } from './program.ts'
 import { portOptions, type ServerFlags } from './server-flags.ts'
@@ -48,4 +49,18 @@ describe('deprecated options and members', () => {
     await fetch(`${url}/api/v1/namespaces/default/pods/a/status`)
     expect(parts).toEqual(['pods', 'a', 'status'])
   })
+})
+
+it('keeps the number of timers constant when caches start, as the first release did', async () => {
+  const clock = new FakeClock()
+  const kube = createKubeServer({ clock })
+  await kube.ready()
+  const idle = clock.pendingTimers
+  kube.control.freeze()
+  kube.control.thaw()
+  await clock.step(460_000)
+  expect(await (await kube.fetch('/metrics')).text()).toContain('apiserver_storage_consistency_checks_total{')
+  expect(clock.pendingTimers).toBe(idle)
+  await kube.close()
+  expect(clock.pendingTimers).toBe(0)
 })

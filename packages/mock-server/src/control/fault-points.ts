@@ -139,7 +139,8 @@ export const faultPoints: Readonly<Record<string, FaultPoint>> = {
   },
   replica: {
     fault: 'replica',
-    description: 'another replica responds, frozen since request',
+    // The examples of release 3ce9822 match this wording, and that of `other`.
+    description: 'another replica answers, frozen since request',
     possible: (at) => isRead(at) && at.replicaFreezePoints.length > 0,
     variants: ({ replicaFreezePoints }) => replicaFreezePoints.map(String),
     outcome: () => ({ by: 'replica' }),
@@ -245,7 +246,7 @@ export const faultPoints: Readonly<Record<string, FaultPoint>> = {
   },
   other: {
     fault: undefined,
-    description: 'another actor runs',
+    description: 'somebody else acts',
     possible: ({ others }) => others.size > 0,
     variants: ({ others }) => [...others.keys()],
     apply: ({ others }, name) => others.get(name)!(),

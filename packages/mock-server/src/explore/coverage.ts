@@ -12,6 +12,8 @@ export interface RunCoverage {
   includes(number: number, info?: RequestInfo): boolean
   /** Records whether the search branched at a request. */
   record(info: RequestInfo, isExplored: boolean): void
+  /** Records that the code has returned. In later calls, a request that repeats an explored one counts as a retry. */
+  recordReturn(): void
   /** Records that the run was stopped while the code was still busy. */
   recordCutOff(): void
 }
@@ -25,8 +27,8 @@ export class Coverage {
   #baseline: readonly RequestInfo[] = []
   #baselineKeys: ReadonlySet<string> = new Set()
   readonly #explored = new Set<string>()
-  readonly #skippedWithoutFault = new Set<string>()
-  readonly #skippedAfterFault = new Set<string>()
+  readonly #skippedOnFirstAttempt = new Set<string>()
+  readonly #skippedOnRetry = new Set<string>()
 
   constructor(upTo: number | undefined) {
     this.#upTo = upTo
@@ -43,8 +45,8 @@ export class Coverage {
   }
 
   get unexplored(): string[] {
-    const neverExplored = [...this.#skippedAfterFault].filter((key) => !this.#explored.has(key))
-    return [...new Set([...this.#skippedWithoutFault, ...neverExplored])]
+    const neverExplored = [...this.#skippedOnRetry].filter((key) => !this.#explored.has(key))
+    return [...new Set([...this.#skippedOnFirstAttempt, ...neverExplored])]
   }
 
   /** In a long run, faults at writes go first, so that discovery and watches cannot use up the limit. */
@@ -60,7 +62,7 @@ export class Coverage {
 
   beginRun(schedule: Schedule): RunCoverage {
     const isFaultFree = schedule.every(({ name }) => name.startsWith('other '))
-    const skipped = isFaultFree ? this.#skippedWithoutFault : this.#skippedAfterFault
+    let skipped = isFaultFree ? this.#skippedOnFirstAttempt : this.#skippedOnRetry
     const seen = new Set(this.#baselineKeys)
     return {
       includes: (number, info) => {
@@ -69,7 +71,8 @@ export class Coverage {
         return number <= this.bound || (this.#upTo === undefined && (isFaultFree || isNew))
       },
       record: (info, isExplored) => void (isExplored ? this.#explored : skipped).add(keyOf(info)),
-      recordCutOff: () => void (isFaultFree && skipped.add('requests after the run was cut off')),
+      recordReturn: () => void (skipped = this.#skippedOnRetry),
+      recordCutOff: () => void (isFaultFree && this.#skippedOnFirstAttempt.add('requests after the run was cut off')),
     }
   }
 }

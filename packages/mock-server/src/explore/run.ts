@@ -111,6 +111,7 @@ export class Run {
       for (; call < maxCalls; call++) {
         const before = this.#writes.length
         const end = await this.#follow(this.#process)
+        if (end === 'returned') this.#coverage.recordReturn()
         if (end === 'killed') {
           await this.#kill()
           this.#process = new Process()

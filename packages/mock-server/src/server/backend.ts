@@ -4,6 +4,7 @@ import {
   KVError,
   MemoryKV,
   MetricsRegistry,
+  systemClock,
   type CacherTuning,
   type Clock,
   type FeatureGates,
@@ -21,6 +22,7 @@ import {
   type WatchMetrics,
 } from '@freshread/core/apiserver'
 import { LaggedKV } from '@freshread/core/testing'
+import { SharedTimerClock } from './shared-timer-clock.ts'
 import { bootstrap } from '../apiserver/resources/bootstrap.ts'
 import type { MutableRegistry } from '../apiserver/resources/mutable-registry.ts'
 import { ResourceStorages, type ResourceStoragesOptions } from '../apiserver/resources/resource-storages.ts'
@@ -86,6 +88,7 @@ interface Generation {
 /** What a server has below its verbs: the storage, the caches over it, and their start, restart and end. */
 export class Backend {
   readonly #options: BackendOptions
+  readonly #housekeepingClock: Clock
   #metrics = new MetricsRegistry()
   #watchMetrics = watchMetrics(this.#metrics)
   #requestMetrics = requestMetrics(this.#metrics)
@@ -99,6 +102,9 @@ export class Backend {
 
   constructor(options: BackendOptions) {
     this.#options = options
+    // Only caches over the server's own storage start lazily, and only an injected clock counts its timers.
+    const { clock } = options
+    this.#housekeepingClock = this.ownsStorage && clock !== systemClock ? new SharedTimerClock(clock) : clock
     this.#current = this.#start(options.storage ?? this.#createStorage(0))
   }
 
@@ -206,7 +212,7 @@ export class Backend {
       if (snapshot !== undefined) (current.kv as MemoryKV).restore(snapshot)
       await current.storages.close()
       current.compactor.close()
-      current.compactor = new Compactor({ kv: current.kv, clock: this.#options.clock })
+      current.compactor = new Compactor({ kv: current.kv, clock: this.#housekeepingClock })
       this.#forgetDefinitions()
       current.storages = this.#newStorages(current.lagged, current.compactor, { caches })
       await current.storages.started()
@@ -281,7 +287,7 @@ export class Backend {
   #start(kv: KV): Generation {
     const { clock } = this.#options
     const lagged = new LaggedKV(kv, clock)
-    const compactor = new Compactor({ kv, clock })
+    const compactor = new Compactor({ kv, clock: this.#housekeepingClock })
     const idle = this.ownsStorage ? followIdly(kv as MemoryKV, clock.now()) : undefined
     const storages = this.#newStorages(lagged, compactor, { idle })
     const started: Generation = { kv, lagged, compactor, storages, ready: Promise.resolve() }
@@ -307,6 +313,7 @@ export class Backend {
       tuning: { ...tuning, history: { ...tuning?.history, maxBytes: this.#historyBytes } },
       random,
       decoderOf,
+      housekeepingClock: this.#housekeepingClock,
       compactor,
       idle,
     }

@@ -20,6 +20,7 @@ import type { Resource } from './resource.ts'
 export interface ResourceStoragesOptions {
   readonly kv: KV
   readonly clock: Clock
+  readonly housekeepingClock?: Clock
   readonly metrics: MetricsRegistry
   readonly featureGates: FeatureGates
   readonly tuning: CacherTuning | undefined

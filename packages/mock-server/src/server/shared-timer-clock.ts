@@ -1,0 +1,58 @@
+import type { Clock, TimerHandle } from '@freshread/core'
+
+interface Timer {
+  readonly due: number
+  readonly callback: () => void
+}
+
+/**
+ * Runs any number of housekeeping timers on one timer of another clock, which does not keep the process alive. Caches
+ * start lazily, and a test that counts its clock's timers to find leaks must not see that.
+ */
+export class SharedTimerClock implements Clock {
+  readonly #clock: Clock
+  readonly #timers = new Set<Timer>()
+  #armed: { readonly due: number; readonly handle: TimerHandle } | undefined
+
+  constructor(clock: Clock) {
+    this.#clock = clock
+  }
+
+  now(): number {
+    return this.#clock.now()
+  }
+
+  setTimeout(callback: () => void, ms: number): TimerHandle {
+    const timer = { due: this.now() + ms, callback }
+    this.#timers.add(timer)
+    this.#arm(timer.due)
+    return timer
+  }
+
+  clearTimeout(handle: TimerHandle): void {
+    this.#timers.delete(handle as Timer)
+    if (this.#timers.size === 0) this.#disarm()
+  }
+
+  #arm(due: number): void {
+    if (this.#armed !== undefined && this.#armed.due <= due) return
+    this.#disarm()
+    const handle = this.#clock.setTimeout(() => this.#fire(due), Math.max(0, due - this.now()))
+    const nodeTimer = handle as { unref?(): void } | undefined
+    nodeTimer?.unref?.()
+    this.#armed = { due, handle }
+  }
+
+  #disarm(): void {
+    if (this.#armed !== undefined) this.#clock.clearTimeout(this.#armed.handle)
+    this.#armed = undefined
+  }
+
+  #fire(time: number): void {
+    this.#armed = undefined
+    for (const timer of Array.from(this.#timers)) {
+      if (timer.due <= time && this.#timers.delete(timer)) timer.callback()
+    }
+    for (const { due } of this.#timers) this.#arm(due)
+  }
+}
