@@ -8,12 +8,14 @@
 //   pnpm oracle verify [FILE...]                    says where what is checked in differs from what would be made
 //   pnpm oracle controllers URL FOLDER              runs controllers and scheduler against any server
 //   pnpm oracle stop-controllers FOLDER
+//   pnpm oracle record-cluster [PREFIX...]          records the scenarios of conformance/cluster
 // $ORACLE_PORT is the first of the six ports that are used, 18080 by default.
 import { build } from './build.ts'
 import { parseFeatureGates } from '../packages/core/src/features/feature-gates.ts'
 import { startControllers, stopControllers } from './controllers.ts'
 import { generate, verify } from './generate.ts'
 import { RealServer } from './real-server.ts'
+import { recordCluster } from './record-cluster.ts'
 import { howToCall, readOptions } from '../scripts/options.ts'
 
 async function run(): Promise<void> {
@@ -53,6 +55,8 @@ async function run(): Promise<void> {
     case 'verify':
       process.exitCode = (await verify(rest)) ? 0 : 1
       return
+    case 'record-cluster':
+      return recordCluster(rest)
     case 'controllers': {
       const [url, folder] = rest
       if (url === undefined || folder === undefined) break

@@ -8,7 +8,11 @@ import { writeSigningKey } from './real-server.ts'
 const names = ['kube-controller-manager', 'kube-scheduler'] as const
 
 /** Runs kube-controller-manager and kube-scheduler against any API server, ours too; logs and ids are in the folder. */
-export async function startControllers(server: string, given: string): Promise<void> {
+export async function startControllers(
+  server: string,
+  given: string,
+  managerFlags: readonly string[] = [],
+): Promise<void> {
   const folder = resolve(given)
   await stopControllers(folder)
   mkdirSync(folder, { recursive: true })
@@ -27,7 +31,11 @@ export async function startControllers(server: string, given: string): Promise<v
   writeSigningKey(key)
   const common = [`--kubeconfig=${kubeconfig}`, '--leader-elect=false', '--secure-port=0']
   const own = {
-    'kube-controller-manager': ['--controllers=*,-node-ipam-controller', `--service-account-private-key-file=${key}`],
+    'kube-controller-manager': [
+      '--controllers=*,-node-ipam-controller',
+      `--service-account-private-key-file=${key}`,
+      ...managerFlags,
+    ],
     'kube-scheduler': [],
   }
   for (const name of names) start({ folder, name }, built(name), [...common, ...own[name]])

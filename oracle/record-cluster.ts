@@ -28,7 +28,8 @@ export async function recordCluster(prefixes: readonly string[]): Promise<void> 
   const server = new RealServer({ admissionPlugins: { ServiceAccount: true } })
   const folder = join(runFolder(defaultPort), 'controllers')
   const manager = new ComponentManager({ baseURL: server.base, fetch, clock: systemClock }, { nodes: NODES })
-  for (const component of [registerNodes, kubelet, addOns, volumeProvisioner]) manager.add<unknown>('kubelet', component)
+  for (const component of [registerNodes, kubelet, addOns, volumeProvisioner])
+    manager.add<unknown>('kubelet', component)
   const target = manager.add('recorder', realTarget)
   try {
     await server.start()
@@ -77,7 +78,8 @@ async function waitForControllers({ client }: Target, folder: string): Promise<v
 function realTarget({ client, informers }: ClusterContext): Target {
   const changedAt = new Map<string, number>()
   const onChange = (object: ApiObject): void => void changedAt.set(scenarioOf(object), Date.now())
-  for (const resource of COMPARED) informers.builtIn(resource).on('add', onChange).on('update', onChange).on('delete', onChange)
+  for (const resource of COMPARED)
+    informers.builtIn(resource).on('add', onChange).on('update', onChange).on('delete', onChange)
   return {
     client,
     async settle(namespace, seconds) {

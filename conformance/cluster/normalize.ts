@@ -15,7 +15,12 @@ interface Event extends ApiObject {
   reason: string
 }
 
-const DROPPED_FIELDS = new Set(['uid', 'resourceVersion', 'managedFields', 'creationTimestamp', 'namespace',
+const DROPPED_FIELDS = new Set([
+  'uid',
+  'resourceVersion',
+  'managedFields',
+  'creationTimestamp',
+  'namespace',
   // Not written by the simulation: it only serves latency metrics.
   'endpoints.kubernetes.io/last-change-trigger-time',
 ])
@@ -37,7 +42,8 @@ export function normalize(listed: readonly object[], aliases: Map<string, string
     const hash = HASH_LABELS.map((label) => metadata.labels?.[label]).find(Boolean)
     if (hash) aliases.set(hash, `<hash of ${/"image":"(.*?)"/.exec(JSON.stringify(content))?.[1]}>`)
   }
-  const mask = (text: string): string => [...aliases, ...VARIABLE_TEXT].reduce((masked, [from, to]) => masked.replaceAll(from, to), text)
+  const mask = (text: string): string =>
+    [...aliases, ...VARIABLE_TEXT].reduce((masked, [from, to]) => masked.replaceAll(from, to), text)
 
   const objects = all
     .filter(({ kind, metadata }) => kind !== 'Event' && metadata.name !== 'kube-root-ca.crt')
@@ -52,10 +58,16 @@ export function normalize(listed: readonly object[], aliases: Map<string, string
 }
 
 function comparedPart(object: ApiObject): object {
-  const { apiVersion: _, metadata: { generation, ...metadata }, status, ...rest } = object as ApiObject & { status?: { observedGeneration?: number } }
+  const {
+    apiVersion: _,
+    metadata: { generation, ...metadata },
+    status,
+    ...rest
+  } = object as ApiObject & { status?: { observedGeneration?: number } }
   if (object.kind === 'Pod') return { kind: 'Pod', metadata, ...podSummary(object as Pod) }
   // The number of intermediate writes depends on timing.
-  const observedGeneration = status?.observedGeneration && (status.observedGeneration === generation ? 'current' : 'behind')
+  const observedGeneration =
+    status?.observedGeneration && (status.observedGeneration === generation ? 'current' : 'behind')
   return { ...rest, metadata, status: status && { ...status, observedGeneration } }
 }
 
@@ -64,7 +76,10 @@ function podSummary({ spec, status }: Pod): object {
   const { nodeName, hostname, subdomain, affinity } = spec
   return {
     spec: {
-      nodeName, hostname, subdomain, affinity,
+      nodeName,
+      hostname,
+      subdomain,
+      affinity,
       containers: spec.containers.map(({ image, env }) => ({ image, env })),
       tolerations: spec.tolerations?.filter(({ tolerationSeconds }) => tolerationSeconds !== 300),
       volumes: spec.volumes?.filter(({ projected }) => !projected),

@@ -9,9 +9,11 @@ export function readRecording(name: string): Recording {
 
 /** Writes one line for each object and Event. */
 export function writeRecording(name: string, recording: Recording): void {
-  const lines = (items: readonly unknown[]): string => `[${items.map((item) => `\n  ${JSON.stringify(item)}`).join()}\n]`
+  const lines = (items: readonly unknown[]): string =>
+    `[${items.map((item) => `\n  ${JSON.stringify(item)}`).join()}\n]`
   const checks = Object.entries(recording).map(
-    ([label, { objects, events }]) => `${JSON.stringify(label)}: {"objects": ${lines(objects)}, "events": ${lines(events)}}`,
+    ([label, { objects, events }]) =>
+      `${JSON.stringify(label)}: {"objects": ${lines(objects)}, "events": ${lines(events)}}`,
   )
   writeFileSync(fileOf(name), `{\n${checks.join(',\n')}\n}\n`)
 }

@@ -17,13 +17,33 @@ const VERSIONS = {
   resourcequotas: 'v1',
   widgets: 'example.com/v1',
 }
-const CLUSTER_SCOPED = new Set(['customresourcedefinitions', 'namespaces', 'nodes', 'persistentvolumes', 'storageclasses'])
+const CLUSTER_SCOPED = new Set([
+  'customresourcedefinitions',
+  'namespaces',
+  'nodes',
+  'persistentvolumes',
+  'storageclasses',
+])
 
 type Resource = keyof typeof VERSIONS
 
 export const COMPARED = [
-  'configmaps', 'controllerrevisions', 'cronjobs', 'daemonsets', 'deployments', 'endpoints', 'endpointslices', 'jobs', 'namespaces',
-  'persistentvolumeclaims', 'persistentvolumes', 'poddisruptionbudgets', 'pods', 'replicasets', 'replicationcontrollers', 'statefulsets',
+  'configmaps',
+  'controllerrevisions',
+  'cronjobs',
+  'daemonsets',
+  'deployments',
+  'endpoints',
+  'endpointslices',
+  'jobs',
+  'namespaces',
+  'persistentvolumeclaims',
+  'persistentvolumes',
+  'poddisruptionbudgets',
+  'pods',
+  'replicasets',
+  'replicationcontrollers',
+  'statefulsets',
 ] as const
 
 /** A real or a simulated cluster. */
@@ -58,7 +78,9 @@ export class ScenarioRun {
   }
 
   api(resource: Resource): ResourceClient {
-    return this.#target.client.resource(VERSIONS[resource], resource, { namespace: CLUSTER_SCOPED.has(resource) ? '' : this.namespace })
+    return this.#target.client.resource(VERSIONS[resource], resource, {
+      namespace: CLUSTER_SCOPED.has(resource) ? '' : this.namespace,
+    })
   }
 
   create(resource: Resource, name: string, spec?: object, metadata?: object): Promise<KubeObject> {
@@ -82,13 +104,24 @@ export class ScenarioRun {
   async check(label: string, { afterSeconds = 0 } = {}): Promise<void> {
     await this.settle(afterSeconds)
     const lists = await Promise.all([...COMPARED, 'events' as const].map((resource) => this.api(resource).list().all()))
-    const objects = lists.flatMap(({ kind, items }) => items.map((item) => ({ ...item, kind: kind!.replace(/List$/, '') })))
-    this.recording[label] = normalize(objects.filter((object) => scenarioOf(object) === this.namespace), this.#aliases)
+    const objects = lists.flatMap(({ kind, items }) =>
+      items.map((item) => ({ ...item, kind: kind!.replace(/List$/, '') })),
+    )
+    this.recording[label] = normalize(
+      objects.filter((object) => scenarioOf(object) === this.namespace),
+      this.#aliases,
+    )
   }
 }
 
 /** The name of the scenario that an object belongs to. */
-export function scenarioOf({ metadata, spec }: { metadata?: { name?: string; namespace?: string }; spec?: unknown }): string {
+export function scenarioOf({
+  metadata,
+  spec,
+}: {
+  metadata?: { name?: string; namespace?: string }
+  spec?: unknown
+}): string {
   const { claimRef } = (spec ?? {}) as { claimRef?: { namespace: string } }
   return metadata?.namespace ?? claimRef?.namespace ?? metadata!.name!.split('.')[0]!
 }

@@ -8,9 +8,18 @@ import { services } from './services.ts'
 import { stateful } from './stateful.ts'
 import { volumes } from './volumes.ts'
 
-export const scenarios: Scenarios = {...batch,...deletion,...nodes,...replicas,...scheduling,...services,...stateful,...volumes}
+export const scenarios: Scenarios = {
+  ...batch,
+  ...deletion,
+  ...nodes,
+  ...replicas,
+  ...scheduling,
+  ...services,
+  ...stateful,
+  ...volumes,
+}
 
 /** Whether the scenario changes nodes, and so cannot share the cluster with a running one. */
 export function isExclusive(name: string): boolean {
-return name in nodes
+  return name in nodes
 }
