@@ -10,10 +10,12 @@ export function reconcileEach<R extends ResourceName>(
   name: string,
   resource: R,
   sync: (object: ResourceTypes[R]) => Promise<number | void>,
+  filter: (object: ResourceTypes[R]) => boolean = () => true,
 ): Controller<ResourceTypes[R]> {
   return context.controller({
     name,
     informer: context.informer(resource),
+    filter,
     async reconcile(object) {
       const dueAt = (object && (await sync(object))) ?? Infinity
       return { requeueAfterMs: dueAt - context.clock.now() }

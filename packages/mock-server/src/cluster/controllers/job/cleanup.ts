@@ -1,5 +1,5 @@
 import type { ClusterContext } from '../../framework/component.ts'
-import { keyOf, type Job } from '../../framework/objects.ts'
+import { keyOf, type Job, type Pod } from '../../framework/objects.ts'
 import { controllerOf, isDeleting, removeFinalizer } from '../common/metadata.ts'
 import { reconcileEach } from '../common/reconciler.ts'
 import { isJobFinished, isManagedExternally, isTracked, TRACKING_FINALIZER } from './job-state.ts'
@@ -8,14 +8,17 @@ import { isJobFinished, isManagedExternally, isTracked, TRACKING_FINALIZER } fro
 export function orphanedJobPodController(context: ClusterContext): void {
   const jobs = context.informer('jobs')
   const pods = context.informer('pods')
-  const controller = reconcileEach(context, 'job-controller (orphaned pods)', 'pods', async (pod) => {
+  const controller = reconcileEach(context, 'job-controller (orphaned pods)', 'pods', release, isTracked)
+
+  async function release(pod: Pod): Promise<void> {
     if (!isTracked(pod)) return
     const reference = controllerOf(pod)
     if (reference && (reference.kind !== 'Job' || reference.apiVersion !== 'batch/v1')) return
     const job = reference && jobs.store.get(reference.name, pod.metadata.namespace)
     if (job && job.metadata.uid === reference.uid && (isManagedExternally(job) || !isJobFinished(job))) return
     await removeFinalizer(context, 'pods', pod, TRACKING_FINALIZER)
-  })
+  }
+
   const enqueuePods = ({ metadata }: Job): void => {
     for (const pod of pods.store.byIndex('owner', metadata.uid).filter(isTracked)) controller.enqueue(keyOf(pod))
   }

@@ -112,13 +112,11 @@ export function claimBinder(context: ClusterContext): void {
     const { metadata, spec } = volume
     if (!spec.claimRef?.uid) {
       const annotations = { ...metadata.annotations, ...(!spec.claimRef && { [BOUND_BY_CONTROLLER]: 'yes' }) }
-      await context
-        .api('persistentvolumes')
-        .update({
-          ...volume,
-          metadata: { ...metadata, annotations },
-          spec: { ...spec, claimRef: objectReference(claim) },
-        })
+      await context.api('persistentvolumes').update({
+        ...volume,
+        metadata: { ...metadata, annotations },
+        spec: { ...spec, claimRef: objectReference(claim) },
+      })
     }
     let bound = claim
     if (!claim.spec.volumeName || !claim.metadata.annotations?.[BIND_COMPLETED]) {

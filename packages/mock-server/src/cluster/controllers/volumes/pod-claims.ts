@@ -37,7 +37,9 @@ export function claimProtectionController(context: ClusterContext): void {
 /** Creates the claims of generic ephemeral volumes. */
 export function ephemeralVolumeController(context: ClusterContext): void {
   const claims = context.informer('persistentvolumeclaims')
-  reconcileEach(context, 'ephemeral-volume-controller', 'pods', async (pod) => {
+  const hasEphemeralVolume = ({ spec }: Pod): boolean => spec.volumes?.some(({ ephemeral }) => ephemeral) ?? false
+
+  async function sync(pod: Pod): Promise<void> {
     const { namespace } = pod.metadata
     for (const volume of pod.spec.volumes ?? []) {
       const template = volume.ephemeral?.volumeClaimTemplate
@@ -46,7 +48,9 @@ export function ephemeralVolumeController(context: ClusterContext): void {
       const metadata = { ...template.metadata, name, ownerReferences: [controllerReference(pod)] }
       await context.api('persistentvolumeclaims', namespace).create({ metadata, spec: template.spec })
     }
-  }).watches(claims, (claim) => {
+  }
+
+  reconcileEach(context, 'ephemeral-volume-controller', 'pods', sync, hasEphemeralVolume).watches(claims, (claim) => {
     // By name, because a recreated pod has to wait until its predecessor's claim is gone.
     const owner = controllerOf(claim)
     return owner?.kind === 'Pod' ? [`${claim.metadata.namespace}/${owner.name}`] : []
