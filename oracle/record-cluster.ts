@@ -9,7 +9,7 @@ import { volumeProvisioner } from '../packages/mock-server/src/cluster/controlle
 import type { ClusterContext } from '../packages/mock-server/src/cluster/framework/component.ts'
 import { ComponentManager } from '../packages/mock-server/src/cluster/framework/manager.ts'
 import type { ApiObject, Node } from '../packages/mock-server/src/cluster/framework/objects.ts'
-import { kubelet } from '../packages/mock-server/src/cluster/kubelet/kubelet.ts'
+import { Kubelet } from '../packages/mock-server/src/cluster/kubelet/kubelet.ts'
 import { registerNodes } from '../packages/mock-server/src/cluster/nodes/register-nodes.ts'
 import { startControllers, stopControllers } from './controllers.ts'
 import { runFolder } from './files.ts'
@@ -28,8 +28,8 @@ export async function recordCluster(prefixes: readonly string[]): Promise<void> 
   const server = new RealServer({ admissionPlugins: { ServiceAccount: true } })
   const folder = join(runFolder(defaultPort), 'controllers')
   const manager = new ComponentManager({ baseURL: server.base, fetch, clock: systemClock }, { nodes: NODES })
-  for (const component of [registerNodes, kubelet, addOns, volumeProvisioner])
-    manager.add<unknown>('kubelet', component)
+  for (const component of [registerNodes, addOns, volumeProvisioner]) manager.add<unknown>('kubelet', component)
+  manager.add('kubelet', (context) => new Kubelet(context))
   const target = manager.add('recorder', realTarget)
   try {
     await server.start()

@@ -94,7 +94,7 @@ function podSummary({ spec, status }: Pod): object {
 }
 
 function canonicalField(key: string, value: unknown): unknown {
-  if (DROPPED_FIELDS.has(key)) return undefined
+  if (DROPPED_FIELDS.has(key) || (key === 'annotations' && JSON.stringify(value) === '{}')) return undefined
   return UNORDERED_FIELDS.has(key) && Array.isArray(value) ? value.sort(byJson) : value
 }
 

@@ -17,7 +17,7 @@ function ownedBy(...owners: KubeObject[]): object {
 export const deletion: Scenarios = {
   async 'gc-background'(run) {
     await run.create('deployments', 'web', workload(2))
-    await run.settle()
+    await run.check('created')
     await run.api('deployments').delete('web')
     await run.check('deleted')
   },

@@ -51,13 +51,11 @@ export const services: Scenarios = {
     await run.create('pods', 'a', podSpec(), { labels })
     await run.create('pods', 'b', podSpec(), { labels })
     await run.check('one to spare')
-    await run
-      .api('pods')
-      .client.request({
-        method: 'POST',
-        path: `/api/v1/namespaces/${run.namespace}/pods/a/eviction`,
-        body: { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name: 'a' } },
-      })
+    await run.api('pods').client.request({
+      method: 'POST',
+      path: `/api/v1/namespaces/${run.namespace}/pods/a/eviction`,
+      body: { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name: 'a' } },
+    })
     await run.check('evicted')
   },
 

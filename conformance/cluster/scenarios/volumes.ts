@@ -62,13 +62,11 @@ export const volumes: Scenarios = {
   },
 
   async 'volume-first-consumer'(run) {
-    await run
-      .api('storageclasses')
-      .create({
-        metadata: { name: run.namespace },
-        provisioner: 'freshread.dev/memory',
-        volumeBindingMode: 'WaitForFirstConsumer',
-      })
+    await run.api('storageclasses').create({
+      metadata: { name: run.namespace },
+      provisioner: 'freshread.dev/memory',
+      volumeBindingMode: 'WaitForFirstConsumer',
+    })
     await run.settle()
     await run.create('persistentvolumeclaims', 'data', claim({ storageClassName: run.namespace }))
     await run.check('waiting')

@@ -66,6 +66,14 @@ test('a Job doubles the delay between failed pods', async () => {
   expect(times.sort()).toEqual(['00:00', '00:10', '00:30', '01:10'])
 })
 
+test('a Job fails at its deadline even though its pods are rejected', async () => {
+  const { api, step } = await startCluster()
+  const template = { spec: { ...jobSpec('exit 0').template.spec, serviceAccountName: 'missing' } }
+  await api('jobs').create({ metadata, spec: { template, activeDeadlineSeconds: 3 } })
+  await step(3000)
+  expect(hasCondition(await api('jobs').get('a'), 'Failed')).toBe(true)
+})
+
 test('a CronJob runs at each scheduled time within one step of the clock', async () => {
   const { api, list, step } = await startCluster()
   await api('cronjobs').create(cronJob)

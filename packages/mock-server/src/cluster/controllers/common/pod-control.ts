@@ -10,7 +10,7 @@ export const BURST_REPLICAS = 500
 
 /** The message of an Event about a pod. `failure` is the server's error message. */
 export type PodEventMessage = (
-  verb: 'Create' | 'Delete',
+  verb: 'Create' | 'Update' | 'Delete',
   owner: ApiObject,
   podName?: string,
   failure?: string,

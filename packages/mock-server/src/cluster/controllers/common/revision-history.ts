@@ -22,7 +22,9 @@ export function revisionLabelOf({ metadata }: Pod | ControllerRevision): string 
 export function templateOf({ data }: ControllerRevision): PodTemplate {
   const { $patch: _, ...template } =
     (data as { spec?: { template?: PodTemplate & { $patch?: string } } }).spec?.template ?? {}
-  return template
+  // Revisions loaded from older clusters have `creationTimestamp: null`.
+  const { creationTimestamp: _null, ...metadata } = template.metadata ?? {}
+  return { ...template, metadata }
 }
 
 /** Stores pod templates as ControllerRevisions, in the form that `kubectl rollout undo` applies. */

@@ -18,15 +18,19 @@ export function endpointsController(context: ClusterContext): void {
   const endpoints = context.informer('endpoints')
   const pods = context.informer('pods')
   const selected = new SelectorIndex(services, podSelectorOf, pods, isAddressable)
+  /** Endpoints that a user wrote are deleted with their Service, but may exist before it. */
+  const deletedServices = new Set<string>()
+  services.on('delete', (service) => deletedServices.add(keyOf(service)))
   const controller = context.controller({
     name: COMPONENT,
     informer: services,
     async reconcile(service, key) {
       const [namespace, name = ''] = key.split('/')
       const existing = endpoints.store.get(name, namespace)
+      const isDisposable = deletedServices.has(key) || existing?.metadata.labels?.[MANAGED_BY] === COMPONENT
       if (service && podSelectorOf(service)) await sync(service, existing)
-      else if (!service && existing?.metadata.labels?.[MANAGED_BY] === COMPONENT)
-        await deleteObject(context, 'endpoints', existing)
+      else if (!service && existing && isDisposable) await deleteObject(context, 'endpoints', existing)
+      deletedServices.delete(key)
     },
   })
   controller.watches(endpoints, (object) => [keyOf(object)])

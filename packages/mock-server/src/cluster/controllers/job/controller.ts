@@ -1,6 +1,6 @@
 import type { ClusterContext } from '../../framework/component.ts'
 import type { EventRecorder } from '../../framework/event-recorder.ts'
-import { hasCondition, isPodTerminal, timestamp, type Job, type Pod } from '../../framework/objects.ts'
+import { hasCondition, isPodTerminal, keyOf, timestamp, type Job, type Pod } from '../../framework/objects.ts'
 import { Dependents } from '../common/dependents.ts'
 import { isDeleting, removeFinalizer } from '../common/metadata.ts'
 import { PodControl } from '../common/pod-control.ts'
@@ -35,7 +35,11 @@ interface Services {
 export function jobController(context: ClusterContext): void {
   const component = 'job-controller'
   const controller = reconcileEach(context, component, 'jobs', async (job): Promise<number | void> => {
-    if (!isJobFinished(job) && !isManagedExternally(job)) return new JobSync(services, job, await pods.claim(job)).run()
+    if (isJobFinished(job) || isManagedExternally(job)) return
+    // Scheduled first, since the deadline also applies while pods cannot be created.
+    const remainingMs = activeDeadline(job) - context.clock.now()
+    if (remainingMs > 0) controller.enqueue(keyOf(job), remainingMs)
+    return new JobSync(services, job, await pods.claim(job)).run()
   })
   const recorder = context.recorder({ component })
   const services: Services = {
@@ -93,7 +97,7 @@ class JobSync {
       await this.#countPods()
     }
     await this.#syncSuspension()
-    return Math.min(this.#retryAt, activeDeadline(this.#job))
+    return this.#retryAt
   }
 
   async #managePods(): Promise<void> {

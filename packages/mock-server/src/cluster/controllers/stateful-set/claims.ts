@@ -26,8 +26,9 @@ export class StatefulClaims {
     return true
   }
 
-  /** Sets the owner whose deletion will delete the pod's claims, if any. */
-  async applyRetentionPolicy(set: StatefulSet, pod: Pod): Promise<void> {
+  /** Sets the owner whose deletion will delete the pod's claims, if any. Returns whether a claim changed. */
+  async applyRetentionPolicy(set: StatefulSet, pod: Pod): Promise<boolean> {
+    let hasChanged = false
     const { whenDeleted, whenScaled } = set.spec.persistentVolumeClaimRetentionPolicy ?? {}
     const owner = whenScaled === 'Delete' && isCondemned(set, pod) ? pod : whenDeleted === 'Delete' && set
     const isForeign = ({ uid }: OwnerReference): boolean => uid !== set.metadata.uid && uid !== pod.metadata.uid
@@ -40,7 +41,9 @@ export class StatefulClaims {
       await this.#context
         .api('persistentvolumeclaims')
         .update({ ...claim, metadata: { ...claim.metadata, ownerReferences } })
+      hasChanged = true
     }
+    return hasChanged
   }
 
   #find({ metadata }: StatefulSet, template: ClaimTemplate, podName: string): PersistentVolumeClaim | undefined {

@@ -82,13 +82,16 @@ export function statefulSetController(context: ClusterContext): void {
     for (const pod of set.spec.volumeClaimTemplates ? pods : []) {
       if (pod.status.phase === 'Pending' && !isDeleting(pod) && !isCondemned(set, pod))
         await claims.ensure(set, pod.metadata.name)
-      await claims.applyRetentionPolicy(set, pod)
+      if (await claims.applyRetentionPolicy(set, pod)) {
+        recorder.normal(set, 'SuccessfulUpdate', eventMessage('Update', set, pod.metadata.name))
+      }
     }
     const { create, remove } = planStatefulSet(set, pods, latest.metadata.name, availability)
     for (const pod of remove) if (!isDeleting(pod)) await podControl.delete(set, pod)
     for (const ordinal of create) {
       if (!(await claims.ensure(set, podName(set, ordinal)))) continue
-      await podControl.create(set, newStatefulPod(set, ordinal, isBelowPartition(set, ordinal) ? current : latest))
+      const revision = isBelowPartition(set, ordinal) ? current : latest
+      await podControl.create(set, newStatefulPod(set, ordinal, revision))
     }
   }
 }

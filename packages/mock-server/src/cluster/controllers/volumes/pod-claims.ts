@@ -26,7 +26,7 @@ export function claimProtectionController(context: ClusterContext): void {
       return removeFinalizer(context, 'persistentvolumeclaims', claim, 'kubernetes.io/pvc-protection')
     }
     const usage = users.every(isPodTerminal) ? UNUSED : USED
-    if (findCondition(claim.status, 'Unused')?.status === usage.status) return
+    if (claim.status.phase !== 'Bound' || findCondition(claim.status, 'Unused')?.status === usage.status) return
     const condition = { type: 'Unused', ...usage, lastTransitionTime: timestamp(context.clock.now()) }
     await updateStatus(context, 'persistentvolumeclaims', claim, {
       conditions: [...withoutCondition(claim.status.conditions, 'Unused'), condition],

@@ -1,5 +1,7 @@
+// Replays the recorded scenarios against the simulated cluster: pnpm conformance:cluster
+import { deepStrictEqual } from 'node:assert'
+import { after, afterEach, test } from 'node:test'
 import { createKubeServer, FakeClock } from '@freshread/mock-server'
-import { afterAll, afterEach, expect, test } from 'vitest'
 import { FreshReadSession, KubeClient } from '../../packages/client/src/index.ts'
 import { readRecording } from './recordings.ts'
 import { NODES, runScenario } from './scenario.ts'
@@ -8,9 +10,9 @@ import { scenarios } from './scenarios/index.ts'
 const clock = new FakeClock()
 const kube = createKubeServer({ clock, cluster: { nodes: NODES } })
 afterEach(() => kube.reset())
-afterAll(() => kube.close())
+after(() => kube.close())
 
-async function settle(_namespace: string, seconds: number) {
+async function settle(_namespace: string, seconds: number): Promise<void> {
   await kube.cluster.settled()
   // At least one second, so that objects of successive steps differ in age as they did in the recording.
   for (let elapsed = 0; elapsed <= seconds; elapsed++) {
@@ -19,8 +21,10 @@ async function settle(_namespace: string, seconds: number) {
   }
 }
 
-test.each(Object.entries(scenarios))('%s matches the real control plane', async (name, scenario) => {
-  const session = new FreshReadSession({ clock, plainReads: 'keep', warn: () => {} })
-  const client = new KubeClient({ baseURL: 'https://cluster.test', fetch: kube.fetch, session })
-  expect(await runScenario({ client, settle }, name, scenario)).toEqual(readRecording(name))
-})
+for (const [name, scenario] of Object.entries(scenarios)) {
+  test(name, async () => {
+    const session = new FreshReadSession({ clock, plainReads: 'keep', warn: () => {} })
+    const client = new KubeClient({ baseURL: 'https://cluster.test', fetch: kube.fetch, session })
+    deepStrictEqual(await runScenario({ client, settle }, name, scenario), readRecording(name))
+  })
+}
