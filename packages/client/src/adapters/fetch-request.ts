@@ -31,7 +31,7 @@ const INIT_MEMBERS = [
 export class FetchRequest {
   readonly url: string
   readonly method: string
-  readonly headers: Headers
+  readonly headers: Headers | ReadonlyMap<string, string>
   readonly signal: AbortSignal | null | undefined
   readonly init: FreshRequestInit & { dispatcher?: unknown; agent?: unknown }
   readonly replayable: boolean
@@ -43,7 +43,7 @@ export class FetchRequest {
     this.#request = request
     this.url = request?.url ?? String(input)
     this.method = init.method ?? request?.method ?? 'GET'
-    this.headers = new Headers(init.headers ?? request?.headers)
+    this.headers = readHeaders(init.headers ?? request?.headers ?? {})
     this.signal = init.signal === undefined ? request?.signal : init.signal
     // A Request's body is replayed from a clone, which would buffer an upload to another service.
     this.replayable = !isStream(init.body) && (!request?.body || !!parseRequest(this.method, this.url))
@@ -81,6 +81,16 @@ function snapshotInit(given: RequestInit): RequestInit {
   const { headers } = init
   if (headers) init.headers = Symbol.iterator in headers ? new Headers(headers) : { ...headers }
   return init
+}
+
+/** A record that is already normalized needs no `Headers`, which is slow to create. */
+function readHeaders(given: NonNullable<RequestInit['headers']>): Headers | ReadonlyMap<string, string> {
+  if (Symbol.iterator in given) return new Headers(given)
+  const entries = Object.entries(given).toSorted(([a], [b]) => (a < b ? -1 : 1))
+  const isNormalized = entries.every(
+    ([name, value]) => /^[a-z-]+$/.test(name) && typeof value === 'string' && /^[!-~]+$/.test(value),
+  )
+  return isNormalized ? new Map(entries) : new Headers(given)
 }
 
 /** undici 6 (Node 20 and 22) keeps a Request's dispatcher under a symbol, and drops it in `clone()`. */

@@ -58,8 +58,10 @@ function toRecord(values: HeaderValues = {}): Record<string, string> {
   if (typeof values !== 'object') {
     throw new TypeError('KubeClient: "headers" must return an object, such as { authorization: "Bearer …" }')
   }
+  const entries = Symbol.iterator in values ? [...values] : Object.entries(values)
+  if (entries.length === 0) return {}
   const headers = new Headers()
-  for (const [name, value] of Symbol.iterator in values ? values : Object.entries(values)) {
+  for (const [name, value] of entries) {
     try {
       if (value !== undefined) headers.append(name, value)
     } catch {

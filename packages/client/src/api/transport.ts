@@ -41,7 +41,11 @@ export class Transport {
 
   get cluster(): string | undefined {
     const { baseURL, session, credentials } = this.#options
-    return selectCluster(session.options.cluster, `${baseURL}/api/v1/pods`, new Headers(credentials.current))
+    return selectCluster(
+      session.options.cluster,
+      `${baseURL}/api/v1/pods`,
+      new Map(Object.entries(credentials.current)),
+    )
   }
 
   request(request: KubeRequest, options: CallOptions): Promise<object> {

@@ -123,7 +123,6 @@ describe('settled()', () => {
     addClusterComponents(manager)
     await manager.start()
     await kube.load(deployment(2))
-    await clock.step(2000)
     await manager.settled()
     expect(await kube.dump('deployments.apps')).toMatchObject(ready(2))
   })

@@ -4,8 +4,8 @@ import type { MutableRegistry } from '../apiserver/resources/mutable-registry.ts
 import { ADMIN } from '../apiserver/resources/users.ts'
 import type { Connection, StorageProgress } from '../cluster/framework/connection.ts'
 import { storagePrefixOf } from '../control/cache-status.ts'
-import { fetchFrom, type RequestHandler } from '../hosts/fetch.ts'
 import type { Components } from './components.ts'
+import { loopbackFetch } from './loopback-fetch.ts'
 
 /**
  * Connects the cluster to the server's current storage.
@@ -15,15 +15,15 @@ import type { Components } from './components.ts'
 export function loopbackConnection(parts: Components, isVisible: () => boolean): Connection {
   const { backend, clock, handler, registry, streams, verbs } = parts
   const authorization = `Bearer ${verbs.authenticator.adminToken}`
-  const handle: RequestHandler['handle'] = async (request) => {
+  const fetch = loopbackFetch(async (request) => {
     if (isVisible()) return handler.handle({ ...request, headers: { ...request.headers, authorization } })
     const response = await handler.handleLoopback(request, ADMIN)
     streams.untrack(response.body)
     return response
-  }
+  })
   return {
     baseURL: 'https://kubernetes.default.svc',
-    fetch: (url, init) => fetchFrom({ handle, handleControl: handle }, url, init),
+    fetch,
     clock,
     progress: backend.kv instanceof MemoryKV ? progressOf(backend.kv, registry) : undefined,
   }

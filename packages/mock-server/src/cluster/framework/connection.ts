@@ -1,9 +1,13 @@
 import type { Clock } from '@freshread/core'
 
+interface FetchResponse extends Pick<Response, 'status' | 'ok' | 'body' | 'text'> {
+  readonly headers: Pick<Headers, 'get'>
+}
+
 /** How components reach an API server, ours or a real one. */
 export interface Connection {
   readonly baseURL: string
-  readonly fetch: (url: string, init: RequestInit) => Promise<Response>
+  readonly fetch: (url: string, init: RequestInit) => Promise<FetchResponse>
   readonly clock: Clock
   /** Without it, informers send lists to find out whether they are up to date. */
   readonly progress?: StorageProgress | undefined

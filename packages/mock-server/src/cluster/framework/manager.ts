@@ -1,7 +1,8 @@
-import { Controller, FreshReadSession, KubeClient, KubeError } from '@freshread/client'
+import { Controller, KubeError, type KubeClient } from '@freshread/client'
 import type { Clock } from '@freshread/core'
 import { toError, yieldMacrotask } from '@freshread/core/apiserver'
 import type { ClusterOptions } from '../options.ts'
+import { clientFactory } from './clients.ts'
 import type { ClusterContext, Component, ControllerSpec } from './component.ts'
 import type { Connection } from './connection.ts'
 import { hasStatus } from './errors.ts'
@@ -18,11 +19,10 @@ const KEYS_LISTED = 3
 
 /** Runs components over shared informers: `add()` them, `start()` once, `stop()` once. */
 export class ComponentManager {
-  readonly #connection: Connection
   readonly #options: ClusterOptions
   readonly #stopped = new AbortController()
   readonly #clock: Clock
-  readonly #session: FreshReadSession
+  readonly #createClient: (userAgent: string) => KubeClient
   readonly #informers: SharedInformers
   readonly #events: EventBroadcaster
   readonly #controllers = new Map<Pick<Controller, 'run' | 'pendingKeys'>, string>()
@@ -33,11 +33,9 @@ export class ComponentManager {
   readonly #work = new Map<Promise<unknown>, string>()
 
   constructor(connection: Connection, options: ClusterOptions = {}) {
-    this.#connection = connection
     this.#options = options
     this.#clock = scopedClock(connection.clock, this.#stopped.signal)
-    // Components read from informers. They ask the server only when they need its current state.
-    this.#session = new FreshReadSession({ clock: this.#clock, plainReads: 'keep', warn: () => {} })
+    this.#createClient = clientFactory(connection, this.#clock, this.#stopped.signal)
     this.#informers = new SharedInformers(this.#createClient('shared-informers'), connection.progress)
     this.#events = new EventBroadcaster(this.#clock, (work) => this.#track('recording Events', work))
   }
@@ -124,19 +122,6 @@ export class ComponentManager {
     const child = new AbortController()
     this.#children.push(child)
     return child.signal
-  }
-
-  #createClient(userAgent: string): KubeClient {
-    const { baseURL, fetch } = this.#connection
-    return new KubeClient({
-      baseURL,
-      session: this.#session,
-      headers: { 'user-agent': userAgent },
-      fetch: (url, init) => {
-        this.#stopped.signal.throwIfAborted()
-        return fetch(url, init)
-      },
-    })
   }
 
   #createController<T extends ApiObject>({ name, informer, reconcile, ...options }: ControllerSpec<T>): Controller<T> {

@@ -1,4 +1,4 @@
-import { Informer, type CallLimits, type IndexFunction, type ResourceClient } from '@freshread/client'
+import { Informer, type IndexFunction, type KubeList, type RequestInfo, type ResourceClient } from '@freshread/client'
 import type { StorageProgress } from './connection.ts'
 import type { ApiObject, Pod } from './objects.ts'
 
@@ -15,6 +15,8 @@ const POD_INDEXES: Indexes = { ...INDEXES, node: (pod) => [(pod as Pod).spec.nod
 export class SharedInformer extends Informer<ApiObject> {
   readonly #unsubscribe: (() => void) | undefined
   #lastChange = 0
+  #writes = 0
+  #reflectedWrites = 0
 
   constructor(resource: ResourceClient<ApiObject>, progress: StorageProgress | undefined) {
     const { apiVersion, name } = resource
@@ -22,6 +24,7 @@ export class SharedInformer extends Informer<ApiObject> {
     super(resource, { indexes, watchList: true, transform: withoutManagedFields })
     // It retries by itself, and `settled()` reports a lasting error.
     this.on('error', () => {})
+    resource.client.session.on('write', this.#countWrite)
     this.#unsubscribe = progress?.subscribe(apiVersion, name, (resourceVersion) => {
       this.#lastChange = resourceVersion
       this.retryNow()
@@ -37,26 +40,41 @@ export class SharedInformer extends Informer<ApiObject> {
   async caughtUp(): Promise<void> {
     try {
       if (!this.synced) await this.whenSynced()
-      if (!this.#unsubscribe) while (this.running && !(await this.#matchesServer())) this.retryNow()
+      if (!this.#unsubscribe) await this.#reachServerState()
       else if (this.isBehind) await this.waitForFresh(String(this.#lastChange))
     } catch (error) {
       if (this.running) throw error
     }
   }
 
-  /** After a write that returns no version, such as a binding, the inherited method waits for a timer. */
-  override waitForSession(limits?: CallLimits): Promise<void> {
-    return this.#unsubscribe ? this.caughtUp() : super.waitForSession(limits)
+  /** The inherited method needs a timer for writes whose version is unknown, which a fake clock would never fire. */
+  override async waitForSession(): Promise<void> {
+    const writes = this.#writes
+    if (writes <= this.#reflectedWrites) return
+    await this.caughtUp()
+    this.#reflectedWrites = writes
   }
 
   override stop(): void {
     this.#unsubscribe?.()
+    this.resource.client.session.off('write', this.#countWrite)
     super.stop()
   }
 
-  async #matchesServer(): Promise<boolean> {
+  readonly #countWrite = ({ request }: { readonly request: RequestInfo }): void => {
+    if (request.resource === this.resource.name) this.#writes++
+  }
+
+  async #reachServerState(): Promise<void> {
+    const list = await this.resource.list({ metadataOnly: true }).all()
+    while (!this.#reflects(list)) {
+      this.retryNow()
+      await this.waitForFresh(String(Number(this.store.resourceVersion) + 1))
+    }
+  }
+
+  #reflects({ items, metadata: list }: KubeList<ApiObject>): boolean {
     const { store } = this
-    const { items, metadata: list } = await this.resource.list({ metadataOnly: true }).all()
     if (Number(store.resourceVersion) >= Number(list.resourceVersion)) return true
     const isStored = ({ metadata: { name, namespace, resourceVersion } }: ApiObject): boolean =>
       store.get(name, namespace)?.metadata.resourceVersion === resourceVersion

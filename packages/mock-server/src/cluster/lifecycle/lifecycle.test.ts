@@ -1,10 +1,11 @@
+import type { KubeObject } from '@freshread/client'
 import { describe, expect, test } from 'vitest'
 import { plainPod, startCluster } from '../../../test/cluster.ts'
 
 const HOLD = { finalizers: ['example.com/hold'] }
 const RELEASE = { metadata: { finalizers: null } }
-const ownedBy = (...owners: { apiVersion: string; kind: string; metadata: { name: string; uid?: string } }[]) => ({
-  ownerReferences: owners.map(({ apiVersion, kind, metadata: { name, uid } }) => ({
+const ownedBy = (...owners: KubeObject[]) => ({
+  ownerReferences: owners.map(({ apiVersion = '', kind = '', metadata: { name = '', uid = '' } = {} }) => ({
     apiVersion,
     kind,
     name,

@@ -1,0 +1,34 @@
+import type { KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
+import type { Connection } from '../cluster/framework/connection.ts'
+import { readableBody } from '../hosts/readable-body.ts'
+
+const encoder = new TextEncoder()
+const decoder = new TextDecoder()
+
+/**
+ * The part of `fetch` that a `KubeClient` uses. The platform's Request and Response would cost more than the server
+ * needs to handle a typical write.
+ */
+export function loopbackFetch(handle: (request: KubeRequest) => Promise<KubeResponse>): Connection['fetch'] {
+  return async (url, init) => {
+    const { pathname, search } = new URL(url)
+    const request: KubeRequest = {
+      method: init.method ?? 'GET',
+      path: pathname,
+      query: search.slice(1),
+      headers: init.headers as Record<string, string>,
+      body: typeof init.body === 'string' ? encoder.encode(init.body) : undefined,
+      signal: init.signal ?? new AbortController().signal,
+      local: true,
+    }
+    const { status, headers, body = new Uint8Array() } = await handle(request)
+    const isComplete = ArrayBuffer.isView(body)
+    return {
+      status,
+      ok: status < 300,
+      headers: { get: (name) => headers[name]?.toString() ?? null },
+      body: isComplete ? null : readableBody(body, request),
+      text: async () => (isComplete ? decoder.decode(body) : ''),
+    }
+  }
+}
