@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process'
 import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
-import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { serve } from '../packages/mock-server/src/hosts/http.ts'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
@@ -30,7 +30,7 @@ const readersNames = [...readersOwn.matchAll(/^ {2}const (\w+)/gm)].map(([, name
 
 /** Whether a sample can run in Node without anything that the reader supplies. */
 function isComplete({ code }: Sample): boolean {
-  const names = code.replaceAll(/'[^'\n]*'|\/\/.*$/gm, '')
+  const names = code.replaceAll(/'[^'\n]*'|\/\/.*$|\.{3}/gm, ' ')
   const uses = (name?: string): boolean => new RegExp(`(?<![.\\w/])${name}\\b(?!:)`).test(names)
   const declares = (name?: string): boolean => new RegExp(`(const |async \\()([{[][^=]*\\b)?${name}\\b`).test(names)
   return (
@@ -114,7 +114,11 @@ describe('the samples in the READMEs and docs/', () => {
   })
 
   describe('README.md, without the session', async () => {
+    // Hides the fixture's report of the expected failure.
+    beforeAll(() => vi.spyOn(console, 'error').mockReturnValue().mockRestore)
     const sample = suites.find(({ page }) => page === 'README.md')!
-    await run(expectFailure({ ...sample, code: sample.code.replace(/^.*without this line.*$/m, '') }))
+    // The longer lag keeps the read stale on a slow machine.
+    const code = sample.code.replace(/^.*without this line.*$/m, '').replace(/lag\(\d+\)/, 'lag(60_000)')
+    await run(expectFailure({ ...sample, code }))
   })
 })
