@@ -22,13 +22,13 @@ const packages: readonly LayeredPackage[] = [
       ['index.ts', 'hosts/'],
       ['explore/'],
       ['server/'],
-      // An API client, which the server loads on demand.
-      ['cluster/'],
       // `KubeServer.fetch` is built on this adapter.
       ['hosts/fetch.ts'],
       ['hosts/readable-body.ts'],
       ['hosts/readable-body.ts'],
       ['control/'],
+      // An API client, which the server loads on demand.
+      ['cluster/'],
       ['apiserver/'],
       ['lib/'],
     ],

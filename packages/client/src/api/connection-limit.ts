@@ -17,7 +17,8 @@ export function trackStream(origin: string, ended: AbortSignal, warn: (message: 
   ended.addEventListener('abort', release, { once: true })
   if (++streams.open < WARN_AT || streams.checked) return
   streams.checked = true
-  if (!isBrowserFetch() || isMultiplexed(origin)) return
+  // Checking `location` first spares Node from loading its fetch implementation.
+  if (!('location' in globalThis) || !isBrowserFetch() || isMultiplexed(origin)) return
   warn(
     `FreshRead: ${streams.open} watches or log streams are open to ${origin}. Over HTTP/1.1, browsers block all further requests at 6. Pass watchTransport: 'websocket' to KubeClient, or serve the API over HTTP/2.`,
   )

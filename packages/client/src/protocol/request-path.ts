@@ -53,6 +53,7 @@ export function parseRequest(
   contentType?: string | null,
   servers?: ReadonlyMap<string, string>,
 ): RequestInfo | undefined {
+  if (servers?.size === 0) return undefined
   try {
     const { origin, pathname, searchParams: query } = new URL(url, ABSOLUTE_URL.test(url) ? undefined : baseUrl())
     const address = origin + pathname

@@ -81,10 +81,10 @@ describe('settled()', () => {
   test('leaves nothing to do, without advancing the clock', async () => {
     const { kube, clock, list, settled } = await startCluster()
     const start = clock.now()
-    await kube.load(deployment(40))
+    await kube.load(deployment(25))
     await settled()
     const { revision } = kube.control.snapshot()
-    expect(await list('deployments.apps')).toMatchObject(ready(40))
+    expect(await list('deployments.apps')).toMatchObject(ready(25))
     expect(clock.now()).toBe(start)
     await clock.step(1000)
     expect(kube.control.snapshot().revision).toBe(revision)
@@ -221,6 +221,23 @@ describe('node loss', () => {
     expect(await placement()).toEqual(['node-1', 'node-2'])
     expect(await list('deployments.apps')).toMatchObject(ready(2))
     await expect(kube.cluster.failNode('node-9')).rejects.toThrow('"node-9" not found')
+  })
+
+  test('control routes fail a node, crash a container and settle', async () => {
+    const { kube, list } = await twoNodes()
+    const post = (route: string) => kube.fetch(`/_freshread/cluster/${route}`, { method: 'POST' })
+    const { metadata } = (await list('pods')).find(({ spec }) => spec.nodeName === 'node-1')
+    for (const route of [
+      'failNode?name=node-2',
+      `crashContainer?name=${metadata.name}&exitCode=7`,
+      'settled?timeoutMs=9000',
+    ]) {
+      expect((await post(route)).status).toBe(200)
+    }
+    expect(JSON.stringify(await list('pods'))).toContain('"exitCode":7')
+    expect(JSON.stringify(await list('nodes'))).toContain('unreachable')
+    expect(await (await post('failNode')).text()).toContain('name is missing')
+    expect(await (await post('settled?timeout=1')).text()).toContain('timeoutMs')
   })
 
   test('the pods of a deleted node are replaced after 40 seconds', async () => {

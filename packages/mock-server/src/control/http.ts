@@ -7,6 +7,8 @@ import { MAX_BODY_BYTES, type KubeRequest, type KubeResponse } from '../apiserve
 import { WarningRecorder } from '../apiserver/endpoints/wire/headers.ts'
 import { needsAdmin, rejectUnlessAdmin, type AccessControl } from './access.ts'
 import { Arguments } from './arguments.ts'
+import type { Cluster } from '../cluster/cluster.ts'
+import { clusterRoutes } from './cluster-routes.ts'
 import type { Control, Snapshot } from './control.ts'
 import type { KeptBody } from './exchanges.ts'
 import { ServerEventStream } from './server-events.ts'
@@ -19,6 +21,7 @@ export const CONTROL_PREFIX = '/_freshread/'
 export interface Controlled {
   readonly clock: Clock
   readonly control: Control
+  readonly clusterControls: Cluster
   readonly journal: Journal
   readonly audit: AuditLog
   readonly access: AccessControl
@@ -141,6 +144,12 @@ const operations: Readonly<Record<string, readonly [method: 'GET' | 'POST', run:
   exchange: ['GET', ({ journal }, given) => exchangeOf(journal, given.needed('id'))],
   clearJournal: ['POST', ({ journal }) => journal.clear()],
   load: ['POST', (server, _, context) => load(server, context)],
+  ...Object.fromEntries(
+    Object.entries(clusterRoutes).map(([name, run]): [string, ['POST', Run]] => [
+      `cluster/${name}`,
+      ['POST', (server, given) => run(server.clusterControls, given)],
+    ]),
+  ),
   dump: ['GET', async (server, given) => listOf(await server.dump(given.text('resource')))],
 }
 

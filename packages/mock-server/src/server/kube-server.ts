@@ -1,7 +1,6 @@
 import type { KubeObject } from '@freshread/core'
 import type { AuditLog } from '../apiserver/filters/audit/audit-log.ts'
 import type { Cluster } from '../cluster/cluster.ts'
-import { clusterControls } from './cluster-controls.ts'
 import type { Control } from '../control/control.ts'
 import { controlOverHttp } from '../control/http.ts'
 import type { Journal } from '../control/journal.ts'
@@ -75,7 +74,7 @@ export function kubeServerOver(server: Server): KubeServer {
     fetch: (input: Request | string | URL, init?: RequestInit) => fetchFrom(api, input, init),
     handleControl: controlOverHttp(server),
     control: server.control,
-    cluster: clusterControls(server.cluster),
+    cluster: server.clusterControls,
     journal: server.journal,
     adminToken: server.adminToken,
     audit: server.audit,

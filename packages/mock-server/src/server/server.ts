@@ -12,6 +12,8 @@ import type { LoadInput } from './load/source.ts'
 import type { KubeServerOptions } from './options.ts'
 import { ADMIN } from '../apiserver/resources/users.ts'
 import type { KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
+import type { Cluster } from '../cluster/cluster.ts'
+import { clusterControls } from './cluster-controls.ts'
 import { ClusterHost } from './cluster-host.ts'
 import { Components, type InternalOptions } from './components.ts'
 
@@ -24,6 +26,7 @@ export class Server {
   readonly control: Control
   readonly access: AccessControl
   readonly cluster: ClusterHost
+  readonly clusterControls: Cluster
   readonly #parts: Components
   readonly #makeReplica: () => Server
   #replica: Server | undefined
@@ -35,6 +38,7 @@ export class Server {
     this.#parts = new Components(options, { ...internal, nodeRuntime })
     const { clock, journal, audit, verbs, faults, registry } = this.#parts
     this.cluster = new ClusterHost(this.#parts, options)
+    this.clusterControls = clusterControls(this.cluster)
     this.clock = clock
     this.journal = journal
     this.audit = audit

@@ -23,8 +23,7 @@ export const resolvable = (reason: string): Rejection => ({ reasons: [reason], i
 export const unresolvable = (reason: string): Rejection => ({ reasons: [reason], isResolvable: false })
 
 /** Upstream's `FitError` message, given each node's rejection. Pods are never preempted. */
-export function unschedulableMessage(pod: Pod, rejections: readonly Rejection[], summary?: string): string {
-  if (rejections.length === 0) return 'no nodes available to schedule pods'
+export function unschedulableMessage(pod: Pod, rejections: readonly Rejection[]): string {
   const prefix = `0/${rejections.length} nodes are available:`
   const outcomes = rejections.map(({ isResolvable }) =>
     isResolvable ? 'No preemption victims found for incoming pod' : 'Preemption is not helpful for scheduling',
@@ -33,7 +32,7 @@ export function unschedulableMessage(pod: Pod, rejections: readonly Rejection[],
     pod.spec.preemptionPolicy === 'Never'
       ? 'not eligible due to preemptionPolicy=Never'
       : `${prefix} ${histogram(outcomes)}`
-  return `${prefix} ${summary ?? histogram(rejections.flatMap(({ reasons }) => reasons))}. preemption: ${preemption}.`
+  return `${prefix} ${histogram(rejections.flatMap(({ reasons }) => reasons))}. preemption: ${preemption}.`
 }
 
 function histogram(reasons: readonly string[]): string {

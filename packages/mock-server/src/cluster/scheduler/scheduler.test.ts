@@ -103,3 +103,33 @@ test('counts sidecars, the largest init stage and overhead', () => {
   const requests = podRequests({ initContainers, ...needs({ cpu: '1', memory: '1Ki' }), overhead: { cpu: '5m' } })
   expect(Object.fromEntries(requests)).toEqual({ pods: 1, cpu: 2105, memory: 2048 })
 })
+
+test.each([
+  ['freshread.dev/memory', 'b'],
+  ['kubernetes.io/no-provisioner', 'a'],
+])('binds a claim of %s when its first consumer is placed', async (provisioner, node) => {
+  const { api, place, outcome, list } = await setUp()
+  const common = { storageClassName: 'late', accessModes: ['ReadWriteOnce'] }
+  const size = { storage: '1Gi' }
+  await api('storageclasses').create({
+    metadata: { name: 'late' },
+    provisioner,
+    volumeBindingMode: 'WaitForFirstConsumer',
+  })
+  const nodeSelectorTerms = [{ matchExpressions: [{ key: 'zone', operator: 'In', values: ['east'] }] }]
+  const local = {
+    ...common,
+    capacity: size,
+    local: { path: '/data' },
+    nodeAffinity: { required: { nodeSelectorTerms } },
+  }
+  await api('persistentvolumes').create({ metadata: { name: 'local' }, spec: local })
+  const volumes = [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }]
+  expect(await place('db', { volumes })).toContain('persistentvolumeclaim "data" not found')
+  await api('persistentvolumeclaims').create({
+    metadata: { name: 'data' },
+    spec: { ...common, resources: { requests: size } },
+  })
+  expect(await outcome('db')).toBe(node)
+  expect(await list('persistentvolumeclaims')).toMatchObject([{ status: { phase: 'Bound' } }])
+})

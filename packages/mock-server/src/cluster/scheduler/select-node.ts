@@ -10,13 +10,10 @@ import type { VolumeBinder } from './volume-binder.ts'
 /** Returns the best node for a pod, or the message that explains why none fits. */
 export function selectNode(pod: Pod, state: ClusterState, volumes: VolumeBinder): Node | string {
   const nodes = state.nodes.list()
+  if (nodes.length === 0) return 'no nodes available to schedule pods'
   const claimProblem = volumes.claimProblem(pod)
-  if (claimProblem)
-    return unschedulableMessage(
-      pod,
-      nodes.map(() => ({ reasons: [], isResolvable: false })),
-      claimProblem,
-    )
+  // kube-scheduler 1.37 appends "not found", an error of its DynamicResources plugin.
+  if (claimProblem) return `0/${nodes.length} nodes are available: ${claimProblem}. not found`
   // In upstream's order, because only the first rejection of each node is reported.
   const filters = [
     nodeFilter(pod),

@@ -71,8 +71,7 @@ export function canonicalTime(text: string, micro: boolean): string | null {
 /** Nearly all times are those that a server wrote. A day that is not in its month would come out as another. */
 function isCanonical(text: string): boolean {
   if (!/^[12]\d{3}-\d\d-\d\dT\d\d:\d\d:\d\dZ$/.test(text)) return false
-  const ms = Date.parse(text)
-  return !Number.isNaN(ms) && new Date(ms).toISOString().startsWith(text.slice(0, -1))
+  return new Date(text).getUTCDate() === Number(text.slice(8, 10))
 }
 
 /** Quotes a text as errors of Go's `time` do, which is not as `%q` does: byte by byte. */
