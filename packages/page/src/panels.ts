@@ -16,6 +16,10 @@ export const PANELS: readonly Panel[] = [
   { id: 'caches', title: 'Caches', load: async () => Caches },
   { id: 'journal', title: 'Journal', load: async () => Journal },
   { id: 'objects', title: 'Objects', load: async () => (await import('./objects/objects.tsx')).Objects },
+  // It creates a Deployment, so only the playground has it.
+  ...(import.meta.env.MODE === 'site'
+    ? [{ id: 'pods', title: 'Pods', load: async () => (await import('./pods/pods.tsx')).Pods }]
+    : []),
   { id: 'lab', title: 'Lab', load: async () => (await import('./lab/lab.tsx')).Lab },
   { id: 'faults', title: 'Faults', load: async () => (await import('./faults/faults.tsx')).Faults },
 ]

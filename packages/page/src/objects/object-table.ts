@@ -45,7 +45,7 @@ export class ObjectTable {
   #isGathering = false
 
   /** Lists and watches until the signal aborts. */
-  async follow(cluster: Cluster, { path }: ListedResource, aborted: AbortSignal): Promise<void> {
+  async follow(cluster: Cluster, { path }: Pick<ListedResource, 'path'>, aborted: AbortSignal): Promise<void> {
     while (!aborted.aborted) {
       try {
         const options = { headers: HEADERS, signal: aborted }

@@ -1,0 +1,376 @@
+import { Informer } from '@freshread/client'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { plainPod, startCluster } from '../../../test/cluster.ts'
+import { createKubeServer, type ContainerContext, type Images } from '../../index.ts'
+import { ImageRegistry } from './images.ts'
+
+const sh = (script: string, name = 'app') => ({ name, image: 'busybox', command: ['sh', '-c', script] })
+
+async function setUp(images: Images = {}) {
+  const cluster = await startCluster({ images })
+  const pods = cluster.api('pods')
+  const status = async (name = 'p') => {
+    await cluster.settled()
+    return (await pods.get(name)).status
+  }
+  return {
+    ...cluster,
+    pods,
+    status,
+    async run(container: object = {}, spec: object = {}, name = 'p') {
+      await pods.create(plainPod(name, { containers: [{ name: 'app', image: 'app', ...container }], ...spec }))
+      return status(name)
+    },
+    container: async (name = 'p') => (await status(name)).containerStatuses[0],
+    condition: async (wanted: string) =>
+      (await status()).conditions.find(({ type }: { type: string }) => type === wanted),
+    events: async () =>
+      (await cluster.list('events'))
+        .filter(({ source }) => source.component === 'kubelet')
+        .map(({ reason, message }) => `${reason}: ${message}`),
+    log: async (query = '', name = 'p') =>
+      (await cluster.kube.fetch(`/api/v1/namespaces/default/pods/${name}/log?${query}`)).text(),
+  }
+}
+
+describe('pod lifecycle', () => {
+  it('reports each step from creation to deletion once', async () => {
+    const { pods, run, settled, events } = await setUp()
+    const seen: string[] = []
+    const informer = new Informer(pods).on('update', ({ status: { phase, containerStatuses: [app] = [] } }) => {
+      if (app) seen.push(`${phase} ${Object.keys(app.state)} ${app.ready}`)
+    })
+    onTestFinished(() => informer.stop())
+    await informer.start().whenSynced()
+    expect(await run()).toMatchObject({ hostIP: '172.18.0.2', podIP: expect.stringMatching(/^10\.128\.0\./) })
+    expect(seen.splice(0)).toEqual(['Pending waiting false', 'Running running true'])
+    await pods.delete('p')
+    await settled()
+    expect([...new Set(seen)]).toEqual(['Running running true', 'Running running false', 'Succeeded terminated false'])
+    expect(informer.store.size).toBe(0)
+    expect((await events()).map((event) => event.split(':')[0])).toEqual([
+      'Pulling',
+      'Pulled',
+      'Created',
+      'Started',
+      'Killing',
+    ])
+  })
+
+  it.each([
+    ['Never', 0, 'Succeeded', 0],
+    ['Never', 3, 'Failed', 0],
+    ['OnFailure', 0, 'Succeeded', 0],
+    ['OnFailure', 3, 'Running', 1],
+    ['Always', 0, 'Running', 1],
+  ])('with restartPolicy %s, exit code %i leads to %s', async (restartPolicy, code, phase, restartCount) => {
+    const { run } = await setUp()
+    expect(await run(sh(`exit ${code}`), { restartPolicy })).toMatchObject({
+      phase,
+      containerStatuses: [{ restartCount }],
+    })
+  })
+
+  it('backs off from 10 s up to 5 min, and keeps the previous log', async () => {
+    const { run, step, container, log } = await setUp({
+      app: ({ restartCount }) => {
+        throw new Error(`crash ${restartCount}`)
+      },
+    })
+    await run({ terminationMessagePolicy: 'FallbackToLogsOnError' })
+    for (const [index, seconds] of [10, 20, 40, 80, 160, 300].entries()) {
+      await step(seconds * 1000 - 1)
+      expect((await container()).restartCount).toBe(index + 1)
+      await step(1)
+    }
+    expect(await container()).toMatchObject({
+      state: { waiting: { reason: 'CrashLoopBackOff', message: expect.stringContaining('back-off 5m0s restarting') } },
+      lastState: { terminated: { exitCode: 1, message: expect.stringContaining('crash 7') } },
+    })
+    expect(await log('previous=true')).toContain('crash 7')
+  })
+
+  it('starts init containers in order, and stops sidecars last in reverse', async () => {
+    const order: string[] = []
+    const { run, step, status, condition } = await setUp({
+      async app({ name, sleep, untilStopped }) {
+        order.push(`+${name}`)
+        await (name.startsWith('side') ? untilStopped() : sleep(1000))
+        order.push(`-${name}`)
+        return name.startsWith('side') ? 1 : 0
+      },
+    })
+    const initContainers = ['side1', 'init', 'side2'].map((name) => ({
+      name,
+      image: 'app',
+      restartPolicy: name === 'init' ? undefined : 'Always',
+    }))
+    expect((await run({}, { initContainers, restartPolicy: 'Never' })).phase).toBe('Pending')
+    expect((await condition('Initialized')).message).toBe('containers with incomplete status: [init side2]')
+    await step(1000)
+    await step(1000)
+    expect([(await status()).phase, order.join(' ')]).toEqual([
+      'Succeeded',
+      '+side1 +init -init +side2 +app -app -side2 -side1',
+    ])
+  })
+
+  it.each([
+    ['Never', 'Failed'],
+    ['Always', 'Pending'],
+  ])('a failing init container under %s leaves the pod %s', async (restartPolicy, phase) => {
+    const { run, pods, settled, list } = await setUp()
+    expect(await run({}, { restartPolicy, initContainers: [sh('exit 1', 'init')] })).toMatchObject({
+      phase,
+      containerStatuses: [{ state: { waiting: { reason: 'PodInitializing' } } }],
+    })
+    await pods.delete('p')
+    await settled()
+    expect(await list('pods')).toEqual([])
+  })
+
+  it('keeps an unknown command running, except in an init container or Job', async () => {
+    const { run, api, list } = await setUp()
+    await api('jobs').create({
+      metadata: { name: 'j' },
+      spec: { template: { spec: { restartPolicy: 'Never', containers: [sh('./migrate && perl -e 1')] } } },
+    })
+    const status = await run(sh('exec server'), { initContainers: [sh('until nslookup db; do sleep 1; done', 'init')] })
+    expect(status.containerStatuses).toMatchObject([{ ready: true, restartCount: 0 }])
+    expect(await list('jobs')).toMatchObject([{ status: { succeeded: 1 } }])
+  })
+
+  it('runs preStop, signals, and kills at the end of the grace period', async () => {
+    let context!: ContainerContext
+    const { run, pods, step, list, condition } = await setUp({
+      app: (container) => new Promise(() => (context = container)),
+    })
+    await run({ lifecycle: { preStop: { sleep: { seconds: 5 } } } })
+    await pods.delete('p')
+    expect([(await condition('Ready')).status, context.signal.aborted]).toEqual(['False', false])
+    await step(29_999)
+    expect([context.signal.aborted, (await list('pods')).length]).toEqual([true, 1])
+    await step(1)
+    expect(await list('pods')).toEqual([])
+  })
+
+  it('fails a pod at its active deadline', async () => {
+    const { run, step, status } = await setUp()
+    await run({}, { activeDeadlineSeconds: 5 })
+    await step(5000)
+    expect(await status()).toMatchObject({ phase: 'Failed', reason: 'DeadlineExceeded' })
+  })
+
+  it('runs an ephemeral container once', async () => {
+    const { run, pods, client, status } = await setUp()
+    await run()
+    const body = await pods.get('p')
+    body.spec.ephemeralContainers = [sh('printf hi > /dev/termination-log', 'debug')]
+    await client.request({ method: 'PUT', path: '/api/v1/namespaces/default/pods/p/ephemeralcontainers', body })
+    expect(await status()).toMatchObject({
+      phase: 'Running',
+      ephemeralContainerStatuses: [{ state: { terminated: { message: 'hi' } } }],
+    })
+  })
+})
+
+describe('images', () => {
+  it('backs off from a failing pull, and follows changes of the image', async () => {
+    const { kube, run, pods, container, events, log } = await setUp({ 'app:bad': { pullError: 'not found' } })
+    const setImage = (image: string) => pods.patch('p', { spec: { containers: [{ name: 'app', image }] } }, 'strategic')
+    await run({ image: 'UPPER' })
+    expect((await container()).state.waiting.reason).toBe('InvalidImageName')
+    await setImage('app:bad')
+    expect((await container()).state.waiting.reason).toBe('ImagePullBackOff')
+    expect(await events()).toContain('Failed: Error: ErrImagePull')
+    expect(await log()).toContain('trying and failing to pull image')
+    await kube.cluster.registerImage('app:bad', {})
+    expect(await container()).toMatchObject({ ready: true, restartCount: 0 })
+    await setImage('localhost:5000/a/app:2')
+    expect(await container()).toMatchObject({ ready: true, restartCount: 1, image: 'localhost:5000/a/app:2' })
+  })
+
+  it.each([
+    ['docker.io/library/a:1', 'a:1'],
+    ['a:1@sha256:00', 'a:1'],
+    ['a:2', 'a'],
+    ['b', 'b:latest'],
+    ['host:5000/a', '*'],
+  ])('matches %s to %s', (reference, name) => {
+    const registry = new ImageRegistry(
+      Object.fromEntries(['a', 'a:1', 'b:latest', '*'].map((key) => [key, { env: { key } }])),
+    )
+    expect(registry.find(reference).env).toEqual({ key: name })
+  })
+
+  it.each([
+    [[], 'Invalid images'],
+    [{ a: 1 }, 'Invalid image "a"'],
+    [{ a: { main() {} } }, 'unknown field "main"'],
+    [{ a: { env: { A: 1 } } }, '"env" must be'],
+  ])('rejects %j', (images, message) => {
+    expect(() => createKubeServer({ cluster: { images: images as never } })).toThrow(message)
+  })
+})
+
+describe('configuration', () => {
+  it('waits for a missing Secret and key, then resolves the environment', async () => {
+    let context!: ContainerContext
+    const { run, api, container, settled } = await setUp({ app: (started) => (context = started).untilStopped() })
+    await api('configmaps').create({ metadata: { name: 'c' }, data: { A: '1' } })
+    await run({
+      command: ['run'],
+      args: ['$(B)', '$$(B)', '$(NONE)'],
+      resources: { limits: { cpu: '1500m' } },
+      envFrom: [{ prefix: 'C_', configMapRef: { name: 'c' } }, { secretRef: { name: 'none', optional: true } }],
+      env: [
+        { name: 'S', valueFrom: { secretKeyRef: { name: 's', key: 'k' } } },
+        { name: 'B', value: '$(C_A)$(S)' },
+        { name: 'NODE', valueFrom: { fieldRef: { fieldPath: 'spec.nodeName' } } },
+        { name: 'CPU', valueFrom: { resourceFieldRef: { resource: 'limits.cpu' } } },
+      ],
+    })
+    expect((await container()).state.waiting).toEqual({
+      reason: 'CreateContainerConfigError',
+      message: 'secret "s" not found',
+    })
+    await api('secrets').create({ metadata: { name: 's' } })
+    expect((await container()).state.waiting.message).toBe("couldn't find key k in Secret default/s")
+    await api('secrets').patch('s', { stringData: { k: 'ü' } })
+    await settled()
+    expect(context.command).toEqual(['run', '1ü', '$(B)', '$(NONE)'])
+    expect(context.env).toMatchObject({ NODE: 'node-1', CPU: '2', HOSTNAME: 'p', KUBERNETES_SERVICE_PORT: '443' })
+    expect(context.fs.readText('/var/run/secrets/kubernetes.io/serviceaccount/token')).toMatch(/^ey/)
+  })
+
+  it('waits for a mounted ConfigMap, and updates it except under subPath', async () => {
+    let fs!: ContainerContext['fs']
+    const { run, api, events, settled } = await setUp({ app: (started) => ({ fs } = started).untilStopped() })
+    const volumeMounts = [
+      { name: 'v', mountPath: '/config/' },
+      { name: 'v', mountPath: '/etc/a', subPath: 'a' },
+    ]
+    expect((await run({ volumeMounts }, { volumes: [{ name: 'v', configMap: { name: 'c' } }] })).phase).toBe('Pending')
+    expect(await events()).toEqual(['FailedMount: MountVolume.SetUp failed for volume "v" : configmap "c" not found'])
+    await api('configmaps').create({ metadata: { name: 'c' }, data: { a: '1', old: '' }, binaryData: { b: '/w==' } })
+    await settled()
+    await api('configmaps').patch('c', { data: { a: '2', old: null } })
+    await settled()
+    expect([
+      fs.readdir('/config'),
+      fs.readText('/config/a'),
+      fs.readText('/etc/a'),
+      ...fs.readFile('/config/b'),
+    ]).toEqual([['a', 'b'], '2', '1', 255])
+    expect(() => fs.writeFile('/config/a', '')).toThrow('Read-only file system')
+  })
+
+  it.each([
+    [{ emptyDir: {} }, 'q\n'],
+    [{ hostPath: { path: '/simulated' } }, 'p\nq\n'],
+    [{ persistentVolumeClaim: { claimName: 'c' } }, 'p\nq\n'],
+  ])('shares the files of %j', async (source, expected) => {
+    const { run, api, log } = await setUp()
+    await api('persistentvolumeclaims').create({
+      metadata: { name: 'c' },
+      spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
+    })
+    const volumeMounts = [{ name: 'v', mountPath: '/data' }]
+    const spec = {
+      restartPolicy: 'Never',
+      volumes: [{ name: 'v', ...source }],
+      initContainers: [{ ...sh('hostname | tee -a /data/f /tmp/private', 'init'), volumeMounts }],
+    }
+    for (const name of ['p', 'q']) await run({ ...sh('cat /data/f; ls /tmp'), volumeMounts }, spec, name)
+    expect(await log('container=app', 'q')).toBe(expected)
+  })
+})
+
+describe('readiness and probes', () => {
+  it('requires setReady, the probe and the readiness gates', async () => {
+    let context!: ContainerContext
+    let status = 200
+    const { run, pods, step, condition, container } = await setUp({
+      app(started) {
+        context = started
+        context.setReady(false)
+        context.serve(80, () => new Response(null, { status }))
+      },
+    })
+    await run(
+      {
+        ports: [{ name: 'http', containerPort: 80 }],
+        readinessProbe: { httpGet: { port: 'http' }, failureThreshold: 2 },
+      },
+      { readinessGates: [{ conditionType: 'a.io/b' }] },
+    )
+    expect((await condition('Ready')).reason).toBe('ContainersNotReady')
+    context.setReady(true)
+    expect((await condition('Ready')).reason).toBe('ReadinessGatesNotReady')
+    await pods.status.patch('p', { status: { conditions: [{ type: 'a.io/b', status: 'True' }] } }, 'strategic')
+    status = 503
+    await step(10_000)
+    expect((await condition('Ready')).status).toBe('True')
+    await step(10_000)
+    expect((await container()).ready).toBe(false)
+  })
+
+  it('passes probes that nothing simulates, after their initial delay', async () => {
+    const { run, step, container } = await setUp()
+    await run({
+      startupProbe: { tcpSocket: { port: 1 }, initialDelaySeconds: 5 },
+      readinessProbe: { exec: { command: sh('redis-cli ping | grep PONG').command } },
+      livenessProbe: { httpGet: { port: 1 } },
+    })
+    expect(await container()).toMatchObject({ started: false, ready: false })
+    await step(60_000)
+    expect(await container()).toMatchObject({ started: true, ready: true, restartCount: 0 })
+  })
+
+  it('restarts a container that fails its liveness probe', async () => {
+    const { run, step, container, events } = await setUp()
+    await run({
+      ...sh('touch /tmp/ok; sleep 5; rm /tmp/ok; sleep 600'),
+      livenessProbe: { exec: { command: ['cat', '/tmp/ok'] } },
+    })
+    await step(29_999)
+    expect((await container()).restartCount).toBe(0)
+    await step(1)
+    expect((await container()).restartCount).toBe(1)
+    expect(await events()).toContain('Killing: Container app failed liveness probe, will be restarted')
+  })
+})
+
+describe('test controls', () => {
+  it('crashes a container', async () => {
+    const { kube, run, container } = await setUp()
+    await run()
+    await expect(kube.cluster.crashContainer('nope')).rejects.toThrow('Pod default/nope: no node runs it')
+    await expect(kube.cluster.crashContainer('p', { container: 'x' })).rejects.toThrow('Choose one of: app')
+    await expect(kube.cluster.crashContainer('p', { code: 2 } as never)).rejects.toThrow('expected options')
+    await kube.cluster.crashContainer('p', { reason: 'OOMKilled' })
+    expect(await container()).toMatchObject({
+      ready: true,
+      restartCount: 1,
+      lastState: { terminated: { exitCode: 137, reason: 'OOMKilled' } },
+    })
+  })
+
+  it('resumes containers after a restore, and stops them on close', async () => {
+    const signals: AbortSignal[] = []
+    const { kube, clock, run, step, status } = await setUp()
+    await kube.cluster.registerImage('app', async ({ signal, sleep }) => {
+      signals.push(signal)
+      for (;;) await sleep(1000).catch(() => {})
+    })
+    const before = await run({}, { initContainers: [sh('true', 'init')] })
+    const snapshot = await kube.control.snapshot()
+    await step(2000)
+    await kube.control.restore(snapshot)
+    expect(await status()).toEqual(before)
+    expect(signals.map(({ aborted }) => aborted)).toEqual([true, false])
+    expect((await run({}, {}, 'q')).podIP).not.toBe(before.podIP)
+    await kube.close()
+    expect([signals.every(({ aborted }) => aborted), clock.pendingTimers]).toEqual([true, 0])
+  })
+})

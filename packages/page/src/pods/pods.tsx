@@ -1,0 +1,86 @@
+import { signal } from '@preact/signals'
+import type { JSX } from 'preact'
+import { useEffect, useMemo } from 'preact/hooks'
+import { told, type Cluster } from '../cluster.ts'
+import { keyOf, ObjectTable, type TableRow } from '../objects/object-table.ts'
+import { usePage } from '../page.ts'
+import { Grid, type Column } from '../ui/grid.tsx'
+
+const PODS_PATH = '/api/v1/namespaces/default/pods'
+const IMAGES = ['web:1', 'web:2', 'web:crashing', 'web:missing']
+const REPLICA_COUNTS = [0, 1, 3, 10, 30]
+const COLUMN_WIDTHS = new Map(Object.entries({ Name: 200, Ready: 60, Status: 150, Restarts: 100, Node: 80 }))
+
+// Outside the component, so that they outlive a change of tab.
+const image = signal('web:1')
+const replicas = signal(3)
+const selected = signal<string | undefined>(undefined)
+
+/** Runs a Deployment on the playground's simulated cluster, and shows its pods. */
+export function Pods(): JSX.Element {
+  const { cluster, run } = usePage()
+  const table = useMemo(() => new ObjectTable(), [])
+  useEffect(() => {
+    const closed = new AbortController()
+    void table.follow(cluster, { path: PODS_PATH }, closed.signal)
+    return () => closed.abort()
+  }, [])
+  useEffect(() => void run(() => applyDeployment(cluster)), [image.value, replicas.value])
+
+  const isSelected = ({ object }: TableRow): boolean => object.metadata.name === selected.value
+  const deleteSelected = (): Promise<Response> =>
+    told(cluster.fetch(`${PODS_PATH}/${selected.value}`, { method: 'DELETE' }))
+  const columns = table.columns.value.flatMap(({ name }, index): Column<TableRow>[] => {
+    const width = COLUMN_WIDTHS.get(name)
+    return width ? [{ name, width, grow: 1, cell: ({ cells }) => String(cells[index]) }] : []
+  })
+  return (
+    <div class="panel">
+      <div class="filter">
+        <select aria-label="Image" value={image.value} onChange={(event) => (image.value = event.currentTarget.value)}>
+          {IMAGES.map((name) => (
+            <option key={name} value={name}>
+              image: {name}
+            </option>
+          ))}
+        </select>
+        <select
+          aria-label="Replicas"
+          value={replicas.value}
+          onChange={(event) => (replicas.value = Number(event.currentTarget.value))}
+        >
+          {REPLICA_COUNTS.map((count) => (
+            <option key={count} value={count}>
+              replicas: {count}
+            </option>
+          ))}
+        </select>
+        <button type="button" disabled={!table.rows.value.some(isSelected)} onClick={() => run(deleteSelected)}>
+          Delete pod
+        </button>
+      </div>
+      <Grid
+        label="Pods"
+        columns={columns}
+        rows={table.rows.value}
+        keyOf={(row) => `${keyOf(row)} ${row.object.metadata.resourceVersion}`}
+        classOf={({ isLit }) => (isLit ? 'is-lit' : '')}
+        isSelected={isSelected}
+        onSelect={({ object }) => (selected.value = object.metadata.name)}
+      />
+    </div>
+  )
+}
+
+function applyDeployment({ fetch }: Cluster): Promise<Response> {
+  const labels = { app: 'web' }
+  const template = { metadata: { labels }, spec: { containers: [{ name: 'web', image: image.value }] } }
+  const spec = { replicas: replicas.value, selector: { matchLabels: labels }, template }
+  return told(
+    fetch('/apis/apps/v1/namespaces/default/deployments/web?fieldManager=playground&force=true', {
+      method: 'PATCH',
+      headers: { 'content-type': 'application/apply-patch+yaml' },
+      body: JSON.stringify({ apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'web' }, spec }),
+    }),
+  )
+}
