@@ -64,6 +64,14 @@ describe('a controller', () => {
     expect(keys).toHaveLength(4)
   })
 
+  it('reconciles only changes into, within and out of its filter', async () => {
+    const keys: string[] = []
+    await start({ filter: ({ data }) => data?.['on'] === 'yes', reconcile: async (key) => void keys.push(key) })
+    await run(maps.create(map('a')))
+    for (const on of ['yes', 'no', 'never']) await run(maps.patch('a', { data: { on } }))
+    expect(keys).toEqual(['default/a', 'default/a'])
+  })
+
   it('does not run again before its informer has seen what the last run wrote', async () => {
     await run(maps.create(map('a', { data: { wanted: '3' } })))
     cluster.kube.control.lag(800)
