@@ -1,4 +1,4 @@
-import { Informer, type ResourceClient } from '@freshread/client'
+import { Informer, type KubeObject, type ResourceClient } from '@freshread/client'
 import { yieldMacrotask } from '@freshread/core/apiserver'
 import { onTestFinished } from 'vitest'
 
@@ -25,7 +25,10 @@ export async function runTasks(count: number) {
 }
 
 /** Calls `observe` with every state that the collection goes through. */
-export async function observeStates(resource: ResourceClient<any>, observe: (objects: any[]) => void) {
+export async function observeStates<T extends KubeObject>(
+  resource: ResourceClient<T>,
+  observe: (objects: T[]) => void,
+) {
   const informer = new Informer(resource)
   onTestFinished(() => informer.stop())
   await informer
