@@ -46,7 +46,6 @@ kind: Deployment
 metadata: { name: web, namespace: default }
 spec:
   replicas: 2
-  minReadySeconds: 5
   progressDeadlineSeconds: 15
   selector: { matchLabels: { app: web } }
   template:
@@ -54,7 +53,6 @@ spec:
     spec: { containers: [{ name: web, image: 'web:1' }] }
 `)
   await server.cluster.settled()
-  await clock.step(10_000)
 
   const failure = deploy(kube, 'web', 'web:2').catch((error: Error) => error.message)
   await expect

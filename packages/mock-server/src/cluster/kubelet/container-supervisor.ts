@@ -23,13 +23,14 @@ export class ContainerSupervisor {
     events: ContainerEvents,
     reported: { started?: boolean; ready?: boolean } = {},
   ) {
-    const { startupProbe, readinessProbe, livenessProbe, lifecycle } = instance.spec
+    const { startupProbe, readinessProbe, livenessProbe, lifecycle, command, args } = instance.spec
+    const mayFailToStart = Boolean(instance.host.image.run ?? command ?? args ?? startupProbe ?? lifecycle?.postStart)
     this.instance = instance
     this.#sandbox = sandbox
     this.#events = events
-    this.#isStarted = reported.started || !(startupProbe || lifecycle?.postStart)
+    this.#isStarted = reported.started || !mayFailToStart
     this.#passesReadiness = reported.ready || !readinessProbe
-    if (startupProbe || readinessProbe || livenessProbe || lifecycle?.postStart) void this.#supervise()
+    if (mayFailToStart || readinessProbe || livenessProbe) void this.#supervise()
   }
 
   get isStarted(): boolean {
@@ -63,8 +64,10 @@ export class ContainerSupervisor {
 
   async #supervise(): Promise<void> {
     const { startupProbe, readinessProbe, livenessProbe } = this.instance.spec
-    // Lets the main process run up to its first wait, so that the first probe sees its files and ports.
+    // Lets the main process run up to its first wait. The first probe then sees its files and ports, and a container
+    // that crashes at once is never reported as ready, which would let a rollout continue.
     await this.instance.host.track(yieldMacrotask())
+    if (!this.#isActive) return
     if (!(await this.#runHook('postStart'))) return this.stop('FailedPostStartHook')
     if (startupProbe && !this.#isStarted) {
       const { value: hasStarted } = await this.#results('Startup', startupProbe).next()

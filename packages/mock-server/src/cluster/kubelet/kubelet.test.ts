@@ -90,6 +90,27 @@ describe('pod lifecycle', () => {
     expect(await log('previous=true')).toContain('crash 7')
   })
 
+  it('never reports a container that crashes at once as ready', async () => {
+    const { pods, run } = await setUp()
+    const seen = new Set()
+    const informer = new Informer(pods).on('update', ({ status }) => seen.add(status.containerStatuses?.[0].ready))
+    onTestFinished(() => informer.stop())
+    await informer.start().whenSynced()
+    await run(sh('echo a; exit 1'))
+    expect([...seen]).toEqual([undefined, false])
+  })
+
+  it('stops a container whose postStart hook fails', async () => {
+    const { run, events, log } = await setUp()
+    const { command } = sh('echo hook > /proc/1/fd/1; exit 1')
+    const status = await run(
+      { ...sh('sleep 9'), lifecycle: { postStart: { exec: { command } } } },
+      { restartPolicy: 'Never' },
+    )
+    expect([status.phase, await log()]).toEqual(['Failed', 'hook\n'])
+    expect(await events()).toContain('FailedPostStartHook: PostStartHook failed')
+  })
+
   it('starts init containers in order, and stops sidecars last in reverse', async () => {
     const order: string[] = []
     const { run, step, status, condition } = await setUp({

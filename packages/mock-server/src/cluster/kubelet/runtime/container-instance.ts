@@ -156,6 +156,7 @@ export class ContainerInstance {
       tty: tty ?? false,
       stdout,
       stderr: tty ? stdout : output('stderr'),
+      containerLog: { write: (data) => this.#emit('stdout', toBytes(data)) },
       cpu: new CpuQuota(host.clock),
       depth: 0,
     }

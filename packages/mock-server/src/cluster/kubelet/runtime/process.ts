@@ -35,6 +35,8 @@ export interface Process extends Stdio {
   readonly env: Readonly<Record<string, string>>
   readonly fs: FileSystem
   readonly tty: boolean
+  /** The stdout of the container's main process. */
+  readonly containerLog: ContainerOutput
   /** SIGTERM. It aborts no later than `killed`. */
   readonly signal: AbortSignal
   /** SIGKILL. */

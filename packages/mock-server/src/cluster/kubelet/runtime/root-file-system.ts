@@ -4,7 +4,19 @@ import { toBytes } from './bytes.ts'
 import { FileSystem, type Mount } from './file-system.ts'
 import { DIRECTORY, Volume, normalizePath, type FileEntry } from './volume.ts'
 
-const DIRECTORIES = ['/bin', '/home', '/mnt', '/opt', '/root', '/run', '/tmp', '/usr/bin', '/var/log', '/var/tmp']
+const DIRECTORIES = [
+  '/bin',
+  '/home',
+  '/mnt',
+  '/opt',
+  '/root',
+  '/run',
+  '/tmp',
+  '/usr/bin',
+  '/usr/share',
+  '/var/log',
+  '/var/tmp',
+]
 const EMPTY_FILE: FileEntry = { type: 'file', mode: 0o666, data: new Uint8Array() }
 
 /** The files of a new container: a minimal Linux tree, the image's files and the mounted volumes. */

@@ -59,17 +59,18 @@ export function parseInteger(text: string | undefined): number {
   return Number(text)
 }
 
-export function openInput({ fs, stdin }: Pick<Process, 'fs' | 'stdin'>, path = '-'): Pipe {
+export function openInput({ fs, stdin }: Process, path = '-'): Pipe {
   return path === '-' || path === '/dev/stdin' ? stdin : Pipe.of(fs.readFile(path))
 }
 
 export function openOutput(
-  { fs, stdout, stderr }: Pick<Process, 'fs' | 'stdout' | 'stderr'>,
+  { fs, stdout, stderr, containerLog }: Process,
   path: string,
   append: boolean,
 ): ContainerOutput {
   if (path === '/dev/stdout') return stdout
   if (path === '/dev/stderr') return stderr
+  if (/^\/proc\/1\/fd\/[12]$/.test(path)) return containerLog
   if (append) fs.appendFile(path, '')
   else fs.writeFile(path, '')
   return { write: (data) => fs.appendFile(path, data) }

@@ -39,7 +39,7 @@ async function open(shell: Shell, redirection: Redirection): Promise<Partial<Std
     throw new UnsupportedError('a file descriptor above 2')
   if (redirection.type === 'HereDoc') return { stdin: Pipe.of(await hereDocumentText(shell, redirection)) }
   const target = await expandText(shell, redirection.target!)
-  const files = { ...shell.stdio, fs: shell.fs }
+  const files = { ...shell.process, ...shell.stdio, fs: shell.fs }
   const stream = descriptor?.value === 2 ? 'stderr' : 'stdout'
   if (operator === '<<<') return { stdin: Pipe.of(`${target}\n`) }
   if (operator === '<') return { stdin: openInput(files, target) }
