@@ -85,7 +85,7 @@ export class Surface {
 
   #steps(type: ts.Type, accepts: (declaration: ts.Declaration) => boolean): Step[] {
     const checker = this.#checker
-    if (type.isUnion()) return type.types.flatMap((member) => this.#steps(member, accepts))
+    if (type.isUnionOrIntersection()) return type.types.flatMap((member) => this.#steps(member, accepts))
     if (type.isStringLiteral()) return [[`"${encodeURI(type.value)}"`, type]]
     if (checker.isArrayLikeType(type) && type.getNumberIndexType()) return [['[]', type.getNumberIndexType()!]]
     // Members of mapped types, such as Record<Name, number>, have no declaration.

@@ -94,3 +94,13 @@ describe.each(releases)('pins and tokens of release %s', (release) => {
     }
   })
 })
+
+it.each(['HEAD', 'OPTIONS'])('retries %s, as both releases did', async (method) => {
+  const { fetch, clock, times } = setup([
+    { status: 429, headers: { 'retry-after': '1' } },
+    { broken: true },
+    { status: 200 },
+  ])
+  expect((await after(clock, 1250, fetch(OBJECT, { method }))).status).toBe(200)
+  expect(times()).toEqual([0, 1000, 1250])
+})

@@ -5,6 +5,7 @@ import * as classification from './retry/classify.ts'
 import * as policy from './retry/policy.ts'
 import { retryAfterMs } from './retry/retry-after.ts'
 import { FreshReadSession } from './session/fresh-read-session.ts'
+import type { CompatibleExchange, CompatibleView } from './session/legacy-exchange.ts'
 
 /** @deprecated Use `FreshReadSession`. */
 export const Session: typeof FreshReadSession = FreshReadSession
@@ -13,6 +14,19 @@ export type Session = FreshReadSession
 
 /** @deprecated Import it from `@freshread/client/axios`. */
 export const attachFreshRead: typeof attachToAxios = attachToAxios
+
+/**
+ * Members that one release required and the other did not have. Only `any` can be both omitted and called. In an
+ * intersection, the other type still checks implementations.
+ */
+// oxlint-disable-next-line typescript/no-explicit-any
+type UsableIfPresent<Name extends string> = { [Member in Name]?: any }
+
+/** The contract between a custom adapter and a session, for one request. */
+export type Exchange<A> = CompatibleExchange<A> & UsableIfPresent<'read' | 'heard' | 'isBroken' | 'view' | 'share'>
+
+/** The status and headers of an HTTP response. */
+export type AnswerView = CompatibleView & UsableIfPresent<'headers' | 'header' | 'json'>
 
 type HeaderFunction = (name: string) => string | null | undefined
 

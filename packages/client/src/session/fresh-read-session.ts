@@ -26,7 +26,7 @@ import { WarningReporter } from './warnings.ts'
 
 /** How long kube-apiserver waits for its cache before it reports ResourceVersionTooLarge. */
 const SERVER_WAIT_MS = 3000
-const API_METHOD = /^(GET|POST|PUT|PATCH|DELETE)$/i
+const API_METHOD = /^(GET|HEAD|OPTIONS|POST|PUT|PATCH|DELETE)$/i
 
 /**
  * One reader's view of Kubernetes: a page, a job or a controller. No read through a session is older than what the
@@ -98,7 +98,7 @@ export class FreshReadSession extends Emitter<SessionEvents> implements Requeste
 
   /** For adapters: warns once about a timeout that is too short for the server's three-second wait. */
   checkTimeout(timeoutMs: number | undefined): void {
-    if (!timeoutMs || timeoutMs > SERVER_WAIT_MS || this.#hasWarnedOfTimeout) return
+    if (!timeoutMs || timeoutMs < 0 || timeoutMs > SERVER_WAIT_MS || this.#hasWarnedOfTimeout) return
     this.#hasWarnedOfTimeout = true
     this.options.warn(
       `FreshRead: a timeout of ${timeoutMs} ms aborts reads before the server can report a lagging cache; ` +
@@ -107,6 +107,9 @@ export class FreshReadSession extends Emitter<SessionEvents> implements Requeste
   }
 
   /** For adapters: sends a request with pins and retries. Anything but a Kubernetes resource request passes through. */
+  request<A extends Answered>(exchange: Exchange<A>): Promise<A>
+  /** Also accepts an exchange with the deprecated `view` and `share`. */
+  request<A>(exchange: CompatibleExchange<A>): Promise<A>
   async request<A>(exchange: CompatibleExchange<A>): Promise<A> {
     const settings = exchange.options ? { ...this.#settings, ...checkOptions(exchange.options) } : this.#settings
     const request = this.#parse(exchange)

@@ -26,8 +26,8 @@ export class SingleFlight {
   /** Runs a call, or joins an identical one. */
   run<A extends Answered>(call: Call<A>): Promise<CallResult<A>> {
     if (!isShareable(call)) return call.run()
-    const { url, identity, options } = call.exchange
-    const key = identityKey([url, call.request.cluster, identity, options])
+    const { method, url, identity, options } = call.exchange
+    const key = identityKey([method.toUpperCase(), url, call.request.cluster, identity, options])
     const flight = this.#flights.get(key) as Flight<A> | undefined
     return flight && canJoin(flight.leader, call) ? this.#follow(flight, call) : this.#lead(key, call)
   }
