@@ -7,7 +7,7 @@ import { type Manifest, readManifests } from './manifests.ts'
 import { backoff } from '../retry/policy.ts'
 import type { ResourceClient } from './resource-client.ts'
 import { type CustomResourceDefinition, waitUntilEstablished } from './crd-established.ts'
-import { sessionOptions } from './transport.ts'
+import { sessionOptions } from './call-options.ts'
 
 /** Options of `KubeClient.apply`. `timeoutMs` applies to each request. */
 export interface ApplyOptions extends CallOptions {

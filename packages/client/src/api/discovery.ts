@@ -1,5 +1,6 @@
 import { KubeError, isNotFound } from './kube-error.ts'
 import type { CallOptions, KubeSender } from './kube-request.ts'
+import { getNonResource } from './non-resource.ts'
 import { apiVersionPath } from './paths.ts'
 
 /** A resource as listed by discovery. */
@@ -12,10 +13,10 @@ export interface DiscoveredResource {
 
 /** Maps kinds to resources, with a cache per group version. */
 export class Discovery {
-  readonly #client: Pick<KubeSender, 'request'>
+  readonly #client: KubeSender
   readonly #known = new Map<string, readonly DiscoveredResource[]>()
 
-  constructor(client: Pick<KubeSender, 'request'>) {
+  constructor(client: KubeSender) {
     this.#client = client
   }
 
@@ -59,8 +60,9 @@ export class Discovery {
   async #fetch(apiVersion: string, options: CallOptions): Promise<readonly DiscoveredResource[] | undefined> {
     const path = apiVersionPath(apiVersion)
     try {
-      const { resources } = await this.#client.request<{ resources?: DiscoveredResource[] | null }>(
-        { method: 'GET', path },
+      const { resources } = await getNonResource<{ resources?: DiscoveredResource[] | null }>(
+        this.#client,
+        path,
         options,
       )
       return (resources ?? [])

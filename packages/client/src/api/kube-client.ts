@@ -6,12 +6,13 @@ import type { KubeObject } from '../protocol/kube-types.ts'
 import { parseRequest } from '../protocol/request-path.ts'
 import { FreshReadSession } from '../session/fresh-read-session.ts'
 import { type ApplyOptions, applyManifests } from './apply-manifests.ts'
+import { sessionOptions } from './call-options.ts'
 import { Credentials, type HeaderValues, type HeadersProvider } from './credentials.ts'
 import { Discovery } from './discovery.ts'
 import type { CallOptions, KubeRequest, KubeSender } from './kube-request.ts'
 import { explainOmittedNamespace } from './missing-namespace.ts'
 import { ResourceClient } from './resource-client.ts'
-import { Transport, sessionOptions } from './transport.ts'
+import { Transport } from './transport.ts'
 import type { KindType, Manifest, ManifestType, ResourceType } from './types/inference.ts'
 import type { IfDateModel } from './types/wire.ts'
 import { type WebSocketConnection, type WebSocketFactory, globalWebSocket } from './websocket.ts'
@@ -39,7 +40,7 @@ export interface KubeClientOptions {
   readonly watchTransport?: 'fetch' | 'websocket'
 }
 
-const RULES: Rules<KubeClientOptions> = {
+export const CLIENT_RULES: Rules<KubeClientOptions> = {
   baseURL: ofType('string'),
   session: { expected: 'a FreshReadSession', test: (value) => value instanceof FreshReadSession },
   namespace: ofType('string'),
@@ -63,7 +64,7 @@ export class KubeClient implements KubeSender {
   readonly #discovery = new Discovery(this)
 
   constructor(options: KubeClientOptions) {
-    const { axios, session = new FreshReadSession(), ...given } = validateOptions('KubeClient', options, RULES)
+    const { axios, session = new FreshReadSession(), ...given } = validateOptions('KubeClient', options, CLIENT_RULES)
     const { baseURL: url = axios?.defaults.baseURL, fetch = axios && fetchOfAxios(axios) } = given
     if (!url) throw new TypeError('KubeClient: option baseURL is missing; pass the URL of the API server')
     const baseURL = url.replace(/\/+$/, '')

@@ -202,3 +202,56 @@ describe('a WebSocket watch', () => {
     expect(() => globalWebSocket('ws://kube.test', [], { 'impersonate-user': 'a' })).toThrow('"impersonate-user"')
   })
 })
+
+it.each([
+  [{ labelselector: 'a=b' }, 'did you mean "labelSelector"?'],
+  [{ dryrun: 'All' }, 'did you mean "dryRun"?'],
+  [{ timeout: 5000 }, 'did you mean "timeoutMs"?'],
+  [{ namespace: 'team' }, 'call .in("team")'],
+  [{ force: true }, 'this method does not accept it'],
+  ['team', 'options must be an object'],
+])('names the remedy for the call options %j', async (options, remedy) => {
+  const { kube, requests } = stubClient(() => Response.json({}))
+  await expect(kube.resource('v1', 'pods').deleteCollection(options as never)).rejects.toThrow(remedy)
+  expect(requests).toEqual([])
+})
+
+it('retries discovery after a 503, a network error and Retry-After', async () => {
+  const replies = [
+    () => statusResponse(503),
+    () => Promise.reject(new TypeError('fetch failed')),
+    () => new Response('', { status: 429, headers: { 'retry-after': '10' } }),
+    () => Response.json({ resources: [{ name: 'pods', kind: 'Pod' }] }),
+  ]
+  const { kube, clock, requests } = stubClient(() => replies.shift()!())
+  const pods = kube.kind('v1', 'Pod')
+  await clock.step(10_000)
+  expect(requests).toHaveLength(3)
+  await clock.step(10_000)
+  expect((await pods).name).toBe('pods')
+})
+
+it.each([
+  [503, {}, 4],
+  [503, { maxWaitMs: 0 }, 1],
+  [403, {}, 1],
+])('limits discovery attempts after a %i with %j to %i', async (code, options, attempts) => {
+  const { kube, clock, requests } = stubClient(() => statusResponse(code))
+  const failure = kube.kind('v1', 'Pod', options).catch((error) => error)
+  await clock.step(30_000)
+  expect(await failure).toMatchObject({ code })
+  expect(requests).toHaveLength(attempts)
+})
+
+it('closes a WebSocket whose handshake gets no response', async () => {
+  let isClosed = false
+  const socket = Object.assign(new EventTarget(), { close: () => (isClosed = true) })
+  const { kube, clock } = stubClient(() => Response.json({}), {
+    watchTransport: 'websocket',
+    webSocket: () => socket as never,
+  })
+  const failure = kube.resource('v1', 'pods').watch().next().catch(String)
+  await clock.step(30_000)
+  expect(isClosed).toBe(true)
+  expect(await failure).toContain('(no response within 30000 ms); check that every proxy forwards')
+})

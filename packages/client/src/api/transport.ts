@@ -6,7 +6,7 @@ import { type ByteStream, textOf } from '../protocol/json-lines.ts'
 import { parseJson, stringifyJson } from '../protocol/json.ts'
 import { baseUrl } from '../protocol/request-path.ts'
 import type { FreshReadSession } from '../session/fresh-read-session.ts'
-import { type RequestOptions, checkOptions } from '../session/options.ts'
+import { sessionOptions } from './call-options.ts'
 import { trackStream } from './connection-limit.ts'
 import type { Credentials } from './credentials.ts'
 import { KubeError, excerpt, isNotFound, responseError } from './kube-error.ts'
@@ -36,7 +36,10 @@ export class Transport {
   constructor(options: TransportOptions) {
     const { fetch, webSocket, session, watchTransport } = options
     this.#options = options
-    this.#watchFetch = watchTransport === 'fetch' ? fetch : wrapFetch(webSocketWatchFetch(webSocket, fetch), session)
+    this.#watchFetch =
+      watchTransport === 'fetch'
+        ? fetch
+        : wrapFetch(webSocketWatchFetch(webSocket, fetch, session.options.clock), session)
   }
 
   get cluster(): string | undefined {
@@ -72,11 +75,12 @@ export class Transport {
     protocols: readonly string[],
     signal?: AbortSignal,
   ): Promise<WebSocketConnection> {
-    const { baseURL, credentials, webSocket, fetch } = this.#options
+    const { baseURL, credentials, webSocket, fetch, session } = this.#options
+    const { clock } = session.options
     const url = baseURL + requestTarget(request)
     return credentials.use(signal, async (headers) => {
       try {
-        return await connectWebSocket(webSocket, { url: new URL(url, baseUrl()), protocols, headers, signal })
+        return await connectWebSocket(webSocket, { url: new URL(url, baseUrl()), protocols, headers, signal, clock })
       } catch (error) {
         if (!(error instanceof HandshakeError)) throw error
         // Without the upgrade the server runs nothing, but makes the same checks and reports their result.
@@ -148,12 +152,6 @@ export class Transport {
       return undefined
     }
   }
-}
-
-/** The options of a call that concern the session. Throws a TypeError for an unknown or invalid one. */
-export function sessionOptions(options: CallOptions): RequestOptions {
-  const { signal: _, timeoutMs, ...rest } = options
-  return checkOptions({ ...(timeoutMs !== undefined && timeoutMs >= 0 && { maxWaitMs: timeoutMs }), ...rest })
 }
 
 function parseObject(text: string, { method, path }: KubeRequest): object {

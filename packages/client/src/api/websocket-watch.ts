@@ -1,4 +1,5 @@
 import type { Fetch } from '../adapters/fetch.ts'
+import type { Clock } from '../lib/clock.ts'
 import { baseUrl } from '../protocol/request-path.ts'
 import { HandshakeError, type WebSocketFactory, connectWebSocket } from './websocket.ts'
 
@@ -11,7 +12,7 @@ const NEWLINE = 0x0a
  *
  * @param httpFetch repeats a failed handshake as a plain request, to learn the server's status
  */
-export function webSocketWatchFetch(create: WebSocketFactory, httpFetch: Fetch): Fetch {
+export function webSocketWatchFetch(create: WebSocketFactory, httpFetch: Fetch, clock: Clock): Fetch {
   return async (input, init = {}) => {
     const url = new URL(String(input), baseUrl())
     // kube-apiserver refuses a WebSocket watch without an Origin, which only browsers add.
@@ -22,6 +23,7 @@ export function webSocketWatchFetch(create: WebSocketFactory, httpFetch: Fetch):
         protocols: WATCH_PROTOCOLS,
         headers,
         signal: init.signal,
+        clock,
       })
       return new Response(messages.pipeThrough(terminateLines()), { headers: { 'content-type': 'application/json' } })
     } catch (error) {

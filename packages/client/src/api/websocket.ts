@@ -1,3 +1,4 @@
+import { type Clock, startTimer } from '../lib/clock.ts'
 import { abortable } from '../lib/deadline.ts'
 import { isBrowserFetch } from '../lib/platform.ts'
 
@@ -27,6 +28,9 @@ export interface WebSocketConnection {
 
 /** The WebSocket API has no backpressure, so unread messages are limited instead. */
 const MAX_UNREAD_BYTES = 64 * 2 ** 20
+
+/** A proxy that does not forward upgrades may never respond to one. */
+const HANDSHAKE_TIMEOUT_MS = 30_000
 
 /** Headers that a request can do without. */
 const OPTIONAL_HEADERS = ['accept', 'origin']
@@ -67,16 +71,17 @@ interface Handshake {
   readonly headers: Record<string, string>
   /** Closes the connection, also after it has opened. */
   readonly signal: AbortSignal | null | undefined
+  readonly clock: Clock
 }
 
 /** Resolves when the connection is open. Rejects with a {@link HandshakeError} or the signal's reason. */
 export async function connectWebSocket(create: WebSocketFactory, handshake: Handshake): Promise<WebSocketConnection> {
-  const { url, protocols, headers, signal } = handshake
+  const { url, protocols, headers, signal, clock } = handshake
   signal?.throwIfAborted()
   const connect = async (): Promise<WebSocketConnection> => {
     const socket = await create(url.href.replace(/^http/, 'ws'), [...protocols], headers)
     socket.binaryType = 'arraybuffer'
-    const opened = whenOpen(socket, url)
+    const opened = whenOpen(socket, url, clock)
     const messages = readMessages(socket, signal)
     await opened
     return { socket, messages }
@@ -84,16 +89,22 @@ export async function connectWebSocket(create: WebSocketFactory, handshake: Hand
   return abortable(connect(), signal)
 }
 
-function whenOpen(socket: WebSocketLike, { origin, pathname }: URL): Promise<unknown> {
+function whenOpen(socket: WebSocketLike, { origin, pathname }: URL, clock: Clock): Promise<unknown> {
+  let cancelTimer: () => void
   return new Promise((resolve, reject) => {
     const fail = ({ message, error }: { message?: string; error?: unknown }): void => {
       const problem = `WebSocket connection to ${origin}${pathname} failed${message ? ` (${message})` : ''}`
       reject(new HandshakeError(`${problem}; check that every proxy forwards WebSocket upgrades`, { cause: error }))
     }
+    const onTimeout = (): void => {
+      fail({ message: `no response within ${HANDSHAKE_TIMEOUT_MS} ms` })
+      socket.close()
+    }
+    cancelTimer = startTimer(clock, onTimeout, HANDSHAKE_TIMEOUT_MS)
     socket.addEventListener('open', resolve)
     socket.addEventListener('error', fail)
     socket.addEventListener('close', fail)
-  })
+  }).finally(() => cancelTimer())
 }
 
 function readMessages(socket: WebSocketLike, signal: AbortSignal | null | undefined): ReadableStream<Uint8Array> {

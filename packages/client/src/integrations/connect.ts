@@ -5,9 +5,9 @@ import { Connection } from '../adapters/client-node/connection.ts'
 import { findKubeconfigFiles, loadKubeconfig } from '../adapters/client-node/load-kubeconfig.ts'
 import { checkClientNode, checkKubeConfig } from '../adapters/client-node/version.ts'
 import { describeTransport } from '../adapters/fetch.ts'
-import { KubeClient, type KubeClientOptions } from '../api/kube-client.ts'
+import { CLIENT_RULES, KubeClient, type KubeClientOptions } from '../api/kube-client.ts'
 import { systemClock } from '../lib/clock.ts'
-import { checkOption, ofType } from '../lib/validate.ts'
+import { ofType, validateOptions } from '../lib/validate.ts'
 
 type ClientOptions = Omit<KubeClientOptions, 'baseURL' | 'axios' | 'fetch'>
 
@@ -42,13 +42,13 @@ function checkConnectOptions(options: ConnectOptions): void {
   if (typeof options !== 'object' || options === null) {
     throw new TypeError('connect: expected an options object, such as { kubeconfig: path }')
   }
-  checkOption('connect', 'kubeconfig', options.kubeconfig, ofType('string'))
-  checkOption('connect', 'context', options.context, ofType('string'))
   if ('kubeConfig' in options) {
     throw new TypeError('connect: unknown option "kubeConfig"; pass a path as "kubeconfig", or use makeKubeClient()')
   }
   const transport = ['baseURL', 'fetch', 'axios'].find((name) => name in options)
   if (transport) throw new TypeError(`connect: unknown option "${transport}"; use new KubeClient() to set it`)
+  const { baseURL: _url, fetch: _fetch, axios: _axios, ...rules } = CLIENT_RULES
+  validateOptions('connect', options, { kubeconfig: ofType('string'), context: ofType('string'), ...rules })
 }
 
 /** Returns a {@link KubeClient} with the server, certificates and credentials of a KubeConfig's current context. */

@@ -66,7 +66,8 @@ export function describeValue(value: unknown): string {
   return typeof value === 'object' && value !== null ? 'an object' : String(value)
 }
 
-function suggest(unknown: string, names: readonly string[]): string {
+/** The remedy for an unknown option: the closest name, or all of them. */
+export function suggest(unknown: string, names: readonly string[]): string {
   const distanceTo = (name: string): number => editDistance(unknown.toLowerCase(), name.toLowerCase())
   const [closest] = names
     .filter((name) => distanceTo(name) <= Math.max(unknown.length, name.length) / 2)

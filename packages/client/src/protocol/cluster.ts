@@ -21,7 +21,7 @@ export function selectCluster(selector: ClusterSelector, url: string, headers?: 
 }
 
 /** Identifies a cluster in pins and budgets: `server` or `server#cluster`. */
-export function clusterKey({ server, cluster }: RequestInfo): string {
+export function clusterKey({ server, cluster }: Pick<RequestInfo, 'server' | 'cluster'>): string {
   return cluster ? `${server}#${cluster}` : server
 }
 

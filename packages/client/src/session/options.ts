@@ -125,6 +125,10 @@ const RULES: Rules<SessionOptions & RequestOptions> = {
   maxOwnObjects: atLeast(0),
 }
 
+export function isSessionOption(name: string): boolean {
+  return Object.hasOwn(RULES, name)
+}
+
 /** Returns the options that have a value, under their current names. Throws a TypeError for an invalid one. */
 export function checkOptions<T extends RequestOptions | SessionOptions>(options: T | undefined): T {
   const { deadlineMs, maxOwnObjects, ...current } = validateOptions<SessionOptions>('FreshRead', options, RULES)

@@ -1,0 +1,30 @@
+import { describeValue, suggest } from '../lib/validate.ts'
+import { type RequestOptions, checkOptions, isSessionOption } from '../session/options.ts'
+import type { CallOptions } from './kube-request.ts'
+
+/** Candidates for "did you mean". Each method removes its own options before the rest is checked. */
+const OPTION_NAMES = Object.values({
+  anyCall: ['signal', 'timeoutMs', 'consistent', 'pin', 'share', 'maxWaitMs', 'fallback'],
+  selection: ['namespace', 'labelSelector', 'fieldSelector'],
+  read: ['resourceVersion', 'resourceVersionMatch', 'metadataOnly', 'limit'],
+  watch: ['sendInitialEvents', 'allowWatchBookmarks', 'timeoutSeconds'],
+  write: ['dryRun', 'fieldManager', 'fieldValidation', 'force'],
+  delete: ['gracePeriodSeconds', 'propagationPolicy', 'preconditions'],
+  logs: ['container', 'previous', 'tailLines', 'sinceSeconds', 'sinceTime', 'timestamps', 'limitBytes'],
+}).flat()
+
+/** The options of a call that concern the session. Throws a TypeError for an unknown or invalid one. */
+export function sessionOptions(options: CallOptions): RequestOptions {
+  const { signal: _, timeoutMs, ...rest } = options
+  for (const [name, value] of Object.entries(rest)) {
+    if (value === undefined || isSessionOption(name)) continue
+    throw new TypeError(`KubeClient: unknown option "${name}"; ${remedyFor(name, value)}`)
+  }
+  return checkOptions({ ...(timeoutMs !== undefined && timeoutMs >= 0 && { maxWaitMs: timeoutMs }), ...rest })
+}
+
+function remedyFor(name: string, value: unknown): string {
+  if (name === '0') return 'options must be an object, not a string or an array. To select a namespace, call .in()'
+  if (name === 'namespace') return `call .in(${describeValue(value)}) on the resource`
+  return OPTION_NAMES.includes(name) ? 'this method does not accept it' : suggest(name, OPTION_NAMES)
+}
