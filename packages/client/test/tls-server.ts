@@ -17,12 +17,16 @@ export interface TlsServer {
   close(): void
 }
 
-export async function startTlsServer(certificate: ServingCertificate): Promise<TlsServer> {
+export async function startTlsServer(
+  certificate: ServingCertificate,
+  { http2 = true }: { http2?: boolean } = {},
+): Promise<TlsServer> {
   const tokens: TlsServer['tokens'] = []
   const revoked = new Set<string>()
   const connections: Socket[] = []
   const options = { ...certificate, allowHTTP1: true, requestCert: true, rejectUnauthorized: false }
-  const server = createSecureServer(options, (request, response) => {
+  const alpn = http2 ? {} : { ALPNCallback: () => 'http/1.1' }
+  const server = createSecureServer({ ...options, ...alpn }, (request, response) => {
     const token = request.headers.authorization?.replace('Bearer ', '')
     const client = (request.socket as TLSSocket).getPeerCertificate().subjectaltname?.replace('DNS:', '')
     tokens.push(token)

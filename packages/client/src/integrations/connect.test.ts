@@ -2,6 +2,7 @@ import { once } from 'node:events'
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { delimiter, dirname, join } from 'node:path'
+import { setImmediate } from 'node:timers/promises'
 import { FakeClock } from '@freshread/core/testing'
 import { KubeConfig } from '@kubernetes/client-node'
 import { Agent, getGlobalDispatcher, setGlobalDispatcher } from 'undici'
@@ -81,6 +82,8 @@ async function expectRecoveryFromDeadConnection(config: KubeConfig) {
   const clock = new FakeClock()
   const kube = makeKubeClient(config, { session: new FreshReadSession({ clock }) })
   await whoAmI(kube)
+  // undici returns an HTTP/1.1 connection to its pool in the next turn.
+  await setImmediate()
   const dropped = tls.dropTraffic()
   const waiting = new Promise((resolve) => kube.session.once('wait', resolve))
   const read = whoAmI(kube)
@@ -153,6 +156,39 @@ describe.each(clientNodeVersions)('over TLS with client-node %s', (_, k8s) => {
   })
 
   it('replaces a dead connection within 30 seconds', () => expectRecoveryFromDeadConnection(configFor({ token: 't' })))
+
+  describe('without HTTP/2', () => {
+    beforeEach(async () => {
+      tls.close()
+      tls = await startTlsServer(serving, { http2: false })
+    })
+
+    it('replaces a dead connection', () => expectRecoveryFromDeadConnection(configFor({ token: 't' })))
+
+    it('fails a write on a dead connection after 40 seconds, without repeating it', async () => {
+      const clock = new FakeClock()
+      const kube = makeKubeClient(configFor({ token: 't' }), { session: new FreshReadSession({ clock }) })
+      await whoAmI(kube)
+      await setImmediate()
+      const dropped = tls.dropTraffic()
+      const failure = kube
+        .resource('v1', 'nodes')
+        .delete('a')
+        .catch((error) => error.cause ?? error)
+      await dropped
+      await clock.step(40_000)
+      expect(await failure).toMatchObject({ code: 'ETIMEDOUT', message: expect.stringContaining('40000 ms') })
+      expect(tls.connections).toHaveLength(1)
+    })
+
+    it('lets a request on a new connection take any time', async () => {
+      const clock = new FakeClock()
+      let timers
+      tls.server.on('request', () => (timers = clock.pendingTimers))
+      await whoAmI(makeKubeClient(configFor({ token: 't' }), { session: new FreshReadSession({ clock }) }))
+      expect(timers).toBe(0)
+    })
+  })
 
   it('shares reads only between callers with the same certificate', async () => {
     const session = new FreshReadSession()
@@ -253,6 +289,7 @@ describe('connect', () => {
     expect(() => connect({ kubeconfig: write('broken', 'token: secret\n a: [') })).toThrow(
       /^(?![^]*secret).*broken: .*line 1/,
     )
+    expect(() => connect({ contex: 'a' } as never)).toThrow('did you mean "context"?')
     expect(() => connect('config' as never)).toThrow('{ kubeconfig: path }')
     expect(() => connect({ baseURL: tls.url } as never)).toThrow('unknown option "baseURL"')
   })

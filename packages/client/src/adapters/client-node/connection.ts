@@ -49,7 +49,9 @@ export class Connection {
     if (current && (isDeepStrictEqual(tls, current.tls) || this.#isMidRotation(tls))) return current.pool
     current?.pool.close()
     const usesUndici = 'createDispatcherOptions' in this.#kubeConfig
-    const pool = usesUndici ? createUndiciPool(this.#kubeConfig, credentials) : createHttpPool(credentials, this.#clock)
+    const pool = usesUndici
+      ? createUndiciPool(this.#kubeConfig, credentials, this.#clock)
+      : createHttpPool(credentials, this.#clock)
     this.#current = { pool, tls }
     return pool
   }

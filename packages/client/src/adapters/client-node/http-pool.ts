@@ -2,18 +2,15 @@ import http, { type IncomingMessage } from 'node:http'
 import https from 'node:https'
 import { pipeline } from 'node:stream'
 import { createGunzip } from 'node:zlib'
-import { type Clock, startTimer } from '../../lib/clock.ts'
+import type { Clock } from '../../lib/clock.ts'
 import { createResponse } from '../fetch-response.ts'
 import { toWebStream } from '../streams.ts'
 import type { Credentials } from './credentials.ts'
+import { expectResponse } from './dead-connection.ts'
 import type { Pool, PoolRequest } from './pool.ts'
 
 const IDLE_TIMEOUT_MS = 4000
 const TCP_KEEP_ALIVE_MS = 30_000
-/** HTTP/1.1 has no ping, so a reused connection counts as dead when a read gets no response headers in this time. */
-const READ_TIMEOUT_MS = 25_000
-/** A write cannot be retried, so it waits for longer than the API server's own timeout of 60 seconds. */
-const WRITE_TIMEOUT_MS = 65_000
 
 /** Connections for client-node 1, whose own HTTP library can neither stream a response nor reuse a connection. */
 export function createHttpPool({ cluster, tls, proxyAgent }: Credentials, clock: Clock): Pool {
@@ -31,14 +28,10 @@ export function createHttpPool({ cluster, tls, proxyAgent }: Credentials, clock:
       request.setSocketKeepAlive(true, TCP_KEEP_ALIVE_MS)
       request.end(body)
       if (!request.reusedSocket) return
-      const timeoutMs = method === 'GET' ? READ_TIMEOUT_MS : WRITE_TIMEOUT_MS
-      const onTimeout = (): void => {
+      const cancelTimer = expectResponse(clock, method, url, (error) => {
         closeIdleConnections()
-        request.destroy(
-          Object.assign(new Error(`No response from ${cluster.server} within ${timeoutMs} ms`), { code: 'ETIMEDOUT' }),
-        )
-      }
-      const cancelTimer = startTimer(clock, onTimeout, timeoutMs)
+        request.destroy(error)
+      })
       request.on('response', cancelTimer).on('close', cancelTimer)
     })
   return {

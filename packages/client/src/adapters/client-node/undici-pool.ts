@@ -1,8 +1,10 @@
 import * as clientNode from '@kubernetes/client-node'
 import type { HttpMethod, KubeConfig, RequestContext } from '@kubernetes/client-node'
+import type { Clock } from '../../lib/clock.ts'
 import { createResponse } from '../fetch-response.ts'
 import { agentOptions } from './agent-options.ts'
 import type { Credentials } from './credentials.ts'
+import { monitorUndiciRequest } from './dead-connection.ts'
 import type { Pool } from './pool.ts'
 
 type Dispatcher = NonNullable<ReturnType<RequestContext['getDispatcher']>>
@@ -17,7 +19,7 @@ const PING_INTERVAL_MS = 12_000
 const GLOBAL_DISPATCHER = Symbol.for('undici.globalDispatcher.2')
 
 /** Connections for client-node 2, through its own copy of undici. */
-export function createUndiciPool(kubeConfig: KubeConfig, credentials: Credentials): Pool {
+export function createUndiciPool(kubeConfig: KubeConfig, credentials: Credentials, clock: Clock): Pool {
   const library = new clientNode.IsomorphicFetchHttpLibrary()
   const dispatcher = createDispatcher(kubeConfig, credentials)
   return {
@@ -27,7 +29,8 @@ export function createUndiciPool(kubeConfig: KubeConfig, credentials: Credential
       request.setBody(body)
       if (signal) request.setSignal(signal)
       if (dispatcher) request.setDispatcher(dispatcher)
-      const response = await library.send(request).toPromise()
+      const stopMonitoring = monitorUndiciRequest(clock, method, request.getUrl())
+      const response = await library.send(request).toPromise().finally(stopMonitoring)
       return createResponse(response.body.stream(), { status: response.httpStatusCode, headers: response.headers })
     },
     close: () => void dispatcher?.close().catch(() => {}),
