@@ -39,10 +39,10 @@ export async function setupKubeBrowser(options: SetupKubeBrowserOptions = {}): P
 /** The name it has in `…/msw`, which leads here in a page. */
 export { setupKubeBrowser as setupKubeServer }
 
-/** Fails this page's Kubernetes HTTP requests whenever no `via: 'page'` set-up is active. Resolves to a function that undoes it. */
+/** Fails this page's Kubernetes HTTP requests that no `via: 'page'` set-up handles. Resolves to a function that undoes it. */
 export async function blockRealClusters(): Promise<() => void> {
   const { pageRouter } = await import('./msw/page.ts')
-  return pageRouter.add(guardRoute())
+  return pageRouter.add(guardRoute(pageRouter))
 }
 
 async function patchPage(): Promise<Intercept> {

@@ -34,11 +34,11 @@ export async function setupKubeServer(options: SetupOptions = {}): Promise<Inter
 }
 
 /**
- * Fails Kubernetes requests whenever no `setupKubeServer()` is active, so that hooks and leftover work cannot reach a
+ * Fails Kubernetes requests that no `setupKubeServer()` handles, so that hooks and leftover work cannot reach a
  * real cluster. Call it once in a setup file; the vitest fixture does so itself. Resolves to a function that undoes it.
  */
 export async function blockRealClusters(): Promise<() => void> {
   checkRuntime('blockRealClusters', process.versions)
   const { processRouter } = await import('./msw/node/router.ts')
-  return processRouter.add(guardRoute())
+  return processRouter.add(guardRoute(processRouter))
 }

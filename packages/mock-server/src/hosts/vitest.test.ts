@@ -58,6 +58,51 @@ describe('outside the body of a test that uses kube', () => {
   })
 })
 
+describe('a Kubernetes request that the running mock does not serve', () => {
+  test.for(['/api/kubernetes', '/clusters/root', '/'])('is blocked under the prefix %s', async (prefix) => {
+    expect(await remove(`${real.url}${prefix}/api/v1/nodes/a`)).toContain('Set baseUrl')
+  })
+
+  const elsewhere = { baseUrl: 'https://mock.invalid' }
+  test.extend({ kubeOptions: elsewhere })('is blocked outside baseUrl, unlike application paths', async () => {
+    expect(await remove()).toEqual(BLOCKED)
+    for (const path of ['/version', '/api/v1/events/1']) await remove(real.url + path)
+    expect(real.received.splice(0)).toHaveLength(2)
+  })
+
+  test.extend({ kubeOptions: { ...elsewhere, onUnhandledRequest: () => 'bypass' } })('follows a policy', async () => {
+    await remove()
+    expect(real.received.splice(0)).toHaveLength(1)
+  })
+})
+
+describe('a server in another process', () => {
+  afterEach(() => void vi.unstubAllEnvs())
+
+  it('is blocked with an error that says how to allow it', async () => {
+    vi.stubEnv('FRESHREAD_ALLOW_CLUSTERS', `nonsense,${real.url}/other`)
+    expect(await remove()).toContain(`FRESHREAD_ALLOW_CLUSTERS=${real.url},`)
+  })
+
+  describe.each([
+    ['a list', 'FRESHREAD_ALLOW_CLUSTERS', `https://other.invalid, ${real.url}/`],
+    ['*', 'FRESHREAD_ALLOW_CLUSTERS', '*'],
+    ['freshread run', 'FRESHREAD_URL', real.url],
+  ])('allowed by %s', (_, name, value) => {
+    const countReceived = async () => {
+      vi.stubEnv(name, value)
+      await remove()
+      return real.received.splice(0).length
+    }
+    it('is reached by a plain test', async () => expect(await countReceived()).toBe(1))
+    test('is reached by a test without kube', async () => expect(await countReceived()).toBe(1))
+    test('is mocked in a test with kube', async ({ kube }) => {
+      expect(await countReceived()).toBe(0)
+      expect(kube).toHaveReceivedRequest({ verb: 'delete' })
+    })
+  })
+})
+
 describe('consecutive tests', () => {
   let pin = '0'
   test.for([1, 2, 3])('accept the resourceVersions of earlier ones (%i)', async (_, { kube }) => {

@@ -1,13 +1,21 @@
-import { isClusterPath } from './match.ts'
-import { beforePassthrough, type Route } from './router.ts'
+import { isClusterOnlyPath, isClusterPath } from './match.ts'
+import { beforePassthrough, type RequestRouter, type Route } from './router.ts'
+
+const NO_SERVER =
+  'no mock server is running, so it could reach a real cluster. ' +
+  'Make and await the request inside a test, or call setupKubeServer() first.'
+const OTHER_ADDRESS =
+  'the mock server does not serve this address, so it could reach a real cluster. ' +
+  "Set baseUrl to the cluster's URL, including any path prefix."
 
 /**
- * Fails Kubernetes requests that are made while no mock server is running.
+ * Fails Kubernetes requests that no mock server handles.
  *
- * @param alsoBlocks further URLs to block
+ * @param alsoBlocks further URLs to block while no mock server is running
  */
-export function guardRoute(alsoBlocks: (url: URL) => boolean = () => false): Route {
-  const matches = (url: URL): boolean => isClusterPath(url.pathname) || alsoBlocks(url)
+export function guardRoute(router: RequestRouter, alsoBlocks: (url: URL) => boolean = () => false): Route {
+  const matches = (url: URL): boolean =>
+    router.hasServer ? isClusterOnlyPath(url.pathname) : isClusterPath(url.pathname) || alsoBlocks(url)
   return {
     rank: () => 'guard',
     matches,
@@ -15,10 +23,11 @@ export function guardRoute(alsoBlocks: (url: URL) => boolean = () => false): Rou
       const { method, url, headers } = event.request
       // msw's bypass() marks a request that is meant for the network.
       if (method === 'CONNECT' || headers.get('accept')?.includes('msw/passthrough') || !matches(new URL(url))) return
+      const reason = router.hasServer ? OTHER_ADDRESS : NO_SERVER
       beforePassthrough(event, () => {
         throw new TypeError(
-          `Blocked ${method} ${url}: no mock server is running, so it could reach a real cluster. ` +
-            'Make and await the request inside a test, or call setupKubeServer() first.',
+          `Blocked ${method} ${url}: ${reason} To use that server on purpose, set the environment variable ` +
+            `FRESHREAD_ALLOW_CLUSTERS=${new URL(url).origin}, or wrap the request in msw's bypass().`,
         )
       })
     },

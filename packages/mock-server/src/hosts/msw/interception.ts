@@ -85,6 +85,7 @@ export async function interceptWith(
     })
     const removeRoute = router.add({
       rank,
+      hasUnhandledPolicy: unhandled !== 'bypass',
       matches,
       async handle(event) {
         await relay.forward(event)

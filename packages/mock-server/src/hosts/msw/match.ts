@@ -22,6 +22,14 @@ export function isClusterPath(path: string): boolean {
   return RESOURCE_PATH.test(path) || DISCOVERY_PATH.test(path.replace(RANCHER_PREFIX, ''))
 }
 
+/** Core collections whose names an application's own API may use too. Kubernetes accepts no writes at these paths. */
+const AMBIGUOUS_PATH = /\/api\/v1\/(?:bindings|endpoints|events|secrets|services|watch)(?:\/|$)/
+
+/** Like {@link isClusterPath}, but without paths that applications often have, such as `/version` or `/api/v1/events`. */
+export function isClusterOnlyPath(path: string): boolean {
+  return RESOURCE_PATH.test(path) && !AMBIGUOUS_PATH.test(path)
+}
+
 /** The URL of a WebSocket's handshake. */
 export function toHttpUrl(url: string | URL): URL {
   return new URL(String(url).replace(/^ws/, 'http'))

@@ -1,17 +1,19 @@
 import type { HttpRequestEvent } from '@mswjs/interceptors'
 import { toError } from '@freshread/core/apiserver'
-import { isServedHere } from '../served-ports.ts'
+import { isAllowedCluster } from './allowed-clusters.ts'
 
 /**
  * - `explicit`: a server that the test asked for.
  * - `implicit`: the server of a vitest test that does not use `kube`. It comes after the explicit ones.
- * - `guard`: applies only while there is no server.
+ * - `guard`: receives the requests that no server has handled.
  */
 export type RouteRank = 'explicit' | 'implicit' | 'guard'
 
 /** One consumer of intercepted requests. */
 export interface Route {
   rank(): RouteRank
+  /** Whether the user has set a policy for unhandled requests, which replaces the guard. */
+  readonly hasUnhandledPolicy?: boolean
   /** Whether `url` belongs to a cluster of this route. */
   matches(url: URL): boolean
   /** Responds through the event's controller, or leaves the request pending. */
@@ -42,6 +44,10 @@ export class RequestRouter {
     }
   }
 
+  get hasServer(): boolean {
+    return this.#routes.some((route) => route.rank() !== 'guard')
+  }
+
   matches(url: URL): boolean {
     return this.#routesFor(url).some((route) => route.matches(url))
   }
@@ -56,9 +62,9 @@ export class RequestRouter {
 
   #routesFor(url: URL): readonly Route[] {
     const ranked = (rank: RouteRank): Route[] => this.#routes.filter((route) => route.rank() === rank)
-    if (isServedHere(url)) return ranked('explicit')
+    if (isAllowedCluster(url)) return ranked('explicit')
     const servers = [...ranked('explicit'), ...ranked('implicit')]
-    return servers.length > 0 ? servers : ranked('guard')
+    return servers.some((route) => route.hasUnhandledPolicy) ? servers : [...servers, ...ranked('guard')]
   }
 }
 

@@ -32,7 +32,7 @@ export function createTest(
   expect.extend(kubeMatchers)
   const running = new Set<TestServer>()
   let lastOptions: SetupOptions = {}
-  router.add(guardRoute((url) => wasIntercepted(lastOptions, url)))
+  router.add(guardRoute(router, (url) => wasIntercepted(lastOptions, url)))
 
   return base.extend<KubeFixture & { kubeTestServer: TestServer }>({
     kubeOptions: {},

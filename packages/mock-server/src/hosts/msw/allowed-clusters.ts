@@ -1,0 +1,13 @@
+import { isServedHere } from '../served-ports.ts'
+import { urlMatcher } from './match.ts'
+
+/**
+ * Whether tests may send Kubernetes requests to `url`: a `serve()` of this process, the server of `freshread run`, or
+ * one listed in `FRESHREAD_ALLOW_CLUSTERS`. The variables are read on each call, so a hook can set them.
+ */
+export function isAllowedCluster(url: URL): boolean {
+  const { FRESHREAD_URL = '', FRESHREAD_ALLOW_CLUSTERS = '' } = globalThis.process?.env ?? {}
+  const allows = (address: string): boolean =>
+    address === '*' || (URL.canParse(address) && urlMatcher(address)(url) !== undefined)
+  return isServedHere(url) || [FRESHREAD_URL, ...FRESHREAD_ALLOW_CLUSTERS.split(/[\s,]+/)].some(allows)
+}
