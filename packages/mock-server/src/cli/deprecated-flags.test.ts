@@ -20,6 +20,27 @@ describe('deprecated flags', () => {
     expect(portOptions(flags!)).toMatchObject({ host: '::1', cors: false })
   })
 
+  it.each([
+    [['--cors', '--port', '1'], { cors: true, port: 1 }],
+    [['--cors'], { cors: true, control: 'loopback' }],
+    [['--cors=false'], { cors: false }],
+    [['--control', '--controlFrom', 'anyone'], { control: 'anyone' }],
+    [['--no-control'], { control: 'off' }],
+  ])('accepts %j', async (args, options) => {
+    expect(portOptions((await parse('serve', ...args)).flags!)).toMatchObject(options)
+  })
+
+  it('parses camelCase flags like their replacements', async () => {
+    const { flags } = await parse(
+      'serve',
+      '--emulatedVersion=1.35',
+      '--featureGates',
+      'A=true',
+      '--feature-gates=B=false',
+    )
+    expect(flags).toMatchObject({ emulatedVersion: '1.35', featureGates: { A: true, B: false } })
+  })
+
   it('allows no foreign origin when --no-cors is absent', async () => {
     expect(portOptions((await parse('serve')).flags!)).not.toHaveProperty('cors')
   })

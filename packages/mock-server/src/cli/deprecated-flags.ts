@@ -1,11 +1,40 @@
 import { type Command, Option } from 'commander'
+import { several } from './flag-values.ts'
+
+/** The first release's parser also accepted these in camelCase. */
+const CAMEL_CASE_FLAGS = ['featureGates', 'emulatedVersion', 'controlFrom']
 
 /** Keeps the flags of earlier releases working. They are hidden from `--help`. */
 export function addDeprecatedFlags(program: Command, serve: Command): void {
   addHiddenFlag(serve, '--host <address>', (address) => serve.setOptionValue('bind', address))
-  // Commander stores `false` under `cors`, where --cors collects a list.
-  addHiddenFlag(serve, '--no-cors', () => serve.setOptionValue('cors', []).setOptionValue('noCors', true))
+  addHiddenFlag(serve, '--control', () => serve.setOptionValue('control', true))
+  // Commander drops the default of --no-control once --control exists.
+  serve.setOptionValueWithSource('control', true, 'default')
+  addBooleanCors(serve)
+  for (const name of CAMEL_CASE_FLAGS) {
+    const { parseArg } = findOption(serve, name)
+    serve.addOption(new Option(`--${name} <value>`).argParser(parseArg!).hideHelp())
+  }
   for (const command of [program, serve]) addHiddenFlag(command, '-v', () => command.parseOptions(['--version']))
+}
+
+/** `--cors` without a value, `--cors=true`, `--cors=false` and `--no-cors`. */
+function addBooleanCors(serve: Command): void {
+  const originsFor = (isEnabled: boolean): readonly string[] => {
+    serve.setOptionValue('booleanCors', isEnabled)
+    return isEnabled ? ['*'] : []
+  }
+  Object.assign(findOption(serve, 'cors'), { required: false, optional: true })
+    .preset('true')
+    .argParser((text, before: readonly string[]) =>
+      text === 'true' || text === 'false' ? originsFor(text === 'true') : several(text, before),
+    )
+  // Commander stores `false` under `cors`, where --cors collects a list.
+  addHiddenFlag(serve, '--no-cors', () => serve.setOptionValue('cors', originsFor(false)))
+}
+
+function findOption(command: Command, name: string): Option {
+  return command.options.find((option) => option.attributeName() === name)!
 }
 
 function addHiddenFlag(command: Command, flag: string, onGiven: (value: string) => void): void {

@@ -19,8 +19,8 @@ export interface ServerFlags extends AccessFlags, EtcdFlags, LoadFlags, TlsFlags
   readonly pathPrefix?: string
   readonly hostName?: readonly string[]
   readonly cors?: readonly string[]
-  /** Set by the deprecated `--no-cors`. */
-  readonly noCors?: boolean
+  /** Set by the deprecated `--no-cors` and by `--cors` without origins. */
+  readonly booleanCors?: boolean
   readonly allowPrivileged?: boolean
   readonly allowForeignReset?: boolean
   readonly featureGates?: Readonly<Record<string, boolean>>
@@ -105,7 +105,7 @@ export function portOptions(flags: ServerFlags): ServeOptions {
     host: flags.bind,
     ...(flags.pathPrefix !== undefined && { pathPrefix: flags.pathPrefix }),
     control: flags.control ? flags.controlFrom : 'off',
-    ...(flags.cors && { cors: flags.noCors === true ? false : flags.cors }),
+    ...(flags.cors && { cors: flags.booleanCors ?? flags.cors }),
     ...(flags.hostName && { hostNames: flags.hostName }),
   }
 }
