@@ -2,7 +2,7 @@ import { MemoryKV, StoredValue } from '@freshread/core'
 import { serve, type ServedKubeServer } from '@freshread/mock-server/http'
 import axe from 'axe-core'
 import { type Browser, type Locator, type Page, chromium as playwright } from 'playwright-core'
-import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { findBrowser } from '../../../scripts/browser/index.ts'
 import { buildIfChanged } from '../build.ts'
 
@@ -259,12 +259,20 @@ describe.skipIf(!launchOptions)('the page of a server', { timeout: 60_000 }, () 
   })
 
   it('plays the schedule of a link on each side, and leaves the caches as they were', async () => {
-    const changed = encodeURIComponent(JSON.stringify({ schedule: '2 stale, 3 unavailable', meanwhile: '1.5 thaw' }))
+    const changed = encodeURIComponent(JSON.stringify({ schedule: '2 stale, 3 unavailable', meanwhile: '' }))
     await page.evaluate((hash) => void (location.hash = hash), `lab/controller/fetch/${changed}`)
     const schedule = page.getByRole('textbox', { name: 'Schedule' })
-    await expect.poll(() => schedule.inputValue()).toBe('2 stale, 3 unavailable')
+    await page.waitForFunction(() =>
+      [...document.querySelectorAll<HTMLInputElement>('input, textarea')].some(
+        ({ value }) => value === '2 stale, 3 unavailable',
+      ),
+    )
     await schedule.fill('2 stale')
+    // Only the session pins a list. Thawing then, instead of on a timer, keeps the plain side stale at any speed.
+    const pinnedList = page.waitForRequest(/lab-session\/pods\?.*resourceVersion=[1-9]/)
     await button('Run').click()
+    await pinnedList
+    served.server.control.thaw()
     const said = (side: string): Promise<string[]> =>
       page.getByRole('region', { name: side }).locator('.said > :last-child').allTextContents()
     await page.getByRole('region', { name: 'session' }).getByText('pod exists').waitFor()
@@ -278,5 +286,32 @@ describe.skipIf(!launchOptions)('the page of a server', { timeout: 60_000 }, () 
     expect(await said('Plain')).toEqual(['schedule: 2 crash', 'created a pod', 'pod exists'])
     await button('Run').waitFor()
     expect(await served.server.control.state()).toMatchObject({ frozen: false })
+  })
+})
+
+describe.skipIf(!launchOptions)('the page of a server with a path prefix and no anonymous access', () => {
+  it('prompts until it has an admin token, and keeps its requests under the prefix', { timeout: 60_000 }, async () => {
+    const tokens = { janes: { username: 'jane', groups: [] } }
+    const { url, server, close } = await serve({
+      pathPrefix: '/my/k8s',
+      tokens,
+      anonymousAuth: false,
+      authorize: 'rbac',
+    })
+    onTestFinished(close)
+    await page.goto('about:blank')
+    const entered = ['wrong', 'abc…', 'janes', ` ${server.adminToken} `]
+    page.on('dialog', (dialog) => void dialog.accept(entered.shift()))
+    const requested: string[] = []
+    page.on('request', (request) => requested.push(request.url()))
+    const events = page.waitForResponse((response) => response.url().endsWith('/happenings') && response.ok())
+
+    await page.goto(`${url}/_freshread#lab/controller/fetch`)
+    await events
+    expect(entered).toEqual([])
+    await page.getByRole('textbox', { name: 'Schedule' }).fill('')
+    await button('Run').click()
+    await page.getByRole('region', { name: 'session' }).getByText('pod exists').waitFor()
+    expect(requested.filter((one) => !one.startsWith(`${url}/`))).toEqual([])
   })
 })
