@@ -1,7 +1,7 @@
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { MemoryAuditLog } from '../apiserver/filters/audit/audit-log.ts'
 import type { AuditEvent } from '../apiserver/filters/audit/event.ts'
 import { accessOptions, writeAuditLog } from './access-flags.ts'
@@ -28,6 +28,26 @@ describe('the flags about who may do what', () => {
         'c "d"': { username: 'joe', uid: '3', groups: ['dev'] },
       },
     })
+  })
+
+  it.each([
+    ['a, jane, 1', 'line 1 has spaces around a value', ['a']],
+    ['a,jane,1,"dev, ops"', 'line 1 has spaces around a value', ['a']],
+    ['Title,,\na,jane,1', 'line 1 has no user name', ['Title', 'a']],
+    ['a,jane,1\n,bob,2', 'line 2 has no token', ['a']],
+    ['a,jane,1\na,bob,2', 'line 2 repeats a token', ['a']],
+    ['', 'has no tokens', []],
+  ])('warn about the token file %j', async (text, warning, accepted) => {
+    const warn = vi.spyOn(console, 'warn').mockReturnValue()
+    onTestFinished(() => warn.mockRestore())
+    const { tokens } = await accessOptions({ tokenAuthFile: await file('odd.csv', text) })
+    expect(warn.mock.calls).toEqual([[expect.stringContaining(warning)]])
+    expect(Object.keys(tokens!)).toEqual(accepted)
+  })
+
+  it('name an empty audit policy file', async () => {
+    const auditPolicyFile = await file('policy.yaml', '')
+    await expect(accessOptions({ auditLogPath: '-', auditPolicyFile })).rejects.toThrow('policy.yaml is empty')
   })
 
   it.each([

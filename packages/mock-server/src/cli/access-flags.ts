@@ -68,7 +68,9 @@ export function writeAuditLog(log: AuditLog, path: string): () => Promise<void> 
 async function readPolicy(file: string): Promise<AuditPolicy> {
   const bytes = await readFlagFile('--audit-policy-file', file)
   try {
-    return parseYAML(bytes).value as AuditPolicy
+    const { value } = parseYAML(bytes)
+    if (value === null) throw new Error(`${file} is empty; expected an audit.k8s.io/v1 Policy`)
+    return value as AuditPolicy
   } catch (error) {
     throw new Error(`--audit-policy-file: ${messageOf(error)}`, { cause: error })
   }
@@ -77,15 +79,32 @@ async function readPolicy(file: string): Promise<AuditPolicy> {
 async function readTokens(file: string): Promise<Record<string, UserInfo>> {
   const text = new TextDecoder().decode(await readFlagFile('--token-auth-file', file))
   if (text.includes('\0')) throw new Error(`--token-auth-file: ${file} is not UTF-8; save it with that encoding`)
-  const owners = text.split(/\r\n?|\n/).flatMap((line, i) => {
-    if (/^[\s,]*$/.test(line)) return []
+  const owners = new Map<string, UserInfo>()
+  for (const [i, line] of text.split(/\r\n?|\n/).entries()) {
+    if (/^[\s,]*$/.test(line)) continue
     const [token, username, uid, groups = ''] = fieldsOf(line)
     if (token === undefined || username === undefined || uid === undefined) {
       throw new Error(`--token-auth-file: line ${i + 1} must be token,user,uid or token,user,uid,"group1,group2"`)
     }
-    return [[token, { username, uid, groups: groups.split(',').filter((group) => group !== '') }] as const]
-  })
+    const user = { username, uid, groups: groups.split(',').filter((group) => group !== '') }
+    const problem = owners.has(token) ? 'repeats a token, and replaces the earlier line' : tokenProblem(token, user)
+    if (problem !== undefined) warn(`line ${i + 1} ${problem}`)
+    if (token !== '') owners.set(token, user)
+  }
+  if (owners.size === 0) warn(`${file} has no tokens`)
   return Object.fromEntries(owners)
+}
+
+/** Likely mistakes that kube-apiserver accepts, so they are not errors here either. */
+function tokenProblem(token: string, { username, groups }: UserInfo): string | undefined {
+  if (token === '') return 'has no token and is ignored'
+  if (username === '') return 'has no user name'
+  const isPadded = [token, username, ...groups].some((value) => value !== value.trim())
+  return isPadded ? 'has spaces around a value, which count as part of it' : undefined
+}
+
+function warn(problem: string): void {
+  console.warn(`freshread: warning: --token-auth-file: ${problem}`)
 }
 
 /** The fields of a line of CSV; a quote within quotes is doubled. */
