@@ -1,3 +1,4 @@
+import { yieldMacrotask } from '@freshread/core/apiserver'
 import { describe, expect, test, vi } from 'vitest'
 import type { KubeServer } from '../server/kube-server.ts'
 import { setTimeout as wait } from 'node:timers/promises'
@@ -194,6 +195,40 @@ describe('explore', () => {
     })
     expect(warn.mock.calls).toEqual([[200]])
     warn.mockRestore()
+  })
+
+  test('delivers the responses to concurrent requests in request order', async () => {
+    const order: string[] = []
+    const run = async ({ fetch, call }: RunContext): Promise<void> => {
+      if (call > 0) return
+      await Promise.all([PODS, '/api/v1/nodes'].map((path) => fetch(path).then(() => order.push(path))))
+    }
+    const authorize = async ({ resource }: { resource: string }): Promise<true> => {
+      // The first request takes longer, so the second could overtake it.
+      if (resource === 'pods') await yieldMacrotask()
+      return true
+    }
+    await explore({ run, server: { authorize }, schedules: { only: '' } })
+    expect(order.slice(0, 2)).toEqual([PODS, '/api/v1/nodes'])
+  })
+
+  test('lets the code handle a watch event before it serves the next request', async () => {
+    const order: string[] = []
+    const run = async ({ fetch, call }: RunContext): Promise<void> => {
+      if (call > 0) return
+      const watch = (await fetch(`${PODS}?watch=1`)).body!.getReader()
+      await send(fetch, 'POST', PODS, pod({ name: 'a' }))
+      const handleEvent = async (): Promise<void> => {
+        await watch.read()
+        await yieldMacrotask()
+        await yieldMacrotask()
+        order.push('event')
+      }
+      await Promise.all([handleEvent(), fetch('/version')])
+      await watch.cancel()
+    }
+    await explore({ run, others: { mark: () => void order.push('request') }, schedules: { only: '3 other mark' } })
+    expect(order.slice(-2)).toEqual(['event', 'request'])
   })
 
   describe('after a test timeout', () => {
