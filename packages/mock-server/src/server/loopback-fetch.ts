@@ -21,6 +21,8 @@ export function loopbackFetch(handle: (request: KubeRequest) => Promise<KubeResp
       signal: init.signal ?? new AbortController().signal,
       local: true,
     }
+    // As over a network, the server never runs on its caller's stack, which may be inside a storage commit.
+    await Promise.resolve()
     const { status, headers, body = new Uint8Array() } = await handle(request)
     const isComplete = ArrayBuffer.isView(body)
     return {

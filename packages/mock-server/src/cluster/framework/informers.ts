@@ -8,11 +8,12 @@ export class SharedInformers {
   readonly #client: KubeClient
   readonly #progress: StorageProgress | undefined
   readonly #informers = new Map<string, SharedInformer>()
-  /** Cancels each wait for a resource's first object. */
-  readonly #deferred = new Map<string, () => void>()
+  readonly #onWake: (synced: Promise<void>) => void
   #state: 'new' | 'started' | 'stopped' = 'new'
 
-  constructor(client: KubeClient, progress: StorageProgress | undefined) {
+  /** @param onWake called when a resource gets its first object, and its informer connects */
+  constructor(client: KubeClient, progress: StorageProgress | undefined, onWake: (synced: Promise<void>) => void) {
+    this.#onWake = onWake
     this.#client = client
     this.#progress = progress
   }
@@ -28,7 +29,7 @@ export class SharedInformers {
   get(apiVersion: string, resource: string): SharedInformer {
     const existing = this.find(apiVersion, resource)
     if (existing) return existing
-    const informer = new SharedInformer(this.#client.resource(apiVersion, resource), this.#progress)
+    const informer = new SharedInformer(this.#client.resource(apiVersion, resource), this.#progress, this.#onWake)
     this.#informers.set(`${apiVersion}/${resource}`, informer)
     if (this.#state === 'started') informer.start()
     if (this.#state === 'stopped') informer.stop()
@@ -39,24 +40,9 @@ export class SharedInformers {
     return this.get(API_VERSIONS[resource], resource)
   }
 
-  /** Like {@link get}, but opens no watch while the resource is known to be empty, as most are. */
-  whenUsed(apiVersion: string, resource: string, use: (informer: SharedInformer) => void): void {
-    const open = (): void => use(this.get(apiVersion, resource))
-    if (this.#state === 'stopped') return
-    if (this.find(apiVersion, resource) || !this.#progress?.isEmpty(apiVersion, resource)) return open()
-    const cancel = this.#progress.subscribe(apiVersion, resource, () => {
-      cancel()
-      // The storage is still in the middle of its commit.
-      void Promise.resolve().then(open)
-    })
-    this.#deferred.set(`${apiVersion}/${resource}`, cancel)
-  }
-
   /** Stops watching a resource that is no longer served. */
   remove(apiVersion: string, resource: string): void {
     const key = `${apiVersion}/${resource}`
-    this.#deferred.get(key)?.()
-    this.#deferred.delete(key)
     this.#informers.get(key)?.stop()
     this.#informers.delete(key)
   }
@@ -82,7 +68,6 @@ export class SharedInformers {
 
   stop(): void {
     this.#state = 'stopped'
-    for (const cancel of this.#deferred.values()) cancel()
     for (const informer of this.all()) informer.stop()
   }
 }

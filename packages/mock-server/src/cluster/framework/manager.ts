@@ -36,7 +36,9 @@ export class ComponentManager {
     this.#options = options
     this.#clock = scopedClock(connection.clock, this.#stopped.signal)
     this.#createClient = clientFactory(connection, this.#clock, this.#stopped.signal)
-    this.#informers = new SharedInformers(this.#createClient('shared-informers'), connection.progress)
+    // A pod must not start before the informer has the first Secret, created just before it. A frozen cache ends the wait.
+    const onWake = (synced: Promise<void>): void => this.#pause(Promise.race([synced, yieldMacrotask()]))
+    this.#informers = new SharedInformers(this.#createClient('shared-informers'), connection.progress, onWake)
     this.#events = new EventBroadcaster(this.#clock, (work) => this.#track('recording Events', work))
   }
 
@@ -104,9 +106,8 @@ export class ComponentManager {
     const pause = Promise.allSettled([result]).then(async () => {
       for (let position; position !== this.#informers.position(); await yieldMacrotask())
         position = this.#informers.position()
-      this.#pauses.delete(pause)
     })
-    this.#pauses.add(pause)
+    this.#pause(pause)
     this.#track('loading objects', pause)
     return result
   }
@@ -115,6 +116,11 @@ export class ComponentManager {
     this.#stopped.abort()
     for (const child of this.#children) child.abort(this.#stopped.signal.reason)
     this.#informers.stop()
+  }
+
+  #pause(until: Promise<void>): void {
+    const pause: Promise<unknown> = Promise.allSettled([until]).then(() => this.#pauses.delete(pause))
+    this.#pauses.add(pause)
   }
 
   /** Separate signals, because Node warns about more than ten listeners on one. */

@@ -1,4 +1,11 @@
-import { Informer, type IndexFunction, type KubeList, type RequestInfo, type ResourceClient } from '@freshread/client'
+import {
+  Informer,
+  type CallLimits,
+  type IndexFunction,
+  type KubeList,
+  type RequestInfo,
+  type ResourceClient,
+} from '@freshread/client'
 import type { StorageProgress } from './connection.ts'
 import type { ApiObject, Pod } from './objects.ts'
 
@@ -13,26 +20,47 @@ const POD_INDEXES: Indexes = { ...INDEXES, node: (pod) => [(pod as Pod).spec.nod
 
 /** An informer for a whole resource that can tell, without a timer, whether it has seen every change. */
 export class SharedInformer extends Informer<ApiObject> {
-  readonly #unsubscribe: (() => void) | undefined
+  readonly #progress: StorageProgress | undefined
+  readonly #onWake: (synced: Promise<void>) => void
+  #unsubscribe: (() => void) | undefined
+  /** Most resources stay empty, and need no watch. */
+  #isDormant = false
   #lastChange = 0
   #writes = 0
   #reflectedWrites = 0
 
-  constructor(resource: ResourceClient<ApiObject>, progress: StorageProgress | undefined) {
+  constructor(
+    resource: ResourceClient<ApiObject>,
+    progress: StorageProgress | undefined,
+    onWake: (synced: Promise<void>) => void,
+  ) {
     const { apiVersion, name } = resource
     const indexes = apiVersion === 'v1' && name === 'pods' ? POD_INDEXES : INDEXES
     super(resource, { indexes, watchList: true, transform: withoutManagedFields })
     // It retries by itself, and `settled()` reports a lasting error.
     this.on('error', () => {})
-    resource.client.session.on('write', this.#countWrite)
-    this.#unsubscribe = progress?.subscribe(apiVersion, name, (resourceVersion) => {
-      this.#lastChange = resourceVersion
-      this.retryNow()
-    })
+    this.#progress = progress
+    this.#onWake = onWake
+  }
+
+  override get running(): boolean {
+    return this.#isDormant || super.running
+  }
+
+  override start(): this {
+    const { apiVersion, name } = this.resource
+    this.#unsubscribe = this.#progress?.subscribe(apiVersion, name, (version) => this.#onChange(version))
+    this.#isDormant = this.#progress?.isEmpty(apiVersion, name) ?? false
+    return this.#isDormant ? this : this.#connect()
+  }
+
+  override async whenSynced(limits?: CallLimits): Promise<void> {
+    if (!this.#isDormant) await super.whenSynced(limits)
   }
 
   /** Whether a change is known to be missing from the store. */
   get isBehind(): boolean {
+    if (this.#isDormant) return false
     return !this.synced || Number(this.store.resourceVersion) < this.#lastChange
   }
 
@@ -40,7 +68,7 @@ export class SharedInformer extends Informer<ApiObject> {
   async caughtUp(): Promise<void> {
     try {
       if (!this.synced) await this.whenSynced()
-      if (!this.#unsubscribe) await this.#reachServerState()
+      if (!this.#progress) await this.#reachServerState()
       else if (this.isBehind) await this.waitForFresh(String(this.#lastChange))
     } catch (error) {
       if (this.running) throw error
@@ -56,9 +84,22 @@ export class SharedInformer extends Informer<ApiObject> {
   }
 
   override stop(): void {
+    this.#isDormant = false
     this.#unsubscribe?.()
     this.resource.client.session.off('write', this.#countWrite)
     super.stop()
+  }
+
+  #connect(): this {
+    this.resource.client.session.on('write', this.#countWrite)
+    return super.start()
+  }
+
+  #onChange(resourceVersion: number): void {
+    this.#lastChange = resourceVersion
+    if (!this.#isDormant) return this.retryNow()
+    this.#isDormant = false
+    this.#onWake(this.#connect().caughtUp())
   }
 
   readonly #countWrite = ({ request }: { readonly request: RequestInfo }): void => {

@@ -28,7 +28,7 @@ class GarbageCollector {
   readonly #catalog: ResourceCatalog
   readonly #graph = new OwnerGraph()
   readonly #controller: Controller<ApiObject>
-  /** Keys of objects with an owner of an unknown kind, which a new CRD may define. */
+  /** Keys of objects with an owner that is not in the graph. A new CRD or a list may decide their fate. */
   readonly #unresolved = new Set<string>()
 
   constructor(context: ClusterContext, catalog: ResourceCatalog) {
@@ -59,6 +59,10 @@ class GarbageCollector {
     this.#unresolved.delete(nodeKey(object))
     this.#enqueueWaitingOwners(this.#graph.delete(object))
     this.#enqueueDependents(object)
+  }
+
+  onSynced(): void {
+    for (const key of this.#unresolved) this.#controller.enqueue(key)
   }
 
   #enqueue(object: ApiObject): void {
@@ -149,7 +153,7 @@ class GarbageCollector {
     }
     const resource = this.#catalog.find(apiVersion, kind)
     if (!resource && this.#catalog.isDeleted(apiVersion, kind)) return 'absent'
-    if (!resource) this.#unresolved.add(nodeKey(dependent))
+    if (!known) this.#unresolved.add(nodeKey(dependent))
     if (!resource || (resource.namespaced && !namespace)) return 'unknown'
     const owner = await this.#api(resource, namespace).get(name).catch(ignoreStatus(404))
     if (owner?.metadata.uid !== uid) return 'absent'

@@ -79,13 +79,14 @@ describe('garbage collection', () => {
     expect((await api('secrets').get('child')).metadata.ownerReferences).toBeUndefined()
   })
 
-  test('keeps a dependent whose owner a frozen cache hides', async () => {
+  test.each([false, true])('follows an owner that a frozen cache hides (deleted: %s)', async (isDeleted) => {
     const { kube, clock, api, create, names } = await collectorAlone()
     kube.control.freeze({ resource: 'secrets' })
     await create('child', ownedBy(await api('secrets').create({ metadata: { name: 'owner' } })))
     await clock.step(10)
+    if (isDeleted) await api('secrets').delete('owner')
     kube.control.thaw()
-    expect(await names()).toEqual(['child'])
+    expect(await names()).toEqual(isDeleted ? [] : ['child'])
   })
 
   test('follows custom resources as their CRD comes and goes', async () => {

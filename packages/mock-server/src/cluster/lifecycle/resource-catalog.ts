@@ -14,6 +14,8 @@ export interface CatalogResource {
 interface ObjectListener {
   onChange(object: ApiObject, resource: CatalogResource): void
   onDelete(object: ApiObject): void
+  /** A resource has been listed. Objects that came and went before that are never reported. */
+  onSynced?(): void
 }
 
 interface AggregatedDiscovery {
@@ -96,7 +98,7 @@ export class ResourceCatalog {
     this.#resources.set(key, resource)
     // As upstream, do not watch Events: they are many, and expire by themselves.
     if (key === 'events.') return
-    this.#context.informers.whenUsed(resource.apiVersion, resource.name, (informer) => this.#listen(informer, resource))
+    this.#listen(this.#context.informers.get(resource.apiVersion, resource.name), resource)
   }
 
   #listen(informer: Informer<ApiObject>, resource: CatalogResource): void {
@@ -107,6 +109,7 @@ export class ResourceCatalog {
         .on('add', onChange)
         .on('update', onChange)
         .on('delete', (object) => listener.onDelete(object))
+        .on('synced', () => listener.onSynced?.())
     }
   }
 
