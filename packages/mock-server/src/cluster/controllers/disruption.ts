@@ -9,7 +9,7 @@ import {
 import { scaledValue, sumOf } from './common/counts.ts'
 import { controllerOf, isDeleting } from './common/metadata.ts'
 import { isPodReady } from './common/pods.ts'
-import { reconcileEach, watchInBatches } from './common/reconciler.ts'
+import { reconcileEach, watchInBatches, AFTER_ROLLOUT } from './common/reconciler.ts'
 import { SelectorIndex } from './common/selector-index.ts'
 import { failureMessage, findCondition, updateStatus, withoutCondition } from './common/status.ts'
 
@@ -25,7 +25,7 @@ export function disruptionController(context: ClusterContext): void {
   const workloads = SCALED_RESOURCES.map((resource) => context.informer(resource))
   const selected = new SelectorIndex(budgets, ({ spec }) => spec.selector, podInformer)
   const controller = reconcileEach(context, 'disruption-controller', 'poddisruptionbudgets', sync)
-  watchInBatches(context, controller, podInformer, (pod) => selected.sourceKeysOf(pod))
+  watchInBatches(context, controller, podInformer, (pod) => selected.sourceKeysOf(pod), AFTER_ROLLOUT)
 
   async function sync(budget: Budget): Promise<number | void> {
     const pods = selected.targetsOf(budget)

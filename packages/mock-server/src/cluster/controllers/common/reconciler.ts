@@ -23,15 +23,21 @@ export function reconcileEach<R extends ResourceName>(
   })
 }
 
+/** A pause longer than those between the steps of a rollout, for controllers that only report on pods. */
+export const AFTER_ROLLOUT = 10
+
 /**
  * Like `controller.watches()`, for reconciles that read many of the informer's objects: one for each change would be
  * quadratic. Keys are queued when the changes pause, or once there have been as many changes as there are objects.
+ *
+ * @param quietTasks the length of a pause, in turns of the event loop
  */
 export function watchInBatches<T extends ApiObject>(
   context: ClusterContext,
   controller: AnyController,
   informer: Informer<T>,
   keysOf: (object: T) => readonly string[],
+  quietTasks = 1,
 ): void {
   const batch = new Set<string>()
   let changes = 0
@@ -40,7 +46,7 @@ export function watchInBatches<T extends ApiObject>(
     let seen: number
     do {
       seen = changes
-      await yieldMacrotask()
+      for (let i = 0; i < quietTasks; i++) await yieldMacrotask()
     } while (changes > seen && changes < informer.store.size)
     for (const key of batch) controller.enqueue(key)
     batch.clear()

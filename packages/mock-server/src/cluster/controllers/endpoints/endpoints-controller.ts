@@ -3,7 +3,7 @@ import type { ClusterContext } from '../../framework/component.ts'
 import { keyOf, type Endpoints, type Service } from '../../framework/objects.ts'
 import { deleteObject, isDeleting } from '../common/metadata.ts'
 import { isPodReady } from '../common/pods.ts'
-import { watchInBatches } from '../common/reconciler.ts'
+import { watchInBatches, AFTER_ROLLOUT } from '../common/reconciler.ts'
 import { SelectorIndex } from '../common/selector-index.ts'
 import { isEquivalent } from '../common/status.ts'
 import { backendsOf, groupByPorts, inheritedLabels, isAddressable, podSelectorOf, type Backend } from './backends.ts'
@@ -34,7 +34,13 @@ export function endpointsController(context: ClusterContext): void {
     },
   })
   controller.watches(endpoints, (object) => [keyOf(object)])
-  watchInBatches(context, controller, pods, (pod) => (isAddressable(pod) ? selected.sourceKeysOf(pod) : []))
+  watchInBatches(
+    context,
+    controller,
+    pods,
+    (pod) => (isAddressable(pod) ? selected.sourceKeysOf(pod) : []),
+    AFTER_ROLLOUT,
+  )
 
   async function sync(service: Service, existing: Endpoints | undefined): Promise<void> {
     const { metadata, spec } = service
