@@ -63,6 +63,10 @@ it.skipIf(!launchOptions)('hears of each change on a cluster that has a port', {
   await close()
 })
 
+it.skipIf(!launchOptions)('reaches a pod of a cluster in the page', { timeout: 60_000 }, async () => {
+  expect(await outcomeOf('cluster-page.ts')).toEqual({ log: 'listening\n', stdout: 'input', proxied: 'hello' })
+})
+
 /** Runs a program in a page; answers what it shows in the end. */
 async function outcomeOf(file: string, home = 'http://page.example/'): Promise<unknown> {
   const errors: string[] = []

@@ -7,9 +7,11 @@ import { join } from 'node:path'
 import { buffer } from 'node:stream/consumers'
 import { promisify } from 'node:util'
 import { describe, expect, it, onTestFinished } from 'vitest'
+import { externalTool } from '../../../../../../scripts/external-tool.ts'
 import { startPod } from '../../../../test/pod-streams.ts'
 
-const version = spawnSync('kubectl', ['version', '--client'], { encoding: 'utf8' }).stdout ?? ''
+const KUBECTL = externalTool('kubectl') ?? ''
+const version = KUBECTL && spawnSync(KUBECTL, ['version', '--client'], { encoding: 'utf8' }).stdout
 const usesWebSockets = Number(/v1\.(\d+)/.exec(version)?.[1]) >= 31
 const DATA = Buffer.from(Uint8Array.from({ length: 200_000 }, (_, index) => index % 251))
 
@@ -21,7 +23,7 @@ async function start() {
   onTestFinished(() => rmSync(cwd, { recursive: true }))
   writeFileSync(join(cwd, 'config'), served.kubeconfig)
   const flags = ['--kubeconfig=config', '--cache-dir=cache']
-  const kubectl = (line: string) => promisify(execFile)('kubectl', [...flags, ...line.split(' ')], { cwd })
+  const kubectl = (line: string) => promisify(execFile)(KUBECTL, [...flags, ...line.split(' ')], { cwd })
   return { kube, cwd, flags, kubectl }
 }
 
@@ -37,7 +39,7 @@ describe.skipIf(!usesWebSockets)('kubectl 1.31 or later', () => {
 
   it('forwards concurrent connections through the SPDY tunnel', async () => {
     const { cwd, flags } = await start()
-    const child = spawn('kubectl', [...flags, 'port-forward', '--address=127.0.0.1', 'a', ':7'], { cwd })
+    const child = spawn(KUBECTL, [...flags, 'port-forward', '--address=127.0.0.1', 'a', ':7'], { cwd })
     onTestFinished(() => void child.kill())
     const port = Number(/:(\d+) ->/.exec(String(await once(child.stdout, 'data')))![1])
     const echo = async (data: Buffer) => (await buffer(connect(port, '127.0.0.1').end(data))).equals(data)
