@@ -89,7 +89,7 @@ async function send(config: Config, bare: BareInstance, session: Requester): Pro
 async function sendThroughSession(config: Config, bare: BareInstance, session: Requester): Promise<AxiosResult> {
   // The identity leaves out what is already in the URL and what applies to each caller separately.
   const { signal, cancelToken, params: _, transformResponse: _transform, 'axios-retry': _retry, ...identity } = config
-  const url = bare.getUri(config)
+  const url = urlOf(config, bare)
   session.checkTimeout(config.timeout)
   const controller = (signal ?? cancelToken) && new AbortController()
   const abort = (): void => controller?.abort()
@@ -132,6 +132,11 @@ async function sendAttempt(config: Config, bare: BareInstance): Promise<AxiosRes
   }
 }
 
+/** `getUri` deep-copies its argument, so it receives only the fields that form the URL. */
+function urlOf({ baseURL, url, allowAbsoluteUrls, params, paramsSerializer }: Config, bare: BareInstance): string {
+  return bare.getUri({ baseURL, url, allowAbsoluteUrls, params, paramsSerializer })
+}
+
 /** Puts the pin in `params` where that yields the same URL, because mock adapters match on `config.url`. */
 function withUrl(config: Config, url: string, bare: BareInstance): Config {
   const query = new URLSearchParams(url.slice(url.indexOf('?') + 1))
@@ -141,7 +146,7 @@ function withUrl(config: Config, url: string, bare: BareInstance): Config {
     if (query.has(name)) params[name] = query.get(name)
   }
   const pinned = { ...config, params }
-  return bare.getUri(pinned) === url ? pinned : { ...config, url, baseURL: '', params: undefined }
+  return urlOf(pinned, bare) === url ? pinned : { ...config, url, baseURL: '', params: undefined }
 }
 
 /** Interceptors resend `error.config`, so it must be the caller's own: unpinned, and not shared with other callers. */
