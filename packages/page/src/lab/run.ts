@@ -132,7 +132,8 @@ async function prepare(cluster: Cluster, side: Side): Promise<void> {
   // It is there from the last time.
   if (made.status !== 409) await told(Promise.resolve(made))
   for (const resource of RESOURCES) {
-    await told(cluster.fetch(pathOf(side, resource), { method: 'DELETE' }))
+    // On a simulated cluster, a running pod would otherwise still be listed as terminating.
+    await told(cluster.fetch(`${pathOf(side, resource)}?gracePeriodSeconds=0`, { method: 'DELETE' }))
     await cluster.unseen(pathOf(side, resource))
   }
 }
