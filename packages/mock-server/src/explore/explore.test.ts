@@ -201,6 +201,8 @@ describe('explore', () => {
     const order: string[] = []
     const run = async ({ fetch, call }: RunContext): Promise<void> => {
       if (call > 0) return
+      // Until the first watch, responses are cached, which orders them too.
+      await (await fetch('/api/v1/secrets?watch=1')).body!.cancel()
       await Promise.all([PODS, '/api/v1/nodes'].map((path) => fetch(path).then(() => order.push(path))))
     }
     const authorize = async ({ resource }: { resource: string }): Promise<true> => {
