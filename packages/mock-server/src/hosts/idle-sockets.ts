@@ -30,12 +30,15 @@ function subscribe(): () => void {
     // An upgraded connection stays in use.
     if (state !== undefined && !request.upgrade) state.inFlight--
   }
+  const closeIdleSockets = (target: string): void => {
+    for (const [socket, { origin, inFlight }] of open) {
+      if (inFlight === 0 && origin === target) socket.destroy()
+    }
+  }
   const listeners = Object.entries<(message: UndiciMessage) => void>({
     'undici:request:create': ({ request }) => {
-      if (!areTimersFaked()) return
-      for (const [socket, { origin, inFlight }] of open) {
-        if (inFlight === 0 && origin === String(request.origin)) socket.destroy()
-      }
+      // Wait until the request is queued: an MSW socket can close synchronously, and undici then discards the empty pool.
+      if (areTimersFaked()) void Promise.resolve(String(request.origin)).then(closeIdleSockets)
     },
     'undici:client:sendHeaders': ({ request, socket }) => {
       if (!open.has(socket)) {

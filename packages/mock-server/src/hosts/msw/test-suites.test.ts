@@ -1,6 +1,7 @@
+import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import { once } from 'node:events'
 import { createSecureServer } from 'node:http2'
-import type { AddressInfo } from 'node:net'
+import type { AddressInfo, Socket } from 'node:net'
 import { mock } from 'node:test'
 import { yieldMacrotask } from '@freshread/core/apiserver'
 import axios from 'axios'
@@ -12,6 +13,7 @@ import { WebSocket as WsWebSocket } from 'ws'
 import { startStandIn } from '../../../test/stand-in.ts'
 import { createKubeServer, type KubeServer, type KubeServerOptions } from '../../server/kube-server.ts'
 import { serve } from '../http.ts'
+import { closeIdleSocketsUnderFakeTimers } from '../idle-sockets.ts'
 import { blockRealClusters, kubeHandlers, setupKubeServer } from '../msw.ts'
 import { makeCertificate } from '../node/certificate.ts'
 
@@ -155,6 +157,24 @@ describe.each([
     await watch.cancel()
     kube.control.dropWatches()
   })
+})
+
+it('replaces an idle socket under fake timers even if it closes synchronously, as those of a stopped MSW do', async () => {
+  onTestFinished(closeIdleSocketsUnderFakeTimers())
+  const closeSynchronously = (message: unknown) => {
+    const { socket } = message as { socket: Socket }
+    vi.spyOn(socket, 'destroy').mockImplementationOnce(() => {
+      socket.destroy().emit('close')
+      return socket.removeAllListeners('close')
+    })
+  }
+  subscribe('undici:client:connected', closeSynchronously)
+  await (await fetch(real.url)).text()
+  unsubscribe('undici:client:connected', closeSynchronously)
+  await new Promise(setImmediate)
+  vi.useFakeTimers()
+  onTestFinished(() => void vi.useRealTimers())
+  expect(await (await fetch(real.url)).text()).toBe('stand-in')
 })
 
 describe.each([
