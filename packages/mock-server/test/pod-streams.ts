@@ -1,22 +1,42 @@
+import type { Pod } from '@freshread/client/types'
 import { once } from 'node:events'
 import { onTestFinished } from 'vitest'
 import { WebSocket } from 'ws'
-import { serve } from '../src/hosts/http.ts'
+import { serve, type ServedKubeServer } from '../src/hosts/http.ts'
 import type { Images, KubeServerOptions } from '../src/index.ts'
 import { startCluster } from './cluster.ts'
 
 export const POD = '/api/v1/namespaces/default/pods/a'
 
+interface TestSocket {
+  socket: WebSocket
+  /** One character per byte. */
+  messages: string[]
+  closed: Promise<number>
+  send: (channel: number, text: string) => void
+  received: (channel: number) => string
+}
+
+interface TestPod extends Awaited<ReturnType<typeof startCluster>> {
+  served: ServedKubeServer
+  open: (path: string, ...protocols: string[]) => Promise<TestSocket>
+}
+
 /** A pod named `a` with one container named `main`. */
-export function podWith(container: object = {}) {
+export function podWith(
+  container: object = {},
+): Pod & Required<Pick<Pod, 'apiVersion' | 'kind' | 'metadata' | 'spec'>> {
   const containers = [{ name: 'main', image: 'app', ...container }]
   return { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'a', labels: { app: 'a' } }, spec: { containers } }
 }
 
 /** Runs {@link podWith} in a cluster that is served on a port. */
-export async function startPod(app: Images[string] = {}, container: object = {}, options: KubeServerOptions = {}) {
-  const cluster = await startCluster(true, options)
-  await cluster.kube.cluster.registerImage('app', app)
+export async function startPod(
+  app: Images[string] = {},
+  container: object = {},
+  options: KubeServerOptions = {},
+): Promise<TestPod> {
+  const cluster = await startCluster({ images: { app } }, options)
   await cluster.kube.load([podWith(container)])
   await cluster.settled()
   const served = await serve({ server: cluster.kube })
@@ -26,7 +46,7 @@ export async function startPod(app: Images[string] = {}, container: object = {},
 }
 
 /** Rejects with the status code and message if the handshake fails. */
-async function openSocket(url: string, protocols: string[]) {
+async function openSocket(url: string, protocols: string[]): Promise<TestSocket> {
   const socket = new WebSocket(url, protocols)
   const messages: string[] = []
   socket.on('message', (data: Buffer) => messages.push(data.toString('latin1')))
