@@ -37,6 +37,7 @@ const images: Images = {
   nginx: { run: nginx, commands: { dd }, files: { [`${WEB_ROOT}/index.html`]: '<h1>Welcome to nginx!</h1>\n' } },
   busybox: { commands: { nc } },
   python: echoServer,
+  alpine: { files: { '/etc/os-release': 'ID=alpine\n' } },
   'ghcr.io/actions/actions-runner': { files: { '/home/runner/externals/node20/bin/node': '' } },
 }
 
