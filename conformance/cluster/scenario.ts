@@ -25,6 +25,7 @@ const CLUSTER_SCOPED = new Set([
   'storageclasses',
 ])
 
+type AnyObject = KubeObject & Record<string, unknown>
 type Resource = keyof typeof VERSIONS
 
 export const COMPARED = [
@@ -77,14 +78,14 @@ export class ScenarioRun {
     this.namespace = namespace
   }
 
-  api(resource: Resource): ResourceClient {
-    return this.#target.client.resource(VERSIONS[resource], resource, {
+  api(resource: Resource): ResourceClient<AnyObject> {
+    return this.#target.client.resource<AnyObject>(VERSIONS[resource], resource, {
       namespace: CLUSTER_SCOPED.has(resource) ? '' : this.namespace,
     })
   }
 
   create(resource: Resource, name: string, spec?: object, metadata?: object): Promise<KubeObject> {
-    return this.api(resource).create({ metadata: { name, ...metadata }, spec } as KubeObject)
+    return this.api(resource).create({ metadata: { name, ...metadata }, spec })
   }
 
   async patchSpec(resource: Resource, name: string, spec: object): Promise<void> {
