@@ -10,7 +10,7 @@ test('implements and calls read, heard and isBroken', async () => {
     send: async (url) => ({ response: await fetch(url) }),
     read: ({ response }) => response.clone().text(),
     heard: (result) => result,
-    isBroken: (error) => error instanceof Error,
+    isBroken: (error) => String(error).includes('fetch failed'),
   }
   const result = await new FreshReadSession().request({
     ...exchange,
