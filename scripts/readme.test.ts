@@ -70,6 +70,14 @@ const expectFailure = (sample: Sample): Sample => ({
   code: sample.code.replace(/^test\(/m, 'test.fails('),
 })
 
+function describeSuites(selected: readonly Sample[]): void {
+  describe.each(selected)('$page, line $line', async (sample) => {
+    await run(sample.code.includes('// This test fails') ? expectFailure(sample) : sample)
+  })
+}
+
+const explores = ({ code }: Sample): boolean => code.includes('@freshread/mock-server/explore')
+
 const samples = pages.flatMap(samplesOf)
 const complete = samples.filter(isComplete)
 const suites = complete.filter(({ code }) => /^import .*\btest\b.*vitest'$/m.test(code))
@@ -104,14 +112,15 @@ describe('the samples in the READMEs and docs/', () => {
     )
   })
 
+  // First, because the connections that other samples leave open would disturb explore()'s seeded Math.random.
+  describeSuites(suites.filter(explores))
+
   test.each(programs)('run: $page, line $line', { timeout: 60_000 }, async (sample) => {
     await useTemporaryCluster()
     await run(sample)
   })
 
-  describe.each(suites)('$page, line $line', async (sample) => {
-    await run(sample.code.includes('// This test fails') ? expectFailure(sample) : sample)
-  })
+  describeSuites(suites.filter((sample) => !explores(sample)))
 
   describe('README.md, without the session', async () => {
     // Hides the fixture's report of the expected failure.

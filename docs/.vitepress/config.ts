@@ -106,12 +106,20 @@ export default defineConfig({
         text: 'Mock server',
         items: [
           { text: 'Options', link: '/packages/mock-server' },
-          { text: 'Simulated cluster', link: '/cluster' },
-          { text: 'Containers', link: '/containers' },
           { text: 'Command line', link: '/command-line' },
           { text: 'Loading objects', link: '/loading' },
           { text: 'Authentication and RBAC', link: '/access' },
           { text: 'Service IPs and node ports', link: '/services' },
+        ],
+      },
+      {
+        text: 'Simulated cluster',
+        items: [
+          { text: 'Overview', link: '/cluster' },
+          { text: 'Containers', link: '/containers' },
+          { text: 'Controllers', link: '/cluster-controllers' },
+          { text: 'Logs, exec and port-forward', link: '/cluster-streams' },
+          { text: 'Tested clients', link: '/cluster-suites' },
         ],
       },
       {
