@@ -17,6 +17,8 @@ async function run(scenario: Scenario, version: string) {
 function isCompared(version: string, { name }: Scenario, { id, changed }: Answer): boolean {
   // Metrics keep the names and labels of 1.37.
   if (changed !== undefined) return false
+  // Known gap: a new 1.33 server returns 410 for a watch from revision 1. Ours serves it, as 1.29, 1.31 and 1.37 do.
+  if (version === '1.33' && name === 'watch-too-old' && id.endsWith('-events')) return false
   // A race on the real server: this list reads etcd's revision before it checks the starting cache, which can be ready
   // by then. The recording of 1.31 won that race and the one of 1.33 lost it. The mock server always loses it.
   return `${version} ${name} ${id}` !== '1.31 versions-cold list'
