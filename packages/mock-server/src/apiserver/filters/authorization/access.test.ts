@@ -93,14 +93,14 @@ describe('who asks', () => {
     expect((await send(`GET ${PODS}`, { token: other.body.status!['token'] as string })).status).toBe(401)
   })
 
-  it('is whom the server takes everybody for, until there are tokens', async () => {
+  it('accepts any opaque token by default, but verifies service account tokens', async () => {
     await start({})
     expect((await send(`GET ${PODS}`, { token: 'whatever' })).status).toBe(200)
     const { body } = await send(`POST ${ACCOUNT}/token`, { body: {} })
     const token = body.status!['token'] as string
     expect((await send('GET /api/v1/nodes', { token })).body.message).toMatch('system:serviceaccount:default:worker')
     const forged = `${token.slice(0, -8)}AAAAAAAA`
-    expect((await send('GET /api/v1/nodes', { token: forged })).status).toBe(200)
+    expect((await send('GET /api/v1/nodes', { token: forged })).status).toBe(401)
   })
 })
 
