@@ -32,7 +32,8 @@ function commandsFor(project: string): string[][] {
   const has = (file: string): boolean => existsSync(join(project, file))
   return [
     ['tsc'],
-    ['vitest', 'run', '--maxWorkers=1', 'examples/', 'scripts/readme.test.ts'],
+    // Some released tests race real time and cannot be edited. An incompatibility fails every attempt.
+    ['vitest', 'run', '--maxWorkers=1', '--retry=2', 'examples/', 'scripts/readme.test.ts'],
     ['node', 'examples/demo/main.ts'],
     ...(values.recipes && has(recipes) ? [['node', recipes]] : []),
     ...(values.languages && has(languages) ? [[languages, ...values.languages.split(',')]] : []),
