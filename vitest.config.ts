@@ -9,6 +9,13 @@ const together = [
   'packages/core/src/!(storage)/**/!(memory|yield-macrotask).test.ts',
   'packages/core/src/storage/*.test.ts',
   'packages/mock-server/src/{apiserver,cluster,control,lib,server/controllers}/**/*.test.ts',
+  'packages/mock-server/src/server/{load/*,loopback-client,numbers-and-keys}.test.ts',
+  'packages/mock-server/src/cli/*-flags.test.ts',
+  'packages/mock-server/src/hosts/node/*.test.ts',
+  'packages/client/test/{axios-versions,guarantees,read-your-writes,real-server,today}.test.ts',
+  '{compatibility,consistency,oracle}/**/*.test.ts',
+  'conformance/{engine,versions,cluster}/*.test.ts',
+  'conformance/*.test.ts',
 ]
 const all = ['{packages,examples,compatibility,conformance,consistency,oracle,scripts}/**/*.test.ts']
 
