@@ -46,6 +46,6 @@ func must(err error) {
 
 func expect(ok bool, what string) {
 	if !ok {
-		panic("not so: " + what)
+		panic("check failed: " + what)
 	}
 }

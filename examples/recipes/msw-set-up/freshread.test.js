@@ -16,7 +16,7 @@ const network = setupServer(
 before(() => network.listen({ onUnhandledRequest: 'error' }))
 after(() => network.close())
 
-test('your own handlers answer as before', async () => {
+test('your own handlers still respond', async () => {
   assert.deepEqual(await (await fetch('https://prices.example/apple')).json(), { price: 1 })
 })
 

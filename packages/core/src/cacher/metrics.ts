@@ -179,7 +179,7 @@ function register(registry: MetricsRegistry) {
   return {
     consistentReads: registry.counter({
       name: 'apiserver_watch_cache_consistent_read_total',
-      help: 'Reads of the latest state that the watch cache was asked for, by whether they succeeded and whether the storage had to answer instead.',
+      help: 'Consistent reads from the watch cache, by success and fallback to storage.',
       labelNames: ['group', 'resource', 'success', 'fallback'],
     }),
     dispatchDuration: registry.histogram({
@@ -201,7 +201,7 @@ function register(registry: MetricsRegistry) {
     ),
     eventsReceived: counter(
       'apiserver_watch_cache_events_received_total',
-      'Changes that the watch cache was told of by its storage.',
+      'Events that the watch cache received from storage.',
     ),
     eventsDispatched: counter(
       'apiserver_watch_cache_events_dispatched_total',
@@ -236,9 +236,6 @@ function register(registry: MetricsRegistry) {
       'Watchers that were ended since they were too slow.',
     ),
     shardedWatches: gauge('apiserver_watch_shards_total', 'Open watches of a part of the resource by hash.'),
-    filteredEvents: counter(
-      'apiserver_watch_filtered_events_total',
-      'Objects that watches were not told of since they are of another shard.',
-    ),
+    filteredEvents: counter('apiserver_watch_filtered_events_total', 'Watch events filtered out by a shard selector.'),
   }
 }

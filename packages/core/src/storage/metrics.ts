@@ -42,7 +42,7 @@ function register(registry: MetricsRegistry): StorageObserver {
   })
   const eventsReceived = registry.counter({
     name: 'apiserver_storage_events_received_total',
-    help: 'Changes that watches on the storage were told of.',
+    help: 'Events received by storage watches.',
     labelNames: groupResource,
     stability: 'BETA',
   })

@@ -123,8 +123,8 @@ function limitMetrics(metrics: MetricsRegistry): Readonly<Record<'nominal' | 'lo
     })
   return {
     nominal: limit('nominal', 'BETA', 'Requests that each priority level can run at once.'),
-    lower: limit('lower', 'ALPHA', 'The same, when it has lent what it may lend.'),
-    upper: limit('upper', 'ALPHA', 'The same, when it has borrowed what it may borrow.'),
+    lower: limit('lower', 'ALPHA', 'Concurrency limit of each priority level after maximum lending.'),
+    upper: limit('upper', 'ALPHA', 'Concurrency limit of each priority level after maximum borrowing.'),
   }
 }
 

@@ -36,6 +36,6 @@ public class StaleCache {
   }
 
   static void expect(boolean ok, String what) {
-    if (!ok) throw new AssertionError("not so: " + what);
+    if (!ok) throw new AssertionError("check failed: " + what);
   }
 }

@@ -92,7 +92,7 @@ async function read(response: IncomingMessage, signal: AbortSignal): Promise<Uin
     const text = 'unexpected error when reading response body. Please retry. Original error: unexpected EOF'
     throw new WebhookFailure(text)
   }
-  if (size > MAX_BODY_BYTES) throw new WebhookFailure(`the answer has more than ${MAX_BODY_BYTES} bytes`)
+  if (size > MAX_BODY_BYTES) throw new WebhookFailure(`the response has more than ${MAX_BODY_BYTES} bytes`)
   return concatBytes(parts)
 }
 

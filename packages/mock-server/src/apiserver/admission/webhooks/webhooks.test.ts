@@ -158,7 +158,7 @@ describe('a validating webhook', () => {
       redirects: 'created',
       circles: 'Post "/circles": stopped after 10 redirects',
       leaves: `Post "http://127.0.0.1:1/": only redirects to ${origin} are followed`,
-      large: 'the answer has more than 3145728 bytes',
+      large: 'the response has more than 3145728 bytes',
       text: expect.stringContaining(`${notParsed} json: cannot unmarshal string into Go value of type struct`),
       half: `${notParsed} unexpected end of JSON input`,
       empty: '0-length response with status code: 200 and content type: application/json',

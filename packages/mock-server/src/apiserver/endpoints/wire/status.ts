@@ -35,7 +35,7 @@ function failureFormat({ requestHeaders, query }: ResponseContext): Negotiated {
 }
 
 /** Objects are walked recursively, so the stack size limits their depth. */
-const TOO_DEEP = 'the body is nested too deeply for this process: freshread serve takes 10000 levels'
+const TOO_DEEP = 'the body is nested too deeply for this process: freshread serve accepts 10,000 levels'
 
 /**
  * The answer for anything that was thrown: its Status, with `Retry-After` where it asks to wait
@@ -101,7 +101,7 @@ export function respondUnreadable(context: ResponseContext, statusCode: number, 
 
 /** The answer when the real one cannot be sent: what was asked for may have been done, so there has to be one. */
 export function unsentAnswer(): KubeResponse {
-  const body = goJSON(errorToStatus(new Error('the answer could not be sent')))
+  const body = goJSON(errorToStatus(new Error('the response could not be sent')))
   return { status: 500, headers: { 'content-type': 'application/json' }, body: encoder.encode(body) }
 }
 

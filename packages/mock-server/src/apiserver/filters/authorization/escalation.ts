@@ -81,7 +81,7 @@ export class EscalationCheck {
   #confirmRules(grant: Grant, rules: readonly PolicyRule[]): void {
     const missing = this.#missing(grant, rules)
     if (missing === undefined)
-      throw refusal(grant, 'the rules combine too much to tell whether they grant more than is held')
+      throw refusal(grant, 'the rules have too many combinations to check for privilege escalation')
     if (missing.length === 0) return
     const { username, groups } = grant.user
     const texts = [...new Set(compactRules(missing).map(ruleText))].sort()
