@@ -20,6 +20,8 @@ export const DISCARD: ContainerOutput = { write: () => {} }
 interface ParsedArguments {
   /** By letter. A flag's value is `''`. */
   readonly options: ReadonlyMap<string, string>
+  /** In order, including repeated ones. */
+  readonly allOptions: readonly [letter: string, value: string][]
   readonly operands: string[]
 }
 
@@ -32,12 +34,12 @@ export function parseOptions(
   letters: string,
   longNames: Readonly<Record<string, string>> = {},
 ): ParsedArguments {
-  const options = new Map<string, string>()
+  const allOptions: [string, string][] = []
   const operands: string[] = []
   const rest = args.toReversed()
   while (rest.length > 0) {
     const arg = rest.pop()!
-    if (arg === '--') return { options, operands: [...operands, ...rest.toReversed()] }
+    if (arg === '--') break
     if (!/^-./.test(arg)) {
       operands.push(arg)
       continue
@@ -48,10 +50,10 @@ export function parseOptions(
     const hasValue = letters.includes(`${letter}:`)
     const value = hasValue ? attached || rest.pop() : ''
     if (value === undefined) throw new Error(`option ${arg} requires an argument`)
-    options.set(letter, value)
+    allOptions.push([letter, value])
     if (!hasValue && !long && attached) rest.push(`-${attached}`)
   }
-  return { options, operands }
+  return { options: new Map(allOptions), allOptions, operands: [...operands, ...rest.toReversed()] }
 }
 
 export function parseInteger(text: string | undefined): number {

@@ -98,6 +98,7 @@ const SCRIPTS: [script: string, stdout: string, exitCode?: number][] = [
     '/wA=\n0cc175b9c0f1b6a831c399e269772661  -\n',
   ],
   ['mkdir d e; echo a > d/f; tar czf t d; tar tf t; tar -xf t -C e --strip-components=1; cat e/f', 'd/\nd/f\na\n'],
+  ['printf "A\\nb\\nc\\n" | grep -i -e a -e b -c; echo -x | grep -- -x', '2\n-x\n'],
   ['command -v nope || nope', '', 127],
 ]
 

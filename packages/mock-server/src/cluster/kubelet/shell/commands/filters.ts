@@ -20,15 +20,15 @@ const HYPHEN = 0x2d
 /** Commands that select or transform text. */
 export const filterCommands: Commands = {
   async grep(process, args) {
-    const {
-      options,
-      operands: [expression, ...paths],
-    } = parseOptions(args, 'EFciqvwx')
-    if (expression === undefined) throw new Error('missing pattern')
-    const pattern = grepPattern(expression, options)
+    const { options, allOptions, operands: paths } = parseOptions(args, 'EFciqvwxe:')
+    const expressions = options.has('e')
+      ? allOptions.flatMap(([letter, value]) => (letter === 'e' ? [value] : []))
+      : paths.splice(0, 1)
+    if (expressions.length === 0) throw new Error('missing pattern')
+    const patterns = expressions.map((expression) => grepPattern(expression, options))
     let count = 0
     const failed = await forEachLine(process, paths, (line, path) => {
-      if (matchString(pattern, line) === options.has('v')) return
+      if (patterns.some((pattern) => matchString(pattern, line)) === options.has('v')) return
       count++
       if (!options.has('q') && !options.has('c')) process.stdout.write(`${paths.length > 1 ? `${path}:` : ''}${line}\n`)
     })
