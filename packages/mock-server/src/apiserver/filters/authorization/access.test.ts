@@ -140,7 +140,7 @@ describe('roles', () => {
     const many = Array.from({ length: 200 }, (_, i) => `x${i}`)
     const body = { metadata: { name: 'r' }, rules: [{ apiGroups: many, resources: many, verbs: many }] }
     const refused = await send(`POST ${RBAC}/namespaces/default/roles`, { token: 'jane', body })
-    expect(refused).toMatchObject({ status: 403, body: { message: expect.stringMatching('combine too much') } })
+    expect(refused).toMatchObject({ status: 403, body: { message: expect.stringMatching('too many combinations') } })
   })
 
   it('gather the rules of others', async () => {
