@@ -233,6 +233,20 @@ describe('explore', () => {
     expect(order.slice(-2)).toEqual(['event', 'request'])
   })
 
+  test('draws the same random numbers whatever background work draws', async () => {
+    let wake = (): void => {}
+    const background = new Promise<void>((resolve) => (wake = resolve)).then(() => Math.random())
+    const drawn = new Set<number>()
+    const run = async ({ fetch }: RunContext): Promise<void> => {
+      wake()
+      await background
+      drawn.add(Math.random())
+      await fetch(PODS)
+    }
+    await explore({ run, schedules: { only: '' } })
+    expect(drawn.size).toBe(1)
+  })
+
   describe('after a test timeout', () => {
     const globals = () => [Date, setTimeout, Math.random, console.warn]
     let before: unknown[]

@@ -1,5 +1,6 @@
 import { faultPoints, faults, type Fault } from '../control/fault-points.ts'
 import type { Schedule } from '../control/schedule.ts'
+import { inExploration } from './async-context.ts'
 import { CachedWorld } from './cached-world.ts'
 import { withCancellation } from './cancellation.ts'
 import { Coverage } from './coverage.ts'
@@ -43,7 +44,7 @@ export interface Exploration {
  */
 export async function explore(options: ExploreOptions): Promise<Exploration> {
   const settings = checkOptions(options)
-  return withCancellation(options.signal, async (signal) => {
+  const work = inExploration(async (signal: AbortSignal) => {
     const time = new VirtualTime(settings.seed, options.outsideMs ?? 0, signal)
     let world: World | undefined
     try {
@@ -59,6 +60,7 @@ export async function explore(options: ExploreOptions): Promise<Exploration> {
       time.end()
     }
   })
+  return withCancellation(options.signal, work)
 }
 
 class Explorer {

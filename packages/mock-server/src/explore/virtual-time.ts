@@ -1,6 +1,7 @@
 import FakeTimers, { type Clock as InstalledClock, type TimerId } from '@sinonjs/fake-timers'
 import type { Clock } from '@freshread/core'
 import { yieldMacrotask } from '@freshread/core/apiserver'
+import { isBackgroundWork } from './async-context.ts'
 import { CodeTimers } from './code-timers.ts'
 import { randomFrom } from './random.ts'
 
@@ -18,6 +19,7 @@ const patienceMs = 10
 
 // Taken when the module is loaded, before anything is faked.
 const realTimeout = globalThis.setTimeout
+const realRandom = Math.random
 const realMillisecond = (): Promise<void> => new Promise((resolve) => void realTimeout(resolve, 1))
 
 /** Replaces timers, `Date`, `Math.random` and random UUIDs process-wide, so that runs are repeatable. */
@@ -122,6 +124,7 @@ export class VirtualTime {
 
   /** Reseeds at each instant, so that background draws do not shift later ones. */
   #draw(): number {
+    if (isBackgroundWork()) return realRandom()
     if (this.#seeded !== undefined) return this.#seeded()
     if (this.#clock.now !== this.#drawnAt) {
       this.#drawnAt = this.#clock.now
