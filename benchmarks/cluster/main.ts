@@ -4,7 +4,6 @@ import { execFileSync } from 'node:child_process'
 import { cpus, loadavg } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
-import { build } from 'tsdown'
 import type { Measurement } from './rollout.ts'
 
 const BOTH = ['freshread', 'webernetes']
@@ -26,8 +25,10 @@ function formatMedian(measurements: readonly Measurement[]): string {
 
 // Node cannot import webernetes as published, because its imports lack file extensions.
 const outDir = join(import.meta.dirname, '../node_modules/.cache/webernetes')
-const entry = { index: fileURLToPath(import.meta.resolve('@ngrok/webernetes')) }
-await build({ config: false, entry, outDir, dts: false, logLevel: 'error' })
+const entry = fileURLToPath(import.meta.resolve('@ngrok/webernetes'))
+// In a separate process, because children inherit this one's peak memory figure.
+const tsdown = fileURLToPath(import.meta.resolve('tsdown/run'))
+execFileSync(process.execPath, [tsdown, entry, '--no-config', '--no-dts', '--out-dir', outDir])
 process.env['WEBERNETES_BUNDLE'] = pathToFileURL(join(outDir, 'index.mjs')).href
 
 console.log(`| Pods | Nodes | ${BOTH.join(' | ')} |\n|--:|--:|--:|--:|`)
