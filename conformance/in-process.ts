@@ -19,7 +19,7 @@ export async function inProcessTarget(
     auditPolicy,
     allowPrivileged = false,
     clientCA,
-  serviceClusterIPRange,
+    serviceClusterIPRange,
     coldCaches = false,
   }: Partial<Scenario>,
   emulatedVersion?: string,

@@ -44,10 +44,10 @@ const simulators: Record<string, () => Promise<() => Promise<Deployment>>> = {
     const cluster = new Cluster({ nodes })
     cluster.registerImage(
       class extends BaseImage {
-        static override readonly imageName = 'web'
-        static override readonly imageVersion = '1'
-        override readonly defaultCommand = ['serve']
-        override exec(context: { waitUntilKilled(): Promise<number> }): Promise<number> {
+        static readonly imageName = 'web'
+        static readonly imageVersion = '1'
+        readonly defaultCommand = ['serve']
+        exec(context: { waitUntilKilled(): Promise<number> }): Promise<number> {
           return context.waitUntilKilled()
         }
       },

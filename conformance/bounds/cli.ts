@@ -1,7 +1,8 @@
 // Finds what a client can make cost more than it should, and ends with a summary. What is found is noted in --log:
 // called again, it goes on where it was stopped, and tries anew what cost too much.
 //   pnpm bounds [--only text] [--every 10] [--workers 2] [--cpu 2000] [--held 100] [--heap 512] [--log file] [--afresh]
-import { appendFileSync, existsSync, readFileSync, rmSync } from 'node:fs'
+import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs'
+import { dirname } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { allCases } from './cases.ts'
 import { summary } from './summary.ts'
@@ -23,6 +24,7 @@ const { values } = readOptions({
 })
 const budget = { cpuMs: Number(values.cpu), heldMs: Number(values.held) }
 if (values.afresh) rmSync(values.log, { force: true })
+mkdirSync(dirname(values.log), { recursive: true })
 
 const found = new Map<string, Finding>()
 for (const line of existsSync(values.log) ? readFileSync(values.log, 'utf8').trim().split('\n') : []) {
