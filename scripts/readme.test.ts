@@ -112,7 +112,7 @@ describe('the samples in the READMEs and docs/', () => {
     )
   })
 
-  // First, because the connections that other samples leave open would disturb explore()'s seeded Math.random.
+  // First, because explore() would capture the timers of connections that other samples leave open.
   describeSuites(suites.filter(explores))
 
   test.each(programs)('run: $page, line $line', { timeout: 60_000 }, async (sample) => {
