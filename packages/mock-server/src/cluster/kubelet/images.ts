@@ -7,6 +7,7 @@ const REFERENCE = /^[a-z\d]+(?:(?:[./]|__?|-+)[a-z\d]+)*(?::\w[\w.-]{0,127})?(?:
 /** The images that a test has registered. Every other image is empty, and can be pulled. */
 export class ImageRegistry {
   readonly #images = new Map<string, ImageDefinition>()
+  readonly #warned = new Set<string>()
 
   constructor(images: Images = {}) {
     for (const [name, image] of Object.entries(images)) this.register(name, image)
@@ -17,12 +18,32 @@ export class ImageRegistry {
     this.#images.set(shortName(name), typeof image === 'function' ? { run: image } : image)
   }
 
-  /** The most specific match: by digest, by tag, by repository, then `*`. */
   find(reference: string): ImageDefinition {
+    const name = this.#match(reference)
+    return name === undefined ? {} : this.#images.get(name)!
+  }
+
+  /** Warns once per image if the test probably meant to register it. */
+  warnIfMissing(reference: string, blocksJob: boolean): void {
+    if (this.#match(reference) || this.#warned.has(reference)) return
+    const repository = repositoryOf(shortName(reference))
+    const similar = [...this.#images.keys()].find((name) => repository.endsWith(`/${repositoryOf(name)}`))
+    if (!similar && !blocksJob) return
+    const problem = similar
+      ? `does not match "${similar}". To use that entry, register it as "${repository}"`
+      : `has no command or function, so its Job never finishes. Add "${repository}": () => 0 to cluster.images`
+    this.#warned.add(reference)
+    console.warn(
+      `FreshRead cluster: image "${reference}" ${problem}. If this is intended, register "${repository}": {}`,
+    )
+  }
+
+  /** The most specific registered name: by digest, by tag, by repository, then `*`. */
+  #match(reference: string): string | undefined {
     const name = shortName(reference)
     const repository = repositoryOf(name)
     const candidates = [name === repository ? `${name}:latest` : name, name.split('@')[0]!, repository, '*']
-    return candidates.map((candidate) => this.#images.get(candidate)).find(Boolean) ?? {}
+    return candidates.find((candidate) => this.#images.has(candidate))
   }
 }
 

@@ -1,5 +1,5 @@
 import { Informer } from '@freshread/client'
-import { describe, expect, it, onTestFinished } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { plainPod, startCluster } from '../../../test/cluster.ts'
 import { createKubeServer, type ContainerContext, type Images } from '../../index.ts'
 import { ImageRegistry } from './images.ts'
@@ -393,5 +393,45 @@ describe('test controls', () => {
     expect((await run({}, {}, 'q')).podIP).not.toBe(before.podIP)
     await kube.close()
     expect([signals.every(({ aborted }) => aborted), clock.pendingTimers]).toEqual([true, 0])
+  })
+})
+
+describe('images without set-up', () => {
+  it('creates the directories that a real image would have, and no others', async () => {
+    const { run } = await setUp({ exact: { files: {} } })
+    const securityContext = { readOnlyRootFilesystem: true }
+    const containers = [
+      sh('cd /app && cd src && test "$PWD" = /app/src', 'enter'),
+      { ...sh('cd /usr/src/app', 'enter-read-only'), securityContext },
+      sh('cd /usr/share; echo a > nginx/html/index.html && ls nginx/html', 'write'),
+      { ...sh('echo a > /app/a', 'write-read-only'), securityContext },
+      sh('echo a > /data/a', 'forgotten-volume'),
+      sh('cd /etc/hosts/a', 'below-file'),
+      { ...sh('cd /app/a', 'in-volume'), volumeMounts: [{ name: 'v', mountPath: '/app' }] },
+      { ...sh('cd /app', 'listed-files'), image: 'exact' },
+    ]
+    const status = await run({}, { containers, restartPolicy: 'Never', volumes: [{ name: 'v', emptyDir: {} }] })
+    const statuses: { name: string; state: { terminated: { exitCode: number } } }[] = status.containerStatuses
+    const succeeded = statuses.filter(({ state }) => state.terminated.exitCode === 0)
+    expect(succeeded.map(({ name }) => name)).toEqual(['enter', 'enter-read-only', 'write'])
+  })
+
+  it('warns once about a Job that cannot finish, and about an image registered without its registry', async () => {
+    const warn = vi.spyOn(console, 'warn').mockImplementation(() => {})
+    onTestFinished(() => warn.mockRestore())
+    const { api, run } = await setUp({ report: () => 0, idle: {} })
+    const containers = [
+      { name: 'a', image: 'migrate:1' },
+      { name: 'b', image: 'ghcr.io/acme/report:1', args: ['daily'] },
+      { name: 'c', image: 'idle' },
+      { name: 'd', image: 'acme/my-report', args: ['daily'] },
+    ]
+    const template = { spec: { containers, restartPolicy: 'Never' } }
+    await api('jobs').create({ metadata: { name: 'job' }, spec: { parallelism: 2, template } })
+    await run()
+    expect(warn.mock.calls.flat()).toEqual([
+      expect.stringContaining('image "migrate:1" has no command or function, so its Job never finishes'),
+      expect.stringContaining('does not match "report". To use that entry, register it as "ghcr.io/acme/report"'),
+    ])
   })
 })

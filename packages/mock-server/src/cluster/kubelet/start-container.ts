@@ -39,6 +39,7 @@ export function startContainer(sandbox: Sandbox, options: StartOptions): Contain
   const instance = new ContainerInstance({ spec, host, env, fs })
 
   const isJob = role === 'app' && (pod.metadata.ownerReferences ?? []).some(({ kind }) => kind === 'Job')
+  sandbox.images.warnIfMissing(host.identity.image, isJob && command.length === 0 && !spec.stdin)
   // A server shuts down cleanly, but an interrupted Job must not count as a success.
   const idle: Program = ({ signal }) => whenAborted(signal).then(() => (isJob ? EXIT_TERMINATED : 0))
   const onUnknownCommand = isJob || role === 'init' ? succeed : idle

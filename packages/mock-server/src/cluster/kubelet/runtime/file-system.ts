@@ -9,6 +9,8 @@ export interface Mount {
   readonly volume: Volume
   readonly subPath: string
   readonly readOnly: boolean
+  /** Matches the directories that are created when a process enters or writes to them. */
+  readonly assumedDirectories?: RegExp | undefined
 }
 
 const MAX_SYMLINKS = 40
@@ -27,6 +29,7 @@ export class FileSystem implements ContainerFileSystem {
 
   /** The same files from another working directory. */
   at(directory: string): FileSystem {
+    this.#createIfAssumed(this.#resolve(directory))
     return new FileSystem(this.#mounts, this.#directory(directory) || '/')
   }
 
@@ -113,7 +116,9 @@ export class FileSystem implements ContainerFileSystem {
 
   #set(resolved: string, entry: FileEntry, path: string): void {
     if (resolved === '/dev/null') return
-    const parent = this.#entry(splitPath(resolved)[0])
+    const [directory] = splitPath(resolved)
+    this.#createIfAssumed(directory)
+    const parent = this.#entry(directory)
     if (parent?.type !== 'directory') throw new SystemError(parent ? 'ENOTDIR' : 'ENOENT', path)
     const existing = this.#entry(resolved)
     if (existing && (existing.type === 'directory') !== (entry.type === 'directory')) {
@@ -122,6 +127,15 @@ export class FileSystem implements ContainerFileSystem {
     const [{ volume, readOnly }, inner] = this.#locate(resolved)
     if (readOnly) throw new SystemError('EROFS', path)
     volume.set(inner, entry)
+  }
+
+  /** Ignores `readOnly`, because the directory stands for one that was already in the image. */
+  #createIfAssumed(directory: string): void {
+    const [{ volume, assumedDirectories }, inner] = this.#locate(directory)
+    if (!assumedDirectories?.test(directory) || this.#entry(directory)) return
+    const [parent] = splitPath(directory)
+    this.#createIfAssumed(parent)
+    if (this.#entry(parent)?.type === 'directory') volume.set(inner, DIRECTORY)
   }
 
   #directory(path: string): string {

@@ -17,6 +17,8 @@ const DIRECTORIES = [
   '/var/log',
   '/var/tmp',
 ]
+/** Where images keep their software. Elsewhere, a missing directory is more likely a forgotten volume. */
+const IMAGE_DIRECTORIES = /^\/(?:app|code|etc|home|opt|src|srv|usr|var)(?:\/|$)/
 const EMPTY_FILE: FileEntry = { type: 'file', mode: 0o666, data: new Uint8Array() }
 
 /** The files of a new container: a minimal Linux tree, the image's files and the mounted volumes. */
@@ -36,7 +38,13 @@ export function createFileSystem(
     volume.set(normalizePath(path), { type: 'file', mode: 0o644, data: toBytes(data) })
   }
   const mounts: Mount[] = [
-    { path: '', volume, subPath: '', readOnly: spec.securityContext?.readOnlyRootFilesystem ?? false },
+    {
+      path: '',
+      volume,
+      subPath: '',
+      readOnly: spec.securityContext?.readOnlyRootFilesystem ?? false,
+      assumedDirectories: image.files ? undefined : IMAGE_DIRECTORIES,
+    },
     { path: terminationLog, volume, subPath: terminationLog, readOnly: false },
     ...volumeMounts,
   ].sort((a, b) => a.path.length - b.path.length)
