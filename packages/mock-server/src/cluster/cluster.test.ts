@@ -38,10 +38,11 @@ describe('start-up', () => {
   })
 
   test.each([
-    ['yes', 'a boolean or an object'],
-    [{ node: 2 }, 'without node'],
-    [{ nodes: 1.5 }, 'a number from 0 to 5000'],
-    [{ nodes: [{ cpu: 1 }] }, 'each node is an object without cpu'],
+    ['true', 'a boolean or an object, got "true"'],
+    [[], 'option cluster must be a boolean or an object, got []'],
+    [{ node: 2 }, 'unknown option cluster.node (valid keys: nodes,'],
+    [{ nodes: 1.5 }, /cluster.nodes must be a number from 0 to 5000.*got 1.5/],
+    [{ nodes: [{ cpu: 1 }] }, 'unknown option cluster.nodes[0].cpu'],
     [{ nodes: [{}, { name: 'node-1' }] }, 'distinct names'],
   ])('rejects the option %j', (cluster, message) => expect(() => create({ cluster })).toThrow(message))
 
@@ -49,7 +50,7 @@ describe('start-up', () => {
     const warn = vi.spyOn(console, 'warn').mockImplementation(() => {})
     onTestFinished(() => warn.mockRestore())
     await expect(create({ cluster: { nodes: [{ name: 'No_Name' }] } }).ready()).rejects.toThrow(
-      /failed to start.*No_Name/,
+      /failed to start: option cluster.nodes\[0\].*No_Name/,
     )
   })
 

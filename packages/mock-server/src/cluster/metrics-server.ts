@@ -20,7 +20,9 @@ export function metricsServer(context: ClusterContext): UsageControl {
     await services.create({ metadata, spec }).catch(ignoreStatus(409))
   })
   return {
-    async setPodUsage(name, { namespace = 'default', container, ...usage }) {
+    async setPodUsage(name, options) {
+      checkIsObject(options)
+      const { namespace = 'default', container, ...usage } = options
       const pods = context.api('pods', namespace)
       const pod = await pods.get(name)
       const names = [...pod.spec.containers, ...(pod.spec.initContainers ?? [])].map((one) => one.name)
@@ -30,10 +32,16 @@ export function metricsServer(context: ClusterContext): UsageControl {
       await pods.patch(name, usagePatch(pod, usageAnnotation(container ?? names[0]), usage))
     },
     async setNodeUsage(name, usage) {
+      checkIsObject(usage)
       const nodes = context.api('nodes')
       await nodes.patch(name, usagePatch(await nodes.get(name), usageAnnotation(), usage))
     },
   }
+}
+
+function checkIsObject(usage: unknown): void {
+  if (typeof usage === 'object' && usage !== null) return
+  throw new TypeError(`Invalid usage ${String(usage)}: expected an object such as { cpu: '250m', memory: '64Mi' }`)
 }
 
 /** Keeps the current value of a resource that `usage` omits. */

@@ -301,16 +301,10 @@ test('an option that is spelt as other libraries spell it is named with its spel
 })
 
 test.each<[object, string]>([
-  [{ tuning: { block: 300 } }, 'option tuning must be an object without block (valid keys: blockTimeout, '],
-  [{ tuning: { history: { capacity: -1 } } }, 'option tuning must be an object whose history is'],
-  [
-    { admissionPlugins: { PodSec: true } },
-    'option admissionPlugins must be an object without PodSec (valid keys: Name',
-  ],
-  [
-    { admissionPlugins: { PodSecurity: 'no' } },
-    'option admissionPlugins must be an object whose PodSecurity is a boolean',
-  ],
+  [{ tuning: { block: 300 } }, 'unknown option tuning.block (valid keys: blockTimeout, '],
+  [{ tuning: { history: { capacity: -1 } } }, 'option tuning.history.capacity must be'],
+  [{ admissionPlugins: { PodSec: true } }, 'unknown option admissionPlugins.PodSec (valid keys: Name'],
+  [{ admissionPlugins: { PodSecurity: 'no' } }, 'option admissionPlugins.PodSecurity must be a boolean'],
   [{ tokens: { secret: 'jane' } }, 'option tokens must be an object of users {username, groups} by token'],
 ])('%j is refused with the part that is wrong', (options, message) => {
   const create = (): unknown => createKubeServer(options)

@@ -110,7 +110,8 @@ export function enabledControllers({ cluster, controllers, authorize }: KubeServ
   return controllers ?? (authorize === 'rbac' ? ['clusterrole-aggregation'] : [])
 }
 
-type Check = (value: unknown) => string | undefined
+/** Describes the expected value if `value` is invalid. A check of nested options throws instead, naming their path. */
+type Check = (value: unknown, path: string) => string | undefined
 
 const isObject = (value: unknown): value is Record<string, unknown> => typeof value === 'object' && value !== null
 
@@ -137,8 +138,8 @@ const tuningChecks: Readonly<Record<keyof CacherTuning, Check>> = {
   bookmarkFrequency: isPositive,
   bookmarkTick: isPositive,
   eventsHistoryWindow: isPositive,
-  history: (value) =>
-    wrongPart(value, {
+  history: (value, path) =>
+    checkFields(value, path, {
       lowerBoundCapacity: isPositive,
       upperBoundCapacity: isPositive,
       capacity: isPositive,
@@ -161,13 +162,14 @@ const nodeChecks: Readonly<Record<keyof NodeOptions, Check>> = {
   capacity: (value) => (isObject(value) ? undefined : 'an object of quantities'),
 }
 
-function wrongNodes(value: unknown): string | undefined {
+const checkNode: Check = (value, path) => checkFields(value, path, nodeChecks)
+
+function wrongNodes(value: unknown, path: string): string | undefined {
   const count = Array.isArray(value) ? value.length : (value as number)
   if (!Number.isInteger(count) || count < 0 || count > MAX_NODES)
     return `a number from 0 to ${MAX_NODES}, or a list of that many nodes`
   if (!Array.isArray(value)) return undefined
-  const expected = value.map((node) => wrongPart(node, nodeChecks)).find(Boolean)
-  if (expected !== undefined) return `a list in which each node is ${expected}`
+  for (const [index, node] of value.entries()) checkOption(node, `${path}[${index}]`, checkNode)
   return new Set(value.map(nodeName)).size === count ? undefined : 'a list of nodes with distinct names'
 }
 
@@ -179,15 +181,30 @@ const clusterChecks: Readonly<Record<keyof ClusterOptions, Check>> = {
   rootCA: isPem,
 }
 
-/** What an object of options must be, by the first of its parts that is wrong. */
-function wrongPart(value: unknown, parts: Readonly<Record<string, Check>>): string | undefined {
+function checkFields(value: unknown, path: string, fields: Readonly<Record<string, Check>>): string | undefined {
   if (!isObject(value)) return 'an object'
-  for (const [name, part] of Object.entries(value)) {
-    if (!Object.hasOwn(parts, name)) return `an object without ${name} (valid keys: ${Object.keys(parts).join(', ')})`
-    const expected = part === undefined ? undefined : parts[name]!(part)
-    if (expected !== undefined) return `an object whose ${name} is ${expected}`
+  for (const [name, field] of Object.entries(value)) {
+    if (!Object.hasOwn(fields, name)) {
+      throw new TypeError(
+        `createKubeServer: unknown option ${path}.${name} (valid keys: ${Object.keys(fields).join(', ')})`,
+      )
+    }
+    if (field !== undefined) checkOption(field, `${path}.${name}`, fields[name]!)
   }
   return undefined
+}
+
+function checkOption(value: unknown, path: string, check: Check): void {
+  const expected = check(value, path)
+  if (expected === undefined) return
+  throw new TypeError(`createKubeServer: option ${path} must be ${expected}${describeReceived(value)}`)
+}
+
+/** Leaves out objects and multi-line strings, which may hold tokens or keys. */
+function describeReceived(value: unknown): string {
+  if (typeof value === 'string') return value.includes('\n') ? '' : `, got "${value}"`
+  if (Array.isArray(value)) return value.some(isObject) ? '' : `, got [${value.join(', ')}]`
+  return isObject(value) ? '' : `, got ${String(value)}`
 }
 
 const checks: Readonly<Record<keyof KubeServerOptions, Check>> = {
@@ -200,12 +217,12 @@ const checks: Readonly<Record<keyof KubeServerOptions, Check>> = {
       : 'an object of booleans by gate name',
   emulatedVersion: (value) =>
     (emulatedVersions as readonly unknown[]).includes(value) ? undefined : `one of ${emulatedVersions.join(', ')}`,
-  tuning: (value) => wrongPart(value, tuningChecks),
+  tuning: (value, path) => checkFields(value, path, tuningChecks),
   controllers: (value) =>
     Array.isArray(value) && value.every((name) => (CONTROLLERS as readonly unknown[]).includes(name))
       ? undefined
       : `a list of ${CONTROLLERS.join(', ')}`,
-  admissionPlugins: (value) => wrongPart(value, pluginChecks),
+  admissionPlugins: (value, path) => checkFields(value, path, pluginChecks),
   minRequestTimeoutSeconds: (value) =>
     Number.isFinite(value) && (value as number) > 0 ? undefined : 'a number of seconds > 0',
   serviceClusterIPRange: (value) =>
@@ -213,8 +230,10 @@ const checks: Readonly<Record<keyof KubeServerOptions, Check>> = {
       ? undefined
       : 'one CIDR per IP family with 8 to 2^64 addresses, such as 10.96.0.0/12 or 10.96.0.0/12,fd00::/108',
   journalLimit: (value) => (Number.isInteger(value) && (value as number) > 0 ? undefined : 'a positive integer'),
-  cluster: (value) =>
-    isObject(value) ? wrongPart(value, clusterChecks) : isBoolean(value) && 'a boolean or an object',
+  cluster: (value, path) =>
+    isObject(value) && !Array.isArray(value)
+      ? checkFields(value, path, clusterChecks)
+      : isBoolean(value, path) && 'a boolean or an object',
   journalBodies: isBoolean,
   allowForeignReset: isBoolean,
   coldCaches: isBoolean,
@@ -259,11 +278,6 @@ export function checkOptions(options: unknown): asserts options is KubeServerOpt
       const meant = name === 'baseURL' ? '; did you mean baseUrl?' : ''
       throw new TypeError(`createKubeServer: unknown option ${name}${meant}`)
     }
-    const expected = value === undefined ? undefined : checks[name as keyof KubeServerOptions](value)
-    if (expected !== undefined) {
-      // Of an object `expected` says more, and it may hold tokens.
-      const got = isObject(value) && !Array.isArray(value) ? '' : `, got ${String(value)}`
-      throw new TypeError(`createKubeServer: option ${name} must be ${expected}${got}`)
-    }
+    if (value !== undefined) checkOption(value, name, checks[name as keyof KubeServerOptions])
   }
 }

@@ -1,3 +1,4 @@
+import { messageOf } from '@freshread/core/apiserver'
 import type { ClusterContext } from '../framework/component.ts'
 import { ignoreStatus } from '../framework/errors.ts'
 import { hasCondition, timestamp } from '../framework/objects.ts'
@@ -17,7 +18,12 @@ export function registerNodes(context: ClusterContext): NodeControl {
     const { gitVersion } = await client.request<{ gitVersion: string }>({ method: 'GET', path: '/version' })
     const described = typeof nodes === 'number' ? Array.from({ length: nodes }, () => ({})) : nodes
     for (const [index, node] of described.entries()) {
-      await api.create(newNode(node, index, gitVersion, timestamp(clock.now()))).catch(ignoreStatus(409))
+      await api
+        .create(newNode(node, index, gitVersion, timestamp(clock.now())))
+        .catch(ignoreStatus(409))
+        .catch((cause: unknown) => {
+          throw new Error(`option cluster.nodes[${index}]: ${messageOf(cause)}`, { cause })
+        })
     }
   })
   return {
