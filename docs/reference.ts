@@ -5,7 +5,8 @@ import { entryPoints } from './entry-points.ts'
 
 const options = {
   plugin: ['typedoc-plugin-markdown'],
-  entryPoints: entryPoints.map(({ source }) => source),
+  // The generated Kubernetes types have no descriptions, and their fields collide with the page's heading anchors.
+  entryPoints: entryPoints.filter(({ name }) => name !== '@freshread/client/types').map(({ source }) => source),
   tsconfig: join(import.meta.dirname, 'tsconfig.reference.json'),
   // The packages are checked by a newer TypeScript, of their own.
   skipErrorChecking: true,
