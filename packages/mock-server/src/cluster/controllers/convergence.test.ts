@@ -4,6 +4,8 @@ import { startCluster } from '../../../test/cluster.ts'
 import { jobSpec, observeStates, podTemplate, runTasks, workload } from '../../../test/workloads.ts'
 import { ignoreStatus } from '../framework/errors.ts'
 import { hasCondition } from '../framework/objects.ts'
+// Loaded here, so that the server's lazy import does not count against the first run's time limit.
+import '../index.ts'
 import { sumOf } from './common/counts.ts'
 
 const WORKLOADS = ['deployments', 'statefulsets', 'daemonsets'] as const
