@@ -9,8 +9,8 @@ import { showLive } from './live.ts'
 const root = join(import.meta.dirname, '../..')
 /** Where GitHub Pages serves it. */
 const base = process.env['DOCS_BASE'] ?? '/freshread/'
-/** Markdown that is no page: of other tools. */
-const notPages = ['**/CHANGELOG.md', 'AGENTS.md', '**/{node_modules,dist}/**', '.*/**']
+/** Markdown files that the site omits. */
+const notPages = ['**/CHANGELOG.md', 'AGENTS.md', 'compatibility/reports/**', '**/{node_modules,dist}/**', '.*/**']
 const isPage = (file: string): boolean =>
   file.endsWith('.md') && !/(^|\/)(CHANGELOG|AGENTS)\.md$|^\./.test(file) && existsSync(join(root, file))
 
