@@ -53,14 +53,14 @@ const names = ({ text }: Result): string[] =>
 const versionOf = ({ text }: Result): string =>
   (JSON.parse(text) as { metadata: { resourceVersion: string } }).metadata.resourceVersion
 
-// Every adapter meets the default server, and the first meets every version. FRESHREAD_MATRIX=full runs all pairs.
+// Every adapter meets the default server, and fetch meets every version. FRESHREAD_MATRIX=full runs all pairs.
 const matrix = (adapters as Adapter[])
   .flatMap((adapter) => serverVersions.map((version) => ({ adapter, ...version })))
   .filter(
     ({ adapter, emulatedVersion, skipFallback }) =>
       process.env['FRESHREAD_MATRIX'] === 'full' ||
       (emulatedVersion === defaultEmulatedVersion && !skipFallback) ||
-      (adapter === adapters[0] && !usesRealServer && !('window' in globalThis)),
+      (adapter.name === 'fetch' && !usesRealServer && !('window' in globalThis)),
   )
 
 describe.each(matrix)('through $adapter.name on $emulatedVersion (429 gate: $skipFallback)', (pair) => {
