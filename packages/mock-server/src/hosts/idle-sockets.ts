@@ -41,6 +41,8 @@ function subscribe(): () => void {
       if (areTimersFaked()) void Promise.resolve(String(request.origin)).then(closeIdleSockets)
     },
     'undici:client:sendHeaders': ({ request, socket }) => {
+      // Bun's own fetch publishes on this channel too, without a real socket.
+      if (typeof socket.once !== 'function') return
       if (!open.has(socket)) {
         open.set(socket, { origin: String(request.origin), inFlight: 0 })
         socket.once('close', () => open.delete(socket))
