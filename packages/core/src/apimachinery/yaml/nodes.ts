@@ -19,7 +19,8 @@ const NONE: YAMLNode[] = []
 /** Reads the next document; `undefined` when there is none. Throws a {@link YAMLSyntaxError}. */
 export function readNodes(events: EventReader): YAMLNode | undefined {
   if (events.next().type === 'stream end') return undefined
-  const anchors = new Map<string, YAMLNode>()
+  // All aliases of an anchor share one list of children, because a document can have a million of them.
+  const anchors = new Map<string, [YAMLNode]>()
   const document: YAMLNode[] = []
   const open: YAMLNode[][] = [document]
   for (;;) {
@@ -29,17 +30,13 @@ export function readNodes(events: EventReader): YAMLNode | undefined {
       open.pop()
       continue
     }
-    const children: YAMLNode[] = type === 'scalar' ? NONE : []
+    const children: YAMLNode[] | undefined = type === 'alias' ? anchors.get(value) : type === 'scalar' ? NONE : []
+    if (children === undefined) throw newYAMLError(`unknown anchor '${value}' referenced`)
     const kind = type === 'sequence start' ? 'sequence' : type === 'mapping start' ? 'mapping' : type
-    if (kind === 'alias') {
-      const target = anchors.get(value)
-      if (target === undefined) throw newYAMLError(`unknown anchor '${value}' referenced`)
-      children.push(target)
-    }
     const node = { kind, line, value, tag, implicit, children } as YAMLNode
     open.at(-1)!.push(node)
     // From here on: a collection may contain itself.
-    if (anchor !== undefined) anchors.set(anchor, node)
+    if (anchor !== undefined) anchors.set(anchor, [node])
     if (kind === 'sequence' || kind === 'mapping') open.push(children)
   }
 }
