@@ -163,14 +163,14 @@ importers:
         specifier: 2.9.1
         version: 2.9.1
 
-  conformance:
+  test/conformance:
     dependencies:
       '@freshread/core':
         specifier: workspace:*
-        version: link:../packages/core
+        version: link:../../packages/core
       '@freshread/mock-server':
         specifier: workspace:*
-        version: link:../packages/mock-server
+        version: link:../../packages/mock-server
       ajv:
         specifier: 8.20.0
         version: 8.20.0
@@ -184,17 +184,17 @@ importers:
         specifier: 5.9.3
         version: 5.9.3
 
-  consistency:
+  test/consistency:
     dependencies:
       '@freshread/client':
         specifier: workspace:*
-        version: link:../packages/client
+        version: link:../../packages/client
       '@freshread/core':
         specifier: workspace:*
-        version: link:../packages/core
+        version: link:../../packages/core
       '@freshread/mock-server':
         specifier: workspace:*
-        version: link:../packages/mock-server
+        version: link:../../packages/mock-server
       '@kubernetes/client-node':
         specifier: 2.0.1
         version: 2.0.1(bare-buffer@3.7.3)(supports-color@7.2.0)

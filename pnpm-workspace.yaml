@@ -1,9 +1,9 @@
 packages:
   - packages/*
   - examples
-  - conformance
+  - test/conformance
   - benchmarks
-  - consistency
+  - test/consistency
   - scripts/browser
 
 # The two commands of the README work on any Node >= 20: pnpm installs what is

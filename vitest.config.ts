@@ -13,11 +13,11 @@ const together = [
   'packages/mock-server/src/cli/*-flags.test.ts',
   'packages/mock-server/src/hosts/node/*.test.ts',
   'packages/client/test/{axios-versions,guarantees,read-your-writes,real-server,today}.test.ts',
-  '{compatibility,consistency,oracle}/**/*.test.ts',
-  'conformance/{engine,versions,cluster}/*.test.ts',
-  'conformance/*.test.ts',
+  'test/{compatibility,consistency,conformance/oracle}/**/*.test.ts',
+  'test/conformance/{engine,versions,cluster}/*.test.ts',
+  'test/conformance/*.test.ts',
 ]
-const all = ['{packages,examples,compatibility,conformance,consistency,oracle,scripts}/**/*.test.ts']
+const all = ['{packages,examples,test,scripts}/**/*.test.ts']
 
 export default defineConfig({
   resolve: { conditions: [...conditions, 'module', 'import', 'default'] },

@@ -1,7 +1,7 @@
 // Runs the recorded scenarios in a loop and prints the heap after each round: it must stay flat.
 //   node --expose-gc --conditions=@freshread/source benchmarks/soak.ts [--minutes 10] [--group rv,lag]
-import { inProcessTarget } from '../conformance/in-process.ts'
-import { check, loadScenarios } from '../conformance/scenarios.ts'
+import { inProcessTarget } from '../test/conformance/in-process.ts'
+import { check, loadScenarios } from '../test/conformance/scenarios.ts'
 import { readOptions } from '../scripts/options.ts'
 
 const { values } = readOptions({ options: { minutes: { type: 'string', default: '10' }, group: { type: 'string' } } })

@@ -22,7 +22,7 @@ test.each(Object.keys(files))('%s matches `pnpm generate:types`', (path) => {
 
 test('the objects recorded from kube-apiserver have the generated types', () => {
   const checks = new Set<string>()
-  for (const file of globSync('conformance/recordings/{kinds,rare-kinds,devices,crd}/*.json', { cwd: ROOT })) {
+  for (const file of globSync('test/conformance/recordings/{kinds,rare-kinds,devices,crd}/*.json', { cwd: ROOT })) {
     // An explicit 0001-01-01 is returned as null in any timestamp field, which the types do not express.
     if (file.endsWith('zero-times.json')) continue
     for (const response of JSON.parse(readFileSync(join(ROOT, file), 'utf8')).expect) {

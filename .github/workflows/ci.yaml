@@ -27,7 +27,7 @@ jobs:
       - run: docker build -t freshread .
       - run: docker run --detach --read-only --publish 8001:8001 freshread
       - run: curl --retry 20 --retry-all-errors --retry-delay 1 --fail http://127.0.0.1:8001/readyz
-      - run: docker compose --file examples/recipes/compose/compose.yaml up --exit-code-from tests
+      - run: docker compose --file test/environments/recipes/compose/compose.yaml up --exit-code-from tests
   other-languages:
     runs-on: ubuntu-latest
     steps:

@@ -1,4 +1,4 @@
-// Runs the workload of oracle/server/bench against kube-apiserver and `freshread serve`, and prints a table of medians.
+// Runs the workload of test/conformance/oracle/server/bench against kube-apiserver and `freshread serve`, and prints a table of medians.
 // Needs `pnpm build` and `pnpm oracle build`.
 //   node --conditions=@freshread/source benchmarks/compare/main.ts [--pods 5000] [--rounds 3] [--http2]
 //     [--servers real,ours,ours-http] [--only list,get,patch,apply,secret,custom,ryw,watch,blocked] [--chart FILE.svg]
@@ -6,9 +6,9 @@ import { execFile } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { loadavg } from 'node:os'
 import { promisify } from 'node:util'
-import { build } from '../../oracle/build.ts'
-import { kubernetesVersion } from '../../oracle/files.ts'
-import { adminToken } from '../../conformance/engine/users.ts'
+import { build } from '../../test/conformance/oracle/build.ts'
+import { kubernetesVersion } from '../../test/conformance/oracle/files.ts'
+import { adminToken } from '../../test/conformance/engine/users.ts'
 import { chart } from './chart.ts'
 import { figureOf, measures, type BenchResult, type Measure } from './measures.ts'
 import { contenders, type ContenderName } from './servers.ts'

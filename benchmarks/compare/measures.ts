@@ -1,6 +1,6 @@
 type Figures = Readonly<Record<string, unknown>>
 
-/** The output of `oracle/server/bench`: one record per measurement. */
+/** The output of `test/conformance/oracle/server/bench`: one record per measurement. */
 export type BenchResult = Readonly<Record<string, Figures | undefined>>
 
 /** One row of the table. Lower figures are better. */

@@ -10,7 +10,7 @@ const root = join(import.meta.dirname, '../..')
 /** Where GitHub Pages serves it. */
 const base = process.env['DOCS_BASE'] ?? '/freshread/'
 /** Markdown files that the site omits. */
-const notPages = ['**/CHANGELOG.md', 'AGENTS.md', 'compatibility/reports/**', '**/{node_modules,dist}/**', '.*/**']
+const notPages = ['**/CHANGELOG.md', 'AGENTS.md', 'test/compatibility/reports/**', '**/{node_modules,dist}/**', '.*/**']
 const isPage = (file: string): boolean =>
   file.endsWith('.md') && !/(^|\/)(CHANGELOG|AGENTS)\.md$|^\./.test(file) && existsSync(join(root, file))
 
@@ -153,8 +153,8 @@ export default defineConfig({
         text: 'Development',
         items: [
           { text: 'Contributing', link: '/CONTRIBUTING' },
-          { text: 'Recording a real server', link: '/oracle' },
-          { text: 'Consistency checks', link: '/consistency' },
+          { text: 'Recording a real server', link: '/test/conformance/oracle' },
+          { text: 'Consistency checks', link: '/test/consistency' },
           { text: 'Benchmarks', link: '/benchmarks' },
           { text: 'Security', link: '/SECURITY' },
         ],

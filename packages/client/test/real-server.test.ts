@@ -9,7 +9,7 @@ import type { ConfigMap } from './kube.ts'
 
 // What a session does on a kube-apiserver whose caches stand still, beside what is seen without one:
 //   KUBE_API=http://127.0.0.1:18080 KUBE_CONTROL=http://127.0.0.1:18085 vitest run real-server
-// `oracle/README.md` says how to start it. KUBE_REPLICA is a second one on the same etcd, whose caches are not held back.
+// `test/conformance/oracle/README.md` says how to start it. KUBE_REPLICA is a second one on the same etcd, whose caches are not held back.
 
 const { KUBE_API: api, KUBE_CONTROL: control, KUBE_REPLICA: replica = api } = process.env
 const MAPS = '/api/v1/namespaces/default/configmaps'

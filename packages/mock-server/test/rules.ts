@@ -18,7 +18,7 @@ export interface Rule {
   }
 }
 
-/** `KUBE_API=http://127.0.0.1:18080` holds the rules against a real server (see `oracle/README.md`). */
+/** `KUBE_API=http://127.0.0.1:18080` holds the rules against a real server (see `test/conformance/oracle/README.md`). */
 const real = process.env['KUBE_API']
 const server = createKubeServer()
 let namespaces = 0

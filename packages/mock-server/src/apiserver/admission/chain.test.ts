@@ -2,7 +2,7 @@ import { afterEach, describe, expect, it } from 'vitest'
 import { type Answer, ask } from '../../../test/requests.ts'
 import { createKubeServer, type KubeServer, type KubeServerOptions } from '../../server/kube-server.ts'
 
-/* What plugins answer by default is recorded from a real server: `conformance/recordings/{admission,kinds}`. */
+/* What plugins answer by default is recorded from a real server: `test/conformance/recordings/{admission,kinds}`. */
 
 const NAMESPACE = '/api/v1/namespaces/default'
 

@@ -3,7 +3,7 @@ import { afterEach, describe, expect, it } from 'vitest'
 import { ask } from '../../../test/requests.ts'
 import { createKubeServer, type KubeServer, type KubeServerOptions } from '../../server/kube-server.ts'
 
-/* What policies answer is recorded from a real server: `conformance/recordings/admission`. */
+/* What policies answer is recorded from a real server: `test/conformance/recordings/admission`. */
 
 const API = '/apis/admissionregistration.k8s.io/v1'
 const MAPS = '/api/v1/namespaces/default/configmaps'

@@ -26,7 +26,7 @@ interface Recording {
   readonly expect: readonly Answer[]
 }
 
-const folder = new URL('../../../../../conformance/recordings/crd/', import.meta.url)
+const folder = new URL('../../../../../test/conformance/recordings/crd/', import.meta.url)
 const recordings = readdirSync(folder).map(
   (file) => parseJSON(readFileSync(new URL(file, folder), 'utf8')) as Recording,
 )

@@ -1,4 +1,4 @@
-// conformance/cluster compares settled states with the real controllers. These tests cover what happens in between.
+// test/conformance/cluster compares settled states with the real controllers. These tests cover what happens in between.
 import { expect, test } from 'vitest'
 import { startCluster } from '../../../test/cluster.ts'
 import { jobSpec, observeStates, podTemplate, runTasks, workload } from '../../../test/workloads.ts'

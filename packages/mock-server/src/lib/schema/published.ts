@@ -1,6 +1,6 @@
 type Json = Readonly<Record<string, unknown>>
 
-/** What a real server publishes of its API; `oracle/generators/openapi.ts` takes it down. */
+/** What a real server publishes of its API; `test/conformance/oracle/generators/openapi.ts` takes it down. */
 export interface Published {
   /** OpenAPI v3 documents by name: `api/v1`, `apis/apps/v1`, `version`. */
   readonly v3: Readonly<Record<string, Json>>

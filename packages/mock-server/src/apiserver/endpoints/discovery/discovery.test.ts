@@ -68,7 +68,10 @@ const text = (response: KubeResponse): string => new TextDecoder().decode(respon
 const json = (response: KubeResponse): Record<string, unknown> => JSON.parse(text(response)) as Record<string, unknown>
 
 const recording = JSON.parse(
-  readFileSync(new URL('../../../../../../conformance/recordings/discovery/discovery.json', import.meta.url), 'utf8'),
+  readFileSync(
+    new URL('../../../../../../test/conformance/recordings/discovery/discovery.json', import.meta.url),
+    'utf8',
+  ),
 ) as Recording
 
 describe('discovery', () => {

@@ -19,7 +19,7 @@ const definitionName = ({ group, version }: Pick<Resource, 'group' | 'version'>,
 /** `StableExampleCom`: how tags and ids of operations name a group. */
 const groupWords = (group: string): string => group.split(/[.-]/).map(capital).join('')
 
-/** The two resources that were published to see what is said of any; `oracle/generators/openapi.ts` makes them. */
+/** The two resources that were published to see what is said of any; `test/conformance/oracle/generators/openapi.ts` makes them. */
 const template = { group: 'openapi.freshread', version: 'v9alpha9' }
 
 const templateKind = ({ namespaced }: Resource): string => (namespaced ? 'NamespacedTemplate' : 'ClusterTemplate')

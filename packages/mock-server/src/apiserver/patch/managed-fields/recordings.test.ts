@@ -28,7 +28,7 @@ interface Recording {
   readonly expect: readonly Answer[]
 }
 
-const folder = new URL('../../../../../../conformance/recordings/', import.meta.url)
+const folder = new URL('../../../../../../test/conformance/recordings/', import.meta.url)
 const resources = new Map<string, ManagedResource>()
 for (const resource of builtInResources()) {
   const root = resource.group === '' ? `/api/${resource.version}` : `/apis/${resource.group}/${resource.version}`

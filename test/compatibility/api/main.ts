@@ -1,0 +1,70 @@
+// Checks the built packages against the committed reports and against every release.
+// --update rewrites the reports; a released name that is missing fails either way.
+// --release REVISION records today's names as those of a new release.
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { parseArgs } from 'node:util'
+import { createProgram, type Commands } from '../../../packages/mock-server/src/cli/program.ts'
+import { controlRoutes } from '../../../packages/mock-server/src/control/http.ts'
+import { readReleaseLines, releaseFile, releases } from '../releases.ts'
+import { cliFlags } from './cli-flags.ts'
+import { entryPoints } from './entry-points.ts'
+import { apiReports } from './reports.ts'
+import { Surface } from './surface.ts'
+
+/** The one exception: protected session internals of 3ce9822, whose types were never exported. */
+const SESSION_INTERNALS = /^client\S* type:(FreshRead)?Session \.(knowledge|plan|run)( |$)/
+
+const { values } = parseArgs({ options: { update: { type: 'boolean' }, release: { type: 'string' } } })
+const reportFolder = join(import.meta.dirname, '../reports')
+const entries = entryPoints(join(import.meta.dirname, '../../..'))
+const surface = new Surface(entries)
+const snapshots = new Map([
+  ['cli-flags.txt', cliFlags(createProgram({} as Commands))],
+  ['control-routes.txt', controlRoutes().sort()],
+])
+const reports = apiReports(entries)
+for (const [name, lines] of snapshots) reports.set(name, toText(lines))
+
+if (values.update) writeReports()
+if (values.release !== undefined) recordRelease(values.release)
+const problems = [...outdatedReports(), ...releases.flatMap(removedSince)]
+for (const problem of problems) console.error(problem)
+if (problems.length > 0) process.exitCode = 1
+else console.log(`${reports.size} reports are current, and every name of ${releases.join(' and ')} still exists.`)
+
+function toText(lines: readonly string[]): string {
+  return `${lines.join('\n')}\n`
+}
+
+function writeReports(): void {
+  rmSync(reportFolder, { recursive: true, force: true })
+  mkdirSync(reportFolder)
+  for (const [name, text] of reports) writeFileSync(join(reportFolder, name), text)
+}
+
+function recordRelease(release: string): void {
+  if (existsSync(releaseFile(release, 'api.txt'))) throw new Error(`Release ${release} is already recorded`)
+  mkdirSync(releaseFile(release, '.'), { recursive: true })
+  writeFileSync(releaseFile(release, 'api.txt'), toText(surface.paths()))
+  for (const [name, lines] of snapshots) writeFileSync(releaseFile(release, name), toText(lines))
+}
+
+function outdatedReports(): string[] {
+  const committed = new Map(
+    readdirSync(reportFolder).map((name) => [name, readFileSync(join(reportFolder, name), 'utf8')]),
+  )
+  return [...new Set([...committed.keys(), ...reports.keys()])]
+    .filter((name) => committed.get(name) !== reports.get(name))
+    .map((name) => `test/compatibility/reports/${name} is out of date: run pnpm api:update and review the diff`)
+}
+
+function removedSince(release: string): string[] {
+  const removed = readReleaseLines(release, 'api.txt').filter(
+    (path) => !surface.has(path) && !SESSION_INTERNALS.test(path),
+  )
+  for (const [name, lines] of snapshots) {
+    removed.push(...readReleaseLines(release, name).filter((line) => !lines.includes(line)))
+  }
+  return removed.map((name) => `Removed since release ${release}, restore it as a deprecated alias: ${name}`)
+}

@@ -1,0 +1,84 @@
+import { existsSync } from 'node:fs'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { MemoryKV, StoredValue, type KubeObject } from '../../../packages/core/src/index.ts'
+import { explore } from '../../../packages/mock-server/src/explore/explore.ts'
+import { createKubeServer, type KubeServerOptions } from '../../../packages/mock-server/src/index.ts'
+import { fromLink, toLink } from '../../../packages/page/src/lab/link.ts'
+import { readReleaseLines, releaseFile, releases } from '../releases.ts'
+import { fragileProgram } from './explored-program.ts'
+
+const records = (release: string, name: string) => readReleaseLines(release, name).map((line) => JSON.parse(line))
+const ofAllReleases = (name: string) =>
+  releases.filter((release) => existsSync(releaseFile(release, name))).flatMap((release) => records(release, name))
+
+function start(options?: KubeServerOptions) {
+  const server = createKubeServer(options)
+  onTestFinished(() => server.close())
+  return server
+}
+
+/** Resource versions belong to the storage that holds the objects. */
+function byName(objects: readonly KubeObject[]) {
+  return Object.fromEntries(
+    objects.map(({ metadata, ...rest }) => [
+      `${rest.apiVersion} ${rest.kind} ${metadata.namespace ?? ''}/${metadata.name}`,
+      { ...rest, metadata: { ...metadata, resourceVersion: '' } },
+    ]),
+  )
+}
+
+describe.each(releases)('data stored by release %s', (release) => {
+  const dump = records(release, 'dump.jsonl')
+
+  it('serves every object and field of its etcd', async () => {
+    const storage = new MemoryKV()
+    for (const { key, value } of records(release, 'etcd.jsonl')) {
+      await storage.txn({ key, expectedRevision: 0, put: StoredValue.fromBytes(new TextEncoder().encode(value)) })
+    }
+    const server = start({ storage })
+    await server.ready()
+    expect(byName(await server.dump())).toMatchObject(byName(dump))
+    const widgets = await server.fetch('http://localhost/apis/example.com/v1/widgets?resourceVersion=0')
+    expect(await widgets.json()).toMatchObject({ items: [{ status: { ready: true } }] })
+  })
+
+  it('loads every object and field of its dump', async () => {
+    const server = start()
+    await server.load(dump)
+    expect(byName(await server.dump())).toMatchObject(byName(dump))
+  })
+})
+
+describe('schedules', () => {
+  const replay = (only: string) => explore({ ...fragileProgram(), schedules: { only } })
+
+  it.each(ofAllReleases('schedules.jsonl'))('$schedule reproduces its failure', async ({ schedule, failure }) => {
+    await expect(replay(schedule)).rejects.toThrow(failure)
+  })
+
+  it.each(['fresh', 'stale pods', 'restart', 'tooOld', 'unanswered', 'watchEnd', 'slow 11 ms', 'other a user'])(
+    'still accept the event %s',
+    (event) => expect(() => start().control.schedule(`1 stale, 2 ${event}`, { 'a user': () => {} })).not.toThrow(),
+  )
+
+  it('are printed and read with a format version', async () => {
+    await expect(replay('v1: 1 stale')).rejects.toThrow(/201,404[^]*only: 'v1: 1 stale'/)
+  })
+
+  it('of a later format are rejected', async () => {
+    await expect(replay('v2: 1 stale')).rejects.toThrow('Unsupported schedule format v2')
+  })
+})
+
+describe('lab links', () => {
+  it.each(ofAllReleases('lab-links.jsonl'))('open $opens.scenario for $opens.client', ({ link, opens }) => {
+    const opened = fromLink(link)
+    expect(opened).toMatchObject(opens)
+    expect(toLink(opened)).toMatch(/^\/v1\//)
+    expect(fromLink(toLink(opened))).toEqual(opened)
+  })
+
+  it('of a later format show an error', () => {
+    expect(fromLink('/v2/controller/fetch').linkError).toContain('Unsupported link format v2')
+  })
+})

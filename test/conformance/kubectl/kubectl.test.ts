@@ -1,0 +1,28 @@
+import { readFileSync } from 'node:fs'
+import { serve } from '@freshread/mock-server/http'
+import { describe, expect, it } from 'vitest'
+import { externalTool } from '../../../scripts/external-tool.ts'
+import { compare } from './compare.ts'
+import { runSession } from './run-session.ts'
+import { loadGolden, loadSessions } from './sessions.ts'
+
+const kubectl = externalTool('kubectl')
+if (kubectl !== undefined) process.env['KUBECTL'] = kubectl
+
+const sessions = await loadSessions()
+/** Sessions that do not yet say what they say against a real server. It may only shrink. */
+const knownGaps = new Set(JSON.parse(readFileSync(new URL('known-gaps.json', import.meta.url), 'utf8')) as string[])
+
+// Most of a session is kubectl starting up: several run at a time.
+describe.skipIf(kubectl === undefined).concurrent('kubectl says what it says against a real kube-apiserver', () => {
+  it.each(sessions)('$name: $topic', { timeout: 300_000 }, async (session) => {
+    const served = await serve()
+    try {
+      const differences = compare(await runSession(session, served.url), loadGolden(session.name))
+      if (knownGaps.has(session.name)) expect(differences, 'equal now: take it out of known-gaps.json').not.toEqual([])
+      else expect(differences).toEqual([])
+    } finally {
+      await served.close()
+    }
+  })
+})

@@ -1,0 +1,80 @@
+// The real thing, to compare with: README.md says what each of these does.
+//   pnpm oracle build [--controllers]               builds the programs
+//   pnpm oracle start [--gates A=true] [--rbac] [-- FLAG...]
+//                                                   starts kube-apiserver with nothing stored
+//   pnpm oracle restart [the same]                  starts kube-apiserver anew on what is stored
+//   pnpm oracle stop
+//   pnpm oracle generate [FILE...]                  makes the data and fixtures anew
+//   pnpm oracle verify [FILE...]                    says where what is checked in differs from what would be made
+//   pnpm oracle controllers URL FOLDER              runs controllers and scheduler against any server
+//   pnpm oracle stop-controllers FOLDER
+//   pnpm oracle record-cluster [PREFIX...]          records the scenarios of test/conformance/cluster
+// $ORACLE_PORT is the first of the six ports that are used, 18080 by default.
+import { build } from './build.ts'
+import { parseFeatureGates } from '../../../packages/core/src/features/feature-gates.ts'
+import { startControllers, stopControllers } from './controllers.ts'
+import { generate, verify } from './generate.ts'
+import { RealServer } from './real-server.ts'
+import { recordCluster } from './record-cluster.ts'
+import { howToCall, readOptions } from '../../../scripts/options.ts'
+
+async function run(): Promise<void> {
+  const { positionals, values } = readOptions({
+    allowPositionals: true,
+    options: {
+      gates: { type: 'string', default: '' },
+      rbac: { type: 'boolean', default: false },
+      controllers: { type: 'boolean', default: false },
+    },
+  })
+  const [command, ...rest] = positionals
+  const server = (): RealServer =>
+    new RealServer({
+      gates: parseFeatureGates(values.gates),
+      authorization: values.rbac ? 'RBAC' : undefined,
+      flags: rest,
+    })
+  switch (command) {
+    case 'build':
+      for (const program of ['lagproxy', 'bench', 'facts', 'kube-apiserver'] as const) build(program)
+      if (values.controllers)
+        for (const program of ['kube-controller-manager', 'kube-scheduler'] as const) build(program)
+      return
+    case 'start': {
+      const started = server()
+      await started.start()
+      console.log(`kube-apiserver is at ${started.base}`)
+      return
+    }
+    case 'restart':
+      return server().restart()
+    case 'stop':
+      return server().stop()
+    case 'generate':
+      return generate(rest)
+    case 'verify':
+      process.exitCode = (await verify(rest)) ? 0 : 1
+      return
+    case 'record-cluster':
+      return recordCluster(rest)
+    case 'controllers': {
+      const [url, folder] = rest
+      if (url === undefined || folder === undefined) break
+      return startControllers(url, folder)
+    }
+    case 'stop-controllers': {
+      const [folder] = rest
+      if (folder === undefined) break
+      return stopControllers(folder)
+    }
+  }
+  console.error(howToCall())
+  process.exitCode = 2
+}
+
+try {
+  await run()
+} catch (error) {
+  console.error(error instanceof Error ? error.message : error)
+  process.exitCode = 1
+}

@@ -1,0 +1,64 @@
+import { bootstrap, rbacPolicy } from './generators/bootstrap.ts'
+import { celRules, celValues, encoded, tableRows, texts, typeWarnings, yamlTexts } from './generators/fixtures.ts'
+import { openapi, openapiHashes, openapiIndex } from './generators/openapi.ts'
+import { podSecurityFixtures } from './generators/pod-security.ts'
+import { resources } from './generators/resources.ts'
+import { schemas } from './generators/schemas.ts'
+import { tables } from './generators/tables.ts'
+import { goTypes, internalTypes, protobufMessages, unservedKinds } from './generators/types.ts'
+import type { Sources } from './sources.ts'
+
+/** A file that is made from the real server or its code. */
+export interface Generated {
+  /** Its path from the root of the repository. */
+  readonly file: string
+  readonly make: (sources: Sources, known: unknown) => unknown
+  /** How the server decides what is allowed. Default: everything is. */
+  readonly authorization?: 'RBAC'
+  readonly format: 'compact' | 'line for each item' | 'indented' | 'formatted'
+}
+
+const data = 'packages/mock-server/data'
+const source = 'packages/mock-server/src'
+
+/** A generator that begins with what the file holds: its inputs, or an order that is chance. */
+function from<T>(make: (sources: Sources, known: T) => unknown): Generated['make'] {
+  return (sources, known) => make(sources, known as T)
+}
+
+/** Every file that is generated, and where it is. */
+export const generated: readonly Generated[] = [
+  { file: `${data}/resources.json`, make: resources, format: 'compact' },
+  { file: `${data}/schemas.json`, make: schemas, format: 'compact' },
+  { file: `${data}/tables.json`, make: tables, format: 'compact' },
+  { file: `${data}/bootstrap.json`, make: from(bootstrap), format: 'line for each item' },
+  { file: `${data}/rbac-policy.json`, make: from(rbacPolicy), format: 'line for each item', authorization: 'RBAC' },
+  { file: `${data}/go-types.json`, make: goTypes, format: 'compact' },
+  { file: `${data}/internal-types.json`, make: internalTypes, format: 'compact' },
+  { file: `${data}/unserved-kinds.json`, make: unservedKinds, format: 'compact' },
+  { file: `${data}/protobuf.json`, make: protobufMessages, format: 'compact' },
+  { file: 'packages/core/src/apimachinery/yaml/recorded.json', make: from(yamlTexts), format: 'line for each item' },
+  { file: `${source}/apiserver/endpoints/wire/protobuf/recorded.json`, make: from(encoded), format: 'indented' },
+  { file: `${source}/apiserver/registry/recorded-rows.json`, make: from(tableRows), format: 'formatted' },
+  { file: `${source}/apiserver/apiextensions/rules/recorded-errors.json`, make: from(celRules), format: 'indented' },
+  { file: `${source}/apiserver/apiextensions/rules/recorded-values.json`, make: from(celValues), format: 'indented' },
+  {
+    file: `${source}/apiserver/admission/expressions/recorded-warnings.json`,
+    make: from(typeWarnings),
+    format: 'line for each item',
+  },
+  {
+    file: `${source}/apiserver/admission/pod-security/recorded-fixtures.json`,
+    make: podSecurityFixtures,
+    format: 'line for each item',
+  },
+  { file: `${data}/openapi-index.json`, make: openapiIndex, format: 'compact' },
+  { file: `${data}/openapi.json`, make: openapi, format: 'compact' },
+  {
+    file: `${source}/apiserver/endpoints/discovery/recorded-openapi.json`,
+    make: from(openapiHashes),
+    format: 'indented',
+  },
+  // Last, since it leaves what it makes.
+  { file: 'test/conformance/recorded-texts.json', make: from(texts), format: 'line for each item' },
+]

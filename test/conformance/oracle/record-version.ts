@@ -1,0 +1,76 @@
+import { execFileSync } from 'node:child_process'
+import { writeFileSync } from 'node:fs'
+import { differences } from '../engine/compare.ts'
+import { runScenario } from '../engine/run-scenario.ts'
+import type { Answer, Scenario } from '../engine/scenario.ts'
+import type { Recording } from '../scenarios.ts'
+import { cacheScenarios, loadVersion, versionFile, withOverrides } from '../versions/recordings.ts'
+import { RealServer } from './real-server.ts'
+
+/** A response counts once it has been seen twice. Timing noise gets this many passes to go away. */
+const MAX_PASSES = 4
+
+/**
+ * Records where another kube-apiserver binary responds differently from the main recordings.
+ *
+ * @param names groups or scenarios, or `all`
+ * @returns whether every scenario was reproducible
+ */
+export async function recordVersion(apiServer: string, names: readonly string[]): Promise<boolean> {
+  const printed = execFileSync(apiServer, ['--version'], { encoding: 'utf8' })
+  const [gitVersion, version] = /v(1\.\d+)\.\d+/.exec(printed) ?? []
+  if (version === undefined) throw new Error(`${apiServer} --version printed no Kubernetes version: ${printed}`)
+  const known = loadVersion(version)?.scenarios ?? {}
+  // Drops the recordings of scenarios that no longer exist.
+  const current = new Set(cacheScenarios(version).map(({ name }) => name))
+  const scenarios = Object.fromEntries(Object.entries(known).filter(([name]) => current.has(name)))
+  const wanted = cacheScenarios(version).filter(({ name, group }) =>
+    ['all', name, group].some((one) => names.includes(one)),
+  )
+  if (wanted.length === 0) throw new Error(`No watch cache scenario or group is called ${names.join(' or ')}`)
+
+  const pending = new Map(wanted.map((one) => [one, [withOverrides(one, scenarios[one.name])]]))
+  for (let pass = 0; pass < MAX_PASSES; pass++) {
+    for await (const [scenario, responses] of runAll(apiServer, [...pending.keys()])) {
+      const seen = pending.get(scenario)!
+      if (seen.every((earlier) => differences(earlier, responses).length > 0)) {
+        seen.push(responses)
+        continue
+      }
+      pending.delete(scenario)
+      scenarios[scenario.name] = responses.filter((one, i) => differences(scenario.expect[i], one).length > 0)
+      writeFileSync(versionFile(version), `${JSON.stringify({ gitVersion, scenarios }, null, 1)}\n`)
+      console.log(`recorded ${version} ${scenario.name}`)
+    }
+  }
+  for (const { name } of pending.keys()) console.error(`Not reproducible: ${version} ${name}`)
+  return pending.size === 0
+}
+
+/** Starting a server takes longer than most scenarios, so those that keep to their own namespace share one. */
+async function* runAll(apiServer: string, scenarios: readonly Recording[]): AsyncGenerator<[Recording, Answer[]]> {
+  const batches = Map.groupBy(scenarios, (one) => (needsOwnServer(one) ? one.name : JSON.stringify(one.gates)))
+  for (const batch of batches.values()) {
+    const server = new RealServer({ apiServer, gates: batch[0]!.gates ?? {} })
+    try {
+      await server.start()
+      for (const scenario of batch) {
+        const target = { base: server.base, control: server.control.bind(server) }
+        const responses = await runScenario(scenario, target).catch((error) =>
+          console.error(`${scenario.name}: ${error}`),
+        )
+        if (responses !== undefined) yield [scenario, JSON.parse(JSON.stringify(responses)) as Answer[]]
+        await server.control('thaw', {})
+      }
+    } finally {
+      await server.stop()
+    }
+  }
+}
+
+function needsOwnServer({ steps }: Scenario): boolean {
+  return steps.some((step) => {
+    if ('control' in step) return step.control === 'compact' || step.control === 'restart'
+    return 'path' in step && !step.path.includes('/namespaces')
+  })
+}

@@ -1,0 +1,268 @@
+import type { Scenario } from '../../engine/scenario.ts'
+import { ns, cmBody, get, post, put, del, patch } from '../steps.ts'
+
+const base = (n: string): string => `/api/v1/namespaces/${n}/configmaps`
+
+/** A bell, a quote, a backslash, what HTML escapes, letters of two and four bytes, and a space that cannot be seen. */
+const ODD = '\u0007"\\<&é😀\u200b'
+
+export default [
+  {
+    name: 'crud-basic',
+    steps: [
+      ns('g-crud'),
+      post('create', base('g-crud'), cmBody('a')),
+      get('get', `${base('g-crud')}/a`),
+      get('list', base('g-crud')),
+      put('update', `${base('g-crud')}/a`, {
+        ...cmBody('a', { k: 'v2' }),
+        metadata: { name: 'a', resourceVersion: '${create:metadata.resourceVersion}' },
+      }),
+      put('update-noop', `${base('g-crud')}/a`, {
+        ...cmBody('a', { k: 'v2' }),
+        metadata: { name: 'a', resourceVersion: '${update:metadata.resourceVersion}' },
+      }),
+      put('update-conflict', `${base('g-crud')}/a`, {
+        ...cmBody('a', { k: 'v3' }),
+        metadata: { name: 'a', resourceVersion: '${create:metadata.resourceVersion}' },
+      }),
+      put('update-unconditional', `${base('g-crud')}/a`, cmBody('a', { k: 'v4' })),
+      get('get2', `${base('g-crud')}/a`),
+      del('delete', `${base('g-crud')}/a`),
+      get('get-gone', `${base('g-crud')}/a`),
+      del('delete-gone', `${base('g-crud')}/a`),
+      put('update-gone', `${base('g-crud')}/a`, cmBody('a')),
+      get('list-empty', base('g-crud')),
+    ],
+  },
+  {
+    name: 'crud-errors',
+    steps: [
+      ns('g-crude'),
+      post('create', base('g-crude'), cmBody('a')),
+      post('exists', base('g-crude'), cmBody('a')),
+      post('bad-name', base('g-crude'), cmBody('Bad_Name')),
+      post('no-name', base('g-crude'), { apiVersion: 'v1', kind: 'ConfigMap', metadata: {} }),
+      post('name-long', base('g-crude'), cmBody('x'.repeat(254))),
+      post('with-rv', base('g-crude'), cmBody('b', { k: 'v' }, { resourceVersion: '5' })),
+      post('wrong-ns-in-body', base('g-crude'), cmBody('c', { k: 'v' }, { namespace: 'other' })),
+      post('missing-ns', base('does-not-exist'), cmBody('c')),
+      put('name-mismatch', `${base('g-crude')}/zzz`, cmBody('a')),
+      put(
+        'put-uid-mismatch',
+        `${base('g-crude')}/a`,
+        cmBody('a', { k: 'v' }, { uid: '00000000-0000-0000-0000-000000000000' }),
+      ),
+      post('wrong-kind', base('g-crude'), { apiVersion: 'v1', kind: 'Secret', metadata: { name: 's' } }),
+      post('no-kind', base('g-crude'), { metadata: { name: 'nk' }, data: { a: 'b' } }),
+      post('wrong-version', base('g-crude'), { apiVersion: 'v2', kind: 'ConfigMap', metadata: { name: 'wv' } }),
+      { id: 'bad-json', method: 'POST', path: base('g-crude'), rawBody: '{"apiVersion":' },
+      { id: 'empty-body', method: 'POST', path: base('g-crude'), rawBody: '' },
+      {
+        id: 'media-type',
+        method: 'POST',
+        path: base('g-crude'),
+        rawBody: 'x',
+        headers: { 'content-type': 'text/plain' },
+      },
+      {
+        id: 'yaml',
+        method: 'POST',
+        path: base('g-crude'),
+        rawBody: 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: from-yaml\ndata:\n  a: b\n',
+        headers: { 'content-type': 'application/yaml' },
+      },
+      { id: 'not-acceptable', method: 'GET', path: base('g-crude'), headers: { accept: 'text/csv' } },
+      { id: 'method-not-allowed', method: 'PUT', path: base('g-crude'), body: cmBody('a') },
+      get('unknown-resource', '/api/v1/namespaces/g-crude/widgets'),
+      get('unknown-group', '/apis/nope.example.com/v1/widgets'),
+      get('unknown-version', '/api/v9/pods'),
+      get('cluster-scoped-as-ns', '/api/v1/namespaces/g-crude/nodes'),
+      post('ns-scoped-as-cluster', '/api/v1/configmaps', cmBody('a')),
+      post('type-error', base('g-crude'), {
+        apiVersion: 'v1',
+        kind: 'ConfigMap',
+        metadata: { name: 'te' },
+        data: { a: 5 },
+      }),
+      post('key-invalid', base('g-crude'), cmBody('ki', { 'bad key!': 'v' })),
+      post('label-invalid', base('g-crude'), cmBody('li', { a: 'b' }, { labels: { 'bad key!': 'v', ok: 'not ok!' } })),
+    ],
+  },
+  {
+    name: 'crud-generate-name',
+    generatedNames: ['gen-'],
+    steps: [
+      ns('g-gen'),
+      post('c1', base('g-gen'), { apiVersion: 'v1', kind: 'ConfigMap', metadata: { generateName: 'gen-' } }),
+      post('c2', base('g-gen'), {
+        apiVersion: 'v1',
+        kind: 'ConfigMap',
+        metadata: { generateName: 'gen-', name: 'fixed' },
+      }),
+      get('list', base('g-gen')),
+    ],
+  },
+  {
+    name: 'crud-meta-immutable',
+    steps: [
+      ns('g-meta'),
+      post(
+        'create',
+        base('g-meta'),
+        cmBody(
+          'a',
+          { k: 'v' },
+          {
+            labels: { app: 'x' },
+            annotations: { n: '1' },
+            creationTimestamp: '2001-01-01T00:00:00Z',
+            uid: '11111111-1111-1111-1111-111111111111',
+            generation: 7,
+            deletionTimestamp: '2001-01-01T00:00:00Z',
+            selfLink: '/x',
+          },
+        ),
+      ),
+      put(
+        'change-server-fields',
+        `${base('g-meta')}/a`,
+        cmBody(
+          'a',
+          { k: 'v2' },
+          { creationTimestamp: '2002-01-01T00:00:00Z', generation: 9, deletionTimestamp: '2002-01-01T00:00:00Z' },
+        ),
+      ),
+      get('get', `${base('g-meta')}/a`),
+    ],
+  },
+  {
+    name: 'crud-secrets',
+    steps: [
+      ns('g-sec'),
+      post('stringData', '/api/v1/namespaces/g-sec/secrets', {
+        apiVersion: 'v1',
+        kind: 'Secret',
+        metadata: { name: 's' },
+        stringData: { a: 'hello' },
+        data: { b: 'd29ybGQ=' },
+      }),
+      get('get', '/api/v1/namespaces/g-sec/secrets/s'),
+      post('bad-base64', '/api/v1/namespaces/g-sec/secrets', {
+        apiVersion: 'v1',
+        kind: 'Secret',
+        metadata: { name: 's2' },
+        data: { b: 'not base64!' },
+      }),
+      post('immutable', '/api/v1/namespaces/g-sec/secrets', {
+        apiVersion: 'v1',
+        kind: 'Secret',
+        metadata: { name: 'im' },
+        immutable: true,
+        stringData: { a: '1' },
+      }),
+      patch('immutable-change', '/api/v1/namespaces/g-sec/secrets/im', 'merge', { stringData: { a: '2' } }),
+      patch('type-change', '/api/v1/namespaces/g-sec/secrets/s', 'merge', { type: 'kubernetes.io/tls' }),
+    ],
+  },
+  {
+    name: 'dry-run',
+    steps: [
+      ns('g-dry'),
+      post('create', `${base('g-dry')}?dryRun=All`, cmBody('a')),
+      get('get-none', `${base('g-dry')}/a`),
+      post('real', base('g-dry'), cmBody('a')),
+      put('update', `${base('g-dry')}/a?dryRun=All`, cmBody('a', { k: 'dry' })),
+      patch('patch', `${base('g-dry')}/a?dryRun=All`, 'merge', { data: { k: 'dry2' } }),
+      del('delete', `${base('g-dry')}/a?dryRun=All`),
+      get('get', `${base('g-dry')}/a`),
+      post('bad', `${base('g-dry')}?dryRun=Some`, cmBody('b')),
+      post('exists', `${base('g-dry')}?dryRun=All`, cmBody('a')),
+      post('empty', `${base('g-dry')}?dryRun=`, cmBody('c')),
+    ],
+  },
+  {
+    name: 'field-validation',
+    steps: [
+      ns('g-fv'),
+      post('strict-unknown', `${base('g-fv')}?fieldValidation=Strict`, {
+        ...cmBody('a'),
+        bogus: 1,
+        metadata: { name: 'a', nope: true },
+      }),
+      post('warn-unknown', `${base('g-fv')}?fieldValidation=Warn`, { ...cmBody('a'), bogus: 1 }),
+      post('default-unknown', base('g-fv'), { ...cmBody('b'), bogus: 1 }),
+      post('ignore-unknown', `${base('g-fv')}?fieldValidation=Ignore`, { ...cmBody('c'), bogus: 1 }),
+      post('bad-directive', `${base('g-fv')}?fieldValidation=Nope`, cmBody('d')),
+      {
+        id: 'strict-dup',
+        method: 'POST',
+        path: `${base('g-fv')}?fieldValidation=Strict`,
+        rawBody: '{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"dup"},"data":{"a":"1"},"data":{"a":"2"}}',
+      },
+      {
+        id: 'warn-dup',
+        method: 'POST',
+        path: `${base('g-fv')}?fieldValidation=Warn`,
+        rawBody: '{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"dup"},"data":{"a":"1","a":"2"}}',
+      },
+      get('get', `${base('g-fv')}/dup`),
+      patch('patch-strict', `${base('g-fv')}/dup?fieldValidation=Strict`, 'merge', { bogus: true }),
+      patch('patch-warn', `${base('g-fv')}/dup`, 'merge', { bogus: true }),
+    ],
+  },
+  {
+    name: 'quoted-text',
+    about: 'Texts that no name and no JSON would have are quoted as Go quotes them.',
+    steps: [
+      ns('g-q'),
+      ...Object.entries({
+        timeout: ODD,
+        'timeout=1': ODD,
+        limit: ODD,
+        resourceVersion: ODD,
+        labelSelector: ODD,
+        fieldSelector: ODD,
+        timeoutSeconds: ODD,
+        allowWatchBookmarks: ODD,
+      }).map(([name, value]) =>
+        get(`query-${name}`, `${base('g-q')}?${name}${name.includes('=') ? '' : '='}${encodeURIComponent(value)}`),
+      ),
+      post('field-manager', `${base('g-q')}?fieldManager=${encodeURIComponent(ODD)}`, cmBody('a')),
+      post('dry-run', `${base('g-q')}?dryRun=${encodeURIComponent(ODD)}`, cmBody('a')),
+      post('field-validation', `${base('g-q')}?fieldValidation=${encodeURIComponent(ODD)}`, cmBody('a')),
+      get('name-in-path', `${base('g-q')}/${encodeURIComponent(ODD)}`),
+      get('path', `/api/v1/${encodeURIComponent(ODD)}`),
+      post('name', base('g-q'), cmBody(ODD)),
+      post('label', base('g-q'), cmBody('a', {}, { labels: { [ODD]: ODD } })),
+      post('finalizer', base('g-q'), cmBody('a', {}, { finalizers: [ODD] })),
+      post('time', base('g-q'), cmBody('a', {}, { creationTimestamp: ODD })),
+      post('data-key', base('g-q'), cmBody('a', { [ODD]: 'v' })),
+      post('kind', base('g-q'), { ...cmBody('a'), kind: ODD }),
+      post('api-version', base('g-q'), { ...cmBody('a'), apiVersion: ODD }),
+      post('unknown-field', `${base('g-q')}?fieldValidation=Strict`, { ...cmBody('a'), [ODD]: 1 }),
+      post('create', base('g-q'), cmBody('a')),
+      put('resource-version', `${base('g-q')}/a`, cmBody('a', {}, { resourceVersion: ODD })),
+      put('uid', `${base('g-q')}/a`, cmBody('a', {}, { uid: ODD })),
+      del('delete-uid', `${base('g-q')}/a`, { kind: 'DeleteOptions', apiVersion: 'v1', preconditions: { uid: ODD } }),
+      del('delete-kind', `${base('g-q')}/a`, { kind: ODD, apiVersion: 'v1' }),
+      post('schedule', '/apis/batch/v1/namespaces/g-q/cronjobs', {
+        metadata: { name: 'a' },
+        spec: {
+          schedule: `@every 1h${ODD}`,
+          jobTemplate: {
+            spec: { template: { spec: { restartPolicy: 'Never', containers: [{ name: 'a', image: 'a' }] } } },
+          },
+        },
+      }),
+      post('address', '/api/v1/namespaces/g-q/services', {
+        metadata: { name: 'a' },
+        spec: { clusterIP: ODD, ports: [{ port: 80 }] },
+      }),
+      post('network', '/apis/networking.k8s.io/v1/namespaces/g-q/networkpolicies', {
+        metadata: { name: 'a' },
+        spec: { podSelector: {}, ingress: [{ from: [{ ipBlock: { cidr: `${ODD}/8` } }] }] },
+      }),
+    ],
+  },
+] satisfies Scenario[]

@@ -1,0 +1,37 @@
+// Random histories through sessions, each answer judged by what the storage held: `pnpm sessions --seconds 600`.
+// A seed that breaks a promise is told with its violations; `--seed N` plays it again and tells all that happened.
+import { play } from './play.ts'
+import { GUARANTEES, type Guarantee } from './promise.ts'
+import { scriptOf } from './script.ts'
+import { readOptions } from '../../../scripts/options.ts'
+
+const { values } = readOptions({
+  options: {
+    seconds: { type: 'string', default: '60' },
+    seed: { type: 'string' },
+    steps: { type: 'string', default: '500' },
+    lacking: { type: 'string' },
+  },
+})
+const lacking = values.lacking as Guarantee | undefined
+if (lacking !== undefined && !GUARANTEES.includes(lacking)) {
+  throw new TypeError(`--lacking must be one of: ${GUARANTEES.join(', ')}; got ${lacking}`)
+}
+
+const total = { histories: 0, reads: 0, writes: 0, events: 0, faults: 0, violations: 0 }
+const end = Date.now() + Number(values.seconds) * 1000
+for (let seed = Number(values.seed ?? Date.now() % 1e9); ; seed++) {
+  const { counts, violations, lines } = await play(scriptOf(seed, Number(values.steps)), lacking)
+  total.histories++
+  total.violations += violations.length
+  for (const [name, count] of Object.entries(counts)) total[name as keyof typeof counts] += count
+  if (values.seed !== undefined) console.log(lines.join('\n'))
+  for (const { rule, line, text } of violations) console.log(`seed ${seed}, line ${line}: ${rule}: ${text}`)
+  if (values.seed !== undefined || Date.now() >= end) break
+}
+console.log(
+  Object.entries(total)
+    .map(([name, count]) => `${count} ${name}`)
+    .join(', '),
+)
+process.exitCode = total.violations > 0 ? 1 : 0

@@ -1,0 +1,20 @@
+import { expect, it } from 'vitest'
+import { serverVersions } from '../../../packages/client/test/server-versions.ts'
+import { play } from './play.ts'
+import { scriptOf } from './script.ts'
+
+const READS = 20_000
+const PARTS = 2 * serverVersions.length
+
+// `pnpm sessions --seed N` tells the whole story of a seed that fails.
+it.each([...serverVersions, ...serverVersions].map((version, from) => ({ ...version, from })))(
+  'sessions keep their promises in random histories on $emulatedVersion (429 gate: $skipFallback) from seed $from',
+  async ({ from }) => {
+    let reads = 0
+    for (let seed = from; reads < READS / PARTS; seed += PARTS) {
+      const { violations, counts } = await play(scriptOf(seed, 500))
+      expect({ seed, violations }).toEqual({ seed, violations: [] })
+      reads += counts.reads
+    }
+  },
+)
