@@ -42,7 +42,9 @@ const packages: readonly LayeredPackage[] = [
       [''],
       ['deprecated.ts'],
       ['integrations/'],
-      ['runtime/'],
+      ['node/'],
+      ['controller/'],
+      ['cache/'],
       ['api/'],
       // `session.fetch` makes the session class depend on the fetch adapter.
       ['session/fresh-read-session.ts'],

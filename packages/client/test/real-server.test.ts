@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { wrapFetch } from '../src/adapters/fetch.ts'
 import { FreshReadSession } from '../src/session/fresh-read-session.ts'
-import { Informer } from '../src/runtime/informer.ts'
+import { Informer } from '../src/cache/informer.ts'
 import { KubeClient } from '../src/api/kube-client.ts'
 import type { SessionOptions } from '../src/session/options.ts'
 import { retryOnConflict } from '../src/api/retry-on-conflict.ts'

@@ -7,7 +7,7 @@ import type {
   ObjectCache,
   ObjectCallback,
 } from '@kubernetes/client-node'
-import { Informer } from '../runtime/informer.ts'
+import { Informer } from '../cache/informer.ts'
 import type { KubeList } from '../protocol/kube-types.ts'
 import { type RequestInfo, parseRequest } from '../protocol/request-path.ts'
 import { type ListOptions, type Listing, type Page, ResourceClient } from '../api/resource-client.ts'

@@ -1,5 +1,5 @@
 import type { DataTag, QueryClient, QueryFunctionContext } from '@tanstack/query-core'
-import type { Informer } from '../runtime/informer.ts'
+import type { Informer } from '../cache/informer.ts'
 import type { KubeList, KubeObject } from '../protocol/kube-types.ts'
 import type { ResourceClient, Selection } from '../api/resource-client.ts'
 import { isOlder } from '../protocol/resource-version.ts'

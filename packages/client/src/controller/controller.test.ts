@@ -3,7 +3,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { BASE, CONFIG_MAPS, type Cluster, breakConnection, settle, startCluster } from '../../test/cluster.ts'
 import { type ConfigMap, clientOf } from '../../test/kube.ts'
 import { Controller, type ControllerOptions } from './controller.ts'
-import { Informer } from './informer.ts'
+import { Informer } from '../cache/informer.ts'
 import type { KubeClient } from '../api/kube-client.ts'
 import type { ResourceClient } from '../api/resource-client.ts'
 
