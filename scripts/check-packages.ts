@@ -50,7 +50,9 @@ const CLIENT = `fetch(process.env.FRESHREAD_URL + '/api/v1/namespaces/default').
 /** Throws unless the built command line starts a server that answers a client. */
 function checkCommand(): void {
   const command = join('packages', 'mock-server', 'dist', 'cli', 'main.mjs')
-  execFileSync(process.execPath, [command, 'run', '--', process.execPath, '-e', CLIENT], { stdio: 'inherit' })
+  execFileSync(process.execPath, [command, 'run', '--no-in-cluster', '--', process.execPath, '-e', CLIENT], {
+    stdio: 'inherit',
+  })
 }
 
 /** Throws unless the types hold in programs for Node alone, which are compiled without those of the DOM. */

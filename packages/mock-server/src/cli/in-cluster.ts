@@ -1,6 +1,9 @@
 import { messageOf } from '@freshread/core/apiserver'
 import { writeServiceAccount, type ServiceAccount } from './service-account.ts'
 
+/** Kubernetes clients have this path built in. */
+const FOLDER = '/var/run/secrets/kubernetes.io/serviceaccount'
+
 /** Removes the inherited in-cluster address, which points at another server, perhaps a real one. */
 export const OUT_OF_CLUSTER: NodeJS.ProcessEnv = {
   KUBERNETES_SERVICE_HOST: undefined,
@@ -15,11 +18,20 @@ export interface InClusterConfig {
 }
 
 /** Sets up in-cluster configuration for a server, or warns if that is not possible. */
-export async function setUpInCluster(url: string, account: ServiceAccount, folder?: string): Promise<InClusterConfig> {
+export async function setUpInCluster(
+  url: string,
+  account: ServiceAccount,
+  folder: string = FOLDER,
+): Promise<InClusterConfig> {
   const { hostname, port } = new URL(url)
   const env = { KUBERNETES_SERVICE_HOST: hostname.replace(/^\[|\]$/g, ''), KUBERNETES_SERVICE_PORT: port || '443' }
   try {
-    return { env, remove: await writeServiceAccount(account, folder) }
+    const remove = await writeServiceAccount(account, folder)
+    console.error(
+      `freshread: wrote service account files to ${folder}. Every process on this machine can read them until the ` +
+        'command ends. Pass --no-in-cluster to use only KUBECONFIG.',
+    )
+    return { env, remove }
   } catch (error) {
     const { code, path } = error as NodeJS.ErrnoException
     const reason =

@@ -106,9 +106,10 @@ describe('freshread run', { timeout: 60_000 }, () => {
       const response = await fetch(FRESHREAD_URL + '/_freshread/freeze', { method: 'POST' })
       const config = await core.readFile(KUBECONFIG, 'utf8')
       console.log(response.status, config.includes(FRESHREAD_URL), process.argv[1] === 'two words', KUBECONFIG)
-      process.exit(7)`
-    const { code, stdout } = await freshread(
+      process.exit(process.env.KUBERNETES_SERVICE_HOST ? 1 : 7)`
+    const { code, stdout, stderr } = await freshread(
       'run',
+      '--no-in-cluster',
       '--',
       process.execPath,
       '--input-type=module',
@@ -118,6 +119,7 @@ describe('freshread run', { timeout: 60_000 }, () => {
     )
     expect([code, stdout]).toEqual([7, expect.stringMatching(/^200 true true \//)])
     expect(existsSync(stdout.trim().split(' ')[3]!)).toBe(false)
+    expect(stderr).not.toContain('freshread:')
   })
 
   it('ends as a shell does when a command is missing or killed', async () => {
@@ -164,13 +166,15 @@ describe('files for clients', () => {
     await expect(writeKubeconfig(file, old)).rejects.toThrow('refusing to overwrite')
   })
 
-  it('a second run does not get the in-cluster address', async () => {
+  it('the first run reports its service account files, and a second does not get the in-cluster address', async () => {
     using warn = vi.spyOn(console, 'error').mockReturnValue()
     const setUp = (url: string) => setUpInCluster(url, { token: 't', ca: 'c', namespace: 'n' }, join(folder, 'pod'))
     expect((await setUp('https://[::1]:1')).env).toEqual({
       KUBERNETES_SERVICE_HOST: '::1',
       KUBERNETES_SERVICE_PORT: '1',
     })
+    expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringMatching(/pod\. Every process.*--no-in-cluster/))
+    warn.mockClear()
     expect(await setUp('https://[::1]:2')).toStrictEqual({
       env: { KUBERNETES_SERVICE_HOST: undefined, KUBERNETES_SERVICE_PORT: undefined },
     })

@@ -1,4 +1,4 @@
-import { Command } from 'commander'
+import { Command, Option } from 'commander'
 import packageJson from '../../package.json' with { type: 'json' }
 import { addDeprecatedFlags } from './deprecated-flags.ts'
 import type { ExploreFlags } from './explore-command.ts'
@@ -40,6 +40,11 @@ export function createProgram(commands: Commands): Command {
     .argument('<command...>', 'Command to run, such as npm test; freshread exits with its exit code')
     .passThroughOptions()
     .option('--no-tls', 'Serve plain HTTP; disables in-cluster configuration')
+    .addOption(
+      new Option('--no-in-cluster', 'Do not write service account files, which the whole machine shares').env(
+        'FRESHREAD_NO_IN_CLUSTER',
+      ),
+    )
     .option(
       '--service-account <namespace/name>',
       'Run the command as this service account instead of the admin',

@@ -13,15 +13,17 @@ import { startServer } from './start-server.ts'
 export interface RunFlags extends ServerFlags {
   /** Whom the command acts as: `namespace/name`. */
   readonly serviceAccount?: ObjectKey
+  /** Whether to set up in-cluster configuration. Default: true. */
+  readonly inCluster?: boolean
 }
 
 /** What ends the command ends its server, too, once the command has ended. */
 const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
 
 /**
- * Runs a command with a server of its own, which every client finds by itself: from `KUBECONFIG`, or as in a pod.
+ * Runs a command against a temporary server, which clients find through `KUBECONFIG` or in-cluster configuration.
  *
- * @returns the command's exit code, as a shell tells it
+ * @returns the command's exit code, as a shell reports it
  */
 export async function runCommand([program, ...args]: readonly string[], flags: RunFlags): Promise<number> {
   const served = await startServer(flags)
@@ -37,8 +39,9 @@ export async function runCommand([program, ...args]: readonly string[], flags: R
     if (ca === undefined) return await execute(program!, args, { env: environment, signals })
     const trusted = join(folder, 'trusted.pem')
     await writeFile(trusted, (await trustedByNode()) + ca)
-    inCluster = await setUpInCluster(url, { ca, token, namespace: account?.namespace ?? 'default' })
-    const env = { ...environment, ...inCluster.env, NODE_EXTRA_CA_CERTS: trusted }
+    const namespace = account?.namespace ?? 'default'
+    if (flags.inCluster !== false) inCluster = await setUpInCluster(url, { ca, token, namespace })
+    const env = { ...environment, ...inCluster?.env, NODE_EXTRA_CA_CERTS: trusted }
     return await execute(program!, args, { env, signals })
   } finally {
     await Promise.all([served.close(), inCluster?.remove?.(), rm(folder, { recursive: true, force: true })])

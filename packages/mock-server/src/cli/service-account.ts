@@ -1,9 +1,6 @@
 import { mkdir, rm, rmdir, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 
-/** Where clients in a pod look for their service account; the place is part of Kubernetes. */
-const FOLDER = '/var/run/secrets/kubernetes.io/serviceaccount'
-
 /** What is in a service account's files. */
 export interface ServiceAccount {
   readonly token: string
@@ -20,7 +17,7 @@ export interface ServiceAccount {
  */
 export async function writeServiceAccount(
   { token, ca, namespace }: ServiceAccount,
-  folder: string = FOLDER,
+  folder: string,
 ): Promise<() => Promise<void>> {
   const highest = await mkdir(dirname(folder), { recursive: true })
   await mkdir(folder)
