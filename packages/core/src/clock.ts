@@ -3,19 +3,75 @@ export type TimerHandle = unknown
 
 /** The source of time and timers. Tests inject a fake clock instead of sleeping. */
 export interface Clock {
-  /** Milliseconds since the Unix epoch. */
+  /** Wall-clock time in milliseconds since the Unix epoch. */
   now(): number
+  /** Milliseconds from any fixed origin, unaffected by changes to the wall clock. Default: `now()`. */
+  monotonic?(): number
   /** Calls `callback` once, `ms` milliseconds from now; never synchronously. */
   setTimeout(callback: () => void, ms: number): TimerHandle
   /** Cancels a timer. Does nothing if it has already fired or been cancelled. */
   clearTimeout(handle: TimerHandle): void
 }
 
+/** The time to measure durations with. Use `clock.now()` only for timestamps. */
+export function monotonicNow(clock: Clock): number {
+  return clock.monotonic ? clock.monotonic() : clock.now()
+}
+
+/** Platform timers overflow beyond this (24.8 days) and fire immediately. */
+const MAX_TIMER_MS = 2 ** 31 - 1
+
+/** Platform timers round their start time, so they can fire this much too early. */
+const TIMER_PRECISION_MS = 2
+
+type TimeSource = Pick<Clock, 'now'>
+
+/** The fake timers of jest and vitest have a `clock` property. Those of node:test have another name. */
+function isFakeTimer(timer: { readonly name: string }): boolean {
+  return 'clock' in timer || !timer.name.startsWith('set')
+}
+
+/** The time that drives the global `setTimeout`. A test can fake timers, `Date` and `performance` independently. */
+function timerTimeSource(): TimeSource {
+  if (!isFakeTimer(setTimeout)) return performance
+  const { clock } = setTimeout as { clock?: { performance?: TimeSource } }
+  return clock?.performance ?? (String(Date.now).includes('[native code]') ? performance : Date)
+}
+
+/** Whole milliseconds that keep pace with the global timers, and do not jump when a test fakes or restores them. */
+class TimerTime {
+  #source: TimeSource | undefined
+  #lastReading = 0
+  #elapsed = 0
+
+  now(): number {
+    const source = timerTimeSource()
+    const reading = Math.floor(source.now())
+    if (source === this.#source) this.#elapsed += Math.max(0, reading - this.#lastReading)
+    this.#source = source
+    this.#lastReading = reading
+    return this.#elapsed
+  }
+
+  /** Wraps a timer's callback. When it fires, its delay has elapsed, even if the time source is frozen. */
+  follow(callback: () => void, ms: number): () => void {
+    if (ms > MAX_TIMER_MS) return callback
+    const due = this.now() + Math.ceil(ms)
+    const source = this.#source
+    return () => {
+      if (due - this.now() > TIMER_PRECISION_MS && source === this.#source) this.#elapsed = due
+      callback()
+    }
+  }
+}
+
+const timerTime = new TimerTime()
+
 /** The system clock. It reads the globals on each call, so it follows fake timers installed later. */
 export const systemClock: Clock = {
   now: () => Date.now(),
   setTimeout(callback, ms) {
-    const handle: TimerHandle = globalThis.setTimeout(callback, ms)
+    const handle: TimerHandle = globalThis.setTimeout(timerTime.follow(callback, ms), ms)
     if (typeof handle === 'object' && handle !== null) clearFunctions.set(handle, globalThis.clearTimeout)
     return handle
   },
@@ -25,26 +81,110 @@ export const systemClock: Clock = {
     clear(handle as number)
   },
 }
+// Not enumerable, so that `{ ...systemClock, now }` measures durations with its own `now`.
+Object.defineProperty(systemClock, 'monotonic', { value: () => timerTime.now(), writable: true, configurable: true })
 
 /** A test may switch between real and fake timers while a timer runs, and a fake clock can clear only its own. */
 const clearFunctions = new WeakMap<object, (handle: number) => void>()
 const realClearTimeout = globalThis.clearTimeout
 
-/**
- * Waits `ms` milliseconds on `clock`. Rejects with the signal's reason as soon as it aborts, and
- * leaves no timer behind.
- */
+/** A timer for housekeeping. Where the platform allows it, it does not keep the process alive. */
+export function setBackgroundTimer(clock: Clock, callback: () => void, ms: number): TimerHandle {
+  const handle = clock.setTimeout(callback, ms) as { unref?(): void } | undefined
+  handle?.unref?.()
+  return handle
+}
+
+/** `setTimeout` for any duration, where `Infinity` never fires. Returns a function that cancels the timer. */
+export function startTimer(clock: Clock, callback: () => void, ms: number): () => void {
+  if (ms === Infinity) return () => {}
+  let handle: TimerHandle
+  const schedule = (remainingMs: number): void => {
+    const fire = remainingMs > MAX_TIMER_MS ? () => schedule(remainingMs - MAX_TIMER_MS) : callback
+    handle = clock.setTimeout(fire, Math.min(remainingMs, MAX_TIMER_MS))
+  }
+  schedule(ms)
+  return () => clock.clearTimeout(handle)
+}
+
+/** One listener per signal: Node warns from the eleventh on, and many waits may share a signal. */
+const abortListeners = new WeakMap<AbortSignal, Set<() => void>>()
+
+function notifyAbortListeners(this: AbortSignal): void {
+  for (const listener of abortListeners.get(this) ?? []) listener()
+  abortListeners.delete(this)
+}
+
+/** Calls `listener` when `signal` aborts, or now if it has. Returns a function that unsubscribes. */
+export function onAbort(signal: AbortSignal, listener: () => void): () => void {
+  if (signal.aborted) {
+    listener()
+    return () => {}
+  }
+  const listeners = abortListeners.get(signal) ?? new Set()
+  abortListeners.set(signal, listeners.add(listener))
+  signal.addEventListener('abort', notifyAbortListeners, { once: true })
+  return () => {
+    listeners.delete(listener)
+    if (listeners.size === 0) signal.removeEventListener('abort', notifyAbortListeners)
+  }
+}
+
+/** Waits `ms` milliseconds, or rejects with the signal's reason when it aborts. Leaves no timer or listener behind. */
 export function delay(clock: Clock, ms: number, signal?: AbortSignal): Promise<void> {
   return new Promise((resolve, reject) => {
-    if (signal?.aborted) return reject(signal.reason as Error)
-    const onAbort = (): void => {
-      clock.clearTimeout(timer)
+    const finish = (): void => {
+      unsubscribe?.()
+      resolve()
+    }
+    const abort = (): void => {
+      cancelTimer()
       reject(signal!.reason as Error)
     }
-    const timer = clock.setTimeout(() => {
-      signal?.removeEventListener('abort', onAbort)
-      resolve()
-    }, ms)
-    signal?.addEventListener('abort', onAbort, { once: true })
+    const cancelTimer = startTimer(clock, finish, ms)
+    const unsubscribe = signal && onAbort(signal, abort)
   })
+}
+
+/** Like {@link delay}, but resolves when the signal aborts, and starts no timer for zero or less. */
+export async function pause(clock: Clock, ms: number, signal?: AbortSignal): Promise<void> {
+  if (ms > 0) await delay(clock, ms, signal).catch(() => undefined)
+}
+
+interface TaskSources {
+  readonly setImmediate?: (callback: () => void) => unknown
+  readonly MessageChannel?: typeof MessageChannel
+  readonly process?: { getBuiltinModule?(name: string): TaskSources }
+}
+
+// Captured at load, because fake timers may be installed later. Jest's jsdom environment hides Node's globals.
+const globals = globalThis as TaskSources
+const realSetImmediate = [globals, globals.process?.getBuiltinModule?.('node:timers')]
+  .map((source) => source?.setImmediate)
+  .find((timer) => timer && !isFakeTimer(timer))
+const { MessageChannel: Channel } = globals
+const initialSetTimeout = globalThis.setTimeout
+
+/** Yields to the event loop, even under fake timers. Avoids `setTimeout(0)`, which browsers clamp. */
+export function yieldMacrotask(): Promise<void> {
+  return new Promise((resolve) => {
+    if (realSetImmediate) return void realSetImmediate(resolve)
+    if (!Channel) return void initialSetTimeout(resolve, 0)
+    const { port1, port2 } = new Channel()
+    port1.addEventListener('message', () => {
+      port1.close()
+      resolve()
+    })
+    port1.start()
+    port2.postMessage(undefined)
+  })
+}
+
+/** Lets pending promises and short chains of tasks run. */
+export async function flushTasks(): Promise<void> {
+  // A browser needs several tasks to read a response body, and a clamped timeout leaves room for them.
+  const useTimeout = !realSetImmediate && !isFakeTimer(initialSetTimeout)
+  for (let turn = 0; turn < 3; turn++) {
+    await (useTimeout ? new Promise((resolve) => initialSetTimeout(resolve, 0)) : yieldMacrotask())
+  }
 }

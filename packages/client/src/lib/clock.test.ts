@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { startTimer, systemClock } from './clock.ts'
+import { nextTask, startTimer, systemClock } from './clock.ts'
 import { withDeadline } from './deadline.ts'
 
 const DAY_MS = 86_400_000
@@ -31,4 +31,13 @@ it.each([
     expect(signal!.aborted).toBe(expired)
   })
   expect(vi.getTimerCount()).toBe(0)
+})
+
+it('nextTask runs after pending microtasks while timers are faked', async () => {
+  const callback = vi.fn()
+  nextTask(callback)
+  await Promise.resolve()
+  expect(callback).not.toHaveBeenCalled()
+  await new Promise<void>((resolve) => callback.mockImplementation(resolve))
+  expect(callback).toHaveBeenCalledOnce()
 })

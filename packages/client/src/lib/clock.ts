@@ -58,3 +58,31 @@ export async function delay(clock: Clock, ms: number, signal?: AbortSignal | nul
   })
   signal?.throwIfAborted()
 }
+
+type Scheduler = (callback: () => void) => unknown
+
+interface TaskSources {
+  readonly setImmediate?: Scheduler
+  readonly process?: { getBuiltinModule?(name: string): TaskSources }
+}
+
+/** The fake timers of jest and vitest have a `clock` property. Those of node:test have another name. */
+function isRealImmediate(schedule: Scheduler | undefined): boolean {
+  return schedule?.name === 'setImmediate' && !('clock' in schedule)
+}
+
+/** Calls `callback` in a later task of the event loop, even under fake timers. */
+export function nextTask(callback: () => void): void {
+  const { setImmediate, process } = globalThis as TaskSources
+  // Jest's jsdom environment hides both setImmediate and MessageChannel.
+  const immediate = [setImmediate, process?.getBuiltinModule?.('node:timers').setImmediate].find(isRealImmediate)
+  if (immediate) return void immediate(callback)
+  if (typeof MessageChannel !== 'function') return void setTimeout(callback)
+  const { port1, port2 } = new MessageChannel()
+  port1.addEventListener('message', () => {
+    port1.close()
+    callback()
+  })
+  port1.start()
+  port2.postMessage(undefined)
+}

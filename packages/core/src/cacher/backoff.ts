@@ -1,4 +1,4 @@
-import type { Clock } from '../clock.ts'
+import { monotonicNow, type Clock } from '../clock.ts'
 
 /** Options of {@link Backoff}, in milliseconds. */
 export interface BackoffOptions {
@@ -20,13 +20,13 @@ export class Backoff {
   constructor(options: BackoffOptions) {
     this.#options = options
     this.#next = options.initial
-    this.#lastUse = options.clock.now()
+    this.#lastUse = monotonicNow(options.clock)
   }
 
   /** How long to wait this time, in milliseconds. */
   next(): number {
     const { clock, initial, max, resetAfter, random = Math.random } = this.#options
-    const now = clock.now()
+    const now = monotonicNow(clock)
     if (now - this.#lastUse > resetAfter) this.#next = initial
     this.#lastUse = now
     const base = this.#next

@@ -1,11 +1,11 @@
-import type { Clock } from '../clock.ts'
+import { monotonicNow, type Clock } from '../clock.ts'
 
 /** How often an idle watcher gets a bookmark, in milliseconds (`pkg/storage/cacher/cacher.go: defaultBookmarkFrequency`). */
 const defaultBookmarkFrequency = 60_000
 
 /** Who gets bookmarks. */
 export interface BookmarkReceiver {
-  /** When the next bookmark is due, in milliseconds since the epoch; `undefined` when no more are. */
+  /** When the next bookmark is due, in monotonic time; `undefined` when no more are. */
   nextBookmarkTime(now: number, frequency: number): number | 'immediately' | undefined
 }
 
@@ -27,7 +27,7 @@ export class BookmarkTimeBuckets<R extends BookmarkReceiver> {
   constructor(clock: Clock, frequency: number = defaultBookmarkFrequency) {
     this.#clock = clock
     this.#frequency = frequency
-    this.#created = clock.now()
+    this.#created = monotonicNow(clock)
   }
 
   /** How many watchers wait for a bookmark. */
@@ -42,7 +42,7 @@ export class BookmarkTimeBuckets<R extends BookmarkReceiver> {
 
   /** Plans the watcher's next bookmark; answers false when it gets no more. */
   add(watcher: R): boolean {
-    const now = this.#clock.now()
+    const now = monotonicNow(this.#clock)
     const time = watcher.nextBookmarkTime(now, this.#frequency)
     if (time === undefined) return false
     const bucket = time === 'immediately' ? this.#start : Math.max(this.#start, this.#bucket(time))
@@ -67,7 +67,7 @@ export class BookmarkTimeBuckets<R extends BookmarkReceiver> {
 
   /** Takes out the watchers that are due by now. */
   popExpired(): R[] {
-    const current = this.#bucket(this.#clock.now())
+    const current = this.#bucket(monotonicNow(this.#clock))
     const due: R[] = []
     if (current < this.#start) return due
     const buckets = [...this.#buckets.keys()].filter((bucket) => bucket <= current).sort((a, b) => a - b)

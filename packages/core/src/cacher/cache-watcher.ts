@@ -1,4 +1,4 @@
-import type { Clock } from '../clock.ts'
+import { monotonicNow, type Clock } from '../clock.ts'
 import type { KubeObject } from '../apimachinery/types.ts'
 import type { CacherMetrics } from './metrics.ts'
 import type { Watch, WatchEvent } from '../storage/storage.ts'
@@ -72,6 +72,7 @@ export class CacheWatcher<T extends KubeObject = KubeObject> implements Watch<T>
   readonly #resumeFrom: WatchCacheHistory<WatchCacheEvent<T>> | undefined
   #stall: Stall<T> | undefined
   #firstIndex: number
+  /** In monotonic time. */
   readonly #deadline: number | undefined
   readonly #bookmarkAfter: number
   readonly #onForget: (watcher: CacheWatcher<T>) => void
@@ -101,7 +102,7 @@ export class CacheWatcher<T extends KubeObject = KubeObject> implements Watch<T>
     this.#metrics = options.metrics
     this.#firstIndex = options.firstIndex
     this.#resumeFrom = options.resumeFrom
-    this.#deadline = options.deadline
+    this.#deadline = options.deadline && options.deadline - options.clock.now() + monotonicNow(options.clock)
     this.#bookmarkAfter = options.bookmarkAfterResourceVersion
     this.#onForget = options.onForget
     this.#input = new BoundedQueue(options.size)

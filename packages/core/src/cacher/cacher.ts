@@ -1,4 +1,4 @@
-import { systemClock, type Clock, type TimerHandle } from '../clock.ts'
+import { delay, monotonicNow, pause, systemClock, type Clock, type TimerHandle } from '../clock.ts'
 import { newTooManyRequests } from '../apimachinery/api-errors.ts'
 import { goJSON } from '../apimachinery/json.ts'
 import { utf8Length } from '../apimachinery/names.ts'
@@ -101,7 +101,7 @@ export class Cacher<T extends KubeObject = KubeObject> {
     this.#onError = options.onError
     this.#watchList = gates.enabled('WatchListClient') && gates.enabled('WatchList')
     this.#ready = new Ready(clock)
-    this.#startedCaching = clock.now()
+    this.#startedCaching = monotonicNow(clock)
     this.#watchers = new IndexedWatchers(options.trigger)
     this.#bookmarks = new BookmarkTimeBuckets(clock, tuning.bookmarkFrequency)
     this.#dispatcher = new Dispatcher({
@@ -413,13 +413,13 @@ export class Cacher<T extends KubeObject = KubeObject> {
   ): Promise<R> {
     if (trace === undefined) return read()
     trace.source = 'cache'
-    const started = this.#clock.now()
+    const started = monotonicNow(this.#clock)
     try {
       const result = await read()
       if (result.waitedMs !== undefined) trace.waitedMs = result.waitedMs
       return result
     } catch (error) {
-      if (isTooLargeResourceVersion(error)) trace.waitedMs = this.#clock.now() - started
+      if (isTooLargeResourceVersion(error)) trace.waitedMs = monotonicNow(this.#clock) - started
       throw error
     }
   }
@@ -432,10 +432,10 @@ export class Cacher<T extends KubeObject = KubeObject> {
       if (this.#startDelay > 0) {
         const ms = this.#startDelay
         this.#startDelay = 0
-        await this.#pause(ms, signal)
+        await pause(this.#clock, ms, signal)
         continue
       }
-      this.#startedCaching = this.#clock.now()
+      this.#startedCaching = monotonicNow(this.#clock)
       this.#terminateAllWatchers()
       let failure: Error | undefined
       try {
@@ -447,7 +447,8 @@ export class Cacher<T extends KubeObject = KubeObject> {
       }
       if (this.#closed) return
       this.#ready.setPending(failure)
-      if (!signal.aborted) await this.#pause(this.#tuning.restartPause ?? restartPause, signal)
+      // Even a zero pause needs a timer, or failing storage would starve the event loop.
+      await delay(this.#clock, this.#tuning.restartPause ?? restartPause, signal).catch(() => undefined)
     }
   }
 
@@ -463,23 +464,11 @@ export class Cacher<T extends KubeObject = KubeObject> {
     })
   }
 
-  async #pause(ms: number, signal: AbortSignal): Promise<void> {
-    await new Promise<void>((resolve) => {
-      const done = (): void => {
-        this.#clock.clearTimeout(timer)
-        signal.removeEventListener('abort', done)
-        resolve()
-      }
-      const timer = this.#clock.setTimeout(done, ms)
-      signal.addEventListener('abort', done)
-    })
-  }
-
   #replaced(resourceVersion: number): void {
     this.#ready.setReady()
     this.#dispatcher.replaced(resourceVersion)
     this.#metrics.initializations.inc()
-    this.#metrics.initializationDuration.observe((this.#clock.now() - this.#startedCaching) / 1000)
+    this.#metrics.initializationDuration.observe((monotonicNow(this.#clock) - this.#startedCaching) / 1000)
   }
 
   #terminateAllWatchers(): void {
@@ -496,7 +485,7 @@ export class Cacher<T extends KubeObject = KubeObject> {
   /** Skips ticks in which nothing is due, which would slow down tests that advance a fake clock by hours. */
   #armBookmarks(): void {
     if (this.#bookmarks.size === 0 || this.#closed) return
-    const now = this.#clock.now()
+    const now = monotonicNow(this.#clock)
     if (this.#bookmarkTimer === undefined) {
       const period = (this.#tuning.bookmarkTick ?? bookmarkTick) * (1 + 0.25 * this.#random())
       this.#bookmarkTicks = { start: now, period, awaited: Infinity }

@@ -1,5 +1,4 @@
-import type { Clock, TimerHandle } from '../clock.ts'
-import { setBackgroundTimer } from '../storage/background-timer.ts'
+import { setBackgroundTimer, type Clock, type TimerHandle } from '../clock.ts'
 
 /** How often the storage is asked what it has compacted, in milliseconds (`pkg/storage/cacher/compactor.go`). */
 const compactorPollPeriod = 15_000

@@ -6,7 +6,7 @@ import { Dispatcher } from './dispatcher.ts'
 import { WatchCacheEvent } from './event.ts'
 import { brief, configMap, element, keyOf, setup, watchOptions, type Setup } from './test-support.ts'
 import { IndexedWatchers } from './watchers.ts'
-import { yieldMacrotask } from './yield-macrotask.ts'
+import { yieldMacrotask } from '../clock.ts'
 
 let at: Setup
 afterEach(() => at.close())

@@ -1,4 +1,4 @@
-import type { Clock } from '../clock.ts'
+import { monotonicNow, yieldMacrotask, type Clock } from '../clock.ts'
 import type { KubeObject } from '../apimachinery/types.ts'
 import type { CacherMetrics } from './metrics.ts'
 import { observeDispatch, type CacheWatcher } from './cache-watcher.ts'
@@ -6,7 +6,6 @@ import { changeFor } from './convert.ts'
 import type { WatchCacheEvent } from './event.ts'
 import { TimeBudget } from './time-budget.ts'
 import type { IndexedWatchers } from './watchers.ts'
-import { yieldMacrotask } from './yield-macrotask.ts'
 
 /** How many events may wait for slow watchers before the cache stops taking more (`pkg/storage/cacher/cacher.go: incoming`). */
 const incomingQueueSize = 100
@@ -211,7 +210,7 @@ export class Dispatcher<T extends KubeObject = KubeObject> {
 
   /** Waits for one after another, all together no longer than the budget, and ends whoever has no room then. */
   async #spendBudget(blocked: readonly Blocked<T>[]): Promise<void> {
-    const started = this.#clock.now()
+    const started = monotonicNow(this.#clock)
     const budget = this.#budget.takeAvailable()
     let expired = budget <= 0
     let wake: (() => void) | undefined
@@ -234,7 +233,7 @@ export class Dispatcher<T extends KubeObject = KubeObject> {
       }
     }
     this.#clock.clearTimeout(timer)
-    this.#budget.returnUnused(budget - (this.#clock.now() - started))
+    this.#budget.returnUnused(budget - (monotonicNow(this.#clock) - started))
   }
 }
 

@@ -1,7 +1,6 @@
-import type { Clock, TimerHandle } from '../clock.ts'
+import { monotonicNow, yieldMacrotask, type Clock, type TimerHandle } from '../clock.ts'
 import { newTooLargeResourceVersionError } from '../apimachinery/api-errors.ts'
 import type { StatusError } from '../apimachinery/status.ts'
-import { yieldMacrotask } from './yield-macrotask.ts'
 
 /** How long a read waits for the cache, in milliseconds (`pkg/storage/cacher/watch_cache.go: blockTimeout`). */
 export const blockTimeout = 3_000
@@ -108,7 +107,7 @@ export class Freshness {
       this.#add({
         version: typeof version === 'number' ? version : version > maxSafe ? Infinity : Number(version),
         requested: version,
-        started: this.#clock.now(),
+        started: monotonicNow(this.#clock),
         order: this.#order++,
         resolve,
         reject,
@@ -125,7 +124,7 @@ export class Freshness {
   advance(version: number): void {
     this.#current = version
     if (this.#heap.length === 0 || this.#heap[0]!.version > version) return
-    const now = this.#clock.now()
+    const now = monotonicNow(this.#clock)
     const turns = new Turns()
     do {
       const waiter = this.#heap[0]!
@@ -202,7 +201,7 @@ export class Freshness {
   /** Timers may fire a little early: whoever has not waited the whole time then waits on. */
   #expire(): void {
     this.#timer = undefined
-    const now = this.#clock.now()
+    const now = monotonicNow(this.#clock)
     const turns = new Turns()
     let error: StatusError | undefined
     let requested: bigint | number | undefined

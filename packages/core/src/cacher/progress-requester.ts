@@ -1,4 +1,4 @@
-import type { Clock, TimerHandle } from '../clock.ts'
+import { monotonicNow, type Clock, type TimerHandle } from '../clock.ts'
 
 /** Least milliseconds between two requests (`pkg/storage/cacher/progress/watch_progress.go: progressRequestPeriod`). */
 const progressRequestPeriod = 100
@@ -42,7 +42,7 @@ export class ConditionalProgressRequester {
     this.#onError = options.onError
     this.#period = options.period ?? progressRequestPeriod
     this.#eager = options.eager ?? false
-    this.#last = this.#clock.now()
+    this.#last = monotonicNow(this.#clock)
   }
 
   /** Somebody begins to wait. */
@@ -71,7 +71,7 @@ export class ConditionalProgressRequester {
   }
 
   #schedule(): void {
-    const wait = this.#last + this.#period - this.#clock.now()
+    const wait = this.#last + this.#period - monotonicNow(this.#clock)
     if (wait <= 0) this.#send()
     else this.#timer = this.#clock.setTimeout(() => this.#due(), wait)
   }
@@ -83,7 +83,7 @@ export class ConditionalProgressRequester {
 
   #send(): void {
     this.#disarm()
-    this.#last = this.#clock.now()
+    this.#last = monotonicNow(this.#clock)
     this.#answered = false
     // The next one is planned first: the answer may come before the request returns, and release everybody.
     this.#timer = this.#clock.setTimeout(() => this.#due(), this.#period)

@@ -1,4 +1,4 @@
-import type { Clock } from '../clock.ts'
+import { monotonicNow, type Clock } from '../clock.ts'
 import { newTooManyRequests } from '../apimachinery/api-errors.ts'
 import type { StatusError } from '../apimachinery/status.ts'
 
@@ -28,7 +28,7 @@ export class Ready {
 
   constructor(clock: Clock) {
     this.#clock = clock
-    this.#lastChange = clock.now()
+    this.#lastChange = monotonicNow(clock)
   }
 
   get isReady(): boolean {
@@ -38,7 +38,7 @@ export class Ready {
   check(): ReadyState {
     return {
       generation: this.#generation,
-      elapsed: this.#clock.now() - this.#lastChange,
+      elapsed: monotonicNow(this.#clock) - this.#lastChange,
       error: this.#error(),
     }
   }
@@ -91,7 +91,7 @@ export class Ready {
 
   #change(state: 'pending' | 'ready' | 'stopped'): void {
     this.#state = state
-    this.#lastChange = this.#clock.now()
+    this.#lastChange = monotonicNow(this.#clock)
   }
 
   #error(): Error | undefined {

@@ -1,4 +1,4 @@
-import { delay, type Clock } from '../clock.ts'
+import { monotonicNow, pause, type Clock } from '../clock.ts'
 import { isResourceExpired, isTooLargeResourceVersion, isTooManyRequests } from '../apimachinery/guards.ts'
 import { StatusError, type Status } from '../apimachinery/status.ts'
 import { isError, messageOf } from '../apimachinery/thrown.ts'
@@ -108,7 +108,7 @@ export class Reflector<T extends KubeObject = KubeObject> {
     while (!signal.aborted) {
       watch ??= await this.#openWatch(signal)
       if (watch === undefined) return
-      const started = this.#clock.now()
+      const started = monotonicNow(this.#clock)
       const end = await this.#follow(watch, filling, signal)
       watch = undefined
       if (end.type === 'aborted') return
@@ -119,7 +119,7 @@ export class Reflector<T extends KubeObject = KubeObject> {
         continue
       }
       // The state did not become complete.
-      if (end.type === 'ended') await this.#pause(this.#backoff.next(), signal)
+      if (end.type === 'ended') await pause(this.#clock, this.#backoff.next(), signal)
       else if (!(await this.#survives(new StatusError(end.status), signal))) useList = true
       watch = await this.#fill(useList, signal)
       filling = watch !== undefined
@@ -148,12 +148,12 @@ export class Reflector<T extends KubeObject = KubeObject> {
     started: number,
     signal: AbortSignal,
   ): Promise<boolean> {
-    const now = this.#clock.now()
+    const now = monotonicNow(this.#clock)
     if (end.type === 'ended') return end.events > 0 || now - started >= shortWatch
     const error = new StatusError(end.status)
     this.#onError?.(error)
     if (isTooManyRequests(error)) {
-      await this.#pause(this.#backoff.next(), signal)
+      await pause(this.#clock, this.#backoff.next(), signal)
       return true
     }
     if (end.status.reason === 'InternalError') {
@@ -161,7 +161,7 @@ export class Reflector<T extends KubeObject = KubeObject> {
       if (now - this.#lastInternalError > internalErrorReset) this.#firstInternalError = now
       this.#lastInternalError = now
       if (now - this.#firstInternalError > maxInternalErrorRetryDuration) return false
-      await this.#pause(internalErrorPause, signal)
+      await pause(this.#clock, internalErrorPause, signal)
       return true
     }
     return false
@@ -185,7 +185,7 @@ export class Reflector<T extends KubeObject = KubeObject> {
   async #survives(error: unknown, signal: AbortSignal): Promise<boolean> {
     const passes = isResourceExpired(error) || isTooLargeResourceVersion(error) || isTooManyRequests(error)
     if (!passes && !isUnavailable(error)) return false
-    await this.#pause(this.#backoff.next(), signal)
+    await pause(this.#clock, this.#backoff.next(), signal)
     return true
   }
 
@@ -197,7 +197,7 @@ export class Reflector<T extends KubeObject = KubeObject> {
         if (signal.aborted) return undefined
         this.#onError?.(error)
         if (!isUnavailable(error) && !isTooManyRequests(error)) return undefined
-        await this.#pause(this.#backoff.next(), signal)
+        await pause(this.#clock, this.#backoff.next(), signal)
       }
     }
     return undefined
@@ -215,14 +215,6 @@ export class Reflector<T extends KubeObject = KubeObject> {
     }
     this.#store.replace(state.items, state.resourceVersion)
     this.#lastSynced = state.resourceVersion
-  }
-
-  async #pause(ms: number, signal: AbortSignal): Promise<void> {
-    try {
-      await delay(this.#clock, ms, signal)
-    } catch {
-      // Aborted; the callers look.
-    }
   }
 
   /** Applies what the watch tells until it ends; with `initial` it begins with the whole state. */

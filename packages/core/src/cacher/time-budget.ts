@@ -1,4 +1,4 @@
-import type { Clock } from '../clock.ts'
+import { monotonicNow, type Clock } from '../clock.ts'
 
 /** How much time per second slow watchers may cost the others, in milliseconds (`pkg/storage/cacher/time_budget.go`). */
 const refreshPerSecond = 50
@@ -14,12 +14,12 @@ export class TimeBudget {
 
   constructor(clock: Clock) {
     this.#clock = clock
-    this.#last = clock.now()
+    this.#last = monotonicNow(clock)
   }
 
   /** Takes everything there is, in milliseconds. */
   takeAvailable(): number {
-    const now = this.#clock.now()
+    const now = monotonicNow(this.#clock)
     const gained = Math.max(0, ((now - this.#last) / 1000) * refreshPerSecond)
     const available = Math.min(this.#budget + gained, maxBudget)
     this.#last = now

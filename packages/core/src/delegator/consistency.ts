@@ -1,8 +1,7 @@
-import type { Clock, TimerHandle } from '../clock.ts'
+import { setBackgroundTimer, type Clock, type TimerHandle } from '../clock.ts'
 import { SelectionPredicate } from '../storage/selection-predicate.ts'
 import type { KubeObject } from '../apimachinery/types.ts'
 import type { CacherMetrics } from '../cacher/metrics.ts'
-import { setBackgroundTimer } from '../storage/background-timer.ts'
 import type { ListOptions, ListResult } from '../storage/storage.ts'
 import { Fnv64 } from '../apimachinery/fnv.ts'
 

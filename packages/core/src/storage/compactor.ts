@@ -1,5 +1,4 @@
-import { delay, systemClock, type Clock, type TimerHandle } from '../clock.ts'
-import { setBackgroundTimer } from './background-timer.ts'
+import { pause, setBackgroundTimer, systemClock, type Clock, type TimerHandle } from '../clock.ts'
 import { KVError, type KV, type KVWatch } from './kv.ts'
 import { StoredValue } from './value.ts'
 
@@ -138,7 +137,7 @@ export class Compactor {
       } catch (error) {
         if (!signal.aborted) this.#onError(error)
       }
-      await delay(this.#clock, 1000, signal).catch(() => undefined)
+      await pause(this.#clock, 1000, signal)
     }
   }
 

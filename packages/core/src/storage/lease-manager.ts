@@ -1,4 +1,4 @@
-import type { Clock } from '../clock.ts'
+import { monotonicNow, type Clock } from '../clock.ts'
 import { KVError, type KV } from './kv.ts'
 
 /** At most this much longer than asked for may an object live, in seconds. */
@@ -54,7 +54,7 @@ export class LeaseManager {
   }
 
   async #get(ttlSeconds: number): Promise<number> {
-    const now = this.#clock.now()
+    const now = monotonicNow(this.#clock)
     const extra = Math.min(Math.floor(ttlSeconds * reuseShare), maxReuseSeconds)
     const lastsLongEnough = now + ttlSeconds * 1000 < this.#expiresAt
     // Equal within the same millisecond that it was granted in.

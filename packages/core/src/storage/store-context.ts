@@ -1,4 +1,4 @@
-import type { Clock } from '../clock.ts'
+import { monotonicNow, type Clock } from '../clock.ts'
 import { prepareKey } from './key.ts'
 import type { GroupResource, KubeObject } from '../apimachinery/types.ts'
 import { checkNotEncrypted, CorruptObjectError } from './corrupt-objects.ts'
@@ -57,7 +57,7 @@ export class StoreContext<T extends KubeObject> {
   }
 
   now(): number {
-    return this.#clock.now()
+    return monotonicNow(this.#clock)
   }
 
   /** The full key of an object, or with `recursive` the prefix of many. */

@@ -1,4 +1,4 @@
-import type { Clock } from '../clock.ts'
+import { flushTasks, type Clock } from '../clock.ts'
 
 interface FakeTimer {
   readonly at: number
@@ -45,17 +45,17 @@ export class FakeClock implements Clock {
       throw new TypeError(`step: ms must be a number of milliseconds ≥ 0, got ${String(ms)}`)
     }
     const end = this.#now + ms
-    await settle()
+    await flushTasks()
     for (;;) {
       const due = this.#earliest()
       if (due === undefined || due.at > end) break
       this.#now = Math.max(this.#now, due.at)
       this.#timers.delete(due.id)
       due.callback()
-      await settle()
+      await flushTasks()
     }
     this.#now = end
-    await settle()
+    await flushTasks()
   }
 
   #earliest(): FakeTimer | undefined {
@@ -68,15 +68,3 @@ export class FakeClock implements Clock {
     return earliest
   }
 }
-
-/** Lets pending promises and zero-delay platform tasks (message channels, immediates) run. */
-async function settle(): Promise<void> {
-  for (let i = 0; i < 3; i++) await new Promise<void>((resolve) => macrotask(resolve))
-}
-
-const macrotask: (callback: () => void) => void = (() => {
-  const immediate = (globalThis as { setImmediate?: (callback: () => void) => void }).setImmediate
-  if (immediate) return (callback) => immediate(callback)
-  const timeout = globalThis.setTimeout
-  return (callback) => void timeout(callback, 0)
-})()

@@ -1,4 +1,4 @@
-import type { Clock, TimerHandle } from '../clock.ts'
+import { monotonicNow, type Clock, type TimerHandle } from '../clock.ts'
 import type {
   GetResult,
   KV,
@@ -237,7 +237,7 @@ class LaggedWatch implements KVWatch {
       return
     }
     const revision = 'revision' in response ? response.revision : Infinity
-    this.#held.push({ response, revision, due: this.#clock.now() + ms })
+    this.#held.push({ response, revision, due: monotonicNow(this.#clock) + ms })
     this.deliver()
   }
 
@@ -260,12 +260,12 @@ class LaggedWatch implements KVWatch {
         this.#timerSet = false
         this.deliver()
       },
-      Math.max(0, this.#held[0]!.due - this.#clock.now()),
+      Math.max(0, this.#held[0]!.due - monotonicNow(this.#clock)),
     )
   }
 
   #isDue({ due }: Held): boolean {
-    return !this.#rule().frozen && due <= this.#clock.now()
+    return !this.#rule().frozen && due <= monotonicNow(this.#clock)
   }
 
   #pass(response: KVWatchResponse): void {

@@ -38,10 +38,10 @@ export function beginEntry(
   })
 }
 
-/** Notes how it was answered. */
-export function endEntry(entry: JournalEntry, clock: Clock, trace: RequestTrace, response: KubeResponse): void {
+/** Records the response. */
+export function endEntry(entry: JournalEntry, durationMs: number, trace: RequestTrace, response: KubeResponse): void {
   entry.status = response.status
-  entry.durationMs = clock.now() - entry.time
+  entry.durationMs = durationMs
   entry.source = trace.source
   entry.waitedMs = trace.waitedMs
   entry.stale = trace.stale === true

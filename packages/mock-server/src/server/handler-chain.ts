@@ -1,4 +1,5 @@
 import { StatusError, type Clock } from '@freshread/core'
+import { monotonicNow, pause } from '@freshread/core/apiserver'
 import type { Backend } from './backend.ts'
 import type { Exchanges } from '../control/exchanges.ts'
 import type { Faults } from '../control/faults.ts'
@@ -69,6 +70,7 @@ export class HandlerChain {
     const { clock, exchanges, faults, journal } = this.#parts
     const call = this.#reader.read(request)
     if (!('info' in call)) return call
+    const startedAt = monotonicNow(clock)
     const entry = beginEntry(journal, clock, call)
     let response: KubeResponse
     try {
@@ -80,7 +82,7 @@ export class HandlerChain {
       if (call.audit !== undefined) auditError(call.audit, error)
     }
     this.#parts.auditor?.end(call, response)
-    endEntry(entry, clock, call.trace, response)
+    endEntry(entry, monotonicNow(clock) - startedAt, call.trace, response)
     this.#parts.log?.(entry)
     this.#measure(call, entry.time, response)
     if (request.method === 'HEAD') response = { status: response.status, headers: response.headers }
@@ -169,11 +171,4 @@ export class HandlerChain {
 /** Virtual resources, such as reviews, have no storage. */
 function storesObjects(resource: Resource): boolean {
   return resource.verbs.includes('watch')
-}
-
-function pause(clock: Clock, ms: number, signal: AbortSignal): Promise<void> {
-  return new Promise((resolve) => {
-    const timer = clock.setTimeout(resolve, ms)
-    signal.addEventListener('abort', () => (clock.clearTimeout(timer), resolve()), { once: true })
-  })
 }

@@ -1,4 +1,5 @@
 import type { Clock, TimerHandle } from '@freshread/core'
+import { monotonicNow, setBackgroundTimer } from '@freshread/core/apiserver'
 
 interface Timer {
   readonly due: number
@@ -22,8 +23,12 @@ export class SharedTimerClock implements Clock {
     return this.#clock.now()
   }
 
+  monotonic(): number {
+    return monotonicNow(this.#clock)
+  }
+
   setTimeout(callback: () => void, ms: number): TimerHandle {
-    const timer = { due: this.now() + ms, callback }
+    const timer = { due: this.monotonic() + ms, callback }
     this.#timers.add(timer)
     this.#arm(timer.due)
     return timer
@@ -37,9 +42,7 @@ export class SharedTimerClock implements Clock {
   #arm(due: number): void {
     if (this.#armed !== undefined && this.#armed.due <= due) return
     this.#disarm()
-    const handle = this.#clock.setTimeout(() => this.#fire(due), Math.max(0, due - this.now()))
-    const nodeTimer = handle as { unref?(): void } | undefined
-    nodeTimer?.unref?.()
+    const handle = setBackgroundTimer(this.#clock, () => this.#fire(due), Math.max(0, due - this.monotonic()))
     this.#armed = { due, handle }
   }
 

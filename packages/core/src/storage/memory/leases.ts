@@ -1,6 +1,5 @@
-import type { Clock, TimerHandle } from '../../clock.ts'
+import { monotonicNow, setBackgroundTimer, type Clock, type TimerHandle } from '../../clock.ts'
 import { compareUtf8 } from '../../apimachinery/utf8-order.ts'
-import { setBackgroundTimer } from '../background-timer.ts'
 import { KVError } from '../kv.ts'
 
 /** etcd's minimum with its default election timeout. */
@@ -36,7 +35,7 @@ export class Leases {
       throw new TypeError(`a lease's time to live must be a whole number of seconds above 0, not ${ttlSeconds}`)
     }
     const id = this.#nextId++
-    const expiresAt = this.#clock.now() + Math.max(ttlSeconds, minTtlSeconds) * 1000
+    const expiresAt = monotonicNow(this.#clock) + Math.max(ttlSeconds, minTtlSeconds) * 1000
     this.#leases.set(id, { id, expiresAt, keys: new Set() })
     this.#arm()
     return id
@@ -62,7 +61,7 @@ export class Leases {
     if (this.#leases.size === 0) return
     let first = Infinity
     for (const lease of this.#leases.values()) first = Math.min(first, lease.expiresAt)
-    const wait = Math.max(0, first - this.#clock.now())
+    const wait = Math.max(0, first - monotonicNow(this.#clock))
     const ms = Math.ceil(wait / checkInterval) * checkInterval
     // Browsers and Node cut timers off at 2^31 ms.
     this.#timer = setBackgroundTimer(this.#clock, () => this.#expire(), Math.min(ms, 2 ** 31 - 1))
@@ -70,7 +69,7 @@ export class Leases {
 
   #expire(): void {
     this.#timer = undefined
-    const now = this.#clock.now()
+    const now = monotonicNow(this.#clock)
     for (const lease of Array.from(this.#leases.values())) {
       if (lease.expiresAt > now) continue
       this.#leases.delete(lease.id)

@@ -1,5 +1,4 @@
-import { systemClock, type Clock, type TimerHandle } from '../../clock.ts'
-import { setBackgroundTimer } from '../background-timer.ts'
+import { setBackgroundTimer, systemClock, type Clock, type TimerHandle } from '../../clock.ts'
 import {
   KVError,
   type GetResult,
