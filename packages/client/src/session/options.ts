@@ -16,6 +16,8 @@ export interface RequestOptions {
   readonly maxWaitMs?: number
   /** Whether this read may share a request with an identical one. */
   readonly share?: boolean
+  /** The application does not see this response, so cached reads need not catch up with it. Default false. */
+  readonly background?: boolean
   /** @deprecated Use `maxWaitMs`. */
   readonly deadlineMs?: number
 }
@@ -104,6 +106,7 @@ const isObject = (value: unknown): value is object => typeof value === 'object' 
 const RULES: Rules<SessionOptions & RequestOptions> = {
   pin: ofType('boolean'),
   consistent: ofType('boolean'),
+  background: ofType('boolean'),
   plainReads: oneOf('after-write', 'pin', 'keep'),
   pinWindowMs: duration,
   rv0: oneOf('pin', 'leave'),
