@@ -177,7 +177,7 @@ describe('a controller', () => {
     expect(seen.length).toBeGreaterThan(1)
   })
 
-  it('works on others while a key waits for its writes', async () => {
+  it('with independentKeys, works on others while a key waits for its writes', async () => {
     for (const name of ['a', 'b']) await run(maps.create(map(name)))
     const { informer } = await start({})
     await cluster.clock.step(1000)
@@ -185,6 +185,7 @@ describe('a controller', () => {
     const keys: string[] = []
     const second = new Controller({
       informer,
+      independentKeys: true,
       async reconcile(key) {
         keys.push(key)
         if (key.endsWith('a')) await maps.patch('a', { data: { k: '1' } })
@@ -287,6 +288,68 @@ describe('a controller', () => {
     expect(() => new Controller({ informer, reconcile, concurrency: 0 })).toThrow('option "concurrency"')
     expect(() => new Controller({ informer, reconcile, concurency: 2 } as never)).toThrow('unknown option "concurency"')
   })
+})
+
+describe("the session's earlier writes", () => {
+  it('gives each of 200 keys the next free number', async () => {
+    const numbers = new Set<number>()
+    const { controller, informer } = await start({
+      async reconcile(key) {
+        if (!key.startsWith('parent/')) return
+        numbers.add(informer.store.size)
+        await maps.create({ metadata: { generateName: 'child-', labels: { test: 'yes' } } })
+      },
+    })
+    cluster.kube.control.lag(20)
+    for (let i = 0; i < 200; i++) controller.enqueue(`parent/${i}`)
+    while (controller.pendingKeys().length > 0) await cluster.clock.step(100)
+    expect([numbers.size, informer.store.size]).toEqual([200, 200])
+  })
+
+  it('waits for another caller, whose continuous writes do not starve it', async () => {
+    await run(maps.create(map('a')))
+    const seen: number[] = []
+    const { controller, informer } = await start({
+      filter: () => false,
+      reconcile: async () => void seen.push(Number(informer.store.get('a', 'default')?.data?.['n'])),
+    })
+    cluster.kube.control.lag(100)
+    for (let n = 0; n < 20; n++) {
+      await maps.patch('a', { data: { n: String(n) } })
+      if (n === 5) controller.enqueue('x/y')
+      await cluster.clock.step(30)
+    }
+    expect(seen).toEqual([5])
+  })
+
+  it('stops during the wait without starting the reconcile', async () => {
+    const keys: string[] = []
+    const { controller, running } = await start({ reconcile: async (key) => void keys.push(key) })
+    cluster.kube.control.freeze()
+    await run(maps.create(map('a')))
+    controller.enqueue('x/y')
+    await cluster.clock.step(50)
+    stop.abort()
+    await running
+    expect(keys).toEqual([])
+  })
+})
+
+it('run() resolves only after the reconciles in flight', async () => {
+  const finishers: (() => void)[] = []
+  const { controller, informer, running } = await start({
+    concurrency: 2,
+    reconcile: () => new Promise<void>((resolve) => void finishers.push(resolve)),
+  })
+  for (const key of ['x/a', 'x/b', 'x/c']) controller.enqueue(key)
+  await cluster.clock.step(10)
+  stop.abort()
+  for (const finish of finishers) {
+    expect(await Promise.race([running, cluster.clock.step(10).then(() => informer.running)])).toBe(true)
+    finish()
+  }
+  await running
+  expect([finishers.length, informer.running]).toEqual([2, false])
 })
 
 describe('scheduling', () => {

@@ -35,6 +35,11 @@ export interface ControllerOptions<T extends KubeObject> {
   filter?(object: T): boolean
   /** How many keys are reconciled at a time. Default 1. */
   readonly concurrency?: number
+  /**
+   * Lets a key wait only for the writes of its own last reconcile, instead of all the session's. This is faster, and
+   * safe if no reconcile reads what another key or caller writes. Default false.
+   */
+  readonly independentKeys?: boolean
   /** Milliseconds before a key's first retry, doubling with each failure. Default 5, as in client-go. */
   readonly baseDelayMs?: number
   /** The longest retry delay in milliseconds. Default 1,000,000, as in client-go. */
@@ -46,6 +51,7 @@ const RULES: Rules<ControllerOptions<KubeObject>> = {
   reconcile: ofType('function'),
   filter: ofType('function'),
   concurrency: atLeast(1),
+  independentKeys: ofType('boolean'),
   baseDelayMs: duration,
   maxDelayMs: duration,
 }
@@ -81,8 +87,8 @@ const RECONCILES_PER_TASK = 1000
 const nextTask = (globalThis as { setImmediate?: (callback: () => void) => unknown }).setImmediate ?? setTimeout
 
 /**
- * Calls `reconcile` for every object that changes, never concurrently for one key. As in kube-controller-manager, a key
- * is not reconciled again until the informers reflect its last writes, which it would otherwise repeat.
+ * Calls `reconcile` for every object that changes, never concurrently for one key. A reconcile starts only when the
+ * informers reflect the session's earlier writes, which it would otherwise repeat.
  */
 export class Controller<T extends KubeObject = KubeObject> extends Emitter<ControllerEvents> {
   readonly #options: ControllerOptions<T>
@@ -221,6 +227,12 @@ export class Controller<T extends KubeObject = KubeObject> extends Emitter<Contr
   }
 
   async #reconcile(key: string, { signal, barrier }: Run): Promise<void> {
+    const { independentKeys } = this.#options
+    if (!independentKeys) {
+      await barrier.wait()
+      if (signal.aborted) return
+      this.#queue.markClean(key)
+    }
     const writesBefore = this.#writeCount
     try {
       const result = await this.#options.reconcile(key, { signal, failures: this.#queue.failuresOf(key) })
@@ -237,9 +249,9 @@ export class Controller<T extends KubeObject = KubeObject> extends Emitter<Contr
       if (!this.emit('error', error, key))
         this.#session.options.warn(`FreshRead: failed to reconcile ${key}: ${String(error)}`)
     }
-    // Only this key waits for the informers. Its worker is free for others.
-    if (this.#writeCount === writesBefore) this.#queue.done(key)
-    else barrier.afterWrites(() => this.#queue.done(key))
+    if (this.#writeCount === writesBefore) return this.#queue.done(key)
+    // The key stays pending until the informers reflect its writes. Its worker is free for others.
+    void barrier.wait().then(() => signal.aborted || this.#queue.done(key))
   }
 }
 

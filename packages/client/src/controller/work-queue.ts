@@ -89,6 +89,11 @@ export class WorkQueue {
     return key
   }
 
+  /** Forgets that a key was added since {@link get}, because its processing starts only now. */
+  markClean(key: string): void {
+    this.#dirty.delete(key)
+  }
+
   done(key: string): void {
     if (this.#processing.delete(key) && this.#dirty.delete(key)) this.add(key)
   }

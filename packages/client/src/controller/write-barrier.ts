@@ -9,7 +9,7 @@ interface SessionObserver {
 
 const RETRY_MS = 200
 
-/** Defers callbacks until informers reflect their sessions' writes. Callbacks share one wait, however many there are. */
+/** Waits until informers reflect their sessions' writes. Callers share one wait, however many there are. */
 export class WriteBarrier {
   readonly #informers: readonly SessionObserver[]
   readonly #clock: Clock
@@ -17,17 +17,19 @@ export class WriteBarrier {
   readonly #callbacks: (() => void)[] = []
   #isDraining = false
 
-  /** @param signal drops the remaining callbacks */
+  /** @param signal ends all waits */
   constructor(informers: readonly SessionObserver[], clock: Clock, signal: AbortSignal) {
     this.#informers = informers
     this.#clock = clock
     this.#signal = signal
   }
 
-  /** Calls `callback` once all writes so far are reflected. */
-  afterWrites(callback: () => void): void {
-    this.#callbacks.push(callback)
-    if (!this.#isDraining) void this.#drain()
+  /** Resolves once all writes so far are reflected, or on abort. Continuous writes delay it by one round at most. */
+  wait(): Promise<void> {
+    return new Promise((resolve) => {
+      this.#callbacks.push(resolve)
+      if (!this.#isDraining) void this.#drain()
+    })
   }
 
   async #drain(): Promise<void> {
@@ -35,7 +37,7 @@ export class WriteBarrier {
     while (this.#callbacks.length) {
       const batch = this.#callbacks.splice(0)
       await Promise.all(this.#informers.map((informer) => this.#waitFor(informer)))
-      if (!this.#signal.aborted) for (const callback of batch) callback()
+      for (const callback of batch) callback()
     }
     this.#isDraining = false
   }

@@ -133,6 +133,7 @@ export class ComponentManager {
   #createController<T extends ApiObject>({ name, informer, reconcile, ...options }: ControllerSpec<T>): Controller<T> {
     const controller: Controller<T> = new Controller({
       informer,
+      independentKeys: true,
       ...options,
       reconcile: async (key, { failures }) => {
         for (const pause of this.#pauses) await pause
