@@ -38,6 +38,8 @@ export interface WatchOptions extends GetOptions, Selection {
   readonly sendInitialEvents?: boolean
   readonly allowWatchBookmarks?: boolean
   readonly timeoutSeconds?: number
+  /** Called once the server has accepted the watch. */
+  readonly onOpen?: () => void
 }
 
 /** Options of a write. */
@@ -155,6 +157,7 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
       allowWatchBookmarks,
       timeoutSeconds,
       metadataOnly,
+      onOpen,
       ...call
     } = options
     const query = {
@@ -168,7 +171,10 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
       timeoutSeconds,
     }
     const accept = metadataOnly ? acceptAs('PartialObjectMetadata') : undefined
-    yield* readStream(this.client, { method: 'GET', path: this.#path(), query, accept }, call, jsonLines<WatchEvent<T>>)
+    yield* readStream(this.client, { method: 'GET', path: this.#path(), query, accept }, call, (body) => {
+      onOpen?.()
+      return jsonLines<WatchEvent<T>>(body)
+    })
   }
 
   /** Creates an object. */
