@@ -32,6 +32,9 @@ importers:
       '@peculiar/x509':
         specifier: ^3.1.0
         version: 3.1.0(@peculiar/asn1-schema@3.1.1(asn1js@4.1.0))(asn1js@4.1.0)
+      '@playwright/test':
+        specifier: '*'
+        version: 1.65.1
       '@sinonjs/fake-timers':
         specifier: ^15.5.0
         version: 15.5.0
@@ -163,45 +166,6 @@ importers:
         specifier: 2.9.1
         version: 2.9.1
 
-  test/conformance:
-    dependencies:
-      '@freshread/core':
-        specifier: workspace:*
-        version: link:../../packages/core
-      '@freshread/mock-server':
-        specifier: workspace:*
-        version: link:../../packages/mock-server
-      ajv:
-        specifier: 8.20.0
-        version: 8.20.0
-      msw:
-        specifier: 3.0.5
-        version: 3.0.5(@types/node@24.19.4)(graphql@16.15.0)(supports-color@10.2.2)(typescript@5.9.3)(vite@8.4.0(@types/node@24.19.4)(esbuild@0.28.2)(jiti@2.7.0)(yaml@2.9.1))
-      openapi-typescript:
-        specifier: 7.13.0
-        version: 7.13.0(typescript@5.9.3)
-      typescript:
-        specifier: 5.9.3
-        version: 5.9.3
-
-  test/consistency:
-    dependencies:
-      '@freshread/client':
-        specifier: workspace:*
-        version: link:../../packages/client
-      '@freshread/core':
-        specifier: workspace:*
-        version: link:../../packages/core
-      '@freshread/mock-server':
-        specifier: workspace:*
-        version: link:../../packages/mock-server
-      '@kubernetes/client-node':
-        specifier: 2.0.1
-        version: 2.0.1(bare-buffer@3.7.3)(supports-color@7.2.0)
-      axios:
-        specifier: 1.21.1
-        version: 1.21.1(debug@4.4.3(supports-color@7.2.0))(supports-color@7.2.0)
-
   examples:
     dependencies:
       '@freshread/client':
@@ -238,6 +202,9 @@ importers:
         specifier: 2.9.1
         version: 2.9.1
     devDependencies:
+      '@playwright/test':
+        specifier: 1.65.1
+        version: 1.65.1
       '@types/express':
         specifier: ^5.0.6
         version: 5.0.6
@@ -253,6 +220,9 @@ importers:
       playwright-core:
         specifier: 1.65.1
         version: 1.65.1
+      vite:
+        specifier: ^8.4.0
+        version: 8.4.0(@types/node@24.19.4)(esbuild@0.28.2)(jiti@2.7.0)(yaml@2.9.1)
 
   packages/client:
     dependencies:
@@ -296,6 +266,12 @@ importers:
       '@tanstack/query-core':
         specifier: 5.108.9
         version: 5.108.9
+      '@types/react':
+        specifier: 19.3.4
+        version: 19.3.4
+      '@types/react-dom':
+        specifier: 19.3.0
+        version: 19.3.0(@types/react@19.3.4)
       '@types/ws':
         specifier: ^8.18.1
         version: 8.18.2
@@ -317,6 +293,15 @@ importers:
       client-node-1:
         specifier: npm:@kubernetes/client-node@1.4.0
         version: '@kubernetes/client-node@1.4.0(bare-buffer@3.7.3)(supports-color@7.2.0)'
+      query-core-5.0:
+        specifier: npm:@tanstack/query-core@5.0.0
+        version: '@tanstack/query-core@5.0.0'
+      react:
+        specifier: 19.3.1
+        version: 19.3.1
+      react-dom:
+        specifier: 19.3.1
+        version: 19.3.1(react@19.3.1)
       undici:
         specifier: ^8.14.1
         version: 8.14.1
@@ -400,6 +385,9 @@ importers:
       '@marcbachmann/cel-js':
         specifier: 8.0.0
         version: 8.0.0
+      '@playwright/test':
+        specifier: 1.65.1
+        version: 1.65.1
       '@types/cross-spawn':
         specifier: ^6.0.6
         version: 6.0.6
@@ -490,6 +478,45 @@ importers:
       p-retry:
         specifier: ^7.1.1
         version: 7.1.1
+
+  test/conformance:
+    dependencies:
+      '@freshread/core':
+        specifier: workspace:*
+        version: link:../../packages/core
+      '@freshread/mock-server':
+        specifier: workspace:*
+        version: link:../../packages/mock-server
+      ajv:
+        specifier: 8.20.0
+        version: 8.20.0
+      msw:
+        specifier: 3.0.5
+        version: 3.0.5(@types/node@24.19.4)(graphql@16.15.0)(supports-color@10.2.2)(typescript@5.9.3)(vite@8.4.0(@types/node@24.19.4)(esbuild@0.28.2)(jiti@2.7.0)(yaml@2.9.1))
+      openapi-typescript:
+        specifier: 7.13.0
+        version: 7.13.0(typescript@5.9.3)
+      typescript:
+        specifier: 5.9.3
+        version: 5.9.3
+
+  test/consistency:
+    dependencies:
+      '@freshread/client':
+        specifier: workspace:*
+        version: link:../../packages/client
+      '@freshread/core':
+        specifier: workspace:*
+        version: link:../../packages/core
+      '@freshread/mock-server':
+        specifier: workspace:*
+        version: link:../../packages/mock-server
+      '@kubernetes/client-node':
+        specifier: 2.0.1
+        version: 2.0.1(bare-buffer@3.7.3)(supports-color@7.2.0)
+      axios:
+        specifier: 1.21.1
+        version: 1.21.1(debug@4.4.3(supports-color@7.2.0))(supports-color@7.2.0)
 
 packages:
 
@@ -1577,6 +1604,11 @@ packages:
     peerDependencies:
       '@peculiar/asn1-schema': ^3.0.0
 
+  '@playwright/test@1.65.1':
+    resolution: {integrity: sha512-y+NCIRm2LvY4slUVWvGh1nujJ8RF/hEisIsq2mtUPgdQC4L701bq5hZGMhrpeXjACvwvO9tj5dJqhvM6TP9lbw==}
+    engines: {node: '>=20'}
+    hasBin: true
+
   '@pnpm/deps.graph-sequencer@1100.0.1':
     resolution: {integrity: sha512-pOr5+q1fLYKwFN3LAJuGZEnfXDcQ73zqgDHMtGy+K+uIoUqyY+6MeDCWFwfu+4EFuq76I5EPFofoNAI+Bmmq4A==}
     engines: {node: '>=22.13'}
@@ -1767,6 +1799,9 @@ packages:
   '@sparticuz/chromium@153.0.0':
     resolution: {integrity: sha512-jiGWqSvPMdu4+P9TilYqAR7yEGPEHINx+lCvE/NqNO/EHYzF/x1hUiI5T6ioVIt7dEy7n88byyT0vk+dnsgQwA==}
     engines: {node: ^22.17.0 || >=24.0.0}
+
+  '@tanstack/query-core@5.0.0':
+    resolution: {integrity: sha512-Y1BpiA6BblJd/UlVqxEVeAG7IACn568YJuTTItAiecBI7En+33g780kg+/8lhgl+BzcUPN7o+NjBrSRGJoemyQ==}
 
   '@tanstack/query-core@5.108.9':
     resolution: {integrity: sha512-ymbA7PTXmWQPAxCnw6FyOzsQuUQih6RbA0SE3hUIVitjIbgR0uni2RBg/hmCs5TiPJlQTidtDfwK6DRUrb7zRw==}
@@ -3095,6 +3130,11 @@ packages:
 
   playwright-core@1.65.1:
     resolution: {integrity: sha512-hqPpz7blSMPxWVdoeE1yiBSzXsKiVOd2k+kjCvmUywD2GPO2Dd9HfcWnq9NN0GHbNZDFgZ9JfBFr+X5/BLo0qw==}
+    engines: {node: '>=20'}
+    hasBin: true
+
+  playwright@1.65.1:
+    resolution: {integrity: sha512-vJ1FuoOrNwOKHUIVEvSt3jT1L+wjjDpwhwIstKtfvTh8XIG4FG4bIFuvNdMxi81LGfAhUgUZleVFaOLY4RIUUw==}
     engines: {node: '>=20'}
     hasBin: true
 
@@ -4731,6 +4771,10 @@ snapshots:
     transitivePeerDependencies:
       - asn1js
 
+  '@playwright/test@1.65.1':
+    dependencies:
+      playwright: 1.65.1
+
   '@pnpm/deps.graph-sequencer@1100.0.1': {}
 
   '@preact/signals-core@1.14.5': {}
@@ -4877,6 +4921,8 @@ snapshots:
       - bare-abort-controller
       - bare-buffer
       - react-native-b4a
+
+  '@tanstack/query-core@5.0.0': {}
 
   '@tanstack/query-core@5.108.9': {}
 
@@ -6200,6 +6246,10 @@ snapshots:
   picomatch@4.0.7: {}
 
   playwright-core@1.65.1: {}
+
+  playwright@1.65.1:
+    dependencies:
+      playwright-core: 1.65.1
 
   pluralize@8.0.0: {}
 

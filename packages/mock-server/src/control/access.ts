@@ -17,6 +17,7 @@ const OPEN_ROUTES: ReadonlySet<string> = new Set([
   'restart',
   'snapshot',
   'failNext',
+  'fail',
   'latency',
   'clearFaults',
   'dropWatches',

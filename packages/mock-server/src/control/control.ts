@@ -114,6 +114,14 @@ export interface Control {
   /** Fails the next matching request. */
   failNext(fault: StatusFault | FaultResponder): void
   /**
+   * Fails every matching request, until you call the returned function or `clearFaults()`. Open watches continue.
+   *
+   * @example
+   * const allow = kube.control.fail({ status: 403, reason: 'Forbidden', match: { resource: 'secrets' } })
+   * allow()
+   */
+  fail(fault: Omit<StatusFault, 'times'>): () => void
+  /**
    * Replays a schedule from `explore()`, such as `'2 stale, 4 unavailable'`. The next request is number 1.
    *
    * @param actors callbacks by name: `crash` restarts your program, and the rest run for `other` events
@@ -239,6 +247,7 @@ export function createControl(target: ControlTarget): Control {
       await target.restart(snapshot as MemoryKVSnapshot)
     },
     failNext: (fault) => target.faults.failNext(fault),
+    fail: (fault) => target.faults.fail(fault),
     schedule: (schedule, actors) => {
       const { faults, replica, clock } = target
       const wait = (ms: number, signal: AbortSignal): Promise<void> => delay(clock, ms, signal)

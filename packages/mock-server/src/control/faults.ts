@@ -72,7 +72,7 @@ export function checkDelay(method: string, ms: unknown): void {
   throw new TypeError(`${method}: ms must be a number of milliseconds from 0 to ${MAX_DELAY_MS}, got ${String(ms)}`)
 }
 
-const FAULT_FIELDS: readonly string[] = ['status', 'reason', 'message', 'retryAfterSeconds', 'match', 'times']
+const FAULT_FIELDS: readonly string[] = ['status', 'reason', 'message', 'retryAfterSeconds', 'match']
 
 /** Failures and delays that a test orders. */
 export class Faults {
@@ -97,36 +97,52 @@ export class Faults {
   }
 
   /**
-   * Lets the next matching request fail.
+   * Fails the next matching requests.
    *
-   * @throws TypeError when the fault is wrong
+   * @throws TypeError if the fault is invalid
    */
   failNext(fault: StatusFault | FaultResponder): void {
-    if (typeof fault === 'function') {
-      this.#faults.push({ left: 1, match: undefined, respond: fault })
-      return
+    this.#faults.push(this.#parse('failNext', fault, [...FAULT_FIELDS, 'times']))
+  }
+
+  /**
+   * Fails every matching request, until the returned function or {@link Faults.clear} is called.
+   *
+   * @throws TypeError if the fault is invalid
+   */
+  fail(fault: Omit<StatusFault, 'times'>): () => void {
+    // A function matches every request, so it would hide all later faults for good.
+    if (typeof fault !== 'object' || fault === null) throw new TypeError('fail: expected {status, …}')
+    const lasting = { ...this.#parse('fail', fault, FAULT_FIELDS), left: Infinity }
+    this.#faults.push(lasting)
+    return () => {
+      this.#faults = this.#faults.filter((other) => other !== lasting)
     }
-    if (typeof fault !== 'object' || fault === null) throw new TypeError('failNext: expected a function or {status, …}')
+  }
+
+  #parse(method: string, fault: StatusFault | FaultResponder, fields: readonly string[]): Fault {
+    if (typeof fault === 'function') return { left: 1, match: undefined, respond: fault }
+    if (typeof fault !== 'object' || fault === null)
+      throw new TypeError(`${method}: expected a function or {status, …}`)
     for (const name of Object.keys(fault)) {
-      if (!FAULT_FIELDS.includes(name))
-        throw new TypeError(`failNext: unknown field ${name}; expected ${FAULT_FIELDS.join(', ')}`)
+      if (!fields.includes(name)) throw new TypeError(`${method}: unknown field ${name}; expected ${fields.join(', ')}`)
     }
     const { status, match, times = 1, retryAfterSeconds = 0 } = fault
     for (const name of ['reason', 'message'] as const) {
       if (!['string', 'undefined'].includes(typeof fault[name]))
-        throw new TypeError(`failNext: ${name} must be a string`)
+        throw new TypeError(`${method}: ${name} must be a string`)
     }
     if (!Number.isInteger(retryAfterSeconds) || retryAfterSeconds < 0) {
-      throw new TypeError(`failNext: retryAfterSeconds must be a whole number, got ${String(retryAfterSeconds)}`)
+      throw new TypeError(`${method}: retryAfterSeconds must be a whole number, got ${String(retryAfterSeconds)}`)
     }
     if (!Number.isInteger(status) || status < 400 || status > 599) {
-      throw new TypeError(`failNext: status must be an HTTP status from 400 to 599, got ${String(status)}`)
+      throw new TypeError(`${method}: status must be an HTTP status from 400 to 599, got ${String(status)}`)
     }
     if (!Number.isInteger(times) || times < 1)
-      throw new TypeError(`failNext: times must be a positive integer, got ${String(times)}`)
-    this.#checkMatch('failNext', match)
+      throw new TypeError(`${method}: times must be a positive integer, got ${String(times)}; fail() has no limit`)
+    this.#checkMatch(method, match)
     const response = this.#respond(errorOf(fault))
-    this.#faults.push({ left: times, match, respond: () => response })
+    return { left: times, match, respond: () => response }
   }
 
   /** Has the next `times` requests meet `respond`, which may let the server answer. */

@@ -131,6 +131,7 @@ const operations: Readonly<Record<string, readonly [method: 'GET' | 'POST', run:
   snapshot: ['POST', (_, __, { snapshots }) => snapshots.take()],
   restore: ['POST', (_, given, { snapshots }) => snapshots.restore(given.text('snapshot'))],
   failNext: ['POST', ({ control }, given) => control.failNext(given.fault())],
+  fail: ['POST', ({ control }, given) => void control.fail(given.fault())],
   schedule: ['POST', ({ control }, given) => control.schedule(given.text('schedule') ?? '')],
   latency: ['POST', ({ control }, given) => control.latency(given.needed('ms'), given.match())],
   clearFaults: ['POST', ({ control }) => control.clearFaults()],

@@ -1,0 +1,81 @@
+import {
+  expect as baseExpect,
+  test as base,
+  type Expect,
+  type PlaywrightTestArgs,
+  type PlaywrightTestOptions,
+  type PlaywrightWorkerArgs,
+  type PlaywrightWorkerOptions,
+  type TestType,
+} from '@playwright/test'
+import type { KubeServer } from '../server/kube-server.ts'
+import { serve, type ServedKubeServer, type ServeOptions } from './http.ts'
+import { kubeMatchers } from './matchers.ts'
+
+/** The fixture's additions to each test. */
+export interface KubeFixture {
+  /** The worker's server, in its initial state and with an empty journal. Give its `url` to the page. */
+  kube: Omit<KubeServer, 'close'> & Omit<ServedKubeServer, 'server' | 'close'>
+}
+
+/** The fixture's additions to each worker. */
+export interface KubeWorkerFixture {
+  /** Options of `serve()`. Set them under `use` in the configuration, or with `test.use()` at the top of a file. */
+  kubeOptions: ServeOptions
+  /** The worker's server, for your own worker fixtures, such as a backend that needs its `kubeconfig`. */
+  kubeServer: ServedKubeServer
+}
+
+/**
+ * Playwright's `expect`, with the Kubernetes matchers.
+ *
+ * @example
+ * await expect.poll(() => kube).toHaveReceivedRequest({ verb: 'watch', resource: 'pods' })
+ */
+export const expect: Expect<typeof kubeMatchers> = baseExpect.extend(kubeMatchers)
+
+// In older versions, extend() returns nothing.
+if (expect === undefined) {
+  throw new Error('The kube fixture needs Playwright 1.39 or later: npm install --save-dev @playwright/test@latest')
+}
+
+/**
+ * Playwright's `test`, with one Kubernetes API server per worker, which is reset before every test.
+ *
+ * @example
+ * import { expect, test } from '@freshread/mock-server/playwright'
+ *
+ * test('lists namespaces', async ({ page, kube }) => {
+ *   kube.control.lag(500)
+ *   await page.goto(`/?cluster=${kube.url}`)
+ *   await expect(page.getByText('kube-system')).toBeVisible()
+ * })
+ */
+export const test: TestType<
+  PlaywrightTestArgs & PlaywrightTestOptions & KubeFixture,
+  PlaywrightWorkerArgs & PlaywrightWorkerOptions & KubeWorkerFixture
+> = base.extend<KubeFixture, KubeWorkerFixture>({
+  kubeOptions: [{}, { scope: 'worker', option: true }],
+  kubeServer: [
+    async ({ kubeOptions }, use) => {
+      const served = await serve(kubeOptions)
+      await use(served)
+      await served.close()
+    },
+    { scope: 'worker' },
+  ],
+  kube: [
+    async ({ kubeServer }, use, testInfo) => {
+      const { server, close: _, ...address } = kubeServer
+      await server.reset()
+      server.journal.clear()
+      server.audit.clear()
+      await use({ ...server, ...address })
+      if (testInfo.status !== testInfo.expectedStatus) {
+        await testInfo.attach('Last Kubernetes requests', { body: server.journal.format(), contentType: 'text/plain' })
+      }
+    },
+    // A test can reach the server through its page without naming the fixture.
+    { auto: true },
+  ],
+})
