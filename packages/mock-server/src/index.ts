@@ -15,7 +15,7 @@ export type {
 export { isLoadError, type LoadError, type LoadFailure } from './server/load/errors.ts'
 export type { LoadOptions } from './server/load/load.ts'
 export type { LoadInput, LoadSource, TypedObject } from './server/load/source.ts'
-export type { Cluster, PodUsage, ResourceUsage } from './cluster/cluster.ts'
+export type { Cluster, PodFilter, PodUsage, ResourceUsage } from './cluster/cluster.ts'
 export type {
   ContainerContext,
   ContainerFileSystem,
@@ -28,7 +28,7 @@ export type {
   ImageDefinition,
   Images,
 } from './cluster/kubelet/container-api.ts'
-export type { ClusterOptions, NodeOptions } from './cluster/options.ts'
+export type { ClusterDelays, ClusterOptions, Delay, NodeOptions } from './cluster/options.ts'
 export type { CacheStatus } from './control/cache-status.ts'
 export type { Control, ControlState, ResourceFilter, Snapshot } from './control/control.ts'
 export type { FaultMatch, FaultResponder, StatusFault } from './control/faults.ts'

@@ -2,17 +2,17 @@ import { emulatedVersions, parseFeatureGates, type CacherTuning } from '@freshre
 import { messageOf } from '@freshread/core/apiserver'
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import { OFF_BY_DEFAULT } from '../apiserver/resources/admission-plugins.ts'
-import { MAX_NODES } from '../cluster/options.ts'
 import type { ServeOptions } from '../hosts/http.ts'
 import { CONTROLLERS, type ControllerName } from '../server/options.ts'
 import { ACCESS_FLAGS, type AccessFlags } from './access-flags.ts'
+import { addClusterFlags, type ClusterFlags } from './cluster-flags.ts'
 import { ETCD_FLAGS, type EtcdFlags } from './etcd-flags.ts'
 import { several, trueOrFalse, wholeNumber } from './flag-values.ts'
 import { addLoadFlags, type LoadFlags } from './load-flags.ts'
 import { TLS_FLAGS, type TlsFlags } from './tls-flags.ts'
 
 /** What commands that start a server are told about it. */
-export interface ServerFlags extends AccessFlags, EtcdFlags, LoadFlags, TlsFlags {
+export interface ServerFlags extends AccessFlags, ClusterFlags, EtcdFlags, LoadFlags, TlsFlags {
   readonly port: number
   readonly bind: string
   /** Only `serve` has it: in-cluster configuration cannot express a path. */
@@ -27,9 +27,6 @@ export interface ServerFlags extends AccessFlags, EtcdFlags, LoadFlags, TlsFlags
   readonly emulatedVersion?: string
   readonly coldCaches?: boolean
   readonly watchCacheMaxEvents?: number
-  readonly cluster?: boolean
-  readonly nodes?: number
-  readonly images?: string
   readonly controllers?: readonly ControllerName[]
   readonly enableAdmissionPlugins?: readonly string[]
   readonly disableAdmissionPlugins?: readonly string[]
@@ -57,18 +54,6 @@ export function addServerFlags(command: Command, defaultPort: number): Command {
       'Most events in the history of each watch cache; 0 for the default',
       maxEvents,
     )
-    .option('--cluster', 'Simulate nodes, a scheduler and controllers, so that pods run')
-    .addOption(
-      new Option('--nodes <n>', 'Number of simulated nodes; implies --cluster (default: 1)')
-        .argParser(wholeNumber(0, MAX_NODES))
-        .implies({ cluster: true }),
-    )
-    .addOption(
-      new Option(
-        '--images <module>',
-        'Module whose default export maps images to functions; implies --cluster',
-      ).implies({ cluster: true }),
-    )
     .option('--controllers <names>', `Controllers to run: ${CONTROLLERS.join(', ')}`, several)
     .option('--enable-admission-plugins <names>', `Admission plugins to enable: ${OFF_BY_DEFAULT.join(', ')}`, several)
     .option('--disable-admission-plugins <names>', 'Admission plugins to disable, such as PodSecurity', several)
@@ -94,6 +79,7 @@ export function addServerFlags(command: Command, defaultPort: number): Command {
         .choices(['loopback', 'anyone'])
         .default('loopback'),
     )
+  addClusterFlags(command)
   for (const [flag, help] of [...ACCESS_FLAGS, ...TLS_FLAGS, ...ETCD_FLAGS]) command.option(flag, help)
   return command
 }

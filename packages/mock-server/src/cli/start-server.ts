@@ -3,8 +3,8 @@ import { makeAdminCertificate, makeCertificate, namesOf, trustedClientCAs } from
 import { clusterOption } from '../hosts/node/cluster-option.ts'
 import { createKubeServer } from '../server/kube-server.ts'
 import { accessOptions, readClientCa, writeAuditLog } from './access-flags.ts'
+import { readClusterFlags } from './cluster-flags.ts'
 import { connectEtcd } from './etcd-flags.ts'
-import { loadImages } from './images-flag.ts'
 import { loadFromFlags } from './load-flags.ts'
 import { portOptions, tuningOption, type ServerFlags } from './server-flags.ts'
 import { readTls } from './tls-flags.ts'
@@ -18,7 +18,7 @@ export async function startServer(flags: ServerFlags): Promise<ServedKubeServer>
   const wantedTls = await readTls({ tls: access.tokens !== undefined || flags.clientCertificate === true, ...flags })
   const tls =
     wantedTls === true ? await makeCertificate([...namesOf(flags.bind), ...(flags.hostName ?? [])]) : wantedTls
-  const images = await loadImages(flags.images)
+  const cluster = await readClusterFlags(flags)
   const storage = await connectEtcd(flags)
   const options = {
     ...(featureGates && { featureGates }),
@@ -26,7 +26,7 @@ export async function startServer(flags: ServerFlags): Promise<ServedKubeServer>
     ...(coldCaches && { coldCaches }),
     ...(tuning && { tuning }),
     ...(controllers && { controllers }),
-    ...clusterOption(flags.cluster && { nodes: flags.nodes ?? 1, images }, tls),
+    ...clusterOption(cluster, tls),
     admissionPlugins: {
       ...switched(flags.enableAdmissionPlugins, true),
       ...switched(flags.disableAdmissionPlugins, false),

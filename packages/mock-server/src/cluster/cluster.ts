@@ -14,19 +14,42 @@ export interface PodUsage extends ResourceUsage {
   readonly container?: string
 }
 
+/** Selects the pods that match all given fields. */
+export interface PodFilter {
+  readonly name?: string
+  /** Default: every namespace. */
+  readonly namespace?: string
+  /** Such as `app=web`. */
+  readonly labelSelector?: string
+}
+
 /** Test controls of the simulated cluster. They reject unless the server has the `cluster` option. */
 export interface Cluster {
   /**
    * Resolves when the cluster has nothing left to do before its next timer. It never advances a fake clock.
+   * It skips the `delays` of the cluster, unless `skipDelays` is false.
    *
    * @param options `timeoutMs` is in real time. Default: 60 s, or 3 s without progress while a cache holds back changes
    * @throws Error on timeout, listing what is still busy
    */
-  settled(options?: { readonly timeoutMs?: number }): Promise<void>
+  settled(options?: { readonly timeoutMs?: number; readonly skipDelays?: boolean }): Promise<void>
   /** Adds or replaces an image, for containers that start from now on. It stays registered after a reset or restore. */
   registerImage(name: string, image: ContainerFunction | ImageDefinition): Promise<void>
   /** Ends a running container at once. The pod's restart policy decides what follows. */
   crashContainer(pod: string, options?: CrashOptions): Promise<void>
+  /**
+   * Keeps matching pods that have not started, and future ones, in ContainerCreating. A reset or restore ends all holds.
+   *
+   * @example
+   * ```ts
+   * await kube.cluster.holdPods({ labelSelector: 'app=web' })
+   * // Create the Deployment, and check that the UI shows it as starting.
+   * await kube.cluster.releasePods()
+   * ```
+   */
+  holdPods(filter?: PodFilter): Promise<void>
+  /** Lets matching pods start. Default: all pods. */
+  releasePods(filter?: PodFilter): Promise<void>
   /** Makes a node unreachable. Its pods become unready at once, and are evicted when their tolerations expire. */
   failNode(name: string): Promise<void>
   /** Makes a failed node ready again. */

@@ -3,6 +3,8 @@ import { addOns } from './bootstrap/add-ons.ts'
 import { defaultServiceAccountController, rootCAPublisher } from './bootstrap/namespace-defaults.ts'
 import { tokenSecretController } from './bootstrap/token-secrets.ts'
 import { workloadControllers } from './controllers/index.ts'
+import { Delays } from './delays.ts'
+import type { ClusterContext } from './framework/component.ts'
 import type { ComponentManager } from './framework/manager.ts'
 import { Kubelet } from './kubelet/kubelet.ts'
 import { nodeRuntime } from './kubelet/node-runtime.ts'
@@ -27,6 +29,7 @@ const CONTROLLERS = [
 
 /** The components that tests and the API server call. */
 export interface ClusterHandles {
+  readonly delays: Delays
   readonly nodes: NodeControl
   readonly usage: UsageControl
   readonly kubelet: Kubelet
@@ -35,22 +38,28 @@ export interface ClusterHandles {
 
 /** Adds all components of a cluster. */
 export function addClusterComponents(manager: ComponentManager): ClusterHandles {
+  const delays = manager.add('freshread', (context) => new Delays(context))
   const nodes = manager.add('kubelet', registerNodes)
-  const kubelet = manager.add('kubelet', (context) => new Kubelet(context))
-  manager.add('kube-scheduler', scheduler)
+  const kubelet = manager.add('kubelet', (context) => new Kubelet(context, delays))
+  manager.add('kube-scheduler', delays.apply('scheduling', scheduler))
   manager.add('freshread', addOns)
-  const catalog = addGarbageCollector(manager)
-  manager.add(CONTROLLER_MANAGER, (context) => namespaceController(context, catalog))
-  for (const controller of CONTROLLERS) manager.add(CONTROLLER_MANAGER, controller)
+  const catalog = manager.add(CONTROLLER_MANAGER, delays.apply('controllers', collectGarbage))
+  manager.add(
+    CONTROLLER_MANAGER,
+    delays.apply('controllers', (context) => namespaceController(context, catalog)),
+  )
+  for (const controller of CONTROLLERS) manager.add(CONTROLLER_MANAGER, delays.apply('controllers', controller))
   const usage = manager.add('metrics-server', metricsServer)
-  return { nodes, usage, kubelet, runtime: nodeRuntime(kubelet) }
+  return { delays, nodes, usage, kubelet, runtime: nodeRuntime(kubelet) }
+}
+
+export function addGarbageCollector(manager: ComponentManager): void {
+  manager.add(CONTROLLER_MANAGER, collectGarbage)
 }
 
 /** Returns the collector's catalog, for other components to share. */
-export function addGarbageCollector(manager: ComponentManager): ResourceCatalog {
-  return manager.add(CONTROLLER_MANAGER, (context) => {
-    const catalog = new ResourceCatalog(context)
-    garbageCollector(context, catalog)
-    return catalog
-  })
+function collectGarbage(context: ClusterContext): ResourceCatalog {
+  const catalog = new ResourceCatalog(context)
+  garbageCollector(context, catalog)
+  return catalog
 }

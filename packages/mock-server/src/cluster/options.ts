@@ -14,12 +14,38 @@ export interface NodeOptions {
   readonly capacity?: Readonly<Record<string, string | number>>
 }
 
+/** Milliseconds on the server's clock: a fixed number, or a range to draw from. */
+export type Delay = number | readonly [min: number, max: number]
+
+/**
+ * Changes to the `'realistic'` delays.
+ *
+ * @example
+ * ```ts
+ * createKubeServer({ cluster: { delays: { seed: 7, start: [1000, 3000] } } })
+ * ```
+ */
+export interface ClusterDelays {
+  /** The same seed draws the same sequence of delays. Default 1. */
+  readonly seed?: number
+  /** Before each reconcile of a built-in controller. Default `[20, 60]`. */
+  readonly controllers?: Delay
+  /** Before each attempt to schedule a pod. Default `[20, 60]`. */
+  readonly scheduling?: Delay
+  /** How long a pod is in ContainerCreating. Default `[200, 500]`. */
+  readonly start?: Delay
+  /** Before the kubelet begins to stop a deleted pod. Default `[100, 300]`. */
+  readonly termination?: Delay
+}
+
 /** Options of the simulated cluster. */
 export interface ClusterOptions {
   /** The number of nodes, or a description of each. Default 1. */
   readonly nodes?: number | readonly NodeOptions[]
   /** The functions that containers run, by image name. Other images need no set-up. */
   readonly images?: Images
+  /** Makes the cluster take time, so that code that forgets to wait or to retry fails. Default: no delays. */
+  readonly delays?: 'realistic' | ClusterDelays
   /** Subjects the cluster's requests after start-up to the journal, audit log and faults. Default false. */
   readonly visibleTraffic?: boolean
   /** The PEM certificates in `kube-root-ca.crt`. Default: the CA of a server with TLS, else a placeholder. */

@@ -1,4 +1,5 @@
 import { messageOf, yieldMacrotask } from '@freshread/core/apiserver'
+import type { KubeRequest } from '../apiserver/endpoints/wire/message.ts'
 import type { ClusterHandles } from '../cluster/components.ts'
 import type { ComponentManager } from '../cluster/framework/manager.ts'
 import type { ContainerFunction, ImageDefinition } from '../cluster/kubelet/container-api.ts'
@@ -9,6 +10,8 @@ import type { KubeServerOptions } from './options.ts'
 
 const DISABLED = 'The server has no simulated cluster; pass the option cluster: true, or the flag --cluster'
 const MAX_TIMEOUT_MS = 2 ** 31 - 1
+/** A busy cluster must not hold back a client's update for long. */
+const OVERTAKE_TIMEOUT_MS = 2000
 
 /** Loads the simulated cluster on demand, and ties it to the server's lifecycle. */
 export class ClusterHost {
@@ -56,17 +59,28 @@ export class ClusterHost {
     this.#options = { ...this.#options, images: { ...this.#options.images, [name]: image } }
   }
 
-  async settled(options: { readonly timeoutMs?: number } = {}): Promise<void> {
+  async settled(options: { readonly timeoutMs?: number; readonly skipDelays?: boolean } = {}): Promise<void> {
     if (!this.#hasComponents) throw new Error(DISABLED)
-    const { timeoutMs, ...others } = options
-    if (typeof options !== 'object' || Object.keys(others).length > 0 || !(timeoutMs === undefined || timeoutMs > 0)) {
-      throw new TypeError('settled: the only option is timeoutMs, a number > 0, as in settled({ timeoutMs: 5000 })')
+    const { timeoutMs, skipDelays = true, ...others } = options
+    const hasValidValues = (timeoutMs === undefined || timeoutMs > 0) && typeof skipDelays === 'boolean'
+    if (typeof options !== 'object' || Object.keys(others).length > 0 || !hasValidValues) {
+      throw new TypeError('settled: expected an object with timeoutMs (a number > 0) or skipDelays (a boolean)')
     }
     // A reset during the wait replaces the components.
     for (let ready; ready !== this.#ready;) {
       await (ready = this.#ready)
-      await this.#manager?.settled({ timeoutMs: timeoutMs && Math.min(Math.ceil(timeoutMs), MAX_TIMEOUT_MS) })
+      const settle = async (): Promise<void> =>
+        this.#manager?.settled({ timeoutMs: timeoutMs && Math.min(Math.ceil(timeoutMs), MAX_TIMEOUT_MS) })
+      await (skipDelays ? this.#withoutDelays(settle) : settle())
     }
+  }
+
+  /** Returns a promise if `request` must wait for delayed controllers to go first. Never rejects. */
+  overtake({ method, path }: KubeRequest): Promise<void> | undefined {
+    if (method !== 'PUT' || !this.#options.delays) return undefined
+    const idle = async (): Promise<void> =>
+      this.#manager?.settled({ giveUp: () => this.#hasStalledWatch(), timeoutMs: OVERTAKE_TIMEOUT_MS })
+    return this.#handles?.delays.overtakeUpdate(path, idle).catch(() => {})
   }
 
   /** Holds back reconciles during `work`: half a dump has dependents without owners, and owners without dependents. */
@@ -92,6 +106,16 @@ export class ClusterHost {
     this.#manager?.stop()
   }
 
+  #withoutDelays(work: () => Promise<void>): Promise<void> {
+    return this.#handles?.delays.skipDuring(work) ?? work()
+  }
+
+  /** Clients must not wait for a watch that the test has frozen, or that is broken. */
+  #hasStalledWatch(): boolean {
+    const { backend, registry } = this.#parts
+    return this.#manager?.hasFailingWatch || registry.all().some((resource) => backend.cacheBacklog(resource))
+  }
+
   async #stopAfter(starting: Promise<void> | undefined): Promise<void> {
     await starting
     this.#manager?.stop()
@@ -113,7 +137,7 @@ export class ClusterHost {
   }
 
   async #start(bootstrap: boolean): Promise<void> {
-    const { backend, registry } = this.#parts
+    const { backend } = this.#parts
     const [cluster] = await Promise.all([import('../cluster/index.ts'), backend.ready()])
     if (this.#isClosed) return
     const isVisible = (): boolean => this.#options.visibleTraffic === true && !this.#starting
@@ -123,11 +147,9 @@ export class ClusterHost {
     ))
     if (this.enabled) this.#handles = cluster.addClusterComponents(manager)
     else cluster.addGarbageCollector(manager)
-    // Clients must not wait for a watch that the test has frozen, or that is broken.
-    const giveUp = (): boolean =>
-      manager.hasFailingWatch || registry.all().some((resource) => backend.cacheBacklog(resource))
+    const giveUp = (): boolean => this.#hasStalledWatch()
     const started = manager.start({ bootstrap })
-    const settled = manager.settled({ giveUp, timeoutMs: MAX_TIMEOUT_MS })
+    const settled = this.#withoutDelays(() => manager.settled({ giveUp, timeoutMs: MAX_TIMEOUT_MS }))
     await Promise.race([settled, started.then(() => settled)])
     if (bootstrap) this.#bootstrappedAt = backend.highestRevision || Infinity
   }

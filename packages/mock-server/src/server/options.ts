@@ -7,7 +7,7 @@ import { ADMISSION_PLUGINS, type AdmissionPluginName } from '../apiserver/resour
 import type { UserInfo } from '../apiserver/resources/strategy.ts'
 import type { WebhookTarget } from '../apiserver/resources/webhook-target.ts'
 import { validateImages } from '../cluster/kubelet/validate-images.ts'
-import { MAX_NODES, nodeName, type ClusterOptions, type NodeOptions } from '../cluster/options.ts'
+import { MAX_NODES, nodeName, type ClusterDelays, type ClusterOptions, type NodeOptions } from '../cluster/options.ts'
 import { parseClusterRanges } from '../apiserver/resources/service-ranges.ts'
 
 /** The controllers that the server can run itself. */
@@ -173,10 +173,26 @@ function wrongNodes(value: unknown, path: string): string | undefined {
   return new Set(value.map(nodeName)).size === count ? undefined : 'a list of nodes with distinct names'
 }
 
+const isDelay: Check = (value) => {
+  const range = (Array.isArray(value) ? value : [value, value]) as [number, number]
+  const isValid = range.length === 2 && range.every(Number.isFinite) && range[0] >= 0 && range[0] <= range[1]
+  return isValid ? undefined : 'a number of milliseconds >= 0, or a range [min, max]'
+}
+
+const delayChecks: Readonly<Record<keyof ClusterDelays, Check>> = {
+  seed: (value) => (Number.isSafeInteger(value) ? undefined : 'an integer'),
+  controllers: isDelay,
+  scheduling: isDelay,
+  start: isDelay,
+  termination: isDelay,
+}
+
 const clusterChecks: Readonly<Record<keyof ClusterOptions, Check>> = {
   nodes: wrongNodes,
   // Throws its own error, which names the image.
   images: (value) => void validateImages(value),
+  delays: (value, path) =>
+    value === 'realistic' ? undefined : checkFields(value, path, delayChecks) && "'realistic' or an object",
   visibleTraffic: isBoolean,
   rootCA: isPem,
 }

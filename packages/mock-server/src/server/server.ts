@@ -79,7 +79,9 @@ export class Server {
   }
 
   handle(request: KubeRequest): Promise<KubeResponse> {
-    return this.cluster.starting?.then(() => this.handle(request)) ?? this.#parts.handler.handle(request)
+    if (this.cluster.starting) return this.cluster.starting.then(() => this.handle(request))
+    const { handler } = this.#parts
+    return this.cluster.overtake(request)?.then(() => handler.handle(request)) ?? handler.handle(request)
   }
 
   handleUnseen(request: KubeRequest): Promise<KubeResponse> {

@@ -1,11 +1,14 @@
 import type { Controller } from '@freshread/client'
 import { deepEqual } from '@freshread/core/apiserver'
+import type { PodFilter } from '../cluster.ts'
+import type { Delays } from '../delays.ts'
 import type { ClusterContext } from '../framework/component.ts'
 import { ignoreStatus } from '../framework/errors.ts'
 import { hasCondition, isPodTerminal, keyOf, type ApiObject, type Node, type Pod } from '../framework/objects.ts'
 import type { ContainerFunction, CrashOptions, ImageDefinition } from './container-api.ts'
 import { ImageRegistry } from './images.ts'
 import { PodAddresses } from './pod-addresses.ts'
+import { PodHolds } from './pod-holds.ts'
 import { PodReferences, REFERENCED_RESOURCES } from './pod-references.ts'
 import { PodWorker } from './pod-worker.ts'
 import { Ports } from './runtime/ports.ts'
@@ -24,8 +27,11 @@ export class Kubelet {
   readonly #nodes = new Map<string, NodeState>()
   readonly #persistentVolumes = new Map<string, Volume>()
   readonly #addresses = new PodAddresses()
+  readonly #holds = new PodHolds()
+  readonly #delays: Delays
 
-  constructor(context: ClusterContext) {
+  constructor(context: ClusterContext, delays: Delays) {
+    this.#delays = delays
     this.#context = context
     this.#images = new ImageRegistry(context.options.images)
     const pods = context.informer('pods')
@@ -55,7 +61,12 @@ export class Kubelet {
   /** Applies to containers that start from now on, including those that wait for the image. */
   registerImage(name: string, image: ContainerFunction | ImageDefinition): void {
     this.#images.register(name, image)
-    for (const key of this.#workers.keys()) this.#controller.enqueue(key)
+    this.#syncAll()
+  }
+
+  setHeld(filter: PodFilter, isHeld: boolean): void {
+    this.#holds.set(filter, isHeld)
+    this.#syncAll()
   }
 
   crashContainer(pod: string, options: CrashOptions = {}): void {
@@ -73,6 +84,10 @@ export class Kubelet {
     if (!container) throw refuse(`it has no container "${options.container}". Choose one of: ${names.join(', ')}`)
     if (!container.instance) throw refuse(`container "${container.name}" is not running`)
     container.instance.kill(exitCode, reason)
+  }
+
+  #syncAll(): void {
+    for (const key of this.#workers.keys()) this.#controller.enqueue(key)
   }
 
   #watchReferences(): void {
@@ -109,6 +124,8 @@ export class Kubelet {
       ...this.#nodeState(node.metadata.name),
       context: this.#context,
       images: this.#images,
+      delays: this.#delays,
+      holds: this.#holds,
       persistentVolumes: this.#persistentVolumes,
       pod,
       namespace,

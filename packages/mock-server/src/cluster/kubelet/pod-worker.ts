@@ -1,3 +1,4 @@
+import type { Countdown } from '../delays.ts'
 import { hasCondition, isPodTerminal, type Pod } from '../framework/objects.ts'
 import type { ContainerRole } from './container-types.ts'
 import { ContainerWorker } from './container-worker.ts'
@@ -17,6 +18,8 @@ export class PodWorker {
   /** Init containers and sidecars in order, then the others. */
   readonly #containers = new Map<string, ContainerWorker>()
   readonly #volumes: PodVolumes
+  #startDelay: Countdown | undefined
+  #terminationDelay: Countdown | undefined
   #hasVolumes = false
   #isPastDeadline = false
   #killAt = Infinity
@@ -33,14 +36,19 @@ export class PodWorker {
 
   /** Advances the pod by one observable step, and returns the status to report. */
   async sync(pod: Pod): Promise<Pod['status']> {
-    const { context, requestSync } = this.sandbox
+    const { context, delays, requestSync } = this.sandbox
     this.sandbox.pod = pod
     if (isPodTerminal(pod)) {
       this.kill()
       return pod.status
     }
+    if (pod.metadata.deletionTimestamp) {
+      this.#terminationDelay ??= delays.begin('termination', requestSync)
+      if (!this.#terminationDelay.isOver) return pod.status
+    }
     this.#addContainers()
-    await this.#prepare()
+    if (this.#mayStart()) await this.#prepare()
+    else this.#hasVolumes = false
     context.signal.throwIfAborted()
     const containers = [...this.#containers.values()]
     if (this.#hasVolumes) for (const container of containers) container.resume()
@@ -84,6 +92,14 @@ export class PodWorker {
     for (const { name, restartPolicy } of initContainers) add(name, restartPolicy === 'Always' ? 'sidecar' : 'init')
     for (const { name } of containers) add(name, 'app')
     for (const { name } of ephemeralContainers) add(name, 'ephemeral')
+  }
+
+  /** False during the start delay, and while a test holds the pod. */
+  #mayStart(): boolean {
+    const { delays, holds, pod, requestSync } = this.sandbox
+    if ([...this.#containers.values()].some(({ hasRun }) => hasRun)) return true
+    this.#startDelay ??= delays.begin('start', requestSync)
+    return this.#startDelay.isOver && !holds.isHeld(pod)
   }
 
   /** Only a pod that runs code needs the shell and tokens. */

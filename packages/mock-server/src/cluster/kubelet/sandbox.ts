@@ -1,7 +1,9 @@
+import type { Delays } from '../delays.ts'
 import type { ClusterContext } from '../framework/component.ts'
 import type { EventRecorder } from '../framework/event-recorder.ts'
 import type { Node, Pod } from '../framework/objects.ts'
 import type { ImageRegistry } from './images.ts'
+import type { PodHolds } from './pod-holds.ts'
 import type { PodReferences } from './pod-references.ts'
 import type { Ports } from './runtime/ports.ts'
 import type { Volume } from './runtime/volume.ts'
@@ -18,6 +20,8 @@ export interface NodeState {
 export interface Sandbox extends NodeState {
   readonly context: ClusterContext
   readonly images: ImageRegistry
+  readonly delays: Delays
+  readonly holds: PodHolds
   /** The contents of persistent volumes, by volume name. */
   readonly persistentVolumes: Map<string, Volume>
   /** The latest version. */

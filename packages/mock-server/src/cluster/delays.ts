@@ -1,0 +1,114 @@
+import { parseRequest } from '@freshread/client'
+import type { Clock } from '@freshread/core'
+import { randomFrom } from '../lib/random.ts'
+import type { ClusterContext, Component } from './framework/component.ts'
+import type { ClusterDelays, Delay } from './options.ts'
+
+type Step = Exclude<keyof ClusterDelays, 'seed'>
+
+/** Longer than a few requests, so that clients see every state, yet a rollout fits in a test's default timeout. */
+const REALISTIC: Readonly<Record<Step, Delay>> = {
+  controllers: [20, 60],
+  scheduling: [20, 60],
+  start: [200, 500],
+  termination: [100, 300],
+}
+
+/** A delay that has begun. */
+export interface Countdown {
+  readonly isOver: boolean
+  /** Ends it early. */
+  skip(): void
+}
+
+const OVER: Countdown = { isOver: true, skip: () => {} }
+
+/** The seeded delays of one cluster. They wait on timers, so a delayed key occupies no worker. */
+export class Delays {
+  readonly #clock: Clock
+  readonly #options: ClusterDelays | undefined
+  readonly #random: () => number
+  readonly #pending = new Set<Countdown>()
+  readonly #controllers: { readonly resource: string; readonly byKey: Map<string, Countdown> }[] = []
+  #skippers = 0
+
+  constructor({ clock, options: { delays } }: ClusterContext) {
+    this.#clock = clock
+    this.#options = delays === 'realistic' ? {} : delays
+    this.#random = randomFrom(this.#options?.seed ?? 1)
+  }
+
+  /** @param onOver not called if the countdown is over from the start */
+  begin(step: Step, onOver: () => void): Countdown {
+    const ms = this.#skippers > 0 ? 0 : this.#draw(step)
+    if (ms === 0) return OVER
+    const countdown = {
+      isOver: false,
+      skip: (): void => {
+        if (!this.#pending.delete(countdown)) return
+        this.#clock.clearTimeout(timer)
+        countdown.isOver = true
+        onOver()
+      },
+    }
+    const timer = this.#clock.setTimeout(countdown.skip, ms)
+    this.#pending.add(countdown)
+    return countdown
+  }
+
+  /** Ends all pending delays, and begins none until `work` has ended. */
+  skipDuring(work: () => Promise<void>): Promise<void> {
+    this.#skippers++
+    for (const countdown of this.#pending) countdown.skip()
+    return work().finally(() => this.#skippers--)
+  }
+
+  /** Delays each reconcile of the component's controllers. */
+  apply<Handle>(step: Step, component: Component<Handle>): Component<Handle> {
+    if (!this.#options) return component
+    return (context) => component({ ...context, controller: this.#controllerFactory(step, context) })
+  }
+
+  /**
+   * Runs the delayed reconciles of an object before a client replaces it. In one process, a GET and a PUT are so close
+   * together that a timer would almost never fire between them, and a missing retry would go unnoticed.
+   *
+   * @param idle resolves when the components have no work that is due
+   */
+  async overtakeUpdate(path: string, idle: () => Promise<void>): Promise<void> {
+    const target = parseRequest('PUT', `https://kubernetes.default.svc${path}`)
+    const controllers = this.#controllers.filter(({ resource }) => resource === target?.resource)
+    if (!target || controllers.length === 0) return
+    // The informers may not have received the client's previous write yet.
+    await idle()
+    for (const { byKey } of controllers) byKey.get(`${target.namespace}/${target.name}`)?.skip()
+    await idle()
+  }
+
+  #controllerFactory(step: Step, context: ClusterContext): ClusterContext['controller'] {
+    return (spec) => {
+      const byKey = new Map<string, Countdown>()
+      this.#controllers.push({ resource: spec.informer.resource.name, byKey })
+      const controller = context.controller({
+        ...spec,
+        reconcile: async (object, key) => {
+          const countdown = byKey.get(key) ?? this.begin(step, (): void => controller.enqueue(key))
+          byKey.set(key, countdown)
+          if (!countdown.isOver) return undefined
+          const result = await spec.reconcile(object, key)
+          // Only after a success: delaying a retry would count as one, and reset the key's backoff.
+          byKey.delete(key)
+          return result
+        },
+      })
+      return controller
+    }
+  }
+
+  #draw(step: Step): number {
+    const delay = this.#options ? (this.#options[step] ?? REALISTIC[step]) : 0
+    if (typeof delay === 'number') return delay
+    const [min, max] = delay
+    return Math.round(min + this.#random() * (max - min))
+  }
+}

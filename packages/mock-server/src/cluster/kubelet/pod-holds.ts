@@ -1,0 +1,39 @@
+import { LabelSelector } from '@freshread/core'
+import { goJSON, messageOf } from '@freshread/core/apiserver'
+import type { PodFilter } from '../cluster.ts'
+import type { Pod } from '../framework/objects.ts'
+
+const FILTER_FIELDS = ['name', 'namespace', 'labelSelector']
+
+/** Decides which pods stay in ContainerCreating. The last rule that matches a pod applies. */
+export class PodHolds {
+  readonly #rules: { readonly matches: (pod: Pod) => boolean; readonly isHeld: boolean }[] = []
+
+  set(filter: PodFilter, isHeld: boolean): void {
+    try {
+      this.#rules.push({ matches: compileFilter(filter), isHeld })
+    } catch (cause) {
+      throw new TypeError(`Invalid pod filter ${goJSON(filter)}: ${messageOf(cause)}`, { cause })
+    }
+  }
+
+  isHeld(pod: Pod): boolean {
+    return this.#rules.findLast(({ matches }) => matches(pod))?.isHeld ?? false
+  }
+}
+
+function compileFilter(filter: PodFilter): (pod: Pod) => boolean {
+  if (typeof filter !== 'object' || filter === null || !Object.entries(filter).every(isFilterField)) {
+    throw new TypeError(`expected an object with any of the strings ${FILTER_FIELDS.join(', ')}`)
+  }
+  const { name, namespace, labelSelector = '' } = filter
+  const selector = LabelSelector.parse(labelSelector)
+  return ({ metadata }) =>
+    (name === undefined || name === metadata.name) &&
+    (namespace === undefined || namespace === metadata.namespace) &&
+    selector.matches(metadata.labels)
+}
+
+function isFilterField([field, value]: [string, unknown]): boolean {
+  return FILTER_FIELDS.includes(field) && (value === undefined || typeof value === 'string')
+}
