@@ -1,4 +1,5 @@
 // Takes the pictures that the README shows: of the page, docs/page-light.png and -dark.png, and of its lab, docs/lab-….png.
+import { setTimeout as pause } from 'node:timers/promises'
 import { createKubeServer } from '@freshread/mock-server'
 import { serve } from '@freshread/mock-server/http'
 import { type Locator, type Page, chromium as playwright } from 'playwright-core'
@@ -6,7 +7,6 @@ import { requireBrowser } from '../../scripts/browser/index.ts'
 import { buildIfChanged } from './build.ts'
 
 const DEPLOYMENTS = '/apis/apps/v1/namespaces/default/deployments'
-const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms))
 
 await buildIfChanged()
 const server = createKubeServer({ journalBodies: true })

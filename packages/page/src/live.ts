@@ -1,3 +1,4 @@
+import { delay, systemClock } from '@freshread/core'
 import type { CacheStatus, ControlState, JournalEntry } from '@freshread/mock-server'
 import { batch, signal, type Signal } from '@preact/signals'
 import type { Cluster } from './cluster.ts'
@@ -43,7 +44,7 @@ export class Live {
         // It is gone, or not there yet.
       }
       this.isConnected.value = false
-      await new Promise((resolve) => setTimeout(resolve, RETRY_MS))
+      await delay(systemClock, RETRY_MS)
     }
   }
 

@@ -1,3 +1,4 @@
+import { delay, systemClock } from '@freshread/core'
 import type { Cluster } from './cluster.ts'
 
 const MAPS = '/api/v1/namespaces/default/configmaps'
@@ -40,7 +41,7 @@ export function sendSamples({ fetch }: Cluster): () => void {
     while (!isOver) {
       // A server that is gone, the head of the page tells of.
       await request().catch(() => undefined)
-      await new Promise((resolve) => setTimeout(resolve, ms))
+      await delay(systemClock, ms)
     }
   }
 }

@@ -1,7 +1,17 @@
 import type { JournalEntry } from '@freshread/mock-server'
 
 /** How a read was served. */
-export type Served = 'cache' | 'stale' | 'waited' | 'storage' | 'fallback' | 'late' | 'refused' | 'failed' | 'pending'
+export type Served =
+  | 'cache'
+  | 'stale'
+  | 'waited'
+  | 'storage'
+  | 'fallback'
+  | 'direct'
+  | 'late'
+  | 'refused'
+  | 'failed'
+  | 'pending'
 
 /** Each way to be served: its name, and what it means. */
 export const SERVED: Readonly<Record<Exclude<Served, 'pending'>, readonly [name: string, meaning: string]>> = {
@@ -10,6 +20,7 @@ export const SERVED: Readonly<Record<Exclude<Served, 'pending'>, readonly [name:
   waited: ['waited', 'served from the watch cache after it caught up'],
   storage: ['storage', 'served from storage'],
   fallback: ['fallback', 'served from storage after the cache timed out'],
+  direct: ['direct', 'served without the watch cache or storage, like logs, exec and metrics'],
   late: ['504 timeout', 'the cache did not reach the requested resourceVersion in time'],
   refused: ['429 retry', 'rejected with Retry-After'],
   failed: ['failed', 'failed with another error'],
@@ -27,7 +38,7 @@ export function resourceOf({ group, resource }: JournalEntry): string {
   return group === '' ? resource : `${resource}.${group}`
 }
 
-/** How a read was served, by the journal's account. */
+/** How a read was served, according to the journal. */
 export function servedOf({ status, source, waitedMs, fallback, verb, stale }: JournalEntry): Served {
   if (status === 0) return 'pending'
   if (status === 504) return 'late'
@@ -37,6 +48,7 @@ export function servedOf({ status, source, waitedMs, fallback, verb, stale }: Jo
   if (stale === true) return 'stale'
   if (waitedMs !== undefined) return 'waited'
   if (source !== undefined) return source
-  // Watches begin in the cache; what else names no source was refused on its way in.
-  return verb === 'watch' && status === 200 ? 'cache' : 'failed'
+  if (status >= 400) return 'failed'
+  // The journal records no source for a watch, which starts from the cache.
+  return verb === 'watch' ? 'cache' : 'direct'
 }

@@ -1,3 +1,4 @@
+import { execInPod, KubeClient, podLogs } from '@freshread/client'
 import { MemoryKV, StoredValue } from '@freshread/core'
 import { serve, type ServedKubeServer } from '@freshread/mock-server/http'
 import axe from 'axe-core'
@@ -286,6 +287,51 @@ describe.skipIf(!launchOptions)('the page of a server', { timeout: 60_000 }, () 
     expect(await said('Plain')).toEqual(['schedule: 2 crash', 'created a pod', 'pod exists'])
     await button('Run').waitFor()
     expect(await served.server.control.state()).toMatchObject({ frozen: false })
+  })
+})
+
+describe.skipIf(!launchOptions)('the page of a server with a cluster', { timeout: 60_000 }, () => {
+  let cluster: ServedKubeServer
+  beforeAll(async () => {
+    cluster = await serve({ cluster: true })
+    const pods = new KubeClient({ baseURL: cluster.url }).resource('v1', 'pods', { namespace: 'default' })
+    const containers = ['first', 'second'].map((name) => ({
+      name,
+      image: 'busybox',
+      command: ['sh', '-c', `echo "<b>${name}</b>"; sleep 3600`],
+    }))
+    for (const name of ['web', 'other']) await pods.create({ metadata: { name }, spec: { containers } })
+    await cluster.server.cluster.settled()
+    await podLogs(pods, 'web', { container: 'first' })
+    await execInPod(pods, 'web', ['true'], { container: 'first' })
+    await cluster.server.fetch('/api/v1/pods')
+    await cluster.server.fetch('/api/v1/namespaces/default/pods/web/log?container=missing')
+    await page.goto(`${cluster.url}/_freshread/#objects`)
+  }, 60_000)
+  afterAll(() => cluster.close())
+
+  it('counts logs and exec as successful, and the same reads in the legend and the histogram', async () => {
+    await button('direct (2)').waitFor()
+    await button('failed (1)').waitFor()
+    const total = async (selector: string): Promise<number> =>
+      (await page.locator(selector).allTextContents()).reduce((sum, text) => sum + Number(/\d+/.exec(text)), 0)
+    expect([await total('.legend b'), await total('.bars span'), await total('.counters dd')]).toEqual([4, 4, 1])
+  })
+
+  it("shows an object's Events and each container's log, without adding to the journal", async () => {
+    const requests = cluster.server.journal.entries().length
+    await page.getByRole('grid').getByText('web', { exact: true }).click()
+    await button('Events').click()
+    const scheduled = page.getByRole('list', { name: 'Events' }).getByText('Successfully assigned')
+    expect(await scheduled.textContent()).toContain('default/web')
+    await button('Logs').click()
+    await page.getByRole('log').getByText('<b>first</b>').waitFor()
+    await page.getByLabel('Container').selectOption('second')
+    await page.getByRole('log').getByText('<b>second</b>').waitFor()
+    expect(await violations('.manifest')).toEqual([])
+    await page.getByLabel('Previous').check()
+    await page.getByText('previous terminated container').waitFor()
+    expect(cluster.server.journal.entries()).toHaveLength(requests)
   })
 })
 

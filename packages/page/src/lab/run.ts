@@ -1,4 +1,6 @@
 import { FreshReadSession } from '@freshread/client'
+import { systemClock } from '@freshread/core'
+import { pause } from '@freshread/core/apiserver'
 import { messageIn, told, type Cluster } from '../cluster.ts'
 import { CLIENTS, type Fetch } from './clients.ts'
 import type { Experiment } from './scenarios.ts'
@@ -177,7 +179,7 @@ function play(
   }
   let last = Promise.resolve()
   const taken = steps.map((step) => {
-    last = last.then(() => sleep(step.at - (performance.now() - start), ended)).then(() => take(step))
+    last = last.then(() => pause(systemClock, step.at - (performance.now() - start), ended)).then(() => take(step))
     return { at: step.at, done: last }
   })
   return {
@@ -252,15 +254,6 @@ function atLeast({ metadata }: { readonly metadata: { readonly resourceVersion: 
 /** What `fetch` needs to send an object. */
 function json(object: unknown): RequestInit {
   return { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify(object) }
-}
-
-/** Ends sooner when the signal aborts. */
-function sleep(ms: number, signal?: AbortSignal): Promise<void> {
-  return new Promise((resolve) => {
-    if (ms <= 0 || signal?.aborted === true) return resolve()
-    const timer = setTimeout(resolve, ms)
-    signal?.addEventListener('abort', () => (clearTimeout(timer), resolve()), { once: true })
-  })
 }
 
 /** What an error says; client-node's has the answer's body, whose message is shorter and says more. */

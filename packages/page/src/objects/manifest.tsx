@@ -4,16 +4,13 @@ import { useEffect, useRef } from 'preact/hooks'
 import { told } from '../cluster.ts'
 import { usePage } from '../page.ts'
 import { createEditor, type Editor } from '../ui/editor.ts'
-import { pathOf, type ListedResource } from './resources.ts'
-
-interface Named {
-  readonly namespace: string
-  readonly name: string
-}
+import { ObjectEvents } from './object-events.tsx'
+import { PodLog } from './pod-log.tsx'
+import { pathOf, type ListedResource, type Named } from './resources.ts'
 
 const YAML = 'application/yaml'
 
-/** An object as YAML. What is applied is a request as any client's: the journal has it, and faults may hit it. */
+/** An object's YAML, Events and logs. Edits are ordinary requests: they are journaled, and faults apply. */
 export function Manifest({
   resource,
   object,
@@ -30,6 +27,8 @@ export function Manifest({
   const host = useRef<HTMLDivElement>(null)
   const editor = useRef<Editor>(undefined)
   const said = useSignal<{ readonly text: string; readonly isBad: boolean } | undefined>(undefined)
+  const view = useSignal('YAML')
+  const views = resource.name === 'pods' ? ['YAML', 'Events', 'Logs'] : ['YAML', 'Events']
   const title = object?.name ?? `New ${resource.kind}`
 
   const run = async (action: () => Promise<string>): Promise<void> => {
@@ -102,7 +101,18 @@ export function Manifest({
       <p role="status" class={said.value?.isBad ? 'bad' : 'weak'}>
         {said.value?.text}
       </p>
-      <div ref={host} class="editor" />
+      {object && (
+        <div class="views" role="group" aria-label="View">
+          {views.map((name) => (
+            <button key={name} type="button" aria-pressed={view.value === name} onClick={() => (view.value = name)}>
+              {name}
+            </button>
+          ))}
+        </div>
+      )}
+      <div ref={host} class="editor" hidden={view.value !== 'YAML'} />
+      {object && view.value === 'Events' && <ObjectEvents kind={resource.kind} object={object} />}
+      {object && view.value === 'Logs' && <PodLog path={pathOf(resource, object.namespace, object.name)} />}
     </article>
   )
 }

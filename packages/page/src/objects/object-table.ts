@@ -1,6 +1,6 @@
+import { delay, systemClock } from '@freshread/core'
 import { batch, signal, type Signal } from '@preact/signals'
 import { jsonLines, type Cluster } from '../cluster.ts'
-import type { ListedResource } from './resources.ts'
 
 /** A column as the server's Table defines it. */
 export interface TableColumn {
@@ -45,14 +45,19 @@ export class ObjectTable {
   #isGathering = false
 
   /** Lists and watches until the signal aborts. */
-  async follow(cluster: Cluster, { path }: Pick<ListedResource, 'path'>, aborted: AbortSignal): Promise<void> {
+  async follow(
+    cluster: Cluster,
+    { path, fieldSelector = '' }: { readonly path: string; readonly fieldSelector?: string },
+    aborted: AbortSignal,
+  ): Promise<void> {
+    const url = `${path}?${new URLSearchParams({ fieldSelector })}`
     while (!aborted.aborted) {
       try {
         const options = { headers: HEADERS, signal: aborted }
-        const table = (await (await cluster.unseen(`${path}?resourceVersion=0`, options)).json()) as Table
+        const table = (await (await cluster.unseen(`${url}&resourceVersion=0`, options)).json()) as Table
         this.#fill(table)
         const from = table.metadata!.resourceVersion
-        const watch = await cluster.unseen(`${path}?watch=true&resourceVersion=${from}`, options)
+        const watch = await cluster.unseen(`${url}&watch=true&resourceVersion=${from}`, options)
         for await (const event of jsonLines<TableEvent>(watch)) {
           if (event.type === 'ERROR') break
           this.#apply(event)
@@ -60,7 +65,7 @@ export class ObjectTable {
       } catch {
         // Whatever went wrong, the next list tells the whole state.
       }
-      await new Promise((resolve) => setTimeout(resolve, RETRY_MS))
+      await delay(systemClock, RETRY_MS)
     }
   }
 

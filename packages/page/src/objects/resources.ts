@@ -13,6 +13,12 @@ export interface ListedResource {
   readonly isNamespaced: boolean
 }
 
+/** Identifies an object of a resource. A cluster-scoped object has the namespace `''`. */
+export interface Named {
+  readonly namespace: string
+  readonly name: string
+}
+
 interface Discovery {
   readonly items: readonly {
     readonly metadata: { readonly name?: string }

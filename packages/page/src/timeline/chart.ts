@@ -291,6 +291,7 @@ function mark(ctx: CanvasRenderingContext2D, served: Served, x: number, y: numbe
   if (served === 'storage') ctx.rect(x - r, y - r, 2 * r, 2 * r)
   else if (served === 'stale') cross(ctx, x, y, r * 1.8)
   else if (served === 'fallback') polygon(ctx, x, y, r * 1.5, 4, 0)
+  else if (served === 'direct') polygon(ctx, x, y, r * 1.5, 3, 0)
   else if (served === 'late') polygon(ctx, x, y, r * 1.5, 3, Math.PI / 2)
   else if (served === 'refused') polygon(ctx, x, y, r * 1.5, 3, -Math.PI / 2)
   else ctx.arc(x, y, r * 1.1, 0, 2 * Math.PI)

@@ -106,7 +106,6 @@ export function Timeline(): JSX.Element {
     <section class="timeline" aria-labelledby="timeline-title">
       <header>
         <h2 id="timeline-title">Reads by outcome</h2>
-        <Legend hidden={hidden.value} onToggle={(served) => (hidden.value = toggled(hidden.value, served))} />
         <div class="tools">
           <button
             type="button"
@@ -131,6 +130,7 @@ export function Timeline(): JSX.Element {
             ))}
           </select>
         </div>
+        <Legend hidden={hidden.value} onToggle={(served) => (hidden.value = toggled(hidden.value, served))} />
       </header>
       <div class="plot">
         <div

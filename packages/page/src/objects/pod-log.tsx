@@ -1,0 +1,73 @@
+import type { Pod } from '@freshread/client/types'
+import { systemClock } from '@freshread/core'
+import { messageOf, pause } from '@freshread/core/apiserver'
+import { useSignal } from '@preact/signals'
+import type { JSX } from 'preact'
+import { useEffect } from 'preact/hooks'
+import { usePage } from '../page.ts'
+
+const TAIL_LINES = 1000
+const POLL_MS = 1000
+
+/** The end of a container's log. Polling follows restarts, and holds none of the browser's six connections. */
+export function PodLog({ path }: { readonly path: string }): JSX.Element {
+  const { cluster } = usePage()
+  const containers = useSignal<readonly string[]>([])
+  const selected = useSignal<string | undefined>(undefined)
+  const previous = useSignal(false)
+  const log = useSignal<{ readonly text?: string; readonly error?: string }>({})
+
+  const read = async (signal: AbortSignal): Promise<string> => {
+    containers.value = containersOf((await (await cluster.unseen(path, { signal })).json()) as Pod)
+    const query = new URLSearchParams({
+      container: selected.value ?? containers.value[0] ?? '',
+      previous: String(previous.value),
+      tailLines: String(TAIL_LINES),
+    })
+    return (await cluster.unseen(`${path}/log?${query}`, { signal })).text()
+  }
+  const poll = async (signal: AbortSignal): Promise<void> => {
+    while (!signal.aborted) {
+      const result = await read(signal).then(
+        (text) => ({ text }),
+        (error: unknown) => ({ error: messageOf(error) }),
+      )
+      if (signal.aborted) return
+      log.value = result
+      await pause(systemClock, POLL_MS, signal)
+    }
+  }
+  useEffect(() => {
+    const closed = new AbortController()
+    void poll(closed.signal)
+    return () => closed.abort()
+  }, [path, selected.value, previous.value])
+
+  const { text, error } = log.value
+  return (
+    <>
+      <div class="views">
+        <select aria-label="Container" onChange={(event) => (selected.value = event.currentTarget.value)}>
+          {containers.value.map((name) => (
+            <option key={name}>{name}</option>
+          ))}
+        </select>
+        <label>
+          <input type="checkbox" onChange={(event) => (previous.value = event.currentTarget.checked)} /> Previous
+        </label>
+      </div>
+      {error && <p class="bad">{error}</p>}
+      {text === '' && <p class="weak">The log is empty.</p>}
+      {text && (
+        <pre class="log" role="log" aria-label="Log" tabIndex={0}>
+          {text}
+        </pre>
+      )}
+    </>
+  )
+}
+
+function containersOf({ spec }: Pod): string[] {
+  const { containers = [], initContainers = [], ephemeralContainers = [] } = spec ?? {}
+  return [...containers, ...initContainers, ...ephemeralContainers].map(({ name }) => name)
+}
