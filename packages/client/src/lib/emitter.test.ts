@@ -68,3 +68,10 @@ it('calls each registration with its own context', () => {
   door.open('wind')
   expect(listener.mock.contexts).toEqual(['always', 'once', door, 'always', door])
 })
+
+it.each(['on', 'once', 'addListener'] as const)('lists and removes the function that was passed to %s', (add) => {
+  const listener = vi.fn()
+  const door = new Door()[add]('open', listener)
+  expect(door.listeners('open')).toEqual([listener])
+  expect(door.removeListener('open', listener).listenerCount('open')).toBe(0)
+})
