@@ -1,4 +1,5 @@
 import { type Clock, startTimer } from './clock.ts'
+import { standardSignal } from './signal.ts'
 import { checkOption, duration } from './validate.ts'
 
 /** Ways to end a call early. */
@@ -16,10 +17,11 @@ export interface CallLimits {
  */
 export async function withDeadline<T>(
   clock: Clock,
-  { signal, timeoutMs }: CallLimits,
+  { signal: given, timeoutMs }: CallLimits,
   call: (signal: AbortSignal | undefined) => Promise<T>,
   waitingFor?: () => string,
 ): Promise<T> {
+  const signal = standardSignal(given)
   if (timeoutMs === undefined) return call(signal)
   // A negative value is a computed deadline that has already passed.
   checkOption('FreshRead', 'timeoutMs', timeoutMs < 0 ? 0 : timeoutMs, duration)

@@ -17,6 +17,12 @@ export function isBrowserFetch(): boolean {
   return !new Request('http://localhost', { headers: { 'accept-encoding': 'identity' } }).headers.has('accept-encoding')
 }
 
+/** One of Node's modules, without an import that a browser bundle would have to resolve. Needs Node 20.16. */
+export function nodeModule<Module>(name: `node:${string}`): Module | undefined {
+  const { process } = globalThis as { process?: { getBuiltinModule?(name: string): unknown } }
+  return process?.getBuiltinModule?.(name) as Module | undefined
+}
+
 let decoder: InstanceType<typeof TextDecoder> | undefined
 
 /** Parses a string or bytes as JSON, or returns `undefined` if that fails. Other values count as already parsed. */

@@ -4,6 +4,7 @@ import { hasFiniteBody } from '../protocol/headers.ts'
 import { type RequestInfo, isPassedOn } from '../protocol/request-path.ts'
 import { type Outcome, classify } from '../retry/classify.ts'
 import type { Answered, Exchange } from './exchange.ts'
+import { sendOutgoing } from './nested-requests.ts'
 import type { Plan } from './read-planner.ts'
 import type { Baseline } from './version-tracker.ts'
 
@@ -30,9 +31,12 @@ export async function sendAttempt<A extends Answered>(
   request: RequestInfo,
   plan: Plan,
   clock: Clock,
+  session?: object,
 ): Promise<Received<A>> {
+  const { method, customTransport } = exchange
+  const outgoing = { session, method, url: plan.url, headers: exchange.headers, body: exchange.body, customTransport }
   try {
-    const reply = await exchange.send(plan.url)
+    const reply = await sendOutgoing(outgoing, () => exchange.send(plan.url))
     const { status, headers } = reply.response
     const isSuccess = status < 400
     if ((isSuccess && isStreamed(request)) || !hasFiniteBody(reply.response)) {

@@ -1,6 +1,7 @@
 import pRetry from 'p-retry'
 import { delay, monotonicNow } from '../lib/clock.ts'
 import { type Instant, instantNow } from '../lib/instant.ts'
+import { standardSignal } from '../lib/signal.ts'
 import { type RequestInfo, isObjectRead, isRead } from '../protocol/request-path.ts'
 import { isComparable } from '../protocol/resource-version.ts'
 import { type Outcome, isVersionTooLarge } from '../retry/classify.ts'
@@ -43,12 +44,13 @@ class AttemptError<A> extends Error {
 /** One caller's request, from its first attempt to its last. */
 export class Call<A extends Answered> implements PlanInput {
   readonly exchange: Exchange<A>
+  readonly signal: AbortSignal | undefined
   readonly url: string
   readonly request: RequestInfo
   readonly settings: Settings
   readonly pinning: ReadPinning
   /** The failed attempts so far. */
-  readonly tries: Try[] = []
+  tries: Try[] = []
   calledAt: Instant
   /** The plan of the attempt in flight; `undefined` while the call waits to be sent. */
   inFlight: Plan | undefined
@@ -61,6 +63,7 @@ export class Call<A extends Answered> implements PlanInput {
 
   constructor(context: CallContext, exchange: Exchange<A>, request: RequestInfo, settings: Settings) {
     this.exchange = exchange
+    this.signal = standardSignal(exchange.signal)
     this.url = exchange.url
     this.request = request
     this.settings = settings
@@ -71,19 +74,30 @@ export class Call<A extends Answered> implements PlanInput {
     this.pinning = new ReadPinning(this, this.#address, context.tracker)
   }
 
+  /** Whether identical concurrent calls may use one request. */
+  get isShareable(): boolean {
+    const { exchange, request, settings } = this
+    return (settings.share ?? !exchange.customTransport) && isObjectRead(request) && Boolean(exchange.identity)
+  }
+
+  /** How an attempt would be sent now. */
+  plan(): Plan {
+    return this.pinning.plan()
+  }
+
   /** Resolves to the final attempt, successful or not. Rejects if the caller aborts while none is in flight. */
   async run(): Promise<CallResult<A>> {
     // Lets identical reads that start in the same turn join this one before it is sent.
-    await undefined
+    if (!this.exchange.sendImmediately || this.isShareable) await undefined
     let succeeded: Attempt<A> | undefined
     try {
       return await pRetry(async (number) => (succeeded = await this.#attempt(number)), {
-        signal: this.exchange.signal ?? undefined,
+        signal: this.signal,
         // The policy limits attempts and sets delays. p-retry's timer cannot follow Retry-After or an injected clock.
         retries: Infinity,
         minTimeout: 0,
         shouldRetry: ({ error, attemptNumber }) =>
-          error instanceof AttemptError && this.#prepareRetry(error.attempt, attemptNumber),
+          error instanceof AttemptError && !this.settings.isNested && this.#prepareRetry(error.attempt, attemptNumber),
       })
     } catch (error) {
       // p-retry discards a success that races with an abort, but an applied write must still be recorded.
@@ -97,10 +111,10 @@ export class Call<A extends Answered> implements PlanInput {
   /** Sends one attempt. Throws an AttemptError unless it succeeds. */
   async #attempt(number: number): Promise<Attempt<A>> {
     const { request, pinning } = this
-    let plan = pinning.plan()
+    let plan = this.plan()
     if (number === 1 && pinning.bypassIfLagging(plan)) {
       this.#context.events.emit('unpin', { request, attempt: number, reason: 'behind', delayMs: 0 })
-      plan = pinning.plan()
+      plan = this.plan()
     }
     const attempt = await this.#send(plan, number)
     if (isServerHealthy(attempt.status)) {
@@ -126,7 +140,7 @@ export class Call<A extends Answered> implements PlanInput {
     if (isComparable(plan.pin)) counters.pinned++
     events.emit(number === 1 ? 'try' : 'retry', event)
 
-    const received = await sendAttempt(exchange, request, plan, clock)
+    const received = await sendAttempt(exchange, request, plan, clock, events)
     const { status, outcome, error, reply } = received
     const durationMs = monotonicNow(clock) - baseline.sentAt.monotonic
     events.emit('response', { status, outcome, error, durationMs, ...event })
@@ -155,7 +169,7 @@ export class Call<A extends Answered> implements PlanInput {
     this.inFlight = undefined
     counters.waitedMs += ms
     events.emit(action, { request, attempt: number, reason: kind, delayMs: ms })
-    if (ms > 0) await delay(this.settings.clock, ms, this.exchange.signal)
+    if (ms > 0) await delay(this.settings.clock, ms, this.signal)
     return !isBackpressure(outcome) || this.#waitForTurn(outcome)
   }
 
@@ -189,7 +203,7 @@ export class Call<A extends Answered> implements PlanInput {
   async #waitForTurn(outcome: Outcome): Promise<boolean> {
     const { retryBudget, clock } = this.settings
     this.#queue = retryBudget.queueFor(this.#address.cluster, this.#address.resource, clock)
-    const isAdmitted = await this.#queue.waitForTurn(this.#remainingMs(), this.exchange.signal)
+    const isAdmitted = await this.#queue.waitForTurn(this.#remainingMs(), this.signal)
     return isAdmitted || this.#giveUp(outcome, 'deadline')
   }
 

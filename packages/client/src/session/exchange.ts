@@ -28,6 +28,8 @@ export interface ExchangeRequest<A> {
   readonly identity?: unknown
   /** The transport may add credentials that `identity` does not show, so reads are shared only with `share: true`. */
   readonly customTransport?: boolean | undefined
+  /** Sends the first attempt synchronously, unless it may be shared, because the caller may close the transport next. */
+  readonly sendImmediately?: boolean | undefined
   /** Sends one attempt to `url`. Resolves for every HTTP status, and rejects only when there is no response. */
   send(url: string): Promise<A>
 }

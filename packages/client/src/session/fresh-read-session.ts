@@ -4,9 +4,11 @@ import { Emitter } from '../lib/emitter.ts'
 import { instantNow } from '../lib/instant.ts'
 import { selectCluster } from '../protocol/cluster.ts'
 import { type RequestInfo, isRead, parseRequest } from '../protocol/request-path.ts'
-import { Call, type CallContext } from './call.ts'
+import { Call, type CallContext, type CallResult } from './call.ts'
 import { type Answered, type Exchange, type ExchangeRequest, type Requester, rememberTries } from './exchange.ts'
 import { type CompatibleExchange, sendLegacyExchange } from './legacy-exchange.ts'
+import { type LegacyCall, LegacyHooks, type LegacyPlan, type LegacyResult } from './legacy-hooks.ts'
+import { roleOf } from './nested-requests.ts'
 import { observeRead, observeWrite } from './observe-response.ts'
 import {
   type ResolvedOptions,
@@ -27,6 +29,8 @@ import { WarningReporter } from './warnings.ts'
 /** How long kube-apiserver waits for its cache before it reports ResourceVersionTooLarge. */
 const SERVER_WAIT_MS = 3000
 const API_METHOD = /^(GET|HEAD|OPTIONS|POST|PUT|PATCH|DELETE)$/i
+/** Sends a request once and unchanged, and records its response. */
+const OBSERVE_ONLY = { isNested: true, pin: false, consistent: false, share: false } as const
 
 /**
  * One reader's view of Kubernetes: a page, a job or a controller. No read through a session is older than what the
@@ -36,6 +40,11 @@ export class FreshReadSession extends Emitter<SessionEvents> implements Requeste
   readonly options: ResolvedOptions
   /** The global `fetch`, sent through this session. */
   readonly fetch: Fetch = wrapFetch(globalFetch, this)
+  /** @deprecated Use `exportPins`, `importPins` and `clear`. */
+  // oxlint-disable-next-line typescript/no-explicit-any -- a subclass may have its own member of this name
+  declare protected knowledge: any
+  /** Only a subclass has them. */
+  readonly #hooks: LegacyHooks | undefined
   readonly #settings: Settings
   readonly #tracker: VersionTracker
   readonly #context: CallContext
@@ -51,6 +60,10 @@ export class FreshReadSession extends Emitter<SessionEvents> implements Requeste
     this.#tracker = new VersionTracker(this.#settings.maxObjects, this)
     const warnings = new WarningReporter(this)
     this.#context = { tracker: this.#tracker, events: this, counters: this.#counters, warnings }
+    if (new.target !== FreshReadSession) {
+      this.#hooks = new LegacyHooks(this, this.#context, this.#settings, (call) => this.#send(call))
+      if (!Reflect.has(this, 'knowledge')) this.knowledge = this.#hooks.knowledge
+    }
   }
 
   /** Counters since the session was created. */
@@ -113,9 +126,12 @@ export class FreshReadSession extends Emitter<SessionEvents> implements Requeste
   async request<A>(exchange: CompatibleExchange<A>): Promise<A> {
     const settings = exchange.options ? { ...this.#settings, ...checkOptions(exchange.options) } : this.#settings
     const request = this.#parse(exchange)
-    if (!request) return exchange.send(exchange.url)
+    const role = request && roleOf(this, exchange, request, (outer) => this.#parse(outer))
+    if (!request || role === 'forward') return exchange.send(exchange.url)
     const send = <B extends Answered>(current: Exchange<B>): Promise<B> =>
-      this.#run(new Call(this.#context, current, request, settings))
+      this.#run(
+        new Call(this.#context, current, request, role === 'observe' ? { ...settings, ...OBSERVE_ONLY } : settings),
+      )
     return await (exchange.view
       ? sendLegacyExchange(exchange, request, send)
       : send(exchange as Exchange<A & Answered>))
@@ -126,7 +142,40 @@ export class FreshReadSession extends Emitter<SessionEvents> implements Requeste
     return super.emit(event, ...args)
   }
 
-  #parse({ method, url, contentType, headers }: ExchangeRequest<unknown>): RequestInfo | undefined {
+  // TypeScript erases the type parameters of overloads, so these also admit a subclass's unrelated method of the same name.
+  /** @deprecated Override `request`. */
+  protected run<C extends LegacyCall, R extends Promise<LegacyResult> = Promise<LegacyResult>>(
+    call: C,
+    ...unused: never[]
+  ): R
+  /** @deprecated Override `request`. */
+  protected run<C extends LegacyCall, R extends Promise<LegacyResult>>(call: C, ...unused: never[]): R
+  protected run(call: LegacyCall): Promise<LegacyResult> {
+    return this.#hooks!.run(call)
+  }
+
+  /** @deprecated Override `request`, and pass the `consistent` or `pin` option. */
+  protected plan<C extends LegacyCall, V extends string, R extends LegacyPlan = LegacyPlan>(
+    call: C,
+    needed?: V,
+    ...unused: never[]
+  ): R
+  /** @deprecated Override `request`, and pass the `consistent` or `pin` option. */
+  protected plan<C extends LegacyCall, V extends string, R extends LegacyPlan>(
+    call: C,
+    needed?: V,
+    ...unused: never[]
+  ): R
+  protected plan(call: LegacyCall, needed?: string): LegacyPlan {
+    return this.#hooks!.plan(call, needed)
+  }
+
+  #parse({
+    method,
+    url,
+    contentType,
+    headers,
+  }: Omit<ExchangeRequest<unknown>, 'send' | 'replayable'>): RequestInfo | undefined {
     if (!API_METHOD.test(method)) return undefined
     const request = parseRequest(method, url, contentType, this.#settings.servers)
     const cluster = request && selectCluster(this.#settings.cluster, url, headers)
@@ -135,16 +184,20 @@ export class FreshReadSession extends Emitter<SessionEvents> implements Requeste
 
   /** Runs a call and records its final result. Earlier attempts never reach the caller, so they pin nothing. */
   async #run<A extends Answered>(call: Call<A>): Promise<A> {
-    const result = await this.#singleFlight.run(call)
+    const result = await (this.#hooks?.send(call) ?? this.#send(call))
     const { reply, error, tries } = result
     const isWrite = !isRead(call.request)
     rememberTries(reply ?? error, tries)
     if (isWrite) observeWrite(this.#context, call, result)
     if (!reply) throw error
-    if (isWrite) return reply
-    if (call.request.verb === 'get' && call.pinning.hasTimedOut && !call.giveUpReason) {
+    return isWrite ? reply : observeRead(this.#tracker, call, result, reply)
+  }
+
+  async #send<A extends Answered>(call: Call<A>): Promise<CallResult<A>> {
+    const result = await this.#singleFlight.run(call)
+    if (result.reply && call.request.verb === 'get' && call.pinning.hasTimedOut && !call.giveUpReason) {
       void probeForRewind(this.#tracker, call)
     }
-    return observeRead(this.#tracker, call, result, reply)
+    return result
   }
 }

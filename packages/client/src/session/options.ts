@@ -84,7 +84,11 @@ export interface ResolvedOptions extends Required<Omit<SessionOptions, 'servers'
 }
 
 /** The options in effect for a call. `share` has no default here, because that depends on the transport. */
-export type Settings = Omit<ResolvedOptions, 'share' | 'deadlineMs' | 'maxOwnObjects'> & RequestOptions
+export type Settings = Omit<ResolvedOptions, 'share' | 'deadlineMs' | 'maxOwnObjects'> &
+  RequestOptions & {
+    /** An outer adapter retries this request. */
+    readonly isNested?: boolean
+  }
 
 const DEFAULTS: Omit<Settings, 'servers' | 'retryBudget'> = {
   plainReads: 'after-write',

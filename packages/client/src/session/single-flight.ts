@@ -1,7 +1,6 @@
 import { abortable } from '../lib/deadline.ts'
 import { laterOf } from '../lib/instant.ts'
 import { hasFiniteBody } from '../protocol/headers.ts'
-import { isObjectRead } from '../protocol/request-path.ts'
 import { ANY_VERSION, isNewer } from '../protocol/resource-version.ts'
 import type { Call, CallResult } from './call.ts'
 import type { Answered } from './exchange.ts'
@@ -25,7 +24,7 @@ export class SingleFlight {
 
   /** Runs a call, or joins an identical one. */
   run<A extends Answered>(call: Call<A>): Promise<CallResult<A>> {
-    if (!isShareable(call)) return call.run()
+    if (!call.isShareable) return call.run()
     const { method, url, identity, options } = call.exchange
     const key = identityKey([method.toUpperCase(), url, call.request.cluster, identity, options])
     const flight = this.#flights.get(key) as Flight<A> | undefined
@@ -58,7 +57,7 @@ export class SingleFlight {
     // Further attempts must also respect this caller's pin window.
     leader.calledAt = laterOf(leader.calledAt, call.calledAt)!
     this.#onJoin()
-    await abortable(Promise.allSettled([flight.result]), call.exchange.signal)
+    await abortable(Promise.allSettled([flight.result]), call.signal)
     // The leader's signal and deadline do not apply to this caller.
     if (leader.exchange.signal?.aborted || (joinedLate && leader.giveUpReason === 'deadline')) return this.run(call)
     const result = await flight.result
@@ -66,16 +65,12 @@ export class SingleFlight {
   }
 }
 
-function isShareable({ exchange, request, settings }: Call<Answered>): boolean {
-  return (settings.share ?? !exchange.customTransport) && isObjectRead(request) && Boolean(exchange.identity)
-}
-
 /** Whether the leader's response will be at least as fresh as the one that `call` would get by itself. */
 function canJoin(leader: Call<Answered>, call: Call<Answered>): boolean {
-  const offered = (leader.inFlight ?? leader.pinning.plan()).resourceVersion
+  const offered = (leader.inFlight ?? leader.plan()).resourceVersion
   // A consistent read that was already sent may miss a write made since.
   if (offered === undefined) return !leader.inFlight
-  const needed = call.pinning.plan().resourceVersion
+  const needed = call.plan().resourceVersion
   return needed !== undefined && (needed === ANY_VERSION || !isNewer(needed, offered))
 }
 

@@ -1,0 +1,136 @@
+import { type Clock, monotonicNow } from '../lib/clock.ts'
+import { instantNow } from '../lib/instant.ts'
+import type { RequestInfo } from '../protocol/request-path.ts'
+import type { Metadata } from './observe-stream.ts'
+import { type ResourceScope, type Scope, addressOf } from './scope-tree.ts'
+import type { Baseline, VersionTracker } from './version-tracker.ts'
+
+/** The tracker's state when a request was sent. */
+export interface Moment {
+  readonly at: number
+  /** The minimum version of the response: `''` for a consistent read, `undefined` for any. */
+  readonly needed?: string | undefined
+  readonly version?: string | undefined
+  readonly uid?: unknown
+  readonly isCurrent?: boolean
+}
+
+/** A copy of one scope. */
+interface Known {
+  readonly parts: Map<string, Known>
+  readonly version?: string | undefined
+  readonly uid?: unknown
+  readonly pin?: string | undefined
+  readonly written?: string | undefined
+}
+
+export interface Lag {
+  refusesPins: boolean
+  isExpected(version: string | undefined, now: number): boolean
+  refused(version: string, now: number, hintMs: number, sentAt?: number): boolean
+  answered(version: string | undefined): void
+}
+
+/** The deprecated `knowledge` member of a session: the version tracker under its former names. */
+export class LegacyKnowledge {
+  readonly #tracker: VersionTracker
+  readonly #clock: Clock
+
+  constructor(tracker: VersionTracker, clock: Clock) {
+    this.#tracker = tracker
+    this.#clock = clock
+  }
+
+  get time(): number {
+    return this.#tracker.scopes.tick
+  }
+
+  get servers(): Map<string, Known> {
+    const { scopes } = this.#tracker
+    const servers = new Map<string, Known>()
+    for (const address of scopes.resources()) {
+      const server = servers.get(address.cluster) ?? { parts: new Map() }
+      server.parts.set(address.resource, copyScope(scopes.resolve(address).resource))
+      servers.set(address.cluster, server)
+    }
+    return servers
+  }
+
+  /** The scopes along a path of server, resource, namespace and name, innermost first. */
+  place(path: readonly string[]): Known[] {
+    const scopes: Known[] = []
+    for (const key of path) scopes.unshift((scopes[0]?.parts ?? this.servers).get(key) ?? { parts: new Map() })
+    return scopes
+  }
+
+  moment(request: RequestInfo): Moment {
+    const address = addressOf(request)
+    const { tick: at, version, uid } = this.#tracker.baseline(address, instantNow(this.#clock), false)
+    const required = this.#tracker.requiredFreshness(address)
+    if (required.kind === 'any') return { at, version, uid }
+    return { at, version, uid, needed: required.kind === 'at-least' ? required.version : '' }
+  }
+
+  changed(request: RequestInfo, name: string = request.name): void {
+    this.#tracker.recordChange({ ...addressOf(request), name })
+  }
+
+  saw(request: RequestInfo, metadata: Metadata, sent?: Moment): void {
+    this.#tracker.recordRead(request, metadata, sent && this.#baseline(request, sent))
+  }
+
+  isRewound(request: RequestInfo, expected: string | undefined, found: unknown): boolean {
+    return this.#tracker.detectRewind(
+      request,
+      this.#baseline(request, { at: this.time, version: expected }),
+      String(found),
+    )
+  }
+
+  handedOut(request: RequestInfo): () => void {
+    return this.#tracker.recordPendingList(addressOf(request))
+  }
+
+  wasBehind(request: RequestInfo, version: string): boolean {
+    const address = addressOf(request)
+    const isListVersion = this.#tracker.isListVersion(address, version)
+    if (isListVersion) this.#tracker.clustersWithIdleCaches.set(address.cluster, true)
+    return isListVersion
+  }
+
+  lagOf(request: RequestInfo): Lag {
+    const { resource } = this.#tracker.scopes.resolve(addressOf(request))
+    const { lag } = resource
+    const toMonotonic = (wall: number): number => wall - this.#clock.now() + monotonicNow(this.#clock)
+    return {
+      get refusesPins() {
+        return resource.rejectsPins
+      },
+      set refusesPins(value) {
+        resource.rejectsPins = value
+      },
+      isExpected: (version, now) => version !== undefined && !lag.admit(version, toMonotonic(now)),
+      refused(version, now, hintMs, sentAt = now) {
+        const wasBehind = lag.isBehind(version)
+        lag.recordTimeout(version, toMonotonic(sentAt), toMonotonic(now), hintMs)
+        return wasBehind
+      },
+      answered(version) {
+        if (version) lag.recordSuccess(version)
+      },
+    }
+  }
+
+  clear(server?: string): void {
+    this.#tracker.scopes.clear(server)
+  }
+
+  #baseline(request: RequestInfo, { at: tick, version, uid, isCurrent = false }: Moment): Baseline {
+    return { ...this.#tracker.baseline(addressOf(request), instantNow(this.#clock), isCurrent), tick, version, uid }
+  }
+}
+
+function copyScope({ children, version, uid, pin, newestObjectVersion }: Scope & Partial<ResourceScope>): Known {
+  const parts = new Map([...children].map(([key, child]) => [key, copyScope(child)]))
+  return { parts, version, uid, pin, written: newestObjectVersion }
+}
