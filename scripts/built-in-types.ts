@@ -3,6 +3,7 @@
 import discovery from '../packages/mock-server/data/resources.json' with { type: 'json' }
 import { type GoField, type GoType, goTypeOfSchema } from '../packages/mock-server/src/lib/go/types.ts'
 import { builtInSchemas, schemaOfKind } from '../packages/mock-server/src/lib/schema/built-in.ts'
+import { published } from '../packages/mock-server/src/lib/schema/published.ts'
 
 const BANNER = '// Generated from packages/mock-server/data by `pnpm generate:types`. Do not edit.'
 
@@ -29,6 +30,13 @@ const NOT_ENFORCED: ReadonlySet<string> = new Set([
   'PodFailurePolicy.rules',
 ])
 
+interface Described {
+  readonly description?: string
+  readonly properties?: Readonly<Record<string, Described>>
+}
+
+const definitions = (await published()).v2['definitions'] as Readonly<Record<string, Described>>
+
 interface Resource {
   readonly apiVersion: string
   readonly kind: string
@@ -44,12 +52,13 @@ export function builtInTypeFiles(): Record<string, string> {
   const names = new Map(structs.map((struct) => [struct.id, uniqueName(struct, structs, kinds)]))
   const lookup = (key: 'kind' | 'plural'): string[] =>
     resources.map((resource) => `'${resource.apiVersion}/${resource[key]}': k8s.${names.get(resource.type.id)}`)
-  const objectTypes = structs.map((struct) =>
-    printObjectType(
-      names.get(struct.id)!,
-      [...struct.fields.values()].map((field) => printField(struct, field, names)),
-    ),
-  )
+  const objectTypes = structs.map((struct) => {
+    const definition = definitions[`io.k8s.${struct.id}`]
+    const members = [...struct.fields.values()].map(
+      (field) => printComment(definition?.properties?.[field.name], '  ') + printField(struct, field, names),
+    )
+    return printComment(definition) + printObjectType(names.get(struct.id)!, members)
+  })
   return {
     'packages/client/src/api/types/objects.generated.ts': printFile(objectTypes),
     'packages/client/src/api/types/built-in.generated.ts': printFile([
@@ -144,6 +153,19 @@ function printType(type: GoType, names: ReadonlyMap<string, string>): string {
       return custom
     }
   }
+}
+
+/** A doc comment, followed by the indentation of the declaration that it describes. */
+function printComment({ description = '' }: Described = {}, indent = ''): string {
+  // A word that starts with "@" would become a tag.
+  const text = description
+    .trim()
+    .replaceAll('*/', '*\\/')
+    .replaceAll(/(?<=^|\s)@/g, '\\@')
+  if (!text) return ''
+  const lines = text.split('\n').map((line) => ` * ${line}`.trimEnd())
+  const comment = lines.length === 1 ? [`/** ${text} */`] : ['/**', ...lines, ' */']
+  return comment.map((line) => `${line}\n${indent}`).join('')
 }
 
 /** An alias, because an interface could not be cast to `Record<string, unknown>`. */
