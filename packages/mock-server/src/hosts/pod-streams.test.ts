@@ -1,4 +1,5 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { createConnection } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { PassThrough } from 'node:stream'
@@ -19,7 +20,7 @@ import { WebSocketHandler } from '@kubernetes/client-node/dist/web-socket-handle
 import { WebSocket } from 'ws'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { startCluster } from '../../test/cluster.ts'
-import { podWith } from '../../test/pod-streams.ts'
+import { POD, podWith, startPod } from '../../test/pod-streams.ts'
 import type { Images, KubeServer } from '../index.ts'
 import { serve } from './http.ts'
 import { kubeconfigFor } from './kubeconfig.ts'
@@ -128,5 +129,36 @@ describe('a client from connect()', () => {
     await deployments.patch('web', { spec: { template: template('missing'), progressDeadlineSeconds: 5 } })
     await step(7000)
     await expect(waitForRollout(deployments, 'web')).rejects.toThrow('progress deadline')
+  })
+})
+
+describe('a proxied request whose client closes its side', () => {
+  async function send(respond: () => Response | Promise<Response>) {
+    const received = Promise.withResolvers<Request>()
+    const { served } = await startPod((container) => {
+      container.serve(80, (request) => {
+        received.resolve(request)
+        return respond()
+      })
+      return container.untilStopped()
+    })
+    const socket = createConnection(served.port, '127.0.0.1')
+    socket.write(`GET ${POD}/proxy/ HTTP/1.1\r\nHost: localhost\r\n\r\n`)
+    return { socket, request: await received.promise }
+  }
+
+  it.each([
+    ['a quiet body', () => new Response(new ReadableStream())],
+    ['no response yet', () => new Promise<never>(() => undefined)],
+  ])('is cancelled if it has %s', async (_, respond) => {
+    const { socket, request } = await send(respond)
+    await text(socket.end())
+    await expect.poll(() => request.signal.aborted).toBe(true)
+  })
+
+  it('still receives a prompt response', async () => {
+    const response = Promise.withResolvers<Response>()
+    const { socket } = await send(() => response.promise)
+    expect(await text(socket.end(() => response.resolve(new Response('done'))))).toContain('done')
   })
 })

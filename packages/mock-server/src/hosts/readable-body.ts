@@ -8,6 +8,16 @@ const GRACE_TURNS = 3
 
 type Chunk = Uint8Array<ArrayBuffer>
 
+const stallChecks = new Set<Promise<void>>()
+
+/**
+ * Returns a promise while a watch is over its limit. Writers wait for it: an in-process loop of writes never yields the
+ * event loop, so the client could neither read nor be found stalled.
+ */
+export function pendingStallChecks(): Promise<unknown> | undefined {
+  return stallChecks.size === 0 ? undefined : Promise.all(stallChecks)
+}
+
 /**
  * Adapts a watch to a ReadableStream. It ends the body if the client stops reading, instead of applying
  * backpressure: the cache would wait for that watcher on a timer, which stalls all others under fake time.
@@ -72,7 +82,10 @@ class BodySource implements BodySink {
     this.#controller.enqueue(chunk as Chunk)
     if (this.#isPaced) return this.#controller.desiredSize! > 0
     this.#written += chunk.length
-    if (!this.#isChecking && this.#unread > this.#limit) void this.#endIfStalled()
+    if (!this.#isChecking && this.#unread > this.#limit) {
+      const check: Promise<void> = this.#endIfStalled().finally(() => stallChecks.delete(check))
+      stallChecks.add(check)
+    }
     return true
   }
 

@@ -1,5 +1,6 @@
 import { StatusError, type Clock } from '@freshread/core'
 import { monotonicNow, pause } from '@freshread/core/apiserver'
+import { pendingStallChecks } from '../hosts/readable-body.ts'
 import type { Backend } from './backend.ts'
 import type { Exchanges } from '../control/exchanges.ts'
 import type { Faults } from '../control/faults.ts'
@@ -129,6 +130,8 @@ export class HandlerChain {
     // Health endpoints respond before the server is ready.
     if (asksForHealth(info.path)) await health.look()
     else if (!backend.isReady) await backend.ready()
+    const stallChecks = pendingStallChecks()
+    if (stallChecks !== undefined) await stallChecks
     const user = loopbackUser ?? (await this.#runFilters(call))
     if (!info.isResourceRequest) {
       const response = await respondDiscovery(context, request.method, info.path, discovery)

@@ -231,6 +231,21 @@ it.each(['createKubeServer', 'setupKubeServer'])('%s ends only the watch that is
   expect((await read).trim().split('\n')).toHaveLength(30)
 })
 
+describe.each(['createKubeServer', 'setupKubeServer'])('with %s and writes that never yield the event loop', (name) => {
+  const maps = Array.from({ length: 24 }, (_, i) => map(`m${i}`, ''.padEnd(256 * 1024)))
+  it.each(['load', 'fetch'])('an unread watch stops at 4 MiB (%s)', async (method) => {
+    const { kube, url, fetch = globalThis.fetch } = await start(name)
+    const unread = await fetch(`${url}${MAPS}?watch=1`)
+    const read = (await fetch(`${url}${MAPS}?watch=1`)).text()
+    for (const one of maps)
+      await (method === 'load' ? kube.load(one) : kube.fetch(MAPS, { ...post(''), body: JSON.stringify(one) }))
+    await yieldMacrotask()
+    kube.control.dropWatches({ clean: true })
+    expect((await unread.text()).length).toBeLessThan(5 * 1024 * 1024)
+    expect((await read).trim().split('\n')).toHaveLength(maps.length)
+  })
+})
+
 it('releases the server and its socket handles on close', async () => {
   const handles = () =>
     (process.report.getReport() as { libuv: { type: string }[] }).libuv.filter(({ type }) => type === 'tcp').length

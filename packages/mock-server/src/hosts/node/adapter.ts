@@ -108,12 +108,31 @@ function pipe(body: BodyStream, response: Writable, streams: Set<BodyStream>): v
 
 /** A client that closed its side of an HTTP/1 connection has most likely left, so its watch must not stay open. */
 function endOnHalfClose(response: ServerResponse, watch: BodyStream): void {
-  const { socket } = response.req
-  const end = (): void => {
+  onHalfClose(response, () => {
     watch.cancel()
     response.end()
-  }
-  if (socket.readableEnded) return end()
-  socket.once('end', end)
-  response.once('close', () => socket.off('end', end))
+  })
+}
+
+const PROXY_PATH = /\/namespaces\/[^/]+\/(?:pods|services)\/[^/]+\/proxy(?:\/|$)/
+const HALF_CLOSED_IDLE_MS = 100
+
+/**
+ * A pod may stay quiet forever, and without a write nothing shows whether a half-closed client has left. The connection
+ * is dropped once it is idle, so that a client such as `nc` still receives a prompt response.
+ */
+export function dropAbandonedProxy(path: string, response: OutgoingResponse): void {
+  if ('stream' in response || !PROXY_PATH.test(path)) return
+  onHalfClose(response, () => {
+    response.setTimeout(HALF_CLOSED_IDLE_MS, () => {
+      if (response.writableLength === 0) response.destroy()
+    })
+  })
+}
+
+function onHalfClose(response: ServerResponse, listener: () => void): void {
+  const { socket } = response.req
+  if (socket.readableEnded) return listener()
+  socket.once('end', listener)
+  response.once('close', () => socket.off('end', listener))
 }

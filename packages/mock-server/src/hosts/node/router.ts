@@ -11,6 +11,7 @@ import { mayControl, type ControlAccess } from './control-guard.ts'
 import { isPreflight } from './cors.ts'
 import {
   disconnectSignal,
+  dropAbandonedProxy,
   isClosed,
   readBody,
   readHead,
@@ -59,7 +60,9 @@ async function handleRequest(
   request: IncomingRequest,
   response: OutgoingResponse,
 ): Promise<void> {
-  send(response, await respond(options, request, readHead(request), disconnectSignal(response)), options.streams)
+  const head = readHead(request)
+  dropAbandonedProxy(head.path, response)
+  send(response, await respond(options, request, head, disconnectSignal(response)), options.streams)
 }
 
 /** Sends a watch or a pod's stream over a WebSocket. Any other result is sent as an ordinary response. */

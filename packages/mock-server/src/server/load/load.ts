@@ -2,6 +2,7 @@ import { KVError, type KubeObject } from '@freshread/core'
 import { copyJSON, newBadRequest, toError, yieldMacrotask } from '@freshread/core/apiserver'
 import { fieldsAt } from '../../apiserver/resources/fields.ts'
 import type { VerbHost } from '../../apiserver/scope.ts'
+import { pendingStallChecks } from '../../hosts/readable-body.ts'
 import type { LoopbackClient } from '../loopback-client.ts'
 import { describeObject, newLoadError, type LoadFailure } from './errors.ts'
 import { isComputed, resourceOf } from './resource-of.ts'
@@ -52,6 +53,7 @@ export async function loadObjects(
   // A terminating CRD or Namespace is removed once it is empty, so it is marked after its contents are loaded.
   const terminating = new Set(ordered.filter(({ object }) => isTerminatingParent(object)))
   for (const [index, entry] of ordered.entries()) {
+    await pendingStallChecks()
     await loader.load(entry, terminating.has(entry) ? withoutDeletion(entry.object) : entry.object)
     options.onProgress?.(index + 1, ordered.length)
     if ((index + 1) % OBJECTS_PER_TURN === 0) await yieldMacrotask()
