@@ -1,4 +1,5 @@
 import type { Socket } from 'node:net'
+import { subscribeAll } from './diagnostics.ts'
 
 interface UndiciMessage {
   readonly request: { readonly origin: string | URL; readonly upgrade?: string | null }
@@ -22,7 +23,6 @@ export function closeIdleSocketsUnderFakeTimers(): () => void {
 }
 
 function subscribe(): () => void {
-  const channels = globalThis.process?.getBuiltinModule?.('node:diagnostics_channel')
   const socketOf = new WeakMap<object, Socket>()
   const open = new Map<Socket, { readonly origin: string; inFlight: number }>()
   const onRequestEnd = ({ request }: UndiciMessage): void => {
@@ -35,12 +35,12 @@ function subscribe(): () => void {
       if (inFlight === 0 && origin === target) socket.destroy()
     }
   }
-  const listeners = Object.entries<(message: UndiciMessage) => void>({
-    'undici:request:create': ({ request }) => {
+  return subscribeAll({
+    'undici:request:create': ({ request }: UndiciMessage) => {
       // Wait until the request is queued: an MSW socket can close synchronously, and undici then discards the empty pool.
       if (areTimersFaked()) void Promise.resolve(String(request.origin)).then(closeIdleSockets)
     },
-    'undici:client:sendHeaders': ({ request, socket }) => {
+    'undici:client:sendHeaders': ({ request, socket }: UndiciMessage) => {
       // Bun's own fetch publishes on this channel too, without a real socket.
       if (typeof socket.once !== 'function') return
       if (!open.has(socket)) {
@@ -51,11 +51,7 @@ function subscribe(): () => void {
       socketOf.set(request, socket)
     },
     'undici:request:trailers': onRequestEnd,
-  }) as [string, (message: unknown) => void][]
-  for (const [name, listener] of listeners) channels?.subscribe(name, listener)
-  return () => {
-    for (const [name, listener] of listeners) channels?.unsubscribe(name, listener)
-  }
+  })
 }
 
 function areTimersFaked(): boolean {

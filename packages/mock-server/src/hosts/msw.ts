@@ -14,6 +14,7 @@ export type { UnhandledRequest } from './msw/unhandled.ts'
  * Starts a mock server, and intercepts this process's Kubernetes requests from fetch, axios, undici and
  * `@kubernetes/client-node`. Requires msw 3 and Node 22.12. In a browser bundle, it is `setupKubeBrowser`.
  *
+ * @example
  * ```ts
  * const kube = await setupKubeServer()
  * await kube.load(new URL('pods.yaml', import.meta.url))

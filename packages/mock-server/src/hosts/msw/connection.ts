@@ -13,6 +13,9 @@ export interface Connection {
 /** Filled only while `setupKubeServer()` intercepts in Node. */
 export const connections: WeakMap<Request, Connection> = new WeakMap()
 
+/** Requests to the test's own application that the default address and the guard would mistake for Kubernetes. */
+export const applicationRequests: WeakSet<Request> = new WeakSet()
+
 /** Wraps a server for a WebSocket handshake. A request that it rejects gets an ordinary response. */
 export function upgrading(server: RequestHandler, connection: Connection): RequestHandler {
   return {

@@ -1,3 +1,4 @@
+import { applicationRequests } from './connection.ts'
 import { isClusterOnlyPath, isClusterPath } from './match.ts'
 import { beforePassthrough, type RequestRouter, type Route } from './router.ts'
 
@@ -20,6 +21,7 @@ export function guardRoute(router: RequestRouter, alsoBlocks: (url: URL) => bool
     rank: () => 'guard',
     matches,
     handle(event) {
+      if (applicationRequests.has(event.request)) return
       const { method, url, headers } = event.request
       // msw's bypass() marks a request that is meant for the network.
       if (method === 'CONNECT' || headers.get('accept')?.includes('msw/passthrough') || !matches(new URL(url))) return

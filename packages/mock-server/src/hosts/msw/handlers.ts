@@ -7,7 +7,7 @@ import { corsHeaders } from '../node/cors.ts'
 import { fetchThrough, type ResponseClass } from '../fetch.ts'
 import { urlMatcher, type ServerAddress } from './match.ts'
 import { yieldMacrotask } from '@freshread/core/apiserver'
-import { connections, upgrading } from './connection.ts'
+import { applicationRequests, connections, upgrading } from './connection.ts'
 import { webSocketHandler } from './websocket-handler.ts'
 import { closeIdleSocketsUnderFakeTimers } from '../idle-sockets.ts'
 
@@ -21,19 +21,26 @@ export interface KubeHandlersOptions {
 }
 
 /**
- * Handlers for an MSW set-up of your own, msw 2 or 3: `setupServer(...kubeHandlers(server), ...yours)`.
- * What is not for the server falls through to the handlers after them.
+ * Handlers for your own MSW set-up, with msw 2 or 3. MSW uses the first handler that matches, so list yours first:
+ * they can then override the mock server.
  *
  * End watches by aborting their request: in a set-up that logs, MSW keeps a clone of each response, and the cancel of
  * a reader then never reaches the server.
  *
- * @throws TypeError when `server` is none, or an option is wrong or unknown; Error when msw is older than 2
+ * @example
+ * ```ts
+ * const orders = http.get('/api/v1/orders', () => HttpResponse.json([]))
+ * setupServer(orders, ...kubeHandlers(createKubeServer())).listen()
+ * ```
+ *
+ * @throws TypeError if `server` or an option is invalid
+ * @throws Error if msw is older than version 2
  */
 export function kubeHandlers(server: KubeServer, options: KubeHandlersOptions = {}): RequestHandler[] {
   if (msw.http === undefined) throw new Error('kubeHandlers needs msw 2 or later: npm install --save-dev msw@3')
   checkServer('kubeHandlers: server', server)
   checkHostOptions('kubeHandlers', options)
-  // Misspelt, it would mean every host.
+  // A misspelt baseUrl would match every host.
   const unknown = Object.keys(options).find((name) => name !== 'baseUrl')
   if (unknown !== undefined) throw new TypeError(`kubeHandlers: unknown option ${unknown}; the only option is baseUrl`)
   const match = urlMatcher(options.baseUrl)
@@ -44,13 +51,14 @@ export function kubeHandlers(server: KubeServer, options: KubeHandlersOptions = 
     const url = new URL(request.url)
     return answer(server, request, url, match(url))
   })
-  // Here, not by answering nothing: MSW takes that for an answer, and would never call a request unhandled.
+  // A resolver that returns nothing still counts as a match, so MSW would never report an unhandled request.
   handler.predicate = ({ request, parsedResult }) =>
     (parsedResult as { match: { matches: boolean } }).match.matches && match(new URL(request.url)) !== undefined
   const run = handler.run.bind(handler)
   handler.run = async (args) => {
     const { request, requestId, resolutionContext } = args
-    // Whoever logs needs the copies that MSW makes of each request; for others they cost more than the answer.
+    if (options.baseUrl === undefined && applicationRequests.has(request)) return null
+    // Only logging needs the copies that MSW makes of each request, and they cost more than the response.
     if (resolutionContext?.quiet !== true || request.method === 'CONNECT') return run(args)
     const url = new URL(request.url)
     const path = match(url)

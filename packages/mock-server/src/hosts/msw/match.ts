@@ -30,6 +30,11 @@ export function isClusterOnlyPath(path: string): boolean {
   return RESOURCE_PATH.test(path) && !AMBIGUOUS_PATH.test(path)
 }
 
+/** Whether the mock serves a path by default although it names no resource, like `/healthz` or `/api/v1/users`. */
+export function isNonResourcePath(path: string): boolean {
+  return KUBERNETES.test(path.replace(RANCHER_PREFIX, '')) && !RESOURCE_PATH.test(path)
+}
+
 /** The URL of a WebSocket's handshake. */
 export function toHttpUrl(url: string | URL): URL {
   return new URL(String(url).replace(/^ws/, 'http'))

@@ -1,13 +1,18 @@
-import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import { connect, type Socket } from 'node:net'
 import { connect as connectTls, TLSSocket, type ConnectionOptions } from 'node:tls'
+import { subscribeAll } from '../../diagnostics.ts'
+import { isForLocalApplication } from './local-applications.ts'
+import { isTracked } from './sockets.ts'
 import { symbolProperty } from './symbol-property.ts'
 
-/** Every copy of undici, including the one behind `fetch`, publishes here just before it writes a request. */
-const CHANNEL = 'undici:client:sendHeaders'
-
+/** Published just before a request is written, by `connect()` and by every copy of undici, including that of `fetch`. */
 interface SendHeaders {
-  readonly request: { readonly origin: string | URL; readonly path: string; readonly method: string }
+  readonly request: {
+    readonly origin: string | URL
+    readonly path: string
+    readonly method: string
+    readonly upgrade?: string | null
+  }
   readonly socket: Socket
 }
 
@@ -16,23 +21,26 @@ const rerouted = new WeakSet<Socket>()
 /**
  * MSW only sees new connections, and undici reuses those that it opened earlier. Its pools cannot be enumerated, so
  * each such connection is caught on its next use. (MSW itself evicts the idle sockets of `http.Agent`.)
+ * This also catches the WebSockets that a `setupServer()` passes through, which MSW exempts from interception.
  */
-export function captureEarlierConnections(isForCluster: (url: URL) => boolean): () => void {
-  const onSendHeaders = (message: unknown): void => {
-    const { request, socket } = message as SendHeaders
-    if (rerouted.has(socket) || symbolProperty(socket, 'kPatched') === true) return
+export function captureEarlierConnections(matches: (url: URL) => boolean): () => void {
+  const onSendHeaders = ({ request, socket }: SendHeaders): void => {
+    const isHttp2 = socket instanceof TLSSocket && socket.alpnProtocol === 'h2'
+    if (rerouted.has(socket) || isTracked(socket)) return
     const url = URL.parse(request.path, String(request.origin))
+    if (url === null) return
+    const isForCluster =
+      matches(url) && !isForLocalApplication(url, { host: socket.remoteAddress, port: socket.remotePort })
     // A Unix socket has no remote port.
-    if (url === null || (socket.remotePort === undefined && !isForCluster(url))) return
-    if (!(socket instanceof TLSSocket) || socket.alpnProtocol !== 'h2') reroute(socket, new URL(request.origin))
-    else if (isForCluster(url)) {
+    if (!isForCluster && (socket.remotePort === undefined || request.upgrade)) return
+    if (!isHttp2) reroute(socket, new URL(request.origin))
+    else if (isForCluster) {
       // MSW does not speak HTTP/2, so the request fails instead.
       const reason = 'its HTTP/2 connection was opened before setupKubeServer(). Create the client after the set-up.'
       socket.destroy(new Error(`Blocked ${request.method} ${url.href}: ${reason}`))
     }
   }
-  subscribe(CHANNEL, onSendHeaders)
-  return () => void unsubscribe(CHANNEL, onSendHeaders)
+  return subscribeAll({ 'undici:client:sendHeaders': onSendHeaders, 'freshread:http2:sendHeaders': onSendHeaders })
 }
 
 /** From now on, carries the traffic of `socket` over a new, intercepted connection. */

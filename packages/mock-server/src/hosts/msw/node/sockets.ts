@@ -1,41 +1,69 @@
+import { METHODS } from 'node:http'
 import type { Socket } from 'node:net'
 import { Duplex } from 'node:stream'
 import { Interceptor } from '@mswjs/interceptors'
 import { SocketInterceptor } from '@mswjs/interceptors/net'
 import type { Connection } from '../connection.ts'
+import type { HttpClients, SocketAddress } from './http-clients.ts'
+import { onConnectionFirst, type ConnectionEvent } from './interceptors-internals.ts'
 import { symbolProperty } from './symbol-property.ts'
 
-/** Follows the sockets that MSW intercepts. */
-export interface SocketTracker {
-  /** The connection whose data is being parsed. MSW emits a request synchronously from there. */
-  readonly current: () => Connection | undefined
-  readonly stop: () => void
-}
-
-export function trackSockets(): SocketTracker {
-  const stopped = new AbortController()
-  // A hook, because listeners run one microtask apart: either this one or MSW's own would miss the first write.
-  Interceptor.singleton(SocketInterceptor)['emitter'].hooks.on(
-    'beforeEmit',
-    ({ socket, controller }) => track(socket, () => controller.claim()),
-    { signal: stopped.signal },
-  )
-  return { current: () => parsing, stop: () => stopped.abort() }
+interface SocketConnection extends Connection {
+  /** The peer, or the target of the tunnel if the peer is a proxy. */
+  readonly address: () => SocketAddress
 }
 
 const tracked = new WeakSet<Socket>()
-let parsing: Connection | undefined
+let parsing: SocketConnection | undefined
 
-/** @param socket the server's view of the client's socket */
-function track(socket: Socket, claim: () => void): void {
-  if (tracked.has(socket)) return
-  tracked.add(socket)
-  const connection: Connection = {
+/** The connection whose data is being parsed. MSW emits a request synchronously from there. */
+export function currentConnection(): SocketConnection | undefined {
+  return parsing
+}
+
+/** Whether a client's socket was opened under our interception. */
+export function isTracked(socket: Socket): boolean {
+  return tracked.has(socket)
+}
+
+/** Follows the sockets that MSW intercepts. Returns the function that stops it. */
+export function trackSockets(clients: HttpClients): () => void {
+  return onConnectionFirst((event) => {
+    // The event has the server's view of the socket, whose chainable methods return the client's.
+    const clientSocket = event.socket.once('close', () => release(event.socket))
+    tracked.add(clientSocket)
+    clients.onConnection(clientSocket, event.connectionOptions)
+    track(event, () => clients.socketPathOf(clientSocket))
+    void connectUnlessHttp(event, () => clients.mayOwn(clientSocket))
+  })
+}
+
+/**
+ * MSW fakes `connect` to make a client send its request, which breaks HTTP/2 and hides refused connections. Other
+ * clients get a real connection instead. MSW keeps parsing it, so a later HTTP request is still intercepted.
+ */
+async function connectUnlessHttp({ socket, controller }: ConnectionEvent, isHttpClient: () => boolean): Promise<void> {
+  let hasSentRequest = false
+  socket.once('data', (chunk) => (hasSentRequest = METHODS.includes(String(chunk).split(' ', 1)[0]!)))
+  // By then node:http has assigned the socket and early writes have arrived, but MSW has not yet faked `connect`.
+  await Promise.resolve()
+  // One listener is MSW's HTTP parser. Another means that the suite mocks TCP itself.
+  const isMocked = Interceptor.singleton(SocketInterceptor).listenerCount('connection') > 1
+  if (hasSentRequest || isMocked || isHttpClient()) return
+  if (controller.readyState === PENDING && !socket.destroyed) controller.passthrough()
+}
+
+/** `SocketController.PENDING`. The class is not exported. */
+const PENDING = 0
+
+function track({ socket, controller }: ConnectionEvent, socketPath: () => SocketAddress['path']): void {
+  const connection: SocketConnection = {
+    address: () => ({ ...controller.connectionOptions, path: socketPath() }),
     unreadBytes: () => socket.readableLength,
     async upgrade(headers, session) {
       const { upgradeSocket } = await import('../../node/websocket-upgrade.ts')
       if (socket.destroyed) return session.onClose()
-      claim()
+      controller.claim()
       upgradeSocket({ method: 'GET', headers }, serverEnd(socket), Buffer.alloc(0), session)
     },
   }
@@ -43,7 +71,6 @@ function track(socket: Socket, claim: () => void): void {
     parsing = connection
     void Promise.resolve().then(() => (parsing = undefined))
   })
-  socket.once('close', () => release(socket))
 }
 
 /** Once MSW has responded on a socket, destroying it leaves the native handle and idle timer, which retain the server. */

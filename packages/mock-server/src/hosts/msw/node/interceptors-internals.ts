@@ -1,0 +1,33 @@
+// The only file that reads private members of @mswjs/interceptors. Its public API cannot order listeners.
+import { Interceptor, type HttpRequestEvent } from '@mswjs/interceptors'
+import type { HttpRequestInterceptor } from '@mswjs/interceptors/http'
+import { SocketInterceptor } from '@mswjs/interceptors/net'
+
+export type ConnectionEvent = (SocketInterceptor extends Interceptor<infer Events> ? Events : never)['connection']
+
+/** Receives requests ahead of a listening `setupServer()`, which would reject them as unhandled. */
+export function onRequestFirst(listener: (event: HttpRequestEvent) => Promise<void>): () => void {
+  const registry = Reflect.get(globalThis, '__MSW_INTERCEPTORS_REGISTRY') as
+    | Map<symbol, HttpRequestInterceptor>
+    | undefined
+  const source = registry?.get(Symbol.for('node-http-request-source'))
+  if (typeof source?.['emitter']?.earlyOn !== 'function') throw unsupported('shared request emitter')
+  source['emitter'].earlyOn('request', listener)
+  return () => source.removeListener('request', listener)
+}
+
+/** Receives connections synchronously. Public listeners run one microtask apart, so all but one miss the first write. */
+export function onConnectionFirst(listener: (event: ConnectionEvent) => void): () => void {
+  const hooks = Interceptor.singleton(SocketInterceptor)['emitter']?.hooks
+  if (typeof hooks?.on !== 'function') throw unsupported('connection hooks')
+  const stopped = new AbortController()
+  hooks.on('beforeEmit', listener, { signal: stopped.signal })
+  return () => stopped.abort()
+}
+
+function unsupported(member: string): Error {
+  return new Error(
+    `Cannot intercept requests: the installed @mswjs/interceptors has no ${member}. ` +
+      'Pin @mswjs/interceptors to 0.45.12, or use kubeHandlers() or serve().',
+  )
+}
