@@ -10,12 +10,22 @@ export interface Environment {
   readonly node?: number
   /** Packages in other versions than the recipe's. */
   readonly versions?: Readonly<Record<string, string>>
+  /** Files of this repository to copy into the project, at the same relative paths. */
+  readonly files?: readonly string[]
 }
+
+const FIXTURE_SUITE = ['packages/mock-server/src/hosts/vitest.test.ts', 'packages/mock-server/test/stand-in.ts']
 
 const JEST_ESM = 'node --experimental-vm-modules node_modules/jest/bin/jest.js'
 
 export const environments: readonly Environment[] = [
-  { name: 'vitest, node', recipe: 'vitest', command: 'vitest run node' },
+  ...['1.6', '2.1', '3.2', '4.0', '4', '5'].map((vitest) => ({
+    name: `vitest ${vitest}, node`,
+    recipe: 'vitest',
+    command: 'vitest run node.test hosts/vitest.test',
+    versions: { vitest },
+    files: FIXTURE_SUITE,
+  })),
   { name: 'vitest, jsdom', recipe: 'vitest', command: 'vitest run jsdom' },
   { name: 'vitest, jsdom 24', recipe: 'vitest', command: 'vitest run jsdom', versions: { jsdom: '24' } },
   { name: 'vitest, happy-dom', recipe: 'vitest', command: 'vitest run happy-dom' },

@@ -25,11 +25,12 @@ class Recipes {
   }
 
   /** A fresh folder with a recipe and all it needs. */
-  install({ recipe, node = 24, versions = {} }: Pick<Environment, 'recipe' | 'node' | 'versions'>): string {
+  install({ recipe, node = 24, versions = {}, files = [] }: Omit<Environment, 'name' | 'command'>): string {
     const folder = join(this.#folder, 'project')
     rmSync(folder, { recursive: true, force: true })
     mkdirSync(folder)
     cpSync(join(import.meta.dirname, recipe), folder, { recursive: true })
+    for (const path of files) cpSync(join(root, path), join(folder, path))
     const checks = readFileSync(join(import.meta.dirname, 'checks.js'), 'utf8')
     writeFileSync(join(folder, 'checks.js'), checks)
     writeFileSync(

@@ -1,9 +1,10 @@
 /* oxlint-disable vitest/no-standalone-expect -- the linter does not recognise the fixture's `test` */
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
+// `pnpm recipes vitest` also runs this file against the tarballs on each supported vitest, so it imports public names.
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { serve } from '@freshread/mock-server/http'
+import { setupKubeServer } from '@freshread/mock-server/msw'
+import { test, type KubeFixture } from '@freshread/mock-server/vitest'
 import { startStandIn } from '../../test/stand-in.ts'
-import { serve } from './http.ts'
-import { setupKubeServer } from './msw.ts'
-import { test } from './vitest.ts'
 
 const real = await startStandIn()
 const remove = (url = `${real.maps}/a`) =>
@@ -59,9 +60,10 @@ describe('outside the body of a test that uses kube', () => {
 })
 
 describe('a Kubernetes request that the running mock does not serve', () => {
-  test.for(['/api/kubernetes', '/clusters/root', '/'])('is blocked under the prefix %s', async (prefix) => {
-    expect(await remove(`${real.url}${prefix}/api/v1/nodes/a`)).toContain('Set baseUrl')
-  })
+  for (const prefix of ['/api/kubernetes', '/clusters/root', '/'])
+    test(`is blocked under the prefix ${prefix}`, async () => {
+      expect(await remove(`${real.url}${prefix}/api/v1/nodes/a`)).toContain('Set baseUrl')
+    })
 
   const elsewhere = { baseUrl: 'https://mock.invalid' }
   test.extend({ kubeOptions: elsewhere })('is blocked outside baseUrl, unlike application paths', async () => {
@@ -105,23 +107,128 @@ describe('a server in another process', () => {
 
 describe('consecutive tests', () => {
   let pin = '0'
-  test.for([1, 2, 3])('accept the resourceVersions of earlier ones (%i)', async (_, { kube }) => {
-    expect((await fetch(`${real.maps}?resourceVersion=${pin}`)).status).toBe(200)
-    pin = (await kube.load(MAP))[0]!.metadata.resourceVersion!
-  })
+  for (const round of [1, 2, 3])
+    test(`accept the resourceVersions of earlier ones (${round})`, async ({ kube }) => {
+      expect((await fetch(`${real.maps}?resourceVersion=${pin}`)).status).toBe(200)
+      pin = (await kube.load(MAP))[0]!.metadata.resourceVersion!
+    })
 })
 
 describe('a failed test', () => {
-  let attempts = 0
   let printed = ''
-  test('prints its last requests', { retry: 1 }, async () => {
-    if (attempts++ === 0) {
-      vi.spyOn(console, 'error').mockImplementation((text) => (printed = text))
-      await remove()
-      throw new Error('the first attempt fails')
-    }
-    expect(printed).toEqual(expect.stringMatching(/#1 DELETE \S+configmaps\/a -> 404 NotFound/))
+  test.fails('fails', async () => {
+    vi.spyOn(console, 'error').mockImplementation((text) => (printed = text))
+    expect(await remove()).toBe(200)
+  })
+  it('has printed its last requests', () => {
     vi.restoreAllMocks()
+    expect(printed).toMatch(/#1 DELETE \S+configmaps\/a -> 404 NotFound/)
+  })
+
+  let attempts = 0
+  test('is retried with a new server', { retry: 1 }, async ({ kube }) => {
+    vi.spyOn(console, 'error').mockReturnValue()
+    expect(await remove()).toBe(404)
+    await kube.load(MAP)
+    expect(++attempts).toBe(2)
+    vi.restoreAllMocks()
+  })
+})
+
+describe('the server of a test', () => {
+  test('is still open in onTestFinished', async ({ kube }) => {
+    await kube.load(MAP)
+    onTestFinished(async () => expect(await remove()).toBe(200))
+  })
+  it('is closed afterwards', async () => expect(await remove()).toEqual(BLOCKED))
+
+  test('can be abandoned by skip()', async ({ kube, skip }) => {
+    expect(await kube.load(MAP)).toHaveLength(1)
+    skip('on purpose, for the next test')
+  })
+  test('does not outlive a skipped test', async ({ kube }) => {
+    expect(await remove()).toBe(404)
+    expect(kube).toHaveReceivedRequest({ verb: 'delete' })
+  })
+})
+
+describe('kubeOptions', () => {
+  const minorOf = async (kube: KubeFixture['kube']) => (await (await kube.fetch('/version')).json()).emulationMinor
+  const withMinor = test.extend<{ minor: string; wanted: string }>({
+    wanted: '1.35',
+    minor: async ({ kube }, use) => use(await minorOf(kube)),
+  })
+  const older = withMinor.extend({ kubeOptions: { emulatedVersion: '1.34' } })
+  older('reach fixtures that were declared earlier', ({ minor }) => expect(minor).toBe('34'))
+  older.extend({ other: 1 })('are inherited', ({ minor }) => expect(minor).toBe('34'))
+  withMinor.extend({ other: 1 })('do not leak into a sibling', ({ minor }) => expect(minor).not.toBe('34'))
+
+  older.extend<Pick<KubeFixture, 'kubeOptions'>>({
+    kubeOptions: ({ wanted }, use) => use({ emulatedVersion: wanted }),
+  })('can depend on another fixture', ({ minor }) => expect(minor).toBe('35'))
+
+  older.extend<Pick<KubeFixture, 'kubeOptions'>>({
+    kubeOptions: ({ kubeOptions }: Partial<KubeFixture>, use) => use({ ...kubeOptions, journalLimit: 5 }),
+  })('can build on the inherited value', ({ minor }) => expect(minor).toBe('34'))
+
+  describe.runIf('override' in test || 'scoped' in test)('of a suite', () => {
+    const override = test.override ?? Reflect.get(test, 'scoped')
+    override?.call(test, { kubeOptions: { emulatedVersion: '1.36' } })
+    test('apply to its tests', async ({ kube }) => expect(await minorOf(kube)).toBe('36'))
+  })
+})
+
+describe('a server in this process', () => {
+  const paths = ['/healthz', '/readyz/db', '/version', '/api', '/api/v1/users', '/apis/docs', '/openapi/v3']
+  const deliveredPaths = async () => {
+    for (const path of paths) await fetch(real.url + path, { method: 'POST', body: 'a' })
+    return real.received.splice(0).map((line) => line.split(' ')[1])
+  }
+  it('receives paths that name no resource, in a plain test', async () => expect(await deliveredPaths()).toEqual(paths))
+  test('receives them in a test without kube', async () => expect(await deliveredPaths()).toEqual(paths))
+  test('receives them in a test with kube', async ({ kube }) => {
+    expect(await deliveredPaths()).toEqual(paths)
+    expect(kube.journal.entries()).toEqual([])
+  })
+  test.extend({ kubeOptions: { baseUrl: real.url } })('is mocked if baseUrl names it', async () => {
+    expect(await deliveredPaths()).toEqual([])
+  })
+  test('leaves them to the mock once it has closed', async () => {
+    const app = await startStandIn()
+    app.close()
+    expect(await (await fetch(`${app.url}/healthz`)).text()).toBe('ok')
+  })
+})
+
+describe('time', () => {
+  afterEach(() => void vi.useRealTimers())
+
+  test('lag ends under vi.setSystemTime()', async ({ kube }) => {
+    vi.setSystemTime(new Date('2020-01-01'))
+    kube.control.lag(20)
+    const { resourceVersion, creationTimestamp } = (await kube.load(MAP))[0]!.metadata
+    expect(creationTimestamp).toBe('2020-01-01T00:00:00Z')
+    expect((await fetch(`${real.maps}/a?resourceVersion=${resourceVersion}`)).status).toBe(200)
+  })
+
+  test.extend({ kubeOptions: { tuning: { blockTimeout: 20 } } })(
+    'a wait expires under vi.setSystemTime()',
+    async () => {
+      vi.setSystemTime(new Date('2020-01-01'))
+      expect((await fetch(`${real.maps}/a?resourceVersion=999999999`)).status).toBe(504)
+    },
+  )
+
+  test('lag follows fake timers, even if the date is set back', async ({ kube }) => {
+    vi.useFakeTimers()
+    kube.control.lag(60_000)
+    await kube.load(MAP)
+    const readCached = async () => (await fetch(`${real.maps}/a?resourceVersion=0`)).status
+    vi.setSystemTime(0)
+    await vi.advanceTimersByTimeAsync(59_999)
+    expect(await readCached()).toBe(404)
+    await vi.advanceTimersByTimeAsync(1)
+    expect(await readCached()).toBe(200)
   })
 })
 

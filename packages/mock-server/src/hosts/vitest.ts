@@ -13,6 +13,7 @@ checkRuntime('The kube fixture', process.versions)
  * vitest's `test`, with a new Kubernetes API server for every test. Importing it also blocks Kubernetes requests
  * outside tests, so that none reaches a real cluster.
  *
+ * @example
  * ```ts
  * import { test } from '@freshread/mock-server/vitest'
  *

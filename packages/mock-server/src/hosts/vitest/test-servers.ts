@@ -1,0 +1,71 @@
+import type { TestContext } from 'vitest'
+import type { InterceptedServer } from '../msw/interception.ts'
+import type { SetupOptions } from '../msw/setup.ts'
+
+type Task = TestContext['task']
+
+/** The server that every test gets, whether or not it destructures `kube`. */
+export interface TestServer {
+  readonly server: InterceptedServer
+  readonly baseUrl: SetupOptions['baseUrl']
+  isUsed: boolean
+}
+
+/** The servers of the running tests. */
+export class TestServers {
+  readonly #byTask = new Map<Task, TestServer>()
+
+  /**
+   * Keeps a server open until the test's `onTestFinished` hooks have run and the returned teardown function has been
+   * called. Teardown comes first, unless an `aroundEach` hook uses the fixture.
+   */
+  add(context: Pick<TestContext, 'task' | 'onTestFailed' | 'onTestFinished'>, server: TestServer): () => Promise<void> {
+    const { task, onTestFailed, onTestFinished } = context
+    // vitest may keep the callbacks, so they must not refer to the server.
+    this.#byTask.set(task, server)
+    let holders = 2
+    let requests = ''
+    const release = async (): Promise<void> => {
+      if (--holders === 0) await this.#close(task)
+    }
+    // These hooks run in reverse order, so this one is the last.
+    onTestFinished(() => {
+      if (task.result?.state === 'fail') requests = this.#byTask.get(task)?.server.journal.format() ?? ''
+      return release()
+    })
+    onTestFailed(() => {
+      if (requests !== '') console.error(`Last Kubernetes requests of the failed test:\n${requests}`)
+    })
+    return release
+  }
+
+  /** Older versions of vitest run no `onTestFinished` hooks after `skip()`, or before they retry `current`. */
+  async closeAbandoned(current: Task): Promise<void> {
+    for (const task of this.#byTask.keys()) {
+      if (task === current || task.result?.state === 'skip') await this.#close(task)
+    }
+  }
+
+  /** @throws Error if a concurrent test uses the same address */
+  markUsed(own: TestServer): void {
+    if ([...this.#byTask.values()].some((other) => other.isUsed && overlaps(own, other))) {
+      throw new Error(
+        'Concurrent tests cannot share a cluster address, because interception is process-wide. ' +
+          'Give each test its own kubeOptions.baseUrl, or use createKubeServer().fetch.',
+      )
+    }
+    own.isUsed = true
+  }
+
+  async #close(task: Task): Promise<void> {
+    const own = this.#byTask.get(task)
+    this.#byTask.delete(task)
+    await own?.server.close()
+    // vitest keeps each test's context until the file ends. A failed test's hooks may still need the server.
+    if (task.result?.state !== 'fail') Object.assign(task.context, { kube: undefined, kubeTestServer: undefined })
+  }
+}
+
+function overlaps({ baseUrl: a }: TestServer, { baseUrl: b }: TestServer): boolean {
+  return a === undefined || b === undefined || a === b
+}
