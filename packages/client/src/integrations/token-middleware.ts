@@ -22,6 +22,12 @@ export interface NodeRequest {
 
 type FetchHandler = (session: FreshReadSession) => Response | Promise<Response>
 
+interface OpenedSession {
+  readonly session: FreshReadSession
+  /** The token that the caller already has, as the session would write it. */
+  readonly known: string
+}
+
 /** Middleware for both styles of server. */
 export interface TokenMiddleware {
   /** Express, Connect and `node:http`: the session is `request.freshRead`. */
@@ -71,24 +77,28 @@ export function freshReadToken(options?: TokenOptions): TokenMiddleware {
     return [...fromHeader, ...fromCookie].filter(Boolean).slice(0, MAX_TOKENS_PER_REQUEST)
   }
 
-  function openSession(tokens: readonly string[]): FreshReadSession {
+  function openSession(tokens: readonly string[]): OpenedSession {
     const session = createSession().shareCapabilitiesWith(shared)
+    const isEmpty = session.toToken() === emptyToken
+    let known = tokens[0] ?? emptyToken
     for (const token of tokens) {
       try {
         // Frameworks that rewrite cookies percent-encode them.
-        session.fromToken(decodeURIComponent(token))
+        // Overlapping responses overwrite each other's token, so it may lack the caller's latest write.
+        session.fromToken(decodeURIComponent(token), { mayBeOutdated: true })
+        if (token === tokens[0] && isEmpty) known = session.toToken()
       } catch (error) {
         if (!hasWarned) session.options.warn(`freshReadToken: ignoring a request's token. ${messageOf(error)}`)
         hasWarned = true
       }
     }
-    return session
+    return { session, known }
   }
 
   /** The values to send back, unless the caller already has them. */
-  function update(session: FreshReadSession, received: readonly string[]): { token?: string; setCookie?: string } {
+  function update({ session, known }: OpenedSession): { token?: string; setCookie?: string } {
     const token = session.toToken()
-    if (token === (received[0] ?? emptyToken)) return {}
+    if (token === known) return {}
     // The response to a read may arrive after the response to a write, and must not replace its cookie.
     const { write, rewind } = session.stats()
     return write || rewind ? { token, setCookie: `${cookie}=${token}; ${COOKIE_ATTRIBUTES}` } : { token }
@@ -96,9 +106,9 @@ export function freshReadToken(options?: TokenOptions): TokenMiddleware {
 
   async function handleFetch(request: Request, handler: FetchHandler): Promise<Response> {
     const received = receivedTokens((name) => request.headers.get(name))
-    const session = openSession(received)
-    const original = await handler(session)
-    const { token, setCookie } = update(session, received)
+    const opened = openSession(received)
+    const original = await handler(opened.session)
+    const { token, setCookie } = update(opened)
     // Upgrades and `Response.error()` cannot be copied.
     if (!token || original.status < 200) return original
     // Redirects and fetched responses have immutable headers.
@@ -110,10 +120,10 @@ export function freshReadToken(options?: TokenOptions): TokenMiddleware {
 
   function handleNode(request: NodeRequest, response: NodeResponse, next: () => void): void {
     const received = receivedTokens((name) => request.headers[name]?.toString())
-    const session = openSession(received)
-    Object.assign(request, { freshRead: session })
+    const opened = openSession(received)
+    Object.assign(request, { freshRead: opened.session })
     beforeHeaders(response, () => {
-      const { token, setCookie } = update(session, received)
+      const { token, setCookie } = update(opened)
       if (token) response.setHeader(header, token)
       if (setCookie) appendHeader(response, 'set-cookie', setCookie)
     })

@@ -26,6 +26,6 @@ export function clusterKey({ server, cluster }: Pick<RequestInfo, 'server' | 'cl
 }
 
 /** `resource.group`. Core events and those of events.k8s.io are the same objects. */
-export function resourceKey({ group, resource }: RequestInfo): string {
+export function resourceKey({ group, resource }: Pick<RequestInfo, 'group' | 'resource'>): string {
   return group && group !== 'events.k8s.io' ? `${resource}.${group}` : resource
 }

@@ -33,6 +33,22 @@ export function parseJson(text: string): unknown {
   return value
 }
 
+/** A deep copy that keeps the digits of large integers, which `structuredClone` would lose. */
+export function copyJson<V>(value: V): V {
+  if (!isContainer(value)) return value
+  const isArray = Array.isArray(value)
+  // An informer's transform may have added a Date or a Map.
+  if (!isArray && Object.prototype.toString.call(value) !== '[object Object]') return structuredClone(value)
+  const copy = (isArray ? [...value] : { ...value }) as Container
+  for (const key of isArray ? value.keys() : Object.keys(copy)) {
+    const member = copy[key]
+    if (isContainer(member)) copy[key] = copyJson(member)
+  }
+  const digits = originalDigits.get(value)
+  if (digits) originalDigits.set(copy, new Map(digits))
+  return copy as V
+}
+
 /** Replaces bigints in place with numbers that {@link stringifyJson} writes exactly. */
 export function bigintsToNumbers(value: unknown): void {
   const pending = [value]

@@ -9,7 +9,8 @@ import { type Answered, type Exchange, type ExchangeRequest, type Requester, rem
 import { type CompatibleExchange, sendLegacyExchange } from './legacy-exchange.ts'
 import { type LegacyCall, LegacyHooks, type LegacyPlan, type LegacyResult } from './legacy-hooks.ts'
 import { roleOf } from './nested-requests.ts'
-import { observeRead, observeWrite } from './observe-response.ts'
+import { observeRead } from './observe-read.ts'
+import { observeWrite } from './observe-write.ts'
 import {
   type ResolvedOptions,
   type SessionOptions,
@@ -18,7 +19,7 @@ import {
   publicOptions,
   resolveSettings,
 } from './options.ts'
-import { type ExportedPins, collectPins, mergePins, pinsFromJson, pinsToJson } from './pins.ts'
+import { type ExportedPins, type ImportOptions, collectPins, mergePins, pinsFromJson, pinsToJson } from './pins.ts'
 import { probeForRewind } from './rewind.ts'
 import { type SessionEvents, type SessionStats, createCounters } from './session-events.ts'
 import { SingleFlight } from './single-flight.ts'
@@ -93,10 +94,13 @@ export class FreshReadSession extends Emitter<SessionEvents> implements Requeste
     return encodeToken(collectPins(this.#tracker))
   }
 
+  /** Merges the pins in a token that may be outdated. */
+  fromToken(token: string, options: ImportOptions): this
   /** Merges the pins in a token. Invalid input throws a TypeError and changes nothing. */
-  fromToken(token: string): this {
+  fromToken(token: string): this
+  fromToken(token: string, options?: ImportOptions): this {
     const now = instantNow(this.#settings.clock)
-    mergePins(this.#tracker, decodeToken(token, now.wall), now)
+    mergePins(this.#tracker, decodeToken(token, now.wall), now, options)
     return this
   }
 

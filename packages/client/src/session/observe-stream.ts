@@ -5,6 +5,7 @@ export interface Metadata {
   readonly name?: string
   readonly namespace?: string
   readonly uid?: unknown
+  readonly labels?: Readonly<Record<string, string>> | null
   readonly resourceVersion?: unknown
   readonly deletionTimestamp?: unknown
   readonly deletionGracePeriodSeconds?: unknown
@@ -35,7 +36,7 @@ const FIRST_VERSION = /"resourceVersion":\s*"\d+"/
 const TRAILING_METADATA = /"metadata":\s*\{[^{}]*\}\s*\}\s*$/
 
 /** Finds a list's metadata without buffering the list. It comes first for built-in kinds, last for custom resources. */
-export function observeList(onMetadata: (metadata: Metadata) => void): Listener {
+export function observeList(onMetadata: (metadata: Metadata) => void, onUnreadable?: () => void): Listener {
   let head = ''
   let tail = ''
   const onText = (text: string): void => {
@@ -45,6 +46,7 @@ export function observeList(onMetadata: (metadata: Metadata) => void): Listener 
   return textListener(onText, () => {
     const metadata = metadataOf(parseUpToVersion(head, 2)) ?? trailingMetadata(tail)
     if (metadata) onMetadata(metadata)
+    else onUnreadable?.()
   })
 }
 

@@ -1,5 +1,6 @@
 import { type Instant, instantAt } from '../lib/instant.ts'
 import { describeValue } from '../lib/validate.ts'
+import { type Observation, type ObservedState, UNKNOWN } from './observations.ts'
 import { hasUnconfirmedChange } from './scope-tree.ts'
 import type { VersionTracker } from './version-tracker.ts'
 
@@ -19,6 +20,16 @@ export interface ExportedPins {
    * all their pins count as written at import.
    */
   readonly writtenAt?: Table<number>
+}
+
+/** Options of `fromToken`. */
+export interface ImportOptions {
+  /**
+   * The pins may lack their holder's latest write, as when overlapping responses overwrite one cookie. They then raise
+   * cached reads, but never pin a plain read, which would make it older than without them.
+   * @default false
+   */
+  readonly mayBeOutdated?: boolean
 }
 
 /** The pin of one resource, independent of the format that carries it. */
@@ -48,17 +59,22 @@ export function collectPins({ scopes }: VersionTracker): Pin[] {
 }
 
 /** Merges pins into a tracker, keeping the newer version of each. */
-export function mergePins(tracker: VersionTracker, pins: readonly Pin[], now: Instant): void {
+export function mergePins(tracker: VersionTracker, pins: readonly Pin[], now: Instant, options?: ImportOptions): void {
+  const publish = (subject: Observation['subject'], state: ObservedState): void =>
+    tracker.observations.record({ subject, state, origin: 'write' })
   // The other session may know a cluster by a different URL, so a cluster that it does not name may have changed too.
-  tracker.scopes.markClustersChanged(new Set(pins.map((pin) => pin.cluster)))
+  const named = new Set(pins.map((pin) => pin.cluster))
+  tracker.scopes.markClustersChanged(named)
+  publish({ exceptClusters: named.has(EVERYTHING_CHANGED.cluster) ? new Set() : named }, UNKNOWN)
   for (const pin of pins) {
     if (pin.cluster === EVERYTHING_CHANGED.cluster) {
       tracker.scopes.markIncomplete()
       continue
     }
     const writtenAt = pin.writtenAt === undefined ? undefined : instantAt(pin.writtenAt, now)
-    if (pin.version) tracker.recordImport(pin, pin.version, writtenAt)
+    if (pin.version) tracker.recordImport(pin, pin.version, writtenAt, options?.mayBeOutdated)
     if (pin.needsConsistentRead) tracker.recordChange(pin)
+    publish(pin, pin.version && !pin.needsConsistentRead ? { kind: 'version', version: pin.version } : UNKNOWN)
   }
 }
 

@@ -1,4 +1,5 @@
 import { type Instant, elapsedMs } from '../lib/instant.ts'
+import { resourceKey } from '../protocol/cluster.ts'
 import { type RequestInfo, isObjectRead, isTrue, withResourceVersion } from '../protocol/request-path.ts'
 import { ANY_VERSION } from '../protocol/resource-version.ts'
 import type { Settings } from './options.ts'
@@ -31,7 +32,21 @@ export function planRead(input: PlanInput, required: Freshness): Plan {
   // With a limit, a version without a match means Exact. `sendInitialEvents` always requires a match.
   const needsMatch = request.verb === 'watch' || (request.verb === 'list' && chosen && chosen !== ANY_VERSION)
   const match = needsMatch ? 'NotOlderThan' : undefined
-  return { url: withResourceVersion(url, chosen, match), resourceVersion: chosen, pin: chosen }
+  const unpaged = given === ANY_VERSION && !input.settings.consistent && isLimitIgnoredAtAnyVersion(request)
+  return {
+    url: withResourceVersion(unpaged ? withoutLimit(url) : url, chosen, match),
+    resourceVersion: chosen,
+    pin: chosen,
+  }
+}
+
+/** The watch cache returns the whole list for `resourceVersion=0`. Events have no watch cache. */
+function isLimitIgnoredAtAnyVersion(request: RequestInfo): boolean {
+  return request.verb === 'list' && Number(request.query.get('limit')) > 0 && resourceKey(request) !== 'events'
+}
+
+function withoutLimit(url: string): string {
+  return url.replace(/([?&])limit=[^&#]*/g, '$1')
 }
 
 function canChangeVersion(request: RequestInfo, given: string | undefined): boolean {
@@ -51,8 +66,9 @@ function chooseVersion(input: PlanInput, given: string | undefined, required: Fr
     case 'consistent':
       return undefined
     case 'any':
-      return unpinned === 'any' ? ANY_VERSION : given
+      return unpinned === 'any' && !isLimitIgnoredAtAnyVersion(input.request) ? ANY_VERSION : given
     case 'at-least':
+      if (isPlainRead && required.mayBeOutdated) return undefined
       if (isPlainRead && plainReads === 'after-write' && !isInPinWindow(input, required.writtenAt)) return undefined
       return required.version
   }

@@ -256,7 +256,7 @@ describe('deletes', () => {
     await fetch(`${LIST}?continue=x`)
     await fetch(`${LIST}?resourceVersion=0&limit=1`)
     await fetch(OBJECT)
-    expect(queries().slice(2)).toEqual(['', PINNED_LIST, '?continue=x', '?limit=1', '?resourceVersion=10'])
+    expect(queries().slice(2)).toEqual(['', PINNED_LIST, '?continue=x', '', '?resourceVersion=10'])
     expect(session.exportPins().servers[BASE]).toEqual({ configmaps: '10' })
   })
 

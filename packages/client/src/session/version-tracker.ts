@@ -2,6 +2,7 @@ import { type Instant, laterOf } from '../lib/instant.ts'
 import { LruMap } from '../lib/lru-map.ts'
 import type { RequestInfo } from '../protocol/request-path.ts'
 import { isComparable, isNewer, isOlder, newerOf } from '../protocol/resource-version.ts'
+import { ObservationLog, type ObservedState, nextSequence } from './observations.ts'
 import type { Metadata } from './observe-stream.ts'
 import {
   type Address,
@@ -19,8 +20,13 @@ import type { SessionEmitter } from './session-events.ts'
 export type Freshness =
   /** The session has seen nothing that the response could contradict. */
   | { readonly kind: 'any' }
-  /** `writtenAt` is set if the version is that of the session's own write. */
-  | { readonly kind: 'at-least'; readonly version: string; readonly writtenAt: Instant | undefined }
+  /** `writtenAt` is set if the version is that of the session's own write. If it `mayBeOutdated`, it must not pin a plain read. */
+  | {
+      readonly kind: 'at-least'
+      readonly version: string
+      readonly writtenAt: Instant | undefined
+      readonly mayBeOutdated?: boolean
+    }
   /** No usable version is known to be new enough, so the read must be sent without one. */
   | { readonly kind: 'consistent' }
 
@@ -29,6 +35,8 @@ export const CONSISTENT: Freshness = { kind: 'consistent' }
 /** The tracker's state when a request was sent. Its response is compared with this, not with later state. */
 export interface Baseline {
   readonly tick: number
+  /** The position among the observations of all sessions. */
+  readonly sequence: number
   readonly sentAt: Instant
   /** The response will show the server's current state. */
   readonly isConsistent: boolean
@@ -40,17 +48,30 @@ export interface Baseline {
 }
 
 const MAX_CLUSTERS = 1000
+const MAX_OBSERVATIONS = 1000
+
+const trackers = new WeakMap<object, VersionTracker>()
+
+/** Gives caches access to a session's tracker, which is not public. */
+export function trackerOf(session: object): VersionTracker {
+  const tracker = trackers.get(session)
+  if (tracker) return tracker
+  throw new TypeError('Expected a FreshReadSession from this copy of @freshread/client; load the package only once')
+}
 
 /** Records the versions that a session wrote and saw, and derives how fresh each read must be. */
 export class VersionTracker {
   readonly scopes: ScopeTree
+  readonly observations: ObservationLog
   /** Clusters that failed to serve a list's version. Before Kubernetes 1.31, an idle cache never reaches it. */
   clustersWithIdleCaches: LruMap<true> = new LruMap(MAX_CLUSTERS)
   readonly #events: SessionEmitter
 
-  constructor(maxObjects: number, events: SessionEmitter) {
+  constructor(maxObjects: number, session: SessionEmitter) {
     this.scopes = new ScopeTree(maxObjects)
-    this.#events = events
+    this.observations = new ObservationLog(Math.min(maxObjects, MAX_OBSERVATIONS))
+    this.#events = session
+    trackers.set(session, this)
   }
 
   requiredFreshness(address: Address): Freshness {
@@ -63,7 +84,12 @@ export class VersionTracker {
     if (resource.rejectsPins) return CONSISTENT
     if (this.clustersWithIdleCaches.get(address.cluster) && this.isListVersion(address, version)) return CONSISTENT
     const write = [target.ownWrite, resource.ownWrite].find((candidate) => candidate?.version === version)
-    return { kind: 'at-least', version, writtenAt: write?.at }
+    return {
+      kind: 'at-least',
+      version,
+      writtenAt: write?.at,
+      mayBeOutdated: !write && version === resource.outdatedVersion,
+    }
   }
 
   /** Whether `version` is newer than every object seen of the resource, so that its cache may never reach it. */
@@ -74,7 +100,15 @@ export class VersionTracker {
   baseline(address: Address, sentAt: Instant, isConsistent: boolean): Baseline {
     const { resource, target } = this.scopes.resolve(address)
     const version = address.name ? target.version : resource.pin
-    return { tick: this.scopes.tick, sentAt, isConsistent, version, uid: target.uid, currentAt: target.currentAt }
+    return {
+      tick: this.scopes.tick,
+      sequence: nextSequence(),
+      sentAt,
+      isConsistent,
+      version,
+      uid: target.uid,
+      currentAt: target.currentAt,
+    }
   }
 
   /** Records a change whose version is unknown. Reads that cover it are consistent until one supplies a version. */
@@ -129,14 +163,28 @@ export class VersionTracker {
     this.#raisePin(address, path, version)
   }
 
+  /** Records what the cache of another session's client returned for this one. */
+  recordCachedRead(address: Address, state: ObservedState): void {
+    this.observations.record({ subject: address, state, origin: 'read' })
+    if (state.kind !== 'version') return this.recordChange(address)
+    const path = this.scopes.resolve(address)
+    // For an absent object it is the watch's version, which belongs to no uid.
+    if (isNewer(state.version, path.target.version)) {
+      path.target.version = state.version
+      path.target.uid = state.uid
+    }
+    this.#raisePin(address, path, state.version)
+  }
+
   /** Records another session's pin, which applies to every object of the resource. */
-  recordImport(address: Address, version: string, writtenAt: Instant | undefined): void {
+  recordImport(address: Address, version: string, writtenAt: Instant | undefined, mayBeOutdated = false): void {
     const path = this.scopes.resolve(address)
     const { resource } = path
     resource.version = newerOf(resource.version, version)
     if (writtenAt) resource.newestObjectVersion = newerOf(resource.newestObjectVersion, version)
+    if (mayBeOutdated) resource.outdatedVersion = newerOf(resource.outdatedVersion, version)
     // An old token counts as written at import. Importing it again must not renew the window.
-    if (resource.ownWrite?.version !== version) recordOwnWrite(resource, version, writtenAt)
+    else if (resource.ownWrite?.version !== version) recordOwnWrite(resource, version, writtenAt)
     this.#raisePin(address, path, version)
   }
 
@@ -192,7 +240,7 @@ function recordOwnWrite(scope: Scope, version: string, at: Instant | undefined):
 }
 
 /** The URL of a create or a watch does not name the object, but the response does. */
-function addressIn(request: RequestInfo, { name, namespace }: Metadata): Address {
+export function addressIn(request: RequestInfo, { name, namespace }: Metadata): Address {
   return { ...addressOf(request), name: request.name || name, namespace: request.namespace || namespace }
 }
 

@@ -1,0 +1,61 @@
+import { describeValue } from '../lib/validate.ts'
+
+export type Labels = Readonly<Record<string, string>>
+export type LabelMatcher = (labels: Labels | undefined) => boolean
+
+export const LABEL_VALUE: RegExp = /^([a-z\d]([\w.-]{0,61}[a-z\d])?)?$/i
+export const LABEL_KEY: RegExp = /^([a-z\d.-]{1,253}\/)?[a-z\d]([\w.-]{0,61}[a-z\d])?$/i
+
+const COMMA_OUTSIDE_PARENTHESES = /,(?![^()]*\))/
+const TERM_FORMS = [
+  /^(?<operator>!?)\s*(?<key>[\w./-]+)$/,
+  /^(?<key>[\w./-]+)\s*(?<operator>==?|!=)\s*(?<values>[\w.-]*)$/,
+  /^(?<key>[\w./-]+)\s*(?<operator>[<>])\s*(?<values>\d+)$/,
+  /^(?<key>[\w./-]+)\s+(?<operator>in|notin)\s*\((?<values>[^()]*)\)$/,
+]
+
+/**
+ * Compiles a label selector with the syntax and meaning that the API server gives it.
+ *
+ * @throws TypeError for an invalid selector
+ */
+export function parseLabelSelector(selector: string): LabelMatcher {
+  const terms = selector.trim() ? selector.split(COMMA_OUTSIDE_PARENTHESES) : []
+  const matchers = terms.map((term) => parseTerm(term.trim(), selector))
+  return (labels) => matchers.every((matches) => matches(labels))
+}
+
+function parseTerm(term: string, selector: string): LabelMatcher {
+  const parts = TERM_FORMS.map((form) => form.exec(term)?.groups).find(Boolean)
+  const { key = '', operator = '', values: list = '' } = parts ?? {}
+  const values = list.split(',').map((value) => value.trim())
+  if (!LABEL_KEY.test(key) || !values.every((value) => LABEL_VALUE.test(value))) {
+    throw new TypeError(
+      `Invalid label selector ${describeValue(selector)}: expected a term such as "app=web" or "tier in (a,b)", got ${describeValue(term)}`,
+    )
+  }
+  return (labels) => satisfies(labels && Object.hasOwn(labels, key) ? labels[key] : undefined, operator, values)
+}
+
+function satisfies(value: string | undefined, operator: string, values: readonly string[]): boolean {
+  if (value === undefined) return operator === '!' || operator === '!=' || operator === 'notin'
+  switch (operator) {
+    case '':
+      return true
+    case '!':
+      return false
+    case '!=':
+    case 'notin':
+      return !values.includes(value)
+    case '<':
+      return isInt64(value) && BigInt(value) < BigInt(values[0]!)
+    case '>':
+      return isInt64(value) && BigInt(value) > BigInt(values[0]!)
+    default:
+      return values.includes(value)
+  }
+}
+
+function isInt64(value: string): boolean {
+  return /^\d+$/.test(value) && BigInt(value) < 2n ** 63n
+}

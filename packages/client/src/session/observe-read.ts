@@ -1,0 +1,87 @@
+import { hasFiniteBody } from '../protocol/headers.ts'
+import { isPassedOn, isTrue } from '../protocol/request-path.ts'
+import type { Attempt } from './attempt.ts'
+import type { Call } from './call.ts'
+import type { Answered } from './exchange.ts'
+import { type ObservedState, UNKNOWN } from './observations.ts'
+import { type Listener, type Metadata, metadataOf, observeList, observeWatch } from './observe-stream.ts'
+import { listedAddress, stateAtVersion, stateOfNotFound, stateOfObject } from './observed-state.ts'
+import { type Address, addressOf } from './scope-tree.ts'
+import { type Baseline, type VersionTracker, addressIn } from './version-tracker.ts'
+
+/** Records what a read returned. Returns the caller's response: lists and watches are observed as they are consumed. */
+export function observeRead<A extends Answered>(
+  tracker: VersionTracker,
+  call: Call<A>,
+  { status, body, baseline }: Attempt<A>,
+  reply: A,
+): A {
+  const { request, exchange } = call
+  if (isPassedOn(request)) return reply
+  const observer = new ReadObserver(tracker, call, baseline)
+  if (status === 404 && request.verb === 'get') observer.recordUnversioned(stateOfNotFound(request, body))
+  if (status >= 300) return reply
+  if (request.verb === 'watch') return exchange.heard(reply, observer.watchListener())
+  if (request.verb === 'list' && hasFiniteBody(reply.response)) return exchange.heard(reply, observer.listListener())
+  observer.recordObject(body)
+  return reply
+}
+
+class ReadObserver {
+  readonly #tracker: VersionTracker
+  readonly #call: Call<Answered>
+  readonly #baseline: Baseline
+  readonly #address: Address
+
+  constructor(tracker: VersionTracker, call: Call<Answered>, baseline: Baseline) {
+    this.#tracker = tracker
+    this.#call = call
+    this.#baseline = baseline
+    this.#address = addressOf(call.request)
+  }
+
+  recordUnversioned(state: ObservedState): void {
+    this.#tracker.recordChange(this.#address)
+    this.#publish(this.#address, state)
+  }
+
+  recordObject(object: unknown): void {
+    const metadata = metadataOf(object)
+    if (!metadata) return this.recordUnversioned(UNKNOWN)
+    this.#tracker.recordRead(this.#call.request, metadata, this.#baseline)
+    this.#publish(this.#address, stateOfObject(object), object)
+  }
+
+  listListener(): Listener {
+    const endPending = this.#tracker.recordPendingList(this.#address)
+    const onMetadata = (metadata: Metadata): void => {
+      endPending()
+      this.#tracker.recordRead(this.#call.request, metadata, this.#baseline)
+      this.#publishList(metadata.resourceVersion)
+    }
+    return observeList(onMetadata, () => this.#publishList(undefined))
+  }
+
+  watchListener(): Listener {
+    const { request } = this.#call
+    // Only the bookmark that ends the initial events shows which objects are absent.
+    let isListing = isTrue(request.query.get('sendInitialEvents'))
+    const onEvent = (metadata: Metadata): void => {
+      this.#tracker.recordRead(request, metadata)
+      if (metadata.name) return this.#publish(addressIn(request, metadata), stateAtVersion(metadata.resourceVersion))
+      if (isListing) this.#publishList(metadata.resourceVersion)
+      isListing = false
+    }
+    return observeWatch(onEvent, () => this.recordUnversioned(UNKNOWN))
+  }
+
+  #publishList(version: unknown): void {
+    this.#publish(listedAddress(this.#address, this.#call.request.query.get('fieldSelector')), stateAtVersion(version))
+  }
+
+  #publish(subject: Address, state: ObservedState, object?: unknown): void {
+    if (this.#call.settings.background) return
+    const { sequence: sentAt, isConsistent } = this.#baseline
+    this.#tracker.observations.record({ subject, state, origin: 'read', sentAt, isConsistent }, { object })
+  }
+}

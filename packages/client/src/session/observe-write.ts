@@ -1,0 +1,110 @@
+import { monotonicNow } from '../lib/clock.ts'
+import { jsonOf } from '../lib/platform.ts'
+import type { Status } from '../protocol/kube-types.ts'
+import { type RequestInfo, isPassedOn } from '../protocol/request-path.ts'
+import { isComparable, isOlder } from '../protocol/resource-version.ts'
+import type { Attempt } from './attempt.ts'
+import type { Call, CallContext } from './call.ts'
+import type { Answered } from './exchange.ts'
+import { type ObservedState, type Origin, UNKNOWN } from './observations.ts'
+import { type Metadata, metadataOf } from './observe-stream.ts'
+import { stateOfNotFound, stateOfObject } from './observed-state.ts'
+import { type Address, addressOf } from './scope-tree.ts'
+import { addressIn } from './version-tracker.ts'
+
+/** Records what a write changed, may have changed, or revealed by being refused. */
+export function observeWrite({ tracker, events }: CallContext, call: Call<Answered>, attempt: Attempt<unknown>): void {
+  const { request, settings } = call
+  const { status, body, baseline, outcome } = attempt
+  const publish = (subject: Address, state: ObservedState, origin: Origin): void =>
+    tracker.observations.record(
+      { subject, state, origin, sentAt: baseline.sequence, isConsistent: true },
+      { object: body },
+    )
+  if (isPassedOn(request)) return
+  if (isRefused(request, status)) {
+    // These two reveal the object's current state, even in a dry run, and later reads must not contradict it.
+    if (status !== 404 && status !== 409) return
+    const address = writtenAddress(call)
+    tracker.recordChange(address)
+    if (status === 409) tracker.scopes.resolve(address).resource.lag.recordConflict(monotonicNow(settings.clock))
+    return publish(address, status === 404 ? stateOfNotFound(request, body) : UNKNOWN, 'read')
+  }
+  if (isDryRun(call)) return
+
+  const hasResult = outcome.kind === 'ok' && returnsVersion(request)
+  const metadata = (hasResult && metadataOf(body)) || {}
+  const version = isComparable(metadata.resourceVersion) ? metadata.resourceVersion : undefined
+  // The kind is not stored (a TokenReview), or its versions cannot be ordered.
+  if (hasResult && !version && body && request.verb !== 'delete') return
+  const address = version ? addressIn(request, metadata) : writtenAddress(call)
+  const state = hasResult ? stateAfter(request, attempt) : UNKNOWN
+  if (version) tracker.recordWrite(request, metadata, baseline, isEffective(call, status, metadata))
+  // Before 1.38, removing the last finalizer returns the version from before the deletion.
+  const resourceVersion = version && (request.verb === 'delete' || !isFinalized(body)) ? version : ''
+  if (!resourceVersion) tracker.recordChange(address)
+  publish(address, state, 'write')
+  events.emit('write', { request, resourceVersion })
+}
+
+/** Whether the server certainly changed nothing. A collection delete stops at the first object that it cannot delete. */
+function isRefused({ verb }: RequestInfo, status: number): boolean {
+  if (verb === 'deletecollection') return [401, 404, 405, 429].includes(status)
+  return status >= 400 && status < 500
+}
+
+function isDryRun({ request, exchange }: Call<Answered>): boolean {
+  const isInQuery = Boolean(request.query.get('dryRun'))
+  const isDelete = request.verb.startsWith('delete')
+  if (!isDelete && request.subresource !== 'eviction') return isInQuery
+  const body = Object(jsonOf(exchange.body)) as DryRunOptions & { deleteOptions?: DryRunOptions }
+  if (!isDelete) return isInQuery || Boolean(body.deleteOptions?.dryRun?.length)
+  // The server ignores the query of a DELETE that has a body.
+  return exchange.body || !exchange.replayable ? Boolean(body.dryRun?.length) : isInQuery
+}
+
+interface DryRunOptions {
+  readonly dryRun?: readonly unknown[]
+}
+
+/** The object's state after a successful write. */
+function stateAfter({ verb }: RequestInfo, { status, body, baseline }: Attempt<unknown>): ObservedState {
+  const { uid = (Object(body) as Status).details?.uid, resourceVersion, deletionTimestamp } = metadataOf(body) ?? {}
+  // A Table has no uid, and a 202 only promises the deletion.
+  const isDeleted = verb === 'delete' && !deletionTimestamp
+  if (isDeleted && (uid === undefined || status === 202)) return UNKNOWN
+  if (!isDeleted && !isFinalized(body)) return stateOfObject(body)
+  const lastSeen = uid === baseline.uid ? baseline.version : undefined
+  return { kind: 'gone', uid, version: isComparable(resourceVersion) ? resourceVersion : lastSeen }
+}
+
+/** Evictions, bindings and collection deletes do not return the version of their effect. */
+function returnsVersion({ verb, group, resource, subresource }: RequestInfo): boolean {
+  if (verb === 'deletecollection') return false
+  return group !== '' || !['eviction', 'binding', 'bindings'].includes(subresource || resource)
+}
+
+/** Whether a successful write certainly created the version that it returned. */
+function isEffective({ request, exchange }: Call<Answered>, status: number, returned: Metadata): boolean {
+  if (status === 201 || (request.verb === 'create' && !request.subresource)) return true
+  // Deleting an object that is already terminating changes nothing.
+  if (request.verb === 'delete') return !returned.deletionTimestamp
+  const precondition = metadataOf(jsonOf(exchange.body))?.resourceVersion
+  return isOlder(precondition, returned.resourceVersion)
+}
+
+/** Whether nothing delays the object's deletion any more, in which case the write has removed it. */
+function isFinalized(object: unknown): boolean {
+  const { deletionTimestamp, deletionGracePeriodSeconds, finalizers } = metadataOf(object) ?? {}
+  if (!deletionTimestamp || deletionGracePeriodSeconds || finalizers?.length) return false
+  const { kind, spec } = object as { kind?: string; spec?: Pick<Metadata, 'finalizers'> }
+  return kind !== 'Namespace' || !spec?.finalizers?.length
+}
+
+function writtenAddress({ request, exchange }: Call<Answered>): Address {
+  const address = addressOf(request)
+  if (request.name || request.verb !== 'create') return address
+  // Creating a Binding is the legacy way to update the pod of the same name.
+  const resource = address.resource === 'bindings' ? 'pods' : address.resource
+  return { ...address, resource, name: metadataOf(jsonOf(exchange.body))?.name }
+}
