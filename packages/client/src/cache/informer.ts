@@ -1,54 +1,21 @@
 import type { EventEmitter } from 'eventemitter3'
-import { KubeError } from '../api/kube-error.ts'
 import type { ResourceClient, Selection } from '../api/resource-client.ts'
 import { type Clock, startTimer } from '../lib/clock.ts'
 import { type CallLimits, withDeadline } from '../lib/deadline.ts'
 import { Emitter } from '../lib/emitter.ts'
 import { isBrowserFetch, messageOf } from '../lib/platform.ts'
-import { type Rules, describeValue, duration, ofType, validateOptions, withMethods } from '../lib/validate.ts'
+import { describeValue, validateOptions } from '../lib/validate.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
-import { isComparable, isOlder, newerOf } from '../protocol/resource-version.ts'
+import { isComparable } from '../protocol/resource-version.ts'
+import { Connection, type ConnectionState, isPermanent } from './connection.ts'
+import { Freshness, type Goal } from './freshness.ts'
+import { INFORMER_RULES, type InformerOptions, checkResource } from './informer-options.ts'
 import { ListWatch } from './list-watch.ts'
 import { Reflector } from './reflector.ts'
-import { SessionWrites } from './session-writes.ts'
-import { type IndexFunction, type ReadonlyStore, Store } from './store.ts'
+import { type ReadonlyStore, Store } from './store.ts'
 import { Waiters } from './waiters.ts'
 
-/** Options of an {@link Informer}. */
-export interface InformerOptions<T> extends Selection {
-  /** Index functions by name, for `store.byIndex`. */
-  readonly indexes?: Readonly<Record<string, IndexFunction<T>>>
-  /**
-   * Runs on each object before it is stored, usually to drop fields. It changes its argument or returns a replacement.
-   * The name, namespace, uid and resourceVersion are always kept.
-   */
-  transform?(object: T): T | void
-  /** Requests and stores only each object's metadata, without `managedFields`. Default false. */
-  readonly metadataOnly?: boolean
-  /**
-   * Whether to try a watch that streams the initial objects before falling back to a list. Default `auto`: yes, except
-   * in browsers, which cannot read kube-apiserver 1.37's compression of that stream.
-   */
-  readonly watchList?: 'auto' | boolean
-  /** Milliseconds between lists that recover lost events. Only differences are emitted. Default 0: never. */
-  readonly resyncMs?: number
-  /** Stops the informer. */
-  readonly signal?: AbortSignal
-}
-
-const RULES: Rules<InformerOptions<KubeObject>> = {
-  labelSelector: ofType('string'),
-  fieldSelector: ofType('string'),
-  indexes: {
-    expected: 'an object of functions',
-    test: (value) => typeof value === 'object' && Object.values(value ?? {}).every(ofType('function').test),
-  },
-  transform: ofType('function'),
-  metadataOnly: ofType('boolean'),
-  watchList: { expected: '"auto" or a boolean', test: (value) => value === 'auto' || typeof value === 'boolean' },
-  resyncMs: duration,
-  signal: withMethods('addEventListener'),
-}
+export type { InformerOptions }
 
 /** Events of an informer. The objects are shared with the store: copy before changing. */
 export interface InformerEvents<T> {
@@ -57,17 +24,41 @@ export interface InformerEvents<T> {
   delete: (object: T) => void
   /** The informer is about to connect or reconnect. */
   connect: () => void
+  /** The `connection` property has changed. */
+  connection: (state: ConnectionState) => void
   /** The store is complete, initially or after the informer had to start over. */
   synced: (resourceVersion: string) => void
   /** A request failed and will be retried. Without a listener, lasting errors go to the session's `warn`. */
   error: (error: unknown) => void
 }
 
-/** Status codes that a retry is unlikely to fix. */
-const PERMANENT_CODES: readonly number[] = [400, 401, 403, 404, 405]
+/** The parts of an informer that `KubeCache` builds on. */
+export interface InformerInternals<T extends KubeObject> {
+  readonly store: Store<T>
+  readonly freshness: Freshness<T>
+  readonly connection: Connection
+  /** Called after each batch of events, error and change of the connection state. */
+  readonly observers: Set<() => void>
+}
+
+const internals = new WeakMap<object, unknown>()
+
+export function internalsOf<T extends KubeObject>(informer: Informer<T>): InformerInternals<T> {
+  return internals.get(informer) as InformerInternals<T>
+}
+
 const WARN_AFTER_FAILURES = 3
 
-/** Keeps a local copy of a collection up to date, and emits each change once, across reconnects and relists. */
+/**
+ * Keeps a local copy of a collection up to date, and emits each change once, across reconnects and relists.
+ *
+ * @example
+ * ```ts
+ * const informer = new Informer(kube.resource('v1', 'pods', { namespace: 'shop' }))
+ * informer.on('add', (pod) => console.log(pod.metadata?.name))
+ * await informer.start().whenSynced()
+ * ```
+ */
 export class Informer<T extends KubeObject = KubeObject> extends Emitter<InformerEvents<T>> {
   readonly resource: ResourceClient<T, KubeObject>
   readonly selection: Selection
@@ -78,16 +69,15 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
   readonly #clock: Clock
   readonly #store: Store<T>
   readonly #listWatch: ListWatch<T>
-  readonly #writes: SessionWrites
+  readonly #freshness: Freshness<T>
+  readonly #connection: Connection
+  readonly #observers = new Set<() => void>()
   readonly #syncWaiters: Waiters
-  /** Rejected on a rewind, after which their version may never arrive. */
-  readonly #versionWaiters: Waiters
   /** Present while running. */
   #reflector: Reflector<T> | undefined
   #stopReason: Error | undefined
   #cancelResync: (() => void) | undefined
   #synced = false
-  #lastError: unknown
   #hasWarned = false
 
   /** @throws TypeError for an unknown or invalid option */
@@ -96,17 +86,15 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
   constructor(resource: KubeObject extends T ? ResourceClient : never, options?: InformerOptions<T>)
   constructor(resource: ResourceClient<T>, options: InformerOptions<T> = {}) {
     super()
-    if (typeof resource?.list !== 'function') {
-      throw new TypeError('Informer: expected a resource of a KubeClient, from kube.resource() or await kube.kind()')
-    }
-    this.#options = validateOptions<InformerOptions<T>>('Informer', options, RULES)
+    checkResource('Informer', resource)
+    this.#options = validateOptions<InformerOptions<T>>('Informer', options, INFORMER_RULES)
     const { labelSelector, fieldSelector, indexes, transform, metadataOnly = false, watchList = 'auto' } = this.#options
     this.resource = resource
     this.selection = { ...(labelSelector && { labelSelector }), ...(fieldSelector && { fieldSelector }) }
     this.metadataOnly = metadataOnly
     this.#useWatchList = watchList === 'auto' ? !isBrowserFetch() : watchList
     this.#clock = resource.client.session.options.clock
-    this.#store = new Store<T>(indexes ?? {}, {
+    this.#store = new Store<T>(resource.namespace, indexes ?? {}, {
       onAdd: (object) => this.emit('add', object),
       onUpdate: (object, before) => this.emit('update', object, before),
       onDelete: (object) => this.emit('delete', object),
@@ -115,10 +103,29 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
       selection: this.selection,
       metadataOnly,
       ...(transform && { transform }),
+      onChange: (event) => this.#freshness.onEvent(event),
     })
-    this.#writes = new SessionWrites(resource, () => this.#reflector?.rewind())
+    this.#freshness = new Freshness({
+      resource,
+      selection: this.selection,
+      listWatch: this.#listWatch,
+      store: this.#store,
+      onRewind: () => this.#reflector?.rewind(),
+    })
+    this.#connection = new Connection(this.#clock, {
+      onChange: (state) => {
+        this.emit('connection', state)
+        this.#notifyObservers()
+      },
+      onNetworkChange: () => this.#reflector?.reconnect(),
+    })
     this.#syncWaiters = new Waiters(this.#clock)
-    this.#versionWaiters = new Waiters(this.#clock)
+    internals.set(this, {
+      store: this.#store,
+      freshness: this.#freshness,
+      connection: this.#connection,
+      observers: this.#observers,
+    } satisfies InformerInternals<T>)
     if (options.signal?.aborted) this.stop()
   }
 
@@ -136,9 +143,14 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
     return this.#reflector !== undefined
   }
 
-  /** The most recent error since the last `synced` event, if any. */
+  /** The state of the watch. */
+  get connection(): ConnectionState {
+    return this.#connection.state
+  }
+
+  /** The most recent error, until the informer has synced or reconnected. */
   get lastError(): unknown {
-    return this.#lastError
+    return this.#connection.lastError
   }
 
   override on<E extends keyof InformerEvents<T>>(
@@ -161,11 +173,12 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
     this.#synced = false
     this.#stopReason = undefined
     signal?.addEventListener('abort', this.#onAbort)
-    this.#writes.clear()
-    this.#writes.start()
+    this.#freshness.feed.start()
     this.#scheduleResync()
     this.#reflector = this.#createReflector()
-    void this.#reflector.run()
+    this.#connection.start()
+    // A listener may have stopped the informer.
+    void this.#reflector?.run()
     return this
   }
 
@@ -174,11 +187,12 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
     this.#reflector?.stop()
     this.#reflector = undefined
     this.#options.signal?.removeEventListener('abort', this.#onAbort)
-    this.#writes.stop()
+    this.#freshness.feed.stop()
     this.#cancelResync?.()
     this.#stopReason = new DOMException(`The Informer of ${this.resource.name} is stopped`, 'AbortError')
     this.#syncWaiters.rejectAll(this.#stopReason)
-    this.#versionWaiters.rejectAll(this.#stopReason)
+    this.#freshness.reset(this.#stopReason)
+    this.#connection.stop()
   }
 
   /** Ends the wait before the next connection attempt, for example when the network is back. Otherwise does nothing. */
@@ -191,6 +205,11 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
     return this.#wait('sync', limits, (signal) => this.#syncWaiters.until(() => this.#synced, signal))
   }
 
+  /** Whether the store is complete and reflects every change up to `resourceVersion`. */
+  hasReached(resourceVersion: string | undefined): boolean {
+    return this.#synced && this.#store.hasReached(resourceVersion)
+  }
+
   /**
    * Resolves once the store reflects `resourceVersion` and the handlers have run, even if no selected object changed.
    * Rejects on abort or timeout, when the informer stops, or when the server is restored to an older state.
@@ -201,35 +220,36 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
         `waitForFresh: expected the numeric resourceVersion of an object or list, got ${describeValue(resourceVersion)}`,
       )
     }
-    const onSlow = (waitedMs: number): void => void this.#reflector?.catchUp(resourceVersion, waitedMs)
+    const compare = (): Promise<void> => this.#freshness.compareWithServer(resourceVersion)
+    const onSlow = (waitedMs: number): void => void this.#reflector?.catchUp(resourceVersion, waitedMs, compare)
     return this.#wait(`reach resourceVersion ${resourceVersion}`, limits, (signal) =>
-      this.#versionWaiters.until(() => this.#reflects(resourceVersion), signal, onSlow),
+      this.#freshness.waiters.until(() => this.hasReached(resourceVersion), signal, onSlow),
     )
   }
 
-  /** Resolves once the store reflects the session's writes and deletes so far. Rejects like {@link waitForFresh}. */
+  /**
+   * Resolves once the store reflects the session's writes, deletes and imported tokens so far. No later event takes the
+   * store back before them. Rejects like {@link waitForFresh}.
+   */
   waitForSession(limits: CallLimits = {}): Promise<void> {
-    return this.#wait("reflect the session's writes", limits, async (signal) => {
-      const pending = this.#writes.pending()
-      let { resourceVersion, deletedKeys } = pending
-      // The storage's version covers writes that returned none, and deleted objects that have been recreated.
-      const useCurrentVersion = async (): Promise<void> => {
-        resourceVersion = newerOf(resourceVersion, await this.#listWatch.currentVersion(signal))
-        deletedKeys = []
-        this.#versionWaiters.notify()
-      }
-      const isReached = (): boolean =>
-        this.#reflects(resourceVersion) && deletedKeys.findLast((key) => this.#store.has(key)) === undefined
-      const onSlow = (waitedMs: number): void => {
-        if (resourceVersion && !this.#reflects(resourceVersion))
-          void this.#reflector?.catchUp(resourceVersion, waitedMs)
-        else useCurrentVersion().catch(() => {})
-      }
-      if (pending.hasUnknown) await useCurrentVersion()
+    return this.#wait("reflect the session's writes", limits, (signal) =>
+      this.#reach(this.#freshness.sessionGoal(), signal),
+    )
+  }
+
+  /** Like {@link waitForSession}, for every client's writes so far. It costs a list of the collection's metadata. */
+  waitForServer(limits: CallLimits = {}): Promise<void> {
+    return this.#wait("reflect the server's state", limits, (signal) =>
+      this.#reach(this.#freshness.serverGoal(), signal),
+    )
+  }
+
+  async #reach(goal: Goal, signal: AbortSignal | undefined): Promise<void> {
+    signal?.throwIfAborted()
+    while (!this.#freshness.tryFinish(goal)) {
       if (this.#stopReason) throw this.#stopReason
-      await this.#versionWaiters.until(isReached, signal, onSlow)
-      this.#writes.acknowledge(pending)
-    })
+      await this.#freshness.approach(goal, signal, (waitedMs) => this.#reflector?.reloadIfStalled(waitedMs))
+    }
   }
 
   #wait(goal: string, limits: CallLimits, wait: (signal: AbortSignal | undefined) => Promise<void>): Promise<void> {
@@ -244,12 +264,12 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
 
   #describe(): string {
     if (!this.running) return 'call start() first'
-    if (this.#lastError) return `last error: ${messageOf(this.#lastError)}`
+    if (this.lastError) return `last error: ${messageOf(this.lastError)}`
     return this.#synced ? `it is at ${this.#store.resourceVersion}` : 'still loading'
   }
 
-  #reflects(resourceVersion: string | undefined): boolean {
-    return this.#synced && !isOlder(this.#store.resourceVersion, resourceVersion)
+  #notifyObservers(): void {
+    for (const observer of this.#observers) observer()
   }
 
   #createReflector(): Reflector<T> {
@@ -260,21 +280,26 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
       clock: this.#clock,
       random: this.resource.client.session.options.random,
       onConnect: () => this.emit('connect'),
+      onLoading: (isMostRecent) => this.#freshness.evidence.beginLoad(isMostRecent),
+      onLoaded: () => this.#freshness.onLoaded(),
+      onOpen: () => this.#connection.recordOpen(),
+      onClose: (isRoutine) => this.#connection.recordClose(isRoutine),
       onSynced: () => {
         this.#synced = true
-        this.#lastError = undefined
+        this.#connection.recordSync()
         this.emit('synced', this.#store.resourceVersion)
         this.#syncWaiters.notify()
       },
-      onProgress: () => this.#versionWaiters.notify(),
+      onProgress: () => {
+        this.#freshness.onProgress()
+        this.#notifyObservers()
+      },
       onError: (error, failures) => {
-        this.#lastError = error
+        this.#connection.recordError(error)
         if (!this.emit('error', error)) this.#warn(error, failures)
+        this.#notifyObservers()
       },
-      onRewind: (reason) => {
-        this.#writes.clear()
-        this.#versionWaiters.rejectAll(reason)
-      },
+      onRewind: (reason) => this.#freshness.reset(reason),
     })
   }
 
@@ -293,8 +318,7 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
   /** Warns once per run of failures. */
   #warn(error: unknown, failures: number): void {
     if (failures === 1) this.#hasWarned = false
-    const isPermanent = error instanceof KubeError && PERMANENT_CODES.includes(error.code)
-    if (this.#hasWarned || !(isPermanent || failures >= WARN_AFTER_FAILURES)) return
+    if (this.#hasWarned || !(isPermanent(error) || failures >= WARN_AFTER_FAILURES)) return
     this.#hasWarned = true
     const { client, apiVersion, name } = this.resource
     client.session.options.warn(

@@ -6,8 +6,8 @@ import type { StoreEvent } from './store.ts'
 
 /** client-go's page size. */
 const PAGE_SIZE = 500
-/** Per page. kube-apiserver ends a list after a minute, and the session may have waited before sending it. */
-const LIST_TIMEOUT_MS = 120_000
+/** Per page. kube-apiserver ends a request after a minute, and the session may have waited before sending it. */
+export const REQUEST_TIMEOUT_MS = 120_000
 
 const EVENT_TYPES: ReadonlySet<string> = new Set(['ADDED', 'MODIFIED', 'DELETED', 'BOOKMARK', 'ERROR'])
 
@@ -15,6 +15,14 @@ interface ListWatchOptions<T> {
   readonly selection: Selection
   readonly metadataOnly: boolean
   transform?(object: T): T | void
+  /** Receives each change after the initial objects, as the server sent it. */
+  onChange(event: StoreEvent<T>): void
+}
+
+/** A part of an informer's collection. */
+export interface Narrowing {
+  readonly namespace?: string | undefined
+  readonly labelSelector?: string | undefined
 }
 
 interface WatchRequest {
@@ -22,6 +30,7 @@ interface WatchRequest {
   readonly sendInitialEvents: boolean
   readonly timeoutSeconds: number
   readonly signal: AbortSignal
+  readonly onOpen: () => void
 }
 
 /** The requests of a reflector. Objects are returned in the form in which the store keeps them. */
@@ -37,28 +46,34 @@ export class ListWatch<T extends KubeObject> {
     this.#options = options
   }
 
-  #prepare(received: T): T {
+  get metadataOnly(): boolean {
+    return this.#options.metadataOnly
+  }
+
+  prepare(received: T): T {
     const { metadataOnly, transform } = this.#options
     const object = metadataOnly ? toPartialMetadata(received) : received
     return transform ? applyTransform(object, transform) : object
   }
 
   /** Lists at `resourceVersion` or later; `''` for the most recent state. */
-  async list(resourceVersion: string, signal: AbortSignal): Promise<KubeList<T>> {
-    const list = (options: ListOptions): Promise<KubeList<T>> =>
-      collectPages(
-        this.#resource.list({ ...this.#query, ...options, pin: false, signal, timeoutMs: LIST_TIMEOUT_MS }),
-        (object) => this.#prepare(object),
-      )
-    // Not paged, as in client-go: older servers would send every relisting client to etcd.
-    if (resourceVersion) return list({ resourceVersion, resourceVersionMatch: 'NotOlderThan' })
-    try {
-      return await list({ limit: PAGE_SIZE })
-    } catch (error) {
-      if (!isGone(error)) throw error
-      // The server compacts faster than the pages can be read.
-      return list({})
-    }
+  list(resourceVersion: string, signal: AbortSignal): Promise<KubeList<T>> {
+    const position = resourceVersion ? ({ resourceVersion, resourceVersionMatch: 'NotOlderThan' } as const) : {}
+    return listAll(this.#resource, { ...this.#query, ...position, background: true, signal }, (object) =>
+      this.prepare(object),
+    )
+  }
+
+  /** Lists the most recent state for a caller instead of the store. */
+  listLive({ namespace, labelSelector: extra }: Narrowing, signal: AbortSignal): Promise<KubeList<T>> {
+    const labelSelector = [this.#query.labelSelector, extra].filter(Boolean).join()
+    const resource = namespace ? this.#resource.in(namespace) : this.#resource
+    return listAll(resource, { ...this.#query, labelSelector, signal }, (object) => this.prepare(object))
+  }
+
+  /** Lists the most recent names and versions. */
+  listMetadata(signal: AbortSignal): Promise<KubeList<T>> {
+    return listAll(this.#resource, { ...this.#query, metadataOnly: true, background: true, signal }, toPartialMetadata)
   }
 
   /** Yields batches of events. Iterating over a batch throws on reaching an ERROR or a malformed event. */
@@ -68,20 +83,33 @@ export class ListWatch<T extends KubeObject> {
       ...request,
       ...(sendInitialEvents && { sendInitialEvents, resourceVersionMatch: 'NotOlderThan' as const }),
       allowWatchBookmarks: true,
+      background: true,
     })
-    for await (const batch of batches) yield this.#decode(batch, request.signal)
+    const phase = { isInitial: sendInitialEvents }
+    for await (const batch of batches) yield this.#decode(batch, phase, request.signal)
   }
 
   /** The storage's resourceVersion, which covers every write before this call. */
   async currentVersion(signal: AbortSignal | undefined): Promise<string | undefined> {
     // A rare label would make the server scan everything. The field selector stays, because RBAC may require it.
     const { labelSelector: _, ...query } = this.#query
-    const pages = this.#resource.list({ ...query, limit: 1, pin: false, signal, timeoutMs: LIST_TIMEOUT_MS })
+    const pages = this.#resource.list({
+      ...query,
+      limit: 1,
+      pin: false,
+      background: true,
+      signal,
+      timeoutMs: REQUEST_TIMEOUT_MS,
+    })
     for await (const { metadata } of pages) return metadata.resourceVersion
     return undefined
   }
 
-  *#decode(batch: readonly WatchEvent<T>[], signal: AbortSignal): Generator<StoreEvent<T>> {
+  *#decode(
+    batch: readonly WatchEvent<T>[],
+    phase: { isInitial: boolean },
+    signal: AbortSignal,
+  ): Generator<StoreEvent<T>> {
     for (const event of batch) {
       // A handler of the previous event may have ended the watch.
       signal.throwIfAborted()
@@ -89,8 +117,28 @@ export class ListWatch<T extends KubeObject> {
         throw new TypeError(`The watch of ${this.#resource.name} sent something that is not a watch event`)
       }
       if (event.type === 'ERROR') throw watchError(event.object)
-      yield event.type === 'BOOKMARK' ? event : { type: event.type, object: this.#prepare(event.object) }
+      if (event.type === 'BOOKMARK') phase.isInitial = false
+      else if (!phase.isInitial) this.#options.onChange(event)
+      yield event.type === 'BOOKMARK' ? event : { type: event.type, object: this.prepare(event.object) }
     }
+  }
+}
+
+async function listAll<T extends KubeObject>(
+  resource: ResourceClient<T>,
+  options: ListOptions,
+  convert: (object: T) => T,
+): Promise<KubeList<T>> {
+  const list = (paging?: ListOptions): Promise<KubeList<T>> =>
+    collectPages(resource.list({ ...options, ...paging, pin: false, timeoutMs: REQUEST_TIMEOUT_MS }), convert)
+  // Not paged, as in client-go: older servers would send every relisting client to etcd.
+  if (options.resourceVersion) return list()
+  try {
+    return await list({ limit: PAGE_SIZE })
+  } catch (error) {
+    if (!isGone(error)) throw error
+    // The server compacts faster than the pages can be read.
+    return list()
   }
 }
 

@@ -2,7 +2,7 @@ import { isNetworkFailure } from '../adapters/network-error.ts'
 import { KubeError } from '../api/kube-error.ts'
 import { type Clock, delay, monotonicNow, startTimer } from '../lib/clock.ts'
 import type { KubeList, KubeObject } from '../protocol/kube-types.ts'
-import { isOlder } from '../protocol/resource-version.ts'
+import { isOlder, newerOf } from '../protocol/resource-version.ts'
 import { type Outcome, classify } from '../retry/classify.ts'
 import { withJitter } from '../retry/policy.ts'
 import type { ListWatch } from './list-watch.ts'
@@ -37,6 +37,8 @@ const WATCH_LIST_IDLE_MS = 60_000
 const RESUME_CHECK_MS = 5000
 /** How long a watch may outlast its `timeoutSeconds`. */
 const WATCH_GRACE_MS = 30_000
+/** A watch that withholds a change for as long as the server waits for its own cache is stalled. */
+const STALLED_MS = 3000
 /** The annotation on the bookmark that ends the initial events. */
 const INITIAL_EVENTS_END = 'k8s.io/initial-events-end'
 
@@ -46,6 +48,9 @@ class Reconnect extends Error {}
 /** The server treated a WatchList request as a plain watch. */
 class WatchListIgnored extends Error {}
 
+/** The server's storage is older than the store. */
+export class RewindError extends Error {}
+
 interface ReflectorOptions<T extends KubeObject> {
   readonly listWatch: ListWatch<T>
   readonly store: Store<T>
@@ -54,6 +59,13 @@ interface ReflectorOptions<T extends KubeObject> {
   random(): number
   /** Called before the first request and each reconnect. */
   onConnect(): void
+  /** The whole collection is about to be requested, in its most recent state or one not older than the store. */
+  onLoading(isMostRecent: boolean): void
+  onLoaded(): void
+  /** The store is complete, and a watch is open. */
+  onOpen(): void
+  /** A connection ended without an error. It is routine if it had lasted, or the reflector ended it. */
+  onClose(isRoutine: boolean): void
   /** The store is complete, initially or after starting over. */
   onSynced(): void
   /** The store's resourceVersion may have advanced. */
@@ -112,6 +124,13 @@ export class Reflector<T extends KubeObject> {
     this.#backoff?.abort()
   }
 
+  /** Connects again at once, because the network has changed and an open connection may be dead. */
+  reconnect(): void {
+    this.#failures = 0
+    this.#connection?.abort(new Reconnect())
+    this.skipBackoff()
+  }
+
   /** Lists to recover events that the watch may have lost. Does nothing while the store is being filled. */
   relist(notOlderThan: string = this.#store.resourceVersion): void {
     if (this.#state.name !== 'watch') return
@@ -121,7 +140,7 @@ export class Reflector<T extends KubeObject> {
 
   /** Starts over, because the server's storage is older than the store. */
   rewind(): void {
-    const reason = new Error('the resourceVersion of the server went backwards')
+    const reason = new RewindError('the resourceVersion of the server went backwards')
     const wasWatching = this.#state.name === 'watch'
     this.#startOver()
     this.#options.onRewind(reason)
@@ -130,17 +149,31 @@ export class Reflector<T extends KubeObject> {
   }
 
   /**
-   * Lists to reach a version that the watch is slow to report, such as that of an unselected object. Requires one
-   * millisecond of waiting per stored object, which limits the load to 1,000 objects a second.
+   * Reloads if a change has been overdue for so long that the watch must be stalled, and returns whether it did. It also
+   * requires one millisecond of waiting per stored object, which limits the load to 1,000 objects a second.
    */
-  async catchUp(wanted: string, waitedMs: number): Promise<void> {
+  reloadIfStalled(waitedMs: number): boolean {
+    const isStalled = this.#connection !== undefined && waitedMs >= Math.max(STALLED_MS, this.#store.size)
+    if (isStalled) this.relist(MOST_RECENT)
+    return isStalled
+  }
+
+  /** Calls `compare` if the server has reached a version that the watch is slow to report, or may never report. */
+  async catchUp(wanted: string, waitedMs: number, compare: () => Promise<void>): Promise<void> {
+    const { clock } = this.#options
     const connection = this.#connection
-    if (!connection || this.#state.name !== 'watch' || this.#isCatchingUp || waitedMs < this.#store.size) return
+    if (!connection || this.#state.name !== 'watch' || this.#isCatchingUp) return
+    const waitingSince = monotonicNow(clock) - waitedMs
     this.#isCatchingUp = true
-    // On failure the watch continues, and the waiter calls again.
-    const current = await this.#probe(connection).catch(() => undefined)
-    this.#isCatchingUp = false
-    if (current && !isOlder(current, wanted) && isOlder(this.#store.resourceVersion, wanted)) this.relist(MOST_RECENT)
+    try {
+      const current = await this.#probe(connection)
+      if (!current || isOlder(current, wanted) || this.#store.hasReached(wanted)) return
+      if (!this.reloadIfStalled(monotonicNow(clock) - waitingSince)) await compare()
+    } catch {
+      // The watch continues, and the waiter calls again.
+    } finally {
+      this.#isCatchingUp = false
+    }
   }
 
   /** Loads the most recent state: a cache may predate the last writes of a restarted program (kubernetes#59848). */
@@ -153,7 +186,7 @@ export class Reflector<T extends KubeObject> {
 
   /** Lists if needed, then watches until the connection ends. Returns the delay before the next connection. */
   async #connect(): Promise<number> {
-    const { clock, listWatch } = this.#options
+    const { clock } = this.#options
     const connection = (this.#connection = new AbortController())
     const { signal } = connection
     const startedAt = monotonicNow(clock)
@@ -161,11 +194,18 @@ export class Reflector<T extends KubeObject> {
     let retryAfterMs = 0
     try {
       this.#options.onConnect()
-      if (state.name === 'list') this.#replace(await listWatch.list(state.notOlderThan, signal), signal)
+      if (state.name === 'watch-list') this.#options.onLoading(true)
+      if (state.name === 'list') await this.#list(state.notOlderThan, signal)
       const hadEvents = await this.#watch(connection, state.name === 'watch')
-      this.#onWatchEnded(hadEvents || monotonicNow(clock) - startedAt >= HEALTHY_MS)
+      const hasLasted = monotonicNow(clock) - startedAt >= HEALTHY_MS
+      this.#onWatchEnded(hadEvents || hasLasted)
+      this.#options.onClose(hasLasted)
     } catch (error) {
-      if (this.#stopped.signal.aborted || signal.reason instanceof Reconnect) return 0
+      if (this.#stopped.signal.aborted) return 0
+      if (signal.reason instanceof Reconnect) {
+        this.#options.onClose(true)
+        return 0
+      }
       const outcome = classifyError(error, clock)
       retryAfterMs = outcome.hintMs ?? 0
       if (this.#state.name === 'watch-list') {
@@ -176,10 +216,18 @@ export class Reflector<T extends KubeObject> {
       this.#options.onError(error, this.#failures + 1)
     } finally {
       connection.abort()
+      if (state.name === 'watch-list') state.objects.clear()
       this.#connection = undefined
     }
     if (monotonicNow(clock) - startedAt > HEALTHY_MS) this.#failures = 0
     return Math.max(retryAfterMs, Math.min(MAX_BACKOFF_MS, MIN_BACKOFF_MS * 2 ** this.#failures++))
+  }
+
+  async #list(notOlderThan: string, signal: AbortSignal): Promise<void> {
+    // The store may have passed a checkpoint since the list was planned.
+    const version = notOlderThan && (newerOf(notOlderThan, this.#store.resourceVersion) ?? notOlderThan)
+    this.#options.onLoading(version === MOST_RECENT)
+    this.#replace(await this.#options.listWatch.list(version, signal), signal)
   }
 
   #fallBackToList(error: unknown): void {
@@ -222,9 +270,18 @@ export class Reflector<T extends KubeObject> {
     const initialIdle = sendInitialEvents
       ? new IdleTimer(clock, WATCH_LIST_IDLE_MS, () => connection.abort(new WatchListIgnored()))
       : undefined
+    const onOpen = (): void => {
+      if (!sendInitialEvents && !signal.aborted) this.#options.onOpen()
+    }
     let hadEvents = false
     try {
-      for await (const events of listWatch.watch({ resourceVersion, sendInitialEvents, timeoutSeconds, signal })) {
+      for await (const events of listWatch.watch({
+        resourceVersion,
+        sendInitialEvents,
+        timeoutSeconds,
+        signal,
+        onOpen,
+      })) {
         hadEvents = true
         cancelResumeCheck?.()
         idle.touch()
@@ -255,6 +312,7 @@ export class Reflector<T extends KubeObject> {
       if (metadata?.annotations?.[INITIAL_EVENTS_END] !== 'true') throw new WatchListIgnored()
       this.#replace({ metadata, items: [...state.objects.values()] }, signal)
       state.objects.clear()
+      if (!signal.aborted) this.#options.onOpen()
     } else if (event.type === 'DELETED') {
       state.objects.delete(storeKey(event.object))
     } else {
@@ -265,6 +323,7 @@ export class Reflector<T extends KubeObject> {
   #replace(list: KubeList<T>, signal: AbortSignal): void {
     this.#store.replace(list, signal)
     this.#state = { name: 'watch' }
+    this.#options.onLoaded()
     if (!this.#isSynced) {
       this.#isSynced = true
       this.#options.onSynced()

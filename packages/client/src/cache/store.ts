@@ -1,5 +1,7 @@
+import { LruMap } from '../lib/lru-map.ts'
 import type { KubeList, KubeObject, WatchEvent } from '../protocol/kube-types.ts'
-import { isComparable, isOlder } from '../protocol/resource-version.ts'
+import { isComparable, isNewer, isOlder } from '../protocol/resource-version.ts'
+import { Exclusions } from './exclusions.ts'
 
 /** Returns the values under which an object is indexed. */
 export type IndexFunction<T> = {
@@ -12,6 +14,7 @@ export interface ReadonlyStore<T> {
   /** The store reflects every change up to this version. `''` before the first sync. */
   readonly resourceVersion: string
   readonly size: number
+  /** `namespace` defaults to that of the informer's resource. */
   get(name: string, namespace?: string): T | undefined
   list(): T[]
   /** The objects indexed under `value`. Throws a TypeError for an unknown index. */
@@ -24,6 +27,29 @@ export type StoreEvent<T> = Exclude<WatchEvent<T>, { type: 'ERROR' }>
 export function storeKey(object: KubeObject): string {
   return `${object.metadata?.namespace ?? ''}/${object.metadata?.name ?? ''}`
 }
+
+/** The name of an object, with its {@link storeKey}. */
+export interface ObjectRef {
+  readonly name: string
+  readonly namespace: string
+  readonly key: string
+}
+
+export function objectRef(name: string, namespace = ''): ObjectRef {
+  return { name, namespace, key: `${namespace}/${name}` }
+}
+
+/** Sorts objects as the server lists them: by their key in etcd. */
+export function inServerOrder<T extends KubeObject>(objects: readonly T[]): T[] {
+  return sortedByKey(new Map(objects.map((object) => [storeKey(object), object])))
+}
+
+function sortedByKey<T>(objects: ReadonlyMap<string, T>): T[] {
+  return [...objects.keys()].sort().map((key) => objects.get(key)!)
+}
+
+/** Enough for the deletions whose events arrive before their responses. */
+const REMEMBERED_REMOVALS = 1000
 
 interface StoreListener<T> {
   onAdd(object: T): void
@@ -40,15 +66,23 @@ interface Index<T> {
 
 /** Indexed objects by namespace and name. Applies lists and events, and reports each change once. */
 export class Store<T extends KubeObject> implements ReadonlyStore<T> {
+  readonly exclusions: Exclusions = new Exclusions()
   #resourceVersion = ''
+  /** Events up to this version are already reflected. */
+  #skippedTo: string | undefined
+  #sorted: readonly T[] | undefined
+  readonly #namespace: string
+  /** The last versions of recently removed objects, by uid. */
+  readonly #removed = new LruMap<string>(REMEMBERED_REMOVALS)
   readonly #listener: StoreListener<T>
   readonly #objects = new Map<string, T>()
   readonly #indexes = new Map<string, Index<T>>()
 
-  constructor(indexes: Readonly<Record<string, IndexFunction<T>>>, listener: StoreListener<T>) {
+  constructor(namespace: string, indexes: Readonly<Record<string, IndexFunction<T>>>, listener: StoreListener<T>) {
     for (const [name, valuesOf] of Object.entries(indexes)) {
       this.#indexes.set(name, { valuesOf, keysByValue: new Map(), valuesByKey: new Map() })
     }
+    this.#namespace = namespace
     this.#listener = listener
   }
 
@@ -60,13 +94,31 @@ export class Store<T extends KubeObject> implements ReadonlyStore<T> {
     return this.#objects.size
   }
 
-  get(name: string, namespace = ''): T | undefined {
+  /** Whether the objects have namespaces. False while there are none. */
+  get hasNamespaces(): boolean {
+    return Boolean(this.#objects.values().next().value?.metadata?.namespace)
+  }
+
+  get(name: string, namespace: string = this.#namespace): T | undefined {
     return this.#objects.get(`${namespace}/${name}`)
   }
 
-  /** Whether an object has this {@link storeKey}. */
-  has(key: string): boolean {
-    return this.#objects.has(key)
+  byKey(key: string): T | undefined {
+    return this.#objects.get(key)
+  }
+
+  hasReached(resourceVersion: string | undefined): boolean {
+    return !isOlder(this.#resourceVersion, resourceVersion)
+  }
+
+  /** The last version of an object that was recently removed. */
+  removedVersion(uid: unknown): string | undefined {
+    return typeof uid === 'string' ? this.#removed.get(uid) : undefined
+  }
+
+  /** The objects in the server's order. It is the same array until they change. */
+  sorted(): readonly T[] {
+    return (this.#sorted ??= sortedByKey(this.#objects))
   }
 
   list(): T[] {
@@ -79,9 +131,15 @@ export class Store<T extends KubeObject> implements ReadonlyStore<T> {
     return Array.from(found.keysByValue.get(value) ?? [], (key) => this.#objects.get(key)!)
   }
 
+  /** Advances to the version of a list with the same objects, as {@link replace} would. */
+  skipTo(resourceVersion: string): void {
+    if (!this.hasReached(resourceVersion)) this.#skippedTo = this.#resourceVersion = resourceVersion
+  }
+
   /** Applies an event from a watch that started at the store's version. */
   apply(event: StoreEvent<T>, signal: AbortSignal): void {
     const { resourceVersion } = event.object.metadata ?? {}
+    if (this.#skippedTo && !isNewer(resourceVersion, this.#skippedTo)) return
     if (event.type !== 'BOOKMARK') {
       const key = storeKey(event.object)
       // A replayed event.
@@ -102,10 +160,12 @@ export class Store<T extends KubeObject> implements ReadonlyStore<T> {
     for (const [key, object] of objects) this.#set(key, object, signal)
     signal.throwIfAborted()
     this.#resourceVersion = metadata.resourceVersion ?? ''
+    this.#skippedTo = undefined
   }
 
   #set(key: string, object: T, signal: AbortSignal): void {
     signal.throwIfAborted()
+    if (!this.exclusions.admits(key, object)) return
     const before = this.#objects.get(key)
     if (before && before.metadata?.uid !== object.metadata?.uid) {
       // Deleted and recreated between two observations.
@@ -117,12 +177,17 @@ export class Store<T extends KubeObject> implements ReadonlyStore<T> {
     const entries = [...this.#indexes.values()].map((index) => ({ index, values: [...index.valuesOf(object)] }))
     for (const { index, values } of entries) reindex(index, key, values)
     this.#objects.set(key, object)
+    this.#sorted = undefined
     if (before) this.#listener.onUpdate(object, before)
     else this.#listener.onAdd(object)
   }
 
   #delete(key: string, lastState: T): void {
+    const { uid, resourceVersion } = lastState.metadata ?? {}
+    if (uid && resourceVersion) this.#removed.set(uid, resourceVersion)
+    this.exclusions.recordRemoval(key)
     if (!this.#objects.delete(key)) return
+    this.#sorted = undefined
     for (const index of this.#indexes.values()) reindex(index, key, [])
     this.#listener.onDelete(lastState)
   }

@@ -40,6 +40,25 @@ export class Waiters {
     }
   }
 
+  /** Like {@link until}, but also resolves after `ms`. */
+  async untilTimeout(isReached: () => boolean, ms: number, signal: AbortSignal | undefined): Promise<void> {
+    let cancelTimer!: () => void
+    const timeout = new Promise<void>((resolve) => (cancelTimer = startTimer(this.#clock, resolve, ms)))
+    await this.untilSettled(isReached, timeout, signal).finally(cancelTimer)
+  }
+
+  /** Like {@link until}, but settles like `other` if that comes first. */
+  async untilSettled(isReached: () => boolean, other: Promise<void>, signal: AbortSignal | undefined): Promise<void> {
+    let isSettled = false
+    const onSettled = (): void => {
+      isSettled = true
+      this.notify()
+    }
+    other.then(onSettled, onSettled)
+    await this.until(() => isSettled || isReached(), signal)
+    if (isSettled) await other
+  }
+
   /** Resolves the waiters whose state has been reached. */
   notify(): void {
     for (const waiter of this.#waiters) if (waiter.isReached()) waiter.resolve()

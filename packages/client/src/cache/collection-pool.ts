@@ -1,0 +1,87 @@
+import type { ResourceClient } from '../api/resource-client.ts'
+import { Emitter } from '../lib/emitter.ts'
+import type { KubeObject } from '../protocol/kube-types.ts'
+import { CachedCollection, type ReadPolicy, closedError } from './cached-collection.ts'
+import type { InformerOptions } from './informer.ts'
+import { IdleTimer } from './watch-liveness.ts'
+
+/** One namespace of a view. Equal ids mean equal clients, resources and options. */
+export interface CollectionSpec<T extends KubeObject> {
+  readonly id: string
+  readonly resource: ResourceClient<T>
+  readonly options: InformerOptions<T>
+}
+
+/** A running collection. Each `acquire` needs one `release`. */
+export interface PooledCollection<T extends KubeObject> {
+  readonly collection: CachedCollection<T>
+  readonly events: Emitter<{ change: () => void }>
+  release(): void
+}
+
+interface Entry<T extends KubeObject> extends PooledCollection<T> {
+  users: number
+  idleTimer?: IdleTimer | undefined
+}
+
+interface PoolOptions extends ReadPolicy {
+  readonly idleMs: number
+}
+
+/** Starts each collection on first use, shares it, and stops it after it has been unused for `idleMs`. */
+export class CollectionPool {
+  isClosed = false
+  readonly #options: PoolOptions
+  readonly #entries = new Map<string, unknown>()
+
+  constructor(options: PoolOptions) {
+    this.#options = options
+  }
+
+  /** The collection, if it is running. */
+  find<T extends KubeObject>({ id }: CollectionSpec<T>): CachedCollection<T> | undefined {
+    return this.#entry<T>(id)?.collection
+  }
+
+  acquire<T extends KubeObject>(spec: CollectionSpec<T>): PooledCollection<T> {
+    if (this.isClosed) throw closedError()
+    const entry = this.#entry<T>(spec.id) ?? this.#start(spec)
+    entry.users++
+    return entry
+  }
+
+  close(): void {
+    this.isClosed = true
+    for (const id of this.#entries.keys()) this.#stop(id)
+  }
+
+  #entry<T extends KubeObject>(id: string): Entry<T> | undefined {
+    return this.#entries.get(id) as Entry<T> | undefined
+  }
+
+  #start<T extends KubeObject>({ id, resource, options }: CollectionSpec<T>): Entry<T> {
+    const events: Entry<T>['events'] = new Emitter()
+    const collection = new CachedCollection(resource, options, this.#options, () => events.emit('change'))
+    const onIdle = (): void => {
+      entry.idleTimer?.stop()
+      entry.idleTimer = undefined
+      if (entry.users === 0) this.#stop(id)
+    }
+    const release = (): void => {
+      if (--entry.users > 0 || this.isClosed) return
+      entry.idleTimer?.touch()
+      entry.idleTimer ??= new IdleTimer(resource.client.session.options.clock, this.#options.idleMs, onIdle)
+    }
+    const entry: Entry<T> = { collection, events, release, users: 0 }
+    this.#entries.set(id, entry)
+    collection.informer.start()
+    return entry
+  }
+
+  #stop(id: string): void {
+    const entry = this.#entry(id)
+    this.#entries.delete(id)
+    entry?.idleTimer?.stop()
+    entry?.collection.informer.stop()
+  }
+}
