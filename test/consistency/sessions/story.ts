@@ -3,7 +3,7 @@ import type { Guarantee } from './promise.ts'
 
 /** A promise that was not kept, or an answer of a server that cannot be. */
 export interface Violation {
-  readonly rule: Guarantee | 'server'
+  readonly rule: Guarantee | 'server' | 'cached reads' | 'availability' | 'cost'
   /** The line of the story that shows it. */
   readonly line: number
   readonly text: string
