@@ -180,6 +180,11 @@ export function yieldMacrotask(): Promise<void> {
   })
 }
 
+/** Waits in real time, even under fake timers. If those were installed before the import, it only yields. */
+export function pauseRealTime(ms: number): Promise<void> {
+  return isFakeTimer(initialSetTimeout) ? yieldMacrotask() : new Promise((resolve) => initialSetTimeout(resolve, ms))
+}
+
 /** Lets pending promises and short chains of tasks run. */
 export async function flushTasks(): Promise<void> {
   // A browser needs several tasks to read a response body, and a clamped timeout leaves room for them.

@@ -105,6 +105,16 @@ describe('settled()', () => {
     expect((await list('events')).filter(({ reason }) => reason === 'SuccessfulCreate')).toHaveLength(2)
   })
 
+  test('does not spin while it waits', async () => {
+    const { kube } = await startCluster()
+    kube.control.freeze({ resource: 'pods' })
+    await kube.load(plainPod('p'))
+    const check = vi.spyOn(ComponentManager.prototype, 'busy')
+    onTestFinished(() => check.mockRestore())
+    await expect(kube.cluster.settled({ timeoutMs: 300 })).rejects.toThrow('is behind')
+    expect(check.mock.calls.length).toBeLessThan(200)
+  })
+
   test('works under fake timers', async () => {
     vi.useFakeTimers()
     onTestFinished(() => void vi.useRealTimers())

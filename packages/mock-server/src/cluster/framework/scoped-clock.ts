@@ -1,22 +1,12 @@
 import type { Clock } from '@freshread/core'
-
-/** Platform timers overflow beyond this (24.8 days) and fire immediately. */
-const MAX_TIMER_MS = 2 ** 31 - 1
+import { monotonicNow, startTimer } from '@freshread/core/apiserver'
 
 /** A view of `clock` that cancels all its timers when `signal` aborts, and starts none afterwards. */
 export function scopedClock(clock: Clock, signal: AbortSignal): Clock {
-  const timers = new Map<unknown, unknown>()
+  const timers = new Map<unknown, () => void>()
   let lastId = 0
-  const schedule = (id: number, callback: () => void, ms: number): void => {
-    const fire = (): void => {
-      if (ms > MAX_TIMER_MS) return schedule(id, callback, ms - MAX_TIMER_MS)
-      timers.delete(id)
-      callback()
-    }
-    timers.set(id, clock.setTimeout(fire, Math.min(ms, MAX_TIMER_MS)))
-  }
   const cancel = (id: unknown): void => {
-    if (timers.has(id)) clock.clearTimeout(timers.get(id))
+    timers.get(id)?.()
     timers.delete(id)
   }
   signal.addEventListener('abort', () => {
@@ -24,10 +14,15 @@ export function scopedClock(clock: Clock, signal: AbortSignal): Clock {
   })
   return {
     now: () => clock.now(),
+    monotonic: () => monotonicNow(clock),
     setTimeout(callback, ms) {
-      lastId++
-      if (!signal.aborted) schedule(lastId, callback, ms)
-      return lastId
+      const id = ++lastId
+      const fire = (): void => {
+        timers.delete(id)
+        callback()
+      }
+      if (!signal.aborted) timers.set(id, startTimer(clock, fire, ms))
+      return id
     },
     clearTimeout: cancel,
   }

@@ -1,10 +1,13 @@
-import { messageOf, yieldMacrotask } from '@freshread/core/apiserver'
+import { messageOf, pauseRealTime, yieldMacrotask } from '@freshread/core/apiserver'
 import type { SharedInformers } from './informers.ts'
 import type { SharedInformer } from './shared-informer.ts'
 
 const DEFAULT_TIMEOUT_MS = 60_000
 /** A frozen cache is reported within the five seconds that test runners allow by default. */
 const STALL_TIMEOUT_MS = 3000
+/** After this many turns without progress, the cluster is waiting for a timer or I/O, and checks slow down. */
+const EAGER_TURNS = 100
+const POLL_MS = 10
 
 export interface SettleOptions {
   readonly timeoutMs?: number | undefined
@@ -30,10 +33,12 @@ export async function settle(
   const deadline = AbortSignal.timeout(timeoutMs ?? DEFAULT_TIMEOUT_MS)
   let stall: AbortSignal | undefined
   let confirmation: Confirmation | undefined
+  let quietTurns = 0
   while (!signal.aborted) {
     const position = informers.position()
-    await yieldMacrotask()
+    await (quietTurns < EAGER_TURNS ? yieldMacrotask() : pauseRealTime(POLL_MS))
     const hasAdvanced = informers.position() !== position
+    quietTurns = hasAdvanced ? 0 : quietTurns + 1
     const behind = informers.all().filter(({ isBehind }) => isBehind)
     const pending = [...behind.map(describeInformer), ...busy()]
 
