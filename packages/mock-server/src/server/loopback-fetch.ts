@@ -29,8 +29,19 @@ export function loopbackFetch(handle: (request: KubeRequest) => Promise<KubeResp
       status,
       ok: status < 300,
       headers: { get: (name) => headers[name]?.toString() ?? null },
-      body: isComplete ? null : readableBody(body, request),
+      body: isComplete ? completeBody(body, request) : readableBody(body, request),
       text: async () => (isComplete ? decoder.decode(body) : ''),
     }
   }
+}
+
+/** Only reads are ever streamed. Without a body, the client uses the cheaper `text()`. */
+function completeBody(bytes: Uint8Array, { method }: KubeRequest): Response['body'] {
+  if (method !== 'GET') return null
+  return new ReadableStream({
+    start(controller) {
+      controller.enqueue(bytes as Uint8Array<ArrayBuffer>)
+      controller.close()
+    },
+  })
 }

@@ -1,4 +1,5 @@
-import { deepEqual } from '@freshread/core/apiserver'
+import { deepEqual, parseJSON } from '@freshread/core/apiserver'
+import { sortedThroughout } from '../../../lib/go/order.ts'
 import type { ClusterContext } from '../../framework/component.ts'
 import { hasStatus } from '../../framework/errors.ts'
 import type { ControllerRevision, DaemonSet, Pod, StatefulSet } from '../../framework/objects.ts'
@@ -45,12 +46,17 @@ export class RevisionHistory {
 
   /** Ensures that the owner's template is its latest revision. `old` is in ascending order. */
   async sync(owner: Owner): Promise<{ latest: ControllerRevision; old: ControllerRevision[] }> {
-    const all = (await this.#revisions.claim(owner)).sort((a, b) => a.revision - b.revision)
+    const all = await this.#revisions.claim(owner)
+    const numbers = new Map<ControllerRevision | undefined, bigint>()
+    for (const revision of all) numbers.set(revision, await this.#exactNumber(revision))
+    const numberOf = (revision: ControllerRevision | undefined): bigint => numbers.get(revision) ?? 0n
+    all.sort((a, b) => Number(numberOf(a) - numberOf(b)))
     const existing = all.findLast((revision) => deepEqual(templateOf(revision), owner.spec.template))
     const old = all.filter((revision) => revision !== existing)
-    const revision = (old.at(-1)?.revision ?? 0) + 1
+    // The client writes a bigint exactly.
+    const revision = (numberOf(old.at(-1)) + 1n) as unknown as number
     if (!existing) return { latest: await this.#create(owner, revision), old }
-    if (existing.revision >= revision) return { latest: existing, old }
+    if (numberOf(existing) >= revision) return { latest: existing, old }
     return { latest: await this.#context.api('controllerrevisions').update({ ...existing, revision }), old }
   }
 
@@ -58,6 +64,15 @@ export class RevisionHistory {
   async truncate({ spec }: Owner, unused: readonly ControllerRevision[]): Promise<void> {
     for (const revision of excess(unused, spec.revisionHistoryLimit ?? Infinity))
       await deleteObject(this.#context, 'controllerrevisions', revision)
+  }
+
+  /** The client rounds an int64 beyond 2^53, so this reads such a number from the response's text. */
+  async #exactNumber({ metadata: { namespace, name }, revision }: ControllerRevision): Promise<bigint> {
+    if (Number.isSafeInteger(revision)) return BigInt(revision)
+    const path = `/apis/apps/v1/namespaces/${namespace}/controllerrevisions/${name}`
+    const body = await this.#context.client.stream({ method: 'GET', path })
+    const stored = parseJSON(await new Response(body as ReadableStream).text()) as { revision: bigint | number }
+    return BigInt(stored.revision)
   }
 
   async #create(owner: Owner, revision: number): Promise<ControllerRevision> {
@@ -70,7 +85,8 @@ export class RevisionHistory {
     try {
       return await this.#context.api('controllerrevisions', namespace).create({
         metadata: { name, labels, annotations, ownerReferences: [controllerReference(owner)] },
-        data: { spec: { template: { $patch: 'replace', ...template } } },
+        // Upstream encodes a map, and kubectl compares the bytes with its own encoding.
+        data: { spec: { template: sortedThroughout({ $patch: 'replace', ...template }) } },
         revision,
       })
     } catch (error) {

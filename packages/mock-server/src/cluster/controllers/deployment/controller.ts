@@ -51,7 +51,7 @@ class DeploymentSync implements Rollout {
     this.#recorder = recorder
     this.deployment = deployment
     // Revisions come first because creation times are all equal under a stopped clock.
-    const ordered = replicaSets.toSorted((a, b) => revisionOf(a) - revisionOf(b) || byCreation(a, b))
+    const ordered = replicaSets.toSorted((a, b) => Number(revisionOf(a) - revisionOf(b)) || byCreation(a, b))
     this.current = ordered.findLast((replicaSet) => hasTemplateOf(deployment, replicaSet))
     this.old = ordered.filter((replicaSet) => replicaSet !== this.current)
   }

@@ -1,4 +1,4 @@
-import { deepEqual } from '@freshread/core/apiserver'
+import { deepEqual, parseInt64 } from '@freshread/core/apiserver'
 import type { Deployment, Draft, ReplicaSet } from '../../framework/objects.ts'
 import { excess } from '../common/counts.ts'
 import { controllerReference, isDeleting } from '../common/metadata.ts'
@@ -17,8 +17,13 @@ const NOT_INHERITED = new Set([
   MAX_REPLICAS,
 ])
 
-export function revisionOf(object: Deployment | ReplicaSet | undefined): number {
-  return Number(object?.metadata.annotations?.[REVISION]) || 0
+/** An int64. A missing or invalid annotation counts as 0. */
+export function revisionOf(object: Deployment | ReplicaSet | undefined): bigint {
+  try {
+    return parseInt64(object?.metadata.annotations?.[REVISION] ?? '0')
+  } catch {
+    return 0n
+  }
 }
 
 export function hasTemplateOf(deployment: Deployment, replicaSet: ReplicaSet): boolean {
@@ -41,7 +46,8 @@ export function currentAnnotations({ deployment, current, old }: Rollout): Recor
   const inherited = Object.entries(deployment.metadata.annotations ?? {}).filter(([key]) => !NOT_INHERITED.has(key))
   const annotations = { ...current?.metadata.annotations, ...Object.fromEntries(inherited) }
   const previous = revisionOf(current)
-  const next = Math.max(0, ...old.map(revisionOf)) + 1
+  const highest = old.map(revisionOf).reduce((a, b) => (a > b ? a : b), 0n)
+  const next = BigInt.asIntN(64, highest + 1n)
   if (previous >= next) return annotations
   const history = [...(annotations[REVISION_HISTORY]?.split(',') ?? []), previous]
   while (history.join().length > MAX_HISTORY_LENGTH) history.shift()
