@@ -1,6 +1,6 @@
 // oxlint-disable typescript/no-explicit-any -- tests write partial manifests and read any field
 import { FreshReadSession, KubeClient, type ResourceClient } from '@freshread/client'
-import { onTestFinished } from 'vitest'
+import { onTestFinished, vi } from 'vitest'
 import { API_VERSIONS, type ResourceName } from '../src/cluster/framework/resources.ts'
 import { createKubeServer, FakeClock, type KubeServer, type KubeServerOptions } from '../src/index.ts'
 
@@ -12,6 +12,14 @@ export function plainPod(name: string, spec: object = {}, metadata: object = {})
     metadata: { name, ...metadata },
     spec: { containers: [{ name: 'app', image: 'app' }], ...spec },
   }
+}
+
+/** Collects the messages of `console.warn` until the test ends. */
+export function captureWarnings(): string[] {
+  const messages: string[] = []
+  const warn = vi.spyOn(console, 'warn').mockImplementation((message) => void messages.push(message))
+  onTestFinished(() => warn.mockRestore())
+  return messages
 }
 
 const CLUSTER_SCOPED = new Set(['namespaces', 'nodes', 'persistentvolumes', 'storageclasses'])

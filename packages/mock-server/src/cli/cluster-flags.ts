@@ -1,11 +1,18 @@
 import { type Command, InvalidArgumentError, Option } from 'commander'
-import { MAX_NODES, type ClusterDelays, type ClusterOptions } from '../cluster/options.ts'
+import {
+  CLUSTER_MODES,
+  DEFAULT_MAX_PODS,
+  MAX_NODES,
+  type ClusterDelays,
+  type ClusterOptions,
+} from '../cluster/options.ts'
 import { several, wholeNumber } from './flag-values.ts'
 import { loadImages } from './images-flag.ts'
 
 /** The flags of the simulated cluster. */
-export interface ClusterFlags extends Pick<ClusterOptions, 'delays'> {
+export interface ClusterFlags extends Pick<ClusterOptions, 'delays' | 'maxPods'> {
   readonly cluster?: boolean
+  readonly clusterMode?: ClusterOptions['mode']
   readonly nodes?: number
   readonly images?: string
 }
@@ -18,15 +25,29 @@ export function addClusterFlags(command: Command): void {
     clusterFlag('--delays <delays>', '"realistic", or changes to it in ms: seed=7,start=500-2000').argParser(
       parseDelays,
     ),
+    clusterFlag(
+      '--cluster-mode <mode>',
+      'Guess the result of unknown commands (default), fail them, or skip all',
+    ).choices(CLUSTER_MODES),
+    clusterFlag(
+      '--max-pods <n>',
+      `Pod count at which controllers create no more (default: ${DEFAULT_MAX_PODS})`,
+    ).argParser(wholeNumber(1, 2 ** 31 - 1)),
   ]) {
     command.addOption(option)
   }
 }
 
 export async function readClusterFlags(flags: ClusterFlags): Promise<ClusterOptions | false> {
-  const { cluster, nodes = 1, images, delays } = flags
+  const { cluster, nodes = 1, images, delays, clusterMode: mode, maxPods } = flags
   if (!cluster) return false
-  return { nodes, images: await loadImages(images), ...(delays && { delays }) }
+  return {
+    nodes,
+    images: await loadImages(images),
+    ...(delays && { delays }),
+    ...(mode && { mode }),
+    ...(maxPods && { maxPods }),
+  }
 }
 
 function clusterFlag(flag: string, description: string): Option {

@@ -11,11 +11,14 @@ import { nodeRuntime } from './kubelet/node-runtime.ts'
 import { garbageCollector } from './lifecycle/garbage-collector.ts'
 import { namespaceController } from './lifecycle/namespace-controller.ts'
 import { ResourceCatalog } from './lifecycle/resource-catalog.ts'
+import { loadBalancerController } from './load-balancers.ts'
 import { metricsServer, type UsageControl } from './metrics-server.ts'
+import { allocatableController } from './nodes/allocatable.ts'
 import { nodeTaintController } from './nodes/node-taints.ts'
 import { podEvictionController } from './nodes/pod-eviction.ts'
 import { registerNodes, type NodeControl } from './nodes/register-nodes.ts'
 import { scheduler } from './scheduler/scheduler.ts'
+import { reportStuckPods } from './stuck-pods.ts'
 
 const CONTROLLER_MANAGER = 'kube-controller-manager'
 const CONTROLLERS = [
@@ -24,6 +27,7 @@ const CONTROLLERS = [
   tokenSecretController,
   nodeTaintController,
   podEvictionController,
+  loadBalancerController,
   ...workloadControllers,
 ]
 
@@ -41,6 +45,8 @@ export function addClusterComponents(manager: ComponentManager): ClusterHandles 
   const delays = manager.add('freshread', (context) => new Delays(context))
   const nodes = manager.add('kubelet', registerNodes)
   const kubelet = manager.add('kubelet', (context) => new Kubelet(context, delays))
+  manager.add('kubelet', allocatableController)
+  manager.add('freshread', (context) => reportStuckPods(context, kubelet))
   manager.add('kube-scheduler', delays.apply('scheduling', scheduler))
   manager.add('freshread', addOns)
   const catalog = manager.add(CONTROLLER_MANAGER, delays.apply('controllers', collectGarbage))

@@ -10,6 +10,8 @@ export type UsageControl = Pick<Cluster, 'setPodUsage' | 'setNodeUsage'>
 /** Registers `metrics.k8s.io`. Usage is kept in annotations, so any client can set it and snapshots include it. */
 export function metricsServer(context: ClusterContext): UsageControl {
   context.onBootstrap(async () => {
+    // Helm refuses to install the metrics-server chart over an APIService that it does not own.
+    if (context.options.mode === 'chart') return
     const metadata = { name: `${METRICS_VERSION}.${METRICS_GROUP}` }
     const spec = { group: METRICS_GROUP, version: METRICS_VERSION, groupPriorityMinimum: 100, versionPriority: 100 }
     const services = context.client.resource<KubeObject & { spec: object }>(

@@ -44,6 +44,17 @@ export interface ClusterOptions {
   readonly nodes?: number | readonly NodeOptions[]
   /** The functions that containers run, by image name. Other images need no set-up. */
   readonly images?: Images
+  /**
+   * How the cluster treats programs that it cannot run. Default `'guess'`.
+   *
+   * - `'guess'` assumes that an unknown command or probe works, and warns once.
+   * - `'strict'` makes it fail.
+   * - `'chart'` skips commands, probes and hooks, so that `helm install --wait` finishes: init containers and Jobs
+   *   succeed, other containers become ready, and LoadBalancers get an address.
+   */
+  readonly mode?: 'guess' | 'strict' | 'chart'
+  /** Controllers create no pods beyond this total, so that the server does not run out of memory. Default 20,000. */
+  readonly maxPods?: number
   /** Makes the cluster take time, so that code that forgets to wait or to retry fails. Default: no delays. */
   readonly delays?: 'realistic' | ClusterDelays
   /** Subjects the cluster's requests after start-up to the journal, audit log and faults. Default false. */
@@ -51,6 +62,10 @@ export interface ClusterOptions {
   /** The PEM certificates in `kube-root-ca.crt`. Default: the CA of a server with TLS, else a placeholder. */
   readonly rootCA?: string
 }
+
+export const CLUSTER_MODES: readonly NonNullable<ClusterOptions['mode']>[] = ['guess', 'strict', 'chart']
+
+export const DEFAULT_MAX_PODS = 20_000
 
 /** Upstream's limit. */
 export const MAX_NODES = 5000

@@ -22,6 +22,8 @@ interface ControllerDependencies {
   readonly verbs: VerbHost
   readonly loopback: LoopbackClient
   readonly roles: RbacFollower
+  /** See {@link Aggregator}. */
+  readonly assumesBackends: boolean
   readonly establishDelayMs: () => number
   readonly retireStorage: (storageKey: string) => (() => Promise<void>) | undefined
 }
@@ -29,13 +31,13 @@ interface ControllerDependencies {
 /** Creates the mandatory controllers and the enabled optional ones. */
 export function createControllers(
   enabled: readonly ControllerName[],
-  { verbs, loopback, roles, retireStorage, establishDelayMs }: ControllerDependencies,
+  { verbs, loopback, roles, retireStorage, establishDelayMs, assumesBackends }: ControllerDependencies,
 ): BuiltInControllers {
   const { clock } = verbs
   const { registry, listStored } = loopback
   const definitions = new DefinitionController({ registry, verbs, listStored, retireStorage, establishDelayMs })
   const flowControl = new FlowControl(loopback, clock)
-  const aggregator = new Aggregator(loopback, clock)
+  const aggregator = new Aggregator(loopback, clock, assumesBackends)
   const running = [
     definitions,
     enabled.includes('namespace') && new NamespaceController(loopback),

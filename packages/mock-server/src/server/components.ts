@@ -103,6 +103,7 @@ export class Components {
       verbs: this.verbs,
       loopback: this.loopback,
       roles,
+      assumesBackends: typeof options.cluster === 'object' && options.cluster.mode === 'chart',
       establishDelayMs: () => this.faults.coldCaches.establishDelayMs,
       retireStorage: (storageKey) => this.backend.storages.retire(storageKey),
     })

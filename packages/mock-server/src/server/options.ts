@@ -7,7 +7,14 @@ import { ADMISSION_PLUGINS, type AdmissionPluginName } from '../apiserver/resour
 import type { UserInfo } from '../apiserver/resources/strategy.ts'
 import type { WebhookTarget } from '../apiserver/resources/webhook-target.ts'
 import { validateImages } from '../cluster/kubelet/validate-images.ts'
-import { MAX_NODES, nodeName, type ClusterDelays, type ClusterOptions, type NodeOptions } from '../cluster/options.ts'
+import {
+  CLUSTER_MODES,
+  MAX_NODES,
+  nodeName,
+  type ClusterDelays,
+  type ClusterOptions,
+  type NodeOptions,
+} from '../cluster/options.ts'
 import { parseClusterRanges } from '../apiserver/resources/service-ranges.ts'
 
 /** The controllers that the server can run itself. */
@@ -191,6 +198,12 @@ const clusterChecks: Readonly<Record<keyof ClusterOptions, Check>> = {
   nodes: wrongNodes,
   // Throws its own error, which names the image.
   images: (value) => void validateImages(value),
+  mode: (value) =>
+    (CLUSTER_MODES as readonly unknown[]).includes(value) ? undefined : `one of ${CLUSTER_MODES.join(', ')}`,
+  maxPods: (value) =>
+    value === Infinity || (Number.isInteger(value) && (value as number) > 0)
+      ? undefined
+      : 'a positive integer or Infinity',
   delays: (value, path) =>
     value === 'realistic' ? undefined : checkFields(value, path, delayChecks) && "'realistic' or an object",
   visibleTraffic: isBoolean,

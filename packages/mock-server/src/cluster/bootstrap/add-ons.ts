@@ -1,5 +1,6 @@
 import type { ClusterContext } from '../framework/component.ts'
 import { ignoreStatus } from '../framework/errors.ts'
+import { API_SERVER_IMAGE } from '../kubelet/images.ts'
 
 /** Creates objects that tools expect of any cluster: a default StorageClass, and a running pod in kube-system. */
 export function addOns(context: ClusterContext): void {
@@ -34,7 +35,7 @@ export function addOns(context: ClusterContext): void {
           containers: [
             {
               name: 'kube-apiserver',
-              image: `registry.k8s.io/kube-apiserver:${node.status.nodeInfo?.kubeletVersion.split('+')[0]}`,
+              image: `${API_SERVER_IMAGE}:${node.status.nodeInfo?.kubeletVersion.split('+')[0]}`,
             },
           ],
         },

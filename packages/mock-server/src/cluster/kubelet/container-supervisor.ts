@@ -1,8 +1,8 @@
-import { yieldMacrotask } from '@freshread/core/apiserver'
+import { monotonicNow, pause, yieldMacrotask } from '@freshread/core/apiserver'
 import type { ContainerEvents } from './container-types.ts'
 import { runHandler, type Probe } from './handlers.ts'
 import type { ContainerInstance } from './runtime/container-instance.ts'
-import { pause, withTimeout } from './runtime/signals.ts'
+import { withTimeout } from './runtime/signals.ts'
 import type { Sandbox } from './sandbox.ts'
 
 type ProbeKind = 'Startup' | 'Readiness' | 'Liveness'
@@ -14,6 +14,8 @@ export class ContainerSupervisor {
   readonly #events: ContainerEvents
   #isStarted: boolean
   #passesReadiness: boolean
+  #probeFailure: string | undefined
+  /** In monotonic time. */
   #killAt = Infinity
 
   /** @param reported the status of a container that was already running, before a restore for example */
@@ -37,6 +39,11 @@ export class ContainerSupervisor {
     return this.#isStarted
   }
 
+  /** The message of the last startup or readiness probe, if it failed. */
+  get probeFailure(): string | undefined {
+    return this.#probeFailure
+  }
+
   get isReady(): boolean {
     return this.#isStarted && this.#passesReadiness && this.#isActive
   }
@@ -50,7 +57,7 @@ export class ContainerSupervisor {
       void this.#runHook('preStop').then(() => this.instance.terminate())
     }
     this.#killAt = deadline
-    void pause(host.clock, deadline - host.clock.now(), exited).then(() => this.instance.kill())
+    void pause(host.clock, deadline - monotonicNow(host.clock), exited).then(() => this.instance.kill())
     this.#sandbox.requestSync()
   }
 
@@ -59,7 +66,7 @@ export class ContainerSupervisor {
   }
 
   #deadlineAfter(graceSeconds = this.#sandbox.pod.spec.terminationGracePeriodSeconds ?? 30): number {
-    return this.instance.host.clock.now() + graceSeconds * 1000
+    return monotonicNow(this.instance.host.clock) + graceSeconds * 1000
   }
 
   async #supervise(): Promise<void> {
@@ -119,7 +126,9 @@ export class ContainerSupervisor {
       )
       if (!this.#isActive) return
       const passed = typeof result === 'string'
-      if (!passed) this.#events.warning('Unhealthy', `${kind} probe failed: ${result.failure}`)
+      const failure = passed ? undefined : `${kind} probe failed: ${result.failure}`
+      if (failure) this.#events.warning('Unhealthy', failure)
+      if (kind !== 'Liveness') this.#probeFailure = failure
       streak = { passed, length: passed === streak.passed ? streak.length + 1 : 1 }
       const isDecided = streak.length >= (passed ? successThreshold : failureThreshold)
       if (isDecided) yield passed
@@ -135,7 +144,7 @@ export class ContainerSupervisor {
     if (!hook) return true
     const result = await runHandler(hook, this.instance, exited)
     // The kubelet ignores the status code of an HTTP hook.
-    if (typeof result === 'string' || hook.httpGet || exited.aborted) return true
+    if (typeof result === 'string' || (hook.httpGet && !result.isRefused) || exited.aborted) return true
     const label = name === 'postStart' ? 'PostStartHook' : 'PreStopHook'
     this.#events.warning(`Failed${label}`, `${label} failed`)
     return false

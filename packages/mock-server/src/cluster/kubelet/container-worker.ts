@@ -1,4 +1,4 @@
-import { deepEqual, messageOf } from '@freshread/core/apiserver'
+import { deepEqual, messageOf, monotonicNow, onAbort } from '@freshread/core/apiserver'
 import { sha256 } from '@noble/hashes/sha2.js'
 import { encodeHex } from '../../lib/go/hex.ts'
 import { timestamp, type Container } from '../framework/objects.ts'
@@ -11,7 +11,7 @@ import type { PodVolumes } from './pod-volumes.ts'
 import { toBytes } from './runtime/bytes.ts'
 import type { ContainerInstance } from './runtime/container-instance.ts'
 import type { LogBuffer } from './runtime/log-buffer.ts'
-import { EXIT_KILLED, onAbort } from './runtime/signals.ts'
+import { EXIT_KILLED } from './runtime/signals.ts'
 import { formatPod, type Sandbox } from './sandbox.ts'
 import { startContainer } from './start-container.ts'
 
@@ -44,7 +44,10 @@ export class ContainerWorker {
   readonly #status: ContainerStatus & { state: ContainerState; lastState: ContainerState }
   #backoff: Backoff
   #supervisor: ContainerSupervisor | undefined
+  /** In monotonic time. */
   #finishedAt: number
+  /** Whether the last instance was stopped to apply new resources. */
+  #isResizing = false
   /** The image of the last instance, as the spec named it. */
   #startedImage: string | undefined
   /** What the container function has passed to `setReady`. */
@@ -78,7 +81,7 @@ export class ContainerWorker {
       imageID: '',
       ...reported,
     }
-    this.#finishedAt = Date.parse(this.#lastExit?.finishedAt ?? '') || 0
+    this.#finishedAt = this.#toMonotonic(Date.parse(this.#lastExit?.finishedAt ?? '') || 0)
     this.#backoff = new Backoff(this.#status.restartCount, this.#finishedAt)
   }
 
@@ -103,6 +106,10 @@ export class ContainerWorker {
   /** Whether the container runs and has passed its postStart hook and startup probe. */
   get isStarted(): boolean {
     return this.#supervisor?.isStarted ?? false
+  }
+
+  get probeFailure(): string | undefined {
+    return this.#supervisor?.probeFailure
   }
 
   get hasSucceeded(): boolean {
@@ -136,8 +143,12 @@ export class ContainerWorker {
         containerID,
       },
     }
-    this.#finishedAt = time
+    this.#finishedAt = this.#toMonotonic(time)
     this.#supervisor = undefined
+    // The API server lets a container leave the terminated state only if its restart policy says so.
+    if (this.#isOutdated && !this.isFinished && this.#sandbox.pod.spec.restartPolicy !== 'Always') {
+      this.#enter({ waiting: { reason: 'ContainerCreating' } })
+    }
     return true
   }
 
@@ -152,6 +163,10 @@ export class ContainerWorker {
     if (hasNewImage) {
       this.#backoff = new Backoff()
       this.#supervisor?.stop(`Container ${this.name} definition changed, will be restarted`)
+    } else if (this.instance && resizeNeedsRestart(this.instance.spec, this.spec)) {
+      this.#isResizing = true
+      this.#backoff = new Backoff()
+      this.#supervisor?.stop(`Container ${this.name} resize requires restart`)
     }
     if (this.isRunning || this.isFinished || this.#isInBackoff()) return
     const isImagePresent = this.#status.state.waiting?.reason === 'CreateContainerConfigError' && !hasNewImage
@@ -173,7 +188,7 @@ export class ContainerWorker {
   }
 
   status(): ContainerStatus {
-    const { resources = {} } = this.spec
+    const { resources = {} } = (this.#isResizing && this.instance?.spec) || this.spec
     const isServing =
       this.#supervisor?.isReady === true && this.#declared.isReady && !this.#sandbox.pod.metadata.deletionTimestamp
     return {
@@ -189,24 +204,30 @@ export class ContainerWorker {
     return this.#status.state.terminated ?? this.#status.lastState.terminated
   }
 
+  get #isOutdated(): boolean {
+    return this.#isResizing || this.spec.image !== this.#startedImage
+  }
+
+  #toMonotonic(time: number): number {
+    const { clock } = this.#sandbox.context
+    return monotonicNow(clock) - (clock.now() - time)
+  }
+
   #shouldRestart(exitCode: number): boolean {
     if (this.role === 'ephemeral' || (this.role === 'init' && exitCode === 0)) return false
-    const { image, restartPolicyRules = [], restartPolicy = this.#sandbox.pod.spec.restartPolicy } = this.spec
+    const { restartPolicyRules = [], restartPolicy = this.#sandbox.pod.spec.restartPolicy } = this.spec
     const matchesRule = restartPolicyRules.some(
       ({ exitCodes }) => (exitCodes?.values ?? []).includes(exitCode) === (exitCodes?.operator === 'In'),
     )
     return (
-      matchesRule ||
-      image !== this.#startedImage ||
-      restartPolicy === 'Always' ||
-      (restartPolicy === 'OnFailure' && exitCode !== 0)
+      matchesRule || this.#isOutdated || restartPolicy === 'Always' || (restartPolicy === 'OnFailure' && exitCode !== 0)
     )
   }
 
   #isInBackoff(): boolean {
     const { context, pod, requestSync } = this.#sandbox
     const delay = this.#backoff.delayAfter(this.#finishedAt)
-    const remaining = this.#finishedAt + delay - context.clock.now()
+    const remaining = this.#finishedAt + delay - monotonicNow(context.clock)
     if (delay === 0 || remaining <= 0) return false
     const message = `back-off ${formatDelay(delay)} restarting failed container=${this.name} pod=${formatPod(pod)}`
     if (this.#wait({ reason: 'CrashLoopBackOff', message })) {
@@ -222,8 +243,9 @@ export class ContainerWorker {
     const restartCount = this.#status.restartCount + (this.hasRun ? 1 : 0)
     const containerID = `freshread://${digest(`${pod.metadata.uid}/${this.name}/${restartCount}`)}`
     this.#startedImage = image
+    this.#isResizing = false
     if (!this.#launch(restartCount, { containerID })) return
-    if (this.hasRun) this.#backoff.recordAttempt(context.clock.now())
+    if (this.hasRun) this.#backoff.recordAttempt(monotonicNow(context.clock))
     this.#enter({ running: { startedAt: timestamp(context.clock.now()) } })
     const imageID = `${repositoryOf(image)}@${image.split('@')[1] ?? `sha256:${digest(image)}`}`
     Object.assign(this.#status, { restartCount, containerID, image, imageID })
@@ -274,6 +296,15 @@ export class ContainerWorker {
     if (this.#status.state.terminated) this.#status.lastState = this.#status.state
     this.#status.state = state
   }
+}
+
+function resizeNeedsRestart({ resources: before }: Container, { resources, resizePolicy = [] }: Container): boolean {
+  return resizePolicy.some(
+    ({ resourceName: name, restartPolicy }) =>
+      restartPolicy === 'RestartContainer' &&
+      (before?.requests?.[name] !== resources?.requests?.[name] ||
+        before?.limits?.[name] !== resources?.limits?.[name]),
+  )
 }
 
 function digest(text: string): string {

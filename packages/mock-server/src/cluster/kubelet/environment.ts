@@ -1,5 +1,6 @@
 import type { Container, Service } from '../framework/objects.ts'
 import { downwardValue } from './downward-api.ts'
+import { mayGuess } from './guesses.ts'
 import type { Reference } from './pod-references.ts'
 import { toText } from './runtime/bytes.ts'
 import type { Sandbox } from './sandbox.ts'
@@ -41,12 +42,19 @@ export function expandVariables(text: string, variables: Variables): string {
 }
 
 function resolveSource(sandbox: Sandbox, source: ValueSource, container: string): string | undefined {
+  if (source.fileKeyRef) {
+    const problem = `fileKeyRef "${source.fileKeyRef.key}" is not simulated`
+    const remedy = 'Use a ConfigMap or Secret in this test'
+    if (!mayGuess(sandbox, { problem, assumption: 'it is empty', remedy })) throw new Error(problem)
+  }
   const reference = source.configMapKeyRef ?? source.secretKeyRef
   if (!reference) return downwardValue(sandbox, source, container)
   const value = (source.secretKeyRef ? secretValues : configMapValues)(sandbox, reference).get(reference.key)
   if (value !== undefined || reference.optional) return value
   const kind = source.secretKeyRef ? 'Secret' : 'ConfigMap'
-  throw new Error(`couldn't find key ${reference.key} in ${kind} ${sandbox.namespace}/${reference.name}`)
+  const message = `couldn't find key ${reference.key} in ${kind} ${sandbox.namespace}/${reference.name}`
+  sandbox.references.reportMissing(source.secretKeyRef ? 'secrets' : 'configmaps', reference.name, message)
+  return undefined
 }
 
 function configMapValues({ references }: Sandbox, reference: Reference): Variables {

@@ -1,3 +1,4 @@
+import { monotonicNow } from '@freshread/core/apiserver'
 import type { Container } from '../framework/objects.ts'
 import { Backoff } from './backoff.ts'
 import type { ContainerEvents, Waiting } from './container-types.ts'
@@ -61,7 +62,7 @@ export class ImagePuller {
 
   #failPull(image: string, cause: string): Waiting {
     const { context, requestSync } = this.#sandbox
-    const now = context.clock.now()
+    const now = monotonicNow(context.clock)
     const failure = this.#failure
     if (failure?.image === image && now < failure.retryAt) {
       requestSync(failure.retryAt - now)

@@ -1,13 +1,17 @@
+import { Warnings } from '../warnings.ts'
 import type { ContainerFunction, ImageDefinition, Images } from './container-api.ts'
 import { validateImage } from './validate-images.ts'
 
 const REGISTRY = /^(?:[\w-]+(?:\.[\w-]+)+(?::\d+)?|[\w-]+:\d+)\//
 const REFERENCE = /^[a-z\d]+(?:(?:[./]|__?|-+)[a-z\d]+)*(?::\w[\w.-]{0,127})?(?:@[\w+.-]+:[a-fA-F\d]{32,})?$/
 
+/** The image of the cluster's own pod, which `*` does not match. */
+export const API_SERVER_IMAGE = 'registry.k8s.io/kube-apiserver'
+
 /** The images that a test has registered. Every other image is empty, and can be pulled. */
 export class ImageRegistry {
   readonly #images = new Map<string, ImageDefinition>()
-  readonly #warned = new Set<string>()
+  readonly #warnings = new Warnings()
 
   constructor(images: Images = {}) {
     for (const [name, image] of Object.entries(images)) this.register(name, image)
@@ -25,16 +29,16 @@ export class ImageRegistry {
 
   /** Warns once per image if the test probably meant to register it. */
   warnIfMissing(reference: string, blocksJob: boolean): void {
-    if (this.#match(reference) || this.#warned.has(reference)) return
+    if (this.#match(reference)) return
     const repository = repositoryOf(shortName(reference))
     const similar = [...this.#images.keys()].find((name) => repository.endsWith(`/${repositoryOf(name)}`))
     if (!similar && !blocksJob) return
     const problem = similar
       ? `does not match "${similar}". To use that entry, register it as "${repository}"`
       : `has no command or function, so its Job never finishes. Add "${repository}": () => 0 to cluster.images`
-    this.#warned.add(reference)
-    console.warn(
-      `FreshRead cluster: image "${reference}" ${problem}. If this is intended, register "${repository}": {}`,
+    this.#warnings.once(
+      [reference],
+      `image "${reference}" ${problem}. If this is intended, register "${repository}": {}`,
     )
   }
 
@@ -42,7 +46,8 @@ export class ImageRegistry {
   #match(reference: string): string | undefined {
     const name = shortName(reference)
     const repository = repositoryOf(name)
-    const candidates = [name === repository ? `${name}:latest` : name, name.split('@')[0]!, repository, '*']
+    const candidates = [name === repository ? `${name}:latest` : name, name.split('@')[0]!, repository]
+    if (repository !== API_SERVER_IMAGE) candidates.push('*')
     return candidates.find((candidate) => this.#images.has(candidate))
   }
 }

@@ -195,7 +195,52 @@ describe('pod lifecycle', () => {
   })
 })
 
+describe('resources and identity', () => {
+  it.each(['Always', 'OnFailure'])(
+    'a resize follows the resize policy under restartPolicy %s',
+    async (restartPolicy) => {
+      const { run, pods, client, container } = await setUp()
+      const resizePolicy = [{ resourceName: 'memory', restartPolicy: 'RestartContainer' }]
+      await run({ resizePolicy, resources: { requests: { cpu: '1', memory: '1Gi' } } }, { restartPolicy })
+      for (const [restartCount, memory] of ['1Gi', '2Gi', '3Gi'].entries()) {
+        const body = await pods.get('p')
+        const resources = (body.spec.containers[0].resources = { requests: { cpu: '2', memory } })
+        await client.request({ method: 'PUT', path: '/api/v1/namespaces/default/pods/p/resize', body })
+        expect(await container()).toMatchObject({ ready: true, restartCount, resources })
+      }
+    },
+  )
+
+  it('allocatable follows capacity, unless a test has set it', async () => {
+    const { run, api, status, settled } = await setUp()
+    const patch = async (change: object) => {
+      await api('nodes').status.patch('node-1', { status: change })
+      await settled()
+      return (await api('nodes').get('node-1')).status.allocatable
+    }
+    expect((await run({ resources: { limits: { 'a.io/gpu': 2 } } })).phase).toBe('Pending')
+    await patch({ capacity: { 'a.io/gpu': '1' }, allocatable: { cpu: '3' } })
+    expect(await patch({ capacity: { 'a.io/gpu': '2' } })).toMatchObject({ 'a.io/gpu': '2', cpu: '3' })
+    expect((await status()).phase).toBe('Running')
+    expect(await patch({ capacity: { 'a.io/gpu': null } })).not.toHaveProperty(['a.io/gpu'])
+  })
+
+  it('id prints the groups of the security context', async () => {
+    const { run, log } = await setUp()
+    const securityContext = { runAsUser: 1, runAsGroup: 9, fsGroup: 2, supplementalGroups: [4] }
+    await run({ ...sh('id; id -g; id -G'), securityContext: { runAsGroup: 3 } }, { securityContext })
+    expect(await log()).toBe('uid=1 gid=3 groups=2,3,4\n3\n3 2 4\n')
+  })
+})
+
 describe('images', () => {
+  it("does not run * in the cluster's own pod", async () => {
+    const { kube } = await setUp({ '*': () => 1 })
+    expect(await kube.dump('pods')).toMatchObject([
+      { status: { containerStatuses: [{ ready: true, restartCount: 0 }] } },
+    ])
+  })
+
   it('backs off from a failing pull, and follows changes of the image', async () => {
     const { kube, run, pods, container, events, log } = await setUp({ 'app:bad': { pullError: 'not found' } })
     const setImage = (image: string) => pods.patch('p', { spec: { containers: [{ name: 'app', image }] } }, 'strategic')
@@ -432,6 +477,8 @@ describe('images without set-up', () => {
     expect(warn.mock.calls.flat()).toEqual([
       expect.stringContaining('image "migrate:1" has no command or function, so its Job never finishes'),
       expect.stringContaining('does not match "report". To use that entry, register it as "ghcr.io/acme/report"'),
+      expect.stringContaining(`container "b" (daily): the image's entry point is not simulated`),
+      expect.stringContaining(`container "d" (daily): the image's entry point is not simulated`),
     ])
   })
 })

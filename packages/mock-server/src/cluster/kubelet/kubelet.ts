@@ -5,6 +5,7 @@ import type { Delays } from '../delays.ts'
 import type { ClusterContext } from '../framework/component.ts'
 import { ignoreStatus } from '../framework/errors.ts'
 import { hasCondition, isPodTerminal, keyOf, type ApiObject, type Node, type Pod } from '../framework/objects.ts'
+import { Warnings } from '../warnings.ts'
 import type { ContainerFunction, CrashOptions, ImageDefinition } from './container-api.ts'
 import { ImageRegistry } from './images.ts'
 import { PodAddresses } from './pod-addresses.ts'
@@ -27,6 +28,7 @@ export class Kubelet {
   readonly #nodes = new Map<string, NodeState>()
   readonly #persistentVolumes = new Map<string, Volume>()
   readonly #addresses = new PodAddresses()
+  readonly #warnings = new Warnings()
   readonly #holds = new PodHolds()
   readonly #delays: Delays
 
@@ -125,6 +127,7 @@ export class Kubelet {
       context: this.#context,
       images: this.#images,
       delays: this.#delays,
+      warnings: this.#warnings,
       holds: this.#holds,
       persistentVolumes: this.#persistentVolumes,
       pod,
@@ -132,7 +135,7 @@ export class Kubelet {
       node,
       hostIP,
       podIP: pod.status.podIP ?? (pod.spec.hostNetwork ? hostIP : this.#addresses.allocate(node)),
-      references: new PodReferences(this.#context, namespace),
+      references: new PodReferences(this.#context, pod, this.#warnings),
       ports: new Ports(),
       requestSync: (afterMs) => this.#controller.enqueue(key, afterMs),
     })

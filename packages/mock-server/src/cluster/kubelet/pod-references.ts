@@ -1,6 +1,8 @@
 import { decodeBase64 } from '../../lib/go/base64.ts'
 import type { ClusterContext } from '../framework/component.ts'
+import { keyOf, type Pod } from '../framework/objects.ts'
 import type { ResourceTypes } from '../framework/resources.ts'
+import type { Warnings } from '../warnings.ts'
 import { toBytes } from './runtime/bytes.ts'
 
 export const REFERENCED_RESOURCES = ['configmaps', 'secrets', 'persistentvolumeclaims'] as const
@@ -16,11 +18,15 @@ export interface Reference {
 export class PodReferences {
   readonly #context: ClusterContext
   readonly #namespace: string
+  readonly #podKey: string
+  readonly #warnings: Warnings
   readonly #used = new Set<string>()
 
-  constructor(context: ClusterContext, namespace: string) {
+  constructor(context: ClusterContext, pod: Pod, warnings: Warnings) {
     this.#context = context
-    this.#namespace = namespace
+    this.#namespace = pod.metadata.namespace ?? ''
+    this.#podKey = keyOf(pod)
+    this.#warnings = warnings
   }
 
   uses(resource: ReferencedResource, name: string): boolean {
@@ -31,8 +37,21 @@ export class PodReferences {
   get<R extends ReferencedResource>(resource: R, { name = '', optional }: Reference): ResourceTypes[R] | undefined {
     this.#used.add(`${resource}/${name}`)
     const object = this.#context.informer(resource).store.get(name, this.#namespace)
-    if (!object && !optional) throw new Error(`${resource.slice(0, -1)} "${name}" not found`)
+    if (!object && !optional) this.reportMissing(resource, name, `${resource.slice(0, -1)} "${name}" not found`)
     return object
+  }
+
+  /**
+   * Handles a missing object or key. Chart mode only warns, because a program that it skips may create the data.
+   *
+   * @throws Error with `message`, if the pod must wait
+   */
+  reportMissing(resource: ReferencedResource, name: string | undefined, message: string): void {
+    if (this.#context.options.mode !== 'chart' || resource === 'persistentvolumeclaims') throw new Error(message)
+    this.#warnings.once(
+      [resource, this.#namespace, name],
+      `Pod ${this.#podKey}: ${message}. Chart mode starts it anyway; check that one of the chart's programs creates it`,
+    )
   }
 
   configMapFiles(reference: Reference): Map<string, Uint8Array> {

@@ -1,8 +1,9 @@
-import { messageOf } from '@freshread/core/apiserver'
+import { messageOf, monotonicNow } from '@freshread/core/apiserver'
 import { ignoreStatus } from '../framework/errors.ts'
 import type { Container, PodSpec } from '../framework/objects.ts'
 import { downwardValue } from './downward-api.ts'
 import { expandVariables } from './environment.ts'
+import { mayGuess } from './guesses.ts'
 import { toBytes } from './runtime/bytes.ts'
 import type { Mount } from './runtime/file-system.ts'
 import { DIRECTORY, Volume, normalizePath } from './runtime/volume.ts'
@@ -21,6 +22,18 @@ interface ProjectedFile {
 /** The kubelet replaces a token after this share of its lifetime. */
 const TOKEN_REFRESH_RATIO = 0.8
 
+const SIMULATED_SOURCES = new Set([
+  'configMap',
+  'downwardAPI',
+  'emptyDir',
+  'ephemeral',
+  'hostPath',
+  'persistentVolumeClaim',
+  'projected',
+  'secret',
+  'serviceAccountToken',
+])
+
 /** The volumes of one pod. All of them are in memory, including `hostPath`. */
 export class PodVolumes {
   readonly #sandbox: Sandbox
@@ -30,6 +43,11 @@ export class PodVolumes {
 
   constructor(sandbox: Sandbox) {
     this.#sandbox = sandbox
+  }
+
+  /** Why a volume is not available. */
+  get error(): string | undefined {
+    return [...this.#errors].find(([name]) => !this.#volumes.has(name))?.[1]
   }
 
   /** Sets up the volumes that containers mount, and updates projected files. Returns whether all are available. */
@@ -55,7 +73,7 @@ export class PodVolumes {
     for (const spec of mountedVolumes(pod.spec)) {
       for (const { serviceAccountToken: source } of projectionsOf(spec) ?? []) {
         const key = `${spec.name}/${source?.path}`
-        const now = context.clock.now()
+        const now = monotonicNow(context.clock)
         if (!source || now < (this.#tokens.get(key)?.refreshAt ?? now)) continue
         const refreshAt = now + (source.expirationSeconds ?? 3600) * 1000 * TOKEN_REFRESH_RATIO
         this.#tokens.set(key, { token: await this.#requestToken(source), refreshAt })
@@ -88,6 +106,7 @@ export class PodVolumes {
 
   #setUp(spec: VolumeSpec): Volume {
     const existing = this.#volumes.get(spec.name)
+    if (!existing) this.#checkSources(spec)
     if (spec.hostPath) return this.#sandbox.disk
     if (spec.persistentVolumeClaim) return existing ?? this.#claimedVolume(spec.persistentVolumeClaim.claimName)
     const volume = existing ?? new Volume()
@@ -98,6 +117,15 @@ export class PodVolumes {
     for (const { path, data, mode = defaultMode } of files)
       volume.set(normalizePath(path), { type: 'file', mode, data })
     return volume
+  }
+
+  #checkSources({ name, ...source }: VolumeSpec): void {
+    for (const type of [source, ...(source.projected?.sources ?? [])].flatMap(Object.keys)) {
+      if (SIMULATED_SOURCES.has(type)) continue
+      const problem = `the ${type} source of volume "${name}" is not simulated`
+      const remedy = 'To provide its files, use a ConfigMap or Secret in this test'
+      if (!mayGuess(this.#sandbox, { problem, assumption: 'it is empty', remedy })) throw new Error(problem)
+    }
   }
 
   #claimedVolume(name: string): Volume {
@@ -111,8 +139,13 @@ export class PodVolumes {
   #project(volume: string, { configMap, secret, downwardAPI, serviceAccountToken }: Projection): ProjectedFile[] {
     const { references } = this.#sandbox
     if (configMap)
-      return selectKeys(references.configMapFiles(configMap), configMap, 'configmap references non-existent config key')
-    if (secret) return selectKeys(references.secretFiles(secret), secret, 'references non-existent secret key')
+      return selectKeys(references.configMapFiles(configMap), configMap, (key) =>
+        references.reportMissing('configmaps', configMap.name, `configmap references non-existent config key: ${key}`),
+      )
+    if (secret)
+      return selectKeys(references.secretFiles(secret), secret, (key) =>
+        references.reportMissing('secrets', secret.name, `references non-existent secret key: ${key}`),
+      )
     if (serviceAccountToken) {
       const { path } = serviceAccountToken
       return [{ path, data: toBytes(this.#tokens.get(`${volume}/${path}`)?.token ?? '') }]
@@ -158,12 +191,12 @@ function projectionsOf({ configMap, secret, downwardAPI, projected }: VolumeSpec
 function selectKeys(
   values: Map<string, Uint8Array>,
   { items, optional }: NonNullable<Projection['secret']>,
-  missingMessage: string,
+  onMissing: (key: string) => void,
 ): ProjectedFile[] {
   if (!items?.length) return [...values].map(([path, data]) => ({ path, data }))
   return items.flatMap(({ key, path, mode }) => {
     const data = values.get(key)
-    if (!data && !optional) throw new Error(`${missingMessage}: ${key}`)
+    if (!data && !optional) onMissing(key)
     return data ? [{ path, data, mode }] : []
   })
 }

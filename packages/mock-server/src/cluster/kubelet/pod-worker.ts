@@ -1,7 +1,10 @@
+import { monotonicNow } from '@freshread/core/apiserver'
 import type { Countdown } from '../delays.ts'
 import { hasCondition, isPodTerminal, type Pod } from '../framework/objects.ts'
+import type { Obstacle } from '../stuck-pods.ts'
 import type { ContainerRole } from './container-types.ts'
 import { ContainerWorker } from './container-worker.ts'
+import { isSkipped } from './main-process.ts'
 import { buildPodStatus, type PodPhase } from './pod-status.ts'
 import { PodVolumes } from './pod-volumes.ts'
 import type { Sandbox } from './sandbox.ts'
@@ -32,6 +35,13 @@ export class PodWorker {
 
   container(name: string): ContainerWorker | undefined {
     return this.#containers.get(name)
+  }
+
+  /** A failing mount or probe, which the pod's status does not show. */
+  get obstacle(): Obstacle | undefined {
+    if (this.#volumes.error) return { reason: 'FailedMount', message: this.#volumes.error }
+    const unhealthy = [...this.#containers.values()].find(({ probeFailure }) => probeFailure)
+    return unhealthy && { reason: 'Unhealthy', message: `container "${unhealthy.name}": ${unhealthy.probeFailure}` }
   }
 
   /** Advances the pod by one observable step, and returns the status to report. */
@@ -106,13 +116,15 @@ export class PodWorker {
   async #prepare(): Promise<void> {
     const { context, images, pod, requestSync } = this.sandbox
     if (pod.metadata.deletionTimestamp && this.#hasVolumes) return
-    const specs = [...this.#containers.values()].map(({ spec }) => spec)
+    const specs = [...this.#containers.values()]
+      .map(({ spec }) => spec)
+      .filter((spec) => !isSkipped(this.sandbox, spec))
     const hasCommand = specs.some(({ command, args }) => command ?? args)
     const hasFunction = specs.some(({ image = '' }) => images.find(image).run)
     if (hasCommand) await loadShell()
     if (hasCommand || hasFunction) {
       const refreshAt = await this.#volumes.refreshTokens()
-      if (hasFunction) requestSync(refreshAt - context.clock.now())
+      if (hasFunction) requestSync(refreshAt - monotonicNow(context.clock))
     }
     this.#hasVolumes = this.#volumes.sync()
   }
@@ -154,7 +166,7 @@ export class PodWorker {
   #stopContainers(): void {
     const { context, pod } = this.sandbox
     const graceSeconds = pod.metadata.deletionGracePeriodSeconds ?? pod.spec.terminationGracePeriodSeconds ?? 30
-    this.#killAt = Math.min(this.#killAt, context.clock.now() + graceSeconds * 1000)
+    this.#killAt = Math.min(this.#killAt, monotonicNow(context.clock) + graceSeconds * 1000)
     if (this.#isInterrupted) for (const container of this.#containers.values()) container.abandon()
     // A deleted pod is reported as not ready before any container receives its signal.
     if (pod.metadata.deletionTimestamp && hasCondition(pod, 'Ready')) return

@@ -2,6 +2,7 @@ import type { Delays } from '../delays.ts'
 import type { ClusterContext } from '../framework/component.ts'
 import type { EventRecorder } from '../framework/event-recorder.ts'
 import type { Node, Pod } from '../framework/objects.ts'
+import type { Warnings } from '../warnings.ts'
 import type { ImageRegistry } from './images.ts'
 import type { PodHolds } from './pod-holds.ts'
 import type { PodReferences } from './pod-references.ts'
@@ -21,6 +22,7 @@ export interface Sandbox extends NodeState {
   readonly context: ClusterContext
   readonly images: ImageRegistry
   readonly delays: Delays
+  readonly warnings: Warnings
   readonly holds: PodHolds
   /** The contents of persistent volumes, by volume name. */
   readonly persistentVolumes: Map<string, Volume>

@@ -1,11 +1,12 @@
 import type { Container } from '../framework/objects.ts'
 import type { ContainerRole } from './container-types.ts'
 import { expandVariables, resolveEnvironment } from './environment.ts'
+import { imageRemedy, mayGuess } from './guesses.ts'
+import { isSkipped, startMainProcess } from './main-process.ts'
 import type { PodVolumes } from './pod-volumes.ts'
 import { ContainerInstance } from './runtime/container-instance.ts'
-import { runFunction, type ProcessHost, type Program } from './runtime/process.ts'
+import type { ProcessHost, Program } from './runtime/process.ts'
 import { createFileSystem } from './runtime/root-file-system.ts'
-import { EXIT_TERMINATED, whenAborted } from './runtime/signals.ts'
 import { formatPod, type Sandbox } from './sandbox.ts'
 
 interface StartOptions {
@@ -35,30 +36,45 @@ export function startContainer(sandbox: Sandbox, options: StartOptions): Contain
   const command = [...(spec.command ?? []), ...(spec.args ?? [])].map((word) => expandVariables(word, variables))
   const hostname = (pod.spec.hostname ?? pod.metadata.name).slice(0, MAX_HOSTNAME_LENGTH)
   const env = { ...DEFAULT_ENV, HOSTNAME: hostname, ...host.image.env, ...Object.fromEntries(variables) }
-  const fs = createFileSystem(spec, host.image, hostname, volumes.mountsOf(spec, variables))
-  const instance = new ContainerInstance({ spec, host, env, fs })
-
-  const isJob = role === 'app' && (pod.metadata.ownerReferences ?? []).some(({ kind }) => kind === 'Job')
-  sandbox.images.warnIfMissing(host.identity.image, isJob && command.length === 0 && !spec.stdin)
-  // A server shuts down cleanly, but an interrupted Job must not count as a success.
-  const idle: Program = ({ signal }) => whenAborted(signal).then(() => (isJob ? EXIT_TERMINATED : 0))
-  const onUnknownCommand = isJob || role === 'init' ? succeed : idle
-  const { run } = host.image
-  if (run) instance.start((process) => runFunction(run, process), command, onUnknownCommand)
-  else if (command.length > 0 || spec.stdin)
-    instance.start(host.spawn, command.length > 0 ? command : ['sh'], onUnknownCommand)
-  else instance.start(role === 'init' ? succeed : idle, command, onUnknownCommand)
+  const fs = createFileSystem(spec, host.image, hostname, volumes.mountsOf(spec, variables), (path) =>
+    host.mayGuess({
+      topic: 'directories',
+      problem: `directory ${path} does not exist`,
+      assumption: 'the real image has it',
+      remedy: imageRemedy(spec, `{ files: { "${path}/.keep": "" } }`),
+    }),
+  )
+  const instance = new ContainerInstance({
+    spec: isSkipped(sandbox, spec) ? withoutHandlers(spec) : spec,
+    host,
+    env,
+    fs,
+  })
+  startMainProcess(sandbox, instance, role, command)
   return instance
 }
 
-const succeed: Program = async () => 0
+function withoutHandlers(spec: Container): Container {
+  const {
+    startupProbe: _startup,
+    readinessProbe: _readiness,
+    livenessProbe: _liveness,
+    lifecycle: _hooks,
+    ...rest
+  } = spec
+  return rest
+}
 
-function createProcessHost(
-  { context, pod, namespace, node, images, ports }: Sandbox,
-  { spec, restartCount, setReady }: StartOptions,
-): ProcessHost {
+function createProcessHost(sandbox: Sandbox, { spec, restartCount, setReady }: StartOptions): ProcessHost {
+  const { context, pod, namespace, node, images, ports } = sandbox
   const { name, image = '' } = spec
-  const { runAsUser, runAsNonRoot } = { ...pod.spec.securityContext, ...spec.securityContext }
+  const {
+    runAsUser,
+    runAsNonRoot,
+    runAsGroup = 0,
+    fsGroup = runAsGroup,
+    supplementalGroups = [],
+  } = { ...pod.spec.securityContext, ...spec.securityContext }
   if (runAsNonRoot && runAsUser === 0) {
     throw new Error(`container's runAsUser breaks non-root policy (pod: "${formatPod(pod)}", container: ${name})`)
   }
@@ -74,6 +90,8 @@ function createProcessHost(
     identity: { pod: podIdentity, name, image, restartCount },
     image: images.find(image),
     userId: runAsUser ?? 0,
+    groupIds: [...new Set([runAsGroup, fsGroup, ...supplementalGroups])],
+    mayGuess: (guess) => mayGuess(sandbox, guess, spec),
     startedAt: context.clock.now(),
     clock: context.clock,
     ports,

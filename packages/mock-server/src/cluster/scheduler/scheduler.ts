@@ -9,7 +9,7 @@ import { Placements } from './placements.ts'
 import { selectNode } from './select-node.ts'
 import { VolumeBinder } from './volume-binder.ts'
 
-const SCHEDULER_NAME = 'default-scheduler'
+export const SCHEDULER_NAME = 'default-scheduler'
 
 /** Binds pending pods to nodes. A pod that does not fit is retried when the cluster changes, without a timer. */
 export function scheduler(context: ClusterContext): void {

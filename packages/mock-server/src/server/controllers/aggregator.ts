@@ -30,9 +30,15 @@ export class Aggregator {
   readonly #clock: Clock
   readonly #objects: ObjectFollower<'apiservices'>
   readonly #tell: () => void = onceAtATime(() => this.#tellAll())
+  readonly #assumesBackends: boolean
   #aggregates = false
 
-  constructor(loopback: LoopbackClient, clock: Clock) {
+  /**
+   * @param assumesBackends for the cluster's chart mode: an APIService with ready endpoints is available. Discovery and
+   * routing ignore it, because an unreachable group makes clients report errors.
+   */
+  constructor(loopback: LoopbackClient, clock: Clock, assumesBackends: boolean) {
+    this.#assumesBackends = assumesBackends
     this.#loopback = loopback
     this.#client = new ComponentClient(loopback, 'kube-apiserver', API_SERVER)
     this.#clock = clock
@@ -60,7 +66,8 @@ export class Aggregator {
     const aggregates = services.some(
       ({ group, version, remote }) => remote || (group !== '' && registry.resources(group, version).length === 0),
     )
-    if (aggregates || this.#aggregates) registry.aggregate(aggregates ? inGroups(services) : undefined)
+    if (!this.#assumesBackends && (aggregates || this.#aggregates))
+      registry.aggregate(aggregates ? inGroups(services) : undefined)
     this.#aggregates = aggregates
     if (aggregates) this.#tell()
   }
@@ -104,6 +111,7 @@ export class Aggregator {
     }
     const host = of?.['type'] === 'ExternalName' ? stringAt(of, 'externalName') : stringAt(of, 'clusterIP')
     if (host === 'None') return unavailable('FailedDiscoveryCheck', 'cannot route to service with ClusterIP "None"')
+    if (this.#assumesBackends) return { status: 'True', reason: 'Passed', message: 'all checks passed' }
     const path = metadata.name === 'v1.' ? '/api/v1' : `/apis/${stringAt(spec, 'group')}/${stringAt(spec, 'version')}`
     const url = `https://${host.includes(':') ? `[${host}]` : host}:${String(port)}${path}`
     const why = 'context deadline exceeded (Client.Timeout exceeded while awaiting headers)'

@@ -2,6 +2,7 @@ import type { ClusterContext } from '../../framework/component.ts'
 import type { EventRecorder } from '../../framework/event-recorder.ts'
 import { keyOf, type ApiObject, type Draft, type Pod } from '../../framework/objects.ts'
 import { deleteObject } from './metadata.ts'
+import { PodLimit } from './pod-limit.ts'
 import type { AnyController } from './reconciler.ts'
 import { failureMessage } from './status.ts'
 
@@ -24,6 +25,7 @@ export class PodControl {
   readonly #context: ClusterContext
   readonly #recorder: EventRecorder
   readonly #message: PodEventMessage
+  readonly #limit: PodLimit
   /** The keys of owners whose last create has not succeeded. */
   readonly #blocked = new Set<string>()
 
@@ -36,6 +38,7 @@ export class PodControl {
     this.#context = context
     this.#recorder = recorder
     this.#message = message
+    this.#limit = new PodLimit(context)
     // Upstream relies on backoff alone, which would stall under a fake clock.
     for (const resource of ['serviceaccounts', 'resourcequotas']) {
       controller.watches(context.informers.get('v1', resource), ({ metadata }) => {
@@ -49,7 +52,9 @@ export class PodControl {
   async create(owner: ApiObject, draft: Draft<Pod>): Promise<Pod> {
     this.#blocked.add(keyOf(owner))
     try {
-      const pod = await this.#context.api('pods', owner.metadata.namespace).create(draft)
+      const pod = await this.#limit.admit(owner, () =>
+        this.#context.api('pods', owner.metadata.namespace).create(draft),
+      )
       this.#blocked.delete(keyOf(owner))
       this.#recorder.normal(owner, 'SuccessfulCreate', this.#message('Create', owner, pod.metadata.name))
       return pod

@@ -1,4 +1,4 @@
-import { messageOf } from '@freshread/core/apiserver'
+import { messageOf, onAbort } from '@freshread/core/apiserver'
 import type { ProcessStreams } from '../../../apiserver/node-runtime.ts'
 import type { Container } from '../../framework/objects.ts'
 import type { ContainerOutput } from '../container-api.ts'
@@ -7,9 +7,9 @@ import { CpuQuota } from './cpu-quota.ts'
 import type { FileSystem } from './file-system.ts'
 import { LogBuffer } from './log-buffer.ts'
 import { Pipe } from './pipe.ts'
-import type { Process, ProcessHost, Program } from './process.ts'
+import type { Process, ProcessHost, Program, UnknownCommandHandler } from './process.ts'
 import { terminationLogPath } from './root-file-system.ts'
-import { EXIT_KILLED, onAbort, raceAbort, whenAborted } from './signals.ts'
+import { EXIT_KILLED, EXIT_NOT_FOUND, raceAbort, whenAborted } from './signals.ts'
 import { terminalInput, terminalOutput } from './terminal.ts'
 
 interface InstanceConfig {
@@ -35,6 +35,8 @@ export class ContainerInstance {
   readonly spec: Container
   readonly host: ProcessHost
   readonly log: LogBuffer = new LogBuffer()
+  /** Whether it idles in place of a real program, whose ports are unknown. */
+  isPlaceholder = false
   readonly #config: InstanceConfig
   readonly #terminated = new AbortController()
   readonly #exited = new AbortController()
@@ -58,7 +60,7 @@ export class ContainerInstance {
     return this.#exited.signal
   }
 
-  start(main: Program, command: readonly string[], onUnknownCommand: Program): void {
+  start(main: Program, command: readonly string[], onUnknownCommand: UnknownCommandHandler): void {
     const process: Process = {
       ...this.#newProcess(this.spec.tty, (stream, data) => this.#emit(stream, data)),
       command,
@@ -89,7 +91,7 @@ export class ContainerInstance {
   async exec(
     command: readonly string[],
     client: ProcessStreams,
-    onUnknownCommand: Program = notFound,
+    onUnknownCommand: UnknownCommandHandler = notFound,
   ): Promise<number> {
     const controller = new AbortController()
     const { signal } = controller
@@ -188,5 +190,5 @@ async function forwardInput({ stdin }: ProcessStreams, target: ContainerOutput):
 
 async function notFound({ command, stderr }: Process): Promise<number> {
   stderr.write(`sh: ${command[0]}: not found\n`)
-  return 127
+  return EXIT_NOT_FOUND
 }

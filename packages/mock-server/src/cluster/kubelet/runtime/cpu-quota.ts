@@ -1,5 +1,5 @@
 import type { Clock } from '@freshread/core'
-import { pause } from './signals.ts'
+import { monotonicNow, pause } from '@freshread/core/apiserver'
 
 const MAX_STEPS = 25_000
 const FIRST_PAUSE_MS = 1000
@@ -17,7 +17,7 @@ export class CpuQuota {
 
   /** Counts one command. Each pause is twice as long as the last, so that advancing a fake clock by days stays cheap. */
   spend(signal: AbortSignal): Promise<void> {
-    const now = this.#clock.now()
+    const now = monotonicNow(this.#clock)
     if (++this.#steps > MAX_STEPS) {
       this.#steps = 0
       this.#pausedUntil = now + this.#pauseMs

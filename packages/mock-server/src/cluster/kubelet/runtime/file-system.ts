@@ -9,8 +9,8 @@ export interface Mount {
   readonly volume: Volume
   readonly subPath: string
   readonly readOnly: boolean
-  /** Matches the directories that are created when a process enters or writes to them. */
-  readonly assumedDirectories?: RegExp | undefined
+  /** Whether a missing directory is created when a process enters or writes to it. */
+  readonly assumesDirectory?: ((path: string) => boolean) | undefined
 }
 
 const MAX_SYMLINKS = 40
@@ -131,8 +131,8 @@ export class FileSystem implements ContainerFileSystem {
 
   /** Ignores `readOnly`, because the directory stands for one that was already in the image. */
   #createIfAssumed(directory: string): void {
-    const [{ volume, assumedDirectories }, inner] = this.#locate(directory)
-    if (!assumedDirectories?.test(directory) || this.#entry(directory)) return
+    const [{ volume, assumesDirectory }, inner] = this.#locate(directory)
+    if (this.#entry(directory) || !assumesDirectory?.(directory)) return
     const [parent] = splitPath(directory)
     this.#createIfAssumed(parent)
     if (this.#entry(parent)?.type === 'directory') volume.set(inner, DIRECTORY)

@@ -1,6 +1,7 @@
+import { onAbort } from '@freshread/core/apiserver'
 import type { PortListener } from '../../../apiserver/node-runtime.ts'
 import type { ContainerRequestHandler, ContainerSocketHandler } from '../container-api.ts'
-import { onAbort, raceAbort } from './signals.ts'
+import { raceAbort } from './signals.ts'
 import { SystemError } from './system-error.ts'
 
 export type PortHandler = { readonly fetch: ContainerRequestHandler } | { readonly connect: ContainerSocketHandler }

@@ -1,17 +1,22 @@
 import type { Clock } from '@freshread/core'
-import { isErrorNamed, toError } from '@freshread/core/apiserver'
+import { isErrorNamed, pause, toError } from '@freshread/core/apiserver'
 import type { ContainerContext, ContainerFunction, ContainerOutput, ImageDefinition } from '../container-api.ts'
+import type { Guess, ShellGap } from '../guesses.ts'
 import type { CpuQuota } from './cpu-quota.ts'
 import type { FileSystem } from './file-system.ts'
 import type { Pipe } from './pipe.ts'
 import type { PortHandler, Ports } from './ports.ts'
-import { EXIT_TERMINATED, pause, whenAborted } from './signals.ts'
+import { EXIT_TERMINATED, whenAborted } from './signals.ts'
 
 /** What the processes of one container share. */
 export interface ProcessHost {
   readonly identity: Pick<ContainerContext, 'pod' | 'name' | 'image' | 'restartCount'>
   readonly image: ImageDefinition
   readonly userId: number
+  /** The primary group comes first. */
+  readonly groupIds: readonly number[]
+  /** Warns about a guess. Returns false if the caller must fail instead. */
+  readonly mayGuess: (guess: Guess) => boolean
   readonly startedAt: number
   readonly clock: Clock
   readonly ports: Ports
@@ -44,9 +49,11 @@ export interface Process extends Stdio {
   readonly cpu: CpuQuota
   /** The number of ancestors, which limits recursion. */
   readonly depth: number
-  /** Replaces a command that does not exist. */
-  readonly onUnknownCommand: Program
+  readonly onUnknownCommand: UnknownCommandHandler
 }
+
+/** Replaces a command that does not exist, or a built-in one that cannot continue because of `gap`. */
+export type UnknownCommandHandler = (process: Process, gap?: ShellGap) => Promise<number>
 
 /** Runs a process and returns its exit code. */
 export type Program = (process: Process) => Promise<number>

@@ -27,6 +27,7 @@ export function createFileSystem(
   image: ImageDefinition,
   hostname: string,
   volumeMounts: readonly Mount[],
+  mayAssumeDirectory: (path: string) => boolean = () => true,
 ): FileSystem {
   const volume = new Volume()
   const cwd = normalizePath(spec.workingDir ?? '')
@@ -43,7 +44,7 @@ export function createFileSystem(
       volume,
       subPath: '',
       readOnly: spec.securityContext?.readOnlyRootFilesystem ?? false,
-      assumedDirectories: image.files ? undefined : IMAGE_DIRECTORIES,
+      assumesDirectory: (path: string) => !image.files && IMAGE_DIRECTORIES.test(path) && mayAssumeDirectory(path),
     },
     { path: terminationLog, volume, subPath: terminationLog, readOnly: false },
     ...volumeMounts,
@@ -51,7 +52,7 @@ export function createFileSystem(
   // The runtime creates the working directory before it makes anything read-only.
   if (cwd)
     new FileSystem(
-      mounts.map((mount) => ({ ...mount, readOnly: false })),
+      mounts.map((mount) => ({ ...mount, readOnly: false, assumesDirectory: undefined })),
       '/',
     ).mkdir(cwd)
   return new FileSystem(mounts, cwd || '/')

@@ -65,7 +65,7 @@ export function applyOptions({ options }: Shell, args: readonly string[]): strin
 /** A missing script is probably part of the real image, so it counts as an unknown command. */
 export function runFile(shell: Shell, path: string): Promise<number> {
   if (shell.fs.exists(path)) return runSource(shell, shell.fs.readText(path))
-  return shell.process.onUnknownCommand({ ...currentProcess(shell), command: [path] })
+  return shell.process.onUnknownCommand({ ...currentProcess(shell), command: [path] }, { missingScript: path })
 }
 
 /** Ends a function or a sourced file at `return`. */

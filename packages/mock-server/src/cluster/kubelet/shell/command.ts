@@ -10,8 +10,11 @@ export type Commands = Readonly<Record<string, Command>>
 
 /** Syntax or an option that is not simulated. It is handled like an unknown command. */
 export class UnsupportedError extends Error {
+  readonly feature: string
+
   constructor(feature: string) {
     super(`${feature} is not supported by the simulated shell; register a function for the image or command`)
+    this.feature = feature
   }
 }
 

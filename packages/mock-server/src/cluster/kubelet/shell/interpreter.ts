@@ -1,8 +1,9 @@
+import { onAbort } from '@freshread/core/apiserver'
 import type * as ast from 'unbash'
 import { Pipe } from '../runtime/pipe.ts'
-import { EXIT_BROKEN_PIPE, EXIT_TERMINATED, onAbort } from '../runtime/signals.ts'
+import { EXIT_BROKEN_PIPE, EXIT_TERMINATED } from '../runtime/signals.ts'
 import { BUILTINS, catchReturn } from './builtins.ts'
-import { UnsupportedError, spawn } from './command.ts'
+import { DISCARD, UnsupportedError, spawn } from './command.ts'
 import { binaryTest, unaryTest } from './commands/conditions.ts'
 import { evaluateArithmetic, expandFields, expandPattern, expandText } from './expansion.ts'
 import { matchesGlob } from './patterns.ts'
@@ -93,7 +94,11 @@ function startJob(shell: Shell, node: Node): number {
   const stop = (): void => controller.abort()
   const parent = { ...shell, sigterm: signal, process: { ...shell.process, signal } }
   const exitCode = runSubshell(parent, { stdin: Pipe.of() }, (child) => execute(child, node))
-    .catch(() => 2)
+    .catch((error: unknown) =>
+      error instanceof UnsupportedError
+        ? parent.process.onUnknownCommand({ ...parent.process, stderr: DISCARD }, { unsupported: error.feature })
+        : 2,
+    )
     .finally(onAbort(shell.process.signal, stop))
   shell.jobs.set(++shell.lastJob, { exitCode, stop })
   return 0

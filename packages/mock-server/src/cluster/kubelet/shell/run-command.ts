@@ -1,5 +1,6 @@
 import { messageOf } from '@freshread/core/apiserver'
 import type { ContainerFunction } from '../container-api.ts'
+import { commandGuess } from '../guesses.ts'
 import { runFunction, type Process } from '../runtime/process.ts'
 import { EXIT_BROKEN_PIPE, EXIT_TERMINATED, raceAbort } from '../runtime/signals.ts'
 import { SystemError } from '../runtime/system-error.ts'
@@ -9,6 +10,7 @@ import { fileCommands } from './commands/files.ts'
 import { filterCommands } from './commands/filters.ts'
 import { find } from './commands/find.ts'
 import { gzipCommands } from './commands/gzip.ts'
+import { noOpCommands } from './commands/no-ops.ts'
 import { printCommands } from './commands/print.ts'
 import { streamCommands } from './commands/streams.ts'
 import { systemCommands } from './commands/system.ts'
@@ -23,6 +25,7 @@ const COMMANDS = new Map<string, Command>(
     ...fileCommands,
     ...filterCommands,
     ...gzipCommands,
+    ...noOpCommands,
     ...printCommands,
     ...streamCommands,
     ...systemCommands,
@@ -52,7 +55,9 @@ export async function runCommand(process: Process): Promise<number> {
   } catch (error) {
     if (error instanceof SystemError && error.code === 'EPIPE') return EXIT_BROKEN_PIPE
     process.stderr.write(`${splitPath(path)[1]}: ${messageOf(error)}\n`)
-    return error instanceof UnsupportedError ? process.onUnknownCommand({ ...process, stderr: DISCARD }) : 1
+    return error instanceof UnsupportedError
+      ? process.onUnknownCommand({ ...process, stderr: DISCARD }, { unsupported: error.feature })
+      : 1
   }
 }
 
@@ -71,8 +76,13 @@ function runScriptFile(process: Process, path: string): Promise<number> {
   return spawn(process, [...interpreter.trim().split(/\s+/), ...process.command])
 }
 
-function which(process: Process, names: readonly string[]): number {
+function which(process: Process, names: readonly string[]): number | Promise<number> {
   const found = names.filter((name) => findRegistered(process, name) ?? findBuiltIn(name))
+  const { identity, mayGuess } = process.host
+  for (const name of names.filter((candidate) => !found.includes(candidate))) {
+    if (!mayGuess(commandGuess(identity, name, 'it is not installed')))
+      return process.onUnknownCommand({ ...process, command: [name] })
+  }
   writeLines(
     process.stdout,
     found.map((name) => (name.includes('/') ? name : `/bin/${name}`)),

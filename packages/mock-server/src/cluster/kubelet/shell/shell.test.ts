@@ -23,6 +23,8 @@ function createContainer(image: ImageDefinition = {}) {
     image,
     clock,
     userId: 0,
+    groupIds: [0],
+    mayGuess: () => true,
     startedAt: clock.now(),
     ports: new Ports(),
     setReady: () => {},

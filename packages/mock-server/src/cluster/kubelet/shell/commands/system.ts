@@ -1,4 +1,5 @@
-import { pause, raceAbort, withTimeout } from '../../runtime/signals.ts'
+import { pause } from '@freshread/core/apiserver'
+import { raceAbort, withTimeout } from '../../runtime/signals.ts'
 import { UnsupportedError, parseOptions, spawn, writeLines, type Commands } from '../command.ts'
 
 const UNIT_MS: Readonly<Record<string, number>> = { s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 }
@@ -63,9 +64,19 @@ export const systemCommands: Commands = {
     parseOptions(args, 'sf')
     stdout.write(fs.readFile('/etc/hostname'))
   },
-  id({ host: { userId }, stdout }, args) {
-    const description = `uid=${userId || '0(root)'} gid=0(root)`
-    stdout.write(`${parseOptions(args, 'u').options.has('u') ? userId : description}\n`)
+  id({ host: { userId, groupIds }, stdout }, args) {
+    const { options } = parseOptions(args, 'ugG')
+    const [groupId = 0] = groupIds
+    if (options.has('u')) return stdout.write(`${userId}\n`)
+    if (options.has('g')) return stdout.write(`${groupId}\n`)
+    if (options.has('G')) return stdout.write(`${groupIds.join(' ')}\n`)
+    const groups = groupIds.some(Boolean)
+      ? ` groups=${groupIds
+          .toSorted((a, b) => a - b)
+          .map(formatId)
+          .join()}`
+      : ''
+    return stdout.write(`uid=${formatId(userId)} gid=${formatId(groupId)}${groups}\n`)
   },
   whoami({ host: { userId }, stdout }) {
     if (userId !== 0) throw new Error(`unknown uid ${userId}`)
@@ -74,6 +85,10 @@ export const systemCommands: Commands = {
   pwd: ({ fs, stdout }) => stdout.write(`${fs.cwd}\n`),
   nohup: spawn,
   busybox: spawn,
+}
+
+function formatId(id: number): string {
+  return id === 0 ? '0(root)' : String(id)
 }
 
 function parseInterval(text: string): number {

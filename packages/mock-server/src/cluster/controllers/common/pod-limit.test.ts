@@ -1,0 +1,29 @@
+import { expect, it } from 'vitest'
+import { captureWarnings, startCluster } from '../../../../test/cluster.ts'
+import { jobSpec, runTasks, workload } from '../../../../test/workloads.ts'
+
+it('maxPods stops concurrent controllers at the limit, also behind a frozen cache', async () => {
+  const warnings = captureWarnings()
+  const { kube, api, list, step } = await startCluster({ maxPods: 6 })
+  kube.control.freeze({ resource: 'pods' })
+  await Promise.all([
+    api('replicasets').create(workload('web', { replicas: 1_000_000 })),
+    api('statefulsets').create(workload('db', { replicas: 1_000_000, podManagementPolicy: 'Parallel' })),
+    api('jobs').create({ metadata: { name: 'job' }, spec: jobSpec('sleep 99', { parallelism: 1_000_000 }) }),
+  ])
+  await runTasks(20)
+  kube.control.thaw()
+  await step(0)
+  expect(await kube.dump('pods')).toHaveLength(6)
+  const message = expect.stringMatching(/ReplicaSet default\/web .* limit of 6 pods.*cluster.maxPods/)
+  expect(await list('replicasets.apps')).toMatchObject([
+    { status: { conditions: [{ reason: 'FailedCreate', message }] } },
+  ])
+  expect(warnings).toHaveLength(3)
+
+  await api('statefulsets').delete('db')
+  await api('jobs').delete('job', { propagationPolicy: 'Background' })
+  await api('replicasets').patch('web', { spec: { replicas: 5 } })
+  await step(1000)
+  expect(await list('replicasets.apps')).toMatchObject([{ status: { readyReplicas: 5 } }])
+})

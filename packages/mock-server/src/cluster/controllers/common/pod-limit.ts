@@ -1,0 +1,58 @@
+import { KubeError, type Informer } from '@freshread/client'
+import { onceForEach } from '../../../lib/memoize.ts'
+import type { ClusterContext } from '../../framework/component.ts'
+import { keyOf, type ApiObject, type Pod } from '../../framework/objects.ts'
+import { DEFAULT_MAX_PODS } from '../../options.ts'
+import { Warnings } from '../../warnings.ts'
+
+/** A workload that can never fit stops here: soon, but late enough for a quota or a failing pod to stop it first. */
+const OVERSIZED_PODS = 500
+
+type Workload = ApiObject & { spec?: { replicas?: number; parallelism?: number; completions?: number } }
+
+/** The creates of all controllers that the informer does not show yet. */
+const pendingCreates = onceForEach((pods: Informer<Pod>) => {
+  const pending = { inFlight: 0, unseen: new Set<string>() }
+  const see = (pod: Pod): void => void pending.unseen.delete(keyOf(pod))
+  pods.on('add', see)
+  return pending
+})
+
+/** Enforces the option `maxPods`. */
+export class PodLimit {
+  readonly #pods: Informer<Pod>
+  readonly #max: number
+  readonly #warnings = new Warnings()
+
+  constructor(context: ClusterContext) {
+    this.#pods = context.informer('pods')
+    this.#max = context.options.maxPods ?? DEFAULT_MAX_PODS
+  }
+
+  /** @throws KubeError 403 instead of calling `create`, so that controllers report it like an exceeded quota */
+  async admit(owner: Workload, create: () => Promise<Pod>): Promise<Pod> {
+    this.#check(owner)
+    const pending = pendingCreates(this.#pods)
+    pending.inFlight++
+    try {
+      const pod = await create()
+      if (!this.#pods.store.get(pod.metadata.name, pod.metadata.namespace)) pending.unseen.add(keyOf(pod))
+      return pod
+    } finally {
+      pending.inFlight--
+    }
+  }
+
+  #check(owner: Workload): void {
+    const { store } = this.#pods
+    const { inFlight, unseen } = pendingCreates(this.#pods)
+    const { parallelism = 0, completions = Infinity, replicas = Math.min(parallelism, completions) } = owner.spec ?? {}
+    const isOversized = replicas > this.#max && store.byIndex('owner', owner.metadata.uid).length >= OVERSIZED_PODS
+    if (!isOversized && store.size + inFlight + unseen.size < this.#max) return
+    const message =
+      `${owner.kind} ${keyOf(owner)} would exceed the simulated cluster's limit of ${this.#max} pods. ` +
+      'Scale it down, or raise cluster.maxPods or --max-pods'
+    this.#warnings.once([owner.metadata.uid], message)
+    throw new KubeError(403, { kind: 'Status', status: 'Failure', code: 403, reason: 'Forbidden', message })
+  }
+}

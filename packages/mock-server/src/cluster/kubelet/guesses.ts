@@ -1,0 +1,59 @@
+import { keyOf, type Container } from '../framework/objects.ts'
+import { repositoryOf } from './images.ts'
+import type { Sandbox } from './sandbox.ts'
+
+/** Something that decides a pod's outcome and is not simulated. */
+export interface Guess {
+  readonly problem: string
+  /** Completes "Assuming that". */
+  readonly assumption: string
+  readonly remedy: string
+  /** Guesses with the same topic share one warning. Default: the problem. */
+  readonly topic?: string
+}
+
+/** Why a built-in command cannot continue: syntax or an option that it lacks, or a script of the real image. */
+export type ShellGap = { readonly unsupported: string } | { readonly missingScript: string }
+
+const MAX_COMMAND_LENGTH = 120
+
+/** Warns about a guess. Returns false in strict mode, where the caller must fail instead. */
+export function mayGuess({ context, pod, warnings }: Sandbox, guess: Guess, container?: Container): boolean {
+  const { problem, assumption, remedy, topic = problem } = guess
+  const isAllowed = context.options.mode !== 'strict'
+  const command = [...(container?.command ?? []), ...(container?.args ?? [])]
+  const running = command.length > 0 ? ` (${formatCommand(command)})` : ''
+  const subject = `Pod ${keyOf(pod)}${container ? `, container "${container.name}"${running}` : ''}`
+  const outcome = isAllowed ? `Assuming that ${assumption}` : 'This fails in strict mode'
+  warnings.once([container?.image, command, topic, outcome], `${subject}: ${problem}. ${outcome}. ${remedy}`)
+  return isAllowed
+}
+
+export function commandGuess(
+  container: Pick<Container, 'image'>,
+  name: string,
+  assumption: string,
+  gap?: ShellGap,
+): Guess {
+  if (gap && 'missingScript' in gap) {
+    const remedy = imageRemedy(container, `{ files: { "${gap.missingScript}": "exit 0" } }`)
+    return { problem: `script "${gap.missingScript}" does not exist`, assumption, remedy }
+  }
+  return {
+    problem: gap
+      ? `${gap.unsupported} is not supported by the simulated ${name}`
+      : `command "${name}" is not simulated`,
+    assumption,
+    remedy: imageRemedy(container, `{ commands: { "${name}": () => 0 } }`),
+  }
+}
+
+/** @param definition sample code for the image's entry */
+export function imageRemedy({ image = '' }: Pick<Container, 'image'>, definition: string): string {
+  return `To simulate it, register "${repositoryOf(image)}": ${definition} in cluster.images or --images`
+}
+
+export function formatCommand(command: readonly string[]): string {
+  const line = command.join(' ').replaceAll(/\s+/g, ' ').trim()
+  return line.length > MAX_COMMAND_LENGTH ? `${line.slice(0, MAX_COMMAND_LENGTH)}...` : line
+}

@@ -1,0 +1,58 @@
+import type { Container } from '../framework/objects.ts'
+import type { ContainerRole } from './container-types.ts'
+import { commandGuess, imageRemedy, mayGuess } from './guesses.ts'
+import type { ContainerInstance } from './runtime/container-instance.ts'
+import { runFunction, type Program, type UnknownCommandHandler } from './runtime/process.ts'
+import { EXIT_NOT_FOUND, EXIT_TERMINATED, whenAborted } from './runtime/signals.ts'
+import type { Sandbox } from './sandbox.ts'
+
+const succeed: Program = async () => 0
+
+/** Whether chart mode skips the container's command, probes and hooks. */
+export function isSkipped({ context, images }: Sandbox, { image = '' }: Container): boolean {
+  return context.options.mode === 'chart' && !images.find(image).run
+}
+
+/** Starts the image's function, the command, or a placeholder for the program that the real image would run. */
+export function startMainProcess(
+  sandbox: Sandbox,
+  instance: ContainerInstance,
+  role: ContainerRole,
+  command: readonly string[],
+): void {
+  const { pod, images } = sandbox
+  const { spec, host } = instance
+  const isJob = role === 'app' && (pod.metadata.ownerReferences ?? []).some(({ kind }) => kind === 'Job')
+  const shouldExit = role === 'init' || (role === 'app' && pod.spec.restartPolicy !== 'Always')
+  const assumesSuccess = isJob || role === 'init'
+
+  const idle: Program = async ({ signal }) => {
+    instance.isPlaceholder = true
+    await whenAborted(signal)
+    // A server shuts down cleanly, but an interrupted Job must not count as a success.
+    return isJob ? EXIT_TERMINATED : 0
+  }
+
+  const onUnknownCommand: UnknownCommandHandler = async (process, gap) => {
+    // Without a command, `args` go to the image's entry point.
+    const isEntryPoint = !spec.command && process.command === command && !gap
+    if (isEntryPoint && !shouldExit) return idle(process)
+    const assumption = assumesSuccess ? 'it succeeds' : 'it runs until stopped'
+    const guess = isEntryPoint
+      ? { problem: "the image's entry point is not simulated", assumption, remedy: imageRemedy(spec, '() => 0') }
+      : commandGuess(spec, process.command[0] ?? '', assumption, gap)
+    if (mayGuess(sandbox, guess, spec)) return assumesSuccess ? 0 : idle(process)
+    // The whole container fails, because a script could ignore the exit code.
+    process.containerLog.write(`${guess.problem}\n`)
+    instance.kill(EXIT_NOT_FOUND)
+    return EXIT_NOT_FOUND
+  }
+
+  const { run } = host.image
+  const hasCommand = command.length > 0 || spec.stdin
+  images.warnIfMissing(host.identity.image, isJob && !hasCommand && !isSkipped(sandbox, spec))
+  if (run) instance.start((process) => runFunction(run, process), command, onUnknownCommand)
+  else if (isSkipped(sandbox, spec)) instance.start(shouldExit ? succeed : idle, command, onUnknownCommand)
+  else if (hasCommand) instance.start(host.spawn, command.length > 0 ? command : ['sh'], onUnknownCommand)
+  else instance.start(role === 'init' ? succeed : idle, command, onUnknownCommand)
+}

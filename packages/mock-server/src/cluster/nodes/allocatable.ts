@@ -1,0 +1,32 @@
+import { deepEqual } from '@freshread/core/apiserver'
+import type { ClusterContext } from '../framework/component.ts'
+import { readyStatus } from './node-taints.ts'
+
+type Amounts = Readonly<Record<string, string>>
+
+/** Applies changes of a node's capacity to `allocatable`, except for amounts that a test has set itself. */
+export function allocatableController(context: ClusterContext): void {
+  const appliedCapacity = new Map<string, Amounts>()
+  context.controller({
+    name: 'node-allocatable',
+    informer: context.informer('nodes'),
+    async reconcile(node, key) {
+      if (!node) appliedCapacity.delete(key)
+      if (!node || readyStatus(node) !== 'True') return
+      const { capacity = {}, allocatable: current = {} } = node.status
+      const allocatable = followCapacity(current, appliedCapacity.get(key) ?? {}, capacity)
+      if (!deepEqual(allocatable, current)) {
+        await context.api('nodes').status.update({ ...node, status: { ...node.status, allocatable } })
+      }
+      appliedCapacity.set(key, capacity)
+    },
+  })
+}
+
+function followCapacity(allocatable: Amounts, before: Amounts, capacity: Amounts): Amounts {
+  const entries = Object.keys({ ...allocatable, ...capacity }).flatMap((name) => {
+    const amount = allocatable[name] === before[name] ? capacity[name] : allocatable[name]
+    return amount === undefined ? [] : [[name, amount] as const]
+  })
+  return Object.fromEntries(entries)
+}

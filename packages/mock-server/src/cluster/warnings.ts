@@ -1,0 +1,12 @@
+/** Prints each of the cluster's warnings once, however many replicas and restarts repeat it. */
+export class Warnings {
+  readonly #printed = new Set<string>()
+
+  /** @param key the values that identify the cause */
+  once(key: readonly unknown[], message: string): void {
+    const id = JSON.stringify(key)
+    if (this.#printed.has(id)) return
+    this.#printed.add(id)
+    console.warn(`FreshRead cluster: ${message}`)
+  }
+}
