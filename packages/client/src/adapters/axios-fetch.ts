@@ -1,4 +1,6 @@
-import { isBlob, isBytes, isWebStream, jsonOf } from '../lib/platform.ts'
+import { isBlob, isBytes, isWebStream, jsonOf, messageOf } from '../lib/platform.ts'
+import { MAX_BODY_SIZE, bodyTooLarge } from '../protocol/body.ts'
+import { type ByteStream, textOf } from '../protocol/json-lines.ts'
 import { isPassedOn, parseRequest } from '../protocol/request-path.ts'
 import { type ResponseHead, createResponse } from './fetch-response.ts'
 import { describeTransport } from './fetch.ts'
@@ -28,7 +30,7 @@ export function fetchOfAxios(instance: AxiosLike): (url: string, init: RequestIn
   const fetch = async (url: string, { method = 'GET', headers, body, signal }: RequestInit): Promise<Response> => {
     const response = await requestRaw(instance, {
       ...urlConfig(instance, url),
-      ...(isLongRunning(method, url) ? streamConfig(instance) : { responseType: 'text' }),
+      ...(isLongRunning(method, url) ? streamConfig(instance) : bufferConfig(instance)),
       method,
       headers: Object.fromEntries(new Headers(headers)),
       data: body ?? undefined,
@@ -46,7 +48,7 @@ async function requestRaw(instance: AxiosLike, config: object): Promise<RawRespo
   let last: RawResponse | undefined
   const transformResponse = (body: unknown, headers: RawResponse['headers'], status: number): unknown => {
     // An interceptor that resends the request would leave an unread stream holding its connection.
-    const data = status >= 400 && isStream(body) ? new Response(toBody(body)).text().catch(() => '') : body
+    const data = status >= 400 && isStream(body) ? textOf(body as ByteStream).catch(() => '') : body
     if (status) last = { status, headers, data }
     return jsonOf(data) ?? data
   }
@@ -56,6 +58,7 @@ async function requestRaw(instance: AxiosLike, config: object): Promise<RawRespo
     const isReplacement = typeof result?.status === 'number' && result.headers && result.status !== last?.status
     return isReplacement || !last ? result : last
   } catch (error) {
+    if (messageOf(error) === `maxContentLength size of ${MAX_BODY_SIZE} exceeded`) throw bodyTooLarge()
     const response = last ?? (Object(error) as { response?: RawResponse }).response
     if (!response || response.status < 300 || isNetworkFailure(error)) throw error
     return response
@@ -80,6 +83,11 @@ function remainingParams(params: object, url: string): object {
 function isLongRunning(method: string, url: string): boolean {
   const request = parseRequest(method, url)
   return !!request && (request.verb === 'watch' || isPassedOn(request))
+}
+
+function bufferConfig({ defaults }: AxiosLike): object {
+  const { maxContentLength: limit = -1 } = defaults as { maxContentLength?: number }
+  return { responseType: 'text', maxContentLength: limit < 0 ? MAX_BODY_SIZE : Math.min(limit, MAX_BODY_SIZE) }
 }
 
 /** Limits meant for ordinary responses would cut a watch short, and the xhr adapter cannot stream. */

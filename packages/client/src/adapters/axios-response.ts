@@ -1,5 +1,7 @@
 import type { AxiosError, AxiosHeaders, AxiosResponse } from 'axios'
 import { isBlob, isBytes, isWebStream } from '../lib/platform.ts'
+import { bytesOf } from '../protocol/body.ts'
+import { type ByteStream, chunksOf } from '../protocol/json-lines.ts'
 import type { Listener } from '../session/observe-stream.ts'
 import { isNodeStream, observeNodeStream, observeWebStream } from './streams.ts'
 
@@ -15,7 +17,7 @@ export async function readBody({ response }: AxiosResult): Promise<unknown> {
   if (isBlob(data)) return data.text()
   const isNode = isNodeStream(data)
   if (!isNode && !isWebStream(data)) return data
-  const bytes = new Uint8Array(await new Response(data as BodyInit).arrayBuffer())
+  const bytes = await bytesOf(chunksOf(data as ByteStream), response.headers)
   response.data = isNode ? data.constructor.from([bytes], { objectMode: false }) : new Response(bytes).body
   return bytes
 }

@@ -1,5 +1,6 @@
 import type { AxiosError, AxiosResponse, InternalAxiosRequestConfig } from 'axios'
 import { type Requester, rememberTries, triesOf } from '../session/exchange.ts'
+import { sendOutgoing } from '../session/nested-requests.ts'
 import type { RequestOptions } from '../session/options.ts'
 import { type AxiosResult, copyError, copyResult, observeBody, readBody } from './axios-response.ts'
 import { checkSession } from './check-session.ts'
@@ -75,7 +76,9 @@ async function send(config: Config, bare: BareInstance, session: Requester): Pro
   if (!config.headers.getContentType) throw new TypeError(UNSUPPORTED)
   try {
     const { response, error } =
-      config.freshRead === false ? await sendAttempt(config, bare) : await sendThroughSession(config, bare, session)
+      config.freshRead === false
+        ? await bypassSession(config, bare, session)
+        : await sendThroughSession(config, bare, session)
     response.config = config
     if (error) throw Object.assign(error, { config })
     return response
@@ -84,6 +87,17 @@ async function send(config: Config, bare: BareInstance, session: Requester): Pro
     if (triesOf(error)) config['axios-retry'] = { retries: 0 }
     throw withConfig(error as AxiosError, config)
   }
+}
+
+function bypassSession(config: Config, bare: BareInstance, session: Requester): Promise<AxiosResult> {
+  const outgoing = {
+    session,
+    method: config.method!,
+    url: urlOf(config, bare),
+    customTransport: hasCustomTransport(config),
+    isBypass: true,
+  }
+  return sendOutgoing(outgoing, () => sendAttempt(config, bare))
 }
 
 async function sendThroughSession(config: Config, bare: BareInstance, session: Requester): Promise<AxiosResult> {
@@ -122,6 +136,8 @@ async function sendThroughSession(config: Config, bare: BareInstance, session: R
 async function sendAttempt(config: Config, bare: BareInstance): Promise<AxiosResult> {
   // The caller's instance runs the transforms. axios before 1.2 accepts only plain headers.
   const attempt = { ...config, headers: { ...config.headers }, transformRequest: [], transformResponse: [] }
+  // The fetch adapter awaits before it calls a fetch that may have a session, and browsers have no call context.
+  if ([config.adapter].flat()[0] === 'fetch') attempt.fetchOptions = { ...config.fetchOptions, freshRead: false }
   try {
     return { response: await bare.request(attempt) }
   } catch (error) {

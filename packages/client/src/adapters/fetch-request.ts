@@ -1,6 +1,7 @@
 import { parseRequest } from '../protocol/request-path.ts'
 import type { RequestOptions } from '../session/options.ts'
 import { isStream } from './streams.ts'
+import { acceptsDispatcher, dispatcherStorage, privateDispatcher, visibleDispatcher } from './undici-internals.ts'
 
 /** The options of `fetch`, plus `freshRead`. */
 export interface FreshRequestInit extends RequestInit {
@@ -48,7 +49,8 @@ export class FetchRequest {
     // A Request's body is replayed from a clone, which would buffer an upload to another service.
     this.replayable = !isStream(init.body) && (!request?.body || !!parseRequest(this.method, this.url))
     // If the wrapped fetch has a session of its own, the retries of the two must not multiply.
-    this.init = { ...(request && transportOptionsOf(request)), ...init, freshRead: false }
+    this.init = { ...init, freshRead: false }
+    if (request) this.#inheritDispatcher(visibleDispatcher(request))
   }
 
   /** Distinguishes reads of one URL. A Request has none, because some of its state is private. */
@@ -57,18 +59,31 @@ export class FetchRequest {
     return !body && !this.#request && { ...init, headers: [...this.headers] }
   }
 
-  /** Since version 7, undici keeps a Request's dispatcher private, so a copy with another URL cannot have it. */
+  /** Whether this is a Request that may have a dispatcher, which a copy with another URL would not inherit. */
   get mayHideDispatcher(): boolean {
     return !!this.#request && !this.init.dispatcher && acceptsDispatcher(this.#request)
+  }
+
+  /** Whether an attempt at another URL would use the same dispatcher. */
+  get canChangeUrl(): boolean {
+    return !this.#request || !!this.init.dispatcher || dispatcherStorage(this.#request) !== 'unreadable'
   }
 
   /** The first argument of `fetch` for an attempt at `url`. */
   inputFor(url: string): string | Request {
     const request = this.#request
     if (!request) return url
-    if (url !== this.url) return new (request.constructor as typeof Request)(url, request)
+    if (url !== this.url) {
+      if (!this.init.dispatcher && dispatcherStorage(request) === 'private')
+        this.#inheritDispatcher(privateDispatcher(request))
+      return new (request.constructor as typeof Request)(url, request)
+    }
     if (this.replayable && request.body !== null && !request.bodyUsed) this.#request = request.clone()
     return request
+  }
+
+  #inheritDispatcher(dispatcher: unknown): void {
+    if (dispatcher) this.init.dispatcher ??= dispatcher
   }
 }
 
@@ -91,18 +106,4 @@ function readHeaders(given: NonNullable<RequestInit['headers']>): Headers | Read
     ([name, value]) => /^[a-z-]+$/.test(name) && typeof value === 'string' && /^[!-~]+$/.test(value),
   )
   return isNormalized ? new Map(entries) : new Headers(given)
-}
-
-/** undici 6 (Node 20 and 22) keeps a Request's dispatcher under a symbol, and drops it in `clone()`. */
-function transportOptionsOf(request: Request): object {
-  const key = Object.getOwnPropertySymbols(request).find(({ description }) => description === 'dispatcher')
-  const dispatcher: unknown = key && Reflect.get(request, key)
-  return dispatcher ? { dispatcher } : {}
-}
-
-function acceptsDispatcher(request: Request): boolean {
-  let accepted = false
-  const probe = Object.defineProperty({}, 'dispatcher', { get: () => void (accepted = true) })
-  Reflect.construct(request.constructor, [request.url, probe])
-  return accepted
 }

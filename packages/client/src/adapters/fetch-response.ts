@@ -1,7 +1,9 @@
 import { isWebStream } from '../lib/platform.ts'
+import { bytesOf } from '../protocol/body.ts'
+import { chunksOf } from '../protocol/json-lines.ts'
 import { rememberTries, triesOf } from '../session/exchange.ts'
 import type { Listener } from '../session/observe-stream.ts'
-import { isNodeStream, observeNodeStream, observeWebStream } from './streams.ts'
+import { isNodeStream, isStream, observeNodeStream, observeWebStream } from './streams.ts'
 
 /** A response, with its body if the session has read it, or a listener if the session needs to observe it. */
 export interface FetchResult {
@@ -30,7 +32,11 @@ export function createResponse(body: BodyInit | null, head: ResponseHead): Respo
 }
 
 export async function readBytes(result: FetchResult): Promise<ArrayBuffer | undefined> {
-  if (result.response.body) result.bytes ??= await result.response.arrayBuffer()
+  const { response } = result
+  const { body, headers } = response
+  if (!body) return undefined
+  // A Response of node-fetch may hold a Buffer instead of a stream.
+  result.bytes ??= isStream(body) ? (await bytesOf(chunksOf(body), headers)).buffer : await response.arrayBuffer()
   return result.bytes
 }
 

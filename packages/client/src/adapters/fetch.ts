@@ -1,4 +1,6 @@
 import type { Requester } from '../session/exchange.ts'
+import { sendOutgoing } from '../session/nested-requests.ts'
+import type { RequestOptions } from '../session/options.ts'
 import { checkSession } from './check-session.ts'
 import { FetchRequest, type FreshRequestInit } from './fetch-request.ts'
 import { type FetchResult, readBytes, responseForCaller } from './fetch-response.ts'
@@ -47,11 +49,13 @@ export function wrapFetch(fetch: Fetch, session: Requester): Fetch {
   const { shareable = fetch === globalFetch || fetch === globalThis.fetch, defaultHeader } = transports.get(fetch) ?? {}
   return async (input, given) => {
     const options = given?.freshRead
-    if (options === false) return fetch(input, given)
+    if (options === false) {
+      const { url = String(input), method = 'GET' } = input as Partial<Request>
+      const outgoing = { session, url, method: given?.method ?? method, customTransport: !shareable, isBypass: true }
+      return sendOutgoing(outgoing, () => fetch(input, given))
+    }
     const request = new FetchRequest(input, given)
     const { url, headers, init, identity } = request
-    // A read without a resourceVersion is consistent as it is, so it need not risk its dispatcher for a pin.
-    const keepUrl = !/[?&]resourceVersion=[^&]/.test(url) && request.mayHideDispatcher
     const result = await session.request<FetchResult>({
       method: request.method,
       url,
@@ -60,9 +64,10 @@ export function wrapFetch(fetch: Fetch, session: Requester): Fetch {
       body: init.body,
       replayable: request.replayable,
       signal: request.signal,
-      options: keepUrl ? { ...options, consistent: true } : options,
+      options: request.mayHideDispatcher ? { ...options, ...keepDispatcher(request, session) } : options,
       identity: identity && [fetch, identity],
       customTransport: !shareable || !!(init.dispatcher ?? init.agent),
+      sendImmediately: !!init.dispatcher,
       send: async (target) => ({ response: await fetch(request.inputFor(target), init) }),
       read: readBytes,
       heard: (result, listener) => ({ ...result, listener }),
@@ -70,4 +75,24 @@ export function wrapFetch(fetch: Fetch, session: Requester): Fetch {
     })
     return responseForCaller(result)
   }
+}
+
+const warnedSessions = new WeakSet<object>()
+
+/** The options that keep a Request on its own dispatcher. */
+function keepDispatcher(
+  request: FetchRequest,
+  session: Requester & { options?: { warn(message: string): void } },
+): RequestOptions {
+  const version = /[?&]resourceVersion=([^&#]+)/.exec(request.url)?.[1]
+  // Such a read is consistent as it is, so it needs no copy.
+  if (!version) return { consistent: true }
+  if (version !== '0' || request.canChangeUrl) return {}
+  if (!warnedSessions.has(session)) {
+    session.options?.warn(
+      "FreshRead: a Request with resourceVersion=0 is sent unpinned and may be stale, because this runtime hides its dispatcher; pass the URL and the dispatcher as fetch's arguments",
+    )
+  }
+  warnedSessions.add(session)
+  return { pin: false, consistent: false }
 }

@@ -41,6 +41,13 @@ export interface UndiciResponse {
   readonly trailers: UndiciHeaders
 }
 
+const refusals = new WeakSet<object>()
+
+/** Whether an attempt was never sent because its dispatcher had been closed. */
+export function wasRefused(error: unknown): boolean {
+  return refusals.has(error as object)
+}
+
 /** Dispatches one request and resolves when its headers arrive. The body applies backpressure to the connection. */
 export function sendAttempt(
   dispatch: Dispatch,
@@ -57,7 +64,11 @@ export function sendAttempt(
       body.destroy(signal.reason as Error)
     }
     signal.addEventListener('abort', abort)
-    body.on('close', () => signal.removeEventListener('abort', abort))
+    body.on('close', () => {
+      signal.removeEventListener('abort', abort)
+      // Frees the connection of a body that was abandoned.
+      upstream?.abort(body.errored ?? undefined)
+    })
     dispatch(options, {
       onRequestStart(controller) {
         upstream = controller
@@ -74,7 +85,11 @@ export function sendAttempt(
         Object.assign(trailers, received)
         body.push(null)
       },
-      onResponseError: (_, error) => body.destroy(error),
+      onResponseError(_, error: Error & { code?: unknown }) {
+        if (!upstream && (error?.code === 'UND_ERR_CLOSED' || error?.code === 'UND_ERR_DESTROYED')) refusals.add(error)
+        upstream = undefined
+        body.destroy(error)
+      },
     })
   })
 }

@@ -1,14 +1,14 @@
-import { buffer } from 'node:stream/consumers'
 import { finished } from 'node:stream/promises'
 import { promisify } from 'node:util'
 import { createGunzip, gunzip } from 'node:zlib'
+import { MAX_BODY_SIZE, bodyTooLarge, bytesOf } from '../protocol/body.ts'
 import type { Answered } from '../session/exchange.ts'
 import type { Listener } from '../session/observe-stream.ts'
 import type { CallerController, DispatchHandler, UndiciResponse } from './undici-attempt.ts'
 
 /** A response, with its body if the session has read it, or a listener if the session needs to observe it. */
 export interface UndiciResult extends Answered, UndiciResponse {
-  bytes?: Buffer
+  bytes?: Uint8Array
   readonly listener?: Listener
 }
 
@@ -19,9 +19,13 @@ function isGzip({ headers }: UndiciResult): boolean {
   return headers['content-encoding'] === 'gzip'
 }
 
-export async function readBody(result: UndiciResult): Promise<Buffer | undefined> {
-  result.bytes ??= await buffer(result.body)
-  return isGzip(result) ? promisify(gunzip)(result.bytes).catch(() => undefined) : result.bytes
+export async function readBody(result: UndiciResult): Promise<Uint8Array | undefined> {
+  result.bytes ??= await bytesOf(result.body, result.response.headers)
+  if (!isGzip(result)) return result.bytes
+  return promisify(gunzip)(result.bytes, { maxOutputLength: MAX_BODY_SIZE }).catch((error: NodeJS.ErrnoException) => {
+    if (error.code === 'ERR_BUFFER_TOO_LARGE') throw bodyTooLarge()
+    return undefined
+  })
 }
 
 /** Passes the final response to the caller's handler, byte for byte and at the handler's pace. */

@@ -1,19 +1,22 @@
-import { type ParsedUrlQueryInput, stringify } from 'node:querystring'
-import { buffer } from 'node:stream/consumers'
-import { abortable } from '../lib/deadline.ts'
 import { parseRequest } from '../protocol/request-path.ts'
 import type { Requester } from '../session/exchange.ts'
+import { expectNestedRequests, sendOutgoing } from '../session/nested-requests.ts'
 import { checkSession } from './check-session.ts'
 import { isNetworkFailure } from './network-error.ts'
-import { isStream } from './streams.ts'
-import { CallerController, type Dispatch, type DispatchOptions, sendAttempt } from './undici-attempt.ts'
+import {
+  CallerController,
+  type Dispatch,
+  type DispatchOptions,
+  type UndiciResponse,
+  sendAttempt,
+  wasRefused,
+} from './undici-attempt.ts'
+import { observeOrigin } from './undici-internals.ts'
+import { UndiciRequest } from './undici-request.ts'
 import { type UndiciResult, deliver, readBody } from './undici-response.ts'
 
 /** An argument for undici's `dispatcher.compose()`. */
 export type UndiciInterceptor = <D extends (options: never, handler: never) => boolean>(dispatch: D) => D
-
-/** kube-apiserver rejects larger request bodies. */
-const MAX_BUFFERED_BODY_BYTES = 3 * 1024 * 1024
 
 /**
  * Returns an undici interceptor that sends Kubernetes requests through a session. Needs undici 7 or later.
@@ -23,18 +26,20 @@ const MAX_BUFFERED_BODY_BYTES = 3 * 1024 * 1024
  */
 export function freshReadInterceptor(session: Requester): UndiciInterceptor {
   checkSession('freshReadInterceptor', session)
-  const intercept =
-    (dispatch: Dispatch): Dispatch =>
-    (options, handler) => {
+  expectNestedRequests()
+  const intercept = (dispatch: Dispatch, origin?: string | null): Dispatch => {
+    const dispatcher = new SessionDispatcher(session, dispatch, origin)
+    return (options, handler) => {
       if (!handler.onRequestStart && 'onConnect' in handler) {
         throw new TypeError(
           'freshReadInterceptor: needs the handler API of undici 7 or later; upgrade undici or use wrapFetch()',
         )
       }
-      if (options.upgrade || !parseRequest(options.method, urlOf(options))) return dispatch(options, handler)
+      if (options.upgrade || !parseRequest(options.method, options.path)) return dispatch(options, handler)
       const controller = new CallerController()
       handler.onRequestStart?.(controller, undefined)
-      sendThroughSession(session, dispatch, options, controller.signal)
+      dispatcher
+        .send(options, controller.signal)
         .then((result) => deliver(result, handler, controller))
         .catch((error: Error) => {
           handler.onResponseError?.(controller, error)
@@ -43,62 +48,106 @@ export function freshReadInterceptor(session: Requester): UndiciInterceptor {
         })
       return true
     }
+  }
   return intercept as unknown as UndiciInterceptor
 }
 
-async function sendThroughSession(
-  session: Requester,
-  dispatch: Dispatch,
-  given: DispatchOptions,
-  signal: AbortSignal,
-): Promise<UndiciResult> {
-  const url = urlOf(given)
-  const entries = headerEntries(given.headers ?? {})
-  const header = (name: string): string | undefined =>
-    entries.find(([key]) => key.toLowerCase() === name)?.[1]?.toString()
-  // fetch passes even a string as a stream, which could not be resent after a 429.
-  const isSmallStream = isStream(given.body) && Number(header('content-length')) <= MAX_BUFFERED_BODY_BYTES
-  const body = isSmallStream ? await abortable(buffer(given.body as AsyncIterable<Buffer>), signal) : given.body
-  const headers = Symbol.iterator in Object(given.headers) ? entries.flat() : Object.fromEntries(entries)
-  const options = { ...given, headers, body, query: undefined }
-  return session.request<UndiciResult>({
-    method: options.method,
-    url,
-    headers: { get: header },
-    contentType: header('content-type'),
-    body,
-    replayable: !isStream(body) && !('next' in Object(body)),
-    signal,
-    identity: !body && [dispatch, { ...options, origin: undefined, signal: undefined }],
-    // Interceptors closer to the connection may add credentials.
-    customTransport: true,
-    async send(target) {
-      const sent = await sendAttempt(dispatch, { ...options, path: target.slice(originOf(given).length) }, signal)
-      return { ...sent, response: { status: sent.status, headers: { get: (name) => sent.headers[name]?.toString() } } }
-    },
-    read: readBody,
-    heard: (result, listener) => ({ ...result, listener }),
-    copy: (result) => ({ ...result, headers: { ...result.headers } }),
-    isBroken: isNetworkFailure,
-  })
-}
+/** Sends the requests of one dispatcher through a session, under the origin that they really go to. */
+class SessionDispatcher {
+  readonly #session: Requester
+  readonly #dispatch: Dispatch
+  /** Set for a Client or a pool. Unlike an Agent, these ignore a request's `origin` and do not require one. */
+  #origin: string | null | undefined
+  /** Keeps the pins of a dispatcher apart if it does not reveal its origin, as a mock does not. */
+  #placeholder: string | undefined
 
-function originOf({ origin = '' }: DispatchOptions): string {
-  return String(origin).replace(/\/$/, '')
-}
-
-function urlOf(options: DispatchOptions): string {
-  const query = stringify(options.query as ParsedUrlQueryInput)
-  const separator = options.path.includes('?') ? '&' : '?'
-  return originOf(options) + options.path + (query && separator + query)
-}
-
-type HeaderEntry = [name: string, value: string | string[] | undefined]
-
-/** undici accepts an object, an iterable of pairs, or a flat array of names and values. */
-function headerEntries(headers: object): HeaderEntry[] {
-  if (Array.isArray(headers) && !Array.isArray(headers[0])) {
-    return headers.flatMap((name, index): HeaderEntry[] => (index % 2 ? [] : [[String(name), headers[index + 1]]]))
+  constructor(session: Requester, dispatch: Dispatch, origin: string | null | undefined) {
+    this.#session = session
+    this.#dispatch = dispatch
+    this.#origin = origin
   }
-  return Symbol.iterator in headers ? [...(headers as Iterable<HeaderEntry>)] : Object.entries(headers)
+
+  async send(options: DispatchOptions, signal: AbortSignal): Promise<UndiciResult> {
+    const request = new UndiciRequest(options)
+    // A request to a forward proxy has the whole URL as its path.
+    const origin = options.path.startsWith('/')
+      ? (this.#origin ?? options.origin?.toString().replace(/\/$/, '') ?? this.#placeholder)
+      : ''
+    if (origin === undefined) return this.#sendAndLearnOrigin(request, signal)
+    return this.#run(request, origin, signal, (path) => this.#attempt(request, path, signal))
+  }
+
+  /**
+   * Only recent versions of undici 8 pass the origin to an interceptor. Otherwise the first request reveals it by being
+   * dispatched, and is cancelled if the session then chooses another URL.
+   */
+  async #sendAndLearnOrigin(request: UndiciRequest, signal: AbortSignal): Promise<UndiciResult> {
+    const { method, path: firstPath } = request.options
+    const cancel = new AbortController()
+    const outgoing = { session: this.#session, method, url: firstPath, isBypass: true }
+    const dispatch = (): Promise<UndiciResponse> =>
+      this.#attempt(request, firstPath, AbortSignal.any([signal, cancel.signal]))
+    const first = observeOrigin(firstPath, () => sendOutgoing(outgoing, dispatch))
+    first.result.catch(() => {})
+    this.#origin = first.origin
+    this.#placeholder = `http://${crypto.randomUUID()}.invalid`
+    let isUnused = true
+    const cancelIfUnused = (): void => {
+      if (isUnused) cancel.abort()
+      isUnused = false
+    }
+    return this.#run(request, first.origin ?? this.#placeholder, signal, (path) => {
+      if (path !== firstPath) cancelIfUnused()
+      if (!isUnused) return this.#attempt(request, path, signal)
+      isUnused = false
+      return first.result
+    }).finally(cancelIfUnused)
+  }
+
+  #attempt(request: UndiciRequest, path: string, signal: AbortSignal): Promise<UndiciResponse> {
+    return sendAttempt(this.#dispatch, request.optionsFor(path), signal)
+  }
+
+  async #run(
+    request: UndiciRequest,
+    origin: string,
+    signal: AbortSignal,
+    attempt: (path: string) => Promise<UndiciResponse>,
+  ): Promise<UndiciResult> {
+    const { options } = request
+    let latest: UndiciResult | undefined
+    try {
+      return await this.#session.request<UndiciResult>({
+        method: options.method,
+        url: origin + options.path,
+        headers: { get: (name) => request.header(name) },
+        contentType: request.header('content-type'),
+        get body() {
+          return request.body
+        },
+        replayable: request.replayable,
+        signal,
+        identity: !options.body && [this.#dispatch, { ...options, origin: undefined, signal: undefined }],
+        // Interceptors closer to the connection may add credentials.
+        customTransport: true,
+        sendImmediately: true,
+        async send(url) {
+          const sent = await attempt(url.slice(origin.length))
+          latest = {
+            ...sent,
+            response: { status: sent.status, headers: { get: (name) => sent.headers[name]?.toString() } },
+          }
+          return latest
+        },
+        read: readBody,
+        heard: (result, listener) => ({ ...result, listener }),
+        copy: (result) => ({ ...result, headers: { ...result.headers } }),
+        isBroken: isNetworkFailure,
+      })
+    } catch (error) {
+      // The dispatcher was closed before a retry, so the caller receives what it would have without a session.
+      if (latest?.bytes && wasRefused(error)) return latest
+      throw error
+    }
+  }
 }

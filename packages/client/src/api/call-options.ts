@@ -23,8 +23,21 @@ export function sessionOptions(options: CallOptions): RequestOptions {
   return checkOptions({ ...(timeoutMs !== undefined && timeoutMs >= 0 && { maxWaitMs: timeoutMs }), ...rest })
 }
 
-function remedyFor(name: string, value: unknown): string {
+/** For functions that have always ignored unknown options, and so cannot reject them. */
+export function warnOfUnknownOptions(
+  owner: string,
+  options: object,
+  names: readonly string[],
+  warn: (message: string) => void,
+): void {
+  for (const [name, value] of Object.entries(options)) {
+    if (value !== undefined && !names.includes(name))
+      warn(`${owner}: ignoring unknown option "${name}"; ${remedyFor(name, value, names)}`)
+  }
+}
+
+function remedyFor(name: string, value: unknown, names: readonly string[] = OPTION_NAMES): string {
   if (name === '0') return 'options must be an object, not a string or an array. To select a namespace, call .in()'
   if (name === 'namespace') return `call .in(${describeValue(value)}) on the resource`
-  return OPTION_NAMES.includes(name) ? 'this method does not accept it' : suggest(name, OPTION_NAMES)
+  return OPTION_NAMES.includes(name) ? 'this method does not accept it' : suggest(name, names)
 }

@@ -1,3 +1,4 @@
+import { onAbort, standardSignal } from '../lib/signal.ts'
 import type { ByteStream } from '../protocol/json-lines.ts'
 import type { CallOptions, KubeRequest, KubeSender } from './kube-request.ts'
 
@@ -9,20 +10,20 @@ export async function* readStream<T>(
   decode: (body: ByteStream) => AsyncGenerator<T>,
 ): AsyncGenerator<T, void, undefined> {
   const connection = new AbortController()
-  const abort = (): void => connection.abort(options.signal?.reason)
-  options.signal?.throwIfAborted()
-  options.signal?.addEventListener('abort', abort)
+  const signal = standardSignal(options.signal)
+  signal?.throwIfAborted()
+  const removeListener = onAbort(signal, () => connection.abort(signal?.reason))
   let values: AsyncGenerator<T> | undefined
   try {
     values = decode(await client.stream(request, { ...options, signal: connection.signal }))
     for (let next = await values.next(); !next.done; next = await values.next()) yield next.value
     // Some streams end on abort instead of failing.
-    options.signal?.throwIfAborted()
+    signal?.throwIfAborted()
   } catch (error) {
-    options.signal?.throwIfAborted()
+    signal?.throwIfAborted()
     throw error
   } finally {
-    options.signal?.removeEventListener('abort', abort)
+    removeListener()
     // Abort first: an idle axios stream does not release its connection on return().
     connection.abort()
     values?.return(undefined).catch(() => {})

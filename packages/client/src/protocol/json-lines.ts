@@ -1,3 +1,4 @@
+import { MAX_BODY_SIZE, bodyTooLarge } from './body.ts'
 import { parseJson } from './json.ts'
 
 /** A streamed body: a web stream, or a Node stream. */
@@ -75,16 +76,11 @@ export async function* jsonLines<T>(stream: ByteStream): AsyncGenerator<T[]> {
   yield [last]
 }
 
-/** Just below the longest string that V8 can hold. */
-const MAX_TEXT_LENGTH = 500 * 2 ** 20
-
 /** The whole stream as text. Throws a RangeError beyond the limit. */
 export async function textOf(stream: ByteStream): Promise<string> {
   let whole = ''
   for await (const text of decodeUtf8(stream)) {
-    if (whole.length + text.length > MAX_TEXT_LENGTH) {
-      throw new RangeError('The response exceeds the limit of 500 MiB; page lists with "limit", and stream logs')
-    }
+    if (whole.length + text.length > MAX_BODY_SIZE) throw bodyTooLarge()
     whole += text
   }
   return whole

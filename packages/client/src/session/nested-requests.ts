@@ -11,7 +11,7 @@ type Message = Pick<ExchangeRequest<unknown>, 'method' | 'url' | 'headers' | 'bo
 interface Outgoing extends Message {
   /** The session that records the response, if any. */
   readonly session: object | undefined
-  /** It was sent with `freshRead: false`. */
+  /** It was sent as written, as with `freshRead: false`, so other sessions may still handle it. */
   readonly isBypass?: boolean
 }
 

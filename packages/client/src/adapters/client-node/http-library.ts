@@ -1,5 +1,7 @@
 import * as clientNode from '@kubernetes/client-node'
 import type { HttpLibrary, RequestContext, ResponseContext } from '@kubernetes/client-node'
+import { bytesOf } from '../../protocol/body.ts'
+import { chunksOf } from '../../protocol/json-lines.ts'
 import type { Answered, Requester } from '../../session/exchange.ts'
 import type { Listener } from '../../session/observe-stream.ts'
 import { checkSession } from '../check-session.ts'
@@ -76,8 +78,14 @@ async function send(session: Requester, library: HttpLibrary, request: RequestCo
 }
 
 async function readBody(result: Result): Promise<string | Buffer> {
-  const { body, headers } = result.context
-  result.content ??= await (/protobuf|cbor/.test(headers['content-type'] ?? '') ? readBinary(body) : body.text())
+  if (result.content !== undefined) return result.content
+  const { context, headers, response } = result
+  const stream = context.body.stream?.()
+  if (stream) result.content = Buffer.from((await bytesOf(chunksOf(stream), response.headers)).buffer)
+  else
+    result.content = await (/protobuf|cbor/.test(headers['content-type'] ?? '')
+      ? context.body.binary()
+      : context.body.text())
   return result.content
 }
 
@@ -95,7 +103,8 @@ function bodyForCaller({ context: { body }, content, listener }: Result): Respon
     return data
   }
   return {
-    text: async () => observe(content?.toString() ?? (await body.text())),
+    text: async () =>
+      observe(Buffer.isBuffer(content) ? new TextDecoder().decode(content) : (content ?? (await body.text()))),
     binary: async () => observe(content === undefined ? await readBinary(body) : Buffer.from(content)),
     stream() {
       const stream = content === undefined ? body.stream() : new Response(content as BodyInit).body

@@ -1,0 +1,152 @@
+// Access to what undici, and so Node's fetch and WebSocket, has no API for. It uses the documented diagnostics channels
+// and two private members: a Request's dispatcher and a dispatched request's `bodyTimeout`. Other runtimes are unaffected.
+import { nodeModule } from '../lib/platform.ts'
+
+type Channels = Record<'subscribe' | 'unsubscribe', (name: string, listener: (message: never) => void) => void>
+
+interface DispatchedRequest {
+  readonly origin: unknown
+  readonly path: string
+  readonly upgrade: unknown
+  bodyTimeout?: number | undefined
+}
+
+function subscribe<Message>(name: `undici:${string}`, listener: (message: Message) => void): () => void {
+  const channels = nodeModule<Channels>('node:diagnostics_channel')
+  channels?.subscribe(name, listener)
+  return () => channels?.unsubscribe(name, listener)
+}
+
+function onRequest(listener: (request: DispatchedRequest) => void): () => void {
+  return subscribe<{ request: DispatchedRequest }>('undici:request:create', ({ request }) => listener(request))
+}
+
+/** Calls `dispatch`, and reports the origin of the connection that accepted its request, unless it was queued. */
+export function observeOrigin<T>(path: string, dispatch: () => T): { result: T; origin: string | undefined } {
+  let origin: string | undefined
+  const unsubscribe = onRequest((request) => {
+    if (request.path === path) origin ??= String(request.origin)
+  })
+  try {
+    const result = dispatch()
+    return { result, origin }
+  } finally {
+    unsubscribe()
+  }
+}
+
+/** Opens a watch or a log stream at `path` without undici's timeout, which ends a body after 300 quiet seconds. */
+export function withoutBodyTimeout<T>(path: string, open: () => Promise<T>): Promise<T> {
+  const unsubscribe = onRequest((request) => {
+    if (request.path.includes(path) && /[?&](watch|follow)=/.test(request.path)) request.bodyTimeout = 0
+  })
+  return open().finally(unsubscribe)
+}
+
+/** The part of `net.Socket` that is used. */
+export interface TcpSocket {
+  readonly localPort?: number
+  readonly alpnProtocol?: unknown
+  on(event: 'resume', listener: () => void): void
+  pause(): void
+  resume(): void
+  destroy(): void
+}
+
+/** Resolves to the connection of an undici WebSocket that is still connecting, once `handshake` has succeeded. */
+export async function findTcpSocket(
+  webSocket: { addEventListener(type: 'open', listener: () => void): void },
+  handshake: Promise<unknown>,
+): Promise<TcpSocket | undefined> {
+  const candidates: TcpSocket[] = []
+  let found: TcpSocket | undefined
+  let justOpened: TcpSocket | undefined
+  const subscriptions = [
+    subscribe<{ request: DispatchedRequest; socket: TcpSocket }>('undici:client:sendHeaders', ({ request, socket }) => {
+      // An HTTP/2 connection carries other requests too.
+      if (request.upgrade && socket.alpnProtocol !== 'h2') candidates.push(socket)
+    }),
+    subscribe<{ address?: { port?: number }; websocket?: object }>(
+      'undici:websocket:open',
+      ({ address, websocket }) => {
+        const socket = candidates.findLast(({ localPort }) => localPort && localPort === address?.port)
+        if (websocket === webSocket) found = socket
+        if (websocket) return
+        // Older versions do not name the WebSocket, but emit its open event next.
+        justOpened = socket
+        queueMicrotask(() => (justOpened = undefined))
+      },
+    ),
+  ]
+  webSocket.addEventListener('open', () => (found ??= justOpened))
+  try {
+    await handshake
+    return found
+  } finally {
+    candidates.length = 0
+    for (const unsubscribe of subscriptions) unsubscribe()
+  }
+}
+
+/** undici 6 (Node 20 and 22) keeps a Request's dispatcher under a symbol, and drops it in `clone()`. */
+export function visibleDispatcher(request: Request): unknown {
+  const key = Object.getOwnPropertySymbols(request).find(({ description }) => description === 'dispatcher')
+  return key && Reflect.get(request, key)
+}
+
+type DispatcherStorage = 'none' | 'visible' | 'private' | 'unreadable'
+
+const storageByClass = new WeakMap<object, DispatcherStorage>()
+
+export function acceptsDispatcher(request: Request): boolean {
+  let accepted = false
+  const probe = Object.defineProperty({}, 'dispatcher', { get: () => void (accepted = true) })
+  Reflect.construct(request.constructor, [request.url, probe])
+  return accepted
+}
+
+/** How this class of Request stores a dispatcher, as checked on a sample. */
+export function dispatcherStorage(request: Request): DispatcherStorage {
+  const check = (): DispatcherStorage => {
+    if (!acceptsDispatcher(request)) return 'none'
+    const dispatcher = {}
+    const sample = Reflect.construct(request.constructor, [request.url, { dispatcher }]) as Request
+    if (visibleDispatcher(sample) === dispatcher) return 'visible'
+    return privateDispatcher(sample) === dispatcher ? 'private' : 'unreadable'
+  }
+  const storage = storageByClass.get(request.constructor) ?? check()
+  storageByClass.set(request.constructor, storage)
+  return storage
+}
+
+interface Inspector {
+  readonly Session: new () => { connect(): void; post(method: string, params: object): void; disconnect(): void }
+  freshRead?: { readonly request: Request; dispatcher?: unknown }
+}
+
+/**
+ * From undici 7 the dispatcher is a `#private` field, which a copy with another URL does not inherit. Only V8's
+ * inspector can read it. An in-process session is synchronous and opens no port.
+ */
+export function privateDispatcher(request: Request): unknown {
+  const slot: Inspector['freshRead'] = { request }
+  try {
+    const inspector = nodeModule<Inspector>('node:inspector')!
+    const session = new inspector.Session()
+    session.connect()
+    // Unlike globalThis, the module is the same object inside a test runner's sandbox.
+    inspector.freshRead = slot
+    const shared = "process.getBuiltinModule('node:inspector').freshRead"
+    session.post('Runtime.evaluate', {
+      expression: `void (${shared}.dispatcher = ${shared}.request.#dispatcher)`,
+      // As in a debugger's console, private names are then in scope.
+      replMode: true,
+      silent: true,
+    })
+    delete inspector.freshRead
+    session.disconnect()
+  } catch {
+    // Node's permission model forbids the inspector. dispatcherStorage() then reports `unreadable`.
+  }
+  return slot.dispatcher
+}

@@ -1,0 +1,61 @@
+import { type ParsedUrlQueryInput, stringify } from 'node:querystring'
+import { buffer } from 'node:stream/consumers'
+import { isStream } from './streams.ts'
+import type { DispatchOptions } from './undici-attempt.ts'
+
+/** kube-apiserver rejects larger request bodies. */
+const MAX_BUFFERED_BODY_BYTES = 3 * 1024 * 1024
+
+type HeaderEntry = [name: string, value: string | string[] | undefined]
+
+/** The options of a `dispatch` call, captured so that they can be sent repeatedly and with another query. */
+export class UndiciRequest {
+  readonly options: DispatchOptions
+  readonly replayable: boolean
+  /** A small stream is replaced by its bytes once they have arrived. */
+  body: unknown
+  readonly #headers: HeaderEntry[]
+  readonly #buffered: Promise<Buffer> | undefined
+
+  constructor(given: DispatchOptions) {
+    const { body } = given
+    this.#headers = headerEntries(given.headers ?? {})
+    const headers = Symbol.iterator in Object(given.headers) ? this.#headers.flat() : Object.fromEntries(this.#headers)
+    this.options = { ...given, headers, path: pathOf(given), query: undefined }
+    this.body = body
+    // fetch passes even a string as a stream, which could not be resent after a 429.
+    if (isStream(body) && Number(this.header('content-length')) <= MAX_BUFFERED_BODY_BYTES) {
+      this.#buffered = buffer(body as AsyncIterable<Buffer>).then((bytes) => (this.body = bytes))
+      // The attempt that sends the body reports the failure.
+      this.#buffered.catch(() => {})
+    }
+    this.replayable = !!this.#buffered || (!isStream(body) && !('next' in Object(body)))
+  }
+
+  header(name: string): string | undefined {
+    return this.#headers.find(([key]) => key.toLowerCase() === name)?.[1]?.toString()
+  }
+
+  /** The options of an attempt. It does not wait for the body, because the dispatcher may be closed by then. */
+  optionsFor(path: string): DispatchOptions {
+    return { ...this.options, path, body: this.#buffered && isStream(this.body) ? streamOf(this.#buffered) : this.body }
+  }
+}
+
+async function* streamOf(bytes: Promise<Buffer>): AsyncGenerator<Buffer> {
+  yield await bytes
+}
+
+/** The path with the `query` option appended. */
+function pathOf({ path, query }: DispatchOptions): string {
+  const search = stringify(query as ParsedUrlQueryInput)
+  return search ? `${path}${path.includes('?') ? '&' : '?'}${search}` : path
+}
+
+/** undici accepts an object, an iterable of pairs, or a flat array of names and values. */
+function headerEntries(headers: object): HeaderEntry[] {
+  if (Array.isArray(headers) && !Array.isArray(headers[0])) {
+    return headers.flatMap((name, index): HeaderEntry[] => (index % 2 ? [] : [[String(name), headers[index + 1]]]))
+  }
+  return Symbol.iterator in headers ? [...(headers as Iterable<HeaderEntry>)] : Object.entries(headers)
+}
