@@ -2,6 +2,7 @@ import { delay, monotonicNow } from '../lib/clock.ts'
 import { messageOf } from '../lib/platform.ts'
 import { type KubeError, isNotFound } from './kube-error.ts'
 import type { CallOptions, KubeSender } from './kube-request.ts'
+import { standardSignal } from '../lib/signal.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
 import { type Manifest, readManifests } from './manifests.ts'
 import { backoff } from '../retry/policy.ts'
@@ -67,7 +68,7 @@ const CRD_TIMEOUT_MS = 60_000
 export async function applyManifests(client: Client, input: unknown, options: ApplyOptions): Promise<KubeObject[]> {
   const { fieldManager = 'freshread', force, namespace, dryRun, ...call } = options
   sessionOptions(call)
-  const { signal } = call
+  const signal = standardSignal(call.signal)
   const manifests = await readManifests(input)
   const applied = new Map<Manifest, KubeObject>()
   const failures: ApplyFailure[] = []

@@ -12,7 +12,7 @@ export function requireNamespace(resource: { client: KubeSender; name: string; n
   return namespace
 }
 
-function namespaceRequired(resource: string): string {
+export function namespaceRequired(resource: string): string {
   return `A namespace is required for ${resource}: pass { namespace } or call .in(namespace)`
 }
 

@@ -1,9 +1,12 @@
-import { delay, systemClock } from '../lib/clock.ts'
+import { toWebStream } from '../adapters/streams.ts'
 import { type CallLimits, abortable, withDeadline } from '../lib/deadline.ts'
 import { isBytes, isWebStream, jsonOf } from '../lib/platform.ts'
+import { onAbort } from '../lib/signal.ts'
 import { type Rules, duration, ofType, validateOptions, withMethods } from '../lib/validate.ts'
 import { type ByteStream, chunksOf } from '../protocol/json-lines.ts'
 import type { Status } from '../protocol/kube-types.ts'
+import { PROTOCOL_V4, PROTOCOL_V5, openChannels, writeChannel } from './channels.ts'
+import { withDefaultContainer } from './default-container.ts'
 import { KubeError } from './kube-error.ts'
 import { requireNamespace } from './missing-namespace.ts'
 import { type PodResource, podPath, rethrowPodError } from './pod-request.ts'
@@ -11,13 +14,13 @@ import type { WebSocketLike } from './websocket.ts'
 
 /** Options of {@link execInPod}. `timeoutMs` covers the whole command. */
 export interface ExecOptions extends CallLimits {
-  /** Required if the pod has several containers. */
+  /** Default: the container that `kubectl.kubernetes.io/default-container` names, or else the first. */
   readonly container?: string
-  /** The command's input, which is closed at its end. */
+  /** The command's input, which is closed at its end. A stream is cancelled if the command exits first. */
   readonly stdin?: string | Uint8Array | ByteStream
   /** Allocates a terminal, which merges stderr into stdout. */
   readonly tty?: boolean
-  /** Receives stdout as it arrives, instead of the result. A returned promise is awaited. */
+  /** Receives stdout as it arrives, instead of the result. The connection is not read while a returned promise is pending. */
   readonly onStdout?: (chunk: Uint8Array) => unknown
   /** Like `onStdout`. */
   readonly onStderr?: (chunk: Uint8Array) => unknown
@@ -44,15 +47,8 @@ const RULES: Rules<ExecOptions> = {
   timeoutMs: duration,
 }
 
-/** Version 5 (Kubernetes 1.30) adds closing stdin. */
-const PROTOCOL_V5 = 'v5.channel.k8s.io'
-const PROTOCOL_V4 = 'v4.channel.k8s.io'
-/** The first byte of each message. */
 const CHANNEL = { stdin: 0, stdout: 1, stderr: 2, status: 3, close: 255 } as const
 
-const STDIN_FRAME_BYTES = 32 * 1024
-const MAX_UNSENT_BYTES = 2 ** 20
-const DRAIN_POLL_MS = 10
 const MAX_OUTPUT_BYTES = 64 * 2 ** 20
 
 /**
@@ -60,6 +56,8 @@ const MAX_OUTPUT_BYTES = 64 * 2 ** 20
  * A non-zero exit code is a result, not an error.
  *
  * @param command the program and its arguments: `['ls', '-l']`
+ * @example
+ * const { exitCode, stdout } = await execInPod(pods, 'web', ['wc', '-l'], { stdin: 'a\nb\n' })
  */
 export async function execInPod(
   pods: PodResource,
@@ -68,15 +66,24 @@ export async function execInPod(
   options: ExecOptions = {},
 ): Promise<ExecResult> {
   const { stdin } = validateOptions('execInPod', options, RULES)
-  const path = `${podPath(pods, name, 'exec')}?${execQuery(command, options)}`
+  const path = podPath(pods, name, 'exec')
+  const query = execQuery(command, options)
   const { client } = pods
   const subject = `"${command[0]}" in Pod ${requireNamespace(pods)}/${name}`
 
   const run = async (signal: AbortSignal | undefined): Promise<ExecResult> => {
-    if (!client.upgrade) throw new TypeError('execInPod: the client cannot open WebSockets; use a KubeClient')
-    const { socket, messages } = await client.upgrade({ method: 'GET', path }, [PROTOCOL_V5, PROTOCOL_V4], signal)
     const ended = new AbortController()
+    const removeAbortListener = onAbort(signal, () => ended.abort(signal?.reason))
     try {
+      const { socket, messages } = await withDefaultContainer(
+        pods,
+        name,
+        { container: options.container, signal },
+        (container) => {
+          if (container) query.set('container', container)
+          return openChannels(client, `${path}?${query}`, [PROTOCOL_V5, PROTOCOL_V4], ended.signal)
+        },
+      )
       if (stdin !== undefined) {
         if (socket.protocol !== PROTOCOL_V5) {
           client.session.options.warn(
@@ -85,10 +92,10 @@ export async function execInPod(
         }
         writeStdin(socket, stdin, ended.signal).catch((error: unknown) => ended.abort(error))
       }
-      return await abortable(abortable(readResult(messages, options, subject), ended.signal), signal)
+      return await abortable(readResult(messages, options, subject), ended.signal)
     } finally {
       ended.abort()
-      socket.close()
+      removeAbortListener()
     }
   }
   return withDeadline(client.session.options.clock, options, run, () => subject).catch((error) =>
@@ -114,19 +121,19 @@ async function writeStdin(
   signal: AbortSignal,
 ): Promise<void> {
   const encoder = new TextEncoder()
-  const chunks = typeof stdin === 'string' || isBytes(stdin) ? [stdin] : chunksOf(stdin as ByteStream)
-  for await (const chunk of chunks) {
-    const bytes = typeof chunk === 'string' ? encoder.encode(chunk) : new Uint8Array(chunk as Uint8Array)
-    for (let offset = 0; offset < bytes.length; offset += STDIN_FRAME_BYTES) {
-      // WebSocket has no drain event, and the network does not follow an injected clock.
-      while (socket.bufferedAmount > MAX_UNSENT_BYTES) await delay(systemClock, DRAIN_POLL_MS, signal)
-      signal.throwIfAborted()
-      const payload = bytes.subarray(offset, offset + STDIN_FRAME_BYTES)
-      const frame = new Uint8Array(1 + payload.length)
-      frame[0] = CHANNEL.stdin
-      frame.set(payload, 1)
-      socket.send(frame)
-    }
+  const write = (chunk: string | Uint8Array): Promise<void> =>
+    writeChannel(
+      socket,
+      CHANNEL.stdin,
+      typeof chunk === 'string' ? encoder.encode(chunk) : new Uint8Array(chunk),
+      signal,
+    )
+  if (typeof stdin === 'string' || isBytes(stdin)) await write(stdin as string | Uint8Array)
+  else {
+    const reader = (isWebStream(stdin) ? stdin : toWebStream(stdin as AsyncIterable<Uint8Array>)).getReader()
+    // A pending read of process.stdin would keep the process alive.
+    onAbort(signal, () => void reader.cancel().catch(() => {}))
+    for (let next = await reader.read(); !next.done; next = await reader.read()) await write(next.value)
   }
   if (socket.protocol === PROTOCOL_V5 && !signal.aborted) socket.send(Uint8Array.of(CHANNEL.close, CHANNEL.stdin))
 }

@@ -1,13 +1,14 @@
 import { abortable, withDeadline } from '../lib/deadline.ts'
 import { textLines, textOf } from '../protocol/json-lines.ts'
-import type { CallOptions, KubeRequest } from './kube-request.ts'
+import { withDefaultContainer } from './default-container.ts'
+import type { CallOptions, KubeRequest, KubeSender } from './kube-request.ts'
 import { requireNamespace } from './missing-namespace.ts'
 import { type PodResource, podPath, rethrowPodError } from './pod-request.ts'
 import { readStream } from './read-stream.ts'
 
 /** Options of {@link podLogs} and {@link followPodLogs}. */
 export interface LogOptions extends CallOptions {
-  /** Required if the pod has several containers. */
+  /** Default: the container that `kubectl.kubernetes.io/default-container` names, or else the first. */
   readonly container?: string
   /** Reads the container's previous, terminated instance. */
   readonly previous?: boolean
@@ -21,11 +22,19 @@ export interface LogOptions extends CallOptions {
   readonly limitBytes?: number
 }
 
-/** Returns a container's log as text. */
+/**
+ * Returns a container's log as text.
+ *
+ * @example
+ * console.log(await podLogs(pods, 'web', { tailLines: 100 }))
+ */
 export async function podLogs(pods: PodResource, name: string, options: LogOptions = {}): Promise<string> {
   const { request, call } = logRequest(pods, name, options, false)
   const read = async (signal: AbortSignal | undefined): Promise<string> => {
-    return abortable(textOf(await pods.client.stream(request, { ...call, signal, timeoutMs: undefined })), signal)
+    return abortable(
+      textOf(await logSource(pods, name, options).stream(request, { ...call, signal, timeoutMs: undefined })),
+      signal,
+    )
   }
   return withDeadline(
     pods.client.session.options.clock,
@@ -38,6 +47,9 @@ export async function podLogs(pods: PodResource, name: string, options: LogOptio
 /**
  * Yields a container's log line by line, without newlines, until the container stops. Leaving the loop closes the
  * connection. `timeoutMs` applies until the stream opens.
+ *
+ * @example
+ * for await (const line of followPodLogs(pods, 'web')) console.log(line)
  */
 export async function* followPodLogs(
   pods: PodResource,
@@ -46,9 +58,18 @@ export async function* followPodLogs(
 ): AsyncGenerator<string, void, undefined> {
   const { request, call } = logRequest(pods, name, options, true)
   try {
-    yield* readStream(pods.client, request, call, textLines)
+    yield* readStream(logSource(pods, name, options), request, call, textLines)
   } catch (error) {
     await rethrowPodError(error, pods, call)
+  }
+}
+
+function logSource(pods: PodResource, name: string, { container: given }: LogOptions): Pick<KubeSender, 'stream'> {
+  return {
+    stream: (request, call) =>
+      withDefaultContainer(pods, name, { ...call, container: given }, (container) =>
+        pods.client.stream({ ...request, query: { ...request.query, container } }, call),
+      ),
   }
 }
 

@@ -4,7 +4,7 @@ import type { CallOptions, KubeRequest, KubeSender } from './kube-request.ts'
 
 /** Iterates over a decoded streaming response, and closes the connection however the iteration ends. */
 export async function* readStream<T>(
-  client: KubeSender,
+  client: Pick<KubeSender, 'stream'>,
   request: KubeRequest,
   options: CallOptions,
   decode: (body: ByteStream) => AsyncGenerator<T>,

@@ -1,6 +1,8 @@
 import { type Fetch, wrapFetch } from '../adapters/fetch.ts'
+import { withoutBodyTimeout } from '../adapters/undici-internals.ts'
 import { abortable, withDeadline } from '../lib/deadline.ts'
 import { messageOf } from '../lib/platform.ts'
+import { standardSignal } from '../lib/signal.ts'
 import { selectCluster } from '../protocol/cluster.ts'
 import { type ByteStream, textOf } from '../protocol/json-lines.ts'
 import { parseJson, stringifyJson } from '../protocol/json.ts'
@@ -12,7 +14,7 @@ import type { Credentials } from './credentials.ts'
 import { KubeError, excerpt, isNotFound, responseError } from './kube-error.ts'
 import type { CallOptions, KubeRequest } from './kube-request.ts'
 import { requestTarget } from './paths.ts'
-import { webSocketWatchFetch } from './websocket-watch.ts'
+import { webSocketLogFetch, webSocketWatchFetch } from './websocket-fetch.ts'
 import { HandshakeError, type WebSocketConnection, type WebSocketFactory, connectWebSocket } from './websocket.ts'
 
 interface TransportOptions {
@@ -32,14 +34,15 @@ const UNSAFE_IN_YAML = /[\x7f-\x9f\u2028\u2029\ufffe\uffff]/g
 export class Transport {
   readonly #options: TransportOptions
   readonly #watchFetch: Fetch
+  readonly #logFetch: Fetch
 
   constructor(options: TransportOptions) {
     const { fetch, webSocket, session, watchTransport } = options
     this.#options = options
-    this.#watchFetch =
-      watchTransport === 'fetch'
-        ? fetch
-        : wrapFetch(webSocketWatchFetch(webSocket, fetch, session.options.clock), session)
+    const select = (overWebSocket: typeof webSocketWatchFetch): Fetch =>
+      watchTransport === 'fetch' ? fetch : wrapFetch(overWebSocket(webSocket, fetch, session.options.clock), session)
+    this.#watchFetch = select(webSocketWatchFetch)
+    this.#logFetch = select(webSocketLogFetch)
   }
 
   get cluster(): string | undefined {
@@ -63,18 +66,23 @@ export class Transport {
   async stream(request: KubeRequest, options: CallOptions): Promise<ByteStream> {
     const { baseURL, session, fetch: httpFetch } = this.#options
     const { watch, follow } = request.query ?? {}
-    const fetch = watch ? this.#watchFetch : httpFetch
+    let fetch = httpFetch
+    if (watch) fetch = this.#watchFetch
+    else if (follow && request.path.endsWith('/log')) fetch = this.#logFetch
     if ((watch || follow) && fetch === httpFetch && options.signal) {
       trackStream(new URL(baseURL, baseUrl()).origin, options.signal, session.options.warn)
     }
-    return this.#send(fetch, request, options, async ({ body }) => body ?? new Blob([]).stream())
+    return withoutBodyTimeout(request.path, () =>
+      this.#send(fetch, request, options, async ({ body }) => body ?? new Blob([]).stream()),
+    )
   }
 
   async upgrade(
     request: KubeRequest,
     protocols: readonly string[],
-    signal?: AbortSignal,
+    callerSignal?: AbortSignal,
   ): Promise<WebSocketConnection> {
+    const signal = standardSignal(callerSignal)
     const { baseURL, credentials, webSocket, fetch, session } = this.#options
     const { clock } = session.options
     const url = baseURL + requestTarget(request)

@@ -1,6 +1,8 @@
+import { findTcpSocket } from '../adapters/undici-internals.ts'
 import { type Clock, startTimer } from '../lib/clock.ts'
 import { abortable } from '../lib/deadline.ts'
 import { isBrowserFetch } from '../lib/platform.ts'
+import { MessageReceiver } from './websocket-messages.ts'
 
 /** The part of the WebSocket API that is used. The platform's, undici's and that of `ws` all fit. */
 export interface WebSocketLike {
@@ -25,9 +27,6 @@ export interface WebSocketConnection {
   /** One chunk per message. Cancelling the stream closes the socket. */
   readonly messages: ReadableStream<Uint8Array>
 }
-
-/** The WebSocket API has no backpressure, so unread messages are limited instead. */
-const MAX_UNREAD_BYTES = 64 * 2 ** 20
 
 /** A proxy that does not forward upgrades may never respond to one. */
 const HANDSHAKE_TIMEOUT_MS = 30_000
@@ -82,9 +81,10 @@ export async function connectWebSocket(create: WebSocketFactory, handshake: Hand
     const socket = await create(url.href.replace(/^http/, 'ws'), [...protocols], headers)
     socket.binaryType = 'arraybuffer'
     const opened = whenOpen(socket, url, clock)
-    const messages = readMessages(socket, signal)
-    await opened
-    return { socket, messages }
+    const receiver = new MessageReceiver(socket, signal ?? undefined, clock)
+    const tcp = await findTcpSocket(socket, opened)
+    if (tcp) receiver.useTcpSocket(tcp)
+    return { socket, messages: receiver.messages }
   }
   return abortable(connect(), signal)
 }
@@ -105,38 +105,4 @@ function whenOpen(socket: WebSocketLike, { origin, pathname }: URL, clock: Clock
     socket.addEventListener('error', fail)
     socket.addEventListener('close', fail)
   }).finally(() => cancelTimer())
-}
-
-function readMessages(socket: WebSocketLike, signal: AbortSignal | null | undefined): ReadableStream<Uint8Array> {
-  const encoder = new TextEncoder()
-  let queue: ReadableStreamDefaultController<Uint8Array> | undefined
-  const close = (): void => {
-    queue = undefined
-    signal?.removeEventListener('abort', onAbort)
-    socket.close()
-  }
-  const fail = (reason: unknown): void => {
-    queue?.error(reason)
-    close()
-  }
-  const onAbort = (): void => fail(signal?.reason)
-  const messages = new ReadableStream<Uint8Array>(
-    { start: (controller) => void (queue = controller), cancel: close },
-    { highWaterMark: MAX_UNREAD_BYTES, size: (message) => message.byteLength },
-  )
-  socket.addEventListener('message', (event) => {
-    if (!queue) return
-    const { data } = event as { data: string | ArrayBuffer }
-    queue.enqueue(typeof data === 'string' ? encoder.encode(data) : new Uint8Array(data))
-    if (queue.desiredSize! < 0)
-      fail(new RangeError('Over 64 MiB of WebSocket messages are unread; consume them faster'))
-  })
-  socket.addEventListener('close', () => {
-    if (!queue) return
-    queue.close()
-    close()
-  })
-  if (signal?.aborted) onAbort()
-  else signal?.addEventListener('abort', onAbort)
-  return messages
 }

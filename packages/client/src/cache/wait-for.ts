@@ -1,14 +1,10 @@
-import { type KubeError, isNotFound } from '../api/kube-error.ts'
-import { namespaceNotFound } from '../api/missing-namespace.ts'
-import { pathSegment } from '../api/paths.ts'
+import { warnOfUnknownOptions } from '../api/call-options.ts'
 import type { ResourceClient } from '../api/resource-client.ts'
-import { matchFields } from '../api/selectors.ts'
-import { type CallLimits, abortable, withDeadline } from '../lib/deadline.ts'
-import { messageOf } from '../lib/platform.ts'
+import type { CallLimits } from '../lib/deadline.ts'
 import { type Rules, atLeast, ofType, validateOptions, withMethods } from '../lib/validate.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
-import { Informer } from './informer.ts'
 import { describeState, hasCondition } from './object-state.ts'
+import { ObjectWait } from './object-wait.ts'
 import { rolloutStatusOf } from './rollout-status.ts'
 
 /** Options of {@link waitForCondition}. */
@@ -25,6 +21,9 @@ const LIMIT_RULES: Rules<CallLimits> = {
 /**
  * Waits until `condition` accepts the object, which is `undefined` while it does not exist, and returns it. Failed
  * requests are retried. Rejects with a TimeoutError, the signal's reason, or the error that `condition` throws.
+ *
+ * @example
+ * await waitFor(pods, 'web', (pod) => pod?.status?.phase === 'Running', { timeoutMs: 60_000 })
  */
 export function waitFor<T extends KubeObject>(
   resource: ResourceClient<T>,
@@ -46,6 +45,7 @@ export function waitFor<T extends KubeObject>(
   limits: CallLimits = {},
 ): Promise<T | undefined> {
   if (typeof condition !== 'function') throw new TypeError('waitFor: condition must be a function')
+  warnOfUnknownOptions('waitFor', limits, Object.keys(LIMIT_RULES), resource.client.session.options.warn)
   return new ObjectWait(resource, name, { isMet: condition }).run(limits)
 }
 
@@ -130,108 +130,44 @@ export async function waitForRollout<T extends KubeObject>(
   return (await wait.run(limits))!
 }
 
-interface Goal<T> {
-  isMet(object: T | undefined): boolean
-  /** Completes "waiting for Pod default/a …". */
-  readonly description?: string
-  describeState?(object: T): string
-  /** Starts with a GET, and rejects if the resource, the namespace or the permission is missing. */
-  readonly failFast?: boolean
-  /** With `failFast`, also rejects if the object is missing. */
-  readonly mustExist?: boolean
+/** A Job ended with the condition `Failed`. */
+export class JobFailedError<T extends KubeObject = KubeObject> extends Error {
+  override readonly name = 'JobFailedError'
+  /** The Job in its final state. */
+  readonly job: T
+
+  constructor(job: T) {
+    super(`Job ${job.metadata?.namespace}/${job.metadata?.name} failed (${describeState(job)})`)
+    this.job = job
+  }
 }
 
-/** Follows one object until it meets a goal, and remembers its last state for the timeout message. */
-class ObjectWait<T extends KubeObject> {
-  readonly #resource: ResourceClient<T>
-  readonly #name: string
-  readonly #goal: Goal<T>
-  readonly #informer: Informer<T>
-  #lastSeen: { readonly object: T | undefined } | undefined
-  #kind: string | undefined
-  #namespaceError: KubeError | undefined
-
-  constructor(resource: ResourceClient<T>, name: string, goal: Goal<T>) {
-    pathSegment('name', name)
-    this.#resource = resource
-    this.#name = name
-    this.#goal = goal
-    this.#informer = new Informer(resource, { fieldSelector: matchFields({ 'metadata.name': name }) })
-  }
-
-  /** `Pod default/a`. */
-  get subject(): string {
-    const { name: plural, namespace } = this.#resource
-    return `${this.#kind ?? plural} ${namespace ? `${namespace}/` : ''}${this.#name}`
-  }
-
-  run(limits: CallLimits): Promise<T | undefined> {
-    const wait = async (signal: AbortSignal | undefined): Promise<T | undefined> => {
-      signal?.throwIfAborted()
-      if (!this.#goal.failFast) return this.#watch(signal)
-      return (await this.#checkNow(signal)) ? this.#lastSeen?.object : this.#watch(signal)
-    }
-    return withDeadline(this.#resource.client.session.options.clock, limits, wait, () => this.#describe())
-  }
-
-  async #checkNow(signal: AbortSignal | undefined): Promise<boolean> {
-    try {
-      return this.#check(await this.#resource.get(this.#name, { signal, consistent: true }))
-    } catch (error) {
-      // A 404 that names no object is about the URL.
-      if (!isNotFound(error) || !(error as KubeError).status?.details?.name) throw error
-      if (!this.#goal.mustExist && this.#check(undefined)) return true
-      await this.#checkNamespace(signal)
-      if (this.#namespaceError || this.#goal.mustExist) throw this.#namespaceError ?? error
-      return false
-    }
-  }
-
-  async #watch(signal: AbortSignal | undefined): Promise<T | undefined> {
-    const informer = this.#informer
-    const ended = new AbortController()
-    const met = new Promise<T | undefined>((resolve, reject) => {
-      const onChange = (): void => {
-        if (!informer.synced) return
-        // Some aggregated APIs ignore field selectors.
-        const object = informer.store.list().find(({ metadata }) => metadata?.name === this.#name)
-        const isFirst = !this.#lastSeen
-        try {
-          if (this.#check(object)) resolve(object)
-          else if (isFirst && !object) void this.#checkNamespace(ended.signal)
-        } catch (error) {
-          reject(error as Error)
-        }
-      }
-      for (const event of ['synced', 'add', 'update', 'delete'] as const) informer.on(event, onChange)
-    })
-    try {
-      informer.start()
-      return await abortable(met, signal)
-    } finally {
-      ended.abort()
-      informer.stop()
-    }
-  }
-
-  #check(object: T | undefined): boolean {
-    this.#lastSeen = { object }
-    this.#kind ??= object?.kind
-    if (object) this.#namespaceError = undefined
-    return this.#goal.isMet(object)
-  }
-
-  async #checkNamespace(signal: AbortSignal | undefined): Promise<void> {
-    const { client, namespace } = this.#resource
-    if (namespace) this.#namespaceError = await namespaceNotFound(client, namespace, { signal })
-  }
-
-  #describe(): string {
-    const { description, describeState: describe = describeState } = this.#goal
-    const { lastError } = this.#informer
-    const object = this.#lastSeen?.object
-    const state = object ? describe(object) : this.#lastSeen && (this.#namespaceError?.message ?? 'not found')
-    const details = [state, lastError && `last error: ${messageOf(lastError)}`].filter(Boolean).join('; ')
-    return [this.subject, description, `(${details || 'no response yet'})`].filter(Boolean).join(' ')
-  }
+/**
+ * Waits until a Job has finished, and returns it if it succeeded. Rejects with a {@link JobFailedError} if it failed,
+ * and with another error if it does not exist or is deleted first.
+ *
+ * @example
+ * const job = await waitForJob(kube.resource('batch/v1', 'jobs', { namespace: 'shop' }), 'migrate')
+ */
+export async function waitForJob<T extends KubeObject>(
+  jobs: ResourceClient<T>,
+  name: string,
+  limits: CallLimits = {},
+): Promise<T> {
+  if (jobs?.name !== 'jobs')
+    throw new TypeError("waitForJob: expected a client for Jobs: kube.resource('batch/v1', 'jobs', { namespace })")
+  validateOptions('waitForJob', limits, LIMIT_RULES)
+  let uid: string | undefined
+  const wait: ObjectWait<T> = new ObjectWait(jobs, name, {
+    description: 'to finish',
+    failFast: true,
+    mustExist: true,
+    isMet(job) {
+      uid ??= job?.metadata?.uid
+      if (!job || job.metadata?.uid !== uid) throw new Error(`${wait.subject} was deleted before its result was seen`)
+      if (hasCondition(job, 'Failed', 'True')) throw new JobFailedError(job)
+      return hasCondition(job, 'Complete', 'True')
+    },
+  })
+  return (await wait.run(limits))!
 }

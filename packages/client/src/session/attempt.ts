@@ -1,11 +1,10 @@
-import type { Clock } from '../lib/clock.ts'
 import { jsonOf } from '../lib/platform.ts'
 import { hasFiniteBody } from '../protocol/headers.ts'
 import { type RequestInfo, isPassedOn } from '../protocol/request-path.ts'
 import { type Outcome, classify } from '../retry/classify.ts'
 import type { Answered, Exchange } from './exchange.ts'
 import { sendOutgoing } from './nested-requests.ts'
-import type { Plan } from './read-planner.ts'
+import type { Plan, PlanInput } from './read-planner.ts'
 import type { Baseline } from './version-tracker.ts'
 
 /** What the transport returned: a response or an error. */
@@ -25,13 +24,15 @@ export interface Attempt<A> extends Received<A> {
   readonly baseline: Baseline
 }
 
+interface AttemptInput<A extends Answered> extends PlanInput {
+  readonly session: object
+  readonly exchange: Exchange<A>
+}
+
 /** Sends one attempt and classifies its result. Never rejects. */
 export async function sendAttempt<A extends Answered>(
-  exchange: Exchange<A>,
-  request: RequestInfo,
+  { session, exchange, request, settings: { clock } }: AttemptInput<A>,
   plan: Plan,
-  clock: Clock,
-  session?: object,
 ): Promise<Received<A>> {
   const { method, customTransport } = exchange
   const outgoing = { session, method, url: plan.url, headers: exchange.headers, body: exchange.body, customTransport }

@@ -43,6 +43,7 @@ class AttemptError<A> extends Error {
 
 /** One caller's request, from its first attempt to its last. */
 export class Call<A extends Answered> implements PlanInput {
+  readonly session: object
   readonly exchange: Exchange<A>
   readonly signal: AbortSignal | undefined
   readonly url: string
@@ -62,6 +63,7 @@ export class Call<A extends Answered> implements PlanInput {
   #queue: ProbeQueue | undefined
 
   constructor(context: CallContext, exchange: Exchange<A>, request: RequestInfo, settings: Settings) {
+    this.session = context.events
     this.exchange = exchange
     this.signal = standardSignal(exchange.signal)
     this.url = exchange.url
@@ -140,7 +142,7 @@ export class Call<A extends Answered> implements PlanInput {
     if (isComparable(plan.pin)) counters.pinned++
     events.emit(number === 1 ? 'try' : 'retry', event)
 
-    const received = await sendAttempt(exchange, request, plan, clock, events)
+    const received = await sendAttempt(this, plan)
     const { status, outcome, error, reply } = received
     const durationMs = monotonicNow(clock) - baseline.sentAt.monotonic
     events.emit('response', { status, outcome, error, durationMs, ...event })

@@ -9,8 +9,7 @@ type Message = Pick<ExchangeRequest<unknown>, 'method' | 'url' | 'headers' | 'bo
 
 /** A request that an adapter has passed to its transport. */
 interface Outgoing extends Message {
-  /** The session that records the response, if any. */
-  readonly session: object | undefined
+  readonly session: object
   /** It was sent as written, as with `freshRead: false`, so other sessions may still handle it. */
   readonly isBypass?: boolean
 }

@@ -12,10 +12,10 @@ import type { VersionTracker } from './version-tracker.ts'
  * session that only sends GETs would never see one. A failed probe is ignored.
  */
 export async function probeForRewind(tracker: VersionTracker, get: Call<Answered>): Promise<void> {
-  const { exchange, request, settings } = get
+  const { request, settings } = get
   const baseline = tracker.baseline({ ...addressOf(request), name: undefined }, instantNow(settings.clock), true)
   const plan = { url: `${collectionUrl(get)}?limit=1`, resourceVersion: undefined }
-  const { body } = await sendAttempt(exchange, request, plan, settings.clock)
+  const { body } = await sendAttempt(get, plan)
   const version = metadataOf(body)?.resourceVersion
   if (isComparable(version)) tracker.detectRewind(request, baseline, version)
 }
