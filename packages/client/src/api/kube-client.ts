@@ -13,7 +13,7 @@ import type { CallOptions, KubeRequest, KubeSender } from './kube-request.ts'
 import { explainOmittedNamespace } from './missing-namespace.ts'
 import { ResourceClient } from './resource-client.ts'
 import { Transport } from './transport.ts'
-import type { KindType, Manifest, ManifestType, ResourceType } from './types/inference.ts'
+import type { InputType, KindType, Manifest, ManifestType, ResourceType } from './types/inference.ts'
 import type { IfDateModel } from './types/wire.ts'
 import { type WebSocketConnection, type WebSocketFactory, globalWebSocket } from './websocket.ts'
 
@@ -102,7 +102,7 @@ export class KubeClient implements KubeSender {
     apiVersion: ApiVersion,
     resource: Plural,
     options?: { readonly namespace?: string },
-  ): ResourceClient<T, KubeObject>
+  ): ResourceClient<T, InputType<ApiVersion, Plural>>
   /** @deprecated Timestamps are strings, not Dates. Omit the type argument, or wrap it: `Wire<V1Pod>`. */
   resource<T extends KubeObject>(
     apiVersion: IfDateModel<T, string>,
@@ -134,7 +134,7 @@ export class KubeClient implements KubeSender {
     apiVersion: ApiVersion,
     kind: Kind,
     options?: CallOptions & { readonly namespace?: string },
-  ): Promise<ResourceClient<T, KubeObject>>
+  ): Promise<ResourceClient<T, InputType<ApiVersion, Kind>>>
   /** @deprecated Timestamps are strings, not Dates. Omit the type argument, or wrap it: `Wire<V1Pod>`. */
   kind<T extends KubeObject>(
     apiVersion: IfDateModel<T, string>,

@@ -67,6 +67,20 @@ test('registers each served version once, under a unique name', async () => {
   expect(text).toContain("CustomResources { 'a.io/v1/widgets': WidgetV1AIo")
 })
 
+test('makes required fields with defaults optional for writes, at any depth', async () => {
+  const part = object({ a: { type: 'integer', default: 0 }, b: string }, { required: ['a', 'b'] })
+  const text = await generate([
+    crd({ spec: part, list: { type: 'array', items: part }, map: { type: 'object', additionalProperties: part } }),
+  ])
+  const fields = (type: string) => `{ spec?: ${type} list?: ${type}[] map?: { [k: string]: ${type} }`
+  expect(text).toContain(`WidgetV1 ${fields('{ a: number b: string }')}`)
+  expect(text).toContain(`WidgetV1Input ${fields('{ a?: number b: string }')}`)
+  expect(text).toContain(
+    "CustomInputs { 'example.com/v1/Widget': WidgetV1Input 'example.com/v1/widgets': WidgetV1Input }",
+  )
+  expect(await generate([crd({ spec: string })])).not.toContain('Input')
+})
+
 test('augments the client under its installed name', async () => {
   expect(await generate([crd()])).toContain("declare module '@freshread/client'")
   mkdirSync(join(directory, 'node_modules/freshread'), { recursive: true })

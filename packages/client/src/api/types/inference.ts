@@ -7,6 +7,9 @@ export interface CustomKinds {}
 /** Object types by `group/version/plural`, for `resource()`. Add yours by module augmentation. */
 export interface CustomResources {}
 
+/** Types that writes also accept, by the keys of both interfaces above. In them, fields with defaults are optional. */
+export interface CustomInputs {}
+
 type Lookup<Key, Custom, BuiltIn> = Key extends keyof Custom
   ? Extract<Custom[Key], KubeObject>
   : Key extends keyof BuiltIn
@@ -26,6 +29,11 @@ export type ResourceType<ApiVersion extends string, Plural extends string> = Loo
   CustomResources,
   BuiltInResources
 >
+
+/** What writes accept besides the object type, for a kind or a plural. */
+export type InputType<ApiVersion extends string, Name extends string> =
+  | KubeObject
+  | Lookup<`${ApiVersion}/${Name}`, CustomInputs, unknown>
 
 /** Any string. The literal member keeps TypeScript from widening an argument such as `'Pod'` to `string`. */
 type StringLiteral = '' | (string & {})

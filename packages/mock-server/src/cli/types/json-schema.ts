@@ -57,3 +57,17 @@ function objectSchema(schema: JsonSchemaProps, fixedFields: Readonly<Record<stri
 function isScalar(value: unknown): value is string | number | boolean {
   return ['string', 'number', 'boolean'].includes(typeof value)
 }
+
+/** Returns the schema of the values that the server accepts: it applies defaults before it checks `required`. */
+export function inputSchema(schema: JsonSchemaProps): JsonSchemaProps {
+  const { properties, items, required } = schema
+  const values = additionalSchema(schema)
+  const fields = Object.entries(properties ?? {}).map(([name, field]) => [name, inputSchema(field)] as const)
+  return {
+    ...schema,
+    ...(required && { required: required.filter((name) => properties?.[name]?.default == null) }),
+    ...(properties && { properties: Object.fromEntries(fields) }),
+    ...(items && { items: inputSchema(items) }),
+    ...(values && { additionalProperties: inputSchema(values) }),
+  }
+}
