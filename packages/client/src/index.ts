@@ -45,12 +45,20 @@ export type {
   PatchType,
   Scale,
   Selection,
+  StatusClient,
   SubresourceClient,
   WatchOptions,
   WriteOptions,
 } from './api/resource-client.ts'
 export type { KubeList, KubeObject, ObjectMeta, Status, WatchEvent } from './protocol/kube-types.ts'
-export type { CustomKinds, CustomResources, DeepPartial, KindType, ResourceType } from './api/types/inference.ts'
+export type {
+  CustomInputs,
+  CustomKinds,
+  CustomResources,
+  DeepPartial,
+  KindType,
+  ResourceType,
+} from './api/types/inference.ts'
 export type { Wire } from './api/types/wire.ts'
 export { KubeError, isConflict, isGone, isNotFound } from './api/kube-error.ts'
 export type { CallLimits } from './lib/deadline.ts'
@@ -65,7 +73,39 @@ export { Informer } from './cache/informer.ts'
 export type { InformerEvents, InformerOptions } from './cache/informer.ts'
 export type { IndexFunction, ReadonlyStore } from './cache/store.ts'
 export { Controller } from './controller/controller.ts'
-export type { ControllerEvents, ControllerOptions, ReconcileContext, ReconcileResult } from './controller/controller.ts'
+export type { ControllerEvents, ReconcileOutcome } from './controller/controller.ts'
+export type {
+  CommonControllerOptions,
+  ControllerOptions,
+  ControllerRunOptions,
+  ObjectControllerOptions,
+  ReconcileContext,
+  ReconcileResult,
+  Reconciler,
+  SourceOptions,
+} from './controller/options.ts'
+export type { ControllerSource } from './controller/source.ts'
+export { annotationsChanged, generationChanged, labelsChanged } from './controller/predicates.ts'
+export type { Predicate } from './controller/predicates.ts'
+export { hasFinalizer, removeFinalizer, withFinalizer } from './controller/finalizers.ts'
+export type { FinalizerHandlers } from './controller/finalizers.ts'
+export {
+  controllerOf,
+  controllerReference,
+  setControllerReference,
+  setOwnerReference,
+} from './controller/owner-references.ts'
+export { resolveKind } from './controller/object-kind.ts'
+export {
+  findCondition,
+  isConditionTrue,
+  nextCondition,
+  removeCondition,
+  setCondition,
+} from './controller/conditions.ts'
+export type { StatusCondition, WithConditions } from './controller/conditions.ts'
+export { EventRecorder } from './controller/event-recorder.ts'
+export type { EventRecorderOptions } from './controller/event-recorder.ts'
 export { LeaderElector } from './controller/leader-election.ts'
 export type { LeaderElectionEvents, LeaderElectionOptions, Lease } from './controller/leader-election.ts'
 export { retryOnConflict } from './api/retry-on-conflict.ts'

@@ -1,2 +1,3 @@
 export { attachOpenTelemetry } from './integrations/opentelemetry.ts'
 export type { OpenTelemetryOptions } from './integrations/opentelemetry.ts'
+export { attachControllerMetrics } from './integrations/opentelemetry-controller.ts'

@@ -60,6 +60,8 @@ export interface DeleteOptions extends CallOptions {
 /** The supported patch formats. */
 export type PatchType = 'json' | 'merge' | 'strategic' | 'apply'
 
+const FIELD_MANAGER = 'freshread'
+
 const PATCH_TYPES: Readonly<Record<PatchType, string>> = {
   json: 'application/json-patch+json',
   merge: 'application/merge-patch+json',
@@ -86,6 +88,23 @@ export interface SubresourceClient<T, Input = never> {
   ): Promise<T>
 }
 
+/** The `status` subresource. */
+export interface StatusClient<T, Input = never> extends SubresourceClient<T, Input> {
+  /**
+   * Applies the object's `status` server-side. Of the rest, only the name, namespace, uid and resourceVersion are sent;
+   * the last two are preconditions. The options are those of `ResourceClient.apply`.
+   *
+   * @example
+   * ```ts
+   * await websites.status.apply({ metadata: { name }, status: { readyReplicas } }, { fieldManager: 'website-controller' })
+   * ```
+   */
+  apply(
+    object: T | Input | (DeepPartial<T> & KubeObject),
+    options?: WriteOptions & { readonly force?: boolean },
+  ): Promise<T>
+}
+
 /**
  * Reads and writes one resource. Created by `KubeClient.resource` and `KubeClient.kind`.
  *
@@ -97,7 +116,7 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
   readonly name: string
   readonly namespace: string
   /** The `status` subresource. */
-  readonly status: SubresourceClient<T, Input>
+  readonly status: StatusClient<T, Input>
   /** The `scale` subresource. */
   readonly scale: SubresourceClient<Scale>
   #kind: string | undefined
@@ -111,7 +130,7 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
     this.name = name
     this.namespace = namespace
     this.#kind = kind
-    this.status = this.#subresource<T>('status')
+    this.status = { ...this.#subresource<T>('status'), apply: (object, options) => this.#applyStatus(object, options) }
     this.scale = this.#subresource<Scale>('scale')
   }
 
@@ -214,7 +233,7 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
   /** Server-side apply. `force` takes over fields that others manage; `fieldManager` is `freshread` by default. */
   apply(
     object: T | Input | (DeepPartial<T> & KubeObject),
-    { fieldManager = 'freshread', ...options }: WriteOptions & { readonly force?: boolean } = {},
+    { fieldManager = FIELD_MANAGER, ...options }: WriteOptions & { readonly force?: boolean } = {},
   ): Promise<T> {
     // JSON is YAML.
     const path = this.#item(nameOf(object), this.#namespaceOf(object))
@@ -233,6 +252,18 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
     checkOption('deleteCollection', 'labelSelector', labelSelector, ofType('string'))
     checkOption('deleteCollection', 'fieldSelector', fieldSelector, ofType('string'))
     return this.#delete<KubeList<T>>(this.#path(), { labelSelector, fieldSelector }, rest)
+  }
+
+  #applyStatus(
+    object: KubeObject & { readonly status?: unknown },
+    { fieldManager = FIELD_MANAGER, ...options }: WriteOptions = {},
+  ): Promise<T> {
+    const path = `${this.#item(nameOf(object), this.#namespaceOf(object))}/status`
+    const { name, namespace, uid, resourceVersion } = object.metadata ?? {}
+    // A whole object would be rejected for its managedFields, and a metadata-only one for its kind.
+    const kind = object.apiVersion === this.apiVersion ? object.kind : undefined
+    const body = { kind, metadata: { name, namespace, uid, resourceVersion }, status: object.status } as KubeObject
+    return this.#writeObject('PATCH', path, body, { ...options, fieldManager }, PATCH_TYPES.apply)
   }
 
   #subresource<S extends KubeObject>(subresource: string): SubresourceClient<S, KubeObject> {

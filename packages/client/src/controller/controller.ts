@@ -1,63 +1,37 @@
-import { delay } from '../lib/clock.ts'
+import { storeKey } from '../cache/store.ts'
+import { type Clock, delay, monotonicNow, nextTask } from '../lib/clock.ts'
+import { type CallLimits, abortable, withDeadline } from '../lib/deadline.ts'
 import { Emitter } from '../lib/emitter.ts'
-import { type Rule, type Rules, atLeast, checkOption, duration, ofType, validateOptions } from '../lib/validate.ts'
+import { type Rule, atLeast, checkOption, ofType, validateOptions, withMethods } from '../lib/validate.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
 import type { FreshReadSession } from '../session/fresh-read-session.ts'
-import type { Informer } from '../cache/informer.ts'
-import { storeKey } from '../cache/store.ts'
+import { Debouncer } from './debouncer.ts'
+import { EventWriter } from './event-writer.ts'
+import { resolveKind } from './object-kind.ts'
+import {
+  type AnyControllerOptions,
+  type ControllerOptions,
+  type ControllerRunOptions,
+  type ObjectControllerOptions,
+  type ReconcileContext,
+  type ReconcileResult,
+  type SourceOptions,
+  validateControllerOptions,
+} from './options.ts'
+import { type ControllerSource, isInformer, readObject } from './source.ts'
+import { Triggers } from './triggers.ts'
 import { WorkQueue } from './work-queue.ts'
 import { WriteBarrier } from './write-barrier.ts'
 
-/** The second argument of `reconcile`. */
-export interface ReconcileContext {
-  /** Aborts when the controller stops. */
-  readonly signal: AbortSignal
-  /** The key's consecutive failures. */
+/** How a reconcile ended. */
+export interface ReconcileOutcome {
+  readonly key: string
+  /** Excludes the time in the queue and the wait for the sources. */
+  readonly durationMs: number
+  /** The key's consecutive failures, including this one: 0 after a success. */
   readonly failures: number
+  readonly error: unknown
 }
-
-/** The optional result of `reconcile`. */
-export interface ReconcileResult {
-  /** Reconciles the key again after this many milliseconds: at least 1, and never for `Infinity`. */
-  readonly requeueAfterMs?: number
-}
-
-/** Options of a {@link Controller}. */
-export interface ControllerOptions<T extends KubeObject> {
-  /** The objects to reconcile. */
-  readonly informer: Informer<T>
-  /**
-   * Reconciles the object `namespace/name` (`/name` if cluster-scoped), which may have been deleted. If it throws, the
-   * error is emitted and the key is retried with backoff.
-   */
-  readonly reconcile: (key: string, context: ReconcileContext) => Promise<ReconcileResult | void>
-  /** Skips a change in `informer` unless the object passes before or after it. Default: every change is reconciled. */
-  filter?(object: T): boolean
-  /** How many keys are reconciled at a time. Default 1. */
-  readonly concurrency?: number
-  /**
-   * Lets a key wait only for the writes of its own last reconcile, instead of all the session's. This is faster, and
-   * safe if no reconcile reads what another key or caller writes. Default false.
-   */
-  readonly independentKeys?: boolean
-  /** Milliseconds before a key's first retry, doubling with each failure. Default 5, as in client-go. */
-  readonly baseDelayMs?: number
-  /** The longest retry delay in milliseconds. Default 1,000,000, as in client-go. */
-  readonly maxDelayMs?: number
-}
-
-const RULES: Rules<ControllerOptions<KubeObject>> = {
-  informer: { expected: 'an Informer', test: (value) => 'whenSynced' in Object(value) },
-  reconcile: ofType('function'),
-  filter: ofType('function'),
-  concurrency: atLeast(1),
-  independentKeys: ofType('boolean'),
-  baseDelayMs: duration,
-  maxDelayMs: duration,
-}
-
-/** May be negative: a computed time that has already passed. */
-const DELAY: Rule = { ...atLeast(-Infinity), expected: 'a number of milliseconds' }
 
 /** Events of a {@link Controller}. */
 export interface ControllerEvents {
@@ -65,84 +39,113 @@ export interface ControllerEvents {
   reconciled: (key: string) => void
   /** A reconcile failed and will be retried. Without a listener, the error goes to the session's `warn`. */
   error: (error: unknown, key: string) => void
+  /** A reconcile succeeded or failed. */
+  finished: (outcome: ReconcileOutcome) => void
 }
 
-/** An informer of any type whose changes trigger reconciles. */
-interface Source {
-  readonly informer: Pick<Informer, 'running' | 'stop' | 'whenSynced' | 'waitForSession'> & { start(): unknown }
-  readonly session: FreshReadSession
-  /** Queues the keys of existing and changing objects. Returns a function that unsubscribes. */
-  readonly subscribe: () => () => void
-}
-
-/** Exists from the informers' sync until the controller stops. */
+/** Exists from the sources' sync until the controller stops. */
 interface Run {
   readonly signal: AbortSignal
   readonly barrier: WriteBarrier
 }
 
+/** May be negative: a computed time that has already passed. */
+const DELAY: Rule = { ...atLeast(-Infinity), expected: 'a number of milliseconds' }
+const IDLE_RULES = { signal: withMethods('addEventListener'), timeoutMs: DELAY, skipDelays: ofType('boolean') }
 /** Reconciles that do no I/O would otherwise starve the event loop. */
 const RECONCILES_PER_TASK = 1000
-/** Captured at load, and not from the injected clock: yielding must not depend on fake time advancing. */
-const nextTask = (globalThis as { setImmediate?: (callback: () => void) => unknown }).setImmediate ?? setTimeout
+/** Enough to get past conflicts, while a key that always fails still lets `whenIdle` resolve. */
+const SKIPPED_BACKOFFS = 5
 
 /**
  * Calls `reconcile` for every object that changes, never concurrently for one key. A reconcile starts only when the
- * informers reflect the session's earlier writes, which it would otherwise repeat.
+ * sources reflect the session's earlier writes, which it would otherwise repeat.
+ *
+ * @example
+ * ```ts
+ * const controller = new Controller({
+ *   for: cache.of(websites),
+ *   predicate: generationChanged,
+ *   async reconcile(website, { signal }) {
+ *     await deployments.apply(setControllerReference(website, deploymentOf(website)), { signal })
+ *   },
+ * })
+ * await controller.owns(cache.of(deployments)).run({ signal })
+ * ```
  */
 export class Controller<T extends KubeObject = KubeObject> extends Emitter<ControllerEvents> {
-  readonly #options: ControllerOptions<T>
+  readonly #options: AnyControllerOptions<KubeObject>
+  readonly #name: string
   readonly #session: FreshReadSession
-  readonly #sources: Source[] = []
+  readonly #clock: Clock
   readonly #queue: WorkQueue
+  readonly #debouncer: Debouncer
+  readonly #triggers: Triggers
   readonly #inFlight = new Set<Promise<void>>()
-  #isStarted = false
+  readonly #idleWaiters: (() => void)[] = []
+  #state: 'new' | 'started' | 'stopped' = 'new'
   #run: Run | undefined
+  #pauses = 0
   #isDispatchScheduled = false
-  #reconcilesSinceYield = 0
+  #reconcileCount = 0
+  #yieldedAtCount = 0
   #writeCount = 0
 
-  /** @throws TypeError for an unknown or invalid option */
-  constructor(options: ControllerOptions<T>) {
+  /** Reconciles objects. @throws TypeError for an unknown or invalid option */
+  constructor(options: ObjectControllerOptions<T>)
+  /** Reconciles keys. */
+  constructor(options: ControllerOptions<T, ControllerSource<T>>)
+  constructor(options: ControllerOptions<T>)
+  constructor(options: AnyControllerOptions<KubeObject>) {
     super()
-    this.#options = validateOptions<ControllerOptions<T>>('Controller', options, RULES)
-    for (const name of ['informer', 'reconcile'] as const) {
-      if (!this.#options[name]) throw new TypeError(`Controller: option "${name}" is required`)
-    }
-    const { informer, filter, baseDelayMs = 5, maxDelayMs = 1_000_000 } = this.#options
-    this.#session = informer.resource.client.session
-    this.#queue = new WorkQueue(this.#session.options.clock, { baseDelayMs, maxDelayMs }, () =>
-      this.#scheduleDispatch(),
-    )
-    this.watches(informer, (object) => (!filter || filter(object) ? [storeKey(object)] : []))
+    this.#options = validateControllerOptions(options)
+    const { name, filter, predicate, debounceMs = 0, baseDelayMs = 5, maxDelayMs = 1_000_000 } = this.#options
+    const source = 'for' in this.#options ? this.#options.for : this.#options.informer
+    this.#name = name ?? source.resource.name
+    this.#session = source.resource.client.session
+    this.#clock = this.#session.options.clock
+    this.#queue = new WorkQueue(this.#clock, { baseDelayMs, maxDelayMs }, () => this.#scheduleDispatch())
+    this.#debouncer = new Debouncer(this.#clock, debounceMs, (key) => this.#queue.add(key))
+    this.#triggers = new Triggers(source, (key) => this.#debouncer.add(key))
+    this.watches(source, (object) => (!filter || filter(object) ? [storeKey(object)] : []), predicate && { predicate })
   }
 
-  /** Reconciles the controlling owner of each object that changes in `informer`. Call it before {@link run}. */
-  owns<O extends KubeObject>(informer: Informer<O>): this
-  /** Accepts a union of different kinds, as `KubeObject`. */
-  owns(informer: Informer): this
-  owns<O extends KubeObject>(informer: Informer<O>): this {
-    return this.watches(informer, (object) => this.#ownerKeys(object))
+  /** Whether the controller is running and its sources have synced, for a readiness probe. */
+  isReady(): boolean {
+    return this.#run?.signal.aborted === false
   }
 
-  /** Reconciles the `keys` of each object that changes in `informer`. Call it before {@link run}. */
-  watches<O extends KubeObject>(informer: Informer<O>, keys: (object: O) => readonly string[]): this
+  /** The controller's name and current load. `queueDepth` counts the keys that wait for a worker. */
+  inspect(): { readonly name: string; readonly queueDepth: number; readonly activeWorkers: number } {
+    return { name: this.#name, queueDepth: this.#queue.depth, activeWorkers: this.#inFlight.size }
+  }
+
+  /** Reconciles the controlling owner of each object that changes in `source`. Call it before {@link run}. */
+  owns<O extends KubeObject>(source: ControllerSource<O>, options?: SourceOptions<O>): this
   /** Accepts a union of different kinds, as `KubeObject`. */
-  watches(informer: Informer, keys: (object: KubeObject) => readonly string[]): this
-  watches<O extends KubeObject>(informer: Informer<O>, keys: (object: O) => readonly string[]): this {
-    const enqueue = (object: O): void => {
-      for (const key of keys(object)) this.#queue.add(key)
-    }
-    const enqueueBoth = (object: O, before: O): void => {
-      enqueue(before)
-      enqueue(object)
-    }
-    const subscribe = (): (() => void) => {
-      for (const object of informer.store.list()) enqueue(object)
-      informer.on('add', enqueue).on('update', enqueueBoth).on('delete', enqueue)
-      return () => void informer.off('add', enqueue).off('update', enqueueBoth).off('delete', enqueue)
-    }
-    this.#sources.push({ informer, session: informer.resource.client.session, subscribe })
+  owns(source: ControllerSource, options?: SourceOptions<KubeObject>): this
+  owns(source: ControllerSource, options?: SourceOptions<KubeObject>): this {
+    return this.watches(source, this.#triggers.ownerKeys(), options)
+  }
+
+  /** Reconciles the `keys` of each object that changes in `source`. Call it before {@link run}. */
+  watches<O extends KubeObject>(
+    source: ControllerSource<O>,
+    keys: (object: O) => readonly string[],
+    options?: SourceOptions<O>,
+  ): this
+  /** Accepts a union of different kinds, as `KubeObject`. */
+  watches(
+    source: ControllerSource,
+    keys: (object: KubeObject) => readonly string[],
+    options?: SourceOptions<KubeObject>,
+  ): this
+  watches(
+    source: ControllerSource,
+    keys: (object: KubeObject) => readonly string[],
+    options?: SourceOptions<KubeObject>,
+  ): this {
+    this.#triggers.add(source, keys, options)
     return this
   }
 
@@ -158,100 +161,180 @@ export class Controller<T extends KubeObject = KubeObject> extends Emitter<Contr
     return this.#queue.pendingKeys()
   }
 
+  /** Takes no further key from the queue until `work` has resolved or rejected. Changes are still queued. */
+  pauseUntil(work: Promise<unknown>): void {
+    this.#pauses++
+    void Promise.allSettled([work]).then(() => {
+      this.#pauses--
+      this.#scheduleDispatch()
+    })
+  }
+
   /**
-   * Starts the informers and reconciles until `signal` aborts. Resolves when the last reconcile has ended. Informers that
+   * For tests: resolves when the controller has reconciled the server's current state and written its Events, or has
+   * stopped. It lists each source, and does not wait for timers. Instead, debounced keys and a key's first five retries
+   * run at once, unless `skipDelays` is false.
+   */
+  async whenIdle(options: CallLimits & { readonly skipDelays?: boolean } = {}): Promise<void> {
+    const { skipDelays = true, ...limits } = validateOptions('Controller.whenIdle', options, IDLE_RULES)
+    const isIdle = (): boolean => {
+      if (skipDelays) {
+        this.#debouncer.flush()
+        this.#queue.skipBackoff(SKIPPED_BACKOFFS)
+      }
+      return this.isReady() && this.#queue.isEmpty
+    }
+    const wait = async (signal: AbortSignal | undefined): Promise<void> => {
+      let confirmedAtCount: number | undefined
+      while (this.#state !== 'stopped') {
+        if (!isIdle()) await abortable(new Promise<void>((resolve) => void this.#idleWaiters.push(resolve)), signal)
+        else if (confirmedAtCount === this.#reconcileCount) return
+        else {
+          confirmedAtCount = this.#reconcileCount
+          await this.#catchUp(signal)
+        }
+      }
+    }
+    return withDeadline(
+      this.#clock,
+      limits,
+      wait,
+      () => `the controller ${this.#name} to be idle (${this.#describe()})`,
+    )
+  }
+
+  /**
+   * Starts the sources and reconciles until `signal` aborts. Resolves when the last reconcile has ended. Informers that
    * were already running keep running.
    */
-  async run({ signal }: { readonly signal: AbortSignal }): Promise<void> {
+  async run(options: ControllerRunOptions): Promise<void> {
+    const { signal, waitForSource } = options
     if (!signal) throw new TypeError('Controller.run: option "signal" is required; abort it to stop the controller')
-    if (this.#isStarted) throw new TypeError('Controller: already running; await the previous run() first')
-    this.#isStarted = true
-    const { clock } = this.#session.options
-    const informers = this.#sources.map(({ informer }) => informer)
-    const ownInformers = informers.filter(({ running }) => !running)
-    const sessions = new Set(this.#sources.map(({ session }) => session))
-    const subscriptions: (() => void)[] = []
+    checkOption('Controller.run', 'waitForSource', waitForSource, ofType('function'))
+    if (this.#state === 'started') throw new TypeError('Controller: already running; await the previous run() first')
+    this.#state = 'started'
+    const sources = this.#triggers.sources()
+    const ownInformers = waitForSource ? [] : sources.filter(isInformer).filter(({ running }) => !running)
+    const sessions = new Set(sources.map(({ resource }) => resource.client.session))
+    const barrier = new WriteBarrier(sources, this.#clock, options)
     const countWrite = (): void => void this.#writeCount++
     try {
       for (const session of sessions) session.on('write', countWrite)
-      for (const { subscribe } of this.#sources) subscriptions.push(subscribe())
+      this.#triggers.start()
       for (const informer of ownInformers) informer.start()
-      await Promise.all(informers.map((informer) => informer.whenSynced({ signal })))
-      this.#run = { signal, barrier: new WriteBarrier(informers, clock, signal) }
+      await barrier.whenSynced()
+      this.#run = { signal, barrier }
       this.#scheduleDispatch()
-      await delay(clock, Infinity, signal)
+      this.#notifyIfIdle()
+      await delay(this.#clock, Infinity, signal)
     } catch (error) {
       if (!signal.aborted) throw error
     } finally {
       this.#run = undefined
       for (const session of sessions) session.off('write', countWrite)
-      for (const unsubscribe of subscriptions) unsubscribe()
+      this.#triggers.stop()
+      this.#debouncer.clear()
       await Promise.all(this.#inFlight)
       this.#queue.clear()
       for (const informer of ownInformers) informer.stop()
-      this.#isStarted = false
+      this.#state = 'stopped'
+      this.#notifyIfIdle()
     }
-  }
-
-  #ownerKeys({ metadata = {} }: KubeObject): readonly string[] {
-    const reference = metadata.ownerReferences?.find(({ controller }) => controller)
-    if (!reference) return []
-    const { store } = this.#options.informer
-    // An owner is in the same namespace, or cluster-scoped.
-    const owner = store.get(reference.name, metadata.namespace) ?? store.get(reference.name)
-    return owner && owner.metadata?.uid === reference.uid ? [storeKey(owner)] : []
   }
 
   /** Never dispatches synchronously, so that a reconcile cannot see a store in the middle of a relist. */
   #scheduleDispatch(): void {
     if (this.#isDispatchScheduled || !this.#run) return
     this.#isDispatchScheduled = true
-    if (this.#reconcilesSinceYield < RECONCILES_PER_TASK) return void Promise.resolve().then(() => this.#dispatch())
-    this.#reconcilesSinceYield = 0
+    if (this.#reconcileCount - this.#yieldedAtCount < RECONCILES_PER_TASK) {
+      return void Promise.resolve().then(() => this.#dispatch())
+    }
+    this.#yieldedAtCount = this.#reconcileCount
     nextTask(() => this.#dispatch())
   }
 
   #dispatch(): void {
     this.#isDispatchScheduled = false
     const { concurrency = 1 } = this.#options
-    while (this.#run && !this.#run.signal.aborted && this.#inFlight.size < concurrency) {
+    while (this.#run && !this.#run.signal.aborted && this.#pauses === 0 && this.#inFlight.size < concurrency) {
       const key = this.#queue.get()
       if (key === undefined) return
-      this.#reconcilesSinceYield++
-      const reconciling = this.#reconcile(key, this.#run).finally(() => {
-        this.#inFlight.delete(reconciling)
+      this.#reconcileCount++
+      const processing = this.#process(key, this.#run).finally(() => {
+        this.#inFlight.delete(processing)
         this.#scheduleDispatch()
       })
-      this.#inFlight.add(reconciling)
+      this.#inFlight.add(processing)
     }
   }
 
-  async #reconcile(key: string, { signal, barrier }: Run): Promise<void> {
-    const { independentKeys } = this.#options
-    if (!independentKeys) {
+  async #process(key: string, { signal, barrier }: Run): Promise<void> {
+    if (!this.#options.independentKeys) {
       await barrier.wait()
       if (signal.aborted) return
       this.#queue.markClean(key)
     }
     const writesBefore = this.#writeCount
+    await this.#attempt(key, signal)
+    const release = (): void => {
+      if (signal.aborted) return
+      this.#queue.done(key)
+      this.#notifyIfIdle()
+    }
+    // The key stays pending until the sources reflect its writes. Its worker is free for others.
+    if (this.#writeCount === writesBefore) release()
+    else void barrier.wait().then(release)
+  }
+
+  async #attempt(key: string, signal: AbortSignal): Promise<void> {
+    const startedAt = monotonicNow(this.#clock)
+    let error: unknown
     try {
-      const result = await this.#options.reconcile(key, { signal, failures: this.#queue.failuresOf(key) })
+      const result = await this.#reconcile(key, { signal, failures: this.#queue.failuresOf(key) })
       if (signal.aborted) return
       const requeueAfterMs = result?.requeueAfterMs ?? Infinity
       checkOption('reconcile', 'requeueAfterMs', requeueAfterMs, DELAY)
       this.#queue.forget(key)
       this.#queue.addAfter(key, requeueAfterMs)
       this.emit('reconciled', key)
-    } catch (error) {
+    } catch (thrown) {
       if (signal.aborted) return
+      error = thrown
       this.#queue.addRateLimited(key)
       publishError(key, error)
       if (!this.emit('error', error, key))
         this.#session.options.warn(`FreshRead: failed to reconcile ${key}: ${String(error)}`)
     }
-    if (this.#writeCount === writesBefore) return this.#queue.done(key)
-    // The key stays pending until the informers reflect its writes. Its worker is free for others.
-    void barrier.wait().then(() => signal.aborted || this.#queue.done(key))
+    const durationMs = monotonicNow(this.#clock) - startedAt
+    this.emit('finished', { key, durationMs, failures: this.#queue.failuresOf(key), error })
+  }
+
+  async #reconcile(key: string, context: ReconcileContext): Promise<ReconcileResult | void> {
+    const options = this.#options
+    if (!('for' in options)) return options.reconcile(key, context)
+    const { signal } = context
+    const object = await readObject(options.for, key, signal)
+    if (!object) return options.reconcileMissing?.(key, context)
+    return options.reconcile(await resolveKind(options.for.resource, object, { signal }), context)
+  }
+
+  async #catchUp(signal: AbortSignal | undefined): Promise<void> {
+    await abortable(EventWriter.of(this.#session).flush(), signal)
+    try {
+      await Promise.all(this.#triggers.sources().map((source) => source.waitForServer({ signal })))
+    } catch (error) {
+      if (this.isReady()) throw error
+    }
+  }
+
+  #notifyIfIdle(): void {
+    if (this.#queue.isEmpty) for (const resolve of this.#idleWaiters.splice(0)) resolve()
+  }
+
+  #describe(): string {
+    if (this.#state !== 'started') return 'call run() first'
+    const [key] = this.pendingKeys()
+    return key && this.isReady() ? `${key} is pending` : 'a source is behind the server'
   }
 }
 

@@ -38,6 +38,16 @@ export class WorkQueue {
     return [...new Set([...this.#processing, ...this.#dirty])]
   }
 
+  /** How many keys are available to {@link get}. */
+  get depth(): number {
+    return this.#incoming.length + this.#outgoing.length
+  }
+
+  /** Whether there are no {@link pendingKeys}. */
+  get isEmpty(): boolean {
+    return this.#processing.size === 0 && this.#dirty.size === 0
+  }
+
   add(key: string): void {
     if (this.#dirty.has(key)) return
     this.#dirty.add(key)
@@ -67,6 +77,15 @@ export class WorkQueue {
     const failures = this.failuresOf(key)
     this.#failures.set(key, failures + 1)
     this.addAfter(key, Math.min(maxDelayMs, Math.max(MIN_DELAY_MS, baseDelayMs) * 2 ** failures))
+  }
+
+  /** Adds now the failed keys that are backing off, unless they have more than `maxFailures`. */
+  skipBackoff(maxFailures: number): void {
+    for (const [key, failures] of this.#failures) {
+      if (failures > maxFailures) continue
+      this.#delayed.get(key)?.cancel()
+      if (this.#delayed.delete(key)) this.add(key)
+    }
   }
 
   /** The key's consecutive failures. */

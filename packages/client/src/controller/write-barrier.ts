@@ -1,54 +1,61 @@
 import { type Clock, delay } from '../lib/clock.ts'
-import type { CallLimits } from '../lib/deadline.ts'
 import { backoff } from '../retry/policy.ts'
-
-interface SessionObserver {
-  readonly running: boolean
-  waitForSession(limits: CallLimits): Promise<void>
-}
+import type { ControllerRunOptions } from './options.ts'
+import { type ControllerSource, isInformer, isStopped } from './source.ts'
 
 const RETRY_MS = 200
 
-/** Waits until informers reflect their sessions' writes. Callers share one wait, however many there are. */
+/** Waits until sources reflect their sessions' writes. Callers share one wait, however many there are. */
 export class WriteBarrier {
-  readonly #informers: readonly SessionObserver[]
+  readonly #sources: readonly ControllerSource[]
   readonly #clock: Clock
-  readonly #signal: AbortSignal
-  readonly #callbacks: (() => void)[] = []
+  readonly #options: ControllerRunOptions
+  readonly #waiters: (() => void)[] = []
   #isDraining = false
 
-  /** @param signal ends all waits */
-  constructor(informers: readonly SessionObserver[], clock: Clock, signal: AbortSignal) {
-    this.#informers = informers
+  constructor(sources: readonly ControllerSource[], clock: Clock, options: ControllerRunOptions) {
+    this.#sources = sources
     this.#clock = clock
-    this.#signal = signal
+    this.#options = options
+  }
+
+  /** Resolves once every source has loaded its objects. */
+  async whenSynced(): Promise<void> {
+    const { signal, waitForSource } = this.#options
+    const synced = this.#sources.map((source) =>
+      isInformer(source) && !waitForSource ? source.whenSynced({ signal }) : this.#waitFor(source),
+    )
+    await Promise.all(synced)
   }
 
   /** Resolves once all writes so far are reflected, or on abort. Continuous writes delay it by one round at most. */
   wait(): Promise<void> {
     return new Promise((resolve) => {
-      this.#callbacks.push(resolve)
+      this.#waiters.push(resolve)
       if (!this.#isDraining) void this.#drain()
     })
   }
 
   async #drain(): Promise<void> {
     this.#isDraining = true
-    while (this.#callbacks.length) {
-      const batch = this.#callbacks.splice(0)
-      await Promise.all(this.#informers.map((informer) => this.#waitFor(informer)))
-      for (const callback of batch) callback()
+    while (this.#waiters.length) {
+      const batch = this.#waiters.splice(0)
+      await Promise.all(this.#sources.map((source) => this.#waitFor(source)))
+      for (const resolve of batch) resolve()
     }
     this.#isDraining = false
   }
 
   /** Retries, because continuing with a stale store would repeat the writes. */
-  async #waitFor(informer: SessionObserver): Promise<void> {
-    const signal = this.#signal
-    for (let attempt = 0; informer.running && !signal.aborted; attempt++) {
+  async #waitFor(source: ControllerSource): Promise<void> {
+    const { signal, waitForSource } = this.#options
+    for (let attempt = 0; !signal.aborted; attempt++) {
       try {
-        return await informer.waitForSession({ signal })
+        if (waitForSource) await waitForSource(source)
+        else if (!isInformer(source) || source.running) await source.waitForSession({ signal })
+        return
       } catch {
+        if (isStopped(source)) return
         await delay(this.#clock, backoff(RETRY_MS, attempt), signal).catch(() => {})
       }
     }

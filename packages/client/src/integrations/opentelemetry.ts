@@ -27,9 +27,9 @@ export interface OpenTelemetryOptions {
   readonly meterProvider?: MeterProvider
 }
 
-const SCOPE = '@freshread/client'
+export const SCOPE = '@freshread/client'
 /** The boundaries that the HTTP conventions advise, in seconds. */
-const DURATION_BUCKETS = [0.005, 0.01, 0.025, 0.05, 0.075, 0.1, 0.25, 0.5, 0.75, 1, 2.5, 5, 7.5, 10]
+export const DURATION_BUCKETS: number[] = [0.005, 0.01, 0.025, 0.05, 0.075, 0.1, 0.25, 0.5, 0.75, 1, 2.5, 5, 7.5, 10]
 
 /**
  * Records a span for each attempt and metrics for a session, following OpenTelemetry's HTTP client conventions.

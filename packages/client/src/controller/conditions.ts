@@ -1,0 +1,103 @@
+import { timestamp } from '../protocol/timestamp.ts'
+
+/** An entry of `status.conditions`. */
+export interface StatusCondition {
+  readonly type: string
+  readonly status: 'True' | 'False' | 'Unknown' | (string & {})
+  readonly reason?: string | undefined
+  readonly message?: string | undefined
+  readonly observedGeneration?: number | undefined
+  readonly lastTransitionTime?: string | null | undefined
+}
+
+/** An object that may have `status.conditions`. */
+export interface WithConditions<C = Partial<StatusCondition>> {
+  readonly metadata?: unknown
+  status?: { conditions?: readonly C[] | null | undefined } | null | undefined
+}
+
+/**
+ * The object's condition of a type.
+ *
+ * @example
+ * ```ts
+ * console.log(findCondition(deployment, 'Progressing')?.reason)
+ * ```
+ */
+export function findCondition<C extends Partial<StatusCondition>>(
+  object: WithConditions<C> | undefined,
+  type: string,
+): C | undefined {
+  return object?.status?.conditions?.find((condition) => condition.type === type)
+}
+
+/**
+ * Whether the object has the condition with status True, whichever generation it describes.
+ *
+ * @example
+ * ```ts
+ * const ready = pods.filter((pod) => isConditionTrue(pod, 'Ready'))
+ * ```
+ */
+export function isConditionTrue(object: WithConditions | undefined, type: string): boolean {
+  return findCondition(object, type)?.status === 'True'
+}
+
+/**
+ * Returns `condition` with its `lastTransitionTime`: the object's if the status is unchanged, otherwise the condition's
+ * own, or `now`. Applying an unchanged condition therefore changes nothing.
+ *
+ * @param now milliseconds since the epoch
+ * @example
+ * ```ts
+ * const ready = nextCondition(website, { type: 'Ready', status: 'True', reason: 'Available', message: '' })
+ * await websites.status.apply({ metadata: { name, namespace }, status: { conditions: [ready] } })
+ * ```
+ */
+export function nextCondition<C extends StatusCondition>(
+  object: WithConditions,
+  condition: C,
+  now: number = Date.now(),
+): C & { lastTransitionTime: string } {
+  const current = findCondition(object, condition.type)
+  const since = current?.status === condition.status ? current.lastTransitionTime : undefined
+  return { ...condition, lastTransitionTime: since || condition.lastTransitionTime || timestamp(now) }
+}
+
+/**
+ * Adds or replaces a condition in `object`, with the time that {@link nextCondition} gives. Returns whether it changed.
+ *
+ * @example
+ * ```ts
+ * if (setCondition(website, { type: 'Ready', status: 'False', reason: 'Pending' })) await websites.status.update(website)
+ * ```
+ */
+export function setCondition(object: WithConditions, condition: StatusCondition, now?: number): boolean {
+  const current = findCondition(object, condition.type)
+  const next = nextCondition(object, condition, now)
+  if (current && isEquivalent(current, next)) return false
+  const status = (object.status ??= {})
+  const conditions = status.conditions ?? []
+  status.conditions = current ? conditions.map((other) => (other === current ? next : other)) : [...conditions, next]
+  return true
+}
+
+/**
+ * Removes a condition from `object`. Returns whether it had one.
+ *
+ * @example
+ * ```ts
+ * if (removeCondition(website, 'Degraded')) await websites.status.update(website)
+ * ```
+ */
+export function removeCondition(object: WithConditions, type: string): boolean {
+  if (!object.status || !findCondition(object, type)) return false
+  object.status.conditions = object.status.conditions?.filter((condition) => condition.type !== type)
+  return true
+}
+
+/** The server omits empty strings and zeros from built-in kinds. */
+function isEquivalent(a: Partial<StatusCondition>, b: StatusCondition): boolean {
+  const fields = ['status', 'reason', 'message', 'observedGeneration'] as const
+  return fields.every((field) => (a[field] || undefined) === (b[field] || undefined))
+}

@@ -1,0 +1,80 @@
+import type { KubeSender } from '../api/kube-request.ts'
+import { type CallLimits, abortable, withDeadline } from '../lib/deadline.ts'
+import { ofType, validateOptions } from '../lib/validate.ts'
+import type { KubeObject } from '../protocol/kube-types.ts'
+import { EventWriter, type Occurrence } from './event-writer.ts'
+import { typeOf } from './object-kind.ts'
+
+/** Options of an {@link EventRecorder}. */
+export interface EventRecorderOptions {
+  /** The name of your controller, which `kubectl describe` shows under "From". */
+  readonly component: string
+  /** The node or pod that runs it. */
+  readonly host?: string
+}
+
+/**
+ * Records Events in the background. As in client-go, a repeated Event increases a count, similar ones are combined,
+ * and a flood is dropped. A failed write goes to the session's `warn`, and never fails a reconcile.
+ *
+ * @example
+ * ```ts
+ * const events = new EventRecorder(kube, { component: 'website-controller' })
+ * events.normal(website, 'Published', 'Added the DNS record')
+ * await events.flush()
+ * ```
+ */
+export class EventRecorder {
+  readonly #client: KubeSender
+  readonly #source: EventRecorderOptions
+  readonly #writer: EventWriter
+
+  constructor(client: KubeSender, options: EventRecorderOptions) {
+    if (!client?.session) throw new TypeError('EventRecorder: expected a KubeClient as the first argument')
+    this.#source = validateOptions('EventRecorder', options, { component: ofType('string'), host: ofType('string') })
+    if (!this.#source.component) throw new TypeError('EventRecorder: option "component" is required')
+    this.#client = client
+    this.#writer = EventWriter.of(client.session)
+  }
+
+  /** How many Events of the session's recorders are waiting to be written. */
+  get pending(): number {
+    return this.#writer.pending
+  }
+
+  /**
+   * Records a routine Event.
+   *
+   * @param reason a short UpperCamelCase word
+   * @param fieldPath a part of the object, such as `spec.containers{web}`
+   */
+  normal(object: KubeObject, reason: string, message: string, fieldPath?: string): void {
+    this.#record(object, { type: 'Normal', reason, message, fieldPath })
+  }
+
+  /** Records a problem. The arguments are those of {@link normal}. */
+  warning(object: KubeObject, reason: string, message: string, fieldPath?: string): void {
+    this.#record(object, { type: 'Warning', reason, message, fieldPath })
+  }
+
+  /** Resolves when the Events recorded so far have been written or dropped. */
+  flush(limits: CallLimits = {}): Promise<void> {
+    return withDeadline(
+      this.#client.session.options.clock,
+      limits,
+      (signal) => abortable(this.#writer.flush(), signal),
+      () => `${this.pending} Events to be written`,
+    )
+  }
+
+  #record(object: KubeObject, details: Pick<Occurrence, 'type' | 'reason' | 'message' | 'fieldPath'>): void {
+    const { namespace, name, uid, resourceVersion } = object.metadata ?? {}
+    this.#writer.add({
+      ...details,
+      client: this.#client,
+      source: this.#source,
+      involvedObject: { ...typeOf(object), namespace, name, uid, resourceVersion, fieldPath: details.fieldPath },
+      time: this.#client.session.options.clock.now(),
+    })
+  }
+}

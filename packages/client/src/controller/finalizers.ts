@@ -1,0 +1,149 @@
+import { isConflict, isNotFound } from '../api/kube-error.ts'
+import type { ResourceClient } from '../api/resource-client.ts'
+import type { CallLimits } from '../lib/deadline.ts'
+import { describeValue, ofType, validateOptions } from '../lib/validate.ts'
+import type { KubeObject } from '../protocol/kube-types.ts'
+import type { Reconciler } from './options.ts'
+
+/** The two halves of a reconciler with a finalizer. Either may run more than once. */
+export interface FinalizerHandlers<T> {
+  /** Runs for an object that is not being deleted, once the finalizer is stored. */
+  readonly apply: Reconciler<T>
+  /** Runs for an object that is being deleted. Throw, or return `requeueAfterMs`, to keep the finalizer. */
+  readonly cleanup: Reconciler<T>
+}
+
+/** Each attempt reads the current object, so none needs a delay. After these, the controller's backoff applies. */
+const MAX_ATTEMPTS = 5
+
+/**
+ * Creates a reconciler that stores a finalizer before `apply` runs, and removes it only after `cleanup` has succeeded.
+ * Other finalizers are kept, even if they change concurrently.
+ *
+ * @example
+ * ```ts
+ * const reconcile = withFinalizer(websites, 'example.com/dns', {
+ *   apply: (website) => dns.add(website),
+ *   cleanup: (website) => dns.remove(website),
+ * })
+ * new Controller({ for: cache.of(websites), reconcile })
+ * ```
+ */
+export function withFinalizer<T extends KubeObject>(
+  resource: ResourceClient<T>,
+  finalizer: string,
+  handlers: FinalizerHandlers<T>,
+): Reconciler<T> {
+  if (typeof resource?.patch !== 'function') {
+    throw new TypeError('withFinalizer: expected a resource of a KubeClient, from kube.resource() or await kube.kind()')
+  }
+  if (typeof finalizer !== 'string' || !finalizer) {
+    throw new TypeError(`withFinalizer: expected a name such as "example.com/cleanup", got ${describeValue(finalizer)}`)
+  }
+  const rules = { apply: ofType('function'), cleanup: ofType('function') }
+  const { apply, cleanup } = validateOptions('withFinalizer', handlers, rules)
+  if (!apply || !cleanup) throw new TypeError('withFinalizer: options "apply" and "cleanup" are both required')
+
+  return async (received, context) => {
+    const limits = { signal: context.signal }
+    const object = await addFinalizer(resource, received, finalizer, limits)
+    if (!object || !hasFinalizer(object, finalizer)) return undefined
+    if (!object.metadata?.deletionTimestamp) return apply(object, context)
+    // A copy, because the handler may change its argument.
+    const metadata = structuredClone(object.metadata)
+    const result = await cleanup(object, context)
+    if (result?.requeueAfterMs !== undefined) return result
+    // A clean-up that returned because of the signal may be incomplete.
+    context.signal.throwIfAborted()
+    return removeFinalizer(resource, { metadata }, finalizer, limits)
+  }
+}
+
+/**
+ * Whether the object has a finalizer.
+ *
+ * @example
+ * ```ts
+ * if (hasFinalizer(website, 'example.com/backup')) return { requeueAfterMs: 5000 }
+ * ```
+ */
+export function hasFinalizer({ metadata }: KubeObject, finalizer: string): boolean {
+  return metadata?.finalizers?.includes(finalizer) ?? false
+}
+
+/**
+ * Removes a finalizer on the server and keeps the others. Does nothing if the object is gone or has been recreated.
+ *
+ * @example
+ * ```ts
+ * await removeFinalizer(websites, website, 'example.com/retired')
+ * ```
+ */
+export async function removeFinalizer(
+  resource: ResourceClient,
+  object: KubeObject,
+  finalizer: string,
+  limits: CallLimits = {},
+): Promise<void> {
+  await updateFinalizers(resource, object, limits, (current) =>
+    hasFinalizer(current, finalizer) ? current.metadata?.finalizers?.filter((other) => other !== finalizer) : undefined,
+  )
+}
+
+async function addFinalizer<T extends KubeObject>(
+  resource: ResourceClient<T>,
+  object: T,
+  finalizer: string,
+  limits: CallLimits,
+): Promise<T | undefined> {
+  if (hasFinalizer(object, finalizer)) return object
+  // A cache's `transform` may have dropped finalizers from its copy.
+  const stored = await readAgain(resource, object, limits)
+  return updateFinalizers(resource, stored, limits, ({ metadata: { finalizers = [], deletionTimestamp } = {} }) =>
+    deletionTimestamp || finalizers.includes(finalizer) ? undefined : [...finalizers, finalizer],
+  )
+}
+
+/**
+ * Returns the stored object, unless it is gone.
+ *
+ * @param change returns the new finalizers, or `undefined` if no write is needed
+ */
+async function updateFinalizers<T extends KubeObject>(
+  resource: ResourceClient<T>,
+  object: T | undefined,
+  limits: CallLimits,
+  change: (current: KubeObject) => string[] | undefined,
+): Promise<T | undefined> {
+  let current = object
+  for (let attempt = 1; current; attempt++) {
+    const finalizers = change(current)
+    if (!finalizers) break
+    const { name = '', namespace = '', resourceVersion } = current.metadata ?? {}
+    if (!resourceVersion)
+      throw new TypeError(`"${name}" has no resourceVersion; pass the object that the server returned`)
+    try {
+      return await resource.in(namespace).patch(name, { metadata: { resourceVersion, finalizers } }, 'merge', limits)
+    } catch (error) {
+      if (isNotFound(error)) return undefined
+      if (!isConflict(error) || attempt === MAX_ATTEMPTS) throw error
+      current = await readAgain(resource, current, limits)
+    }
+  }
+  return current
+}
+
+/** Returns `undefined` if the object is gone, even if another one has its name. */
+async function readAgain<T extends KubeObject>(
+  resource: ResourceClient<T>,
+  { metadata: { name = '', namespace = '', uid } = {} }: KubeObject,
+  limits: CallLimits,
+): Promise<T | undefined> {
+  try {
+    const stored = await resource.in(namespace).get(name, { ...limits, consistent: true })
+    return stored.metadata?.uid === uid ? stored : undefined
+  } catch (error) {
+    if (isNotFound(error)) return undefined
+    throw error
+  }
+}

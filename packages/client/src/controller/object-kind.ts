@@ -1,0 +1,49 @@
+import type { ResourceClient } from '../api/resource-client.ts'
+import type { CallLimits } from '../lib/deadline.ts'
+import type { KubeObject } from '../protocol/kube-types.ts'
+
+interface TypeMeta {
+  readonly apiVersion: string
+  readonly kind: string
+}
+
+/**
+ * The kinds of metadata-only objects, by their `metadata`. The objects themselves stay PartialObjectMetadata: with
+ * their real kind, the server would accept one in an update and erase its data.
+ */
+const resolvedKinds = new WeakMap<object, TypeMeta>()
+
+function knownType({ apiVersion, kind, metadata }: KubeObject): TypeMeta | undefined {
+  if (apiVersion && kind && kind !== 'PartialObjectMetadata') return { apiVersion, kind }
+  return metadata && resolvedKinds.get(metadata)
+}
+
+/**
+ * Looks up the kind of a `metadataOnly` object for owner references and Events, and returns the object unchanged.
+ * A controller does this for the object that it passes to `reconcile`.
+ *
+ * @example
+ * ```ts
+ * const owner = await resolveKind(secrets, await secrets.get('tls', { metadataOnly: true }))
+ * controllerReference(owner).kind // 'Secret'
+ * ```
+ */
+export async function resolveKind<T extends KubeObject>(
+  { client, apiVersion, name }: Pick<ResourceClient, 'client' | 'apiVersion' | 'name'>,
+  object: T,
+  limits: CallLimits = {},
+): Promise<T> {
+  if (object.metadata && !knownType(object)) {
+    resolvedKinds.set(object.metadata, { apiVersion, kind: await client.kindOf(apiVersion, name, limits) })
+  }
+  return object
+}
+
+/** The real apiVersion and kind of an object. */
+export function typeOf(object: KubeObject): TypeMeta {
+  const type = knownType(object)
+  if (type) return type
+  throw new TypeError(
+    `The kind of "${object.metadata?.name}" is unknown (got ${object.kind}); call await resolveKind(resource, object) first`,
+  )
+}

@@ -1,0 +1,114 @@
+import type { Informer } from '../cache/informer.ts'
+import { type Rules, atLeast, duration, ofType, validateOptions } from '../lib/validate.ts'
+import type { KubeObject } from '../protocol/kube-types.ts'
+import type { Predicate } from './predicates.ts'
+import { type ControllerSource, SOURCE } from './source.ts'
+
+/** The second argument of `reconcile`. */
+export interface ReconcileContext {
+  /** Aborts when the controller stops. */
+  readonly signal: AbortSignal
+  /** The key's consecutive failures. */
+  readonly failures: number
+}
+
+/** The optional result of `reconcile`. */
+export interface ReconcileResult {
+  /** Reconciles the key again after this many milliseconds: at least 1, and never for `Infinity`. */
+  readonly requeueAfterMs?: number
+}
+
+/** Reconciles an object or a key. If it throws, the error is emitted and it is retried with backoff. */
+export type Reconciler<Subject> = (subject: Subject, context: ReconcileContext) => Promise<ReconcileResult | void>
+
+/** Options for one source of a controller. */
+export interface SourceOptions<T> {
+  /** Skips the source's changes for which it returns false. Default: every change is reconciled. */
+  readonly predicate?: Predicate<T>
+}
+
+/** The options that every controller accepts. */
+export interface CommonControllerOptions<T> extends SourceOptions<T> {
+  /** Identifies the controller in metrics and errors. Default: the name of its resource. */
+  readonly name?: string
+  /** Skips a change unless the object passes before or after it. Default: every change is reconciled. */
+  filter?(object: T): boolean
+  /** How many keys are reconciled at a time. Default 1. */
+  readonly concurrency?: number
+  /**
+   * Lets a key wait only for the writes of its own last reconcile, instead of all the session's. This is faster, and
+   * safe if no reconcile reads what another key or caller writes. Default false.
+   */
+  readonly independentKeys?: boolean
+  /** Delays a key until its changes pause for this many milliseconds, but ten times as long at most. Default 0. */
+  readonly debounceMs?: number
+  /** Milliseconds before a key's first retry, doubling with each failure. Default 5, as in client-go. */
+  readonly baseDelayMs?: number
+  /** The longest retry delay in milliseconds. Default 1,000,000, as in client-go. */
+  readonly maxDelayMs?: number
+}
+
+/** Options of a controller whose reconciler receives objects. */
+export interface ObjectControllerOptions<T extends KubeObject> extends CommonControllerOptions<T> {
+  /** The objects to reconcile: a view of a `KubeCache`, or an `Informer`. */
+  readonly for: ControllerSource<T>
+  /** Receives a copy of the object, which it may change. */
+  readonly reconcile: Reconciler<T>
+  /** Receives the key instead if the source lacks the object. Clean-up that must not be missed needs a finalizer. */
+  readonly reconcileMissing?: Reconciler<string>
+}
+
+/** Options of a controller whose reconciler receives keys. */
+export interface ControllerOptions<T extends KubeObject, Source = Informer<T>> extends CommonControllerOptions<T> {
+  /** The objects to reconcile. */
+  readonly informer: Source
+  /** Reconciles the object `namespace/name` (`/name` if cluster-scoped), which may have been deleted. */
+  readonly reconcile: Reconciler<string>
+}
+
+/** Options of `Controller.run`. */
+export interface ControllerRunOptions {
+  /** Stops the controller. */
+  readonly signal: AbortSignal
+  /**
+   * For a manager that runs many controllers over its own informers. The controller then neither starts nor stops
+   * them, and calls this instead of waiting for a source to sync and to reflect the session's writes. It must settle
+   * when `signal` aborts.
+   */
+  readonly waitForSource?: (source: ControllerSource) => Promise<void>
+}
+
+export type AnyControllerOptions<T extends KubeObject> =
+  | ObjectControllerOptions<T>
+  | ControllerOptions<T, ControllerSource<T>>
+
+const RULES: Rules<ObjectControllerOptions<KubeObject> & ControllerOptions<KubeObject>> = {
+  for: SOURCE,
+  informer: SOURCE,
+  name: ofType('string'),
+  reconcile: ofType('function'),
+  reconcileMissing: ofType('function'),
+  filter: ofType('function'),
+  predicate: ofType('function'),
+  concurrency: atLeast(1),
+  independentKeys: ofType('boolean'),
+  debounceMs: duration,
+  baseDelayMs: duration,
+  maxDelayMs: duration,
+}
+
+export function validateControllerOptions<T extends KubeObject>(
+  given: AnyControllerOptions<T>,
+): AnyControllerOptions<T> {
+  const options = validateOptions<AnyControllerOptions<T>>('Controller', given, RULES)
+  if (!('for' in options || 'informer' in options)) {
+    throw new TypeError('Controller: option "informer" is required to reconcile keys, or "for" to reconcile objects')
+  }
+  if (!options.reconcile) throw new TypeError('Controller: option "reconcile" is required')
+  for (const name of ['for', 'reconcileMissing']) {
+    if (name in options && 'informer' in options) {
+      throw new TypeError(`Controller: option "${name}" conflicts with "informer"; pass the source only as "for"`)
+    }
+  }
+  return options
+}

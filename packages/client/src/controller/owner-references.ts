@@ -1,0 +1,90 @@
+import type { OwnerReference } from '../api/types/objects.generated.ts'
+import type { KubeObject } from '../protocol/kube-types.ts'
+import { typeOf } from './object-kind.ts'
+
+/**
+ * The reference to the owner that controls an object, if it has one.
+ *
+ * @example
+ * ```ts
+ * const isMine = controllerOf(deployment)?.uid === website.metadata?.uid
+ * ```
+ */
+export function controllerOf({ metadata }: KubeObject): OwnerReference | undefined {
+  return metadata?.ownerReferences?.find(({ controller }) => controller)
+}
+
+/**
+ * A reference that has an object deleted with `owner`, and lets `Controller.owns` find the owner.
+ *
+ * @example
+ * ```ts
+ * await configMaps.apply({ metadata: { name: 'settings', ownerReferences: [controllerReference(website)] } })
+ * ```
+ */
+export function controllerReference(owner: KubeObject): OwnerReference {
+  return { ...referenceTo(owner), controller: true, blockOwnerDeletion: true }
+}
+
+/**
+ * Makes `owner` the controller of `object`, keeps its other owners, and returns it.
+ *
+ * @throws TypeError if the object has another controller, or is not in the owner's namespace
+ * @example
+ * ```ts
+ * await secrets.createOrUpdate({ metadata: { name, namespace } }, (secret) => setControllerReference(website, secret))
+ * ```
+ */
+export function setControllerReference<T extends KubeObject>(owner: KubeObject, object: T): T {
+  const reference = controllerReference(owner)
+  const current = controllerOf(object)
+  if (current && !isSameOwner(current, reference)) {
+    throw new TypeError(
+      `"${object.metadata?.name}" is already controlled by ${current.kind} "${current.name}"; use another name, or setOwnerReference()`,
+    )
+  }
+  return setReference(owner, object, reference)
+}
+
+/**
+ * Adds an owner to `object`, and returns it. The object is deleted when its last owner is.
+ *
+ * @throws TypeError if the object is not in the owner's namespace
+ * @example
+ * ```ts
+ * await secrets.update(setOwnerReference(website, sharedSecret))
+ * ```
+ */
+export function setOwnerReference<T extends KubeObject>(owner: KubeObject, object: T): T {
+  return setReference(owner, object, referenceTo(owner))
+}
+
+function referenceTo(owner: KubeObject): OwnerReference {
+  const { name, uid } = owner.metadata ?? {}
+  if (!name || !uid) throw new TypeError(`The owner "${name}" has no uid; pass the object that the server returned`)
+  return { ...typeOf(owner), name, uid }
+}
+
+function setReference<T extends KubeObject>(owner: KubeObject, object: T, reference: OwnerReference): T {
+  const { name, namespace, ownerReferences = [] } = object.metadata ?? {}
+  const required = owner.metadata?.namespace
+  // The garbage collector would not find the owner, and would delete the object.
+  if (required && namespace !== required) {
+    throw new TypeError(
+      `${reference.kind} "${reference.name}" can only own objects in its namespace; set metadata.namespace of "${name}" to "${required}"`,
+    )
+  }
+  const index = ownerReferences.findIndex((other) => isSameOwner(other, reference))
+  const references =
+    index < 0
+      ? [...ownerReferences, reference]
+      : ownerReferences.with(index, { ...ownerReferences[index], ...reference })
+  object.metadata = { ...object.metadata, ownerReferences: references }
+  return object
+}
+
+/** Ignores the version and the uid, so that a recreated owner adopts its predecessor's objects. */
+function isSameOwner(a: OwnerReference, b: OwnerReference): boolean {
+  const groupOf = ({ apiVersion }: OwnerReference): string | undefined => apiVersion.split('/').at(-2)
+  return a.kind === b.kind && a.name === b.name && groupOf(a) === groupOf(b)
+}

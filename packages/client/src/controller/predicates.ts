@@ -1,0 +1,57 @@
+import type { KubeObject } from '../protocol/kube-types.ts'
+
+/** Decides whether a change is reconciled. `before` is undefined for a new object, and `object` for a deleted one. */
+export type Predicate<T = KubeObject> = {
+  // Declared as a method, so that options for pods are assignable to options for any object.
+  test(object: T | undefined, before: T | undefined): boolean
+}['test']
+
+/**
+ * Skips changes to status and metadata, so that a controller's status writes do not trigger it again. It passes
+ * creations, each step of a deletion, and every change to kinds that have no generation, such as ConfigMaps.
+ *
+ * @example
+ * ```ts
+ * new Controller({ for: cache.of(websites), predicate: generationChanged, reconcile })
+ * ```
+ */
+export function generationChanged(object: KubeObject | undefined, before: KubeObject | undefined): boolean {
+  const generation = object?.metadata?.generation
+  return !generation || generation !== before?.metadata?.generation || isLifecycleChange(object, before)
+}
+
+/**
+ * Passes changes to labels, creations and each step of a deletion.
+ *
+ * @example
+ * ```ts
+ * controller.watches(cache.of(nodes), keysOfNode, { predicate: labelsChanged })
+ * ```
+ */
+export function labelsChanged(object: KubeObject | undefined, before: KubeObject | undefined): boolean {
+  return isLifecycleChange(object, before) || differ(object?.metadata?.labels, before?.metadata?.labels)
+}
+
+/**
+ * Passes changes to annotations, creations and each step of a deletion.
+ *
+ * @example
+ * ```ts
+ * const predicate: Predicate = (...change) => generationChanged(...change) || annotationsChanged(...change)
+ * ```
+ */
+export function annotationsChanged(object: KubeObject | undefined, before: KubeObject | undefined): boolean {
+  return isLifecycleChange(object, before) || differ(object?.metadata?.annotations, before?.metadata?.annotations)
+}
+
+function isLifecycleChange(object: KubeObject | undefined, before: KubeObject | undefined): boolean {
+  const [current, previous] = [object?.metadata, before?.metadata]
+  if (!current || !previous || current.uid !== previous.uid) return true
+  if (!current.deletionTimestamp) return false
+  // A clean-up may be waiting for another controller's finalizer.
+  return !previous.deletionTimestamp || current.finalizers?.length !== previous.finalizers?.length
+}
+
+function differ(a: Readonly<Record<string, string>> = {}, b: Readonly<Record<string, string>> = {}): boolean {
+  return Object.keys({ ...a, ...b }).some((key) => a[key] !== b[key])
+}
