@@ -72,7 +72,7 @@ test('makes required fields with defaults optional for writes, at any depth', as
   const text = await generate([
     crd({ spec: part, list: { type: 'array', items: part }, map: { type: 'object', additionalProperties: part } }),
   ])
-  const fields = (type: string) => `{ spec?: ${type} list?: ${type}[] map?: { [k: string]: ${type} }`
+  const fields = (type: string) => `{ list?: ${type}[] map?: { [k: string]: ${type} } spec?: ${type}`
   expect(text).toContain(`WidgetV1 ${fields('{ a: number b: string }')}`)
   expect(text).toContain(`WidgetV1Input ${fields('{ a?: number b: string }')}`)
   expect(text).toContain(
