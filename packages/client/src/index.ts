@@ -110,7 +110,14 @@ export { LeaderElector } from './controller/leader-election.ts'
 export type { LeaderElectionEvents, LeaderElectionOptions, Lease } from './controller/leader-election.ts'
 export { retryOnConflict } from './api/retry-on-conflict.ts'
 export type { RetryOnConflictOptions } from './api/retry-on-conflict.ts'
-export { waitFor, waitForCondition, waitForDeletion, waitForRollout } from './cache/wait-for.ts'
+export {
+  JobFailedError,
+  waitFor,
+  waitForCondition,
+  waitForDeletion,
+  waitForJob,
+  waitForRollout,
+} from './cache/wait-for.ts'
 export type { WaitForConditionOptions } from './cache/wait-for.ts'
 export { evictPod } from './api/pod-eviction.ts'
 export { execInPod } from './api/pod-exec.ts'
