@@ -1,4 +1,6 @@
 import { onAbort } from '@freshread/core/apiserver'
+// An interpreter of our own, because `logs -f` and interactive exec need output while a script runs. just-bash 3.6
+// returns it only at the end.
 import type * as ast from 'unbash'
 import { Pipe } from '../runtime/pipe.ts'
 import { EXIT_BROKEN_PIPE, EXIT_TERMINATED } from '../runtime/signals.ts'
