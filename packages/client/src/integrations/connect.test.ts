@@ -5,7 +5,7 @@ import { delimiter, dirname, join } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
 import { FakeClock } from '@freshread/core/testing'
 import { KubeConfig } from '@kubernetes/client-node'
-import { Agent, getGlobalDispatcher, setGlobalDispatcher } from 'undici'
+import { Agent, MockAgent, getGlobalDispatcher, setGlobalDispatcher } from 'undici'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { type WebSocket, WebSocketServer } from 'ws'
 import {
@@ -19,7 +19,9 @@ import { type TlsServer, startTlsServer } from '../../test/tls-server.ts'
 import { makeApi } from '../adapters/client-node/api-client.ts'
 import type { KubeClient } from '../api/kube-client.ts'
 import { FreshReadSession } from '../session/fresh-read-session.ts'
-import { connect, connectionOptions, makeKubeClient } from './connect.ts'
+import { connect } from '../node/connect.ts'
+import * as inCluster from '../node/kubeconfig/in-cluster.ts'
+import { connectionOptions, makeKubeClient } from './connect.ts'
 
 const serving = await makeCertificate(['127.0.0.1'])
 const alice = await makeCertificate(['alice'])
@@ -32,7 +34,8 @@ beforeEach(async () => {
   tls = await startTlsServer(serving)
   write('ca.crt', authoritiesOf(serving.cert)!)
   // The tests must never find the developer's own cluster.
-  for (const name of ['KUBECONFIG', 'KUBERNETES_SERVICE_HOST', 'USERPROFILE', 'HOMEPATH']) vi.stubEnv(name, undefined)
+  for (const name of ['KUBECONFIG', 'KUBERNETES_SERVICE_HOST', 'POD_NAMESPACE', 'USERPROFILE', 'HOMEPATH'])
+    vi.stubEnv(name, undefined)
   vi.stubEnv('HOME', directory)
 })
 afterEach(() => {
@@ -82,13 +85,13 @@ async function expectRecoveryFromDeadConnection(config: KubeConfig) {
   const clock = new FakeClock()
   const kube = makeKubeClient(config, { session: new FreshReadSession({ clock }) })
   await whoAmI(kube)
-  // undici returns an HTTP/1.1 connection to its pool in the next turn.
+  // Node returns an HTTP/1.1 connection to its pool in the next turn.
   await setImmediate()
   const dropped = tls.dropTraffic()
   const waiting = new Promise((resolve) => kube.session.once('wait', resolve))
   const read = whoAmI(kube)
   await dropped
-  // The HTTP/1.1 timeout uses the session's clock; undici's pings use the global timers.
+  // The HTTP/1.1 timeout uses the session's clock; HTTP/2 pings use the global timers.
   await clock.step(25_000)
   await vi.advanceTimersByTimeAsync(30_000)
   await waiting
@@ -104,6 +107,19 @@ it('replaces a dead connection to a cluster whose kubeconfig has no CA', async (
   const config = new KubeConfig()
   config.loadFromClusterAndUser({ name: 'c', server: tls.url, skipTLSVerify: false }, { name: 'u', token: 't' })
   await expectRecoveryFromDeadConnection(config)
+})
+
+it("sends through the application's global dispatcher if the kubeconfig has no TLS settings", async () => {
+  const previous = getGlobalDispatcher()
+  onTestFinished(() => setGlobalDispatcher(previous))
+  const mock = new MockAgent()
+  mock
+    .get(tls.url)
+    .intercept({ path: /configmaps/ })
+    .reply(200, { data: { from: 'mock' } })
+  setGlobalDispatcher(mock)
+  const text = readFileSync(writeKubeconfig({}), 'utf8').replace('certificate-authority', 'unused')
+  expect(await whoAmI(connect({ kubeconfig: write('config', text) }))).toEqual({ from: 'mock' })
 })
 
 describe.each(clientNodeVersions)('over TLS with client-node %s', (_, k8s) => {
@@ -235,16 +251,17 @@ describe('connect', () => {
   })
 
   it("uses the pod's service account", async () => {
-    const { loadFromCluster } = KubeConfig.prototype
-    vi.spyOn(KubeConfig.prototype, 'loadFromCluster').mockImplementation(function (this: KubeConfig) {
-      loadFromCluster.call(this, directory)
-    })
+    const { inClusterKubeconfig } = inCluster
+    vi.spyOn(inCluster, 'inClusterKubeconfig').mockImplementation(() => inClusterKubeconfig(directory))
     for (const [name, content] of Object.entries({ token: 'pod', namespace: 'apps\n', 'ca.crt': serving.cert })) {
-      write(`var/run/secrets/kubernetes.io/serviceaccount/${name}`, content)
+      write(name, content)
     }
     vi.stubEnv('KUBERNETES_SERVICE_HOST', '127.0.0.1')
     vi.stubEnv('KUBERNETES_SERVICE_PORT', new URL(tls.url).port)
     expect([connect().namespace, await whoAmI(connect())]).toEqual(['apps', { token: 'pod' }])
+    write('.kube/config', '')
+    vi.stubEnv('POD_NAMESPACE', 'override')
+    expect([connect().namespace, await whoAmI(connect())]).toEqual(['override', { token: 'pod' }])
   })
 
   it('rereads a relative tokenFile after a minute', async () => {
@@ -269,6 +286,40 @@ describe('connect', () => {
     expect(await whoAmI(connect({ kubeconfig: writeKubeconfig({ exec: { command: './bin/login' } }) }))).toEqual({
       token: 't',
     })
+  })
+
+  it('runs a plugin once for concurrent requests, once after their 401s, and again on expiry', async () => {
+    vi.useFakeTimers({ toFake: ['Date'] })
+    const kube = connect({ kubeconfig: writeKubeconfig(execUser({ token: 'old' })) })
+    const readAll = () => Promise.all(['a', 'b', 'c'].map(async (name) => (await whoAmI(kube, name))!['token']))
+    await readAll()
+    tls.revoked.add('old')
+    execUser({ token: 'new' })
+    expect(await readAll()).toEqual(['new', 'new', 'new'])
+    vi.setSystemTime('3000-01-01')
+    await whoAmI(kube)
+    expect(readFileSync(join(directory, 'runs'), 'utf8')).toBe('xxx')
+    expect(tls.connections).toHaveLength(1)
+  })
+
+  it('picks up a rotated certificate once its key has been written', async () => {
+    const kube = connect({ kubeconfig: writeKubeconfig(certificateUser(alice)) })
+    await whoAmI(kube)
+    write('tls.crt', bob.cert)
+    expect(await whoAmI(kube)).toEqual({ client: 'alice' })
+    write('tls.key', bob.key)
+    expect(await whoAmI(kube)).toEqual({ client: 'bob' })
+  })
+
+  it('sends each of as-groups, unless the caller impersonates someone else', async () => {
+    const kubeconfig = writeKubeconfig({ as: 'alice', 'as-groups': ['a', 'b'] })
+    const received: string[][] = []
+    tls.server.on('request', ({ rawHeaders }) =>
+      received.push(rawHeaders.filter((_, index) => rawHeaders[index - 1]?.startsWith('impersonate'))),
+    )
+    await whoAmI(connect({ kubeconfig }))
+    await whoAmI(connect({ kubeconfig, headers: { 'Impersonate-User': 'bob' } }))
+    expect(received).toEqual([['alice', 'a', 'b'], ['bob']])
   })
 
   it('trusts the CA of a context without a user', async () => {

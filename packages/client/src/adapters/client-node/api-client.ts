@@ -1,7 +1,8 @@
-import type { Configuration, KubeConfig } from '@kubernetes/client-node'
+import type { Configuration, KubeConfig, KubernetesObjectApi } from '@kubernetes/client-node'
 import type { Requester } from '../../session/exchange.ts'
 import { checkSession } from '../check-session.ts'
 import { freshReadHttpLibrary, hasSession } from './http-library.ts'
+import { proxyInnerApi } from './internals.ts'
 import { checkKubeConfig } from './version.ts'
 
 type ApiClass<T> = new (configuration: Configuration) => T
@@ -42,9 +43,18 @@ export function makeApi<T>(
   checkKubeConfig('makeApi', kubeConfig)
   checkSession('makeApi', session)
   const client = createClient(kubeConfig, api, session)
-  const objectApi = client as { setDefaultNamespace?(kubeConfig: KubeConfig): void }
-  objectApi.setDefaultNamespace?.(kubeConfig)
+  // KubernetesObjectApi's static factory sets the namespace on the client that the KubeConfig returns.
+  const returningClient = Object.create(kubeConfig, { makeApiClient: { value: () => client } }) as KubeConfig
+  objectApiClass(api)?.makeApiClient(returningClient)
   return client
+}
+
+/** Finds KubernetesObjectApi among a class and its bases, in any copy of client-node. A subclass's factory is skipped. */
+function objectApiClass(api: object): typeof KubernetesObjectApi | undefined {
+  const base = Object.getPrototypeOf(api) as object
+  if ('makeApiClient' in base) return objectApiClass(base)
+  const candidate = api as typeof KubernetesObjectApi
+  return 'makeApiClient' in api && 'replace' in candidate.prototype ? candidate : undefined
 }
 
 function createClient<T>(kubeConfig: KubeConfig, api: ApiClass<T>, session: Requester): T {
@@ -61,11 +71,10 @@ function createClient<T>(kubeConfig: KubeConfig, api: ApiClass<T>, session: Requ
 
 /**
  * A per-call configuration replaces the client's HTTP library. Each generated method passes that configuration as the
- * last argument to the client's `api` member, where the session is added again.
+ * last argument to the client's inner API object, where the session is added again.
  */
-function interceptCallOptions(client: { api?: object }, session: Requester): object {
-  if (typeof client.api !== 'object') return client
-  client.api = new Proxy(client.api, {
+function interceptCallOptions(client: object, session: Requester): object {
+  proxyInnerApi(client, {
     get(target, name) {
       const member: unknown = Reflect.get(target, name)
       if (typeof member !== 'function' || name === 'constructor') return member

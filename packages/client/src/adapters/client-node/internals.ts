@@ -1,0 +1,63 @@
+// Every use of client-node's private members. None has a public alternative.
+import * as clientNode from '@kubernetes/client-node'
+import type { KubeConfig } from '@kubernetes/client-node'
+
+interface Authenticator {
+  readonly tokenCache?: Record<string, unknown>
+  lastRead?: Date | null
+}
+
+interface KubeConfigInternals {
+  readonly authenticators?: readonly Authenticator[]
+  readonly custom_authenticators?: readonly unknown[]
+}
+
+type Library = Pick<typeof clientNode, 'KubeConfig' | 'VersionApi' | 'createConfiguration'>
+
+export function hasCustomAuthenticator(kubeConfig: KubeConfig): boolean {
+  const custom = (kubeConfig as unknown as KubeConfigInternals).custom_authenticators
+  if (!custom) checkInternals(clientNode)
+  return !!custom?.length
+}
+
+/** Makes client-node read the current user's token file or run its exec plugin again. */
+export function discardCachedToken(kubeConfig: KubeConfig): void {
+  const authenticators = authenticatorsOf(kubeConfig)
+  if (!haveCaches(authenticators)) checkInternals(clientNode)
+  for (const authenticator of authenticators) {
+    delete authenticator.tokenCache?.[kubeConfig.getCurrentUser()?.name ?? '']
+    if (authenticator.lastRead) authenticator.lastRead = null
+  }
+}
+
+/** Wraps the object that a generated client's methods delegate to. Other clients have none. */
+export function proxyInnerApi(client: { api?: object }, handler: ProxyHandler<object>): void {
+  if (typeof client.api === 'object') client.api = new Proxy(client.api, handler)
+  else checkInternals(clientNode)
+}
+
+/** Throws if the library lacks a member that this file uses. An application's own object may lack them harmlessly. */
+export function checkInternals(library: Library): void {
+  const config = new library.KubeConfig()
+  // The application's tests have replaced the class.
+  if (!Array.isArray(config.clusters)) return
+  const members = {
+    'KubeConfig.authenticators': haveCaches(authenticatorsOf(config)),
+    'KubeConfig.custom_authenticators': !('addAuthenticator' in config) || 'custom_authenticators' in config,
+    'VersionApi.api': 'api' in new library.VersionApi(library.createConfiguration()),
+  }
+  const [missing] = Object.entries(members).find(([, isPresent]) => !isPresent) ?? []
+  if (!missing) return
+  throw new TypeError(
+    `This version of @kubernetes/client-node has changed ${missing}, which FreshRead uses; upgrade FreshRead, or use connect() from @freshread/client/node`,
+  )
+}
+
+/** In 1.0, the list is static. */
+function authenticatorsOf(kubeConfig: KubeConfig): Authenticator[] {
+  return ([kubeConfig, kubeConfig.constructor] as KubeConfigInternals[]).flatMap((owner) => owner.authenticators ?? [])
+}
+
+function haveCaches(authenticators: readonly Authenticator[]): boolean {
+  return ['tokenCache', 'lastRead'].every((name) => authenticators.some((authenticator) => name in authenticator))
+}

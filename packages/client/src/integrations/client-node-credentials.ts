@@ -1,0 +1,61 @@
+import type { RequestOptions } from 'node:https'
+import type { KubeConfig } from '@kubernetes/client-node'
+import { discardCachedToken, hasCustomAuthenticator } from '../adapters/client-node/internals.ts'
+import { abortable } from '../lib/deadline.ts'
+import type { CredentialSource, Credentials } from '../node/connection.ts'
+
+const TLS_OPTIONS = ['ca', 'cert', 'key', 'pfx', 'passphrase', 'rejectUnauthorized', 'servername']
+
+/** Provides a KubeConfig's current credentials for the server of its initial context. */
+export class ClientNodeCredentials implements CredentialSource {
+  readonly server: string
+  readonly #kubeConfig: KubeConfig
+  readonly #initialContext: KubeConfig
+  #runningPlugin: Promise<Credentials> | undefined
+
+  constructor(kubeConfig: KubeConfig, server: string) {
+    this.#kubeConfig = kubeConfig
+    this.server = server
+    this.#initialContext = Object.create(kubeConfig, {
+      currentContext: { value: kubeConfig.currentContext },
+    }) as KubeConfig
+  }
+
+  /** A custom authenticator may return different credentials for each caller. */
+  get isShared(): boolean {
+    return !hasCustomAuthenticator(this.#kubeConfig)
+  }
+
+  load(signal?: AbortSignal): Promise<Credentials> {
+    const config = this.#configForServer()
+    if (!config.getCurrentUser()?.exec) return abortable(readCredentials(config), signal)
+    // client-node would start the plugin once for each concurrent request.
+    this.#runningPlugin ??= readCredentials(config).finally(() => (this.#runningPlugin = undefined))
+    return abortable(this.#runningPlugin, signal)
+  }
+
+  /** After `setCurrentContext()`, another cluster's credentials must not be sent to this server. */
+  #configForServer(): KubeConfig {
+    const config = [this.#kubeConfig, this.#initialContext].find(
+      (one) => one.getCurrentCluster()?.server === this.server,
+    )
+    if (config) return config
+    throw new Error(
+      `The context "${this.#initialContext.currentContext}" no longer refers to ${this.server}; create a new client`,
+    )
+  }
+}
+
+async function readCredentials(kubeConfig: KubeConfig): Promise<Credentials> {
+  const cluster = kubeConfig.getCurrentCluster()!
+  const options: RequestOptions = {}
+  await kubeConfig.applyToHTTPSOptions(options)
+  const basicAuth = options.auth ? { Authorization: `Basic ${Buffer.from(options.auth).toString('base64')}` } : {}
+  const tls = Object.entries(options).filter(([name, value]) => TLS_OPTIONS.includes(name) && value !== undefined)
+  return {
+    headers: Object.fromEntries(new Headers({ ...basicAuth, ...(options.headers as Record<string, string>) })),
+    // The KubeConfig's other clients ignore HTTPS_PROXY too.
+    network: { tls: Object.fromEntries(tls), proxyUrl: cluster.proxyUrl, useProxyVariables: false },
+    invalidate: () => discardCachedToken(kubeConfig),
+  }
+}

@@ -1,0 +1,43 @@
+// These look at shape, because a process can hold two copies of the classes: the ES module and the CommonJS build.
+import type { ApplyError } from '../api/apply-manifests.ts'
+import type { KubeError } from '../api/kube-error.ts'
+import type { JobFailedError } from '../cache/wait-for.ts'
+
+/**
+ * Whether an error is a {@link KubeError}. Unlike `instanceof`, this recognizes one from another copy of the package.
+ *
+ * @example
+ * ```ts
+ * if (isKubeError(error) && error.reason === 'AlreadyExists') console.log(error.message)
+ * ```
+ */
+export function isKubeError(error: unknown): error is KubeError {
+  const { name, code, reason } = Object(error) as Partial<KubeError>
+  return name === 'KubeError' && typeof code === 'number' && typeof reason === 'string'
+}
+
+/**
+ * Whether an error is an {@link ApplyError}, from any copy of the package.
+ *
+ * @example
+ * ```ts
+ * if (isApplyError(error)) console.log(error.failures.map(({ object }) => object.kind))
+ * ```
+ */
+export function isApplyError(error: unknown): error is ApplyError {
+  const { name, failures, applied } = Object(error) as Partial<ApplyError>
+  return name === 'ApplyError' && Array.isArray(failures) && Array.isArray(applied)
+}
+
+/**
+ * Whether an error is a {@link JobFailedError}, from any copy of the package.
+ *
+ * @example
+ * ```ts
+ * if (isJobFailedError(error)) console.log(error.job.metadata?.name)
+ * ```
+ */
+export function isJobFailedError(error: unknown): error is JobFailedError {
+  const { name, job } = Object(error) as Partial<JobFailedError>
+  return name === 'JobFailedError' && job !== undefined
+}

@@ -1,0 +1,30 @@
+// The `gcp` and `azure` auth providers. kubectl 1.26 removed them, but client-node still accepts them.
+import { jsonOf, messageOf } from '../../lib/platform.ts'
+import type { ProviderConfig } from '../kubeconfig/types.ts'
+import type { Credential } from './credential-cache.ts'
+import { runPlugin } from './run-plugin.ts'
+
+/** Returns the stored access token, or runs `cmd-path` if that has expired. */
+export async function cloudCredential(userName: string, config: ProviderConfig): Promise<Credential> {
+  const { 'access-token': stored, expiry, 'expires-on': expiresOn, 'cmd-path': command, 'cmd-args': args = '' } = config
+  const expiresAt = (expiry ? Date.parse(expiry) : Number(expiresOn) * 1000) || Infinity
+  if (stored && Date.now() < expiresAt) return { token: stored, expiresAt }
+  try {
+    if (!command) throw new Error('it has expired, and there is no "cmd-path"')
+    const output = jsonOf(await runPlugin(`"${command}" ${args}`, [], { shell: true }))
+    const token = select(output, config['token-key'] ?? '{.access_token}')
+    if (!token) throw new Error(`the output of ${command} has no value at "token-key"`)
+    return { token, expiresAt: Date.parse(select(output, config['expiry-key'] ?? '{.token_expiry}')) || undefined }
+  } catch (cause) {
+    throw new Error(`Cannot refresh the access token of user "${userName}" (${messageOf(cause)}); log in again`, {
+      cause,
+    })
+  }
+}
+
+/** Evaluates a path of field names and indexes, such as `{.credential.access_token}`. */
+function select(document: unknown, path: string): string {
+  let value = document
+  for (const name of path.match(/[^{}.[\]'"]+/g) ?? []) value = Reflect.get(Object(value) as object, name)
+  return String(value ?? '')
+}

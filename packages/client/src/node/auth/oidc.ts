@@ -1,0 +1,70 @@
+import { jsonOf, messageOf } from '../../lib/platform.ts'
+import { readKubeconfig } from '../kubeconfig/read.ts'
+import type { Entry, ProviderConfig, User } from '../kubeconfig/types.ts'
+import { saveProviderConfig } from '../kubeconfig/write.ts'
+import type { Credential, CredentialProvider, Warn } from './credential-cache.ts'
+
+/** client-go's allowance for clock skew. */
+const EXPIRY_MARGIN_MS = 10_000
+
+/** Refreshes in flight, by user. A refresh token may be valid only once, so clients share them. */
+const refreshes = new Map<string, Promise<ProviderConfig>>()
+
+/** The `oidc` auth provider. As kubectl does, it writes refreshed tokens back to the kubeconfig. */
+export function oidcProvider(user: Entry<User>, warn: Warn): CredentialProvider {
+  let config: ProviderConfig = user.value['auth-provider']?.config ?? {}
+  return async (): Promise<Credential> => {
+    // Another process may have refreshed the tokens.
+    const stored = storedConfig(user)
+    if (stored && expiryOf(stored) > expiryOf(config)) config = stored
+    const canRefresh = config['refresh-token'] && config['idp-issuer-url'] && config['client-id']
+    const marginMs = canRefresh ? EXPIRY_MARGIN_MS : 0
+    if (Date.now() >= expiryOf(config) - marginMs) {
+      if (!canRefresh) {
+        warn(
+          `FreshRead: user "${user.name}" has no valid id-token and cannot refresh it, so none is sent; log in again`,
+        )
+        return {}
+      }
+      const key = JSON.stringify([user.file, user.name])
+      const pending = refreshes.get(key) ?? refresh(user, config, warn).finally(() => refreshes.delete(key))
+      refreshes.set(key, pending)
+      config = await pending
+    }
+    return { token: config['id-token'], expiresAt: expiryOf(config) - marginMs }
+  }
+}
+
+async function refresh(user: Entry<User>, config: ProviderConfig, warn: Warn): Promise<ProviderConfig> {
+  const { refreshTokens } = await import('./oidc-refresh.ts')
+  const tokens = await refreshTokens(config).catch((cause: unknown) => {
+    throw new Error(
+      `Cannot refresh the OIDC token of user "${user.name}" at ${config['idp-issuer-url']}: ${messageOf(cause)}`,
+      { cause },
+    )
+  })
+  await saveProviderConfig(user, tokens).catch((error: unknown) => {
+    warn(
+      `FreshRead: cannot save the new OIDC tokens in ${user.file} (${messageOf(error)}); you may have to log in again`,
+    )
+  })
+  return { ...config, ...tokens }
+}
+
+/** The user's entry as it is now in the file, unless that is unreadable or for another issuer or client. */
+function storedConfig({ file, name, value }: Entry<User>): ProviderConfig | undefined {
+  try {
+    const stored = readKubeconfig(file).users.find((user) => user.name === name)?.value['auth-provider']?.config
+    const isSame = (key: string): boolean => stored?.[key] === value['auth-provider']?.config?.[key]
+    return isSame('idp-issuer-url') && isSame('client-id') ? stored : undefined
+  } catch {
+    return undefined
+  }
+}
+
+/** When the id-token expires, in milliseconds since the epoch. The API server verifies its signature. */
+function expiryOf(config: ProviderConfig): number {
+  const [, payload = ''] = config['id-token']?.split('.') ?? []
+  const claims = jsonOf(Buffer.from(payload, 'base64url')) as { exp?: number } | undefined
+  return claims ? (claims.exp ?? Infinity) * 1000 : 0
+}

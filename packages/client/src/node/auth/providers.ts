@@ -1,0 +1,60 @@
+import { resolve } from 'node:path'
+import { messageOf } from '../../lib/platform.ts'
+import { readReferencedFile } from '../kubeconfig/read.ts'
+import type { ResolvedContext } from '../kubeconfig/types.ts'
+import { cloudCredential } from './cloud-provider.ts'
+import type { CredentialProvider, Warn } from './credential-cache.ts'
+import { execCredential } from './exec-plugin.ts'
+import { oidcProvider } from './oidc.ts'
+
+/** How often client-go reads a token file again. */
+const TOKEN_FILE_PERIOD_MS = 60_000
+
+/** Selects the source of a user's token. As in kubectl, `tokenFile` comes first, then `token`, then a plugin. */
+export function providerFor(context: ResolvedContext, warn: Warn): CredentialProvider {
+  const { token, tokenFile, 'token-file': legacyFile } = context.user.value
+  let provider: CredentialProvider | undefined = token ? async () => ({ token }) : pluginFor(context, warn)
+  const path = tokenFile || (!token && legacyFile)
+  if (path) provider = tokenFileProvider(resolve(path), provider)
+  return provider ?? (async () => ({}))
+}
+
+/** While the file is missing or empty, this returns its last token, or else that of `fallback`. */
+function tokenFileProvider(path: string, fallback?: CredentialProvider): CredentialProvider {
+  let token: string | undefined
+  return async () => {
+    const expiresAt = Date.now() + TOKEN_FILE_PERIOD_MS
+    try {
+      token = readReferencedFile('tokenFile', path).trim() || token
+    } catch (error) {
+      if (!token && !fallback) throw error
+    }
+    return token || !fallback ? { token, expiresAt } : { expiresAt, ...(await fallback()) }
+  }
+}
+
+function pluginFor(context: ResolvedContext, warn: Warn): CredentialProvider | undefined {
+  const { user } = context
+  const { name, config } = user.value['auth-provider'] ?? {}
+  if (name === 'gcp' || name === 'azure') return () => cloudCredential(user.name, config ?? {})
+  const exec = user.value.exec ?? config?.exec
+  if (exec) return optionalBesideStaticCredential(() => execCredential(exec, context, warn), context, warn)
+  if (config?.['tokenFile']) return tokenFileProvider(config['tokenFile'])
+  if (name === 'oidc') return oidcProvider(user, warn)
+  if (name) warn(`FreshRead: ignoring the unknown auth-provider "${name}" of user "${user.name}"; use an exec plugin`)
+  return undefined
+}
+
+/** kubectl does not run the plugin of a user who has a certificate or a password, so its failure must not be fatal. */
+function optionalBesideStaticCredential(
+  plugin: CredentialProvider,
+  { user: { value: user } }: ResolvedContext,
+  warn: Warn,
+): CredentialProvider {
+  if (!user['client-certificate'] && !user['client-certificate-data'] && !user.username) return plugin
+  return () =>
+    plugin().catch((error: unknown) => {
+      warn(`FreshRead: using the kubeconfig's certificate or password. ${messageOf(error)}`)
+      return { expiresAt: Date.now() + TOKEN_FILE_PERIOD_MS }
+    })
+}

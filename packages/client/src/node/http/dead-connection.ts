@@ -1,0 +1,25 @@
+// HTTP/1.1 has no ping, so a reused connection counts as dead when a request gets no response in time. New connections
+// have no such limit, which lets the retry of a slow read succeed.
+import { type Clock, startTimer } from '../../lib/clock.ts'
+import { parseRequest } from '../../protocol/request-path.ts'
+
+const READ_TIMEOUT_MS = 25_000
+/** A write cannot be retried, so it waits for longer than the 34 seconds that the API server allows it. */
+const WRITE_TIMEOUT_MS = 40_000
+/** The API server allows a collection delete 60 seconds. */
+const DELETE_COLLECTION_TIMEOUT_MS = 65_000
+
+/** Calls `onDead` unless the returned function is called in time. */
+export function expectResponse(clock: Clock, method: string, url: string, onDead: (error: Error) => void): () => void {
+  const timeoutMs = timeoutFor(method, url)
+  const onTimeout = (): void => {
+    const error = new Error(`No response from ${new URL(url).origin} within ${timeoutMs} ms`)
+    onDead(Object.assign(error, { code: 'ETIMEDOUT' }))
+  }
+  return startTimer(clock, onTimeout, timeoutMs)
+}
+
+function timeoutFor(method: string, url: string): number {
+  if (method === 'GET') return READ_TIMEOUT_MS
+  return parseRequest(method, url)?.verb === 'deletecollection' ? DELETE_COLLECTION_TIMEOUT_MS : WRITE_TIMEOUT_MS
+}

@@ -1,0 +1,159 @@
+import { once } from 'node:events'
+import {
+  type IncomingHttpHeaders,
+  type ServerHttp2Session,
+  type ServerHttp2Stream,
+  constants,
+  createSecureServer,
+} from 'node:http2'
+import type { AddressInfo, Socket } from 'node:net'
+import { text } from 'node:stream/consumers'
+import fc from 'fast-check'
+import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
+import { makeCertificate } from '../../../../mock-server/src/hosts/node/certificate.ts'
+import { isNetworkFailure } from '../../adapters/network-error.ts'
+import { systemClock } from '../../lib/clock.ts'
+import { HttpClient } from './http-client.ts'
+import type { HttpRequest } from './types.ts'
+
+const certificate = await makeCertificate(['127.0.0.1'])
+
+afterEach(() => void vi.useRealTimers())
+
+async function start(onStream: (stream: ServerHttp2Stream, headers: IncomingHttpHeaders) => unknown, settings = {}) {
+  const sessions: ServerHttp2Session[] = []
+  const sockets: Socket[] = []
+  const server = createSecureServer({ ...certificate, settings, maxSessionMemory: 100 })
+  server.on('session', (session) => sessions.push(session)).on('connection', (socket) => sockets.push(socket))
+  server.on('stream', (stream, headers) =>
+    onStream(
+      stream.on('error', () => {}),
+      headers,
+    ),
+  )
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  const url = new URL(`https://127.0.0.1:${(server.address() as AddressInfo).port}`)
+  const client = new HttpClient({ tls: { ca: certificate.cert }, useProxyVariables: false }, systemClock)
+  onTestFinished(() => {
+    for (const socket of sockets) socket.destroy()
+    server.close()
+  })
+  const send = (request: Partial<HttpRequest> = {}) => client.fetch({ url, method: 'POST', headers: {}, ...request })
+  return { send, url, server, sessions, sockets }
+}
+
+function reply(stream: ServerHttp2Stream, body: string) {
+  stream.respond()
+  stream.resume().end(body)
+}
+
+it('resends exactly the writes that a GOAWAY declares unprocessed', async () => {
+  const writers = [0, 1, 2, 3, 4, 5]
+  const codes = fc.constantFrom(
+    constants.NGHTTP2_NO_ERROR,
+    constants.NGHTTP2_INTERNAL_ERROR,
+    constants.NGHTTP2_REFUSED_STREAM,
+  )
+  const orders = fc.shuffledSubarray(writers, { minLength: writers.length })
+  const property = fc.asyncProperty(fc.integer({ min: 1, max: 6 }), codes, orders, async (accepted, code, order) => {
+    const held: { stream: ServerHttp2Stream; body: string }[] = []
+    const resent: string[] = []
+    const { send, sessions } = await start(async (stream) => {
+      const body = String((await once(stream, 'data'))[0])
+      if (stream.session !== sessions[0]) {
+        resent.push(body)
+        return reply(stream, body)
+      }
+      if (held.push({ stream, body }) < writers.length) return
+      held.sort((a, b) => a.stream.id! - b.stream.id!)
+      sessions[0]!.goaway(code, held[accepted - 1]!.stream.id)
+      if (code !== constants.NGHTTP2_NO_ERROR) return
+      for (const index of order.filter((one) => one < accepted)) reply(held[index]!.stream, held[index]!.body)
+    })
+    const results = await Promise.all(
+      writers.map((id) =>
+        send({ body: String(id) }).then(
+          (response) => response.text(),
+          () => 'failed',
+        ),
+      ),
+    )
+    const unprocessed = held.slice(accepted).map(({ body }) => body)
+    expect(resent.sort()).toEqual(unprocessed.sort())
+    expect(results).toEqual(writers.map(String).map((id) => (code === 0 || unprocessed.includes(id) ? id : 'failed')))
+  })
+  await fc.assert(property, { numRuns: 15 })
+})
+
+it('gives up on a server that refuses every stream', async () => {
+  const { send } = await start((stream) => stream.close(constants.NGHTTP2_REFUSED_STREAM))
+  await expect(send()).rejects.toThrow('keeps refusing')
+})
+
+it('does not resend a write whose connection was lost', async () => {
+  const { send, sockets } = await start(() => sockets[0]!.destroy())
+  await expect(send()).rejects.toSatisfy(isNetworkFailure)
+  expect(sockets).toHaveLength(1)
+})
+
+it.each(['socket', 'session'])('fails a body whose %s is closed before its end', async (layer) => {
+  const { send, sockets, sessions } = await start((stream) => stream.write('partial'))
+  const reader = (await send()).body!.getReader()
+  await reader.read()
+  const [connection] = layer === 'socket' ? sockets : sessions
+  connection!.destroy()
+  await expect(reader.read()).rejects.toSatisfy(isNetworkFailure)
+})
+
+it("opens more connections when watches fill the server's stream limit", async () => {
+  const { send, sessions } = await start((stream) => stream.respond(), { maxConcurrentStreams: 2 })
+  await Promise.all(Array.from({ length: 5 }, () => send()))
+  expect(sessions).toHaveLength(3)
+})
+
+it('sends and receives many large bodies at once', async () => {
+  const { send } = await start((stream) => stream.pipe(stream))
+  const echo = async () => (await text((await send({ body: 'x'.repeat(2e6) })).body!)).length
+  expect(await Promise.all(Array.from({ length: 8 }, echo))).toEqual(Array(8).fill(2e6))
+})
+
+it('keeps a quiet stream open, and closes the connection after its last stream', async () => {
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
+  let quiet!: ServerHttp2Stream
+  const { send, sessions } = await start((stream) => (quiet = stream).respond())
+  const reader = (await send()).body!.getReader()
+  for (let seconds = 0; seconds < 600; seconds += 12) {
+    vi.advanceTimersByTime(12_000)
+    await once(sessions[0]!, 'ping')
+    await new Promise((resolve) => sessions[0]!.ping(resolve))
+  }
+  quiet.write('event')
+  expect(String((await reader.read()).value)).toBe('event')
+  await Promise.all([reader.cancel(), once(quiet, 'close')])
+  vi.advanceTimersByTime(12_000)
+  await once(sessions[0]!, 'close')
+})
+
+it('lets the other requests proceed when the one that is connecting is aborted', async () => {
+  const { send } = await start((stream) => reply(stream, 'ok'))
+  const controller = new AbortController()
+  const [first, second] = [send({ signal: controller.signal }), send()]
+  controller.abort('reason')
+  await expect(first).rejects.toBe('reason')
+  expect(await (await second).text()).toBe('ok')
+})
+
+it('does not send the token to another origin after a redirect', async () => {
+  const other = await start((stream, headers) => reply(stream, `${headers[':method']} ${headers.authorization}`))
+  const { send } = await start((stream) => stream.respond({ ':status': 307, location: other.url.href }))
+  expect(await (await send({ headers: { authorization: 'Bearer t' } })).text()).toBe('POST undefined')
+})
+
+it('names the server, the cause and the remedy', async () => {
+  const { send, server, url } = await start(() => {})
+  await new Promise((resolve) => server.close(resolve))
+  await expect(send()).rejects.toMatchObject({
+    message: expect.stringMatching(`${url.origin} failed: .*ECONNREFUSED.*; check that the server is running`),
+    cause: { code: 'ECONNREFUSED' },
+  })
+})

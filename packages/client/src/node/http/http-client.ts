@@ -1,0 +1,109 @@
+import { validateHeaderValue } from 'node:http'
+import type { ConnectionOptions } from 'node:tls'
+import type { WebSocket } from 'ws'
+import type { Clock } from '../../lib/clock.ts'
+import { connectionError } from './errors.ts'
+import { globalDispatcherPool, globalTlsOptions } from './global-dispatcher.ts'
+import { isIntercepted } from './interception.ts'
+import { parseProxy, proxyFromEnvironment } from './proxy.ts'
+import { toFetchResponse } from './response.ts'
+import { SocketPool } from './socket-pool.ts'
+import type { HeaderRecord, HttpRequest, HttpResponse, Pool, Route } from './types.ts'
+import { openWebSocket } from './websocket.ts'
+
+export interface NetworkSettings {
+  readonly tls: ConnectionOptions
+  readonly proxyUrl?: string | undefined
+  /** Whether `HTTPS_PROXY` and `HTTP_PROXY` apply when there is no `proxyUrl`. */
+  readonly useProxyVariables: boolean
+}
+
+interface Origin {
+  readonly route: Route
+  readonly pool: Pool
+}
+
+const DEFAULT_HEADERS = { 'accept-encoding': 'gzip', 'user-agent': 'freshread' }
+const REDIRECTS = [301, 302, 303, 307, 308]
+const MAX_REDIRECTS = 20
+
+/** Sends requests with one set of certificates and proxy settings, and follows redirects. */
+export class HttpClient {
+  readonly settings: NetworkSettings
+  readonly #clock: Clock
+  readonly #origins = new Map<string, Origin>()
+
+  constructor(settings: NetworkSettings, clock: Clock) {
+    this.settings = settings
+    this.#clock = clock
+  }
+
+  async fetch(first: HttpRequest): Promise<Response> {
+    let request = first
+    for (let redirects = 0; redirects <= MAX_REDIRECTS; redirects++) {
+      const origin = this.#originOf(request.url)
+      const response = await send(origin, request)
+      const { location } = response.headers
+      if (!REDIRECTS.includes(response.status) || typeof location !== 'string') {
+        return toFetchResponse(response, origin.route, request.signal)
+      }
+      response.body.on('error', () => {}).destroy()
+      request = redirected(request, response.status, new URL(location, request.url))
+    }
+    throw new TypeError(`${first.url.origin} redirected more than ${MAX_REDIRECTS} times; check the server's URL`)
+  }
+
+  /** Returns a socket that is still connecting. */
+  webSocket(url: string, protocols: readonly string[], headers: HeaderRecord): Promise<WebSocket> {
+    const { route } = this.#originOf(new URL(url.replace(/^ws/, 'http')))
+    return openWebSocket(route, url, protocols, { 'user-agent': DEFAULT_HEADERS['user-agent'], ...headers })
+  }
+
+  /** Closes each connection once its requests have finished. */
+  close(): void {
+    for (const { pool } of this.#origins.values()) pool.close()
+  }
+
+  #originOf(url: URL): Origin {
+    // A test against the mock server must not depend on the machine's proxy.
+    const useProxyVariables = this.settings.useProxyVariables && !isIntercepted()
+    const key = `${url.origin} ${useProxyVariables}`
+    const origin = this.#origins.get(key) ?? this.#createOrigin(new URL(url.origin), useProxyVariables)
+    this.#origins.set(key, origin)
+    return origin
+  }
+
+  #createOrigin(origin: URL, useProxyVariables: boolean): Origin {
+    const { proxyUrl, tls: ownTls } = this.settings
+    const hasOwnSettings = proxyUrl || Object.keys(ownTls).length > 0
+    const tls = hasOwnSettings ? ownTls : globalTlsOptions()
+    if (!tls) return { route: { origin, tls: ownTls, proxy: undefined }, pool: globalDispatcherPool }
+    let proxy: URL | undefined
+    if (proxyUrl) proxy = parseProxy(proxyUrl, '"proxy-url" in the kubeconfig')
+    else if (useProxyVariables) proxy = proxyFromEnvironment(origin)
+    const route = { origin, tls, proxy }
+    return { route, pool: new SocketPool(route, this.#clock) }
+  }
+}
+
+async function send({ pool, route }: Origin, request: HttpRequest): Promise<HttpResponse> {
+  // Node sends the body of a DELETE without a length unless it is given one.
+  const length = request.body === undefined ? {} : { 'content-length': String(Buffer.byteLength(request.body)) }
+  try {
+    // Over HTTP/2 an invalid header can be dropped silently, which would change the caller's identity.
+    for (const [name, value] of Object.entries(request.headers)) validateHeaderValue(name, String(value))
+    return await pool.send({ ...request, headers: { ...DEFAULT_HEADERS, ...request.headers, ...length } })
+  } catch (error) {
+    request.signal?.throwIfAborted()
+    throw connectionError(error, route)
+  }
+}
+
+/** Follows the rules of fetch. */
+function redirected(request: HttpRequest, status: number, url: URL): HttpRequest {
+  const becomesGet = status === 303 || (status < 303 && request.method === 'POST')
+  const dropped = url.origin === request.url.origin ? [] : ['authorization', 'cookie', 'host', 'proxy-authorization']
+  if (becomesGet) dropped.push('content-type')
+  const headers = Object.fromEntries(Object.entries(request.headers).filter(([name]) => !dropped.includes(name)))
+  return { ...request, url, headers, ...(becomesGet && { method: 'GET', body: undefined }) }
+}

@@ -1,0 +1,152 @@
+import http2, { type ClientHttp2Session, type ClientHttp2Stream } from 'node:http2'
+import type { Socket } from 'node:net'
+import { PassThrough, type Readable } from 'node:stream'
+import { codedError } from './errors.ts'
+import { announceHttp2Request } from './interception.ts'
+import type { HttpRequest, HttpResponse } from './types.ts'
+
+const { NGHTTP2_CANCEL, NGHTTP2_REFUSED_STREAM } = http2.constants
+
+/** Finding a dead connection takes up to twice this time, which leaves room for a retry within `maxWaitMs`. */
+const PING_INTERVAL_MS = 12_000
+
+// Go's values. With the protocol's 64 KiB windows, a large list needs many round trips.
+const STREAM_WINDOW_BYTES = 4 * 2 ** 20
+const CONNECTION_WINDOW_BYTES = 2 ** 30
+const INITIAL_MAX_STREAMS = 100
+
+/** Node resets new streams while more than this is queued, and its default is only three large objects. */
+const MAX_SESSION_MEMORY_MB = 4096
+
+const HTTP1_HEADERS = new Set(['connection', 'host', 'keep-alive', 'proxy-connection', 'transfer-encoding', 'upgrade'])
+
+/** One HTTP/2 connection. It keeps the process alive only while it has requests. */
+export class Http2Connection {
+  readonly #socket: Socket
+  readonly #session: ClientHttp2Session
+  #streams = 0
+  #maxStreams = INITIAL_MAX_STREAMS
+  #goaway: { readonly code: number; readonly lastStreamId: number } | undefined
+  #isClosing = false
+  #wasUsedSinceCheck = false
+  /** The socket's `bytesRead` when the outstanding ping was sent. */
+  #bytesReadAtPing: number | undefined
+
+  constructor(origin: URL, socket: Socket, onClose: () => void) {
+    this.#socket = socket
+    const session = http2.connect(origin, {
+      createConnection: () => socket,
+      maxSessionMemory: MAX_SESSION_MEMORY_MB,
+      settings: { enablePush: false, initialWindowSize: STREAM_WINDOW_BYTES },
+    })
+    this.#session = session
+    const healthCheck = setInterval(() => this.#checkHealth(), PING_INTERVAL_MS)
+    // In jsdom, a timer is a number.
+    healthCheck.unref?.()
+    session.unref()
+    session.on('connect', () => session.destroyed || session.setLocalWindowSize(CONNECTION_WINDOW_BYTES))
+    session.on('remoteSettings', ({ maxConcurrentStreams = Infinity }) => (this.#maxStreams = maxConcurrentStreams))
+    session.on('goaway', (code, lastStreamId) => (this.#goaway = { code, lastStreamId }))
+    // Each stream receives the error too.
+    session.on('error', () => {})
+    session.on('close', () => {
+      clearInterval(healthCheck)
+      socket.destroy()
+      onClose()
+    })
+  }
+
+  /** Watches never finish, so a request must not queue behind them at the server's stream limit. */
+  get hasCapacity(): boolean {
+    const isOpen = !this.#goaway && !this.#session.closed && !this.#session.destroyed && !this.#socket.destroyed
+    return isOpen && this.#streams < this.#maxStreams
+  }
+
+  /** Resolves with `undefined` if the server declares that it has not processed the request. */
+  send(request: HttpRequest): Promise<HttpResponse | undefined> {
+    const { signal } = request
+    return new Promise((resolve, reject) => {
+      const stream = this.#openStream(request)
+      const onAbort = (): void => cancel(stream)
+      const onFailure = (error?: Error): void => {
+        signal?.removeEventListener('abort', onAbort)
+        if (this.#isUnprocessed(stream)) resolve(undefined)
+        else reject(error ?? closedEarly())
+      }
+      signal?.addEventListener('abort', onAbort)
+      stream.on('error', onFailure).on('close', onFailure)
+      stream.on('response', ({ ':status': status, ...headers }) => {
+        signal?.removeEventListener('abort', onAbort)
+        stream.off('error', onFailure).off('close', onFailure)
+        resolve({ status: Number(status), headers, body: bodyOf(stream) })
+      })
+    })
+  }
+
+  /** Closes the connection once its requests have finished. */
+  close(): void {
+    // After `session.close()`, Node would send no more pings for the open watches.
+    this.#isClosing = true
+    if (this.#streams === 0) this.#session.destroy()
+  }
+
+  #openStream({ url, method, headers, body }: HttpRequest): ClientHttp2Stream {
+    const path = url.pathname + url.search
+    announceHttp2Request({ origin: url.origin, method, path }, this.#socket)
+    const fields = Object.fromEntries(Object.entries(headers).filter(([name]) => !HTTP1_HEADERS.has(name)))
+    const stream = this.#session.request(
+      { ':method': method, ':authority': headers['host'] ?? url.host, ':path': path, ...fields },
+      { endStream: body === undefined },
+    )
+    if (body !== undefined) stream.end(body)
+    this.#wasUsedSinceCheck = true
+    if (this.#streams++ === 0) this.#session.ref()
+    return stream.once('close', () => {
+      if (--this.#streams > 0) return
+      this.#session.unref()
+      if (this.#isClosing || this.#goaway) this.#session.destroy()
+    })
+  }
+
+  /** RFC 9113, section 8.7. */
+  #isUnprocessed({ id = 0, rstCode }: ClientHttp2Stream): boolean {
+    if (this.#goaway && id > this.#goaway.lastStreamId) return true
+    // Node copies a GOAWAY's code to every stream, including those that were processed.
+    return rstCode === NGHTTP2_REFUSED_STREAM && this.#goaway?.code !== NGHTTP2_REFUSED_STREAM
+  }
+
+  #checkHealth(): void {
+    if (this.#session.destroyed) return
+    if (this.#streams === 0 && !this.#wasUsedSinceCheck) return this.close()
+    this.#wasUsedSinceCheck = false
+    // On a slow link the reply to a ping waits behind data, which is a sign of life too.
+    if (this.#bytesReadAtPing === this.#socket.bytesRead) {
+      this.#session.destroy(codedError('ETIMEDOUT', `no reply to an HTTP/2 ping within ${PING_INTERVAL_MS} ms`))
+      this.#socket.destroy()
+      return
+    }
+    this.#bytesReadAtPing = this.#socket.bytesRead
+    this.#session.ping(() => (this.#bytesReadAtPing = undefined))
+  }
+}
+
+/** Node ends a stream normally when its connection is lost, which would make a truncated body look complete. */
+function bodyOf(stream: ClientHttp2Stream): Readable {
+  const body = new PassThrough().on('error', () => {})
+  stream.on('error', (error) => body.destroy(error))
+  stream.on('end', () => (stream.rstCode ? body.destroy(closedEarly()) : body.end()))
+  stream.on('close', () => body.writableEnded || body.destroy(closedEarly()))
+  body.on('close', () => cancel(stream))
+  return stream.pipe(body, { end: false })
+}
+
+/** Releases the stream at once, even if its connection is dead or its data is unread. */
+function cancel(stream: ClientHttp2Stream): void {
+  if (stream.destroyed) return
+  stream.close(NGHTTP2_CANCEL)
+  stream.destroy()
+}
+
+function closedEarly(): Error {
+  return codedError('ECONNRESET', 'it was closed before the response was complete')
+}

@@ -1,0 +1,153 @@
+import http, { type Agent, type ClientRequestArgs } from 'node:http'
+import https from 'node:https'
+import type { Socket } from 'node:net'
+import type { TLSSocket } from 'node:tls'
+import type { Clock } from '../../lib/clock.ts'
+import { abortable } from '../../lib/deadline.ts'
+import { expectResponse } from './dead-connection.ts'
+import { dial, dialProxy } from './dial.ts'
+import { codedError } from './errors.ts'
+import { Http2Connection } from './http2-connection.ts'
+import { isSocks, proxyHeaders } from './proxy.ts'
+import type { HttpRequest, HttpResponse, Pool, Route } from './types.ts'
+
+/** Below the 5 seconds after which many servers close an idle HTTP/1.1 connection. */
+const IDLE_TIMEOUT_MS = 4000
+
+/** Ends the loop with a server that refuses every request. */
+const MAX_ATTEMPTS = 30
+
+/** Cancels an HTTP/1.1 request, before it is written, because its new connection negotiated HTTP/2. */
+class NegotiatedHttp2 extends Error {}
+
+/** Node removes `signal` from the options that it passes to an agent. */
+type DialOptions = ClientRequestArgs & { readonly dialSignal?: AbortSignal | undefined }
+
+/**
+ * HTTP/2 and HTTP/1.1 connections to one origin. Every connection starts from an `http.request()`, so libraries that
+ * mock that function see a request before it touches the network.
+ */
+export class SocketPool implements Pool {
+  readonly #route: Route
+  readonly #clock: Clock
+  readonly #module: typeof http | typeof https
+  /** An HTTP proxy forwards plain HTTP without a tunnel. */
+  readonly #forwardProxy: URL | undefined
+  readonly #agent: Agent
+  readonly #http2 = new Set<Http2Connection>()
+  /** A connection in progress that other requests wait for, since they can share it if it is HTTP/2. */
+  #negotiation: Promise<unknown> | undefined
+  #expectsHttp2: boolean
+  #isAgentWrapped = false
+
+  constructor(route: Route, clock: Clock) {
+    const isSecure = route.origin.protocol === 'https:'
+    this.#route = route
+    this.#clock = clock
+    this.#module = isSecure ? https : http
+    this.#expectsHttp2 = isSecure
+    this.#forwardProxy = !isSecure && route.proxy && !isSocks(route.proxy) ? route.proxy : undefined
+    this.#agent = this.#createAgent()
+  }
+
+  async send(request: HttpRequest): Promise<HttpResponse> {
+    for (let attempts = 0; attempts < MAX_ATTEMPTS;) {
+      request.signal?.throwIfAborted()
+      const connection = [...this.#http2].find(({ hasCapacity }) => hasCapacity)
+      if (!connection && this.#negotiation) {
+        await abortable(this.#negotiation, request.signal)
+        continue
+      }
+      const response = await (connection ? connection.send(request) : this.#sendHttp1(request))
+      if (response) return response
+      attempts++
+    }
+    throw codedError('ECONNREFUSED', 'the server keeps refusing the request')
+  }
+
+  close(): void {
+    for (const connection of this.#http2) connection.close()
+    this.#closeIdleSockets()
+  }
+
+  /** Resolves with `undefined` if the request should use HTTP/2 instead. */
+  #sendHttp1({ url, method, headers, body, signal }: HttpRequest): Promise<HttpResponse | undefined> {
+    const proxy = this.#forwardProxy
+    const forwarding = proxy && { path: url.href, headers: { ...headers, ...proxyHeaders(proxy) } }
+    const options: DialOptions = { agent: this.#agent, method, headers, dialSignal: signal, ...forwarding }
+    return new Promise((resolve, reject) => {
+      const request = this.#module.request(url.href, options)
+      this.#isAgentWrapped = Reflect.get(request, 'agent') !== this.#agent
+      const onAbort = (): void => void request.destroy()
+      const onDead = (error: Error): void => {
+        this.#closeIdleSockets()
+        request.destroy(error)
+      }
+      const cancelTimer = request.reusedSocket ? expectResponse(this.#clock, method, url.href, onDead) : undefined
+      const stopWaiting = (): void => {
+        cancelTimer?.()
+        signal?.removeEventListener('abort', onAbort)
+      }
+      signal?.addEventListener('abort', onAbort)
+      request.on('error', (error) => {
+        stopWaiting()
+        if (error instanceof NegotiatedHttp2) resolve(undefined)
+        else reject(error)
+      })
+      request.on('response', (message) => {
+        stopWaiting()
+        resolve({
+          status: message.statusCode!,
+          statusText: message.statusMessage,
+          headers: message.headers,
+          body: message,
+        })
+      })
+      // With a string, Node would encode the headers as UTF-8 too.
+      request.end(body === undefined ? undefined : Buffer.from(body))
+    })
+  }
+
+  #createAgent(): Agent {
+    const agent: Agent = new this.#module.Agent({ keepAlive: true, timeout: IDLE_TIMEOUT_MS })
+    const connectDirectly = agent.createConnection.bind(agent)
+    agent.createConnection = (options: DialOptions, callback) => {
+      // nock and msw 2 wrap the agent, and need a socket synchronously to pass a request through.
+      if (this.#isAgentWrapped && !this.#route.proxy) return connectDirectly({ ...options, ...this.#route.tls })
+      this.#connect(options.dialSignal).then(
+        (socket) => callback!(null, socket),
+        (error: Error) => callback!(error, undefined as never),
+      )
+      return undefined
+    }
+    return agent
+  }
+
+  #connect(signal: AbortSignal | undefined): Promise<Socket> {
+    if (this.#forwardProxy) return dialProxy(this.#forwardProxy, this.#route, signal)
+    const connecting = this.#negotiate(signal).finally(() => (this.#negotiation = undefined))
+    if (this.#expectsHttp2) {
+      // The waiting requests share a network failure, but not this caller's abort.
+      this.#negotiation = connecting.catch((error: unknown) => {
+        if (!(error instanceof NegotiatedHttp2) && !signal?.aborted) throw error
+      })
+      this.#negotiation.catch(() => {})
+    }
+    return connecting
+  }
+
+  async #negotiate(signal: AbortSignal | undefined): Promise<Socket> {
+    // The server's preference decides. MSW, which has no HTTP/2, picks the first.
+    const protocols = process.env['DISABLE_HTTP2'] ? ['http/1.1'] : ['http/1.1', 'h2']
+    const socket = await dial(this.#route, protocols, signal)
+    this.#expectsHttp2 = (socket as TLSSocket).alpnProtocol === 'h2'
+    if (!this.#expectsHttp2) return socket
+    const connection = new Http2Connection(this.#route.origin, socket, () => void this.#http2.delete(connection))
+    this.#http2.add(connection)
+    throw new NegotiatedHttp2()
+  }
+
+  #closeIdleSockets(): void {
+    for (const socket of Object.values(this.#agent.freeSockets).flat()) socket?.destroy()
+  }
+}

@@ -1,0 +1,35 @@
+import type { Readable } from 'node:stream'
+import type { ConnectionOptions } from 'node:tls'
+
+/** Lower-cased names. Each value of an array is sent as a header of its own. */
+export type HeaderRecord = Readonly<Record<string, string | string[]>>
+
+export interface HttpRequest {
+  readonly url: URL
+  readonly method: string
+  readonly headers: HeaderRecord
+  readonly body?: string | undefined
+  readonly signal?: AbortSignal | undefined
+}
+
+export interface HttpResponse {
+  readonly status: number
+  readonly statusText?: string | undefined
+  readonly headers: Readonly<Record<string, string | string[] | undefined>>
+  /** Not yet decompressed. Destroying it cancels the request. */
+  readonly body: Readable
+}
+
+/** How connections to one origin are opened. */
+export interface Route {
+  readonly origin: URL
+  readonly tls: ConnectionOptions
+  readonly proxy: URL | undefined
+}
+
+/** Reusable connections to one origin. */
+export interface Pool {
+  send(request: HttpRequest): Promise<HttpResponse>
+  /** Closes each connection once its requests have finished. */
+  close(): void
+}

@@ -1,0 +1,123 @@
+import type { ConnectionOptions } from 'node:tls'
+import { type Credential, CredentialCache, type Warn } from './auth/credential-cache.ts'
+import { impersonationHeaders } from './auth/impersonation.ts'
+import { providerFor } from './auth/providers.ts'
+import type { CredentialSource, Credentials } from './connection.ts'
+import { isLoopback } from './http/address.ts'
+import { basicAuth, basicAuthOf } from './http/basic-auth.ts'
+import type { HeaderRecord } from './http/types.ts'
+import { loadContext } from './kubeconfig/load.ts'
+import { readPem } from './kubeconfig/read.ts'
+import type { ResolvedContext } from './kubeconfig/types.ts'
+
+interface Identity {
+  readonly context: ResolvedContext
+  readonly headers: HeaderRecord
+  readonly cache: CredentialCache
+}
+
+/** The current credentials of one kubeconfig context. */
+export class KubeconfigCredentials implements CredentialSource {
+  readonly server: string
+  readonly namespace: string
+  readonly isShared = true
+  readonly #files: readonly string[]
+  readonly #warn: Warn
+  #identity: Identity
+  #wasRejected = false
+
+  constructor(files: readonly string[], contextName: string | undefined, warn: Warn) {
+    const context = loadContext(files, contextName)
+    this.server = baseUrlOf(context)
+    this.namespace = context.namespace
+    this.#files = files
+    this.#warn = warn
+    this.#identity = identityOf(context, warn)
+  }
+
+  async load(signal?: AbortSignal): Promise<Credentials> {
+    if (this.#wasRejected) this.#reload()
+    this.#wasRejected = false
+    const { context, headers, cache } = this.#identity
+    const credential = await cache.get(signal)
+    return {
+      headers: credential.token ? { ...headers, authorization: `Bearer ${credential.token}`.trim() } : headers,
+      network: {
+        tls: tlsOptions(context, credential),
+        proxyUrl: context.cluster['proxy-url'],
+        useProxyVariables: true,
+      },
+      invalidate: () => {
+        cache.invalidate(credential)
+        this.#wasRejected = true
+      },
+    }
+  }
+
+  /** A login command may have written a new token or certificate into the file itself. */
+  #reload(): void {
+    const previous = this.#identity.context
+    let context: ResolvedContext
+    try {
+      context = loadContext(this.#files, previous.name)
+    } catch {
+      // The file was temporary or is being rewritten. The loaded plugin or token file may still work.
+      return
+    }
+    if (baseUrlOf(context) !== this.server) {
+      throw new Error(`The context "${previous.name}" no longer refers to ${this.server}; create a new client`)
+    }
+    if (JSON.stringify(context) !== JSON.stringify(previous)) this.#identity = identityOf(context, this.#warn)
+  }
+}
+
+function baseUrlOf({ url }: ResolvedContext): string {
+  return url.origin + url.pathname.replace(/\/+$/, '')
+}
+
+function identityOf(context: ResolvedContext, warn: Warn): Identity {
+  const { url, cluster, user } = context
+  const authenticated = maySendCredentials(context) ? context : { ...context, user: { ...user, value: {} } }
+  const { username, password } = authenticated.user.value
+  const authorization = basicAuthOf(url) ?? (username && basicAuth(username, password))
+  return {
+    context,
+    cache: new CredentialCache(providerFor(authenticated, warn)),
+    headers: {
+      ...impersonationHeaders(user, warn),
+      ...(authorization && { authorization }),
+      ...(cluster['disable-compression'] === true && { 'accept-encoding': 'identity' }),
+    },
+  }
+}
+
+/** kubectl sends no credentials over plain HTTP. Programs written for client-node rely on these exceptions. */
+function maySendCredentials({ url, cluster }: ResolvedContext): boolean {
+  return (
+    url.protocol === 'https:' ||
+    isLoopback(url) ||
+    cluster['insecure-skip-tls-verify'] === true ||
+    !!cluster['proxy-url']
+  )
+}
+
+/** Reads certificate files on each call, so that a rotation takes effect at once. */
+function tlsOptions(
+  { url, cluster, user: { value: user } }: ResolvedContext,
+  credential: Credential,
+): ConnectionOptions {
+  const ca = readPem(cluster, 'certificate-authority')
+  const cert = credential.cert || readPem(user, 'client-certificate')
+  const key = cert && (credential.key || readPem(user, 'client-key'))
+  const servername = cluster['tls-server-name']
+  return {
+    // Buffers, because Node would take an empty string to mean the system's CAs, or no certificate.
+    ...(ca !== undefined && { ca: Buffer.from(ca) }),
+    ...(cert !== undefined && { cert: Buffer.from(cert) }),
+    ...(key !== undefined && { key: Buffer.from(key) }),
+    ...(servername && { servername }),
+    // Any option keeps `kubectl proxy` traffic away from the application's global dispatcher.
+    ...(url.protocol === 'http:' && isLoopback(url) && { rejectUnauthorized: true }),
+    ...(cluster['insecure-skip-tls-verify'] === true && { rejectUnauthorized: false }),
+  }
+}
