@@ -61,6 +61,7 @@ export type {
 } from './api/types/inference.ts'
 export type { Wire } from './api/types/wire.ts'
 export { KubeError, isConflict, isGone, isNotFound } from './api/kube-error.ts'
+export { isApplyError, isJobFailedError, isKubeError } from './integrations/error-guards.ts'
 export type { CallLimits } from './lib/deadline.ts'
 export type { ByteStream } from './protocol/json-lines.ts'
 export { KubeCache } from './cache/kube-cache.ts'
