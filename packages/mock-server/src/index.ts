@@ -15,7 +15,14 @@ export type {
 export { isLoadError, type LoadError, type LoadFailure } from './server/load/errors.ts'
 export type { LoadOptions } from './server/load/load.ts'
 export type { LoadInput, LoadSource, TypedObject } from './server/load/source.ts'
-export type { Cluster, PodFilter, PodUsage, ResourceUsage } from './cluster/cluster.ts'
+export type {
+  Cluster,
+  PodFilter,
+  PodUsage,
+  ResourceUsage,
+  SettledController,
+  SettledOptions,
+} from './cluster/cluster.ts'
 export type {
   ContainerContext,
   ContainerFileSystem,

@@ -23,6 +23,32 @@ export interface PodFilter {
   readonly labelSelector?: string
 }
 
+/** The part of the client's `Controller` that `settled()` uses. */
+export interface SettledController {
+  whenIdle(options: { readonly signal: AbortSignal; readonly skipDelays: boolean }): Promise<void>
+  isReady(): boolean
+  inspect(): { readonly name: string }
+  pendingKeys(): string[]
+  on(event: 'finished', listener: () => void): unknown
+  off(event: 'finished', listener: () => void): unknown
+}
+
+/** Options of `cluster.settled()`. */
+export interface SettledOptions {
+  readonly timeoutMs?: number
+  readonly skipDelays?: boolean
+  /**
+   * Your own controllers, which must be idle at the same time as the cluster.
+   *
+   * @example
+   * ```ts
+   * await websites.create(website)
+   * await kube.cluster.settled({ controllers: [controller] })
+   * ```
+   */
+  readonly controllers?: readonly SettledController[]
+}
+
 /** Test controls of the simulated cluster. They reject unless the server has the `cluster` option. */
 export interface Cluster {
   /**
@@ -32,7 +58,7 @@ export interface Cluster {
    * @param options `timeoutMs` is in real time. Default: 60 s, or 3 s without progress while a cache holds back changes
    * @throws Error on timeout, listing what is still busy
    */
-  settled(options?: { readonly timeoutMs?: number; readonly skipDelays?: boolean }): Promise<void>
+  settled(options?: SettledOptions): Promise<void>
   /** Adds or replaces an image, for containers that start from now on. It stays registered after a reset or restore. */
   registerImage(name: string, image: ContainerFunction | ImageDefinition): Promise<void>
   /** Ends a running container at once. The pod's restart policy decides what follows. */

@@ -2,6 +2,7 @@ import { parseRequest } from '@freshread/client'
 import type { Clock } from '@freshread/core'
 import { randomFrom } from '../lib/random.ts'
 import type { ClusterContext, Component } from './framework/component.ts'
+import { keyOf } from './framework/objects.ts'
 import type { ClusterDelays, Delay } from './options.ts'
 
 type Step = Exclude<keyof ClusterDelays, 'seed'>
@@ -86,20 +87,22 @@ export class Delays {
   }
 
   #controllerFactory(step: Step, context: ClusterContext): ClusterContext['controller'] {
-    return (spec) => {
+    return (options) => {
       const byKey = new Map<string, Countdown>()
-      this.#controllers.push({ resource: spec.informer.resource.name, byKey })
+      this.#controllers.push({ resource: options.for.resource.name, byKey })
+      const delayed = async <R>(key: string, reconcile: () => R): Promise<Awaited<R> | undefined> => {
+        const countdown = byKey.get(key) ?? this.begin(step, (): void => controller.enqueue(key))
+        byKey.set(key, countdown)
+        if (!countdown.isOver) return undefined
+        const result = await reconcile()
+        // Only after a success: delaying a retry would count as one, and reset the key's backoff.
+        byKey.delete(key)
+        return result
+      }
       const controller = context.controller({
-        ...spec,
-        reconcile: async (object, key) => {
-          const countdown = byKey.get(key) ?? this.begin(step, (): void => controller.enqueue(key))
-          byKey.set(key, countdown)
-          if (!countdown.isOver) return undefined
-          const result = await spec.reconcile(object, key)
-          // Only after a success: delaying a retry would count as one, and reset the key's backoff.
-          byKey.delete(key)
-          return result
-        },
+        ...options,
+        reconcile: (object, call) => delayed(keyOf(object), () => options.reconcile(object, call)),
+        reconcileMissing: (key, call) => delayed(key, () => options.reconcileMissing?.(key, call)),
       })
       return controller
     }

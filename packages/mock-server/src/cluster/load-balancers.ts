@@ -18,9 +18,9 @@ export function loadBalancerController(context: ClusterContext): void {
 
   context.controller({
     name: 'load-balancers',
-    informer: services,
+    for: services,
     async reconcile(service) {
-      if (service?.spec.type !== 'LoadBalancer' || addressesOf(service).length > 0) return
+      if (service.spec.type !== 'LoadBalancer' || addressesOf(service).length > 0) return
       const loadBalancer = { ingress: [{ ip: allocate() }] }
       await context.api('services').status.update({ ...service, status: { ...service.status, loadBalancer } })
     },

@@ -1,5 +1,6 @@
 import { messageOf, yieldMacrotask } from '@freshread/core/apiserver'
 import type { KubeRequest } from '../apiserver/endpoints/wire/message.ts'
+import type { SettledOptions } from '../cluster/cluster.ts'
 import type { ClusterHandles } from '../cluster/components.ts'
 import type { ComponentManager } from '../cluster/framework/manager.ts'
 import type { ContainerFunction, ImageDefinition } from '../cluster/kubelet/container-api.ts'
@@ -7,6 +8,7 @@ import type { ClusterOptions } from '../cluster/options.ts'
 import { loopbackConnection } from './cluster-connection.ts'
 import type { Components } from './components.ts'
 import type { KubeServerOptions } from './options.ts'
+import { settleWithControllers } from './settle-with-controllers.ts'
 
 const DISABLED = 'The server has no simulated cluster; pass the option cluster: true, or the flag --cluster'
 const MAX_TIMEOUT_MS = 2 ** 31 - 1
@@ -15,9 +17,10 @@ const OVERTAKE_TIMEOUT_MS = 2000
 
 /** Loads the simulated cluster on demand, and ties it to the server's lifecycle. */
 export class ClusterHost {
-  /** Whether there is a whole cluster, rather than none or only the garbage collector. */
+  /** Whether there is a whole cluster, rather than none or only its garbage collector or namespace controller. */
   readonly enabled: boolean
   readonly #hasComponents: boolean
+  readonly #controllerNames: readonly string[]
   readonly #parts: Components
   #options: ClusterOptions
   #manager: ComponentManager | undefined
@@ -30,9 +33,10 @@ export class ClusterHost {
 
   constructor(parts: Components, { cluster = false, controllers = [] }: KubeServerOptions) {
     this.#parts = parts
+    this.#controllerNames = controllers
     this.#options = typeof cluster === 'object' ? cluster : {}
     this.enabled = cluster !== false
-    this.#hasComponents = this.enabled || controllers.includes('garbagecollector')
+    this.#hasComponents = this.enabled || controllers.includes('garbagecollector') || controllers.includes('namespace')
     if (this.#hasComponents) this.#holdClientsUntil(this.#start(true))
   }
 
@@ -59,18 +63,24 @@ export class ClusterHost {
     this.#options = { ...this.#options, images: { ...this.#options.images, [name]: image } }
   }
 
-  async settled(options: { readonly timeoutMs?: number; readonly skipDelays?: boolean } = {}): Promise<void> {
+  async settled(options: SettledOptions = {}): Promise<void> {
     if (!this.#hasComponents) throw new Error(DISABLED)
-    const { timeoutMs, skipDelays = true, ...others } = options
+    const { timeoutMs, skipDelays = true, controllers = [], ...others } = options
     const hasValidValues = (timeoutMs === undefined || timeoutMs > 0) && typeof skipDelays === 'boolean'
     if (typeof options !== 'object' || Object.keys(others).length > 0 || !hasValidValues) {
-      throw new TypeError('settled: expected an object with timeoutMs (a number > 0) or skipDelays (a boolean)')
+      throw new TypeError(
+        'settled: expected an object with timeoutMs (a number > 0), skipDelays (a boolean) or controllers',
+      )
     }
+    if (!Array.isArray(controllers) || !controllers.every((controller) => 'whenIdle' in Object(controller))) {
+      throw new TypeError('settled: option "controllers" must be an array of Controller objects')
+    }
+    const limits = { timeoutMs: timeoutMs && Math.min(Math.ceil(timeoutMs), MAX_TIMEOUT_MS) }
+    const settle = (): Promise<void> =>
+      settleWithControllers(async () => this.#manager?.settled(limits), { ...limits, controllers, skipDelays })
     // A reset during the wait replaces the components.
     for (let ready; ready !== this.#ready;) {
       await (ready = this.#ready)
-      const settle = async (): Promise<void> =>
-        this.#manager?.settled({ timeoutMs: timeoutMs && Math.min(Math.ceil(timeoutMs), MAX_TIMEOUT_MS) })
       await (skipDelays ? this.#withoutDelays(settle) : settle())
     }
   }
@@ -146,7 +156,7 @@ export class ClusterHost {
       this.#options,
     ))
     if (this.enabled) this.#handles = cluster.addClusterComponents(manager)
-    else cluster.addGarbageCollector(manager)
+    else cluster.addLifecycleControllers(manager, this.#controllerNames)
     const giveUp = (): boolean => this.#hasStalledWatch()
     const started = manager.start({ bootstrap })
     const settled = this.#withoutDelays(() => manager.settled({ giveUp, timeoutMs: MAX_TIMEOUT_MS }))

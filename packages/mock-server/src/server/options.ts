@@ -111,9 +111,9 @@ export interface KubeServerOptions {
   readonly audit?: AuditPolicy | Exclude<AuditLevel, 'None'>
 }
 
-/** The controllers to run. A cluster brings its own namespace controller, which lets pods terminate gracefully. */
+/** The controllers to run. A cluster runs all of them. */
 export function enabledControllers({ cluster, controllers, authorize }: KubeServerOptions): readonly ControllerName[] {
-  if (cluster) return CONTROLLERS.filter((name) => name !== 'namespace')
+  if (cluster) return CONTROLLERS
   return controllers ?? (authorize === 'rbac' ? ['clusterrole-aggregation'] : [])
 }
 

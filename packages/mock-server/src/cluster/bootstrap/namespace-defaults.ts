@@ -45,9 +45,9 @@ function inEachNamespace(
   context
     .controller({
       name: `default-${resource}`,
-      informer: context.informer('namespaces'),
+      for: context.informer('namespaces'),
       async reconcile(namespace) {
-        if (namespace && !namespace.metadata.deletionTimestamp) await ensure(namespace.metadata.name)
+        if (!namespace.metadata.deletionTimestamp) await ensure(namespace.metadata.name)
       },
     })
     .watches(context.informers.builtIn(resource), ({ metadata }: ApiObject) =>

@@ -18,10 +18,10 @@ export function tokenSecretController(context: ClusterContext): void {
   context
     .controller({
       name: 'serviceaccount-token',
-      informer: secrets,
+      for: secrets,
       filter: isTokenSecret,
       async reconcile(secret) {
-        if (secret && isTokenSecret(secret) && !secret.metadata.deletionTimestamp) await syncSecret(context, secret)
+        if (isTokenSecret(secret) && !secret.metadata.deletionTimestamp) await syncSecret(context, secret)
       },
     })
     .watches(context.informer('serviceaccounts'), ({ metadata }) =>

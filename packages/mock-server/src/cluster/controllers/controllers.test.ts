@@ -1,8 +1,8 @@
 // test/conformance/cluster compares settled states with the real controllers. These tests cover what happens in between.
+import { isConditionTrue } from '@freshread/client'
 import { expect, test } from 'vitest'
 import { startCluster } from '../../../test/cluster.ts'
 import { jobSpec, observeStates, podTemplate, runTasks, workload } from '../../../test/workloads.ts'
-import { hasCondition } from '../framework/objects.ts'
 
 const metadata = { name: 'a' }
 const service = { metadata, spec: { selector: { app: 'a' }, ports: [{ port: 80 }] } }
@@ -51,7 +51,7 @@ test.each([
   await observeStates(api('pods'), (pods) => {
     const active = pods.filter((pod) => !pod.metadata.deletionTimestamp)
     seen.most = Math.max(seen.most, active.length)
-    seen.least = Math.min(seen.least, active.filter((pod) => hasCondition(pod, 'Ready')).length)
+    seen.least = Math.min(seen.least, active.filter((pod) => isConditionTrue(pod, 'Ready')).length)
   })
   await api(resource).patch('a', { spec: { template: podTemplate('a', 'v2') } })
   await settled()
@@ -71,7 +71,7 @@ test('a Job fails at its deadline even though its pods are rejected', async () =
   const template = { spec: { ...jobSpec('exit 0').template.spec, serviceAccountName: 'missing' } }
   await api('jobs').create({ metadata, spec: { template, activeDeadlineSeconds: 3 } })
   await step(3000)
-  expect(hasCondition(await api('jobs').get('a'), 'Failed')).toBe(true)
+  expect(isConditionTrue(await api('jobs').get('a'), 'Failed')).toBe(true)
 })
 
 test('a CronJob runs at each scheduled time within one step of the clock', async () => {

@@ -1,9 +1,9 @@
+import { isConditionTrue } from '@freshread/client'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { startCluster } from '../../../test/cluster.ts'
 import { jobSpec, observeStates, podTemplate, runTasks, workload } from '../../../test/workloads.ts'
 import { ignoreStatus } from '../framework/errors.ts'
-import { hasCondition } from '../framework/objects.ts'
 // Loaded here, so that the server's lazy import does not count against the first run's time limit.
 import '../index.ts'
 import { sumOf } from './common/counts.ts'
@@ -109,7 +109,7 @@ async function checkConvergence(maxSurge: number, actions: Action[]) {
     const [owner] = await list(target)
     const actual = pods
       .filter(({ metadata }) => metadata.labels.app === target)
-      .map((pod) => [target, pod.spec.containers[0].image, hasCondition(pod, 'Ready')])
+      .map((pod) => [target, pod.spec.containers[0].image, isConditionTrue(pod, 'Ready')])
     const length = owner ? (owner.spec.replicas ?? NODES) : 0
     expect(actual).toEqual(Array.from({ length }, () => [target, owner.spec.template.spec.containers[0].image, true]))
   }

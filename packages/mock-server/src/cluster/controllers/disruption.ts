@@ -1,17 +1,12 @@
+import { controllerOf, setCondition } from '@freshread/client'
 import type { ClusterContext } from '../framework/component.ts'
-import {
-  timestamp,
-  type ApiObject,
-  type OwnerReference,
-  type Pod,
-  type PodDisruptionBudget as Budget,
-} from '../framework/objects.ts'
+import type { ApiObject, OwnerReference, Pod, PodDisruptionBudget as Budget } from '../framework/objects.ts'
 import { scaledValue, sumOf } from './common/counts.ts'
-import { controllerOf, isDeleting } from './common/metadata.ts'
+import { isDeleting } from './common/metadata.ts'
 import { isPodReady } from './common/pods.ts'
 import { reconcileEach, watchInBatches, AFTER_ROLLOUT } from './common/reconciler.ts'
 import { SelectorIndex } from './common/selector-index.ts'
-import { failureMessage, findCondition, updateStatus, withoutCondition } from './common/status.ts'
+import { failureMessage, updateStatus } from './common/status.ts'
 
 /** How long an evicted pod counts as disrupted if it is not deleted after all. */
 const DELETION_TIMEOUT_MS = 120_000
@@ -71,15 +66,11 @@ export function disruptionController(context: ClusterContext): void {
   function conditionsFor(budget: Budget, reason: string, message = ''): Budget['status']['conditions'] {
     const type = 'DisruptionAllowed'
     const status = reason === 'SufficientPods' ? 'True' : 'False'
-    const previous = findCondition(budget.status, type)
-    const lastTransitionTime =
-      previous?.status === status ? previous.lastTransitionTime : timestamp(context.clock.now())
     const observedGeneration =
       (reason === 'SyncFailed' ? budget.status.observedGeneration : budget.metadata.generation) ?? 0
-    return [
-      ...withoutCondition(budget.status.conditions, type),
-      { type, status, reason, message, lastTransitionTime, observedGeneration },
-    ]
+    const draft = { status: { ...budget.status } }
+    setCondition(draft, { type, status, reason, message, observedGeneration }, context.clock.now())
+    return draft.status.conditions
   }
 
   /** Percentages and `maxUnavailable` refer to the scale of the pods' workloads. */

@@ -1,7 +1,7 @@
+import { findCondition, removeCondition, setCondition } from '@freshread/client'
 import type { ClusterContext } from '../framework/component.ts'
 import {
   isPodTerminal,
-  timestamp,
   type LabelSelector,
   type Pod,
   type ReplicaSet,
@@ -14,7 +14,7 @@ import { BURST_REPLICAS, PodControl } from './common/pod-control.ts'
 import { podFromTemplate } from './common/pod-template.ts'
 import { Availability, inDeletionOrder, isPodActive, isPodReady } from './common/pods.ts'
 import { reconcileEach } from './common/reconciler.ts'
-import { failureMessage, findCondition, updateStatus, withoutCondition } from './common/status.ts'
+import { failureMessage, updateStatus } from './common/status.ts'
 
 type Replicated = ReplicaSet | ReplicationController
 
@@ -49,19 +49,14 @@ function replicate(
     const active = pods.filter(isPodActive)
     const availability = new Availability(context.clock.now(), owner.spec.minReadySeconds)
     const templateLabels = { matchLabels: owner.spec.template?.metadata?.labels ?? {} }
-    const conditions = withoutCondition(owner.status.conditions, 'ReplicaFailure')
+    const draft = { status: { ...owner.status } }
     try {
       if (!isDeleting(owner)) await scale(owner, active)
+      removeCondition(draft, 'ReplicaFailure')
     } catch (error) {
-      conditions.push(
-        findCondition(owner.status, 'ReplicaFailure') ?? {
-          type: 'ReplicaFailure',
-          status: 'True',
-          reason: active.length < owner.spec.replicas! ? 'FailedCreate' : 'FailedDelete',
-          message: failureMessage(error),
-          lastTransitionTime: timestamp(context.clock.now()),
-        },
-      )
+      const reason = active.length < owner.spec.replicas! ? 'FailedCreate' : 'FailedDelete'
+      const failure = { type: 'ReplicaFailure', status: 'True', reason, message: failureMessage(error) }
+      if (!findCondition(owner, failure.type)) setCondition(draft, failure, context.clock.now())
       throw error
     } finally {
       await updateStatus(context, resource, owner, {
@@ -72,7 +67,7 @@ function replicate(
         readyReplicas: active.filter(isPodReady).length,
         availableReplicas: active.filter(availability.isAvailable).length,
         ...(resource === 'replicasets' && { terminatingReplicas: pods.length - active.length }),
-        conditions,
+        conditions: draft.status.conditions,
       })
     }
     return availability.nextChange(active)

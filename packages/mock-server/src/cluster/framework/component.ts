@@ -1,7 +1,13 @@
-import type { Controller, Informer, KubeClient, ReconcileResult } from '@freshread/client'
+import type {
+  Controller,
+  EventRecorder,
+  EventRecorderOptions,
+  Informer,
+  KubeClient,
+  ObjectControllerOptions,
+} from '@freshread/client'
 import type { Clock } from '@freshread/core'
 import type { ClusterOptions } from '../options.ts'
-import type { EventRecorder, EventSource } from './event-recorder.ts'
 import type { SharedInformers } from './informers.ts'
 import type { ApiObject } from './objects.ts'
 import type { Api, ResourceName, ResourceTypes } from './resources.ts'
@@ -11,21 +17,6 @@ import type { Api, ResourceName, ResourceTypes } from './resources.ts'
  * or restore stops the context and calls the function again, so a component must recover its state from the API.
  */
 export type Component<Handle = void> = (context: ClusterContext) => Handle
-
-export interface ControllerSpec<T extends ApiObject> {
-  /** Identifies the controller when `settled()` times out. */
-  readonly name: string
-  readonly informer: Informer<T>
-  /**
-   * `object` is the informer's copy, which must not be mutated, or `undefined` once deleted. Let API errors propagate:
-   * a 404 or 409 is retried without a timer, and others with backoff.
-   */
-  readonly reconcile: (object: T | undefined, key: string) => Promise<ReconcileResult | void>
-  /** Skips a change in `informer` unless the object passes before or after it. */
-  readonly filter?: (object: T) => boolean
-  /** How many keys are reconciled at a time. Default 1. */
-  readonly concurrency?: number
-}
 
 /** Everything that a component may use. */
 export interface ClusterContext {
@@ -45,10 +36,11 @@ export interface ClusterContext {
   informer<R extends ResourceName>(resource: R): Informer<ResourceTypes[R]>
   /**
    * Creates a controller that runs once all informers have synced. Add `owns()` or `watches()` for each resource that
-   * it writes: a key is not reconciled again until those informers reflect the writes.
+   * it writes: a key is not reconciled again until those informers reflect the writes. Let API errors propagate:
+   * a 404 or 409 is retried without a timer, and others with backoff.
    */
-  controller<T extends ApiObject>(spec: ControllerSpec<T>): Controller<T>
-  recorder(source: EventSource): EventRecorder
+  controller<T extends ApiObject>(options: ObjectControllerOptions<T>): Controller<T>
+  recorder(source: EventRecorderOptions): EventRecorder
   /** Keeps `settled()` waiting for work outside a reconcile, and logs its failure. It must not wait for a timer. */
   track(description: string, work: Promise<unknown>): void
   /** Runs `task` after the informers have synced and before controllers start. */

@@ -1,61 +1,67 @@
-import type { KubeClient } from '@freshread/client'
+import { Informer, type IndexFunction, type KubeClient } from '@freshread/client'
 import type { StorageProgress } from './connection.ts'
+import type { ApiObject, Pod } from './objects.ts'
 import { API_VERSIONS, type ResourceName } from './resources.ts'
-import { SharedInformer } from './shared-informer.ts'
+import { WatchProgress } from './watch-progress.ts'
+
+type Indexes = Readonly<Record<string, IndexFunction<ApiObject>>>
+
+const INDEXES: Indexes = {
+  namespace: ({ metadata }) => [metadata.namespace ?? ''],
+  owner: ({ metadata }) => metadata.ownerReferences?.map(({ uid }) => uid) ?? [],
+}
+
+const POD_INDEXES: Indexes = { ...INDEXES, node: (pod) => [(pod as Pod).spec.nodeName ?? ''] }
 
 /** One informer per resource, shared by all components. */
 export class SharedInformers {
   readonly #client: KubeClient
-  readonly #progress: StorageProgress | undefined
-  readonly #informers = new Map<string, SharedInformer>()
+  readonly #storage: StorageProgress | undefined
+  readonly #watches = new Map<string, WatchProgress>()
   readonly #onWake: (synced: Promise<void>) => void
   #state: 'new' | 'started' | 'stopped' = 'new'
 
   /** @param onWake called when a resource gets its first object, and its informer connects */
-  constructor(client: KubeClient, progress: StorageProgress | undefined, onWake: (synced: Promise<void>) => void) {
+  constructor(client: KubeClient, storage: StorageProgress | undefined, onWake: (synced: Promise<void>) => void) {
     this.#onWake = onWake
     this.#client = client
-    this.#progress = progress
+    this.#storage = storage
+    client.session.on('write', ({ request: { group, version, resource } }) =>
+      this.find(group ? `${group}/${version}` : version, resource)?.countWrite(),
+    )
   }
 
-  all(): SharedInformer[] {
-    return [...this.#informers.values()]
+  all(): WatchProgress[] {
+    return [...this.#watches.values()]
   }
 
-  find(apiVersion: string, resource: string): SharedInformer | undefined {
-    return this.#informers.get(`${apiVersion}/${resource}`)
+  find(apiVersion: string, resource: string): WatchProgress | undefined {
+    return this.#watches.get(`${apiVersion}/${resource}`)
   }
 
-  get(apiVersion: string, resource: string): SharedInformer {
-    const existing = this.find(apiVersion, resource)
-    if (existing) return existing
-    const informer = new SharedInformer(this.#client.resource(apiVersion, resource), this.#progress, this.#onWake)
-    this.#informers.set(`${apiVersion}/${resource}`, informer)
-    if (this.#state === 'started') informer.start()
-    if (this.#state === 'stopped') informer.stop()
-    return informer
+  get(apiVersion: string, resource: string): Informer<ApiObject> {
+    return (this.find(apiVersion, resource) ?? this.#add(apiVersion, resource)).informer
   }
 
-  builtIn(resource: ResourceName): SharedInformer {
+  builtIn(resource: ResourceName): Informer<ApiObject> {
     return this.get(API_VERSIONS[resource], resource)
   }
 
   /** Stops watching a resource that is no longer served. */
   remove(apiVersion: string, resource: string): void {
-    const key = `${apiVersion}/${resource}`
-    this.#informers.get(key)?.stop()
-    this.#informers.delete(key)
+    this.find(apiVersion, resource)?.stop()
+    this.#watches.delete(`${apiVersion}/${resource}`)
   }
 
   /** Resolves when all informers reflect every change made before the call. */
   async caughtUp(): Promise<void> {
-    await Promise.all(this.all().map((informer) => informer.caughtUp()))
+    await Promise.all(this.all().map((watch) => watch.caughtUp()))
   }
 
   /** Changes whenever any informer advances. */
   position(): string {
     return this.all()
-      .map(({ store }) => store.resourceVersion)
+      .map(({ informer }) => informer.store.resourceVersion)
       .join()
   }
 
@@ -63,11 +69,33 @@ export class SharedInformers {
   async start(): Promise<void> {
     if (this.#state === 'stopped') return
     this.#state = 'started'
-    await Promise.all(this.all().map((informer) => informer.start().whenSynced()))
+    for (const watch of this.all()) watch.start(this.#onWake)
+    const running = this.all().filter(({ informer }) => informer.running)
+    await Promise.all(running.map(({ informer }) => informer.whenSynced()))
   }
 
   stop(): void {
     this.#state = 'stopped'
-    for (const informer of this.all()) informer.stop()
+    for (const watch of this.all()) watch.stop()
   }
+
+  #add(apiVersion: string, resource: string): WatchProgress {
+    const informer = new Informer(this.#client.resource<ApiObject>(apiVersion, resource), {
+      indexes: apiVersion === 'v1' && resource === 'pods' ? POD_INDEXES : INDEXES,
+      watchList: true,
+      transform: withoutManagedFields,
+    })
+    // It retries by itself, and `settled()` reports a lasting error.
+    informer.on('error', () => {})
+    const watch = new WatchProgress(informer, this.#storage)
+    this.#watches.set(`${apiVersion}/${resource}`, watch)
+    if (this.#state === 'started') watch.start(this.#onWake)
+    return watch
+  }
+}
+
+/** Halves the size of a typical object. An update without `managedFields` leaves the stored ones intact. */
+function withoutManagedFields(object: ApiObject): ApiObject {
+  const { managedFields: _, ...metadata } = object.metadata
+  return { ...object, metadata }
 }

@@ -1,12 +1,11 @@
-import { Controller, KubeError, type KubeClient } from '@freshread/client'
+import { Controller, EventRecorder, KubeError, type ControllerSource, type KubeClient } from '@freshread/client'
 import type { Clock } from '@freshread/core'
 import { toError, yieldMacrotask } from '@freshread/core/apiserver'
 import type { ClusterOptions } from '../options.ts'
 import { clientFactory } from './clients.ts'
-import type { ClusterContext, Component, ControllerSpec } from './component.ts'
+import type { ClusterContext, Component } from './component.ts'
 import type { Connection } from './connection.ts'
 import { hasStatus } from './errors.ts'
-import { EventBroadcaster } from './event-recorder.ts'
 import { SharedInformers } from './informers.ts'
 import type { ApiObject } from './objects.ts'
 import { API_VERSIONS } from './resources.ts'
@@ -24,11 +23,11 @@ export class ComponentManager {
   readonly #clock: Clock
   readonly #createClient: (userAgent: string) => KubeClient
   readonly #informers: SharedInformers
-  readonly #events: EventBroadcaster
-  readonly #controllers = new Map<Pick<Controller, 'run' | 'pendingKeys'>, string>()
+  /** Reports the backlog of all recorders, because they share a session. */
+  readonly #events: EventRecorder
+  readonly #controllers = new Map<Controller, string>()
   readonly #startTasks: (() => Promise<void>)[] = []
   readonly #bootstrapTasks: (() => Promise<void>)[] = []
-  readonly #pauses = new Set<Promise<unknown>>()
   readonly #children: AbortController[] = []
   readonly #work = new Map<Promise<unknown>, string>()
 
@@ -39,7 +38,7 @@ export class ComponentManager {
     // A pod must not start before the informer has the first Secret, created just before it. A frozen cache ends the wait.
     const onWake = (synced: Promise<void>): void => this.#pause(Promise.race([synced, yieldMacrotask()]))
     this.#informers = new SharedInformers(this.#createClient('shared-informers'), connection.progress, onWake)
-    this.#events = new EventBroadcaster(this.#clock, (work) => this.#track('recording Events', work))
+    this.#events = new EventRecorder(this.#createClient('freshread'), { component: 'freshread' })
   }
 
   /** @param userAgent the field manager of the component's writes */
@@ -54,8 +53,8 @@ export class ComponentManager {
       api: ((resource, namespace = '') =>
         client.resource(API_VERSIONS[resource], resource, { namespace }) as unknown) as ClusterContext['api'],
       informer: ((resource) => this.#informers.builtIn(resource) as unknown) as ClusterContext['informer'],
-      controller: (spec) => this.#createController(spec),
-      recorder: (source) => this.#events.recorder(client, source),
+      controller: (options) => this.#register(new Controller({ independentKeys: true, ...options })),
+      recorder: (source) => new EventRecorder(client, source),
       track: (description, work) => this.#track(description, work),
       onStart: (task) => void this.#startTasks.push(task),
       onBootstrap: (task) => void this.#bootstrapTasks.push(task),
@@ -76,14 +75,19 @@ export class ComponentManager {
     await this.#informers.start()
     for (const task of this.#startTasks) await task()
     this.#stopped.signal.throwIfAborted()
+    const waitForSource = async ({ resource }: ControllerSource): Promise<void> =>
+      this.#informers.find(resource.apiVersion, resource.name)?.writesReflected()
     for (const [controller, name] of this.#controllers) {
-      controller.run({ signal: this.#createSignal() }).catch((error: unknown) => this.#report(name, error))
+      controller
+        .run({ signal: this.#createSignal(), waitForSource })
+        .catch((error: unknown) => this.#report(name, error))
     }
   }
 
   /** Describes the work that is in progress. Work that waits for a timer does not count. */
   busy(): string[] {
     const busy = [...new Set(this.#work.values())]
+    if (this.#events.pending > 0) busy.push('recording Events')
     for (const [controller, name] of this.#controllers) {
       const keys = controller.pendingKeys()
       const more = keys.length > KEYS_LISTED ? ` and ${keys.length - KEYS_LISTED} more` : ''
@@ -93,7 +97,7 @@ export class ComponentManager {
   }
 
   get hasFailingWatch(): boolean {
-    return this.#informers.all().some(({ lastError }) => lastError)
+    return this.#informers.all().some(({ informer }) => informer.lastError)
   }
 
   settled(options: SettleOptions = {}): Promise<void> {
@@ -119,8 +123,7 @@ export class ComponentManager {
   }
 
   #pause(until: Promise<void>): void {
-    const pause: Promise<unknown> = Promise.allSettled([until]).then(() => this.#pauses.delete(pause))
-    this.#pauses.add(pause)
+    for (const controller of this.#controllers.keys()) controller.pauseUntil(until)
   }
 
   /** Separate signals, because Node warns about more than ten listeners on one. */
@@ -130,26 +133,12 @@ export class ComponentManager {
     return child.signal
   }
 
-  #createController<T extends ApiObject>({ name, informer, reconcile, ...options }: ControllerSpec<T>): Controller<T> {
-    const controller: Controller<T> = new Controller({
-      informer,
-      independentKeys: true,
-      ...options,
-      reconcile: async (key, { failures }) => {
-        for (const pause of this.#pauses) await pause
-        const [namespace, objectName = ''] = key.split('/')
-        try {
-          return await reconcile(informer.store.get(objectName, namespace), key)
-        } catch (error) {
-          if (hasStatus(error, 404, 409) && failures < IMMEDIATE_RETRIES) {
-            this.#track(
-              `${name}: ${key}`,
-              yieldMacrotask().then(() => controller.enqueue(key)),
-            )
-          }
-          throw error
-        }
-      },
+  #register<T extends ApiObject>(controller: Controller<T>): Controller<T> {
+    const { name } = controller.inspect()
+    controller.on('finished', ({ key, error, failures }) => {
+      if (!hasStatus(error, 404, 409) || failures > IMMEDIATE_RETRIES) return
+      const retry = yieldMacrotask().then(() => controller.enqueue(key))
+      this.#track(`${name}: ${key}`, retry)
     })
     controller.on('error', (error, key) => this.#report(`${name}: ${key}`, error))
     this.#controllers.set(controller, name)

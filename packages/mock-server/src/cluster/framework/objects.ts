@@ -69,11 +69,3 @@ export function timestamp(ms: number): string {
 export function isPodTerminal({ status }: Pod): boolean {
   return status.phase === 'Succeeded' || status.phase === 'Failed'
 }
-
-/** Whether the object has the condition `type` with status True. */
-export function hasCondition(
-  object: { readonly status?: { readonly conditions?: readonly { type: string; status: string }[] | null } },
-  type: string,
-): boolean {
-  return object.status?.conditions?.some((condition) => condition.type === type && condition.status === 'True') ?? false
-}

@@ -1,6 +1,6 @@
 import { messageOf, pauseRealTime, yieldMacrotask } from '@freshread/core/apiserver'
 import type { SharedInformers } from './informers.ts'
-import type { SharedInformer } from './shared-informer.ts'
+import type { WatchProgress } from './watch-progress.ts'
 
 const DEFAULT_TIMEOUT_MS = 60_000
 /** A frozen cache is reported within the five seconds that test runners allow by default. */
@@ -50,7 +50,7 @@ export async function settle(
     if (!hasAdvanced && giveUp?.()) return
     if (stall?.aborted) throw timeoutError(STALL_TIMEOUT_MS, pending)
     if (deadline.aborted) throw timeoutError(timeoutMs ?? DEFAULT_TIMEOUT_MS, pending)
-    for (const informer of behind) informer.retryNow()
+    for (const { informer } of behind) informer.retryNow()
   }
 }
 
@@ -68,7 +68,7 @@ function confirm(informers: SharedInformers): Confirmation {
   return confirmation
 }
 
-function describeInformer({ resource, lastError }: SharedInformer): string {
+function describeInformer({ informer: { resource, lastError } }: WatchProgress): string {
   const cause = lastError ? `last error: ${messageOf(lastError)}` : 'is its cache frozen or lagging?'
   return `the watch of ${resource.name} is behind (${cause})`
 }

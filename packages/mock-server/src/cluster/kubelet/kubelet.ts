@@ -1,10 +1,10 @@
-import type { Controller } from '@freshread/client'
+import { isConditionTrue, type Controller } from '@freshread/client'
 import { deepEqual } from '@freshread/core/apiserver'
 import type { PodFilter } from '../cluster.ts'
 import type { Delays } from '../delays.ts'
 import type { ClusterContext } from '../framework/component.ts'
 import { ignoreStatus } from '../framework/errors.ts'
-import { hasCondition, isPodTerminal, keyOf, type ApiObject, type Node, type Pod } from '../framework/objects.ts'
+import { isPodTerminal, keyOf, type ApiObject, type Node, type Pod } from '../framework/objects.ts'
 import { Warnings } from '../warnings.ts'
 import type { ContainerFunction, CrashOptions, ImageDefinition } from './container-api.ts'
 import { ImageRegistry } from './images.ts'
@@ -40,9 +40,10 @@ export class Kubelet {
     this.#controller = context
       .controller({
         name: 'kubelet',
-        informer: pods,
+        for: pods,
         filter: ({ spec }) => Boolean(spec.nodeName),
-        reconcile: (pod, key) => this.#syncPod(pod, key),
+        reconcile: (pod) => this.#syncPod(pod),
+        reconcileMissing: async (key) => this.#removeWorker(key),
       })
       .watches(context.informer('nodes'), ({ metadata }) => pods.store.byIndex('node', metadata.name).map(keyOf))
     this.#watchReferences()
@@ -104,11 +105,12 @@ export class Kubelet {
     }
   }
 
-  async #syncPod(pod: Pod | undefined, key: string): Promise<void> {
-    if (this.#workers.get(key)?.sandbox.pod.metadata.uid !== pod?.metadata.uid) this.#removeWorker(key)
-    const node = this.#context.informer('nodes').store.get(pod?.spec.nodeName ?? '')
+  async #syncPod(pod: Pod): Promise<void> {
+    const key = keyOf(pod)
+    if (this.#workers.get(key)?.sandbox.pod.metadata.uid !== pod.metadata.uid) this.#removeWorker(key)
+    const node = this.#context.informer('nodes').store.get(pod.spec.nodeName ?? '')
     // A failed node reports nothing, like one that is cut off from the network.
-    if (!pod || !node || !hasCondition(node, 'Ready')) return
+    if (!node || !isConditionTrue(node, 'Ready')) return
     const { name, namespace, uid, deletionGracePeriodSeconds } = pod.metadata
     const api = this.#context.api('pods', namespace)
     const status = await (this.#workers.get(key) ?? this.#addWorker(key, pod, node)).sync(pod)

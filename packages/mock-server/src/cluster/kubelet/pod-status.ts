@@ -1,4 +1,5 @@
-import { hasCondition, timestamp, type Pod, type PodCondition } from '../framework/objects.ts'
+import { isConditionTrue } from '@freshread/client'
+import { timestamp, type Pod, type PodCondition } from '../framework/objects.ts'
 import type { ContainerRole, ContainerStatus } from './container-types.ts'
 import type { ContainerWorker } from './container-worker.ts'
 import type { Sandbox } from './sandbox.ts'
@@ -69,7 +70,7 @@ function initializedVerdict(pod: Pod, containers: readonly ContainerWorker[], ph
   const incomplete = containers.filter(
     ({ role, hasSucceeded, isStarted }) => (role === 'init' && !hasSucceeded) || (role === 'sidecar' && !isStarted),
   )
-  if (incomplete.length === 0 || hasCondition(pod, 'Initialized')) return TRUE
+  if (incomplete.length === 0 || isConditionTrue(pod, 'Initialized')) return TRUE
   return {
     status: 'False',
     reason: 'ContainersNotInitialized',

@@ -1,6 +1,7 @@
+import { isConditionTrue } from '@freshread/client'
 import { monotonicNow } from '@freshread/core/apiserver'
 import type { Countdown } from '../delays.ts'
-import { hasCondition, isPodTerminal, type Pod } from '../framework/objects.ts'
+import { isPodTerminal, type Pod } from '../framework/objects.ts'
 import type { Obstacle } from '../stuck-pods.ts'
 import type { ContainerRole } from './container-types.ts'
 import { ContainerWorker } from './container-worker.ts'
@@ -169,7 +170,7 @@ export class PodWorker {
     this.#killAt = Math.min(this.#killAt, monotonicNow(context.clock) + graceSeconds * 1000)
     if (this.#isInterrupted) for (const container of this.#containers.values()) container.abandon()
     // A deleted pod is reported as not ready before any container receives its signal.
-    if (pod.metadata.deletionTimestamp && hasCondition(pod, 'Ready')) return
+    if (pod.metadata.deletionTimestamp && isConditionTrue(pod, 'Ready')) return
     const main = this.#withRole('init', 'app', 'ephemeral').filter(({ isRunning }) => isRunning)
     const sidecars = this.#withRole('sidecar').filter(({ isRunning }) => isRunning)
     for (const container of main.length > 0 ? main : sidecars.slice(-1)) container.stop(this.#killAt)

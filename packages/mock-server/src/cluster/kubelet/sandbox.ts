@@ -1,6 +1,6 @@
+import type { EventRecorder } from '@freshread/client'
 import type { Delays } from '../delays.ts'
 import type { ClusterContext } from '../framework/component.ts'
-import type { EventRecorder } from '../framework/event-recorder.ts'
 import type { Node, Pod } from '../framework/objects.ts'
 import type { Warnings } from '../warnings.ts'
 import type { ImageRegistry } from './images.ts'

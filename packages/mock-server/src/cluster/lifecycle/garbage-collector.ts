@@ -1,4 +1,4 @@
-import type { Controller, ResourceClient } from '@freshread/client'
+import { removeFinalizer, type Controller, type ResourceClient } from '@freshread/client'
 import type { ClusterContext } from '../framework/component.ts'
 import { ignoreStatus } from '../framework/errors.ts'
 import type { ApiObject, OwnerReference } from '../framework/objects.ts'
@@ -37,11 +37,12 @@ class GarbageCollector {
     this.#controller = context
       .controller({
         name: 'garbage-collector',
-        // Keys come from the graph instead of one informer.
-        informer: catalog.crds,
+        // Keys come from the graph instead, so the informer lacks their objects.
+        for: catalog.crds,
         filter: () => false,
         concurrency: 20,
-        reconcile: (_, key) => this.#reconcile(key),
+        reconcile: (crd) => this.#reconcile(nodeKey(crd)),
+        reconcileMissing: (key) => this.#reconcile(key),
       })
       .watches(catalog.crds, () => [...this.#unresolved])
   }
@@ -160,10 +161,8 @@ class GarbageCollector {
     return awaits(owner, FOREGROUND) ? 'waiting' : 'present'
   }
 
-  #removeFinalizer(node: GraphNode, finalizer: string): Promise<void> {
-    return this.#patchMetadata(node, {
-      finalizers: node.object.metadata.finalizers?.filter((other) => other !== finalizer),
-    })
+  #removeFinalizer({ object, resource }: GraphNode, finalizer: string): Promise<void> {
+    return removeFinalizer(this.#api(resource), object, finalizer)
   }
 
   async #patchMetadata({ object, resource }: GraphNode, changes: object): Promise<void> {

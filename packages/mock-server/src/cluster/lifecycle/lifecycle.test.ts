@@ -114,8 +114,8 @@ describe('garbage collection', () => {
   })
 })
 
-test('empties a namespace, pods first, and reports what remains', async () => {
-  const { kube, api, settled } = await startCluster()
+test.each([true, false])('empties a namespace, pods first, and reports what remains (cluster: %s)', async (cluster) => {
+  const { kube, api, settled } = await startCluster(cluster, { controllers: ['namespace'] })
   const inTeam = { namespace: 'team' }
   const widget = { apiVersion: 'example.com/v1', kind: 'Widget', metadata: { name: 'w', ...inTeam } }
   await kube.load([

@@ -1,6 +1,6 @@
-import type { Informer, KubeClient } from '@freshread/client'
+import { isConditionTrue, type Informer, type KubeClient } from '@freshread/client'
 import type { ClusterContext } from '../framework/component.ts'
-import { hasCondition, type ApiObject, type CustomResourceDefinition as Crd } from '../framework/objects.ts'
+import type { ApiObject, CustomResourceDefinition as Crd } from '../framework/objects.ts'
 
 /** A resource whose objects can be listed, watched and deleted. */
 export interface CatalogResource {
@@ -86,7 +86,7 @@ export class ResourceCatalog {
     this.#deletedKinds.delete(`${names.kind}.${group}`)
     // The storage version needs no conversion webhook.
     const version = versions.find(({ served, storage }) => served && storage) ?? versions.find(({ served }) => served)
-    if (!version || !hasCondition(crd, 'Established')) return this.#remove(crd.metadata.name)
+    if (!version || !isConditionTrue(crd, 'Established')) return this.#remove(crd.metadata.name)
     const apiVersion = `${group}/${version.name}`
     if (this.#resources.get(crd.metadata.name)?.apiVersion !== apiVersion) this.#remove(crd.metadata.name)
     this.#add({ group, apiVersion, name: names.plural, kind: names.kind, namespaced: scope === 'Namespaced' })
@@ -117,7 +117,7 @@ export class ResourceCatalog {
     const resource = this.#resources.get(key)
     if (!resource) return
     this.#resources.delete(key)
-    const informer = this.#context.informers.find(resource.apiVersion, resource.name)
+    const informer = this.#context.informers.find(resource.apiVersion, resource.name)?.informer
     this.#context.informers.remove(resource.apiVersion, resource.name)
     for (const object of informer?.store.list() ?? []) {
       for (const listener of this.#listeners) listener.onDelete(object)

@@ -1,5 +1,6 @@
 import { deepEqual } from '@freshread/core/apiserver'
 import type { ClusterContext } from '../framework/component.ts'
+import { keyOf } from '../framework/objects.ts'
 import { readyStatus } from './node-taints.ts'
 
 type Amounts = Readonly<Record<string, string>>
@@ -9,10 +10,11 @@ export function allocatableController(context: ClusterContext): void {
   const appliedCapacity = new Map<string, Amounts>()
   context.controller({
     name: 'node-allocatable',
-    informer: context.informer('nodes'),
-    async reconcile(node, key) {
-      if (!node) appliedCapacity.delete(key)
-      if (!node || readyStatus(node) !== 'True') return
+    for: context.informer('nodes'),
+    reconcileMissing: async (key) => void appliedCapacity.delete(key),
+    async reconcile(node) {
+      const key = keyOf(node)
+      if (readyStatus(node) !== 'True') return
       const { capacity = {}, allocatable: current = {} } = node.status
       const allocatable = followCapacity(current, appliedCapacity.get(key) ?? {}, capacity)
       if (!deepEqual(allocatable, current)) {

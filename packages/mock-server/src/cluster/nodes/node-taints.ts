@@ -1,5 +1,6 @@
+import { isConditionTrue } from '@freshread/client'
 import type { ClusterContext } from '../framework/component.ts'
-import { hasCondition, timestamp, type Node, type Taint } from '../framework/objects.ts'
+import { timestamp, type Node, type Taint } from '../framework/objects.ts'
 
 export function readyStatus({ status }: Node): string | undefined {
   return status.conditions?.find(({ type }) => type === 'Ready')?.status
@@ -10,10 +11,10 @@ const RULES: readonly (readonly [name: string, effect: string, applies: (node: N
   ['not-ready', 'NoExecute', (node) => readyStatus(node) === 'False'],
   ['unreachable', 'NoSchedule', (node) => readyStatus(node) === 'Unknown'],
   ['unreachable', 'NoExecute', (node) => readyStatus(node) === 'Unknown'],
-  ['memory-pressure', 'NoSchedule', (node) => hasCondition(node, 'MemoryPressure')],
-  ['disk-pressure', 'NoSchedule', (node) => hasCondition(node, 'DiskPressure')],
-  ['pid-pressure', 'NoSchedule', (node) => hasCondition(node, 'PIDPressure')],
-  ['network-unavailable', 'NoSchedule', (node) => hasCondition(node, 'NetworkUnavailable')],
+  ['memory-pressure', 'NoSchedule', (node) => isConditionTrue(node, 'MemoryPressure')],
+  ['disk-pressure', 'NoSchedule', (node) => isConditionTrue(node, 'DiskPressure')],
+  ['pid-pressure', 'NoSchedule', (node) => isConditionTrue(node, 'PIDPressure')],
+  ['network-unavailable', 'NoSchedule', (node) => isConditionTrue(node, 'NetworkUnavailable')],
   ['unschedulable', 'NoSchedule', (node) => node.spec.unschedulable === true],
 ]
 
@@ -22,14 +23,14 @@ export function nodeTaintController(context: ClusterContext): void {
   const nodes = context.informer('nodes')
   const recorder = context.recorder({ component: 'node-controller' })
   nodes.on('update', (node, before) => {
-    if (!hasCondition(before, 'Ready') || hasCondition(node, 'Ready')) return
+    if (!isConditionTrue(before, 'Ready') || isConditionTrue(node, 'Ready')) return
     recorder.normal(node, 'NodeNotReady', `Node ${node.metadata.name} status is now: NodeNotReady`)
   })
   context.controller({
     name: 'node-taints',
-    informer: nodes,
+    for: nodes,
     async reconcile(node) {
-      const taints = node && changedTaints(node, timestamp(context.clock.now()))
+      const taints = changedTaints(node, timestamp(context.clock.now()))
       if (taints) await context.api('nodes').update({ ...node, spec: { ...node.spec, taints } })
     },
   })

@@ -1,7 +1,7 @@
-import type { ReconcileResult } from '@freshread/client'
+import { isConditionTrue, type ReconcileResult } from '@freshread/client'
 import type { ClusterContext } from '../framework/component.ts'
 import { ignoreStatus } from '../framework/errors.ts'
-import { hasCondition, isPodTerminal, keyOf, type Node, type Pod } from '../framework/objects.ts'
+import { isPodTerminal, keyOf, type Node, type Pod } from '../framework/objects.ts'
 import { patchPodCondition } from '../framework/pod-conditions.ts'
 import { findToleration } from '../scheduler/predicates.ts'
 
@@ -16,11 +16,12 @@ export function podEvictionController(context: ClusterContext): void {
   const countdowns = new Map<string, number>()
   pods.on('delete', (pod) => countdowns.delete(keyOf(pod)))
 
-  async function reconcile(pod: Pod | undefined, key: string): Promise<ReconcileResult | void> {
-    if (!pod?.spec.nodeName) return undefined
+  async function reconcile(pod: Pod): Promise<ReconcileResult | void> {
+    if (!pod.spec.nodeName) return undefined
+    const key = keyOf(pod)
     const node = nodes.store.get(pod.spec.nodeName)
-    if (node && !hasCondition(node, 'Ready')) {
-      if (hasCondition(pod, 'Ready')) return markUnready(context, pod)
+    if (node && !isConditionTrue(node, 'Ready')) {
+      if (isConditionTrue(pod, 'Ready')) return markUnready(context, pod)
       if (pod.metadata.deletionTimestamp && isOutOfService(node)) return forceDelete(context, pod)
     }
     const allowedMs = node ? toleratedMs(pod, node) : MISSING_NODE_GRACE_MS
@@ -35,7 +36,7 @@ export function podEvictionController(context: ClusterContext): void {
   context
     .controller({
       name: 'pod-eviction',
-      informer: pods,
+      for: pods,
       filter: ({ spec }) => spec.nodeName !== undefined && !isHealthy(nodes.store.get(spec.nodeName)),
       reconcile,
     })
@@ -43,7 +44,7 @@ export function podEvictionController(context: ClusterContext): void {
 }
 
 function isHealthy(node: Node | undefined): boolean {
-  return node !== undefined && hasCondition(node, 'Ready') && !node.spec.taints?.length
+  return node !== undefined && isConditionTrue(node, 'Ready') && !node.spec.taints?.length
 }
 
 function isOutOfService({ spec }: Node): boolean {

@@ -1,7 +1,8 @@
+import { isConditionTrue } from '@freshread/client'
 import { messageOf } from '@freshread/core/apiserver'
 import type { ClusterContext } from '../framework/component.ts'
 import { ignoreStatus } from '../framework/errors.ts'
-import { hasCondition, timestamp } from '../framework/objects.ts'
+import { timestamp } from '../framework/objects.ts'
 import { healthyConditions, newNode, unreachableConditions } from './node-object.ts'
 
 export interface NodeControl {
@@ -28,7 +29,7 @@ export function registerNodes(context: ClusterContext): NodeControl {
   })
   return {
     async setReachable(name, isReachable) {
-      if (hasCondition(await api.get(name), 'Ready') === isReachable) return
+      if (isConditionTrue(await api.get(name), 'Ready') === isReachable) return
       const conditions = (isReachable ? healthyConditions : unreachableConditions)(timestamp(clock.now()))
       await api.status.patch(name, { status: { conditions } }, 'strategic')
     },

@@ -1,7 +1,6 @@
-import type { Controller } from '@freshread/client'
+import type { Controller, EventRecorder } from '@freshread/client'
 import { deepEqual } from '@freshread/core/apiserver'
 import type { ClusterContext } from '../framework/component.ts'
-import type { EventRecorder } from '../framework/event-recorder.ts'
 import { isPodTerminal, keyOf, type Pod } from '../framework/objects.ts'
 import { patchPodCondition } from '../framework/pod-conditions.ts'
 import type { ClusterState } from './filter.ts'
@@ -37,9 +36,10 @@ class Scheduler {
     this.#recorder = context.recorder({ component: SCHEDULER_NAME })
     this.#controller = context.controller({
       name: 'scheduler',
-      informer: context.informer('pods'),
+      for: context.informer('pods'),
       filter: isSchedulable,
-      reconcile: (pod, key) => this.#schedule(pod, key),
+      reconcile: (pod) => this.#schedule(pod),
+      reconcileMissing: async (key) => void this.#waiting.delete(key),
     })
   }
 
@@ -88,9 +88,10 @@ class Scheduler {
     }
   }
 
-  async #schedule(pod: Pod | undefined, key: string): Promise<void> {
+  async #schedule(pod: Pod): Promise<void> {
+    const key = keyOf(pod)
     this.#waiting.delete(key)
-    if (!pod || !isSchedulable(pod) || this.#placements.has(pod)) return
+    if (!isSchedulable(pod) || this.#placements.has(pod)) return
     // Before any await, so that no change is missed.
     this.#waiting.set(key, pod)
     const selected = selectNode(pod, this.#state, this.#volumes)

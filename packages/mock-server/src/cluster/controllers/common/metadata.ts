@@ -1,39 +1,15 @@
 import type { ClusterContext } from '../../framework/component.ts'
 import { ignoreStatus } from '../../framework/errors.ts'
-import type { ApiObject, OwnerReference } from '../../framework/objects.ts'
+import type { ApiObject } from '../../framework/objects.ts'
 import type { ResourceName } from '../../framework/resources.ts'
 
 export function isDeleting({ metadata }: ApiObject): boolean {
   return metadata.deletionTimestamp !== undefined
 }
 
-export function controllerOf({ metadata }: ApiObject): OwnerReference | undefined {
-  return metadata.ownerReferences?.find(({ controller }) => controller)
-}
-
-export function controllerReference({ apiVersion, kind, metadata: { name, uid } }: ApiObject): OwnerReference {
-  return { apiVersion, kind, name, uid, controller: true, blockOwnerDeletion: true }
-}
-
-export function hasFinalizer({ metadata }: ApiObject, finalizer: string): boolean {
-  return metadata.finalizers?.includes(finalizer) ?? false
-}
-
 /** Sorts the oldest object first. */
 export function byCreation({ metadata: a }: ApiObject, { metadata: b }: ApiObject): number {
   return Date.parse(a.creationTimestamp) - Date.parse(b.creationTimestamp) || (a.name < b.name ? -1 : 1)
-}
-
-export async function removeFinalizer(
-  context: ClusterContext,
-  resource: ResourceName,
-  object: ApiObject,
-  finalizer: string,
-): Promise<void> {
-  if (!hasFinalizer(object, finalizer)) return
-  const { namespace, name, uid } = object.metadata
-  const metadata = { uid, '$deleteFromPrimitiveList/finalizers': [finalizer] }
-  await context.api(resource, namespace).patch(name, { metadata }, 'strategic').catch(ignoreStatus(404))
 }
 
 /** Deletes the object, but not a newer one of the same name. Returns whether it still existed. */

@@ -1,5 +1,5 @@
+import type { EventRecorder } from '@freshread/client'
 import type { ClusterContext } from '../../framework/component.ts'
-import type { EventRecorder } from '../../framework/event-recorder.ts'
 import { keyOf, type ApiObject, type Draft, type Pod } from '../../framework/objects.ts'
 import { deleteObject } from './metadata.ts'
 import { PodLimit } from './pod-limit.ts'

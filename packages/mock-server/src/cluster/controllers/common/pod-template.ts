@@ -1,6 +1,6 @@
+import { controllerReference } from '@freshread/client'
 import { goMapJSON } from '../../../lib/go/text.ts'
 import type { ApiObject, Deployment, Draft, Pod, PodSpec } from '../../framework/objects.ts'
-import { controllerReference } from './metadata.ts'
 
 export type PodTemplate = Deployment['spec']['template']
 

@@ -1,6 +1,6 @@
-import { hasCondition, isPodTerminal, type Pod } from '../../framework/objects.ts'
+import { findCondition, isConditionTrue } from '@freshread/client'
+import { isPodTerminal, type Pod } from '../../framework/objects.ts'
 import { isDeleting } from './metadata.ts'
-import { findCondition } from './status.ts'
 
 export function isPodActive(pod: Pod): boolean {
   return !isPodTerminal(pod) && !isDeleting(pod)
@@ -11,11 +11,11 @@ export function isPodTerminating(pod: Pod): boolean {
 }
 
 export function isPodReady(pod: Pod): boolean {
-  return hasCondition(pod, 'Ready')
+  return isConditionTrue(pod, 'Ready')
 }
 
 function readySince(pod: Pod): number {
-  return Date.parse(findCondition(pod.status, 'Ready')?.lastTransitionTime ?? pod.metadata.creationTimestamp)
+  return Date.parse(findCondition(pod, 'Ready')?.lastTransitionTime ?? pod.metadata.creationTimestamp)
 }
 
 /** Applies `minReadySeconds` at one instant. */

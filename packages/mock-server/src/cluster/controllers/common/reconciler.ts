@@ -14,10 +14,10 @@ export function reconcileEach<R extends ResourceName>(
 ): Controller<ResourceTypes[R]> {
   return context.controller({
     name,
-    informer: context.informer(resource),
+    for: context.informer(resource),
     filter,
     async reconcile(object) {
-      const dueAt = (object && (await sync(object))) ?? Infinity
+      const dueAt = (await sync(object)) ?? Infinity
       return { requeueAfterMs: dueAt - context.clock.now() }
     },
   })

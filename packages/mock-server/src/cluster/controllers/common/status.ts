@@ -30,17 +30,6 @@ function omitEmpty(_key: string, value: unknown): unknown {
   return isEmpty ? undefined : value
 }
 
-export function findCondition<C extends { type: string }>(
-  status: { readonly conditions?: readonly C[] | undefined },
-  type: string,
-): C | undefined {
-  return status.conditions?.find((condition) => condition.type === type)
-}
-
-export function withoutCondition<C extends { type: string }>(conditions: readonly C[] | undefined, type: string): C[] {
-  return conditions?.filter((condition) => condition.type !== type) ?? []
-}
-
 /** The server's message, for an Event or a condition. */
 export function failureMessage(error: unknown): string {
   return (error instanceof KubeError && error.status?.message) || toError(error).message

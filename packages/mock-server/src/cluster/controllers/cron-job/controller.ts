@@ -1,16 +1,10 @@
+import { controllerOf, controllerReference, isConditionTrue } from '@freshread/client'
 import { parseCron } from '../../../apiserver/registry/validation/cron.ts'
 import type { ClusterContext } from '../../framework/component.ts'
 import { ignoreStatus } from '../../framework/errors.ts'
-import { hasCondition, timestamp, type CronJob, type Draft, type Job } from '../../framework/objects.ts'
+import { timestamp, type CronJob, type Draft, type Job } from '../../framework/objects.ts'
 import { excess } from '../common/counts.ts'
-import {
-  byCreation,
-  controllerOf,
-  controllerReference,
-  deleteObject,
-  isDeleting,
-  objectReference,
-} from '../common/metadata.ts'
+import { byCreation, deleteObject, isDeleting, objectReference } from '../common/metadata.ts'
 import { reconcileEach } from '../common/reconciler.ts'
 import { failureMessage, updateStatus } from '../common/status.ts'
 import { isJobFinished } from '../job/job-state.ts'
@@ -45,7 +39,7 @@ export function cronJobController(context: ClusterContext): void {
     const active = cronJob.status.active?.filter(({ name, uid = '' }) => {
       const job = byUid.get(uid)
       if (job && !isJobFinished(job)) return true
-      const condition = job && hasCondition(job, 'Complete') ? 'Complete' : 'Failed'
+      const condition = job && isConditionTrue(job, 'Complete') ? 'Complete' : 'Failed'
       if (job) recorder.normal(cronJob, 'SawCompletedJob', `Saw completed job: ${name}, condition: ${condition}`)
       else recorder.normal(cronJob, 'MissingJob', `Active job went missing: ${name}`)
       return false
@@ -99,7 +93,7 @@ export function cronJobController(context: ClusterContext): void {
 
 function expiredJobs({ spec }: CronJob, jobs: readonly Job[]): Job[] {
   const history = (type: string): Job[] =>
-    jobs.filter((job) => hasCondition(job, type) && !isDeleting(job)).sort(byCreation)
+    jobs.filter((job) => isConditionTrue(job, type) && !isDeleting(job)).sort(byCreation)
   return [
     ...excess(history('Complete'), spec.successfulJobsHistoryLimit ?? Infinity),
     ...excess(history('Failed'), spec.failedJobsHistoryLimit ?? Infinity),

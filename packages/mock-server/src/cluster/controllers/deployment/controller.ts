@@ -1,9 +1,9 @@
+import { controllerOf, type EventRecorder } from '@freshread/client'
 import type { ClusterContext } from '../../framework/component.ts'
 import { hasStatus } from '../../framework/errors.ts'
-import type { EventRecorder } from '../../framework/event-recorder.ts'
 import type { Deployment, ReplicaSet } from '../../framework/objects.ts'
 import { Dependents } from '../common/dependents.ts'
-import { byCreation, controllerOf, deleteObject, isDeleting } from '../common/metadata.ts'
+import { byCreation, deleteObject, isDeleting } from '../common/metadata.ts'
 import { reconcileEach } from '../common/reconciler.ts'
 import { failureMessage, isEquivalent, updateStatus } from '../common/status.ts'
 import {

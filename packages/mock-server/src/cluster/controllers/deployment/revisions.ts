@@ -1,7 +1,8 @@
+import { controllerReference } from '@freshread/client'
 import { deepEqual, parseInt64 } from '@freshread/core/apiserver'
 import type { Deployment, Draft, ReplicaSet } from '../../framework/objects.ts'
 import { excess } from '../common/counts.ts'
-import { controllerReference, isDeleting } from '../common/metadata.ts'
+import { isDeleting } from '../common/metadata.ts'
 import { nameWithHash, templateHash, type PodTemplate } from '../common/pod-template.ts'
 import { DESIRED_REPLICAS, MAX_REPLICAS, maxReplicas, nextCurrentSize, sizeOf, type Rollout } from './strategy.ts'
 

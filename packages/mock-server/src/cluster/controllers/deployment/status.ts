@@ -1,6 +1,6 @@
+import { findCondition, nextCondition, removeCondition, setCondition } from '@freshread/client'
 import { timestamp, type Deployment } from '../../framework/objects.ts'
 import { sumOf } from '../common/counts.ts'
-import { findCondition, withoutCondition } from '../common/status.ts'
 import { allReplicaSets, availableOf, minAvailable, sizeOf, type Rollout } from './strategy.ts'
 
 type Status = Deployment['status']
@@ -22,18 +22,18 @@ export function deploymentStatus(rollout: Rollout, now: number, creation: Condit
   const { deployment } = rollout
   const status = { ...deployment.status, ...replicaCounts(rollout) }
   const replicaFailure = allReplicaSets(rollout)
-    .map((replicaSet) => findCondition(replicaSet.status, 'ReplicaFailure'))
+    .map((replicaSet) => findCondition(replicaSet, 'ReplicaFailure'))
     .findLast(Boolean)
 
-  setCondition(status, availability(deployment, status), now)
+  updateCondition(status, availability(deployment, status), now)
   if (deployment.spec.progressDeadlineSeconds === NO_DEADLINE) {
-    status.conditions = withoutCondition(status.conditions, 'Progressing')
+    removeCondition({ status }, 'Progressing')
   } else {
     const progress = creation ?? pauseChange(deployment) ?? progressChange(rollout, status, now)
-    if (progress) setCondition(status, progress, now)
+    if (progress) updateCondition(status, progress, now)
   }
-  if (replicaFailure) setCondition(status, replicaFailure, now)
-  else status.conditions = withoutCondition(status.conditions, 'ReplicaFailure')
+  if (replicaFailure) updateCondition(status, replicaFailure, now)
+  else removeCondition({ status }, 'ReplicaFailure')
   return status
 }
 
@@ -45,7 +45,7 @@ export function isComplete(deployment: Deployment, status: Status): boolean {
 
 /** When the rollout times out unless it makes progress, or `Infinity`. */
 export function progressDeadline({ spec, status }: Deployment): number {
-  const { reason, lastUpdateTime } = findCondition(status, 'Progressing') ?? {}
+  const { reason, lastUpdateTime } = findCondition({ status }, 'Progressing') ?? {}
   if (spec.paused || !lastUpdateTime || reason === COMPLETE || reason === TIMED_OUT) return Infinity
   return Date.parse(lastUpdateTime) + spec.progressDeadlineSeconds! * 1000
 }
@@ -77,14 +77,14 @@ function availability(deployment: Deployment, { availableReplicas = 0 }: Status)
 }
 
 function pauseChange({ spec, status }: Deployment): Condition | undefined {
-  const previous = findCondition(status, 'Progressing')
+  const previous = findCondition({ status }, 'Progressing')
   if (spec.paused)
     return previous?.reason === TIMED_OUT ? previous : progressing('Unknown', PAUSED, 'Deployment is paused')
   return previous?.reason === PAUSED ? progressing('Unknown', 'DeploymentResumed', 'Deployment is resumed') : undefined
 }
 
 function progressChange({ deployment, current }: Rollout, status: Status, now: number): Condition | undefined {
-  const previous = findCondition(status, 'Progressing')
+  const previous = findCondition({ status }, 'Progressing')
   // Scaling or losing pods after a rollout does not start another one.
   if (previous?.reason === COMPLETE && status.replicas === status.updatedReplicas) return undefined
   const { kind, metadata } = current ?? deployment
@@ -103,15 +103,13 @@ function hasProgressed(before: Status, after: Status): boolean {
   return outdated(after) < outdated(before) || counts.some((count) => (after[count] ?? 0) > (before[count] ?? 0))
 }
 
-function setCondition(status: Status, condition: Condition, now: number): void {
-  const previous = findCondition(status, condition.type)
+function updateCondition(status: Status, condition: Condition, now: number): void {
+  const previous = findCondition({ status }, condition.type)
   const isSameStatus = previous?.status === condition.status
   // Each step of progress renews the deadline.
   if (isSameStatus && previous.reason === condition.reason && condition.reason !== UPDATED) return
-  const lastUpdateTime = timestamp(now)
-  const lastTransitionTime = (isSameStatus && previous.lastTransitionTime) || lastUpdateTime
-  status.conditions = [
-    ...withoutCondition(status.conditions, condition.type),
-    { ...condition, lastUpdateTime, lastTransitionTime },
-  ]
+  const next = nextCondition({ status }, { ...condition, lastUpdateTime: timestamp(now) }, now)
+  // As upstream, a changed condition moves to the end.
+  removeCondition({ status }, condition.type)
+  setCondition({ status }, next)
 }

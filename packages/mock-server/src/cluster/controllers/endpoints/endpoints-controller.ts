@@ -23,13 +23,17 @@ export function endpointsController(context: ClusterContext): void {
   services.on('delete', (service) => deletedServices.add(keyOf(service)))
   const controller = context.controller({
     name: COMPONENT,
-    informer: services,
-    async reconcile(service, key) {
+    for: services,
+    async reconcile(service) {
+      const { name, namespace } = service.metadata
+      if (podSelectorOf(service)) await sync(service, endpoints.store.get(name, namespace))
+      deletedServices.delete(keyOf(service))
+    },
+    async reconcileMissing(key) {
       const [namespace, name = ''] = key.split('/')
       const existing = endpoints.store.get(name, namespace)
       const isDisposable = deletedServices.has(key) || existing?.metadata.labels?.[MANAGED_BY] === COMPONENT
-      if (service && podSelectorOf(service)) await sync(service, existing)
-      else if (!service && existing && isDisposable) await deleteObject(context, 'endpoints', existing)
+      if (existing && isDisposable) await deleteObject(context, 'endpoints', existing)
       deletedServices.delete(key)
     },
   })

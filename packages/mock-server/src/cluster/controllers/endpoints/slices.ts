@@ -1,7 +1,8 @@
+import { controllerReference } from '@freshread/client'
 import { deepEqual } from '@freshread/core/apiserver'
 import type { ClusterContext } from '../../framework/component.ts'
 import type { ApiObject, EndpointSlice } from '../../framework/objects.ts'
-import { controllerReference, deleteObject, isDeleting } from '../common/metadata.ts'
+import { deleteObject, isDeleting } from '../common/metadata.ts'
 import { isEquivalent } from '../common/status.ts'
 import type { Port } from './backends.ts'
 

@@ -1,6 +1,7 @@
+import { controllerOf, removeFinalizer } from '@freshread/client'
 import type { ClusterContext } from '../../framework/component.ts'
 import { keyOf, type Job, type Pod } from '../../framework/objects.ts'
-import { controllerOf, isDeleting, removeFinalizer } from '../common/metadata.ts'
+import { isDeleting } from '../common/metadata.ts'
 import { reconcileEach } from '../common/reconciler.ts'
 import { isJobFinished, isManagedExternally, isTracked, TRACKING_FINALIZER } from './job-state.ts'
 
@@ -16,7 +17,7 @@ export function orphanedJobPodController(context: ClusterContext): void {
     if (reference && (reference.kind !== 'Job' || reference.apiVersion !== 'batch/v1')) return
     const job = reference && jobs.store.get(reference.name, pod.metadata.namespace)
     if (job && job.metadata.uid === reference.uid && (isManagedExternally(job) || !isJobFinished(job))) return
-    await removeFinalizer(context, 'pods', pod, TRACKING_FINALIZER)
+    await removeFinalizer(context.api('pods'), pod, TRACKING_FINALIZER)
   }
 
   const enqueuePods = ({ metadata }: Job): void => {

@@ -1,12 +1,12 @@
+import { isConditionTrue, removeFinalizer, setCondition, type EventRecorder } from '@freshread/client'
 import type { ClusterContext } from '../../framework/component.ts'
-import type { EventRecorder } from '../../framework/event-recorder.ts'
-import { hasCondition, isPodTerminal, keyOf, timestamp, type Job, type Pod } from '../../framework/objects.ts'
+import { isPodTerminal, keyOf, timestamp, type Job, type Pod } from '../../framework/objects.ts'
 import { Dependents } from '../common/dependents.ts'
-import { isDeleting, removeFinalizer } from '../common/metadata.ts'
+import { isDeleting } from '../common/metadata.ts'
 import { PodControl } from '../common/pod-control.ts'
 import { isPodActive, isPodReady, isPodTerminating } from '../common/pods.ts'
 import { reconcileEach } from '../common/reconciler.ts'
-import { updateStatus, withoutCondition, type Changes } from '../common/status.ts'
+import { updateStatus, type Changes } from '../common/status.ts'
 import { backoffAfter, NO_BACKOFF, type Backoff } from './backoff.ts'
 import { isFailureIgnored } from './failure-policy.ts'
 import {
@@ -119,7 +119,7 @@ class JobSync {
   }
 
   #untrack(pod: Pod): Promise<void> {
-    return removeFinalizer(this.#services.context, 'pods', pod, TRACKING_FINALIZER)
+    return removeFinalizer(this.#services.context.api('pods'), pod, TRACKING_FINALIZER)
   }
 
   /** Lists finished pods in the status, releases them, then counts them: each counts once, whichever write fails. */
@@ -171,13 +171,15 @@ class JobSync {
       ...(isIndexed(this.#job) && { succeeded, completedIndexes: String(completedIndexes) }),
       ...(spec.backoffLimitPerIndex !== undefined && { failedIndexes: String(failedIndexes) }),
       ...(outcome &&
-        !hasCondition(this.#job, outcome.type) && { conditions: this.#conditionsWith({ ...outcome, status: 'True' }) }),
+        !isConditionTrue(this.#job, outcome.type) && {
+          conditions: this.#conditionsWith({ ...outcome, status: 'True' }),
+        }),
     }
   }
 
   async #syncSuspension(): Promise<void> {
     const { suspend = false } = this.#job.spec
-    if (suspend === hasCondition(this.#job, 'Suspended')) return
+    if (suspend === isConditionTrue(this.#job, 'Suspended')) return
     const change = suspend ? 'Suspended' : 'Resumed'
     const message = `Job ${change.toLowerCase()}`
     await this.#writeStatus({
@@ -202,12 +204,11 @@ class JobSync {
     else this.#services.recorder.warning(this.#job, reason, message)
   }
 
-  #conditionsWith(condition: Condition): Condition[] {
-    const time = timestamp(this.#now)
-    return [
-      ...withoutCondition(this.#job.status.conditions, condition.type),
-      { ...condition, lastProbeTime: time, lastTransitionTime: time },
-    ]
+  #conditionsWith(condition: Condition): Condition[] | undefined {
+    const draft = { status: { ...this.#job.status } }
+    const probed = { ...condition, lastProbeTime: timestamp(this.#now) }
+    setCondition(draft, probed, this.#now)
+    return draft.status.conditions
   }
 
   async #writeStatus(changes: Changes<Job['status']>): Promise<void> {

@@ -1,5 +1,6 @@
-import { hasCondition, type Job, type Pod } from '../../framework/objects.ts'
-import { hasFinalizer, isDeleting } from '../common/metadata.ts'
+import { hasFinalizer, isConditionTrue } from '@freshread/client'
+import type { Job, Pod } from '../../framework/objects.ts'
+import { isDeleting } from '../common/metadata.ts'
 
 /** Keeps a pod until its Job has counted it. */
 export const TRACKING_FINALIZER = 'batch.kubernetes.io/job-tracking'
@@ -8,7 +9,7 @@ export const FAILURE_COUNT = 'batch.kubernetes.io/job-index-failure-count'
 export const IGNORED_FAILURE_COUNT = 'batch.kubernetes.io/job-index-ignored-failure-count'
 
 export function isJobFinished(job: Job): boolean {
-  return hasCondition(job, 'Complete') || hasCondition(job, 'Failed')
+  return isConditionTrue(job, 'Complete') || isConditionTrue(job, 'Failed')
 }
 
 export function isManagedExternally({ spec }: Job): boolean {

@@ -1,8 +1,8 @@
+import { controllerOf, controllerReference, type EventRecorder } from '@freshread/client'
 import type { ClusterContext } from '../../framework/component.ts'
 import { ignoreStatus } from '../../framework/errors.ts'
-import type { EventRecorder } from '../../framework/event-recorder.ts'
 import type { OwnerReference, PersistentVolumeClaim, Pod, StatefulSet } from '../../framework/objects.ts'
-import { controllerOf, controllerReference, isDeleting } from '../common/metadata.ts'
+import { isDeleting } from '../common/metadata.ts'
 import { failureMessage, isEquivalent } from '../common/status.ts'
 import { claimName, isCondemned, type ClaimTemplate } from './identity.ts'
 

@@ -1,9 +1,9 @@
+import { controllerOf, controllerReference, removeFinalizer, setCondition } from '@freshread/client'
 import type { ClusterContext } from '../../framework/component.ts'
-import { isPodTerminal, keyOf, timestamp, type PersistentVolumeClaim, type Pod } from '../../framework/objects.ts'
-import { controllerOf, controllerReference, isDeleting, removeFinalizer } from '../common/metadata.ts'
+import { isPodTerminal, keyOf, type PersistentVolumeClaim, type Pod } from '../../framework/objects.ts'
+import { isDeleting } from '../common/metadata.ts'
 import { ObjectIndex } from '../common/object-index.ts'
 import { reconcileEach, watchInBatches } from '../common/reconciler.ts'
-import { findCondition, updateStatus, withoutCondition } from '../common/status.ts'
 
 const USED = { status: 'False', reason: 'PodUsingPVC', message: 'A pod is currently referencing this PVC' }
 const UNUSED = { status: 'True', reason: 'NoPodsUsingPVC', message: 'No pods are currently referencing this PVC' }
@@ -23,14 +23,12 @@ export function claimProtectionController(context: ClusterContext): void {
     const users = podsByClaim.get(keyOf(claim))
     if (isDeleting(claim)) {
       if (users.some(({ spec }) => spec.nodeName)) return
-      return removeFinalizer(context, 'persistentvolumeclaims', claim, 'kubernetes.io/pvc-protection')
+      return removeFinalizer(context.api('persistentvolumeclaims'), claim, 'kubernetes.io/pvc-protection')
     }
     const usage = users.every(isPodTerminal) ? UNUSED : USED
-    if (claim.status.phase !== 'Bound' || findCondition(claim.status, 'Unused')?.status === usage.status) return
-    const condition = { type: 'Unused', ...usage, lastTransitionTime: timestamp(context.clock.now()) }
-    await updateStatus(context, 'persistentvolumeclaims', claim, {
-      conditions: [...withoutCondition(claim.status.conditions, 'Unused'), condition],
-    })
+    if (claim.status.phase === 'Bound' && setCondition(claim, { type: 'Unused', ...usage }, context.clock.now())) {
+      await context.api('persistentvolumeclaims').status.update(claim)
+    }
   }
 }
 

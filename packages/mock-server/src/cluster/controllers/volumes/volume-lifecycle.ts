@@ -1,7 +1,8 @@
+import { removeFinalizer } from '@freshread/client'
 import type { ClusterContext } from '../../framework/component.ts'
 import { ignoreStatus } from '../../framework/errors.ts'
 import { keyOf, type PersistentVolume } from '../../framework/objects.ts'
-import { isDeleting, removeFinalizer } from '../common/metadata.ts'
+import { isDeleting } from '../common/metadata.ts'
 import { ObjectIndex } from '../common/object-index.ts'
 import { reconcileEach } from '../common/reconciler.ts'
 import { updateStatus } from '../common/status.ts'
@@ -15,7 +16,7 @@ export function volumeLifecycleController(context: ClusterContext): void {
     const phase = await phaseOf(volume)
     await updateStatus(context, 'persistentvolumes', volume, { phase })
     if (isDeleting(volume) && phase !== 'Bound')
-      await removeFinalizer(context, 'persistentvolumes', volume, 'kubernetes.io/pv-protection')
+      await removeFinalizer(context.api('persistentvolumes'), volume, 'kubernetes.io/pv-protection')
   }).watches(claims, ({ metadata }) => byClaimUid.get(metadata.uid).map(keyOf))
 
   async function phaseOf({ metadata, spec, status }: PersistentVolume): Promise<string | undefined> {

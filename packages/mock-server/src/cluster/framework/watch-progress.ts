@@ -1,0 +1,72 @@
+import type { Informer } from '@freshread/client'
+import type { StorageProgress } from './connection.ts'
+import type { ApiObject } from './objects.ts'
+
+/** Compares an informer with the storage, to tell without a timer whether it has seen every change. */
+export class WatchProgress {
+  readonly informer: Informer<ApiObject>
+  readonly #storage: StorageProgress | undefined
+  #unsubscribe: (() => void) | undefined
+  #lastChange = 0
+  #writes = 0
+  #reflectedWrites = 0
+
+  constructor(informer: Informer<ApiObject>, storage: StorageProgress | undefined) {
+    this.informer = informer
+    this.#storage = storage
+  }
+
+  /**
+   * Starts the informer once its resource has an object. Most resources stay empty, and need no watch.
+   *
+   * @param onWake called if the informer starts later
+   */
+  start(onWake: (synced: Promise<void>) => void): void {
+    const { apiVersion, name } = this.informer.resource
+    this.#unsubscribe = this.#storage?.subscribe(apiVersion, name, (resourceVersion) => {
+      this.#lastChange = resourceVersion
+      if (this.informer.running) return this.informer.retryNow()
+      this.informer.start()
+      onWake(this.caughtUp())
+    })
+    if (!this.#storage?.isEmpty(apiVersion, name)) this.informer.start()
+  }
+
+  stop(): void {
+    this.#unsubscribe?.()
+    this.informer.stop()
+  }
+
+  /** Whether a change is known to be missing from the store. */
+  get isBehind(): boolean {
+    const { running, synced, store } = this.informer
+    return running && (!synced || Number(store.resourceVersion) < this.#lastChange)
+  }
+
+  /** Resolves when the store reflects every change made before the call, by any client, or the informer stops. */
+  async caughtUp(): Promise<void> {
+    const { informer } = this
+    if (!informer.running) return
+    try {
+      if (!informer.synced) await informer.whenSynced()
+      if (!this.#storage) {
+        informer.retryNow()
+        await informer.waitForServer()
+      } else if (this.isBehind) await informer.waitForFresh(String(this.#lastChange))
+    } catch (error) {
+      if (informer.running) throw error
+    }
+  }
+
+  countWrite(): void {
+    this.#writes++
+  }
+
+  /** Catches up only after a write of the cluster, so that a frozen cache does not block controllers that just read it. */
+  async writesReflected(): Promise<void> {
+    const writes = this.#writes
+    if (writes <= this.#reflectedWrites) return
+    await this.caughtUp()
+    this.#reflectedWrites = writes
+  }
+}
