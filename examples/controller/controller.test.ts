@@ -1,51 +1,63 @@
-import { readFile } from 'node:fs/promises'
-import { FreshReadSession, KubeClient } from '@freshread/client'
-import { FakeClock } from '@freshread/core/testing'
+import { readFileSync } from 'node:fs'
+import { KubeCache, KubeClient, findCondition, waitForCondition } from '@freshread/client'
 import { createKubeServer } from '@freshread/mock-server'
-import { expect, it } from 'vitest'
-import { type Deployment, websiteController } from './website-controller.ts'
+import { expect, onTestFinished, test } from 'vitest'
+import { websiteController } from './website-controller.ts'
 
-it('makes one Deployment for each Website, though the caches lag, and tells what is ready', async () => {
-  const clock = new FakeClock()
-  const server = createKubeServer({ clock })
-  const session = new FreshReadSession({ clock })
-  const kube = new KubeClient({
-    baseURL: 'http://cluster',
-    session,
-    fetch: (url, init) => server.fetch(new Request(url, init)),
-  })
-  const settle = async <T>(promise: Promise<T>): Promise<T> => {
-    let settled = false
-    const end = (): void => void (settled = true)
-    promise.then(end, end)
-    while (!settled) await clock.step(100)
-    return promise
-  }
-  await settle(kube.apply(await readFile(new URL('website.yaml', import.meta.url), 'utf8')))
-  server.control.lag(700)
+const crd = readFileSync(new URL('website.yaml', import.meta.url), 'utf8')
 
-  const controller = await settle(websiteController(kube))
-  const errors: unknown[] = []
-  controller.on('error', (error) => errors.push(error))
+async function start() {
+  const server = createKubeServer({ cluster: { delays: 'realistic' } })
+  await server.load(crd)
+  const kube = new KubeClient({ baseURL: 'https://cluster.test', fetch: server.fetch })
+  const cache = new KubeCache()
+  const controller = websiteController(kube, cache)
   const stop = new AbortController()
   const running = controller.run({ signal: stop.signal })
-  await clock.step(10_000)
+  onTestFinished(async () => {
+    stop.abort()
+    await running
+    await cache.close()
+    await server.close()
+  })
+  const websites = kube.resource('example.com/v1', 'websites', { namespace: 'default' })
+  await websites.create({ metadata: { name: 'docs' }, spec: { image: 'docs:1' } })
+  const pods = async () => (await kube.resource('v1', 'pods', { namespace: 'default' }).list().all()).items
+  return { server, kube, websites, pods, settled: () => server.cluster.settled({ controllers: [controller] }) }
+}
 
-  const deployments = kube.resource<Deployment>('apps/v1', 'deployments', { namespace: 'default' })
-  expect((await settle(deployments.get('docs'))).spec?.replicas).toBe(2)
-  expect(server.journal.writes({ verb: 'create', resource: 'deployments' })).toHaveLength(1)
+test('a new Website becomes ready, and records an Event', async () => {
+  const { server, websites, pods, settled } = await start()
+  await waitForCondition(websites, 'docs', 'Ready')
+  expect(await pods()).toMatchObject([{ status: { phase: 'Running' } }])
 
-  const websites = await settle(kube.kind('example.com/v1', 'Website', { namespace: 'default' }))
-  await settle(websites.patch('docs', { spec: { replicas: 3 } }))
-  await clock.step(5000)
-  expect((await settle(deployments.get('docs'))).spec?.replicas).toBe(3)
-  await settle(deployments.status.patch('docs', { status: { replicas: 3, readyReplicas: 3 } }))
-  await clock.step(5000)
-  expect(await settle(websites.get('docs'))).toMatchObject({ status: { observedGeneration: 2, readyReplicas: 3 } })
-  expect(errors).toEqual([])
+  await settled()
+  expect(await server.dump('events')).toContainEqual(expect.objectContaining({ message: 'Serving docs:1', count: 1 }))
+})
 
-  stop.abort()
-  await settle(running)
-  await settle(server.close())
-  expect(clock.pendingTimers).toBe(0)
+test('a Website is not ready until its new image runs', async () => {
+  const { server, websites, settled } = await start()
+  await settled()
+
+  await server.cluster.holdPods()
+  await websites.patch('docs', { spec: { image: 'docs:2' } })
+  await settled()
+  expect(findCondition(await websites.get('docs'), 'Ready')).toMatchObject({ status: 'False', observedGeneration: 2 })
+
+  await server.cluster.releasePods()
+  await settled()
+  expect(findCondition(await websites.get('docs'), 'Ready')).toMatchObject({ status: 'True', observedGeneration: 2 })
+})
+
+test('a deleted Website leaves nothing behind', async () => {
+  const { server, kube, websites, pods, settled } = await start()
+  const listings = kube.resource('v1', 'configmaps', { namespace: 'kube-public' })
+  await settled()
+  expect(await listings.get('website.default.docs')).toMatchObject({ data: { image: 'docs:1' } })
+
+  await websites.delete('docs')
+  await settled()
+  await expect(listings.get('website.default.docs')).rejects.toMatchObject({ code: 404 })
+  expect(await server.dump('websites')).toEqual([])
+  expect(await pods()).toEqual([])
 })

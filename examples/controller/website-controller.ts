@@ -1,75 +1,58 @@
-// A controller for a custom resource: for each Website there is to be a Deployment, and its status says what is ready.
-import { Controller, Informer, type KubeClient, type KubeObject } from '@freshread/client'
+import {
+  Controller,
+  EventRecorder,
+  type KubeCache,
+  type KubeClient,
+  generationChanged,
+  isNotFound,
+  setCondition,
+  setControllerReference,
+  withFinalizer,
+} from '@freshread/client'
+import type { Deployment } from '@freshread/client/types'
+import type { WebsiteV1 } from './crds.ts'
+import { MANAGER, deploymentOf, listingOf } from './manifests.ts'
 
-/** What `website.yaml` defines. */
-export interface Website extends KubeObject {
-  spec: { image: string; replicas?: number }
-  status?: { observedGeneration?: number; readyReplicas?: number }
+/** Runs a Deployment for each Website, and lists the Website in the namespace kube-public. */
+export function websiteController(kube: KubeClient, cache: KubeCache): Controller<WebsiteV1> {
+  const websites = kube.resource('example.com/v1', 'websites')
+  const deployments = kube.resource('apps/v1', 'deployments')
+  const listings = kube.resource('v1', 'configmaps', { namespace: 'kube-public' })
+  const events = new EventRecorder(kube, { component: MANAGER })
+
+  const reconcile = withFinalizer(websites, 'example.com/listing', {
+    async apply(website, { signal }) {
+      const options = { fieldManager: MANAGER, force: true, signal }
+      await listings.apply(listingOf(website), options)
+      const deployment = await deployments.apply(setControllerReference(website, deploymentOf(website)), options)
+
+      const readyReplicas = deployment.status?.readyReplicas ?? 0
+      const isReady = isRolledOut(deployment)
+      const hasChanged = setCondition(website, {
+        type: 'Ready',
+        status: isReady ? 'True' : 'False',
+        reason: isReady ? 'Available' : 'RollingOut',
+        message: `${readyReplicas} of ${website.spec.replicas} pods are ready`,
+        observedGeneration: website.metadata?.generation,
+      })
+      if (!hasChanged) return
+      await websites.status.apply(website, options)
+      if (isReady) events.normal(website, 'Available', `Serving ${website.spec.image}`)
+    },
+
+    // The garbage collector deletes the Deployment, but an owner reference cannot reach into another namespace.
+    async cleanup(website, { signal }) {
+      await listings.delete(listingOf(website).metadata.name, { signal }).catch((error: unknown) => {
+        if (!isNotFound(error)) throw error
+      })
+    },
+  })
+
+  const owned = cache.of(deployments, { labelSelector: `app.kubernetes.io/managed-by=${MANAGER}` })
+  return new Controller({ for: cache.of(websites), predicate: generationChanged, reconcile }).owns(owned)
 }
 
-/** A Deployment, as far as this controller looks at it. */
-export interface Deployment extends KubeObject {
-  metadata?: KubeObject['metadata'] & {
-    ownerReferences?: { apiVersion: string; kind: string; name: string; uid: string; controller: boolean }[]
-  }
-  spec?: {
-    replicas?: number
-    selector: { matchLabels: Record<string, string> }
-    template: { metadata: object; spec: { containers: { name: string; image: string }[] } }
-  }
-  status?: { readyReplicas?: number }
-}
-
-/** Makes the controller; `run` it with a signal that ends it. */
-export async function websiteController(kube: KubeClient): Promise<Controller<Website>> {
-  const websites = await kube.kind<Website>('example.com/v1', 'Website')
-  const deployments = await kube.kind<Deployment>('apps/v1', 'Deployment')
-  const informer = new Informer(websites)
-  const owned = new Informer(deployments, { labelSelector: 'app.kubernetes.io/managed-by=website-controller' })
-
-  return new Controller({
-    informer,
-    async reconcile(key) {
-      const [namespace, name] = key.split('/') as [string, string]
-      const website = informer.store.get(name, namespace)
-      // Gone: the server's garbage collector takes what it owned.
-      if (!website || website.metadata?.deletionTimestamp) return
-
-      // The stores have all that earlier runs have written: nothing is made twice.
-      const stored = owned.store.get(name, namespace)
-      const { image, replicas = 1 } = website.spec
-      if (!stored) {
-        await deployments.create(deploymentOf(website))
-      } else if (stored.spec?.template.spec.containers[0]?.image !== image || stored.spec.replicas !== replicas) {
-        await deployments.in(namespace).patch(name, { spec: deploymentOf(website).spec })
-      }
-
-      const status = {
-        observedGeneration: website.metadata?.generation ?? 0,
-        readyReplicas: stored?.status?.readyReplicas ?? 0,
-      }
-      const { observedGeneration, readyReplicas } = website.status ?? {}
-      if (status.observedGeneration !== observedGeneration || status.readyReplicas !== readyReplicas) {
-        await websites.in(namespace).status.patch(name, { status })
-      }
-    },
-  }).owns(owned)
-}
-
-function deploymentOf({ apiVersion, kind, metadata, spec }: Website): Deployment {
-  const { name = '', namespace = '', uid = '' } = metadata ?? {}
-  const labels = { 'app.kubernetes.io/name': name }
-  return {
-    metadata: {
-      name,
-      namespace,
-      labels: { ...labels, 'app.kubernetes.io/managed-by': 'website-controller' },
-      ownerReferences: [{ apiVersion: apiVersion!, kind: kind!, name, uid, controller: true }],
-    },
-    spec: {
-      replicas: spec.replicas ?? 1,
-      selector: { matchLabels: labels },
-      template: { metadata: { labels }, spec: { containers: [{ name: 'web', image: spec.image }] } },
-    },
-  }
+function isRolledOut({ metadata, spec, status }: Deployment): boolean {
+  const counts = [status?.replicas, status?.updatedReplicas, status?.readyReplicas]
+  return status?.observedGeneration === metadata?.generation && counts.every((count = 0) => count === spec.replicas)
 }

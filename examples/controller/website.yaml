@@ -13,7 +13,7 @@ spec:
       subresources: { status: {} }
       additionalPrinterColumns:
         - { name: Image, type: string, jsonPath: .spec.image }
-        - { name: Ready, type: integer, jsonPath: .status.readyReplicas }
+        - { name: Ready, type: string, jsonPath: '.status.conditions[?(@.type=="Ready")].status' }
       schema:
         openAPIV3Schema:
           type: object
@@ -21,20 +21,24 @@ spec:
           properties:
             spec:
               type: object
-              required: [image]
+              required: [image, replicas]
               properties:
                 image: { type: string }
                 replicas: { type: integer, minimum: 0, default: 1 }
             status:
               type: object
               properties:
-                observedGeneration: { type: integer }
-                readyReplicas: { type: integer }
----
-apiVersion: example.com/v1
-kind: Website
-metadata:
-  name: docs
-spec:
-  image: registry.example/docs:1.0.0
-  replicas: 2
+                conditions:
+                  type: array
+                  x-kubernetes-list-type: map
+                  x-kubernetes-list-map-keys: [type]
+                  items:
+                    type: object
+                    required: [type, status, lastTransitionTime]
+                    properties:
+                      type: { type: string }
+                      status: { type: string, enum: ['True', 'False', Unknown] }
+                      reason: { type: string }
+                      message: { type: string }
+                      observedGeneration: { type: integer }
+                      lastTransitionTime: { type: string, format: date-time }
