@@ -31,8 +31,13 @@ export async function write(all: ResourceClient<Subject>, step: WriteStep, model
 }
 
 function revisionOfEffect({ how }: WriteStep, result: Subject, key: string, sentAt: number, model: Model): number {
-  const { uid = (result as Status).details?.uid, resourceVersion, deletionTimestamp } = result.metadata ?? {}
-  const isFinalized = how === 'remove finalizers' && deletionTimestamp
+  const {
+    uid = (result as Status).details?.uid,
+    resourceVersion,
+    deletionTimestamp,
+    finalizers,
+  } = result.metadata ?? {}
+  const isFinalized = how !== 'delete collection' && deletionTimestamp && !finalizers?.length
   if (!isFinalized && !/delete|evict/.test(how)) return Number(resourceVersion)
   const existedAt = model.firstRevision(key, sentAt, (object) => !!object && (!uid || object.metadata?.uid === uid))
   const isDeleted = (object: Subject | undefined): boolean =>

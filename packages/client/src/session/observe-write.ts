@@ -36,7 +36,7 @@ export function observeWrite({ tracker, events }: CallContext, call: Call<Answer
   const metadata = (hasResult && metadataOf(body)) || {}
   const version = isComparable(metadata.resourceVersion) ? metadata.resourceVersion : undefined
   // The kind is not stored (a TokenReview), or its versions cannot be ordered.
-  if (hasResult && !version && body && request.verb !== 'delete') return
+  if (hasResult && !version && body && request.verb !== 'delete' && !isFinalized(body)) return
   const address = version ? addressIn(request, metadata) : writtenAddress(call)
   const state = hasResult ? stateAfter(request, attempt) : UNKNOWN
   if (version) tracker.recordWrite(request, metadata, baseline, isEffective(call, status, metadata))
