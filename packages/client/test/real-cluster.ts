@@ -42,7 +42,11 @@ export function connectRealServer(collection: string): KubeServer {
       await commands
       const { pathname, search } = new URL(request.url)
       const { method, signal } = request
-      const headers = { 'accept-encoding': 'identity', 'content-type': 'application/json' }
+      const headers = {
+        accept: request.headers.get('accept') ?? 'application/json',
+        'accept-encoding': 'identity',
+        'content-type': method === 'PATCH' ? request.headers.get('content-type')! : 'application/json',
+      }
       return fetch(api + pathname + search, { method, signal, headers, body: (await request.text()) || null })
     },
     async close() {

@@ -7,8 +7,12 @@ import { readOptions } from '../../../scripts/options.ts'
 import { built } from './build.ts'
 import { RealServer } from './real-server.ts'
 
-/** Run in this order: the first expects an empty namespace, and the second leaves objects in it. */
-const SUITES = ['packages/client/test/behaviours.test.ts', 'packages/client/test/real-server.test.ts']
+/** Run in this order: the last leaves objects in a namespace that the others expect to be empty. */
+const SUITES = [
+  'packages/client/test/cached-reads.test.ts',
+  'packages/client/test/behaviours.test.ts',
+  'packages/client/test/real-server.test.ts',
+]
 const root = join(import.meta.dirname, '../../..')
 
 const { values, positionals } = readOptions({

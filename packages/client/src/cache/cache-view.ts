@@ -165,7 +165,7 @@ export class CacheView<T extends KubeObject = KubeObject> {
   #hold(attach: (pooled: PooledCollection<T>) => () => unknown): () => void {
     const cleanups = this.#specs.flatMap((spec) => {
       const pooled = this.#pool.acquire(spec)
-      return [attach(pooled), pooled.release]
+      return [attach(pooled), () => pooled.release(true)]
     })
     return () => {
       for (const cleanup of cleanups.splice(0)) cleanup()

@@ -23,6 +23,8 @@ export interface ReadContext {
 /** Serves each read of one informer's collection from memory if that is fresh enough, and from the server otherwise. */
 export class CachedCollection<T extends KubeObject> {
   readonly informer: Informer<T>
+  /** Whether it has served a read, besides subscribers. */
+  hasBeenRead = false
   readonly #internals: InformerInternals<T>
   readonly #policy: ReadPolicy
   readonly #clock: Clock
@@ -87,6 +89,7 @@ export class CachedCollection<T extends KubeObject> {
   ): Promise<R> {
     const { freshness } = this.#internals
     let wait: Wait | undefined
+    this.hasBeenRead = true
     try {
       while (this.#isUsable()) {
         if (freshness.tryFinish(goal)) {

@@ -16,7 +16,8 @@ export interface CollectionSpec<T extends KubeObject> {
 export interface PooledCollection<T extends KubeObject> {
   readonly collection: CachedCollection<T>
   readonly events: Emitter<{ change: () => void }>
-  release(): void
+  /** @param wasSubscription a collection that only subscribers use stops sooner */
+  release(wasSubscription?: boolean): void
 }
 
 interface Entry<T extends KubeObject> extends PooledCollection<T> {
@@ -27,6 +28,9 @@ interface Entry<T extends KubeObject> extends PooledCollection<T> {
 interface PoolOptions extends ReadPolicy {
   readonly idleMs: number
 }
+
+/** Long enough for a component to mount again. A browser has few connections, so a UI must not hold them for longer. */
+const UNSUBSCRIBED_IDLE_MS = 1000
 
 /** Starts each collection on first use, shares it, and stops it after it has been unused for `idleMs`. */
 export class CollectionPool {
@@ -67,10 +71,16 @@ export class CollectionPool {
       entry.idleTimer = undefined
       if (entry.users === 0) this.#stop(id)
     }
-    const release = (): void => {
+    let hadSubscriber = false
+    const release = (wasSubscription = false): void => {
+      hadSubscriber ||= wasSubscription
       if (--entry.users > 0 || this.isClosed) return
-      entry.idleTimer?.touch()
-      entry.idleTimer ??= new IdleTimer(resource.client.session.options.clock, this.#options.idleMs, onIdle)
+      const { idleMs } = this.#options
+      const isBrief = hadSubscriber && !collection.hasBeenRead && idleMs !== Infinity
+      const timeoutMs = isBrief ? Math.min(idleMs, UNSUBSCRIBED_IDLE_MS) : idleMs
+      if (entry.idleTimer?.timeoutMs === timeoutMs) return entry.idleTimer.touch()
+      entry.idleTimer?.stop()
+      entry.idleTimer = new IdleTimer(resource.client.session.options.clock, timeoutMs, onIdle)
     }
     const entry: Entry<T> = { collection, events, release, users: 0 }
     this.#entries.set(id, entry)

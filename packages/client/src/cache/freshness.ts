@@ -159,7 +159,7 @@ export class Freshness<T extends KubeObject> {
     if (findUndecided().every(isLikelyDelivered)) await this.waiters.untilTimeout(isDecided, GRACE_MS, signal)
     const undecided = findUndecided()
     if (undecided.length === 0) return true
-    if (goal.ref && undecided.every(({ ref }) => ref)) return false
+    if (goal.ref && !undecided.some((requirement) => isWorthListing(requirement, goal))) return false
     await this.waiters.untilSettled(isDecided, this.server.decide(undecided, goal.tracker), signal)
     return true
   }
@@ -176,6 +176,11 @@ export class Freshness<T extends KubeObject> {
   #has(verdict: Verdict, goal: Goal): boolean {
     return goal.requirements.findLastIndex((requirement) => this.evidence.judge(requirement, goal) === verdict) !== -1
   }
+}
+
+/** A list also serves later reads, except for a token without a version, which each import makes new. */
+function isWorthListing(requirement: Requirement, { own }: Goal): boolean {
+  return !requirement.ref && (requirement.state.kind === 'version' || own.includes(requirement))
 }
 
 function isLikelyDelivered({ origin, state, isLookedUp }: Requirement): boolean {

@@ -19,7 +19,8 @@ export interface KubeCacheOptions {
    */
   readonly maxDisconnectedMs?: number
   /**
-   * Milliseconds after the last read or subscription until an informer stops. `Infinity` keeps it until `close()`.
+   * Milliseconds after its last use until an informer stops. One that only subscribers have used stops within a
+   * second. `Infinity` keeps every informer until `close()`.
    * @default 300000
    */
   readonly idleMs?: number

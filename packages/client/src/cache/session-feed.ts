@@ -43,6 +43,8 @@ export class SessionFeed {
   #own: Requirements
   #guests = new WeakMap<VersionTracker, Guest>()
   #rewoundAt = 0
+  /** The store has not changed since. */
+  #announcedAt = 0
 
   constructor(options: SessionFeedOptions) {
     const { client, apiVersion, name } = options.resource
@@ -86,7 +88,7 @@ export class SessionFeed {
   /** Passes something that this informer shows to the other caches of its session. */
   announce(subject: Address, state: ObservedState, origin: Origin, object?: unknown): void {
     this.tracker.observations.record({ subject, state, origin }, { object, source: this })
-    this.lastSequence = nextSequence()
+    this.#announcedAt = this.lastSequence = nextSequence()
   }
 
   /** Records in another session what it was shown, so that its later reads are not older. */
@@ -124,6 +126,17 @@ export class SessionFeed {
     const state = ref ? this.#interpret(ref, observed, object) : observed
     this.lastSequence = Math.max(this.lastSequence, sequence)
     requirements.add({ ref, state, origin, sequence }, isConsistent ? sentAt : 0)
+    // Storage may have been restored, so that new writes get versions that the store has passed. A list reveals that.
+    if (ref && isConsistent && sentAt > this.#announcedAt && this.#contradictsStore(ref, state)) {
+      requirements.add({ ref: undefined, state: UNKNOWN, origin, sequence })
+    }
+  }
+
+  #contradictsStore({ key }: ObjectRef, state: RequiredState): boolean {
+    const { store } = this.#options
+    if (state.kind !== 'version' || state.isSelected === undefined) return false
+    if (!store.resourceVersion || !store.hasReached(state.version)) return false
+    return store.byKey(key)?.metadata?.resourceVersion !== (state.isSelected ? state.version : undefined)
   }
 
   #isRelevant(subject: Observation['subject']): boolean {

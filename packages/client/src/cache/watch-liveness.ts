@@ -3,14 +3,14 @@ import { type Clock, monotonicNow, startTimer } from '../lib/clock.ts'
 /** Calls `onIdle` each time a watch has received nothing for `timeoutMs`. */
 export class IdleTimer {
   readonly #clock: Clock
-  readonly #timeoutMs: number
+  readonly timeoutMs: number
   readonly #onIdle: () => void
   #lastActivity: number
   #cancel: () => void
 
   constructor(clock: Clock, timeoutMs: number, onIdle: () => void) {
     this.#clock = clock
-    this.#timeoutMs = timeoutMs
+    this.timeoutMs = timeoutMs
     this.#onIdle = onIdle
     this.#lastActivity = monotonicNow(clock)
     this.#cancel = this.#schedule()
@@ -33,6 +33,6 @@ export class IdleTimer {
       this.#cancel = this.#schedule()
       if (isIdle) this.#onIdle()
     }
-    return startTimer(this.#clock, check, since + this.#timeoutMs - monotonicNow(this.#clock))
+    return startTimer(this.#clock, check, since + this.timeoutMs - monotonicNow(this.#clock))
   }
 }

@@ -1,0 +1,47 @@
+import { LabelSelector } from '@freshread/core'
+import { array, assert, constantFrom, dictionary, property, tuple } from 'fast-check'
+import { expect, it } from 'vitest'
+import { parseLabelSelector } from './label-selector.ts'
+
+const key = constantFrom('a', 'example.com/b', 'constructor', 'in')
+const space = constantFrom('', ' ')
+const condition = constantFrom(
+  '',
+  '=x',
+  '== x',
+  '=',
+  '!=x',
+  '!=',
+  '>2',
+  '< 10',
+  '>x',
+  '=x y',
+  '=-',
+  ' in (x)',
+  ' in(x, 7)',
+  ' in ()',
+  ' notin (x,)',
+  ' notin (7,x)',
+  ' in x',
+  ' in (x',
+)
+const term = tuple(constantFrom('', '', '', '!'), key, space, condition, space).map((parts) => parts.join(''))
+
+function outcome(match: () => boolean) {
+  try {
+    return match()
+  } catch {
+    return 'invalid'
+  }
+}
+
+it("accepts and matches what the server's parser does", () => {
+  const labelSets = dictionary(key, constantFrom('', 'x', '7', '10', '9'.repeat(20)))
+  const agrees = property(array(term, { maxLength: 3 }), labelSets, (terms, labels) => {
+    const selector = terms.join()
+    expect(outcome(() => parseLabelSelector(selector)(labels))).toBe(
+      outcome(() => LabelSelector.parse(selector).matches(labels)),
+    )
+  })
+  assert(agrees, { numRuns: 2000 })
+})
