@@ -9,6 +9,7 @@ import { setupKubeServer } from '@freshread/mock-server/msw'
 import { AppsV1Api, CoreV1Api, KubeConfig, type V1Deployment, type V1Pod } from '@kubernetes/client-node'
 import axios, { AxiosError } from 'axios'
 import { parseAllDocuments } from 'yaml'
+import { showCachedRead } from './cached-read.ts'
 import type { Timeline } from './timeline.ts'
 
 const CLUSTER = 'https://shop.cluster'
@@ -170,6 +171,7 @@ export async function runDemo(clock: Clock, timeline: Timeline): Promise<void> {
       `  ${name.padEnd(7)} session: ${sent} requests, ${pinned} pinned, ${Math.round(waitedMs)} ms of backoff`,
     )
   }
+  await showCachedRead(kube, CLUSTER, clock, timeline)
   await kube.close()
   await strict.close()
 }
