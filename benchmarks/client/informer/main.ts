@@ -13,7 +13,7 @@ const { values } = parseArgs({
   options: {
     pods: { type: 'string', default: '10000,100000' },
     rounds: { type: 'string', default: '3' },
-    only: { type: 'string', default: 'client-node,watch-list,list,metadata-only' },
+    only: { type: 'string', default: 'client-node,watch-list,list,metadata-only,cache' },
   },
 })
 

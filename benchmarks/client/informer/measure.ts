@@ -1,11 +1,14 @@
 // Runs one informer for main.ts and prints its cost, not counting imports.
-import { Informer, KubeClient } from '@freshread/client'
+import { Informer, KubeCache, KubeClient, type ObjectMeta } from '@freshread/client'
+import { cpuMicroseconds } from '../cpu.ts'
 
 const [name, url, count] = process.argv.slice(2) as [string, string, string]
 
 interface Subject {
   start(onUpdate: () => void): unknown
   size(): number
+  /** Reads one object. */
+  get?(): Promise<unknown>
 }
 
 async function clientNode(): Promise<Subject> {
@@ -32,12 +35,23 @@ function freshRead(): Subject {
   return { start: (onUpdate) => informer.on('update', onUpdate).start(), size: () => informer.store.size }
 }
 
+function cache(): Subject {
+  const view = new KubeCache().of(new KubeClient({ baseURL: url }).resource('v1', 'pods'))
+  const middle = (): ObjectMeta => view.getSnapshot().items![Number(count) >> 1]!.metadata!
+  let target: ObjectMeta | undefined
+  return {
+    start: (onUpdate) => view.onChange((_, before) => before && onUpdate()),
+    size: () => view.getSnapshot().items!.length,
+    get: () => view.get((target ??= middle()).name!, { namespace: target.namespace }),
+  }
+}
+
 function retainedBytes(): number {
   globalThis.gc!()
   return process.memoryUsage().heapUsed
 }
 
-const subject = name === 'client-node' ? await clientNode() : freshRead()
+const subject = name === 'client-node' ? await clientNode() : name === 'cache' ? cache() : freshRead()
 const heapBefore = retainedBytes()
 const cpuBefore = process.cpuUsage()
 let updates = 0
@@ -49,6 +63,7 @@ console.log(
   JSON.stringify({
     cpuMs: Math.round((user + system) / 1000),
     heapMB,
+    getMicroseconds: subject.get && Number((await cpuMicroseconds(subject.get, 100_000)).toFixed(1)),
     peakRssMB: Math.round(process.resourceUsage().maxRSS / 1000),
   }),
 )

@@ -9,6 +9,7 @@ const PACKAGES = {
   lagproxy: 'lagproxy',
   facts: 'facts',
   bench: 'bench',
+  cachebench: 'cachebench',
   'kube-controller-manager': 'controllers',
   'kube-scheduler': 'scheduler',
 } as const
