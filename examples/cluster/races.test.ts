@@ -1,10 +1,9 @@
 import { KubeClient, retryOnConflict } from '@freshread/client'
 import { FakeClock } from '@freshread/mock-server'
-import { test as base } from '@freshread/mock-server/vitest'
-import { expect } from 'vitest'
+import { test } from '@freshread/mock-server/vitest'
 
 // The fake clock is optional. It makes both failures certain, however slow the machine is.
-const test = base.extend({ kubeOptions: { clock: new FakeClock(), cluster: { delays: 'realistic' } } })
+test.override({ kubeOptions: { clock: new FakeClock(), cluster: { delays: 'realistic' } } })
 
 const client = new KubeClient({ baseURL: 'https://my.cluster' })
 const deployments = client.resource('apps/v1', 'deployments', { namespace: 'default' })
@@ -21,7 +20,7 @@ async function scale(name: string, replicas: number): Promise<void> {
   await deployments.update(deployment)
 }
 
-test('a Deployment is only ready after a wait', async ({ kube }) => {
+test('a Deployment is only ready after a wait', async ({ kube, expect }) => {
   await create('web')
   expect((await deployments.get('web')).status?.readyReplicas).toBeUndefined()
 
@@ -29,7 +28,7 @@ test('a Deployment is only ready after a wait', async ({ kube }) => {
   expect((await deployments.get('web')).status?.readyReplicas).toBe(1)
 })
 
-test('an update of a new Deployment needs a retry', async () => {
+test('an update of a new Deployment needs a retry', async ({ expect }) => {
   await create('web')
   await expect(scale('web', 2)).rejects.toMatchObject({ code: 409 })
 

@@ -92,6 +92,15 @@ describe('mode chart', () => {
     expect(warnings).toEqual([])
   })
 
+  it('keeps a finished Job until Helm can have seen it', async () => {
+    const { api, list, step } = await setUp({ mode: 'chart' })
+    await api('jobs').create({ metadata: { name: 'hook' }, spec: jobSpec('exit 1', { ttlSecondsAfterFinished: 0 }) })
+    await step(29_000)
+    expect(await list('jobs.batch')).toMatchObject([{ status: { succeeded: 1 } }])
+    await step(1000)
+    expect(await list('jobs.batch')).toEqual([])
+  })
+
   it('starts a pod without its Secrets, and names them', async () => {
     const { run, warnings } = await setUp({ mode: 'chart' })
     const env = [{ name: 'A', valueFrom: { secretKeyRef: { name: 'auth', key: 'a' } } }]

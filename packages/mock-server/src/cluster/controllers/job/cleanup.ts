@@ -5,6 +5,9 @@ import { isDeleting } from '../common/metadata.ts'
 import { reconcileEach } from '../common/reconciler.ts'
 import { isJobFinished, isManagedExternally, isTracked, TRACKING_FINALIZER } from './job-state.ts'
 
+/** A skipped Job ends at once, and Helm waits forever for a hook that is deleted before its watch starts. */
+const CHART_MIN_TTL_SECONDS = 30
+
 /** Removes the tracking finalizer from pods that no Job will count. */
 export function orphanedJobPodController(context: ClusterContext): void {
   const jobs = context.informer('jobs')
@@ -28,13 +31,14 @@ export function orphanedJobPodController(context: ClusterContext): void {
 
 /** Deletes finished Jobs after `ttlSecondsAfterFinished`. */
 export function ttlAfterFinishedController(context: ClusterContext): void {
+  const minTTL = context.options.mode === 'chart' ? CHART_MIN_TTL_SECONDS : 0
   reconcileEach(context, 'ttl-after-finished-controller', 'jobs', async (job) => {
     const ttl = job.spec.ttlSecondsAfterFinished
     const finished = job.status.conditions?.find(
       ({ type, status }) => status === 'True' && (type === 'Complete' || type === 'Failed'),
     )
     if (ttl === undefined || !finished?.lastTransitionTime || isDeleting(job)) return
-    const expiresAt = Date.parse(finished.lastTransitionTime) + ttl * 1000
+    const expiresAt = Date.parse(finished.lastTransitionTime) + Math.max(ttl, minTTL) * 1000
     if (expiresAt > context.clock.now()) return expiresAt
     const { namespace, name, uid, resourceVersion } = job.metadata
     // The precondition fails if the TTL has just been extended.
