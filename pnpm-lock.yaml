@@ -80,6 +80,9 @@ importers:
       re2js:
         specifier: ^2.10.0
         version: 2.10.0
+      react:
+        specifier: '*'
+        version: 19.3.1
       reflect-metadata:
         specifier: ^0.2.2
         version: 0.2.2

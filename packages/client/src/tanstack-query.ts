@@ -1,2 +1,5 @@
 export { followInformer, freshMutation, listQuery, objectQuery, resourceKey } from './integrations/tanstack-query.ts'
-export type { KubeMutation, KubeQuery, KubeQueryKey, ResourceKey } from './integrations/tanstack-query.ts'
+export type { KubeMutation, KubeQuery } from './integrations/tanstack-query.ts'
+export type { KubeQueryKey, ResourceKey } from './integrations/tanstack/keys.ts'
+export { type LiveQuery, liveListQuery, liveObjectQuery } from './integrations/tanstack/live-query.ts'
+export type { LiveObjectOptions } from './integrations/live/view.ts'

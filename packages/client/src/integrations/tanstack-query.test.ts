@@ -124,8 +124,9 @@ it('resolves a fetchQuery that was in flight during a mutation, with the write',
 
 it("does not retry a deleted object's 404, but keeps the retry policy for other errors", async () => {
   await run(maps.create(map('a')))
-  await run(queryClient.fetchQuery(objectQuery(maps, 'a')))
-  const observer = new QueryObserver(queryClient, { ...objectQuery(maps, 'a'), retry: 3, retryDelay: 0 })
+  const options = { ...objectQuery(maps, 'a'), retry: 3, retryDelay: 0 }
+  await run(queryClient.fetchQuery(options))
+  const observer = new QueryObserver(queryClient, options)
   const unsubscribe = observer.subscribe(() => {})
   const get = vi.spyOn(maps, 'get').mockRejectedValueOnce(new Error('unavailable'))
   await run(mutate(() => maps.delete('a')))
@@ -166,4 +167,31 @@ it('has different keys for clusters that a header selects', () => {
     ),
   )
   expect(listQuery(one!).queryKey).not.toEqual(listQuery(two!).queryKey)
+})
+
+it('replaces the first fetch of a custom query function after a mutation', async () => {
+  const queryFn = vi
+    .fn()
+    .mockReturnValueOnce(new Promise(() => {}))
+    .mockResolvedValue('after')
+  const observer = new QueryObserver(queryClient, { queryKey: [...resourceKey(maps), 'custom'], queryFn })
+  const unsubscribe = observer.subscribe(() => {})
+  await run(mutate(() => maps.create(map('a'))))
+  expect(observer.getCurrentResult()).toMatchObject({ data: 'after', fetchStatus: 'idle' })
+  unsubscribe()
+})
+
+it('follows a server that is restored to an older state', async () => {
+  await run(maps.create(map('a')))
+  const backup = cluster.kube.control.snapshot()
+  const informer = new Informer(maps, selection).on('error', () => {}).start()
+  followInformer(queryClient, informer)
+  const observer = new QueryObserver(queryClient, listQuery(maps, selection))
+  const unsubscribe = observer.subscribe(() => {})
+  for (const name of ['b', 'c', 'd']) await run(mutate(() => maps.create(map(name))))
+  await run(cluster.kube.control.restore(backup))
+  await run(new Promise((resolve) => observer.subscribe(({ data }) => data?.items.length === 1 && resolve(data))))
+  expect(names(observer.getCurrentResult().data)).toEqual(['a'])
+  unsubscribe()
+  informer.stop()
 })

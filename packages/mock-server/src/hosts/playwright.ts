@@ -47,7 +47,8 @@ if (expect === undefined) {
  *
  * test('lists namespaces', async ({ page, kube }) => {
  *   kube.control.lag(500)
- *   await page.goto(`/?cluster=${kube.url}`)
+ *   await page.addInitScript((url) => sessionStorage.setItem('cluster', url), kube.url)
+ *   await page.goto('/')
  *   await expect(page.getByText('kube-system')).toBeVisible()
  * })
  */
@@ -71,7 +72,7 @@ export const test: TestType<
       server.journal.clear()
       server.audit.clear()
       await use({ ...server, ...address })
-      if (testInfo.status !== testInfo.expectedStatus) {
+      if (testInfo.status === 'failed' || testInfo.status === 'timedOut') {
         await testInfo.attach('Last Kubernetes requests', { body: server.journal.format(), contentType: 'text/plain' })
       }
     },

@@ -1,0 +1,184 @@
+import { followPodLogs } from '../../api/pod-logs.ts'
+import type { PodResource } from '../../api/pod-request.ts'
+import type { Pod } from '../../api/types/objects.generated.ts'
+import { startTimer } from '../../lib/clock.ts'
+import { subscribePerFrame } from './frames.ts'
+import { LogCursor } from './log-cursor.ts'
+import { type AnyView, clockOf, findObject } from './view.ts'
+
+/** The end of a container's log. */
+export interface LogSnapshot {
+  /** Without newlines, oldest first. */
+  readonly lines: readonly string[]
+  /** `waiting` until the container first starts. After `ended`, a restart makes it `live` again. */
+  readonly state: 'waiting' | 'live' | 'reconnecting' | 'ended'
+  /** Why the log or its pod cannot be read at the moment. */
+  readonly error: unknown
+}
+
+interface LogTarget {
+  readonly pods: PodResource
+  readonly name: string
+  readonly container: string | undefined
+  readonly maxLines: number
+}
+
+/** The latest run of a container that has started. */
+interface ContainerRun {
+  readonly container: string
+  readonly restartCount: number
+  readonly isRunning: boolean
+}
+
+export const EMPTY_LOG: LogSnapshot = { lines: [], state: 'waiting', error: undefined }
+
+const FIRST_RETRY_MS = 500
+const MAX_RETRY_MS = 15_000
+/** A stream that has not failed for this long counts as open, even if the container has logged nothing. */
+const SILENT_STREAM_MS = 2000
+
+/** Follows a container's log for one subscriber, across lost connections and restarts. The view reports its state. */
+export class LogTail {
+  readonly #view: AnyView
+  readonly #target: LogTarget
+  #listener: (() => void) | undefined
+  #snapshot: LogSnapshot | undefined = EMPTY_LOG
+  #status: Omit<LogSnapshot, 'lines'> = EMPTY_LOG
+  #lines: string[] = []
+  #cursor: LogCursor
+  #podUid: string | undefined
+  /** The restart count of the last run that has been read to its end. */
+  #finishedRun: number | undefined
+  #stream: AbortController | undefined
+  #retry: { readonly cancel: () => void; readonly conditions: string } | undefined
+  #retryMs = FIRST_RETRY_MS
+
+  constructor(view: AnyView, target: LogTarget) {
+    this.#view = view
+    this.#target = target
+    this.#cursor = new LogCursor(target.maxLines)
+  }
+
+  subscribe(listener: () => void): () => void {
+    this.#listener = listener
+    const unsubscribe = subscribePerFrame(clockOf(this.#view), this.#view, () => this.#reconcile())
+    // Deferred, so that StrictMode's trial subscription sends no request.
+    queueMicrotask(() => this.#reconcile())
+    return () => {
+      this.#listener = undefined
+      unsubscribe()
+      this.#disconnect()
+    }
+  }
+
+  readonly getSnapshot = (): LogSnapshot =>
+    (this.#snapshot ??= { ...this.#status, lines: this.#lines.slice(-this.#target.maxLines) })
+
+  /** Opens a stream if the container has output that has not been read. */
+  #reconcile(): void {
+    if (!this.#listener) return
+    const { pods, name, container } = this.#target
+    const { items, connection, error } = this.#view.getSnapshot()
+    const pod = items && (findObject(items, pods.namespace, name) as Pod | undefined)
+    if (pod && pod.metadata?.uid !== this.#podUid) this.#startOver(pod)
+    const run = pod && latestRun(pod, container)
+    // A change in the container or the connection ends the wait for a retry.
+    const conditions = JSON.stringify([run, connection])
+    if (this.#stream || this.#retry?.conditions === conditions) return
+    this.#disconnect()
+    if (run && (run.isRunning || run.restartCount !== this.#finishedRun)) return void this.#follow(run, conditions)
+    const state = this.#status.state === 'waiting' ? 'waiting' : 'ended'
+    this.#report(state, pod ? unknownContainer(pod, container) : error)
+  }
+
+  async #follow({ container, restartCount, isRunning }: ContainerRun, conditions: string): Promise<void> {
+    const { pods, name } = this.#target
+    const clock = clockOf(this.#view)
+    const { signal } = (this.#stream = new AbortController())
+    if (this.#status.state !== 'reconnecting') this.#report('live')
+    const cancelTimer = startTimer(clock, () => this.#report('live'), SILENT_STREAM_MS)
+    try {
+      // The session must not retry, or a failing request would look like a silent stream.
+      const options = { ...this.#cursor.resume(), container, maxWaitMs: 0, signal }
+      for await (const line of followPodLogs(pods, name, options)) {
+        signal.throwIfAborted()
+        this.#append(line)
+      }
+      // A proxy can also end the stream of a running container.
+      if (!isRunning && !signal.aborted) this.#finishedRun = restartCount
+    } catch (error) {
+      if (!signal.aborted) this.#report('reconnecting', error)
+    }
+    cancelTimer()
+    if (signal.aborted) return
+    this.#stream = undefined
+    if (isRunning || this.#finishedRun !== restartCount) this.#scheduleRetry(conditions)
+    this.#reconcile()
+  }
+
+  #scheduleRetry(conditions: string): void {
+    const retry = (): void => {
+      this.#retry = undefined
+      this.#reconcile()
+    }
+    this.#retry = { conditions, cancel: startTimer(clockOf(this.#view), retry, this.#retryMs) }
+    this.#retryMs = Math.min(this.#retryMs * 2, MAX_RETRY_MS)
+  }
+
+  #append(line: string): void {
+    this.#report('live')
+    const text = this.#cursor.read(line)
+    if (text === undefined) return
+    this.#retryMs = FIRST_RETRY_MS
+    const { maxLines } = this.#target
+    // Trimmed in halves, so that a full buffer is not copied for each line.
+    if (this.#lines.push(text) >= 2 * maxLines) this.#lines = this.#lines.slice(-maxLines)
+    this.#notify()
+  }
+
+  /** A new pod of the same name has its own log. */
+  #startOver(pod: Pod): void {
+    this.#disconnect()
+    this.#podUid = pod.metadata?.uid
+    this.#finishedRun = undefined
+    this.#cursor = new LogCursor(this.#target.maxLines)
+    this.#lines = []
+    this.#report('waiting')
+  }
+
+  #disconnect(): void {
+    this.#stream?.abort()
+    this.#retry?.cancel()
+    this.#stream = this.#retry = undefined
+  }
+
+  #report(state: LogSnapshot['state'], error?: unknown): void {
+    if (state === this.#status.state && String(error) === String(this.#status.error)) return
+    this.#status = { state, error }
+    this.#notify()
+  }
+
+  #notify(): void {
+    this.#snapshot = undefined
+    this.#listener?.()
+  }
+}
+
+function latestRun({ metadata, spec, status = {} }: Pod, requested: string | undefined): ContainerRun | undefined {
+  const annotated = metadata?.annotations?.['kubectl.kubernetes.io/default-container']
+  const container = requested ?? (spec?.containers.find(({ name }) => name === annotated) ?? spec?.containers[0])?.name
+  const found = [status.containerStatuses, status.initContainerStatuses, status.ephemeralContainerStatuses]
+    .flat()
+    .find((candidate) => candidate?.name === container)
+  // In CrashLoopBackOff, the kubelet serves the log of the last run.
+  if (!found || !(found.state?.running || found.state?.terminated || found.lastState?.terminated)) return undefined
+  return { container: found.name, restartCount: found.restartCount, isRunning: !!found.state?.running }
+}
+
+function unknownContainer({ metadata, spec }: Pod, container: string | undefined): Error | undefined {
+  const names = [spec?.containers, spec?.initContainers, spec?.ephemeralContainers].flatMap((containers = []) =>
+    containers.map(({ name }) => name),
+  )
+  if (container === undefined || names.includes(container)) return undefined
+  return new Error(`Pod ${metadata?.name} has no container "${container}"; choose one of ${names.join(', ')}`)
+}

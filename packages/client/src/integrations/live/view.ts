@@ -1,0 +1,76 @@
+import type { KubeSender } from '../../api/kube-request.ts'
+import type { CacheView } from '../../cache/cache-view.ts'
+import { storeKey } from '../../cache/store.ts'
+import type { Clock } from '../../lib/clock.ts'
+import { describeValue, ofType, validateOptions } from '../../lib/validate.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
+
+/** The part of a view that does not depend on its kind. */
+export interface AnyView extends Pick<CacheView<KubeObject>, 'id' | 'subscribe' | 'getSnapshot'> {
+  readonly resource: { readonly client: KubeSender; readonly namespace: string }
+  readonly options: { readonly namespaces?: readonly string[]; readonly transform?: object; readonly indexes?: object }
+}
+
+/** Options for selecting one object of a view. */
+export interface LiveObjectOptions {
+  /** Required if the view spans namespaces. */
+  readonly namespace?: string | undefined
+}
+
+export function checkView(owner: string, view: AnyView): void {
+  if (typeof view?.getSnapshot !== 'function') {
+    throw new TypeError(`${owner}: expected a view from cache.of(resource), got ${describeValue(view)}`)
+  }
+  const { transform, indexes = {} } = view.options
+  for (const option of [transform, ...Object.values(indexes)] as (object | undefined)[]) {
+    if (option && countCopy(option) === WARN_AT_COPIES) {
+      view.resource.client.session.options.warn(
+        `FreshRead: ${owner} keeps receiving a new "transform" or index function, and each opens another watch. Define it outside the component.`,
+      )
+    }
+  }
+}
+
+const WARN_AT_COPIES = 10
+const seenFunctions = new WeakSet<object>()
+const copiesBySource = new Map<string, number>()
+
+/** Returns how many functions with this source have been seen, or `undefined` if this one is not new. */
+function countCopy(option: object): number | undefined {
+  if (seenFunctions.has(option)) return undefined
+  seenFunctions.add(option)
+  const copies = (copiesBySource.get(String(option)) ?? 0) + 1
+  copiesBySource.set(String(option), copies)
+  return copies
+}
+
+export function clockOf(view: AnyView): Clock {
+  return view.resource.client.session.options.clock
+}
+
+/** Validates the arguments that select an object, and returns its namespace. */
+export function namespaceOf(owner: string, view: AnyView, options: LiveObjectOptions | undefined): string {
+  checkView(owner, view)
+  const { namespace } = validateOptions(owner, options, { namespace: ofType('string') })
+  const { namespaces = [view.resource.namespace] } = view.options
+  return namespace ?? (namespaces.length === 1 ? namespaces[0]! : '')
+}
+
+/** One index per snapshot, so that a table with a hook in each row does not take quadratic time. */
+const indexes = new WeakMap<readonly KubeObject[], ReadonlyMap<string, KubeObject>>()
+
+export function findObject<T extends KubeObject>(items: readonly T[], namespace: string, name: string): T | undefined {
+  const index = indexes.get(items) ?? new Map(items.map((object) => [storeKey(object), object]))
+  indexes.set(items, index)
+  return index.get(storeKey({ metadata: { namespace, name } })) as T | undefined
+}
+
+/** The error for a lookup without a namespace among objects that have one, which could never succeed. */
+export function missingNamespace(
+  items: readonly KubeObject[],
+  namespace: string,
+  name?: string,
+): TypeError | undefined {
+  if (namespace || !name || !items[0]?.metadata?.namespace) return undefined
+  return new TypeError(`The view spans namespaces; pass { namespace } to select ${describeValue(name)}`)
+}

@@ -1,0 +1,184 @@
+import type { Query, QueryCacheNotifyEvent, QueryClient, QueryKey } from '@tanstack/query-core'
+import type { Informer } from '../../cache/informer.ts'
+import { inServerOrder } from '../../cache/store.ts'
+import type { KubeList, KubeObject } from '../../protocol/kube-types.ts'
+import { isComparable } from '../../protocol/resource-version.ts'
+import { type KubeQueryKey, keyOf } from './keys.ts'
+import { correctResponses, isSettling, restartRead } from './query-function.ts'
+import { only, refetch } from './refetch.ts'
+
+/** A list or an object. */
+type Data = KubeObject | undefined
+
+interface FollowedQuery {
+  readonly isList: boolean
+  /** The informer's counterpart of the query's data. */
+  readonly stored: (shown: Data) => Data
+  readonly stopCorrecting: () => void
+}
+
+/**
+ * Merges an informer into the queries that it covers. A query has two sources, its responses and the store, and either
+ * can be ahead. The store wins once the informer has reached the response's version.
+ */
+export class InformerFollower<T extends KubeObject> {
+  readonly #queryClient: QueryClient
+  readonly #informer: Informer<T>
+  readonly #followed = new Map<Query, FollowedQuery>()
+  /** Queries to update after the current batch of events. */
+  readonly #changed = new Set<Query>()
+  /** Queries to update again when their fetch ends, because a cancelled fetch can restore earlier data. */
+  readonly #changedWhileFetching = new Set<Query>()
+  #hasSynced = false
+  #isScheduled = false
+  #isStopped = false
+
+  constructor(queryClient: QueryClient, informer: Informer<T>) {
+    this.#queryClient = queryClient
+    this.#informer = informer
+  }
+
+  /** Returns a function that stops the updates. */
+  start(): () => void {
+    const informer = this.#informer
+    const queries = this.#queryClient.getQueryCache()
+    for (const query of queries.getAll()) this.#follow(query)
+    const unsubscribe = queries.subscribe((event) => this.#onQueryEvent(event))
+    informer.on('add', this.#onAdd).on('update', this.#onUpdate)
+    informer.on('delete', this.#onDelete).on('synced', this.#onSynced)
+    if (informer.synced) this.#onSynced()
+    return () => {
+      this.#isStopped = true
+      unsubscribe()
+      informer.off('add', this.#onAdd).off('update', this.#onUpdate)
+      informer.off('delete', this.#onDelete).off('synced', this.#onSynced)
+      // Their responses may be older than their data, and would no longer be corrected.
+      for (const query of this.#changedWhileFetching) restartRead(query)
+      for (const query of this.#followed.keys()) this.#unfollow(query)
+    }
+  }
+
+  readonly #onAdd = (object: T): void => {
+    const query = this.#queryOf(object)
+    // A 404 in flight would hide the recreated object.
+    if (query?.state.data !== undefined && this.#hasSynced) restartRead(query)
+    this.#schedule(query)
+  }
+
+  readonly #onUpdate = (object: T): void => this.#schedule(this.#queryOf(object))
+
+  readonly #onDelete = (object: T): void => {
+    const query = this.#queryOf(object)
+    // The object may only have left the informer's selection.
+    if (query) this.#refetch(query)
+    this.#schedule()
+  }
+
+  /** No event reports an object that was deleted before a list, or a server that was restored to an older state. */
+  readonly #onSynced = (): void => {
+    for (const [query, { isList, stored }] of this.#followed) {
+      const shown = query.state.data as Data
+      const isMissing = !isList && !stored(shown)
+      if (shown && (isMissing || (this.#hasSynced && !this.#hasReached(shown)))) this.#refetch(query)
+      else if (!isList && versionOf(stored(shown)) !== versionOf(shown)) this.#schedule(query)
+    }
+    this.#hasSynced = true
+    this.#schedule()
+  }
+
+  #onQueryEvent({ type, query }: QueryCacheNotifyEvent): void {
+    if (type === 'added') this.#follow(query)
+    else if (type === 'removed') this.#unfollow(query)
+    else if (type === 'updated' && query.state.fetchStatus === 'idle' && this.#changedWhileFetching.delete(query)) {
+      this.#update(query)
+    }
+  }
+
+  #follow(query: Query): void {
+    const { resource, store } = this.#informer
+    const [, , , , namespace, target] = query.queryKey as KubeQueryKey
+    const { name = '' } = Object(target) as { name?: string }
+    const isList = query === this.#find(this.#listKey())
+    const isInScope = !resource.namespace || resource.namespace === namespace
+    if (!isList && !(isInScope && query === this.#queryOf({ metadata: { namespace, name } }))) return
+    const stored = (shown: Data): Data => (isList ? this.#list(shown) : store.get(name, namespace))
+    const stopCorrecting = correctResponses(query, (data) => {
+      const response = data as Data
+      const current = isComparable(versionOf(response)) && this.#hasReached(response) && stored(response)
+      return current && versionOf(current) !== versionOf(response) ? current : response
+    })
+    this.#followed.set(query, { isList, stored, stopCorrecting })
+  }
+
+  #unfollow(query: Query): void {
+    this.#followed.get(query)?.stopCorrecting()
+    this.#followed.delete(query)
+    this.#changedWhileFetching.delete(query)
+  }
+
+  /** Updates the list, and the given query, once for a batch of events. */
+  #schedule(query?: Query): void {
+    if (query) this.#changed.add(query)
+    if (!this.#isScheduled) queueMicrotask(() => this.#flush())
+    this.#isScheduled = true
+  }
+
+  #flush(): void {
+    this.#isScheduled = false
+    if (this.#isStopped || !this.#informer.synced) return
+    for (const query of this.#changed) this.#update(query)
+    this.#changed.clear()
+    const list = this.#find(this.#listKey())
+    if (list) this.#update(list)
+    else this.#queryClient.setQueryData(this.#listKey(), this.#list(undefined))
+  }
+
+  #update(query: Query): void {
+    // With a `headers` function, a key can start to match after its query was added.
+    if (!this.#followed.has(query)) this.#follow(query)
+    const followed = this.#followed.get(query)
+    if (!followed) return
+    const { status, fetchStatus } = query.state
+    const shown = query.state.data as Data
+    if (fetchStatus !== 'idle') this.#changedWhileFetching.add(query)
+    const stored = followed.stored(shown)
+    if (!stored || isSettling(query)) return
+    if (followed.isList || status === 'success') {
+      if (this.#hasReached(shown)) this.#queryClient.setQueryData(query.queryKey, stored)
+    } else if (status === 'error' && fetchStatus === 'idle') {
+      // A 404 has no version, so only the server knows whether the stored object is newer.
+      this.#refetch(query)
+    }
+  }
+
+  #list(shown: Data): KubeList<T> {
+    const { store } = this.#informer
+    return { ...shown, metadata: { resourceVersion: store.resourceVersion }, items: inServerOrder(store.list()) }
+  }
+
+  #hasReached(data: Data): boolean {
+    return this.#informer.hasReached(versionOf(data))
+  }
+
+  #refetch(query: Query): void {
+    void refetch(this.#queryClient, only(query))
+  }
+
+  #listKey(): QueryKey {
+    const { resource, selection } = this.#informer
+    return keyOf(resource, resource.namespace, selection)
+  }
+
+  #queryOf({ metadata: { namespace = '', name = '' } = {} }: KubeObject): Query | undefined {
+    return this.#find(keyOf(this.#informer.resource, namespace, { name }))
+  }
+
+  /** Looks a query up by its hash. `QueryCache.find` would hash the key once for every query. */
+  #find(queryKey: QueryKey): Query | undefined {
+    return this.#queryClient.getQueryCache().get(this.#queryClient.defaultQueryOptions({ queryKey }).queryHash)
+  }
+}
+
+function versionOf(data: Data): string | undefined {
+  return data?.metadata?.resourceVersion
+}

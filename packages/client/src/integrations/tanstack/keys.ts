@@ -1,0 +1,29 @@
+import type { DataTag } from '@tanstack/query-core'
+import type { ResourceClient, Selection } from '../../api/resource-client.ts'
+
+/** The key prefix of every query for a resource, in any namespace. */
+export type ResourceKey = readonly ['kubernetes', server: string, apiVersion: string, resource: string]
+
+/** The key of one query. It ends with an object's name or a list's selectors. */
+export type KubeQueryKey = readonly [...ResourceKey, namespace: string, target: { readonly name: string } | Selection]
+
+export type Resource = Pick<ResourceClient, 'client' | 'apiVersion' | 'name' | 'namespace'>
+
+/** The key that all queries of a resource begin with, to invalidate or remove them. */
+export function resourceKey({ client, apiVersion, name }: Omit<Resource, 'namespace'>): ResourceKey {
+  return ['kubernetes', client.server, apiVersion, name]
+}
+
+/** The tag lets the query client infer the type of the data. */
+export function keyOf<Data>(
+  resource: Resource,
+  namespace: string,
+  target: KubeQueryKey[5],
+): DataTag<KubeQueryKey, Data> {
+  // Clusters behind one URL must not share data.
+  const { cluster } = resource.client
+  return [...resourceKey(resource), namespace, { ...target, ...(cluster && { cluster }) }] as const as DataTag<
+    KubeQueryKey,
+    Data
+  >
+}

@@ -1,0 +1,89 @@
+import type { QueryClient } from '@tanstack/query-core'
+import type { CacheView } from '../../cache/cache-view.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import { type LiveObjectOptions, checkView, findObject, missingNamespace, namespaceOf } from '../live/view.ts'
+import type { KubeQuery } from '../tanstack-query.ts'
+import { keyOf } from './keys.ts'
+import { keepLive } from './live-subscriptions.ts'
+import { queryFunction } from './query-function.ts'
+import { checkQueryClient } from './refetch.ts'
+
+/** Options for `useQuery`, `fetchQuery` and the like. */
+export interface LiveQuery<Data> extends KubeQuery<Data> {
+  /** The cache already shares unchanged objects. TanStack Query would copy those whose index has changed. */
+  readonly structuralSharing: false
+}
+
+/**
+ * A query for a view's objects, in the server's order. It watches for as long as it has an enabled observer.
+ *
+ * @example
+ * const { data } = useQuery(liveListQuery(queryClient, cache.of(pods, { labelSelector: 'app=web' })))
+ */
+export function liveListQuery<T extends KubeObject>(
+  queryClient: QueryClient,
+  view: CacheView<T>,
+): LiveQuery<readonly T[]> {
+  checkQueryClient('liveListQuery', queryClient)
+  checkView('liveListQuery', view)
+  return liveQuery(queryClient, view, { namespace: view.resource.namespace }, (items) => items)
+}
+
+/**
+ * A query for one object of a view. Its data is `null` while the view has no such object.
+ *
+ * @example
+ * const { data: pod } = useQuery(liveObjectQuery(queryClient, cache.of(pods), 'web-0'))
+ */
+export function liveObjectQuery<T extends KubeObject>(
+  queryClient: QueryClient,
+  view: CacheView<T>,
+  name: string,
+  options?: LiveObjectOptions,
+): LiveQuery<T | null> {
+  checkQueryClient('liveObjectQuery', queryClient)
+  const namespace = namespaceOf('liveObjectQuery', view, options)
+  // A disabled query may have no name yet, and must not get the list's key.
+  const target = { namespace, name: name ?? '' }
+  return liveQuery(queryClient, view, target, (items) => findObject(items, namespace, name) ?? null)
+}
+
+function liveQuery<T extends KubeObject, Data>(
+  queryClient: QueryClient,
+  view: CacheView<T>,
+  { namespace, name }: { readonly namespace: string; readonly name?: string },
+  select: (items: readonly T[]) => Data,
+): LiveQuery<Data> {
+  const current = (): Data | undefined => {
+    const { items } = view.getSnapshot()
+    return items && !missingNamespace(items, namespace, name) ? select(items) : undefined
+  }
+  const queryFn = queryFunction(async (signal) => {
+    await untilFresh(view, signal)
+    const { items = [] } = view.getSnapshot()
+    const mistake = missingNamespace(items, namespace, name)
+    if (mistake) throw mistake
+    return select(items)
+  })
+  keepLive(queryClient, queryFn, { view, current })
+  const { indexes, transform, ...selection } = view.options
+  // A function has no place in a key, so a view that has one is identified by its id.
+  const target = { ...selection, live: transform || indexes ? view.id : true, ...(name !== undefined && { name }) }
+  return { queryKey: keyOf(view.resource, namespace, target), queryFn, structuralSharing: false }
+}
+
+/** Rejects if the view fails to load: its informer would retry forever, and the query would stay pending. */
+async function untilFresh<T extends KubeObject>(view: CacheView<T>, signal: AbortSignal): Promise<void> {
+  const failed = new AbortController()
+  const check = (): void => {
+    const { items, error } = view.getSnapshot()
+    if (error && !items) failed.abort(error)
+  }
+  const unsubscribe = view.subscribe(check)
+  try {
+    check()
+    await view.waitForSession({ signal: AbortSignal.any([signal, failed.signal]) })
+  } finally {
+    unsubscribe()
+  }
+}

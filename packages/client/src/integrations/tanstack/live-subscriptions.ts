@@ -1,0 +1,71 @@
+import type { Query, QueryCacheNotifyEvent, QueryClient, QueryObserver } from '@tanstack/query-core'
+import { subscribePerFrame } from '../live/frames.ts'
+import { type AnyView, clockOf } from '../live/view.ts'
+
+/** Where a live query gets its data. */
+interface LiveSource {
+  readonly view: AnyView
+  /** The data, or `undefined` until the view has loaded. */
+  readonly current: () => unknown
+}
+
+/** Indexed by query function, so that options from a render that never commits are simply collected. */
+const sources = new WeakMap<object, LiveSource>()
+const observedClients = new WeakSet<QueryClient>()
+const subscriptions = new WeakMap<Query, LiveSource & { readonly unsubscribe: () => void }>()
+
+/** Updates the query that uses `queryFn` from `source`, whenever it has an enabled observer. */
+export function keepLive(queryClient: QueryClient, queryFn: object, source: LiveSource): void {
+  sources.set(queryFn, source)
+  if (observedClients.has(queryClient)) return
+  observedClients.add(queryClient)
+  queryClient.getQueryCache().subscribe((event) => onQueryEvent(queryClient, event))
+}
+
+function onQueryEvent(queryClient: QueryClient, event: QueryCacheNotifyEvent): void {
+  const { query } = event
+  if (event.type === 'updated') {
+    // In early 5.x versions, a cancelled fetch restores the data from before it began.
+    const mayHaveReverted = event.action.type === 'error' || event.action.type === 'setState'
+    if (mayHaveReverted && query.state.status !== 'error') publish(queryClient, query)
+  } else if (event.type === 'removed' || (event.type === 'observerRemoved' && !query.isActive())) {
+    unsubscribe(query)
+  } else if (event.type === 'observerAdded') {
+    onObserver(queryClient, event.observer)
+  } else if (event.type === 'observerOptionsUpdated') {
+    // Early 5.x versions send this event before they switch to the query of a new key.
+    queueMicrotask(() => onObserver(queryClient, event.observer))
+  }
+}
+
+function onObserver(queryClient: QueryClient, observer: QueryObserver): void {
+  const query = observer.getCurrentQuery()
+  const source = sources.get(observer.options.queryFn as object)
+  if (!query.isActive() || queryClient.getQueryCache().get(query.queryHash) !== query) unsubscribe(query)
+  else if (source) subscribe(queryClient, query, source)
+}
+
+function subscribe(queryClient: QueryClient, query: Query, source: LiveSource): void {
+  const { view, current } = source
+  if (subscriptions.get(query)?.view.id === view.id) return
+  unsubscribe(query)
+  let published = current()
+  const onFrame = (): void => {
+    // A change to another object, or to the connection, must not undo an optimistic update.
+    if (current() !== published) publish(queryClient, query)
+    published = current()
+  }
+  subscriptions.set(query, { ...source, unsubscribe: subscribePerFrame(clockOf(view), view, onFrame) })
+  // Without data, the query fetches, which also waits for the session's writes.
+  if (query.state.data !== undefined) publish(queryClient, query)
+}
+
+function unsubscribe(query: Query): void {
+  subscriptions.get(query)?.unsubscribe()
+  subscriptions.delete(query)
+}
+
+function publish(queryClient: QueryClient, query: Query): void {
+  const data = subscriptions.get(query)?.current()
+  if (data !== undefined && data !== query.state.data) queryClient.setQueryData(query.queryKey, data)
+}

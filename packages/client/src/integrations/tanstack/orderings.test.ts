@@ -1,0 +1,189 @@
+import { setImmediate as nextTask } from 'node:timers/promises'
+import { MutationObserver, QueryClient, QueryObserver } from '@tanstack/query-core'
+import fc from 'fast-check'
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import { type Cluster, startCluster } from '../../../test/cluster.ts'
+import { HeldNetwork } from '../../../test/held-network.ts'
+import { type ConfigMap, clientOf } from '../../../test/kube.ts'
+import { Informer, KubeCache, type ResourceClient, isNotFound } from '../../index.ts'
+import {
+  followInformer,
+  freshMutation,
+  listQuery,
+  liveListQuery,
+  liveObjectQuery,
+  objectQuery,
+} from '../../tanstack-query.ts'
+
+type Maps = ResourceClient<ConfigMap>
+type Name = 'a' | 'b'
+type Step =
+  | { type: 'write'; name: Name; change: 'set' | 'delete' | 'unlabel'; isOwn: boolean }
+  | { type: 'response' | 'response and event'; index: number }
+  | { type: 'event' | 'refetch' | 'cancel' | 'frame' }
+
+/** A list and the object "a", as a page would render them. `undefined` means still loading. */
+interface Page {
+  readonly observers: readonly { subscribe(listener: () => void): () => void }[]
+  readonly objectIgnoresSelector: boolean
+  list(): readonly ConfigMap[] | undefined
+  object(): ConfigMap | null | undefined
+  close(): unknown
+}
+
+const SELECTION = { labelSelector: 'shown=yes' }
+
+function followedPage(queryClient: QueryClient, maps: Maps): Page {
+  const informer = new Informer(maps, SELECTION).start()
+  followInformer(queryClient, informer)
+  const list = new QueryObserver(queryClient, listQuery(maps, SELECTION))
+  const object = new QueryObserver(queryClient, objectQuery(maps, 'a'))
+  return {
+    observers: [list, object],
+    objectIgnoresSelector: true,
+    list: () => list.getCurrentResult().data?.items,
+    object: () => (isNotFound(object.getCurrentResult().error) ? null : object.getCurrentResult().data),
+    close: () => informer.stop(),
+  }
+}
+
+function livePage(queryClient: QueryClient, maps: Maps): Page {
+  const cache = new KubeCache()
+  const list = new QueryObserver(queryClient, liveListQuery(queryClient, cache.of(maps, SELECTION)))
+  const object = new QueryObserver(queryClient, liveObjectQuery(queryClient, cache.of(maps, SELECTION), 'a'))
+  return {
+    observers: [list, object],
+    objectIgnoresSelector: false,
+    list: () => list.getCurrentResult().data,
+    object: () => object.getCurrentResult().data,
+    close: () => cache.close(),
+  }
+}
+
+/** The values that one object has had, `undefined` while absent, and how far a query has come through them. */
+class History {
+  readonly values: (string | undefined)[] = [undefined]
+  position = 0
+
+  /** Returns false if the value can only be explained by going back. */
+  advanceTo(object: ConfigMap | null | undefined): boolean {
+    const index = this.values.indexOf(object?.data?.['value'], this.position)
+    this.position = Math.max(this.position, index)
+    return index >= 0
+  }
+}
+
+let cluster: Cluster
+beforeAll(async () => void (cluster = await startCluster()))
+afterAll(() => cluster.close())
+
+/** Plays the steps, then delivers everything. Returns the violations. */
+async function play(openPage: typeof livePage, steps: readonly Step[]): Promise<string[]> {
+  const network = new HeldNetwork(cluster.fetch)
+  const mapsOver = (fetch: Cluster['fetch']): Maps =>
+    clientOf({ ...cluster, fetch }).resource<ConfigMap>('v1', 'configmaps', { namespace: 'default' })
+  const [own, other] = [mapsOver(network.fetch), mapsOver(cluster.fetch)]
+  const queryClient = new QueryClient({ defaultOptions: { queries: { retry: false } } })
+  const page = openPage(queryClient, own)
+  const histories = { a: new History(), b: new History(), object: new History() }
+  const existing = new Set<Name>()
+  const violations: string[] = []
+  let writes = 0
+
+  const render = (when: string): void => {
+    const [list, object] = [page.list(), page.object()]
+    if (object !== undefined && !histories.object.advanceTo(object)) violations.push(`stale object ${when}`)
+    if (!list) return
+    if (list[1]?.metadata.name === 'a') violations.push(`rows out of order ${when}`)
+    for (const name of ['a', 'b'] as const) {
+      const row = list.find(({ metadata }) => metadata.name === name)
+      if (!histories[name].advanceTo(row)) violations.push(`stale row ${name} ${when}`)
+    }
+  }
+  const write = async (maps: Maps, { name, change }: Step & { type: 'write' }): Promise<unknown> => {
+    // No informer can keep an object query up to date outside its selection.
+    const isShown = change !== 'unlabel' || (name === 'a' && page.objectIgnoresSelector)
+    const value = String(++writes)
+    const isDelete = change === 'delete' && existing.delete(name)
+    histories[name].values.push(isShown && !isDelete ? value : undefined)
+    if (name === 'a') histories.object.values.push(histories.a.values.at(-1))
+    if (isDelete) return maps.delete(name)
+    const object = { metadata: { name, labels: { shown: isShown ? 'yes' : 'no' } }, data: { value } }
+    if (existing.has(name)) return maps.update(object)
+    existing.add(name)
+    return maps.create(object)
+  }
+  const mutate = async (step: Step & { type: 'write' }): Promise<void> => {
+    const position = histories[step.name].values.length
+    await new MutationObserver(
+      queryClient,
+      freshMutation(queryClient, own, () => write(own, step)),
+    ).mutate(undefined)
+    // A cancelled refetch shows nothing new.
+    if (steps.some(({ type }) => type === 'cancel')) return
+    for (const history of step.name === 'a' ? [histories.a, histories.object] : [histories.b]) {
+      history.position = Math.max(history.position, position)
+    }
+    render('after its mutation')
+  }
+  const deliverAll = async (): Promise<void> => {
+    for (let round = 0; round < 3 || !network.isIdle || queryClient.isMutating() || queryClient.isFetching(); round++) {
+      if (round === 300) throw new Error('The page never settled')
+      network.deliverResponse(0)
+      network.deliverEvent()
+      await nextTask()
+      await cluster.clock.step(20)
+    }
+  }
+
+  // Frameworks render after the notification, not during it.
+  const stops = page.observers.map((observer) => observer.subscribe(() => queueMicrotask(() => render('on an update'))))
+  try {
+    for (const step of steps) {
+      if ('index' in step) network.deliverResponse(step.index)
+      if (step.type.endsWith('event')) network.deliverEvent()
+      if (step.type === 'refetch') void queryClient.invalidateQueries()
+      if (step.type === 'frame') await cluster.clock.step(20)
+      if (step.type === 'cancel') void queryClient.cancelQueries().then(() => queryClient.invalidateQueries())
+      if (step.type === 'write' && step.isOwn) void mutate(step)
+      if (step.type === 'write' && !step.isOwn) await write(other, step)
+      await nextTask()
+      await cluster.clock.step(0)
+    }
+    await deliverAll()
+    for (const history of Object.values(histories)) history.position = history.values.length - 1
+    if (!page.list() || page.object() === undefined) violations.push('still loading')
+    render('at the end')
+    return [...violations]
+  } finally {
+    for (const stop of stops) stop()
+    await page.close()
+    queryClient.clear()
+    for (const name of existing) await other.delete(name)
+  }
+}
+
+const anyStep: fc.Arbitrary<Step> = fc.oneof(
+  {
+    weight: 12,
+    arbitrary: fc.record({
+      type: fc.constant('write'),
+      name: fc.constantFrom('a', 'a', 'b'),
+      change: fc.constantFrom('set', 'set', 'delete', 'unlabel'),
+      isOwn: fc.boolean(),
+    }),
+  },
+  { weight: 14, arbitrary: fc.record({ type: fc.constantFrom('response', 'response and event'), index: fc.nat(3) }) },
+  { weight: 20, arbitrary: fc.record({ type: fc.constantFrom('event', 'event', 'event', 'refetch', 'frame') }) },
+  { weight: 1, arbitrary: fc.constant({ type: 'cancel' }) },
+)
+
+it.each([
+  ['followInformer', followedPage],
+  ['live queries', livePage],
+])('%s: in any order, nothing goes back, rows stay sorted and the page converges', async (_, openPage) => {
+  const holds = fc.asyncProperty(fc.array(anyStep, { maxLength: 40, size: 'max' }), async (steps) => {
+    expect(await play(openPage, steps)).toEqual([])
+  })
+  await fc.assert(holds, { numRuns: 30 })
+})

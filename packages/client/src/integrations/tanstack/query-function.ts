@@ -1,0 +1,70 @@
+import type { Query, QueryKey } from '@tanstack/query-core'
+
+/** Returns a response, or newer data to use in its place. */
+type Correction = (response: unknown) => unknown
+
+interface QueryReads {
+  readonly corrections: Set<Correction>
+  /** Present while a read is in flight. */
+  restart: (() => void) | undefined
+  hasResolved: boolean
+}
+
+/** Indexed by the query's key array, which is all that a query function receives in TanStack Query 5.0. */
+const readsByKey = new WeakMap<QueryKey, QueryReads>()
+
+function readsOf(queryKey: QueryKey): QueryReads {
+  const reads = readsByKey.get(queryKey) ?? { corrections: new Set(), restart: undefined, hasResolved: false }
+  readsByKey.set(queryKey, reads)
+  return reads
+}
+
+/** Returns a query function whose read can be restarted or corrected without cancelling the query. */
+export function queryFunction<Data>(
+  read: (signal: AbortSignal, isFollowed: boolean) => Promise<Data>,
+): (context: { readonly signal: AbortSignal; readonly queryKey?: QueryKey }) => Promise<Data> {
+  return ({ signal, queryKey = [] }) =>
+    new Promise((resolve, reject) => {
+      const reads = readsOf(queryKey)
+      let latest: Promise<Data>
+      const finish = (hasResolved: boolean): void => {
+        if (reads.restart === start) Object.assign(reads, { restart: undefined, hasResolved })
+      }
+      const start = (): void => {
+        const result = (latest = read(signal, reads.corrections.size > 0))
+        result.then(
+          (response) => {
+            if (result !== latest) return
+            finish(true)
+            resolve([...reads.corrections].reduce<unknown>((data, correct) => correct(data), response) as Data)
+          },
+          (error: Error) => {
+            if (result !== latest) return
+            finish(false)
+            reject(error)
+          },
+        )
+      }
+      start()
+      Object.assign(reads, { restart: start, hasResolved: false })
+    })
+}
+
+/** Passes the query's responses through `correct`, until the returned function is called. */
+export function correctResponses(query: Query, correct: Correction): () => void {
+  const { corrections } = readsOf(query.queryKey)
+  corrections.add(correct)
+  return () => void corrections.delete(correct)
+}
+
+/** Sends the query's request again, and ignores the earlier response. Returns false if none is in flight. */
+export function restartRead(query: Query): boolean {
+  const { restart } = readsOf(query.queryKey)
+  restart?.()
+  return restart !== undefined
+}
+
+/** Whether the query is about to store a response, which would overwrite any data that is set now. */
+export function isSettling(query: Query): boolean {
+  return query.state.fetchStatus === 'fetching' && readsOf(query.queryKey).hasResolved
+}

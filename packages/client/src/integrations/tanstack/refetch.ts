@@ -1,0 +1,80 @@
+import type { Query, QueryClient, QueryFilters } from '@tanstack/query-core'
+import { isNotFound } from '../../api/kube-error.ts'
+import { isSettling, restartRead } from './query-function.ts'
+
+export function checkQueryClient(owner: string, queryClient: QueryClient): void {
+  // Version 4 has getLogger, and version 3 has executeMutation.
+  const isSupported = !!queryClient?.getQueryCache && !('getLogger' in queryClient || 'executeMutation' in queryClient)
+  if (!isSupported) throw new TypeError(`${owner}: expected a QueryClient of TanStack Query 5 or later`)
+}
+
+/**
+ * Invalidates queries after a change, and refetches those that are active or in flight. `invalidateQueries` alone would
+ * keep a first fetch that predates the change, and would retry the 404 of a deleted object.
+ */
+export async function refetch(queryClient: QueryClient, filters: QueryFilters): Promise<void> {
+  void queryClient.invalidateQueries({ ...filters, refetchType: 'none' })
+  const queries = queryClient.getQueryCache().findAll(filters)
+  const inUse = queries.filter((query) => query.state.fetchStatus === 'fetching' || query.isActive())
+  await Promise.all(inUse.map((query) => fetchAgain(queryClient, query)))
+}
+
+/** Selects one query. */
+export function only(query: Query): QueryFilters {
+  return { predicate: (other) => other === query }
+}
+
+async function fetchAgain(queryClient: QueryClient, query: Query): Promise<void> {
+  if (isSettling(query)) await untilFetched(queryClient, query)
+  // Cancelling a first or unobserved fetch could reject a pending `fetchQuery`.
+  const mayCancel = query.state.data !== undefined && query.isActive()
+  const isRestarted = query.state.fetchStatus === 'fetching' && !mayCancel && restartRead(query)
+  if (!isRestarted) withoutNotFoundRetries(query, () => replaceFetch(queryClient, query))
+  await untilFetched(queryClient, query)
+}
+
+function replaceFetch(queryClient: QueryClient, query: Query): void {
+  const { data, fetchStatus } = query.state
+  if (data !== undefined || fetchStatus !== 'fetching') return void queryClient.refetchQueries(only(query))
+  // `refetchQueries` would join a first fetch. A reset cancels it, and there is no data to lose.
+  void queryClient.resetQueries(only(query))
+  if (!query.isActive()) void queryClient.prefetchQuery({ ...query.options, queryKey: query.queryKey })
+}
+
+/** Also waits for a fetch that replaces the current one, but not for one that is paused offline. */
+async function untilFetched(queryClient: QueryClient, query: Query): Promise<void> {
+  const queries = queryClient.getQueryCache()
+  while (query.state.fetchStatus === 'fetching' && queries.get(query.queryHash) === query) {
+    await new Promise<void>((resolve) => {
+      const unsubscribe = queries.subscribe((event) => {
+        if (event.query !== query) return
+        unsubscribe()
+        resolve()
+      })
+    })
+  }
+}
+
+/** TanStack Query has no retry option for a single refetch, so this swaps the query's options while the fetch starts. */
+function withoutNotFoundRetries(query: Query, startFetch: () => void): void {
+  const { options } = query
+  if (!options || !Reflect.set(query, 'options', { ...options, retry: unlessNotFound(options.retry) })) {
+    throw new TypeError('FreshRead cannot set Query.options in this version of TanStack Query; install version 5')
+  }
+  try {
+    startFetch()
+  } finally {
+    query.options = options
+  }
+}
+
+/** The query's own retry policy, except that a 404 is final. TanStack's default is 3 retries, and none on a server. */
+function unlessNotFound(
+  retry: Query['options']['retry'] = 'window' in globalThis ? 3 : 0,
+): (failures: number, error: Error) => boolean {
+  return (failures, error) => {
+    if (isNotFound(error)) return false
+    if (typeof retry === 'function') return retry(failures, error)
+    return typeof retry === 'number' ? failures < retry : retry
+  }
+}

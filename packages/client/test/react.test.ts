@@ -1,0 +1,179 @@
+// @vitest-environment jsdom
+// Imports only packages, because `pnpm check:pages` also runs this file with React 18.
+import { setImmediate as nextTask } from 'node:timers/promises'
+import { FreshReadSession, KubeCache, KubeClient, podLogs } from '@freshread/client'
+import { useConnection, useLiveList, useLiveObject, usePodLogs } from '@freshread/client/react'
+import { FakeClock } from '@freshread/core/testing'
+import { createKubeServer } from '@freshread/mock-server'
+import React, { StrictMode, createElement } from 'react'
+import { createRoot, hydrateRoot } from 'react-dom/client'
+import { renderToString } from 'react-dom/server'
+import { expect, it, onTestFinished, vi } from 'vitest'
+
+vi.stubGlobal('IS_REACT_ACT_ENVIRONMENT', true)
+// Without it, frames follow the session's clock.
+vi.stubGlobal('requestAnimationFrame', undefined)
+
+// React exports `act` from 18.3.
+const act = React.act ?? (await import('react-dom/test-utils')).act
+
+const IDLE_MS = 500
+
+async function setUp({ cluster = false } = {}) {
+  const clock = new FakeClock()
+  const server = createKubeServer({ clock, cluster })
+  await server.ready()
+  const logRequests: AbortSignal[] = []
+  const session = new FreshReadSession({ clock, random: () => 0.5, warn: () => {} })
+  const fetch = (url: string, init: RequestInit): Promise<Response> => {
+    if (url.includes('follow=true')) logRequests.push(init.signal!)
+    return server.fetch(url, init)
+  }
+  const kube = new KubeClient({ baseURL: 'http://kube.test', session, fetch })
+  const cache = new KubeCache({ idleMs: IDLE_MS })
+  onTestFinished(async () => {
+    await cache.close()
+    await server.close()
+  })
+  const pods = () => kube.resource('v1', 'pods', { namespace: 'default' })
+  return {
+    server,
+    cache,
+    pods,
+    logRequests,
+    view: (labelSelector = '') => cache.of(pods(), { labelSelector }),
+    watches: async () => (await server.control.state()).watches,
+    create: (name: string, script = 'sleep 3600') =>
+      pods().create({
+        metadata: { name, labels: { name } },
+        spec: { containers: [{ name: 'main', image: 'busybox', command: ['sh', '-c', script] }] },
+      }),
+    async pass(ms = 300) {
+      for (let passed = 0; passed < ms; passed += 100) {
+        await act(async () => {
+          await (cluster ? server.cluster.settled() : nextTask())
+          await clock.step(100)
+        })
+      }
+    },
+  }
+}
+
+/** Mounts a hook in StrictMode, and records the result of each render. */
+function mount<Result>(useHook: () => Result) {
+  const results: Result[] = []
+  const Probe = (): null => (results.push(useHook()), null)
+  const root = createRoot(document.createElement('div'))
+  const render = (): void => act(() => root.render(createElement(StrictMode, null, createElement(Probe))))
+  const unmount = (): void => act(() => root.unmount())
+  onTestFinished(unmount)
+  render()
+  return { results, latest: () => results.at(-1)!, render, unmount }
+}
+
+it('shares one watch, and leaves none after a change of selector and unmounting', async () => {
+  const { server, view, create, pass, watches } = await setUp()
+  await Promise.all([create('a'), create('b')])
+  let name = 'a'
+  const list = mount(() => useLiveList(view(`name=${name}`)).items?.map(({ metadata }) => metadata?.name))
+  const object = mount(() => useLiveObject(view('name=a'), 'a'))
+  await pass()
+  expect(list.latest()).toEqual(['a'])
+  expect(server.journal.reads({ verb: 'watch' })).toHaveLength(1)
+  object.unmount()
+  name = 'b'
+  list.render()
+  expect(list.latest()).toBeUndefined()
+  await pass(3 * IDLE_MS)
+  expect([list.latest(), await watches()]).toEqual([['b'], 1])
+  list.unmount()
+  await pass(3 * IDLE_MS)
+  expect(await watches()).toBe(0)
+})
+
+it('renders once per frame, and only the hooks whose result changed', async () => {
+  const { view, create, pass } = await setUp()
+  await create('c')
+  const list = mount(() => useLiveList(view()))
+  const others = mount(() => [useLiveObject(view(), 'c').object, useConnection(view())])
+  await pass()
+  const [c] = others.latest()
+  list.results.length = others.results.length = 0
+  for (const name of ['b', 'a']) await act(() => create(name).then(() => view().waitForSession()))
+  await pass()
+  expect(new Set(list.results).size).toBe(1)
+  expect(list.latest().items?.indexOf(c as never)).toBe(2)
+  expect(others.results).toEqual([])
+})
+
+it('tells a loading object from a missing one, and clears an error when the watch resumes', async () => {
+  const { server, view, create, pass } = await setUp()
+  const { latest } = mount(() => useLiveObject(view(), 'a'))
+  expect(latest()).toEqual({ object: undefined, connection: 'connecting' })
+  await pass()
+  expect(latest()).toEqual({ object: null, connection: 'live' })
+  const allow = server.control.fail({ status: 403, match: ({ method }) => method === 'GET' })
+  server.control.dropWatches()
+  await create('a')
+  await pass(3000)
+  expect(latest()).toMatchObject({ connection: 'reconnecting', error: { code: 403 } })
+  allow()
+  await pass(10_000)
+  expect(latest()).toMatchObject({ object: { metadata: { name: 'a' } }, connection: 'live', error: undefined })
+})
+
+it('sends no request when rendered on a server, and hydrates over a loaded cache', async () => {
+  const { server, view, pass } = await setUp()
+  const page = createElement(() => `${useLiveList(view()).connection} ${usePodLogs(view(), 'a').state}`)
+  const container = Object.assign(document.createElement('div'), { innerHTML: renderToString(page) })
+  await pass()
+  expect([container.textContent, server.journal.entries()]).toEqual(['connecting waiting', []])
+  await Promise.all([view().waitForSession(), pass()])
+  const onRecoverableError = vi.fn()
+  const root = await act(async () => hydrateRoot(container, page, { onRecoverableError }))
+  expect(container.textContent).toBe('live waiting')
+  expect(onRecoverableError).not.toHaveBeenCalled()
+  act(() => root.unmount())
+})
+
+it('waits for a container, keeps a tail, resumes without repeats and closes its stream', async () => {
+  const { server, pods, view, create, pass, logRequests } = await setUp({ cluster: true })
+  const { latest, unmount } = mount(() => usePodLogs(view(), 'a', { maxLines: 3 }))
+  await pass()
+  expect([latest(), logRequests]).toEqual([{ lines: [], state: 'waiting' }, []])
+  await create('a', 'for n in 1 2 3 4; do echo $n; done; sleep 3; echo 5; sleep 3600')
+  // The simulated shell is loaded on first use, in real time.
+  await expect.poll(() => podLogs(pods(), 'a'), { timeout: 15_000 }).toContain('4')
+  await pass(1000)
+  expect([latest(), logRequests.length]).toEqual([{ lines: ['2', '3', '4'], state: 'live' }, 1])
+  const allow = server.control.fail({ status: 503, match: { subresource: 'log' } })
+  await server.control.restart()
+  await pass(4000)
+  expect(latest()).toMatchObject({ lines: ['2', '3', '4'], state: 'reconnecting', error: { code: 503 } })
+  allow()
+  await pass(8000)
+  expect(latest()).toEqual({ lines: ['3', '4', '5'], state: 'live' })
+  unmount()
+  expect(logRequests.at(-1)?.aborted).toBe(true)
+})
+
+it('appends the log of a restarted container, and starts over for a new pod', async () => {
+  const { pods, view, create, pass } = await setUp({ cluster: true })
+  const { latest } = mount(() => usePodLogs(view(), 'a'))
+  const misspelt = mount(() => usePodLogs(view(), 'a', { container: 'mian' }))
+  await create('a', 'echo start; sleep 1; echo crash; exit 1')
+  await pass(2800)
+  expect(latest()).toEqual({ lines: ['start', 'crash', 'start', 'crash'], state: 'ended' })
+  expect(String(misspelt.latest().error)).toContain('no container "mian"; choose one of main')
+  await pods().delete('a', { gracePeriodSeconds: 0 })
+  await create('a', 'echo new; sleep 3600')
+  await pass(1000)
+  expect(latest()).toEqual({ lines: ['new'], state: 'live' })
+})
+
+it('names the remedy for invalid arguments', async () => {
+  const { cache, pods, view } = await setUp()
+  expect(() => useLiveList(pods() as never)).toThrow('expected a view from cache.of(resource)')
+  expect(() => usePodLogs(view(), 'a', { maxLines: 0 })).toThrow('"maxLines" must be a whole number')
+  expect(() => usePodLogs(cache.of(pods(), { metadataOnly: true }), 'a')).toThrow('without "metadataOnly"')
+})
