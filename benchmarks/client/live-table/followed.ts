@@ -1,0 +1,3 @@
+// With --against, these come from the other checkout.
+export { Informer, KubeClient } from '@freshread/client'
+export { followInformer, listQuery } from '@freshread/client/tanstack-query'
