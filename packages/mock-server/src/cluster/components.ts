@@ -4,6 +4,7 @@ import { defaultServiceAccountController, rootCAPublisher } from './bootstrap/na
 import { tokenSecretController } from './bootstrap/token-secrets.ts'
 import { workloadControllers } from './controllers/index.ts'
 import { Delays } from './delays.ts'
+import type { ClusterContext } from './framework/component.ts'
 import type { ComponentManager } from './framework/manager.ts'
 import { Kubelet } from './kubelet/kubelet.ts'
 import { nodeRuntime } from './kubelet/node-runtime.ts'
@@ -48,25 +49,23 @@ export function addClusterComponents(manager: ComponentManager): ClusterHandles 
   manager.add('freshread', (context) => reportStuckPods(context, kubelet))
   manager.add('kube-scheduler', delays.apply('scheduling', scheduler))
   manager.add('freshread', addOns)
-  const catalog = manager.add(CONTROLLER_MANAGER, (context) => new ResourceCatalog(context))
+  const catalog = manager.add(CONTROLLER_MANAGER, delays.apply('controllers', collectGarbage))
   manager.add(
     CONTROLLER_MANAGER,
-    delays.apply('controllers', (context) => garbageCollector(context, catalog)),
-  )
-  manager.add(
-    CONTROLLER_MANAGER,
-    delays.apply('controllers', (context) => namespaceController(context, { catalog, hasKubelet: true })),
+    delays.apply('controllers', (context) => namespaceController(context, catalog)),
   )
   for (const controller of CONTROLLERS) manager.add(CONTROLLER_MANAGER, delays.apply('controllers', controller))
   const usage = manager.add('metrics-server', metricsServer)
   return { delays, nodes, usage, kubelet, runtime: nodeRuntime(kubelet) }
 }
 
-/** Adds those of the named controllers that also work without a cluster. */
-export function addLifecycleControllers(manager: ComponentManager, names: readonly string[]): void {
-  manager.add(CONTROLLER_MANAGER, (context) => {
-    const catalog = new ResourceCatalog(context)
-    if (names.includes('garbagecollector')) garbageCollector(context, catalog)
-    if (names.includes('namespace')) namespaceController(context, { catalog, hasKubelet: false })
-  })
+export function addGarbageCollector(manager: ComponentManager): void {
+  manager.add(CONTROLLER_MANAGER, collectGarbage)
+}
+
+/** Returns the collector's catalog, for other components to share. */
+function collectGarbage(context: ClusterContext): ResourceCatalog {
+  const catalog = new ResourceCatalog(context)
+  garbageCollector(context, catalog)
+  return catalog
 }

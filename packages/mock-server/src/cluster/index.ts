@@ -1,3 +1,3 @@
 // The part of the cluster that the server imports on demand.
-export { addClusterComponents, addLifecycleControllers } from './components.ts'
+export { addClusterComponents, addGarbageCollector } from './components.ts'
 export { ComponentManager } from './framework/manager.ts'

@@ -2,6 +2,7 @@ import { Aggregator } from './controllers/aggregator.ts'
 import { ClusterRoleAggregationController } from './controllers/cluster-role-aggregation.ts'
 import { DefinitionController } from './controllers/definition-controller.ts'
 import { FlowControl } from './controllers/flow-control.ts'
+import { NamespaceTrigger } from './controllers/namespace-trigger.ts'
 import { PolicyStatusController } from './controllers/policy-status-controller.ts'
 import type { RbacFollower } from './controllers/rbac.ts'
 import { ResourceQuotaController } from './controllers/resource-quota-controller.ts'
@@ -39,6 +40,7 @@ export function createControllers(
   const aggregator = new Aggregator(loopback, clock, assumesBackends)
   const running = [
     definitions,
+    enabled.includes('namespace') && new NamespaceTrigger(loopback, clock),
     enabled.includes('resourcequota') && new ResourceQuotaController(loopback, clock),
     enabled.includes('validatingadmissionpolicy-status') && new PolicyStatusController(loopback, clock),
     enabled.includes('clusterrole-aggregation') && new ClusterRoleAggregationController(loopback, roles),

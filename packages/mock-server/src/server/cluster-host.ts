@@ -17,10 +17,9 @@ const OVERTAKE_TIMEOUT_MS = 2000
 
 /** Loads the simulated cluster on demand, and ties it to the server's lifecycle. */
 export class ClusterHost {
-  /** Whether there is a whole cluster, rather than none or only its garbage collector or namespace controller. */
+  /** Whether there is a whole cluster, rather than none or only the garbage collector. */
   readonly enabled: boolean
   readonly #hasComponents: boolean
-  readonly #controllerNames: readonly string[]
   readonly #parts: Components
   #options: ClusterOptions
   #manager: ComponentManager | undefined
@@ -33,10 +32,9 @@ export class ClusterHost {
 
   constructor(parts: Components, { cluster = false, controllers = [] }: KubeServerOptions) {
     this.#parts = parts
-    this.#controllerNames = controllers
     this.#options = typeof cluster === 'object' ? cluster : {}
     this.enabled = cluster !== false
-    this.#hasComponents = this.enabled || controllers.includes('garbagecollector') || controllers.includes('namespace')
+    this.#hasComponents = this.enabled || controllers.includes('garbagecollector')
     if (this.#hasComponents) this.#holdClientsUntil(this.#start(true))
   }
 
@@ -156,7 +154,7 @@ export class ClusterHost {
       this.#options,
     ))
     if (this.enabled) this.#handles = cluster.addClusterComponents(manager)
-    else cluster.addLifecycleControllers(manager, this.#controllerNames)
+    else cluster.addGarbageCollector(manager)
     const giveUp = (): boolean => this.#hasStalledWatch()
     const started = manager.start({ bootstrap })
     const settled = this.#withoutDelays(() => manager.settled({ giveUp, timeoutMs: MAX_TIMEOUT_MS }))

@@ -111,9 +111,9 @@ export interface KubeServerOptions {
   readonly audit?: AuditPolicy | Exclude<AuditLevel, 'None'>
 }
 
-/** The controllers to run. A cluster runs all of them. */
+/** The controllers to run. A cluster triggers the namespace controller itself, and lets pods terminate gracefully. */
 export function enabledControllers({ cluster, controllers, authorize }: KubeServerOptions): readonly ControllerName[] {
-  if (cluster) return CONTROLLERS
+  if (cluster) return CONTROLLERS.filter((name) => name !== 'namespace')
   return controllers ?? (authorize === 'rbac' ? ['clusterrole-aggregation'] : [])
 }
 

@@ -115,7 +115,7 @@ describe('garbage collection', () => {
 })
 
 test.each([true, false])('empties a namespace, pods first, and reports what remains (cluster: %s)', async (cluster) => {
-  const { kube, api, settled } = await startCluster(cluster, { controllers: ['namespace'] })
+  const { kube, api, settled } = await startCluster(cluster, { controllers: ['namespace', 'garbagecollector'] })
   const inTeam = { namespace: 'team' }
   const widget = { apiVersion: 'example.com/v1', kind: 'Widget', metadata: { name: 'w', ...inTeam } }
   await kube.load([
@@ -134,4 +134,13 @@ test.each([true, false])('empties a namespace, pods first, and reports what rema
   await api('pods', 'team').patch('p', RELEASE)
   await settled()
   expect((await kube.dump()).filter(({ metadata }) => (metadata.namespace ?? metadata.name) === 'team')).toEqual([])
+})
+
+test('without a cluster, terminates a namespace while the caches are frozen', async () => {
+  const { kube, api, clock } = await startCluster(false, { controllers: ['namespace', 'garbagecollector'] })
+  await kube.load(configMap('c', { namespace: 'team' }))
+  kube.control.freeze()
+  await api('namespaces').delete('team')
+  await clock.step(0)
+  expect((await kube.dump('namespaces')).map(({ metadata }) => metadata.name)).not.toContain('team')
 })

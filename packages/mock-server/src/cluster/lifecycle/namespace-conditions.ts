@@ -1,4 +1,3 @@
-import { nextCondition } from '@freshread/client'
 import type { ApiObject, Namespace } from '../framework/objects.ts'
 
 type Condition = NonNullable<Namespace['status']['conditions']>[number]
@@ -11,7 +10,7 @@ export interface Leftovers {
 }
 
 /** The conditions of a terminating namespace, with upstream's reasons and messages. */
-export function deletionConditions(namespace: Namespace, { objects, errors }: Leftovers, now: number): Condition[] {
+export function deletionConditions(namespace: Namespace, { objects, errors }: Leftovers, now: string): Condition[] {
   const counts = new Map<string, number>()
   for (const { metadata } of [...objects.values()].flat()) {
     for (const finalizer of metadata.finalizers ?? []) counts.set(finalizer, (counts.get(finalizer) ?? 0) + 1)
@@ -19,8 +18,10 @@ export function deletionConditions(namespace: Namespace, { objects, errors }: Le
   const failures = join(errors.map(({ message }) => message))
   const resources = join(Array.from(objects, ([name, { length }]) => `${name} has ${length} resource instances`))
   const finalizers = join(Array.from(counts, ([name, count]) => `${name} in ${count} resource instances`))
-  const condition = (type: string, status: string, reason: string, message: string): Condition =>
-    nextCondition(namespace, { type, status, reason, message }, now)
+  const condition = (type: string, status: string, reason: string, message: string): Condition => {
+    const current = namespace.status.conditions?.find((other) => other.type === type && other.status === status)
+    return { type, status, lastTransitionTime: current?.lastTransitionTime ?? now, reason, message }
+  }
   return [
     condition(
       'NamespaceDeletionDiscoveryFailure',

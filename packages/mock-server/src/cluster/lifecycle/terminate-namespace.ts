@@ -1,0 +1,59 @@
+// The server also runs this without a cluster, so it must not load the client package.
+import { deepEqual, toError } from '@freshread/core/apiserver'
+import { timestamp, type ApiObject, type Namespace } from '../framework/objects.ts'
+import { deletionConditions, type Leftovers } from './namespace-conditions.ts'
+
+const FINALIZER = 'kubernetes'
+
+/** One resource's objects in the namespace. */
+export interface NamespaceContent {
+  /** `resource.group`. */
+  readonly name: string
+  /** Deletes the objects, and returns those that remain. */
+  deleteAll(): Promise<readonly ApiObject[]>
+}
+
+export interface NamespaceAccess {
+  /** Returns `undefined` for a 404. */
+  request(method: string, path: string, body?: object, contentType?: string): Promise<unknown>
+  contentOf(namespace: string): NamespaceContent[]
+  now(): number
+}
+
+/** The namespace controller's reconcile: empties a deleted namespace, reports what remains, and removes its finalizer. */
+export async function terminateNamespace(access: NamespaceAccess, name: string): Promise<void> {
+  const request = (method: string, subresource = '', body?: object, type?: string): Promise<Namespace | undefined> =>
+    access.request(method, `/api/v1/namespaces/${name}${subresource}`, body, type) as Promise<Namespace | undefined>
+  // A stale trigger must not empty a new namespace of the same name.
+  const namespace = await request('GET')
+  if (!namespace?.metadata.deletionTimestamp) return
+  const leftovers = await deleteContent(access.contentOf(name))
+  const conditions = deletionConditions(namespace, leftovers, timestamp(access.now()))
+  const isReported = conditions.every((wanted) =>
+    namespace.status.conditions?.some((other) => deepEqual(other, wanted)),
+  )
+  const updated = isReported
+    ? namespace
+    : await request('PATCH', '/status', { status: { conditions } }, 'application/strategic-merge-patch+json')
+  if (leftovers.errors[0]) throw leftovers.errors[0]
+  if (leftovers.objects.size > 0 || !updated?.spec.finalizers?.includes(FINALIZER)) return
+  const finalizers = updated.spec.finalizers.filter((finalizer) => finalizer !== FINALIZER)
+  await request('PUT', '/finalize', { ...updated, spec: { finalizers } })
+}
+
+/** Pods go first, so that they never run without their NetworkPolicies or Secrets. */
+async function deleteContent(contents: readonly NamespaceContent[]): Promise<Leftovers> {
+  const leftovers: Leftovers = { objects: new Map(), errors: [] }
+  const pods = contents.find(({ name }) => name === 'pods.')!
+  for (const content of new Set([pods, ...contents])) {
+    try {
+      const remaining = await content.deleteAll()
+      if (remaining.length === 0) continue
+      leftovers.objects.set(content.name, remaining)
+      if (content === pods) break
+    } catch (error) {
+      leftovers.errors.push(toError(error))
+    }
+  }
+  return leftovers
+}

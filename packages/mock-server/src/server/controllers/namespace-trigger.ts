@@ -1,0 +1,96 @@
+import type { Clock, KubeObject } from '@freshread/core'
+import { messageOf } from '@freshread/core/apiserver'
+import { collectionPath, ComponentClient, type LoopbackClient } from '../loopback-client.ts'
+import { serviceAccount } from '../../apiserver/resources/users.ts'
+import type { Resource } from '../../apiserver/resources/resource.ts'
+import type { ApiObject } from '../../cluster/framework/objects.ts'
+import { terminateNamespace, type NamespaceAccess } from '../../cluster/lifecycle/terminate-namespace.ts'
+
+const USER_AGENT = 'namespace-controller'
+const CONTROLLER = serviceAccount('kube-system', 'namespace-controller')
+
+/**
+ * Runs the cluster's {@link terminateNamespace} on a server without a cluster. It follows writes and reads the storage,
+ * so it opens no watch and works while the caches are frozen.
+ */
+export class NamespaceTrigger {
+  readonly #loopback: LoopbackClient
+  readonly #client: ComponentClient
+  readonly #access: NamespaceAccess
+  readonly #busy = new Map<string, 'once' | 'again'>()
+
+  constructor(loopback: LoopbackClient, clock: Clock) {
+    this.#loopback = loopback
+    this.#client = new ComponentClient(loopback, USER_AGENT, CONTROLLER)
+    this.#access = {
+      request: (...request) => this.#request(...request),
+      contentOf: (namespace) =>
+        this.#contents().map((resource) => ({
+          name: `${resource.resource}.${resource.group}`,
+          deleteAll: () => this.#deleteAll(resource, namespace),
+        })),
+      now: () => clock.now(),
+    }
+  }
+
+  /** Reacts to each write to a terminating namespace, and to each removal of a namespaced object. */
+  async afterWrite(resource: Resource, object: KubeObject, deleted: boolean): Promise<void> {
+    const isNamespace = resource.group === '' && resource.resource === 'namespaces'
+    const name = isNamespace ? object.metadata.name : object.metadata.namespace
+    if (name === undefined || name === '') return
+    if (isNamespace ? deleted || object.metadata.deletionTimestamp == null : !deleted) return
+    this.#schedule(name)
+  }
+
+  /** A namespace that is scheduled during its run gets one more run. */
+  #schedule(name: string): void {
+    if (this.#busy.has(name)) {
+      this.#busy.set(name, 'again')
+      return
+    }
+    this.#busy.set(name, 'once')
+    void this.#run(name)
+  }
+
+  async #run(name: string): Promise<void> {
+    try {
+      do {
+        this.#busy.set(name, 'once')
+        await terminateNamespace(this.#access, name)
+      } while (this.#busy.get(name) === 'again')
+    } catch (error) {
+      // The namespace stays Terminating, as it does when the real controller fails.
+      console.warn(`namespace controller: ${name}: ${messageOf(error)}`)
+    } finally {
+      this.#busy.delete(name)
+    }
+  }
+
+  /** Without a kubelet, nothing would end a grace period, so none is given. */
+  async #deleteAll(resource: Resource, namespace: string): Promise<readonly ApiObject[]> {
+    for (const { metadata } of await this.#loopback.listStored(resource, namespace)) {
+      if (metadata.deletionTimestamp && !metadata.deletionGracePeriodSeconds) continue
+      const path = `${collectionPath(resource, namespace)}/${encodeURIComponent(metadata.name!)}`
+      await this.#request('DELETE', `${path}?gracePeriodSeconds=0`)
+    }
+    return (await this.#loopback.listStored(resource, namespace)) as readonly ApiObject[]
+  }
+
+  #contents(): Resource[] {
+    const byKey = new Map<string, Resource>()
+    for (const resource of this.#loopback.registry.all()) {
+      if (resource.namespaced && resource.verbs.includes('delete') && !byKey.has(resource.storageKey)) {
+        byKey.set(resource.storageKey, resource)
+      }
+    }
+    return [...byKey.values()]
+  }
+
+  async #request(method: string, url: string, body?: object, contentType?: string): Promise<unknown> {
+    const { status, object } = await this.#client.send(method, url, body, contentType)
+    // The write behind a conflict schedules another run.
+    if (status === 404 || status === 409) return undefined
+    if (status >= 400) throw new Error(messageOf(object))
+    return object
+  }
+}
