@@ -6,7 +6,7 @@ const conditions = ['@freshread/source']
 /** Tests that leave nothing behind in their process and do not look at its heap: they share it, with all they import. */
 const together = [
   'packages/client/src/**/*.test.ts',
-  'packages/core/src/!(storage)/**/!(memory|yield-macrotask).test.ts',
+  'packages/core/src/!(storage)/**/!(memory).test.ts',
   'packages/core/src/storage/*.test.ts',
   'packages/mock-server/src/{apiserver,cluster,control,lib,server/controllers}/**/*.test.ts',
   'packages/mock-server/src/server/{load/*,loopback-client,numbers-and-keys}.test.ts',
@@ -29,7 +29,7 @@ export default defineConfig({
       { extends: true, test: { name: 'together', isolate: false, include: together } },
       { extends: true, test: { name: 'apart', include: all, exclude: [...configDefaults.exclude, ...together] } },
     ],
-    setupFiles: ['./scripts/seed-properties.ts'],
+    setupFiles: ['./test/setup/properties.ts', './test/setup/fail-on-warnings.ts'],
     reporters: ['default', './scripts/summary-reporter.ts'],
     // A test that needs more has a bug: time is stepped, never slept for.
     testTimeout: 20_000,

@@ -12,7 +12,15 @@ import { WIDGETS, widgetDefinition } from './widgets.ts'
  */
 
 const fuzzMs = Number(process.env['FUZZ_MS'] ?? 0)
-const limits = fuzzMs > 0 ? { numRuns: Number.MAX_SAFE_INTEGER, interruptAfterTimeLimit: fuzzMs } : { numRuns: 300 }
+const limits =
+  fuzzMs > 0
+    ? {
+        numRuns: Number.MAX_SAFE_INTEGER,
+        interruptAfterTimeLimit: fuzzMs,
+        markInterruptAsFailure: false,
+        timeout: 10_000,
+      }
+    : { numRuns: 300 }
 const timeout = fuzzMs > 0 ? fuzzMs + 60_000 : undefined
 
 const clock = new FakeClock()

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs'
 import { describe, expect, it, onTestFinished } from 'vitest'
+import { expectWarning } from '../../setup/warnings.ts'
 import { MemoryKV, StoredValue, type KubeObject } from '../../../packages/core/src/index.ts'
 import { explore } from '../../../packages/mock-server/src/explore/explore.ts'
 import { createKubeServer, type KubeServerOptions } from '../../../packages/mock-server/src/index.ts'
@@ -43,6 +44,7 @@ describe.each(releases)('data stored by release %s', (release) => {
   })
 
   it('loads every object and field of its dump', async () => {
+    expectWarning('webhooks are disabled')
     const server = start()
     await server.load(dump)
     expect(byName(await server.dump())).toMatchObject(byName(dump))

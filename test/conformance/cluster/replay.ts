@@ -3,14 +3,16 @@ import { deepStrictEqual } from 'node:assert'
 import { after, afterEach, test } from 'node:test'
 import { createKubeServer, FakeClock } from '@freshread/mock-server'
 import { FreshReadSession, KubeClient } from '../../../packages/client/src/index.ts'
+import { checkWarnings, recordWarnings } from '../../setup/warnings.ts'
 import { readRecording } from './recordings.ts'
 import { NODES, runScenario } from './scenario.ts'
 import { scenarios } from './scenarios/index.ts'
 
+recordWarnings()
 const clock = new FakeClock()
 const kube = createKubeServer({ clock, cluster: { nodes: NODES } })
-afterEach(() => kube.reset())
-after(() => kube.close())
+afterEach(() => kube.reset().then(checkWarnings))
+after(() => kube.close().then(checkWarnings))
 
 async function settle(_namespace: string, seconds: number): Promise<void> {
   await kube.cluster.settled()

@@ -4,6 +4,7 @@ import type { AddressInfo } from 'node:net'
 import type { KubeObject } from '@freshread/core'
 import { FakeClock } from '@freshread/core/testing'
 import { afterEach, describe, expect, it } from 'vitest'
+import { expectWarning } from '../../../../../../test/setup/warnings.ts'
 import { type Answer, ask } from '../../../../test/requests.ts'
 import { authoritiesOf, makeCertificate } from '../../../hosts/node/certificate.ts'
 import { createKubeServer, type KubeServer, type KubeServerOptions } from '../../../server/kube-server.ts'
@@ -212,6 +213,7 @@ describe('a mutating webhook', () => {
 })
 
 it('calls no webhook without the option', async () => {
+  expectWarning('webhooks are disabled')
   await withHooks('Validating', {}, { a: {} })
   expect((await create('a')).code).toBe(201)
 })
