@@ -1,5 +1,7 @@
 import { goJSON, goQuote, parseJSON } from '@freshread/core/apiserver'
 import { BinaryReader, WireType, type BinaryWriter } from '@bufbuild/protobuf/wire'
+import { inGoOrder } from '../../../../lib/go/order.ts'
+import { goType } from '../../../../lib/go/types.ts'
 import { onceForEach } from '../../../../lib/memoize.ts'
 
 /** A type whose JSON form is not that of its message. */
@@ -54,7 +56,8 @@ function time(fraction: number): CustomType {
 /** `{1 raw}`: JSON within the message. */
 const rawJson: CustomType = {
   write(writer, value) {
-    writer.tag(1, WireType.LengthDelimited).string(goJSON(value))
+    const ordered = inGoOrder(value, goType('apimachinery.pkg.runtime.RawExtension'))
+    writer.tag(1, WireType.LengthDelimited).string(goJSON(ordered))
   },
   read(bytes) {
     let value: unknown = null

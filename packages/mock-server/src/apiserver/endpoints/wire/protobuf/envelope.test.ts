@@ -45,6 +45,11 @@ describe('protobuf', () => {
     )
   })
 
+  it('sorts index-like keys of a RawExtension as Go does', () => {
+    const revision = { apiVersion: 'apps/v1', kind: 'ControllerRevision', data: { labels: { 9: 'a', 10: 'b' } } }
+    expect(new TextDecoder().decode(encodeProtobuf(revision))).toContain('{"labels":{"10":"b","9":"a"}}')
+  })
+
   it('keeps seconds apart from fractions in times before the epoch', () => {
     const lease = (renewTime: string): object => ({
       apiVersion: 'coordination.k8s.io/v1',
