@@ -1,7 +1,8 @@
 import type { KubeObject } from '@freshread/core'
+import { matchesSelector } from '../resources/label-selector.ts'
 import { fieldsAt, listAt, stringAt, stringsAt, type Fields } from '../resources/fields.ts'
 import type { Resource } from '../resources/resource.ts'
-import { isEmptySelector, labelsOf, selectorMatches } from '../registry/validation/labels.ts'
+import { isEmptySelector, labelsOf } from '../registry/validation/labels.ts'
 import { isNamespaces, type Attributes } from './attributes.ts'
 
 /*
@@ -44,14 +45,14 @@ export function matchesSelectors(attributes: Attributes, match: Fields | undefin
 function matchesNamespace(attributes: Attributes, selector: Fields | undefined): boolean {
   const { scope, object, current, namespace, subresource, namespaceObject } = attributes
   if (isEmptySelector(selector) || namespace === '') return true
-  if (!isNamespaces(scope.resource)) return selectorMatches(selector, labelsOf(namespaceObject))
-  return selectorMatches(selector, labelsOf(subresource === '' ? (object ?? current) : current))
+  if (!isNamespaces(scope.resource)) return matchesSelector(selector, labelsOf(namespaceObject))
+  return matchesSelector(selector, labelsOf(subresource === '' ? (object ?? current) : current))
 }
 
 function matchesObject({ object, current }: Attributes, selector: Fields | undefined): boolean {
   if (isEmptySelector(selector)) return true
   const matches = (one: KubeObject | undefined): boolean =>
-    one !== undefined && selectorMatches(selector, labelsOf(one))
+    one !== undefined && matchesSelector(selector, labelsOf(one))
   return matches(object) || matches(current)
 }
 

@@ -1,7 +1,8 @@
 import type { KubeObject } from '@freshread/core'
+import { matchesSelector } from '../resources/label-selector.ts'
 import { fieldsAt, stringAt, type Fields } from '../resources/fields.ts'
 import type { Resource } from '../resources/resource.ts'
-import { labelsOf, selectorMatches } from '../registry/validation/labels.ts'
+import { labelsOf } from '../registry/validation/labels.ts'
 import type { Attributes } from './attributes.ts'
 
 /** Thrown for a policy or a binding that does not fit the cluster. */
@@ -37,7 +38,7 @@ export async function collectParams(
   const found =
     name === ''
       ? (await host.lookupAll(group, plural, namespace)).filter((object) =>
-          selectorMatches(fieldsAt(ref, 'selector'), labelsOf(object)),
+          matchesSelector(fieldsAt(ref, 'selector'), labelsOf(object)),
         )
       : [await host.lookup(group, plural, namespace, name)].filter((object) => object !== undefined)
   if (found.length === 0 && stringAt(ref, 'parameterNotFoundAction') === 'Deny') {

@@ -1,8 +1,9 @@
 import type { KubeObject } from '@freshread/core'
 import { forbidden, invalid, notSupported, required, type FieldError } from '@freshread/core/apiserver'
+import { matchesSelector } from '../resources/label-selector.ts'
 import { internalValue } from '../../lib/go/internal-value.ts'
 import { fieldsAt, isSet, stringAt, type Fields } from '../resources/fields.ts'
-import { isEmptySelector, labelsOf, selectorMatches, validateLabelSelector } from './validation/labels.ts'
+import { isEmptySelector, labelsOf, validateLabelSelector } from './validation/labels.ts'
 import { validatePodTemplate } from './validation/pod-spec.ts'
 import { hostNameWarning, podWarnings } from './validation/pod-warnings.ts'
 import { specOf } from './common.ts'
@@ -42,7 +43,7 @@ export function templateMatches(spec: Fields, template: Fields): FieldError[] {
   const selector = fieldsAt(spec, 'selector')
   const labels = labelsOf(template)
   if (selector !== undefined && isEmptySelector(selector)) return []
-  if (selectorMatches(selector, labels)) return []
+  if (matchesSelector(selector, labels)) return []
   const shown = Object.keys(labels).length === 0 ? null : internalValue('map[string]string', labels)
   return [invalid('spec.template.metadata.labels', shown, '`selector` does not match template `labels`')]
 }

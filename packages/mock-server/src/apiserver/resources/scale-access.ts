@@ -1,5 +1,5 @@
 import type { KubeObject } from '@freshread/core'
-import type { LabelSelectorFields } from './label-selector.ts'
+import { toLabelSelector, type LabelSelectorFields } from './label-selector.ts'
 import type { ScaleAccess } from './resource.ts'
 import type { Strategy } from './strategy.ts'
 
@@ -20,28 +20,13 @@ export function builtInScale({ selectsByMap }: Strategy): ScaleAccess {
     read: (object) => {
       const { spec, status } = object as Replicated
       const selector = spec?.selector ?? {}
+      const fields = selectsByMap === true ? { matchLabels: selector as Labels } : selector
       return {
         replicas: spec?.replicas ?? undefined,
         statusReplicas: status?.replicas ?? 0,
-        selector: labelSelectorText(selectsByMap === true ? { matchLabels: selector as Labels } : selector),
+        selector: toLabelSelector(fields)?.toString() ?? '',
       }
     },
     write: (object, replicas) => ({ ...object, spec: { ...(object['spec'] as object | undefined), replicas } }),
   }
-}
-
-/** A label selector as a string (`apimachinery: metav1.FormatLabelSelector`): requirements in the order of their keys. */
-function labelSelectorText({ matchLabels, matchExpressions }: LabelSelectorFields): string {
-  const parts: { readonly key: string; readonly text: string }[] = []
-  for (const [key, value] of Object.entries(matchLabels ?? {})) parts.push({ key, text: `${key}=${value}` })
-  for (const { key, operator, values = [] } of matchExpressions ?? []) {
-    const list = `(${[...values].sort().join(',')})`
-    if (operator === 'In') parts.push({ key, text: `${key} in ${list}` })
-    else if (operator === 'NotIn') parts.push({ key, text: `${key} notin ${list}` })
-    else parts.push({ key, text: operator === 'Exists' ? key : `!${key}` })
-  }
-  return parts
-    .sort((a, b) => (a.key < b.key ? -1 : a.key > b.key ? 1 : 0))
-    .map((part) => part.text)
-    .join(',')
 }

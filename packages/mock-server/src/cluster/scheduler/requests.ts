@@ -1,3 +1,4 @@
+import { podTotalWithOverhead } from '../../apiserver/registry/core/pod-total.ts'
 import { Quantity } from '../../lib/go/quantity.ts'
 import type { PodSpec } from '../framework/objects.ts'
 
@@ -20,18 +21,6 @@ export function addAmounts(total: Amounts, amounts: Amounts, sign: 1 | -1 = 1): 
 }
 
 /** The most that a pod needs at any time, including one of the node's `pods`. */
-export function podRequests({ containers, initContainers = [], resources, overhead }: PodSpec): Amounts {
-  const running: Amounts = new Map([['pods', 1]])
-  const initStages: Amounts[] = []
-  for (const container of initContainers) {
-    const requests = parseAmounts(container.resources?.requests)
-    if (container.restartPolicy === 'Always') addAmounts(running, requests)
-    else initStages.push(addAmounts(requests, running))
-  }
-  for (const container of containers) addAmounts(running, parseAmounts(container.resources?.requests))
-  for (const stage of initStages) {
-    for (const [name, amount] of stage) running.set(name, Math.max(amount, running.get(name) ?? 0))
-  }
-  for (const [name, amount] of parseAmounts(resources?.requests)) running.set(name, amount)
-  return addAmounts(running, parseAmounts(overhead))
+export function podRequests(spec: PodSpec): Amounts {
+  return parseAmounts({ pods: '1', ...podTotalWithOverhead(spec, 'requests') })
 }

@@ -1,12 +1,13 @@
 import type { KubeObject } from '@freshread/core'
 import { deepEqual } from '@freshread/core/apiserver'
+import { matchesSelector } from '../../apiserver/resources/label-selector.ts'
 import type { PolicyRule } from '../../apiserver/filters/authorization/policy-rule.ts'
 import { RBAC_GROUP, type RbacObjects } from '../../apiserver/filters/authorization/rule-resolver.ts'
 import { ComponentClient, type LoopbackClient } from '../loopback-client.ts'
 import { fieldsAt, listAt } from '../../apiserver/resources/fields.ts'
 import type { Resource } from '../../apiserver/resources/resource.ts'
 import { serviceAccount } from '../../apiserver/resources/users.ts'
-import { labelsOf, selectorMatches } from '../../apiserver/registry/validation/labels.ts'
+import { labelsOf } from '../../apiserver/registry/validation/labels.ts'
 
 /** Whose name managed fields carry. */
 export const AGGREGATION_MANAGER = 'clusterrole-aggregation-controller'
@@ -55,7 +56,7 @@ export function aggregatedRules(role: KubeObject, roles: Iterable<KubeObject>): 
   const rules = new Map<string, PolicyRule>()
   for (const selector of listAt(aggregation, 'clusterRoleSelectors')) {
     for (const other of all) {
-      if (other.metadata.name === role.metadata.name || !selectorMatches(selector, labelsOf(other))) continue
+      if (other.metadata.name === role.metadata.name || !matchesSelector(selector, labelsOf(other))) continue
       for (const rule of (other['rules'] ?? []) as readonly PolicyRule[]) {
         const text = JSON.stringify(rule)
         if (!rules.has(text)) rules.set(text, rule)

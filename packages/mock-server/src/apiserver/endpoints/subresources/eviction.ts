@@ -1,6 +1,6 @@
-import { interpretGetError, LabelSelector, StatusError, type KubeObject } from '@freshread/core'
+import { interpretGetError, StatusError, type KubeObject } from '@freshread/core'
 import { copyJSON, newBadRequest, newForbidden, newTooManyRequests } from '@freshread/core/apiserver'
-import type { LabelSelectorFields } from '../../resources/label-selector.ts'
+import { matchesSelector, type LabelSelectorFields } from '../../resources/label-selector.ts'
 import { keyOf } from '../../resources/storage-key.ts'
 import type { FieldValidation } from '../../../lib/go/decode-object.ts'
 import { timestamp } from '../../resources/system-fields.ts'
@@ -133,7 +133,7 @@ function canIgnoreBudgets(pod: KubeObject): boolean {
 
 async function askBudget(scope: RequestScope, pod: KubeObject, dryRun: boolean): Promise<void> {
   const budgets = (await scope.host.lookupAll('policy', 'poddisruptionbudgets', scope.namespace)) as readonly Budget[]
-  const matching = budgets.filter((budget) => selects(budget.spec?.selector, pod.metadata.labels ?? {}))
+  const matching = budgets.filter((budget) => matchesSelector(budget.spec?.selector, pod.metadata.labels))
   if (matching.length === 0) return
   if (matching.length > 1) {
     throw new StatusError({
@@ -248,16 +248,4 @@ function withoutOne({ status = {}, metadata }: Budget, pod: string, now: string)
     disruptionsAllowed,
     ...(disruptionsAllowed === 0 && { conditions: [...others, none] }),
   }
-}
-
-/** Whether a label selector as objects have it selects these labels; an absent one selects nothing, an empty one all. */
-function selects(selector: LabelSelectorFields | undefined, labels: Readonly<Record<string, string>>): boolean {
-  if (selector === undefined) return false
-  const terms = Object.entries(selector.matchLabels ?? {}).map(([key, value]) => `${key}=${value}`)
-  for (const { key, operator, values = [] } of selector.matchExpressions ?? []) {
-    if (operator === 'Exists') terms.push(key)
-    else if (operator === 'DoesNotExist') terms.push(`!${key}`)
-    else terms.push(`${key} ${operator.toLowerCase()} (${values.join(',')})`)
-  }
-  return LabelSelector.parse(terms.join(',')).matches(labels)
 }

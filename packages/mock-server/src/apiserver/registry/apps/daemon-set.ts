@@ -1,5 +1,6 @@
 import type { KubeObject } from '@freshread/core'
 import { invalid, notSupported, required, type FieldError } from '@freshread/core/apiserver'
+import { matchesSelector } from '../../resources/label-selector.ts'
 import {
   defaultTo,
   defaultZero,
@@ -19,7 +20,7 @@ import {
   nonNegative,
   notAboveHundredPercent,
 } from '../validation/common.ts'
-import { isEmptySelector, labelsOf, selectorMatches, validateLabelSelector } from '../validation/labels.ts'
+import { isEmptySelector, labelsOf, validateLabelSelector } from '../validation/labels.ts'
 import { validatePodTemplate } from '../validation/pod-spec.ts'
 import { podWarnings } from '../validation/pod-warnings.ts'
 import { collisionCount, counts } from '../validation/status.ts'
@@ -120,7 +121,7 @@ function validateSpec(object: KubeObject, current?: KubeObject): FieldError[] {
   const selector = fieldsAt(spec, 'selector')
   const template = fieldsAt(spec, 'template') ?? {}
   const errors = validateLabelSelector('spec.selector', selector)
-  if (errors.length === 0 && !selectorMatches(selector, labelsOf(template))) {
+  if (errors.length === 0 && !matchesSelector(selector, labelsOf(template))) {
     const labels = Object.keys(labelsOf(template)).length === 0 ? null : labelsOf(template)
     errors.push(invalid('spec.template.metadata.labels', labels, '`selector` does not match template `labels`'))
   }

@@ -1,5 +1,6 @@
 import type { KubeObject } from '@freshread/core'
 import { copyJSON, goQuote, invalid, notSupported, required, tooLong, type FieldError } from '@freshread/core/apiserver'
+import { matchesSelector } from '../../resources/label-selector.ts'
 import { internalValue } from '../../../lib/go/internal-value.ts'
 import {
   assign,
@@ -19,7 +20,7 @@ import { ageAt, humanDuration } from '../tables/human-duration.ts'
 import { formatLabelSelector } from '../tables/selectors.ts'
 import type { View } from '../tables/view.ts'
 import { immutable, immutableInternal, nonNegative } from '../validation/common.ts'
-import { labelsOf, selectorMatches, validateLabelSelector } from '../validation/labels.ts'
+import { labelsOf, validateLabelSelector } from '../validation/labels.ts'
 import { domainPrefixedPath, isDNSLabel } from '../validation/names.ts'
 import { validatePodTemplate } from '../validation/pod-spec.ts'
 import { podWarnings } from '../validation/pod-warnings.ts'
@@ -159,7 +160,7 @@ function validateGenerated(object: KubeObject): FieldError[] {
     else if (labels[label] !== expected[label])
       errors.push(invalid(path, internalValue('map[string]string', labels), `must be '${expected[label]}'`))
   }
-  if (validateLabelSelector('', selector).length === 0 && !selectorMatches(selector, expected))
+  if (validateLabelSelector('', selector).length === 0 && !matchesSelector(selector, expected))
     errors.push(
       invalid('spec.selector', internalValue('meta.LabelSelector', selector), '`selector` not auto-generated'),
     )
@@ -172,7 +173,7 @@ function validateSelector(spec: Fields): FieldError[] {
     selector === undefined ? [required('spec.selector', '')] : validateLabelSelector('spec.selector', selector)
   const labels = labelsOf(fieldsAt(spec, 'template'))
   if (errors.length > 0 && selector !== undefined) return errors
-  if (!selectorMatches(selector, labels)) {
+  if (!matchesSelector(selector, labels)) {
     const shown = Object.keys(labels).length === 0 ? null : labels
     errors.push(
       invalid(

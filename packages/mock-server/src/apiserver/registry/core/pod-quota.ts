@@ -4,7 +4,7 @@ import { fieldsAt, int64At, isSet, listAt, mapAt, stringAt, stringsAt, type Fiel
 import type { QuotaEvaluator, QuotaUsage } from '../../resources/strategy.ts'
 import { isExtendedResource, isHugePages, isNativeResource } from '../validation/resource-names.ts'
 import { specOf } from '../common.ts'
-import { podTotal } from './pod-total.ts'
+import { podTotalWithOverhead } from './pod-total.ts'
 import { qosClass } from './pod-qos.ts'
 import { ONE, valueInScope } from '../quota.ts'
 
@@ -16,7 +16,7 @@ const CONSTRAINED = ['cpu', 'limits.cpu', 'limits.memory', 'memory', 'requests.c
 
 /** How quotas see pods (`pkg/quota/v1/evaluator/core/pods.go`). */
 export const podQuota: QuotaEvaluator = {
-  usage: (pod, now) => (isOver(pod, now) ? {} : computeUsage(totalOf(pod, 'requests'), totalOf(pod, 'limits'))),
+  usage: (pod, now) => (isOver(pod, now) ? {} : podUsage(specOf(pod))),
   limits: (name) =>
     name === 'pods' ||
     /^((requests|limits)\.)?(cpu|memory|ephemeral-storage)$/.test(name) ||
@@ -37,17 +37,8 @@ function isOver({ metadata, status }: KubeObject, now: number): boolean {
   return now > Date.parse(deletionTimestamp) + Number(deletionGracePeriodSeconds) * 1000
 }
 
-/** Requests or limits of a pod with its overhead, which adds to limits that there are. */
-function totalOf(pod: KubeObject, kind: 'requests' | 'limits'): Readonly<Record<string, string>> {
-  const spec = specOf(pod)
-  const total = { ...podTotal(spec, kind) }
-  for (const [name, amount] of Object.entries(mapAt(spec, 'overhead'))) {
-    if (total[name] === undefined && kind === 'limits') continue
-    total[name] = Quantity.parse(total[name] ?? '0')
-      .add(Quantity.parse(amount))
-      .toString()
-  }
-  return total
+function podUsage(spec: Fields): QuotaUsage {
+  return computeUsage(podTotalWithOverhead(spec, 'requests'), podTotalWithOverhead(spec, 'limits'))
 }
 
 const isTerminating = (spec: Fields): boolean => (int64At(spec, 'activeDeadlineSeconds') ?? -1) >= 0

@@ -1,3 +1,4 @@
+import { Quantity } from '../../../lib/go/quantity.ts'
 import { fieldsAt, listAt, mapAt, type Fields } from '../../resources/fields.ts'
 import { containerRequests } from '../validation/pod-resources.ts'
 
@@ -6,6 +7,18 @@ export function podTotal(spec: Fields, kind: 'requests' | 'limits'): Readonly<Re
   const view = kind === 'requests' ? spec : withLimitsAsRequests(spec)
   const sums = Object.entries(containerRequests(view)).map(([name, amount]) => [name, amount.toString()])
   return { ...Object.fromEntries(sums), ...mapAt(fieldsAt(spec, 'resources'), kind) }
+}
+
+/** The total that quotas and the scheduler count. Overhead does not limit a resource that has no limit. */
+export function podTotalWithOverhead(spec: Fields, kind: 'requests' | 'limits'): Readonly<Record<string, string>> {
+  const total = { ...podTotal(spec, kind) }
+  for (const [name, amount] of Object.entries(mapAt(spec, 'overhead'))) {
+    if (total[name] === undefined && kind === 'limits') continue
+    total[name] = Quantity.parse(total[name] ?? '0')
+      .add(Quantity.parse(amount))
+      .toString()
+  }
+  return total
 }
 
 function withLimitsAsRequests(spec: Fields): Fields {

@@ -1,3 +1,4 @@
+import { toLabelSelector, type LabelSelectorFields } from '../../resources/label-selector.ts'
 import type { View } from './view.ts'
 
 /** Labels as `a=b,c=d`, or `<none>` (`labels.FormatLabels`). */
@@ -8,34 +9,7 @@ export function formatLabels(labels: View): string {
 
 /** A label selector as `a=b,c in (d,e),!f`; `undefined` when it is not valid. */
 export function selectorText(selector: View): string | undefined {
-  const requirements = selector
-    .at('matchLabels')
-    .keys()
-    .map((key) => ({ key, text: `${key}=${selector.at('matchLabels', key).string()}` }))
-  for (const expression of selector.at('matchExpressions').list()) {
-    const key = expression.at('key').string()
-    const values = [...expression.at('values').strings()].sort().join(',')
-    switch (expression.at('operator').string()) {
-      case 'In':
-        requirements.push({ key, text: `${key} in (${values})` })
-        break
-      case 'NotIn':
-        requirements.push({ key, text: `${key} notin (${values})` })
-        break
-      case 'Exists':
-        requirements.push({ key, text: key })
-        break
-      case 'DoesNotExist':
-        requirements.push({ key, text: `!${key}` })
-        break
-      default:
-        return undefined
-    }
-  }
-  return requirements
-    .sort((a, b) => (a.key < b.key ? -1 : a.key > b.key ? 1 : 0))
-    .map(({ text }) => text)
-    .join(',')
+  return toLabelSelector(selector.value as LabelSelectorFields | undefined)?.toString()
 }
 
 /** The same for people (`metav1.FormatLabelSelector`). */

@@ -1,20 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { selectorMatches, validateLabelSelector, validateLabels } from './labels.ts'
-
-describe('selectorMatches', () => {
-  it.each<[object, boolean]>([
-    [{ matchLabels: { app: 'x' } }, true],
-    [{ matchLabels: { app: 'y' } }, false],
-    [{ matchExpressions: [{ key: 'app', operator: 'In', values: ['x', 'y'] }] }, true],
-    [{ matchExpressions: [{ key: 'app', operator: 'NotIn', values: ['x'] }] }, false],
-    [{ matchExpressions: [{ key: 'gone', operator: 'NotIn', values: ['x'] }] }, true],
-    [{ matchExpressions: [{ key: 'app', operator: 'Exists' }] }, true],
-    [{ matchExpressions: [{ key: 'app', operator: 'DoesNotExist' }] }, false],
-    [{}, true],
-  ])('%j', (selector, matches) => {
-    expect(selectorMatches(selector as Record<string, unknown>, { app: 'x' })).toBe(matches)
-  })
-})
+import { validateLabelSelector, validateLabels } from './labels.ts'
 
 describe('validateLabelSelector', () => {
   it('says what is wrong with expressions', () => {

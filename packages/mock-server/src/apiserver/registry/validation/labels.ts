@@ -73,27 +73,6 @@ export function isEmptySelector(selector: Fields | undefined): boolean {
   return Object.keys(mapAt(selector, 'matchLabels')).length === 0 && listAt(selector, 'matchExpressions').length === 0
 }
 
-/** Whether a valid selector matches labels; none matches nothing (`metav1: LabelSelectorAsSelector`). */
-export function selectorMatches(selector: Fields | undefined, labels: Readonly<Record<string, string>>): boolean {
-  if (selector === undefined) return false
-  for (const [key, value] of Object.entries(mapAt(selector, 'matchLabels'))) if (labels[key] !== value) return false
-  return listAt(selector, 'matchExpressions').every((requirement) => {
-    const key = stringAt(requirement, 'key')
-    const has = Object.hasOwn(labels, key)
-    const among = has && stringsAt(requirement, 'values').includes(labels[key]!)
-    switch (requirement['operator']) {
-      case 'In':
-        return among
-      case 'NotIn':
-        return !among
-      case 'Exists':
-        return has
-      default:
-        return !has
-    }
-  })
-}
-
 /** Labels of the object's or the template's metadata. */
 export function labelsOf(object: object | undefined): Readonly<Record<string, string>> {
   return mapAt(fieldsAt(object, 'metadata'), 'labels')
