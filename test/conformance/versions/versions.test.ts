@@ -5,8 +5,9 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { widgetDefinition } from '../../../packages/mock-server/test/widgets.ts'
 import { differences } from '../engine/compare.ts'
 import { runScenario } from '../engine/run-scenario.ts'
-import type { Answer, Scenario } from '../engine/scenario.ts'
+import type { Scenario } from '../engine/scenario.ts'
 import { inProcessTarget } from '../in-process.ts'
+import gapsByReason from './known-gaps.json' with { type: 'json' }
 import { cacheScenarios, loadVersion, withOverrides } from './recordings.ts'
 
 async function run(scenario: Scenario, version: string) {
@@ -14,25 +15,29 @@ async function run(scenario: Scenario, version: string) {
   return await runScenario(scenario, target)
 }
 
-function isCompared(version: string, { name }: Scenario, { id, changed }: Answer): boolean {
-  // Metrics keep the names and labels of 1.37.
-  if (changed !== undefined) return false
-  // Known gap: a new 1.33 server returns 410 for a watch from revision 1. Ours serves it, as 1.29, 1.31 and 1.37 do.
-  if (version === '1.33' && name === 'watch-too-old' && id.endsWith('-events')) return false
-  // A race on the real server: this list reads etcd's revision before it checks the starting cache, which can be ready
-  // by then. The recording of 1.31 won that race and the one of 1.33 lost it. The mock server always loses it.
-  return `${version} ${name} ${id}` !== '1.31 versions-cold list'
-}
+/** The steps that differ from a version's real server, as `VERSION SCENARIO STEP`. */
+const knownGaps = gapsByReason.flatMap(({ steps }) => steps)
+
+it('lists only gaps of recorded scenarios', () => {
+  for (const [version = '', name = ''] of knownGaps.map((gap) => gap.split(' '))) {
+    expect(loadVersion(version)?.scenarios).toHaveProperty([name])
+  }
+})
 
 describe.each(emulatedVersions.filter(loadVersion))('recordings of a real kube-apiserver %s', (version) => {
   const recorded = loadVersion(version)!.scenarios
 
   it.each(cacheScenarios(version))('$name', async (scenario) => {
     expect(recorded).toHaveProperty([scenario.name])
-    const cacheBehaviour = (responses: readonly Answer[]) =>
-      Object.fromEntries(responses.filter((one) => isCompared(version, scenario, one)).map((one) => [one.id, one]))
     const real = withOverrides(scenario, recorded[scenario.name])
-    expect(differences(cacheBehaviour(real), cacheBehaviour(await run(scenario, version)))).toEqual([])
+    const ours = await run(scenario, version)
+    expect(ours).toHaveLength(real.length)
+    const prefix = `${version} ${scenario.name} `
+    const differing = real
+      .map((response, index) => [prefix + response.id, differences(response, ours[index])] as const)
+      .filter(([, found]) => found.length > 0)
+    const listed = knownGaps.filter((gap) => gap.startsWith(prefix)).map((gap) => [gap, expect.anything()])
+    expect(Object.fromEntries(differing), 'must be the steps in known-gaps.json').toEqual(Object.fromEntries(listed))
   })
 })
 
