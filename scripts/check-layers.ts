@@ -55,6 +55,16 @@ const packages: readonly LayeredPackage[] = [
       ['lib/'],
     ],
   },
+  {
+    root: 'test/conformance',
+    layers: [
+      ['cli.ts'],
+      // Recording depends on the replay code, never the reverse.
+      ['oracle/'],
+      [''],
+      ['engine/'],
+    ],
+  },
 ]
 
 let failed = false
