@@ -12,9 +12,6 @@ import { entryPoints } from './entry-points.ts'
 import { apiReports } from './reports.ts'
 import { Surface } from './surface.ts'
 
-/** The one exception: protected session internals of 3ce9822, whose types were never exported. */
-const SESSION_INTERNALS = /^client\S* type:(FreshRead)?Session \.(knowledge|plan|run)( |$)/
-
 const { values } = parseArgs({ options: { update: { type: 'boolean' }, release: { type: 'string' } } })
 const reportFolder = join(import.meta.dirname, '../reports')
 const entries = entryPoints(join(import.meta.dirname, '../../..'))
@@ -31,7 +28,7 @@ if (values.release !== undefined) recordRelease(values.release)
 const problems = [...outdatedReports(), ...releases.flatMap(removedSince)]
 for (const problem of problems) console.error(problem)
 if (problems.length > 0) process.exitCode = 1
-else console.log(`${reports.size} reports are current, and every name of ${releases.join(' and ')} still exists.`)
+else console.log(`${reports.size} reports are current, and every name of ${releases.join(', ')} still exists.`)
 
 function toText(lines: readonly string[]): string {
   return `${lines.join('\n')}\n`
@@ -60,9 +57,7 @@ function outdatedReports(): string[] {
 }
 
 function removedSince(release: string): string[] {
-  const removed = readReleaseLines(release, 'api.txt').filter(
-    (path) => !surface.has(path) && !SESSION_INTERNALS.test(path),
-  )
+  const removed = readReleaseLines(release, 'api.txt').filter((path) => !surface.has(path))
   for (const [name, lines] of snapshots) {
     removed.push(...readReleaseLines(release, name).filter((line) => !lines.includes(line)))
   }
