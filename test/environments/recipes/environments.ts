@@ -23,7 +23,8 @@ export const environments: readonly Environment[] = [
     name: `vitest ${vitest}, node`,
     recipe: 'vitest',
     command: 'vitest run node.test hosts/vitest.test',
-    versions: { vitest },
+    // msw 3 rejects the vite 5 that these would install at the top level. They also cover the oldest supported Node.
+    versions: { vitest, ...(Number(vitest) < 3 && { vite: '6', node: '22.12' }) },
     files: FIXTURE_SUITE,
   })),
   { name: 'vitest, jsdom', recipe: 'vitest', command: 'vitest run jsdom' },

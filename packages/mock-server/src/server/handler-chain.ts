@@ -85,7 +85,7 @@ export class HandlerChain {
     this.#parts.auditor?.end(call, response)
     endEntry(entry, monotonicNow(clock) - startedAt, call.trace, response)
     this.#parts.log?.(entry)
-    this.#measure(call, entry.time, response)
+    this.#measure(call, startedAt, response)
     if (request.method === 'HEAD') response = { status: response.status, headers: response.headers }
     return exchanges?.keep(entry.id, request, response) ?? response
   }

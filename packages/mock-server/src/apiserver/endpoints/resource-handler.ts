@@ -1,3 +1,4 @@
+import { monotonicNow } from '@freshread/core/apiserver'
 import { auditResult } from '../filters/audit/auditor.ts'
 import { LongLists } from '../filters/long-lists.ts'
 import type { RequestContext } from '../filters/request-context.ts'
@@ -46,7 +47,7 @@ export class ResourceHandler {
     // The Accept header of a proxied request is meant for the pod.
     const format = negotiateFormat(route.verb === 'connect' ? { ...context, requestHeaders: {} } : context, resource)
     if (route.verb === 'list') await this.#longLists.turn(resource)
-    const began = this.#host.clock.now()
+    const began = monotonicNow(this.#host.clock)
     const result = await handlerOf(route)(scope)
     if (result.type === 'list' && result.list.items.length > AT_ONCE) {
       this.#longLists.note(resource)

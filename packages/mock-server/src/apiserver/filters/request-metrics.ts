@@ -1,3 +1,4 @@
+import { monotonicNow } from '@freshread/core/apiserver'
 import type { Clock } from '@freshread/core'
 import type { RequestMetricLabels, RequestMetrics } from '@freshread/core/apiserver'
 import type { OpenStreams } from '../endpoints/open-streams.ts'
@@ -62,7 +63,7 @@ export interface RequestMeasure {
 /**
  * Counts an answer: at once, or when it ends where it is a watch.
  *
- * @param began when the request came, in milliseconds of the server's clock
+ * @param began when the request started, in monotonic time
  */
 export function recordRequest(
   { clock, streams, metrics }: RequestMeasure,
@@ -70,7 +71,7 @@ export function recordRequest(
   { dryRun, began, response }: { readonly dryRun: string; readonly began: number; readonly response: KubeResponse },
 ): void {
   const answered = (): void =>
-    metrics.answered(labels, { dryRun, code: response.status, seconds: (clock.now() - began) / 1000 })
+    metrics.answered(labels, { dryRun, code: response.status, seconds: (monotonicNow(clock) - began) / 1000 })
   const { body } = response
   if (response.isWatch !== true || body === undefined || ArrayBuffer.isView(body)) return answered()
   const open = metrics.longRunning(labels)

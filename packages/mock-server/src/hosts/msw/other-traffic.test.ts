@@ -97,6 +97,11 @@ describe.each([
     expect(await text(socket.end('ping'))).toBe('ping')
   })
 
+  it('a text protocol that resembles HTTP is delivered', async () => {
+    await start()
+    expect(await text(net.connect(await listen(net.createServer(echo)), host).end('GET /key\n'))).toBe('GET /key\n')
+  })
+
   it('TLS rejects an untrusted certificate', async () => {
     await start()
     const socket = tls.connect(await listen(tls.createServer(certificate, echo)), host)

@@ -1,10 +1,11 @@
+import { monotonicNow } from '@freshread/core/apiserver'
 import type { WatchObserver } from '../wire/watch-stream.ts'
 import type { RequestScope } from '../../scope.ts'
 
 /**
  * Counts what a watch sends (`pkg/endpoints/handlers/watch.go`).
  *
- * @param began when the request came, in milliseconds since the epoch
+ * @param began when the request started, in monotonic time
  */
 export function observeWatch(scope: RequestScope, isWatchList: boolean, began: number): WatchObserver {
   const { host, namespace, name } = scope
@@ -21,7 +22,7 @@ export function observeWatch(scope: RequestScope, isWatchList: boolean, began: n
       if (!isWatchList) return
       const level = name !== '' ? 'resource' : namespace !== '' ? 'namespace' : 'cluster'
       const duration = metrics.watchListDuration({ group, version, resource, scope: level })
-      duration.observe((host.clock.now() - began) / 1000)
+      duration.observe((monotonicNow(host.clock) - began) / 1000)
     },
   }
 }

@@ -1,4 +1,3 @@
-import { METHODS } from 'node:http'
 import type { Socket } from 'node:net'
 import { Duplex } from 'node:stream'
 import { Interceptor } from '@mswjs/interceptors'
@@ -12,6 +11,8 @@ interface SocketConnection extends Connection {
   /** The peer, or the target of the tunnel if the peer is a proxy. */
   readonly address: () => SocketAddress
 }
+
+const REQUEST_LINE = /^\S+ \S+ HTTP\/1\./
 
 const tracked = new WeakSet<Socket>()
 let parsing: SocketConnection | undefined
@@ -44,7 +45,7 @@ export function trackSockets(clients: HttpClients): () => void {
  */
 async function connectUnlessHttp({ socket, controller }: ConnectionEvent, isHttpClient: () => boolean): Promise<void> {
   let hasSentRequest = false
-  socket.once('data', (chunk) => (hasSentRequest = METHODS.includes(String(chunk).split(' ', 1)[0]!)))
+  socket.once('data', (chunk) => (hasSentRequest = REQUEST_LINE.test(String(chunk))))
   // By then node:http has assigned the socket and early writes have arrived, but MSW has not yet faked `connect`.
   await Promise.resolve()
   // One listener is MSW's HTTP parser. Another means that the suite mocks TCP itself.
