@@ -93,8 +93,10 @@ function entryPoints({ name, exports }: Manifest): EntryPoint[] {
 function publishedExports(entries: readonly EntryPoint[]): Record<string, ExportTarget> {
   const targets = entries.map(({ subpath, file, browserFile }): [string, ExportTarget] => {
     const wrapper = file.replace(/mjs$/, 'cjs')
-    const browser = browserFile === undefined ? {} : { browser: { require: wrapper, default: browserFile } }
-    return [subpath, { ...browser, 'module-sync': file, require: wrapper, default: file }]
+    const browser =
+      browserFile === undefined ? {} : { browser: { module: browserFile, require: wrapper, default: browserFile } }
+    // Bundlers match `module`. From the wrapper they would include both builds.
+    return [subpath, { ...browser, module: file, 'module-sync': file, require: wrapper, default: file }]
   })
   return { ...Object.fromEntries(targets), './package.json': './package.json' }
 }
