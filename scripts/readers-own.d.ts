@@ -5,7 +5,6 @@ import type { CoreV1Api, KubeConfig } from '@kubernetes/client-node'
 import type { Controller, Fetch, FreshReadSession, Informer, KubeObject, ResourceClient } from '@freshread/client'
 import type { KubeServer } from '@freshread/mock-server'
 import type { InterceptedKubeServer } from '@freshread/mock-server/msw'
-import type { QueryClient, useMutation as UseMutation, useQuery as UseQuery } from '@tanstack/react-query'
 import type { RequestHandler } from 'msw'
 
 declare global {
@@ -26,7 +25,6 @@ declare global {
   const myFetch: Fetch
   const pod: Pod
   const pods: ResourceClient<Pod>
-  const queryClient: QueryClient
   const readFile: (file: string, encoding: 'utf8') => Promise<string>
   const render: (session: FreshReadSession) => Response
   const request: Request
@@ -39,8 +37,6 @@ declare global {
   const signal: AbortSignal
   const startAgain: () => void
   const token: string
-  const useMutation: typeof UseMutation
-  const useQuery: typeof UseQuery
   const written: string
   const yours: RequestHandler[]
 }

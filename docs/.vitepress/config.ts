@@ -86,7 +86,7 @@ export default defineConfig({
           { text: 'Pods and waiting', link: '/client/pods' },
           { text: 'Informers', link: '/client/informers' },
           { text: 'Controllers', link: '/client/controllers' },
-          { text: 'TanStack Query', link: '/client/tanstack-query' },
+          { text: 'Live pages', link: '/client/live-pages' },
           { text: 'Observability', link: '/client/observability' },
           { text: 'Support', link: '/client/support' },
         ],
@@ -96,7 +96,7 @@ export default defineConfig({
         items: [
           { text: 'Writing tests', link: '/testing' },
           { text: 'Exploring faults', link: '/explore' },
-          { text: 'Testing a web UI', link: '/dashboard' },
+          { text: 'Testing a web UI', link: '/testing-pages' },
           { text: 'Interception', link: '/interception' },
           { text: 'Test runners and runtimes', link: '/environments' },
           { text: 'Migrating from mocks', link: '/moving-from-mocks' },

@@ -2,6 +2,9 @@ import type { Query, QueryClient, QueryFilters } from '@tanstack/query-core'
 import { isNotFound } from '../../api/kube-error.ts'
 import { isSettling, restartRead } from './query-function.ts'
 
+/** TanStack Query's default, which is none on a server. */
+const DEFAULT_RETRIES = 'window' in globalThis ? 3 : 0
+
 export function checkQueryClient(owner: string, queryClient: QueryClient): void {
   // Version 4 has getLogger, and version 3 has executeMutation.
   const isSupported = !!queryClient?.getQueryCache && !('getLogger' in queryClient || 'executeMutation' in queryClient)
@@ -68,9 +71,9 @@ function withoutNotFoundRetries(query: Query, startFetch: () => void): void {
   }
 }
 
-/** The query's own retry policy, except that a 404 is final. TanStack's default is 3 retries, and none on a server. */
+/** The query's own retry policy, except that a 404 is final. */
 function unlessNotFound(
-  retry: Query['options']['retry'] = 'window' in globalThis ? 3 : 0,
+  retry: Query['options']['retry'] = DEFAULT_RETRIES,
 ): (failures: number, error: Error) => boolean {
   return (failures, error) => {
     if (isNotFound(error)) return false
