@@ -1,5 +1,5 @@
-// Client CPU time per GET over loopback, with and without a session. The server runs in another process.
-//   node --conditions=@freshread/source benchmarks/client/overhead.ts [--rounds 21] [--requests 300]
+// Client CPU time per GET and list over loopback, with and without a session. The server runs in another process.
+//   node --conditions=@freshread/source benchmarks/client/overhead.ts [--rounds 21] [--requests 300] [--only 'fetch get']
 import { fork } from 'node:child_process'
 import { once } from 'node:events'
 import { FreshReadSession } from '@freshread/client'
@@ -12,11 +12,15 @@ type Get = () => Promise<unknown>
 const WARM_UP_ROUNDS = 10
 
 const { values } = readOptions({
-  options: { rounds: { type: 'string', default: '21' }, requests: { type: 'string', default: '300' } },
+  options: {
+    rounds: { type: 'string', default: '21' },
+    requests: { type: 'string', default: '300' },
+    only: { type: 'string', default: '' },
+  },
 })
 const server = fork(new URL('object-server.ts', import.meta.url))
 const [port] = (await once(server, 'message')) as [number]
-const url = `http://127.0.0.1:${port}/api/v1/namespaces/default/configmaps/settings`
+const collection = `http://127.0.0.1:${port}/api/v1/namespaces/default/configmaps`
 const init = { headers: { authorization: 'Bearer benchmark' } }
 
 const session = new FreshReadSession()
@@ -24,20 +28,23 @@ const plainAxios = create({ ...init, proxy: false })
 const sessionAxios = create({ ...init, proxy: false })
 attachFreshRead(sessionAxios, new FreshReadSession())
 
-await compare(
-  'fetch',
-  async () => (await fetch(url, init)).json(),
-  async () => (await session.fetch(url, init)).json(),
-)
-await compare(
-  'axios',
-  () => plainAxios.get(url),
-  () => sessionAxios.get(url),
-)
+for (const [verb, url] of Object.entries({ get: `${collection}/settings`, list: collection })) {
+  await compare(
+    `fetch ${verb}`,
+    async () => (await fetch(url, init)).json(),
+    async () => (await session.fetch(url, init)).json(),
+  )
+  await compare(
+    `axios ${verb}`,
+    () => plainAxios.get(url),
+    () => sessionAxios.get(url),
+  )
+}
 server.disconnect()
 
 /** Alternates the two, so that each ratio compares batches that ran under the same load. */
 async function compare(name: string, plain: Get, withSession: Get): Promise<void> {
+  if (!name.includes(values.only)) return
   const baselines: number[] = []
   const ratios: number[] = []
   for (let round = -WARM_UP_ROUNDS; round < Number(values.rounds); round++) {

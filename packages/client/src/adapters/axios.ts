@@ -120,6 +120,7 @@ async function sendThroughSession(config: Config, bare: BareInstance, session: R
       signal: controller?.signal,
       options: config.freshRead || undefined,
       identity: config.responseType !== 'stream' && [bare, identity],
+      hasFixedIdentity: true,
       customTransport: hasCustomTransport(config),
       send: (target) => sendAttempt(target === url ? config : withUrl(config, target, bare), bare),
       read: readBody,

@@ -103,7 +103,7 @@ function readHeaders(given: NonNullable<RequestInit['headers']>): Headers | Read
   if (Symbol.iterator in given) return new Headers(given)
   const entries = Object.entries(given).toSorted(([a], [b]) => (a < b ? -1 : 1))
   const isNormalized = entries.every(
-    ([name, value]) => /^[a-z-]+$/.test(name) && typeof value === 'string' && /^[!-~]+$/.test(value),
+    ([name, value]) => /^[a-z-]+$/.test(name) && typeof value === 'string' && /^(?! )[ -~]*[!-~]$/.test(value),
   )
   return isNormalized ? new Map(entries) : new Headers(given)
 }

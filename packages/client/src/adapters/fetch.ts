@@ -66,6 +66,7 @@ export function wrapFetch(fetch: Fetch, session: Requester): Fetch {
       signal: request.signal,
       options: request.mayHideDispatcher ? { ...options, ...keepDispatcher(request, session) } : options,
       identity: identity && [fetch, identity],
+      hasFixedIdentity: shareable && !options,
       customTransport: !shareable || !!(init.dispatcher ?? init.agent),
       sendImmediately: !!init.dispatcher,
       send: async (target) => ({ response: await fetch(request.inputFor(target), init) }),

@@ -1,7 +1,6 @@
 import { describeValue } from '../lib/validate.ts'
+import { LABEL_KEY, LABEL_VALUE } from '../protocol/label-selector.ts'
 
-const LABEL_VALUE = /^([a-z\d]([\w.-]{0,61}[a-z\d])?)?$/i
-const LABEL_KEY = /^([a-z\d.-]{1,253}\/)?[a-z\d]([\w.-]{0,61}[a-z\d])?$/i
 const FIELD_PATH = /^[\w.-]+$/
 
 /**

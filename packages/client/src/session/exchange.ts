@@ -26,6 +26,8 @@ export interface ExchangeRequest<A> {
    * with equal identities may share one request. A read without an identity is never shared.
    */
   readonly identity?: unknown
+  /** `identity` and `options` will not change, so they need not be read unless another read of the URL overlaps this one. */
+  readonly hasFixedIdentity?: boolean | undefined
   /** The transport may add credentials that `identity` does not show, so reads are shared only with `share: true`. */
   readonly customTransport?: boolean | undefined
   /** Sends the first attempt synchronously, unless it may be shared, because the caller may close the transport next. */

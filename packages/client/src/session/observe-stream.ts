@@ -38,16 +38,30 @@ const TRAILING_METADATA = /"metadata":\s*\{[^{}]*\}\s*\}\s*$/
 /** Finds a list's metadata without buffering the list. It comes first for built-in kinds, last for custom resources. */
 export function observeList(onMetadata: (metadata: Metadata) => void, onUnreadable?: () => void): Listener {
   let head = ''
+  let offset = 0
   let tail = ''
-  const onText = (text: string): void => {
-    head += text.slice(0, LIST_EDGE_LENGTH - head.length)
-    tail = (tail + text.slice(-LIST_EDGE_LENGTH)).slice(-LIST_EDGE_LENGTH)
+  return {
+    transform(chunk, stream) {
+      if (offset < LIST_EDGE_LENGTH) head += sliceAsText(chunk, 0, LIST_EDGE_LENGTH - offset)
+      offset += typeof chunk === 'string' ? chunk.length : chunk.byteLength
+      tail = (tail + sliceAsText(chunk, -LIST_EDGE_LENGTH)).slice(-LIST_EDGE_LENGTH)
+      stream?.enqueue(chunk)
+    },
+    flush() {
+      const metadata = metadataOf(parseUpToVersion(head, 2)) ?? trailingMetadata(tail)
+      if (metadata) onMetadata(metadata)
+      else onUnreadable?.()
+    },
   }
-  return textListener(onText, () => {
-    const metadata = metadataOf(parseUpToVersion(head, 2)) ?? trailingMetadata(tail)
-    if (metadata) onMetadata(metadata)
-    else onUnreadable?.()
-  })
+}
+
+/** A slice may split a character, which does no harm: a list's metadata is ASCII. */
+function sliceAsText(chunk: Chunk, start: number, end?: number): string {
+  if (typeof chunk === 'string') return chunk.slice(start, end)
+  const bytes = ArrayBuffer.isView(chunk)
+    ? new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.byteLength)
+    : new Uint8Array(chunk)
+  return new TextDecoder().decode(bytes.subarray(start, end))
 }
 
 /**
@@ -72,14 +86,14 @@ export function observeWatch(onMetadata: (metadata: Metadata) => void, onUnreada
   return textListener(onText)
 }
 
-function textListener(onText: (text: string) => void, onEnd = (): void => {}): Listener {
+function textListener(onText: (text: string) => void): Listener {
   const decoder = new TextDecoder()
   return {
     transform(chunk, stream) {
       onText(typeof chunk === 'string' ? chunk : decoder.decode(chunk, { stream: true }))
       stream?.enqueue(chunk)
     },
-    flush: onEnd,
+    flush() {},
   }
 }
 

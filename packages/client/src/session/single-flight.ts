@@ -9,13 +9,16 @@ import { identityKey } from './identity-key.ts'
 /** A read that others may join. */
 interface Flight<A extends Answered> {
   readonly leader: Call<A>
+  /** Most reads overlap with no other of their URL, so a fixed identity is not encoded until one does. */
+  key: string | undefined
   readonly result: Promise<CallResult<A>>
   hasFollowers: boolean
 }
 
 /** Serves identical concurrent reads with one request. */
 export class SingleFlight {
-  readonly #flights = new Map<string, Flight<Answered>>()
+  /** By URL, then by key. */
+  readonly #flights = new Map<string, Map<string | undefined, Flight<Answered>>>()
   readonly #onJoin: () => void
 
   constructor(onJoin: () => void) {
@@ -25,27 +28,41 @@ export class SingleFlight {
   /** Runs a call, or joins an identical one. */
   run<A extends Answered>(call: Call<A>): Promise<CallResult<A>> {
     if (!call.isShareable) return call.run()
-    const { method, url, identity, options } = call.exchange
-    const key = identityKey([method.toUpperCase(), url, call.request.cluster, identity, options])
-    const flight = this.#flights.get(key) as Flight<A> | undefined
+    const flights = this.#flights.get(call.url)
+    if (!flights) return this.#lead(call.exchange.hasFixedIdentity ? undefined : keyOf(call), call)
+    const first = flights.get(undefined)
+    if (first) {
+      flights.delete(undefined)
+      first.key = keyOf(first.leader)
+      flights.set(first.key, first)
+    }
+    const key = keyOf(call)
+    const flight = flights.get(key) as Flight<A> | undefined
     return flight && canJoin(flight.leader, call) ? this.#follow(flight, call) : this.#lead(key, call)
   }
 
-  async #lead<A extends Answered>(key: string, leader: Call<A>): Promise<CallResult<A>> {
+  #remove(flight: Flight<Answered>): void {
+    const flights = this.#flights.get(flight.leader.url)
+    // A newer flight may have replaced this one.
+    if (flights?.get(flight.key) !== flight) return
+    flights.delete(flight.key)
+    if (flights.size === 0) this.#flights.delete(flight.leader.url)
+  }
+
+  async #lead<A extends Answered>(key: string | undefined, leader: Call<A>): Promise<CallResult<A>> {
     const runAndBuffer = async (): Promise<CallResult<A>> => {
       let result: CallResult<A>
       try {
         result = await leader.run()
       } finally {
-        // A newer flight may have replaced this one.
-        if (this.#flights.get(key) === flight) this.#flights.delete(key)
+        this.#remove(flight)
       }
       // Once the body is buffered, one caller's abort cannot break it for the others.
       if (flight.hasFollowers && result.reply && !isEndless(result)) await leader.exchange.read(result.reply)
       return result
     }
-    const flight: Flight<A> = { leader, hasFollowers: false, result: runAndBuffer() }
-    this.#flights.set(key, flight)
+    const flight: Flight<A> = { leader, key, hasFollowers: false, result: runAndBuffer() }
+    this.#flights.set(leader.url, (this.#flights.get(leader.url) ?? new Map()).set(key, flight))
     const result = await flight.result
     return flight.hasFollowers && !isEndless(result) ? copyFor(leader, result) : result
   }
@@ -63,6 +80,10 @@ export class SingleFlight {
     const result = await flight.result
     return isEndless(result) ? call.run() : copyFor(call, result)
   }
+}
+
+function keyOf({ exchange: { method, identity, options }, request }: Call<Answered>): string {
+  return identityKey([method.toUpperCase(), request.cluster, identity, options])
 }
 
 /** Whether the leader's response will be at least as fresh as the one that `call` would get by itself. */
