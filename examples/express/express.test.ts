@@ -28,7 +28,7 @@ afterAll(async () => {
 
 it('shows an order that one process has taken on the page that another renders', { timeout: 60_000 }, async () => {
   const [one, other] = await Promise.all([start(), start()])
-  cluster.server.control.lag(500)
+  cluster.server.control.freeze()
   const headers = { 'content-type': 'application/json' }
   const body = JSON.stringify({ name: 'first', item: 'a book' })
   const taken = await fetch(one, { method: 'POST', headers, body })
@@ -36,5 +36,9 @@ it('shows an order that one process has taken on the page that another renders',
   expect((await fetch(`${other}/first`)).status).toBe(404)
   // A browser sends the cookie by itself.
   const [cookie = ''] = taken.headers.getSetCookie()[0]!.split(';')
-  expect(await (await fetch(`${other}/first`, { headers: { cookie } })).json()).toEqual({ item: 'a book' })
+  const page = fetch(`${other}/first`, { headers: { cookie } })
+  const isWaiting = () => cluster.server.control.caches().some(({ waiting }) => waiting > 0)
+  await expect.poll(isWaiting, { timeout: 30_000 }).toBe(true)
+  cluster.server.control.thaw()
+  expect(await (await page).json()).toEqual({ item: 'a book' })
 })

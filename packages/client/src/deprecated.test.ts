@@ -81,7 +81,9 @@ describe.each(releases)('pins and tokens of release %s', (release) => {
 
   it.each(samples)('load after $after', async ({ pins, token }) => {
     for (const format of ['json', 'token']) {
-      const { session, fetch, queries } = setup([configMap('a', '99')])
+      const { session, fetch, queries, clock } = setup([configMap('a', '99')])
+      // Plain reads are pinned only shortly after the write.
+      await clock.step(pins.writtenAt?.['http://kube.test']?.configmaps ?? 0)
       if (format === 'json') session.importPins(pins)
       else session.fromToken(token)
       const expected = JSON.parse(JSON.stringify(pins.servers).replace(/![^"]*/g, '!'))
