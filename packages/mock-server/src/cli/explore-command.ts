@@ -79,7 +79,7 @@ export async function exploreCommand([program, ...args]: readonly string[], flag
       outsideMs,
       onFailure: async ({ check, schedule, trace, drawing, error }) => {
         const again = `To replay it and see its output: --only '${withFormatVersion(schedule)}' --seed ${seed}`
-        told = `${messageOf(error)}\n\n${describeFailure(check, schedule)}:\n\n${trace}\n\n${again}`
+        told = `${messageOf(error)}\n\n${describeFailure(check, schedule, error)}:\n\n${trace}\n\n${again}`
         if (file !== undefined) await writeFile(file, drawing)
       },
       schedules: {

@@ -100,7 +100,7 @@ export type Outcome =
 
 /** An event that can occur just before a request is served. */
 export interface FaultPoint {
-  /** Undefined for the test's own actors. */
+  /** Undefined for events that `schedules.faults` does not select, such as the test's own actors. */
   readonly fault: Fault | undefined
   /** Shown in traces. */
   readonly description: string
@@ -251,6 +251,18 @@ export const faultPoints: Readonly<Record<string, FaultPoint>> = {
     variants: ({ others }) => [...others.keys()],
     apply: ({ others }, name) => others.get(name)!(),
   },
+  idle: {
+    fault: undefined,
+    description: 'somebody else acts while the program is idle',
+    // Offered when a run would otherwise end, not at a request.
+    possible: () => false,
+  },
+  tick: {
+    fault: undefined,
+    description: "the program's clock advances with each rewrite of an object",
+    // Used only to look for hot loops.
+    possible: () => false,
+  },
 }
 
 /** All kinds of faults. */
@@ -273,7 +285,8 @@ function conflictingWrite({ request, info, before }: RequestPoint): KubeRequest 
   const rival = { ...request, signal: new AbortController().signal }
   switch (info.verb) {
     case 'create':
-      return hasFixedName(request) && info.subresource === '' ? rival : undefined
+      // A create with only `generateName` cannot conflict: repeating it would add a second object.
+      return nameInBody(request) !== '' && info.subresource === '' ? rival : undefined
     case 'delete':
       return rival
     case 'update':
@@ -294,11 +307,11 @@ function conflictingWrite({ request, info, before }: RequestPoint): KubeRequest 
   }
 }
 
-/** A create with only `generateName` cannot conflict: repeating it would add a second object. */
-function hasFixedName({ body }: KubeRequest): boolean {
+/** The `metadata.name` of a JSON body, or an empty string. */
+export function nameInBody({ body }: KubeRequest): string {
   try {
-    return Boolean((JSON.parse(decoder.decode(body)) as { metadata?: { name?: string } }).metadata?.name)
+    return (JSON.parse(decoder.decode(body)) as { metadata?: { name?: string } }).metadata?.name || ''
   } catch {
-    return false
+    return ''
   }
 }

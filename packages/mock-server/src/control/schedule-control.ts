@@ -1,7 +1,7 @@
 import type { KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
 import type { Faults } from './faults.ts'
 import { faultPoints, type Outcome, type Stage } from './fault-points.ts'
-import { parseSchedule } from './schedule.ts'
+import { parseSchedule, splitEvent } from './schedule.ts'
 
 /** Another server before the same storage, which can fall behind. */
 export interface Replica {
@@ -33,12 +33,12 @@ export function orderSchedule(text: string, target: ScheduleTarget, actors: Sche
   const { faults, stage } = target
   const others = new Map(Object.entries(actors))
   const events = parseSchedule(text).map(({ request, name }) => {
-    const [kind = '', ...variants] = name.split(' ')
-    const variant = variants.join(' ')
+    const { kind, variant } = splitEvent({ request, name })
     if (!Object.hasOwn(faultPoints, kind)) throw new TypeError(`schedule: unknown event '${name}'`)
     const actor = kind === 'crash' ? 'crash' : variant
-    if (kind === 'late' || ((kind === 'crash' || kind === 'other') && !others.has(actor))) {
-      throw new TypeError(`schedule: ${who[kind]!}; replay this schedule with explore()`)
+    const hasCallback = (kind === 'crash' || kind === 'other') && others.has(actor)
+    if (kind in requirements && !hasCallback) {
+      throw new TypeError(`schedule: ${requirements[kind]!}; replay this schedule with explore()`)
     }
     if (kind === 'stale' && variant !== '') target.checkResource(variant)
     return { request, kind, variant, point: faultPoints[kind]! }
@@ -68,11 +68,13 @@ export function orderSchedule(text: string, target: ScheduleTarget, actors: Sche
   })
 }
 
-/** Whose doing is what no server can do. */
-const who: Readonly<Record<string, string>> = {
+/** The events that a server cannot perform by itself. */
+const requirements: Readonly<Record<string, string>> = {
   crash: "'crash' needs a crash callback that restarts the program",
   other: "'other' needs a callback with the actor's name",
   late: "'late' needs control of the program's timers",
+  tick: "'tick' needs control of the program's clock",
+  idle: "'idle' needs to know when the program is idle",
 }
 
 async function responseOf(

@@ -2,12 +2,24 @@
 export interface Event {
   /** The request: 1 is the first one of the run. */
   readonly request: number
-  /** What happens, as `moments.ts` names it. */
+  /** A key of `faultPoints`, optionally followed by a variant. */
   readonly name: string
 }
 
 /** What happens in a run, in order. */
 export type Schedule = readonly Event[]
+
+/** Splits a name such as `stale pods` at its first space. */
+export function splitEvent({ name }: Event): { readonly kind: string; readonly variant: string } {
+  const [kind = '', ...rest] = name.split(' ')
+  return { kind, variant: rest.join(' ') }
+}
+
+/** The name of the actor that an event runs, if any. */
+export function actorOf(event: Event): string | undefined {
+  const { kind, variant } = splitEvent(event)
+  return kind === 'other' || kind === 'idle' ? variant : undefined
+}
 
 /** A schedule as text: `2 stale, 4 crash`; nothing for one in which nothing happens. */
 export function printSchedule(schedule: Schedule): string {

@@ -33,7 +33,10 @@ function onAbort(signal: AbortSignal | undefined, callback: (reason: unknown) =>
   return () => signal?.removeEventListener('abort', listener)
 }
 
-/** Read from the worker's state, because importing vitest fails in other runners. */
+/**
+ * Reads vitest's private worker state: its public API needs an import, which fails in other runners. The test "after a
+ * test timeout" fails if this state moves.
+ */
 function testSignal(): AbortSignal | undefined {
   return (Reflect.get(globalThis, '__vitest_worker__') as VitestWorker | undefined)?.current?.context?.signal
 }

@@ -1,10 +1,9 @@
 import type { RequestInfo } from '../apiserver/endpoints/wire/request-info.ts'
-import type { Event, Schedule } from '../control/schedule.ts'
+import { actorOf, type Schedule } from '../control/schedule.ts'
+import { keyOf } from './request-labels.ts'
 
 /** The least default bound. It leaves a short program room for faults during its retries. */
 const MIN_BOUND = 6
-
-const WRITE_VERBS: ReadonlySet<string> = new Set(['create', 'update', 'patch', 'delete', 'deletecollection'])
 
 /** One run's view of the {@link Coverage}. */
 export interface RunCoverage {
@@ -23,9 +22,10 @@ export interface RunCoverage {
  * turn, so some bound is needed: a retry beyond it does not count as unexplored, but any other request does.
  */
 export class Coverage {
+  /** How often the fault-free run makes each request, by key. */
+  readonly baseline: Map<string, number> = new Map()
   readonly #upTo: number | undefined
-  #baseline: readonly RequestInfo[] = []
-  #baselineKeys: ReadonlySet<string> = new Set()
+  #baselineLength = 0
   readonly #explored = new Set<string>()
   readonly #skippedOnFirstAttempt = new Set<string>()
   readonly #skippedOnRetry = new Set<string>()
@@ -36,12 +36,12 @@ export class Coverage {
 
   /** @param requests those of the fault-free run */
   setBaseline(requests: readonly RequestInfo[]): void {
-    this.#baseline = requests
-    this.#baselineKeys = new Set(requests.map(keyOf))
+    this.#baselineLength = requests.length
+    for (const key of requests.map(keyOf)) this.baseline.set(key, (this.baseline.get(key) ?? 0) + 1)
   }
 
   get bound(): number {
-    return this.#upTo ?? Math.max(MIN_BOUND, this.#baseline.length)
+    return this.#upTo ?? Math.max(MIN_BOUND, this.#baselineLength)
   }
 
   get unexplored(): string[] {
@@ -49,21 +49,14 @@ export class Coverage {
     return [...new Set([...this.#skippedOnFirstAttempt, ...neverExplored])]
   }
 
-  /** In a long run, faults at writes go first, so that discovery and watches cannot use up the limit. */
-  hasPriority({ request }: Event): boolean {
-    const info = this.#baseline[request - 1]
-    return (
-      this.#baseline.length > MIN_BOUND &&
-      info !== undefined &&
-      WRITE_VERBS.has(info.verb) &&
-      info.resource !== 'leases'
-    )
+  get isLongRun(): boolean {
+    return this.#baselineLength > MIN_BOUND
   }
 
   beginRun(schedule: Schedule): RunCoverage {
-    const isFaultFree = schedule.every(({ name }) => name.startsWith('other '))
+    const isFaultFree = schedule.every((event) => actorOf(event) !== undefined)
     let skipped = isFaultFree ? this.#skippedOnFirstAttempt : this.#skippedOnRetry
-    const seen = new Set(this.#baselineKeys)
+    const seen = new Set(this.baseline.keys())
     return {
       includes: (number, info) => {
         const isNew = info !== undefined && !seen.has(keyOf(info))
@@ -75,9 +68,4 @@ export class Coverage {
       recordCutOff: () => void (isFaultFree && this.#skippedOnFirstAttempt.add('requests after the run was cut off')),
     }
   }
-}
-
-/** `PATCH widgets/a/status`. It omits the query, so that a retry has the same key. */
-function keyOf({ isResourceRequest, verb, path, resource, name, subresource }: RequestInfo): string {
-  return `${verb.toUpperCase()} ${isResourceRequest ? [resource, name, subresource].filter(Boolean).join('/') : path}`
 }

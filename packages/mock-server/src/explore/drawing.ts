@@ -22,7 +22,8 @@ const escape = (text: string): string => text.replace(/[&<>"]/g, (character) => 
 /**
  * Draws a run as SVG: storage's revision as a line, and each response as a dot at the revision that it returned.
  */
-export function drawTrace({ lines }: Trace): string {
+export function drawTrace(trace: Trace): string {
+  const lines = trace.folded()
   const revisions = lines.flatMap(({ revision, shown }) => [revision, shown ?? revision])
   const [lowest, highest] = [Math.min(...revisions), Math.max(...revisions)]
   const bottom = top + (highest - lowest) * rise

@@ -1,15 +1,18 @@
 import { faultPoints, faults, type Fault } from '../control/fault-points.ts'
-import type { Schedule } from '../control/schedule.ts'
+import { splitEvent, type Schedule } from '../control/schedule.ts'
 import { inExploration } from './async-context.ts'
 import { CachedWorld } from './cached-world.ts'
 import { withCancellation } from './cancellation.ts'
+import { CandidateQueue } from './candidate-queue.ts'
 import { Coverage } from './coverage.ts'
-import { explainNondeterminism, report, shorten } from './failure.ts'
+import { explainNondeterminism, report } from './failure.ts'
+import { HotLoopError } from './hot-loop.ts'
 import { checkOptions, type ExploreOptions, type SearchSettings } from './options.ts'
-import { randomFrom } from './random.ts'
+import { randomFrom } from '../lib/random.ts'
 import { Run } from './run.ts'
 import { NondeterminismError, type RunResult, type Scenario } from './scenario.ts'
-import { Search, type Candidate } from './search.ts'
+import { Search, unqueued, type Candidate } from './search.ts'
+import { shrink } from './shrink.ts'
 import { VirtualTime } from './virtual-time.ts'
 import { World } from './world.ts'
 
@@ -36,10 +39,18 @@ export interface Exploration {
 }
 
 /**
- * Runs code under many schedules of faults, shortest first: lagging caches and replicas, crashes, conflicts and lost
- * responses. It replaces timers, `Date` and random numbers process-wide meanwhile, so the code must do no I/O except
- * through the `fetch` that it is given.
+ * Runs code under many schedules of faults: lagging caches and replicas, crashes, conflicts and lost responses. It also
+ * fails on a hot loop. It replaces timers, `Date` and random numbers process-wide meanwhile, so code that does I/O other
+ * than through the given `fetch` needs the option `outsideMs`.
  *
+ * @example
+ * ```ts
+ * await explore({
+ *   setup: (kube) => kube.load(manifests),
+ *   run: ({ fetch, signal }) => runOperator(new KubeClient({ baseURL: 'https://cluster', fetch }), signal),
+ *   always: async (kube) => expect((await kube.dump('pods')).length).toBeLessThanOrEqual(1),
+ * })
+ * ```
  * @throws the error of a failed check, with the shortest schedule and its trace; TypeError for an invalid option
  */
 export async function explore(options: ExploreOptions): Promise<Exploration> {
@@ -71,9 +82,9 @@ class Explorer {
   readonly #time: VirtualTime
 
   constructor(options: ExploreOptions, settings: SearchSettings, world: CachedWorld, time: VirtualTime) {
-    const { run, always, eventually, others = {}, patience = 60_000 } = options
+    const { run, always, eventually, others = {}, patience = 60_000, hotLoopLimit = 1_000 } = options
     const coverage = new Coverage(settings.upTo)
-    this.#scenario = { run, always, eventually, others, patience, coverage, possible: settings.possible }
+    this.#scenario = { run, always, eventually, others, patience, hotLoopLimit, coverage, possible: settings.possible }
     this.#options = options
     this.#settings = settings
     this.#world = world
@@ -100,38 +111,54 @@ class Explorer {
   async search(): Promise<Exploration> {
     const { limit, seed } = this.#settings
     const { coverage } = this.#scenario
-    const search = new Search(randomFrom(seed))
+    const queue = new CandidateQueue(limit, randomFrom(seed), coverage.isLongRun)
+    const search = new Search((candidate) => queue.add(candidate))
     const injected = new Set<Fault | undefined>()
     let schedules = 0
     let requests = 0
-    for (let runs = 0; runs < limit; runs++) {
-      const candidate = search.take(runs >= limit / 2 && search.left > limit - runs)
-      if (candidate === undefined) break
+    for (let candidate = queue.take(); candidate !== undefined; candidate = queue.take()) {
+      candidate.played = true
       const result = await this.#runCandidate(candidate, search)
-      const last = candidate.schedule.at(-1)
-      if (last === undefined) search.prefer(([event]) => coverage.hasPriority(event!))
-      else injected.add(faultPoints[last.name.split(' ')[0]!]!.fault)
+      const kinds = candidate.schedule.map((event) => splitEvent(event).kind)
+      for (const kind of kinds) injected.add(faultPoints[kind]!.fault)
+      if (kinds.every((kind) => kind === 'idle')) await this.#probeClock(candidate.schedule, result)
       if (!result.known) schedules++
       requests = Math.max(requests, result.requests.length)
     }
     const { unexplored, bound } = coverage
     const equivalent = Math.max(0, search.decided(bound) - schedules)
-    const complete = search.left === 0 && unexplored.length === 0
+    const complete = queue.left === 0 && unexplored.length === 0
     return { schedules, equivalent, complete, unexplored, requests, unmet: this.#reportUnmet(injected) }
   }
 
   async #runCandidate(candidate: Candidate, search: Search): Promise<RunResult> {
-    const run = new Run(this.#scenario, this.#world, this.#time, candidate, search)
-    const result = await run.run().catch(async (error: unknown) => {
+    const result = await this.#run(candidate, search).catch(async (error: unknown) => {
       throw error instanceof NondeterminismError ? await explainNondeterminism(error, this.#replay) : error
     })
     if (result.failure === undefined) return result
-    const { schedule, shortest } = await shorten(candidate.schedule, result, this.#replay)
-    throw await report(this.#options, schedule, shortest)
+    const shortest = await shrink(candidate, result, this.#run)
+    throw await report(this.#options, shortest.schedule, shortest.result)
   }
 
+  /**
+   * Repeats a run with a clock that moves. Otherwise requests take no time, so a rewritten timestamp changes nothing and
+   * its loop ends. The checks are left out, because they may expect exact times.
+   */
+  async #probeClock(schedule: Schedule, { clockSteps = [] }: RunResult): Promise<void> {
+    if (this.#time.isOutside || this.#scenario.hotLoopLimit === Infinity) return
+    const scenario = { ...this.#scenario, always: undefined, eventually: undefined, coverage: new Coverage(undefined) }
+    for (const ms of clockSteps) {
+      const probe = [...schedule, { request: schedule.at(-1)?.request ?? 1, name: `tick ${ms} ms` }]
+      const result = await new Run(scenario, this.#world, this.#time, unqueued(probe)).run()
+      if (result.failure?.error instanceof HotLoopError) throw await report(this.#options, probe, result)
+    }
+  }
+
+  readonly #run = (candidate: Candidate, search?: Search): Promise<RunResult> =>
+    new Run(this.#scenario, this.#world, this.#time, candidate, search).run()
+
   readonly #replay = (schedule: Schedule, printsLogs?: boolean): Promise<RunResult> =>
-    new Run(this.#scenario, this.#world, this.#time, { schedule, seen: 0 }).run(printsLogs)
+    new Run(this.#scenario, this.#world, this.#time, unqueued(schedule)).run(printsLogs)
 
   async #expectToPass(schedule: Schedule, printsLogs?: boolean): Promise<RunResult> {
     const result = await this.#replay(schedule, printsLogs)

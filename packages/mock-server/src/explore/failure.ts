@@ -18,20 +18,6 @@ export async function explainNondeterminism(
   return new NondeterminismError(`Request ${index + 1} was\n\n${once![index]}\n\nand then\n\n${again![index]}\n\n`)
 }
 
-/** Removes the events that the failure does not need. */
-export async function shorten(
-  schedule: Schedule,
-  result: RunResult,
-  replay: (schedule: Schedule) => Promise<RunResult>,
-): Promise<{ readonly schedule: Schedule; readonly shortest: RunResult }> {
-  for (const event of schedule) {
-    const shorter = schedule.filter((other) => other !== event)
-    const again = await replay(shorter)
-    if (again.failure !== undefined) return shorten(shorter, again, replay)
-  }
-  return { schedule, shortest: result }
-}
-
 /** Appends the schedule and the trace to the failed check's error. */
 export async function report(
   options: ExploreOptions,
@@ -49,7 +35,7 @@ export async function report(
     error,
   })
   const added = [
-    `\n\n${describeFailure(check, text)}:\n\n${String(trace)}`,
+    `\n\n${describeFailure(check, text, error)}:\n\n${String(trace)}`,
     `\n\nTo replay: schedules: { only: '${withFormatVersion(text)}', seed: ${options.schedules?.seed ?? 1} }\n`,
   ].join('')
   if (!isError(error)) return new Error(`${String(error)}${added}`, { cause: error })

@@ -24,7 +24,7 @@ export interface ScheduleOptions {
 
 /** A failed check and the schedule that caused it. */
 export interface Failure {
-  /** The option whose function threw. */
+  /** The option whose function threw. A hot loop counts as `run`. */
   readonly check: Check
   /** The shortest failing schedule found. Replay it with {@link ScheduleOptions.only}. */
   readonly schedule: string
@@ -50,7 +50,7 @@ export interface ExploreOptions {
   readonly always?: (kube: KubeServer) => unknown
   /** Checked at the end, when the caches have caught up and the code is idle. Throw to fail. */
   readonly eventually?: (kube: KubeServer) => unknown
-  /** Other clients' actions by name. Each runs at most once per run, before any request. */
+  /** Other clients' actions by name. Each runs at most once per run: before a request, or when the program is idle. */
   readonly others?: Readonly<Record<string, OtherActor>>
   readonly schedules?: ScheduleOptions
   /**
@@ -58,7 +58,13 @@ export interface ExploreOptions {
    */
   readonly patience?: number
   /**
-   * Real milliseconds that a child process may take between two requests before virtual time advances. Default 0.
+   * How many changes a program with an open watch may make without waiting for a timer, beyond 20 per object, before it
+   * fails as a hot loop. `Infinity` turns the check off. Default 1,000.
+   */
+  readonly hotLoopLimit?: number
+  /**
+   * Real milliseconds that code with real I/O, such as a socket or a child process, may take between two requests before
+   * virtual time advances. Default 0.
    */
   readonly outsideMs?: number
   /** Stops exploring and restores the real timers. A test timeout in vitest or jest 30 does so automatically. */
@@ -86,6 +92,7 @@ const isFunction: Readonly<Record<keyof ExploreOptions, boolean>> = {
   others: false,
   schedules: false,
   patience: false,
+  hotLoopLimit: false,
   outsideMs: false,
   server: false,
   signal: false,
@@ -103,6 +110,10 @@ export function checkOptions(options: ExploreOptions): SearchSettings {
   }
   if (options.signal !== undefined && typeof options.signal?.addEventListener !== 'function') {
     throw new TypeError('explore: signal must be an AbortSignal')
+  }
+  const { hotLoopLimit } = options
+  if (hotLoopLimit !== undefined && !(typeof hotLoopLimit === 'number' && hotLoopLimit > 0)) {
+    throw new TypeError(`explore: hotLoopLimit must be a positive number or Infinity, got ${String(hotLoopLimit)}`)
   }
   const { cluster, controllers }: KubeServerOptions = options.server ?? {}
   if (cluster || controllers?.includes('garbagecollector')) {

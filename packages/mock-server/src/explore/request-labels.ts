@@ -3,6 +3,21 @@ import { parseQuery } from '../apiserver/endpoints/wire/query.ts'
 import { newRequestInfo, type RequestInfo } from '../apiserver/endpoints/wire/request-info.ts'
 import { describeRequest } from './trace.ts'
 
+const WRITE_VERBS: ReadonlySet<string> = new Set(['create', 'update', 'patch', 'delete', 'deletecollection'])
+
+export function isWriteRequest({ verb }: RequestInfo): boolean {
+  return WRITE_VERBS.has(verb)
+}
+
+export function isLeaseRequest({ apiGroup, resource }: RequestInfo): boolean {
+  return apiGroup === 'coordination.k8s.io' && resource === 'leases'
+}
+
+/** `PATCH widgets/a/status`. It omits the query, so that a retry has the same key. */
+export function keyOf({ isResourceRequest, verb, path, resource, name, subresource }: RequestInfo): string {
+  return `${verb.toUpperCase()} ${isResourceRequest ? [resource, name, subresource].filter(Boolean).join('/') : path}`
+}
+
 /** A parsed request line. */
 export interface RequestLabel {
   readonly info: RequestInfo

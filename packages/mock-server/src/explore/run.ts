@@ -1,7 +1,7 @@
 import { isError, messageOf } from '@freshread/core/apiserver'
 import type { JournalEntry } from '../control/journal.ts'
 import { faultPoints, requestTimeoutMs, type SearchPoint, type Outcome } from '../control/fault-points.ts'
-import type { Event, Schedule } from '../control/schedule.ts'
+import { actorOf, splitEvent, type Event, type Schedule } from '../control/schedule.ts'
 import type { KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
 import { callCode } from './call-code.ts'
 import { brokenConnection, deliver, Process, type IncomingRequest, type CodeCall } from './process.ts'
@@ -9,12 +9,15 @@ import type { Scenario, RunResult } from './scenario.ts'
 import { Progress } from './progress.ts'
 import type { Candidate, Search } from './search.ts'
 import type { CachedWorld } from './cached-world.ts'
-import { Trace, describeResponse } from './trace.ts'
+import { Trace, describeResponse, type Line } from './trace.ts'
 import { Hash } from './hash.ts'
 import type { VirtualTime } from './virtual-time.ts'
-import { isTimerEvent, SearchCursor } from './search-cursor.ts'
+import { isBetweenRequests, SearchCursor } from './search-cursor.ts'
 import { captureLogs } from './capture-logs.ts'
 import type { RunCoverage } from './coverage.ts'
+import { HotLoopDetector } from './hot-loop.ts'
+import { RequestHistory } from './request-history.ts'
+import { isLeaseRequest, isWriteRequest } from './request-labels.ts'
 
 /** The prefix of replica events. */
 const replica = 'replica '
@@ -27,6 +30,9 @@ const maxRequests = 1_000
 
 /** How many timers can be late between two requests. */
 const maxLate = 3
+
+/** The longest wait for a periodic requeue to notice an action on an idle program. */
+const maxResyncMs = 3_600_000
 
 interface Served extends IncomingRequest {
   readonly number: number
@@ -57,6 +63,11 @@ export class Run {
   readonly #coverage: RunCoverage
   readonly #cursor: SearchCursor
   readonly #trace = new Trace()
+  readonly #history: RequestHistory
+  readonly #hotLoop: HotLoopDetector
+  /** The `idle` events that have not happened yet. */
+  readonly #idleEvents: Set<Event>
+  #hasActedWhileIdle = false
   readonly #others: Map<string, () => unknown>
   /** Hash of all changes to the cluster. */
   readonly #hash = new Hash()
@@ -89,6 +100,9 @@ export class Run {
     this.#schedule = schedule
     this.#coverage = scenario.coverage.beginRun(schedule)
     this.#cursor = new SearchCursor(candidate, search, time.isOutside)
+    this.#history = new RequestHistory(scenario.coverage.baseline)
+    this.#hotLoop = new HotLoopDetector(scenario.hotLoopLimit, time, this.#trace)
+    this.#idleEvents = new Set(schedule.filter((event) => splitEvent(event).kind === 'idle'))
     this.#others = new Map(Object.entries(scenario.others).map(([name, act]) => [name, () => act(world.kube)]))
     this.#replicaFrozenAt = Number(
       schedule.find(({ name }) => name.startsWith(replica))?.name.slice(replica.length) ?? 0,
@@ -116,13 +130,15 @@ export class Run {
           await this.#kill()
           this.#process = new Process()
         } else if (end === 'failed' || (end === 'returned' && this.#writes.length > before)) continue
+        else if (end === 'idle' && (await this.#actWhileIdle())) continue
         else if (this.#faultsEnded || !this.#world.frozen) break
         else await this.#endFaults()
       }
       if (this.#world.frozen) await this.#endFaults()
-      if (call === maxCalls || this.#requests.length >= maxRequests) this.#coverage.recordCutOff()
-      this.#process.end()
-      await this.#check('eventually')
+      const isCutOff = call === maxCalls || this.#requests.length >= maxRequests
+      if (isCutOff) this.#coverage.recordCutOff()
+      await this.#checkEventually()
+      return { trace: this.#trace, requests: this.#requests, clockSteps: this.#hotLoop.clockSteps(!isCutOff) }
     } catch (ended) {
       if (!(ended instanceof Ended)) throw ended
       const result = { trace: this.#trace, requests: this.#requests }
@@ -130,7 +146,47 @@ export class Run {
     } finally {
       await this.#kill()
     }
-    return { trace: this.#trace, requests: this.#requests }
+  }
+
+  async #checkEventually(): Promise<void> {
+    if (this.#hasActedWhileIdle && this.#process.call !== undefined) {
+      try {
+        return await this.#check('eventually')
+      } catch {
+        // The program may repair the change at its next periodic requeue instead of watching for it.
+        await this.#follow(this.#process, Math.min(this.#time.timers.last, maxResyncMs))
+      }
+    }
+    this.#process.end()
+    await this.#check('eventually')
+  }
+
+  /** Runs the actor that is scheduled for now, and returns whether there was one. Otherwise offers the remaining ones. */
+  async #actWhileIdle(): Promise<boolean> {
+    const number = this.#requests.length + 1
+    const event = [...this.#idleEvents].find(({ request }) => request === number)
+    if (event === undefined) {
+      this.#visitIdle(number)
+      return false
+    }
+    this.#idleEvents.delete(event)
+    this.#cursor.passIdleEvent(event)
+    this.#hasActedWhileIdle = true
+    const { variant } = this.#beginEvent(event)
+    await this.#change(event, event.name, this.#others.get(variant)!).catch((error: unknown) => {
+      // An actor may need an object that the finished program has removed.
+      throw error instanceof Ended || this.#cursor.isReplay ? error : new Ended()
+    })
+    return true
+  }
+
+  #visitIdle(number: number): void {
+    const canReact = this.#world.openWatches > 0 && !this.#faultsEnded && number <= maxRequests
+    if (!canReact || this.#others.size === 0 || !this.#cursor.isOpenAt(number) || !this.#coverage.includes(number))
+      return
+    const seen = this.#process.hash.value
+    if (this.#cursor.reach(this.#state(seen, 'idle'), number, 'idle') !== 'nobody') return
+    for (const name of this.#others.keys()) this.#cursor.offer(seen, `idle ${name}`, this.#history.siteOf())
   }
 
   /** Ends the program with its watches and timers, and waits for its clean-up. */
@@ -148,10 +204,11 @@ export class Run {
     await this.#world.apply('calm', () => this.#world.thaw())
   }
 
-  /** Calls the code, or lets it go on, until it has nothing to do. */
-  async #follow(process: Process): Promise<'returned' | 'failed' | 'idle' | 'killed'> {
+  /** Calls the code, or lets it go on, until it has nothing to do and `atLeastMs` have passed. */
+  async #follow(process: Process, atLeastMs = 0): Promise<'returned' | 'failed' | 'idle' | 'killed'> {
     process.call ??= this.#call(process)
     this.#progress.note()
+    const notBefore = this.#time.elapsed + atLeastMs
     for (;;) {
       if (this.#isKnown) throw new Ended()
       await this.#time.settle(() => this.#served.length > 0 || this.#queue.length > 0 || process.call!.over)
@@ -165,7 +222,7 @@ export class Run {
         if (!('error' in call)) return 'returned'
         this.#onError(call.error)
         return 'failed'
-      } else if (this.#isIdle()) return 'idle'
+      } else if (this.#isIdle(notBefore)) return 'idle'
       else {
         // Another process may just be busy, so advance time only if the server could be waiting.
         if (this.#time.isOutside && this.#open === 0 && this.#world.openWatches === 0) continue
@@ -177,8 +234,9 @@ export class Run {
     }
   }
 
-  #isIdle(): boolean {
-    if (this.#requests.length >= maxRequests) return true
+  #isIdle(notBefore: number): boolean {
+    if (this.#requests.length >= maxRequests) return !this.#hotLoop.isUndecided
+    if (this.#time.elapsed < notBefore) return false
     const isAsking = this.#open + this.#slow > 0
     return this.#progress.idleMs >= this.#scenario.patience + (isAsking ? requestTimeoutMs : 0)
   }
@@ -234,15 +292,16 @@ export class Run {
       .add(request.body ?? '').value
     process.hash.count(requestKey)
     this.#visit(at, number, process)
+    this.#history.recordRequest(info)
 
     let outcome: Outcome | undefined
     for (const event of this.#schedule) {
-      if (event.request === number && !isTimerEvent(event))
+      if (event.request === number && !isBetweenRequests(event))
         outcome = (await this.#apply(event, at, requestKey)) ?? outcome
     }
     if (outcome !== undefined && 'killed' in outcome) return process.end()
     if (outcome !== undefined && 'broken' in outcome && outcome.broken === 'before') {
-      this.#note(number, label, 'no response')
+      this.#note(number, label, { response: 'no response' })
       return incoming.reject(brokenConnection())
     }
     await this.#serve(incoming, number, label, requestKey, outcome)
@@ -261,10 +320,11 @@ export class Run {
     if (who === 'itself') return
     this.#coverage.record(at.info, isCovered)
     if (!isCovered) return
+    const site = this.#history.siteOf(at.info)
     for (const [name, point] of this.#scenario.possible) {
       if (!point.possible(at)) continue
       for (const variant of point.variants?.(at) ?? [''])
-        this.#cursor.offer(seen, variant === '' ? name : `${name} ${variant}`)
+        this.#cursor.offer(seen, variant === '' ? name : `${name} ${variant}`, site)
     }
   }
 
@@ -296,16 +356,26 @@ export class Run {
         !this.#faultsEnded &&
         this.#coverage.includes(request) &&
         this.#scenario.possible.some(([possible]) => possible === 'late')
-      if (who === 'nobody' && isPossible) this.#cursor.offer(seen, name)
+      if (who === 'nobody' && isPossible) this.#cursor.offer(seen, name, this.#history.siteOf())
     }
     return isLate
   }
 
-  async #apply({ name, request }: Event, at: SearchPoint, requestKey: number): Promise<Outcome | undefined> {
-    const [kind = '', ...rest] = name.split(' ')
-    const variant = rest.join(' ')
+  async #apply(event: Event, at: SearchPoint, requestKey: number): Promise<Outcome | undefined> {
+    const { kind, variant } = this.#beginEvent(event)
+    const { apply, outcome } = faultPoints[kind]!
+    const atRequest = `${event.name} ${requestKey}`
+    if (kind === 'tick') this.#hotLoop.startTicking(variant)
+    if (apply) await this.#change(event, kind === 'conflict' ? atRequest : event.name, () => apply(at, variant))
+    return outcome && this.#world.decide(atRequest, () => outcome(at, variant))
+  }
+
+  /** Validates and traces an event. */
+  #beginEvent(event: Event): ReturnType<typeof splitEvent> {
+    const { name, request } = event
+    const { kind, variant } = splitEvent(event)
     const point = Object.hasOwn(faultPoints, kind) ? faultPoints[kind] : undefined
-    if (point === undefined || (kind === 'other' && !this.#others.has(variant))) {
+    if (point === undefined || (actorOf(event) !== undefined && !this.#others.has(variant))) {
       throw new TypeError(
         `explore: unknown event '${name}' in the schedule; use one of ${Object.keys(faultPoints).join(', ')}, and name actors in the option others`,
       )
@@ -313,20 +383,24 @@ export class Run {
     this.#eventCount++
     this.#progress.noteEvent()
     this.#note(request, variant === '' ? point.description : `${point.description}: ${variant}`)
+    return { kind, variant }
+  }
+
+  /** Applies an event's change to the cluster. Its result is cached under the name `transition`. */
+  async #change(event: Event, transition: string, change: () => unknown): Promise<void> {
     const before = this.#world.revision
-    const { apply } = point
-    if (apply !== undefined) {
-      const where = kind === 'conflict' ? ` ${requestKey}` : ''
-      // An actor may have effects outside the cluster.
-      await this.#world.apply(name + where, () => apply(at, variant), kind === 'other')
+    const actor = actorOf(event)
+    // An actor may have effects outside the cluster.
+    await this.#world.apply(transition, change, actor !== undefined)
+    const hasChanged = this.#world.revision !== before
+    if (actor !== undefined) {
+      this.#others.delete(actor)
+      this.#history.recordActor(hasChanged)
     }
-    if (kind === 'other') this.#others.delete(variant)
-    if (this.#world.revision !== before) {
-      this.#hash.add(`${request} ${name}`)
-      this.#noteWrite(request)
-      await this.#check('always')
-    }
-    return point.outcome && this.#world.decide(`${name} ${requestKey}`, () => point.outcome!(at, variant))
+    if (!hasChanged) return
+    this.#hash.add(`${event.request} ${event.name}`)
+    this.#noteWrite(event.request)
+    await this.#check('always')
   }
 
   async #serve(
@@ -362,7 +436,14 @@ export class Run {
     const isLost = outcome !== undefined && 'broken' in outcome
     const laterMs = outcome !== undefined && 'laterMs' in outcome ? outcome.laterMs : 0
     const end = isLost ? ', response lost' : laterMs > 0 ? ', response delayed' : ''
-    this.#note(number, label, summary + end, shown)
+    const { info } = this.#world.labels.of(request)
+    const isRenewal =
+      isLeaseRequest(info) && ['get', 'update', 'patch'].includes(info.verb) && response.status === 200 && !outcome
+    this.#note(number, label, { response: summary + end, shown, isRenewal })
+    if (isWriteRequest(info) && response.status < 300 && this.#world.openWatches > 0) {
+      const error = this.#hotLoop.record(request, label, hasWritten)
+      if (error !== undefined) throw new Ended({ error, check: 'run' })
+    }
     if (hasWritten) {
       this.#noteWrite(number)
       this.#hash.count(requestKey)
@@ -394,8 +475,7 @@ export class Run {
     }
   }
 
-  #note(request: number | undefined, text: string, summary?: string, shown?: number): void {
-    const line = { request, time: this.#time.elapsed, text, revision: this.#world.revision, shown }
-    this.#trace.lines.push(summary === undefined ? line : { ...line, response: summary })
+  #note(request: number | undefined, text: string, details: Partial<Line> = {}): void {
+    this.#trace.lines.push({ request, time: this.#time.elapsed, text, revision: this.#world.revision, ...details })
   }
 }

@@ -8,7 +8,7 @@ import type { Coverage } from './coverage.ts'
 export interface RunContext {
   /** Sends requests to the cluster, whatever the host. A path is enough. */
   readonly fetch: typeof globalThis.fetch
-  /** For clients that need an address: pass it to `serve({ server })`. */
+  /** The server behind `fetch`. For a client that needs an address, pass it to `serve()` and set `outsideMs`. */
   readonly server: KubeServer
   /** This run's schedule, in the syntax of `schedules.only`. Empty for the fault-free run. */
   readonly schedule: string
@@ -18,7 +18,7 @@ export interface RunContext {
   readonly call: number
 }
 
-/** Another client's action, which runs at most once per run, before any request. */
+/** Another client's action, which runs at most once per run: before a request, or when the program is idle. */
 export type OtherActor = (kube: KubeServer) => unknown
 
 /** The code under test and its checks. */
@@ -31,6 +31,7 @@ export interface Scenario {
   readonly coverage: Coverage
   /** Idle milliseconds after which a program that does not return is considered finished. */
   readonly patience: number
+  readonly hotLoopLimit: number
   /** The enabled events. */
   readonly possible: readonly [string, FaultPoint][]
 }
@@ -39,6 +40,8 @@ export interface Scenario {
 export interface RunResult {
   readonly trace: Trace
   readonly requests: readonly KubeRequest[]
+  /** The clock steps, in milliseconds, under which this run's writes might become a hot loop. */
+  readonly clockSteps?: readonly number[]
   readonly known?: true
   readonly failure?: { readonly error: unknown; readonly check: Check }
 }

@@ -1,4 +1,5 @@
-import type { Event } from '../control/schedule.ts'
+import { splitEvent, type Event } from '../control/schedule.ts'
+import type { Site } from './request-history.ts'
 import { NondeterminismError } from './scenario.ts'
 import type { Candidate, Point, Search, State } from './search.ts'
 
@@ -7,8 +8,8 @@ export class SearchCursor {
   readonly #candidate: Candidate
   readonly #search: Search | undefined
   readonly #isOutside: boolean
-  /** The request before which the last event of the schedule happens. */
-  readonly #last: number
+  /** New events may be added only at later requests than this. */
+  #last: number
   #point: Point
 
   /**
@@ -20,6 +21,15 @@ export class SearchCursor {
     this.#search = search
     this.#isOutside = isOutside
     this.#last = candidate.schedule.at(-1)?.request ?? 0
+  }
+
+  get isReplay(): boolean {
+    return this.#search === undefined
+  }
+
+  /** An `idle` event precedes its request, which can therefore get an event too. */
+  passIdleEvent(event: Event): void {
+    if (event === this.#candidate.schedule.at(-1)) this.#last = event.request - 1
   }
 
   /** Whether new events may be added at a request: only after the schedule's last event. */
@@ -35,7 +45,7 @@ export class SearchCursor {
   compare(request: number, timer: string, seen: number, what: () => string): void {
     const last = this.#candidate.schedule.at(-1)
     const expected = this.#isOutside ? 0 : this.#candidate.seen
-    if (last?.request !== request || (isTimerEvent(last) ? last.name : '') !== timer) return
+    if (last?.request !== request || (isBetweenRequests(last) ? last.name : '') !== timer) return
     if (expected === 0 || seen === expected) return
     throw new NondeterminismError(
       `Request ${request} ${what()} this time, with a different body, or after different requests or responses.`,
@@ -50,12 +60,13 @@ export class SearchCursor {
   }
 
   /** Queues a schedule that adds an event in the current state. */
-  offer(seen: number, name: string): void {
-    this.#search!.offer(this.#point as State, this.#candidate.schedule, seen, name)
+  offer(seen: number, name: string, site: Site): void {
+    this.#search!.offer(this.#point as State, this.#candidate, seen, name, site)
   }
 }
 
-/** Whether the event occurs at a timer instead of a request. */
-export function isTimerEvent({ name }: Event): boolean {
-  return name === 'late' || name.startsWith('late ')
+/** Whether the event occurs at a timer or while the program is idle, instead of at a request. */
+export function isBetweenRequests(event: Event): boolean {
+  const { kind } = splitEvent(event)
+  return kind === 'late' || kind === 'idle'
 }

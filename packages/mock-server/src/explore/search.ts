@@ -1,4 +1,5 @@
 import type { Schedule } from '../control/schedule.ts'
+import type { Site } from './request-history.ts'
 
 /** A node of the search graph. */
 export interface Point {
@@ -9,6 +10,8 @@ export interface Point {
 /** A queued or finished schedule. */
 export interface Candidate extends Point {
   readonly schedule: Schedule
+  /** The site of each event; empty unless a search offered the schedule. */
+  readonly sites: readonly Site[]
   /** The hash that a deterministic program must have at the last event; 0 accepts any. */
   readonly seen: number
   played?: boolean
@@ -20,52 +23,27 @@ export interface State extends Point {
   readonly run: Candidate
   /** The lowest request number at which it was reached. */
   readonly request: number
-  /** Whether that request is about to be served; else a timer is due before it. */
+  /** Whether that request is about to be served; otherwise a timer is due, or the program is idle. */
   readonly isServed: boolean
   /** The schedules that add one event here. */
   readonly offers: Candidate[]
 }
 
-/** Breadth-first search over schedules. A run stops early when it reaches a state that another has explored. */
+/** A candidate for a schedule that no search offered. */
+export function unqueued(schedule: Schedule): Candidate {
+  return { schedule, sites: [], seen: 0 }
+}
+
+/** The graph of explored states. A run stops early when it reaches a state that another has explored. */
 export class Search {
-  readonly #root: Candidate = { schedule: [], seen: 0 }
-  #queue: Candidate[] = [this.#root]
-  #next = 0
+  readonly #root = unqueued([])
   readonly #states = new Map<number, State>()
-  readonly #random: () => number
+  readonly #enqueue: (candidate: Candidate) => void
 
-  /** @param random used for sampling when the limit is too low to run everything */
-  constructor(random: () => number) {
-    this.#random = random
-  }
-
-  get left(): number {
-    return this.#queue.length - this.#next
-  }
-
-  /** The shortest remaining schedule, or a random one. Sampling starts only after every single event was tried. */
-  take(atRandom: boolean): Candidate | undefined {
-    if (this.left === 0) return undefined
-    if (atRandom && this.#queue[this.#next]!.schedule.length > 1) {
-      const index = this.#next + Math.floor(this.#random() * this.left)
-      const drawn = this.#queue[index]!
-      this.#queue[index] = this.#queue[this.#next]!
-      this.#queue[this.#next] = drawn
-    }
-    const taken = this.#queue[this.#next++]!
-    taken.played = true
-    if (this.#next > 1_000 && this.#next * 2 > this.#queue.length) {
-      this.#queue = this.#queue.slice(this.#next)
-      this.#next = 0
-    }
-    return taken
-  }
-
-  /** Moves matching schedules to the front of the queue. */
-  prefer(isPreferred: (schedule: Schedule) => boolean): void {
-    const rank = ({ schedule }: Candidate): number => (isPreferred(schedule) ? 0 : 1)
-    this.#queue = this.#queue.slice(this.#next).sort((a, b) => rank(a) - rank(b))
-    this.#next = 0
+  /** @param enqueue receives each schedule to run, starting with the empty one */
+  constructor(enqueue: (candidate: Candidate) => void) {
+    this.#enqueue = enqueue
+    enqueue(this.#root)
   }
 
   /** Records that a run went from `point` to `state`, and returns which run reached that state first. */
@@ -86,11 +64,12 @@ export class Search {
     return 'nobody'
   }
 
-  /** Queues `schedule` extended by the event `name`. */
-  offer(state: State, schedule: Schedule, seen: number, name: string): void {
-    const candidate: Candidate = { schedule: [...schedule, { request: state.request, name }], seen }
+  /** Queues the schedule of `parent`, extended by the event `name`. */
+  offer(state: State, parent: Candidate, seen: number, name: string, site: Site): void {
+    const schedule = [...parent.schedule, { request: state.request, name }]
+    const candidate: Candidate = { schedule, sites: [...parent.sites, site], seen }
     state.offers.push(candidate)
-    this.#queue.push(candidate)
+    this.#enqueue(candidate)
   }
 
   /** Counts the schedules within the first `upTo` requests that were run, or are equivalent to one that was. */

@@ -2,8 +2,9 @@ import type { JournalEntry } from '../control/journal.ts'
 import { firstValue, parseQuery } from '../apiserver/endpoints/wire/query.ts'
 import type { KubeRequest } from '../apiserver/endpoints/wire/message.ts'
 import type { RequestInfo } from '../apiserver/endpoints/wire/request-info.ts'
+import { HotLoopError } from './hot-loop.ts'
 
-/** The option whose function threw. */
+/** The option whose function threw. A hot loop counts as `run`. */
 export type Check = 'run' | 'always' | 'eventually'
 
 /** A request, an event or a log message. */
@@ -18,14 +19,46 @@ export interface Line {
   /** Storage's revision at that time, and the revision in the response. */
   readonly revision: number
   readonly shown?: number | undefined
+  /** A successful read or update of a Lease that no event affected. */
+  readonly isRenewal?: boolean
 }
 
 /** The readable record of a run. */
 export class Trace {
   readonly lines: Line[] = []
 
+  /** Replaces the lines after the first `length` with a count. */
+  truncate(length: number): void {
+    const requests = this.lines.splice(length).filter(({ response }) => response !== undefined).length
+    const { time, revision } = this.lines.at(-1)!
+    this.lines.push({
+      request: undefined,
+      time,
+      revision,
+      text: `${requests.toLocaleString('en-US')} more requests follow`,
+    })
+  }
+
+  /** The lines, with each series of Lease renewals reduced to its first request and a count. */
+  folded(): Line[] {
+    const groups: Line[][] = []
+    for (const line of this.lines) {
+      const group = groups.at(-1)
+      if (line.isRenewal && group?.[0]!.isRenewal) group.push(line)
+      else groups.push([line])
+    }
+    return groups.flatMap((group) => {
+      if (group.length < 3) return group
+      const { time, revision } = group.at(-1)!
+      return [
+        group[0]!,
+        { request: undefined, time, revision, text: `${group.length - 1} more Lease requests succeed` },
+      ]
+    })
+  }
+
   toString(): string {
-    const rows = this.lines.map(({ request, time, text, response = '' }) => [
+    const rows = this.folded().map(({ request, time, text, response = '' }) => [
       request === undefined ? '' : String(request),
       `${(time / 1000).toFixed(1)} s`,
       text,
@@ -64,7 +97,8 @@ export function describeResponse(entry: JournalEntry, revision: number): string 
 }
 
 /** Names the failed check and its schedule. */
-export function describeFailure(check: Check, schedule: string): string {
-  const verdict = check === 'run' ? 'The `run` function threw' : `The \`${check}\` check failed`
+export function describeFailure(check: Check, schedule: string, error: unknown): string {
+  const runVerdict = error instanceof HotLoopError ? 'The program did not settle' : 'The `run` function threw'
+  const verdict = check === 'run' ? runVerdict : `The \`${check}\` check failed`
   return `${verdict} ${schedule === '' ? 'with no faults injected' : `under the schedule '${schedule}'`}`
 }

@@ -3,7 +3,7 @@ import type { Clock } from '@freshread/core'
 import { yieldMacrotask } from '@freshread/core/apiserver'
 import { isBackgroundWork } from './async-context.ts'
 import { CodeTimers } from './code-timers.ts'
-import { randomFrom } from './random.ts'
+import { randomFrom } from '../lib/random.ts'
 
 /** Where every run begins. */
 const start = Date.UTC(2026, 0, 1)
@@ -44,6 +44,8 @@ export class VirtualTime {
   readonly timers: CodeTimers
   readonly #setTimeout: InstalledClock['setTimeout']
   #waited = 0
+  /** How far `Date` is ahead of the timers and the server. */
+  #skew = 0
   readonly #undo: (() => void)[] = []
 
   /** @param outsideMs how long code outside this process may take between two requests */
@@ -65,7 +67,7 @@ export class VirtualTime {
     const { setTimeout, clearTimeout } = clock
     this.#setTimeout = setTimeout
     this.clock = {
-      now: () => clock.now,
+      now: () => start + this.elapsed,
       setTimeout: (callback, ms) =>
         setTimeout(() => {
           this.fired = true
@@ -82,7 +84,7 @@ export class VirtualTime {
       clock.setTimeout(() => controller.abort(error), ms)
       return controller.signal
     })
-    this.#replace(performance, 'now', () => clock.now - start)
+    this.#replace(performance, 'now', () => this.elapsed)
     this.#replace(Math, 'random', () => this.#draw())
     this.#replace(crypto, 'getRandomValues', (array: Uint8Array) => {
       const bytes = new Uint8Array(array.buffer, array.byteOffset, array.byteLength)
@@ -100,12 +102,21 @@ export class VirtualTime {
 
   /** Milliseconds since the run began. */
   get elapsed(): number {
-    return this.#clock.now - start
+    return this.#clock.now - start - this.#skew
+  }
+
+  /** Advances `Date` without bringing any timer closer. */
+  stepDate(ms: number): void {
+    if (ms === 0) return
+    this.#skew += ms
+    this.#clock.setSystemTime(this.#clock.now + ms)
+    this.timers.shift(ms)
   }
 
   /** Begins a run: at the same time as the one before, and with none of its timers. */
   rewind(): void {
     this.timers.clear()
+    this.stepDate(-this.#skew)
     // Not by `setSystemTime`, which would move the server's timers too.
     this.#clock.now = start
     this.fired = false
@@ -126,8 +137,8 @@ export class VirtualTime {
   #draw(): number {
     if (isBackgroundWork()) return realRandom()
     if (this.#seeded !== undefined) return this.#seeded()
-    if (this.#clock.now !== this.#drawnAt) {
-      this.#drawnAt = this.#clock.now
+    if (this.elapsed !== this.#drawnAt) {
+      this.#drawnAt = this.elapsed
       this.#random = randomFrom(this.#seed + this.elapsed)
     }
     return this.#random()

@@ -1,0 +1,112 @@
+import { generationChanged } from '@freshread/client'
+import { describe, expect, test } from 'vitest'
+import { operator, setup, userDeletes, type OperatorOptions } from '../../test/explored-operator.ts'
+import { explore, type ExploreOptions } from './explore.ts'
+
+type Reconcile = OperatorOptions['reconcile']
+
+const now = (): string => new Date().toISOString()
+const wholeSeconds = (): string => now().replace(/\.\d+/, '')
+
+/** Low limits keep the tests fast. */
+const check = (options: OperatorOptions, more: Partial<ExploreOptions> = {}) =>
+  explore({ setup, run: operator(options), hotLoopLimit: 10, schedules: { faults: [], limit: 9 }, ...more })
+
+const counter: Reconcile = ({ status }, { setStatus }) => setStatus({ count: (status?.count ?? 0) + 1 })
+const timestamp: Reconcile = (_, { setStatus }) => setStatus({ time: now() })
+
+describe('a hot loop', () => {
+  test('fails with the default options, and its trace shows only the first rounds', async () => {
+    await expect(explore({ setup, run: operator({ reconcile: counter }) })).rejects.toThrow(
+      /hot loop: PATCH widgets\/a\/status .*\n\n.* no faults injected:\n\n(.+\n){4,8}.* more requests follow\n\nTo replay/,
+    )
+  }, 30_000)
+
+  test.each<[string, string, Reconcile]>([
+    ['a timestamp', ' 1 tick 1 ms', timestamp],
+    ['a timestamp in whole seconds', ' 1 tick 1000 ms', (_, { setStatus }) => setStatus({ time: wholeSeconds() })],
+    [
+      'children with generated names',
+      '',
+      async (_, { maps }) => void (await maps.create({ metadata: { generateName: 'child-' } })),
+    ],
+    [
+      'a counter behind a zero timeout',
+      '',
+      (...args) => new Promise((resolve) => setTimeout(resolve)).then(() => counter(...args)),
+    ],
+    ['a counter and an exception', '', (...args) => counter(...args).then(() => Promise.reject(new Error('down')))],
+  ])('is found and replayed for %s', async (_, schedule, reconcile) => {
+    const expected = new RegExp(`hot loop[^]*only: 'v1:${schedule}'`)
+    await expect(check({ reconcile })).rejects.toThrow(expected)
+    await expect(check({ reconcile }, { schedules: { only: schedule } })).rejects.toThrow(expected)
+  })
+
+  test('is found when only an actor leads to it', async () => {
+    const reconcile: Reconcile = async (widget, api) => {
+      if (widget.metadata?.deletionTimestamp) await timestamp(widget, api)
+      else await api.widgets.patch('a', { metadata: { finalizers: ['example.com/a'] } })
+    }
+    await expect(check({ reconcile }, { others: userDeletes })).rejects.toThrow(
+      /hot loop[^]*idle a user deletes it, \d+ tick 1 ms/,
+    )
+  })
+})
+
+describe('no hot loop is reported for', () => {
+  test.each<[string, OperatorOptions]>([
+    ['a timestamp behind a predicate', { reconcile: timestamp, predicate: generationChanged }],
+    [
+      'Lease renewals and periodic requeues',
+      {
+        electsLeader: true,
+        reconcile: (_, { setStatus }) => setStatus({ count: 1 }).then(() => ({ requeueAfterMs: 5000 })),
+      },
+    ],
+    [
+      'a heartbeat',
+      {
+        predicate: generationChanged,
+        reconcile: async (widget, api) => {
+          await counter(widget, api)
+          return { requeueAfterMs: widget.status?.count === 40 ? Infinity : 1 }
+        },
+      },
+    ],
+    [
+      'a throttled timestamp',
+      {
+        reconcile: async (widget, api) => {
+          if (Date.now() - Date.parse(widget.status?.time ?? '2000') >= 500) await timestamp(widget, api)
+        },
+      },
+    ],
+    [
+      'many objects',
+      {
+        reconcile: async ({ status }, { maps, setStatus }) => {
+          if (status) return
+          for (let index = 0; index < 40; index++) await maps.create({ metadata: { name: `child-${index}` } })
+          await setStatus({ count: 40 })
+        },
+      },
+    ],
+  ])('%s', async (_, options) => {
+    expect(await check(options)).toMatchObject({ complete: true })
+  })
+
+  test('a finite loop, if the limit is raised', async () => {
+    const reconcile: Reconcile = async (widget, api) => (widget.status?.count === 40 ? undefined : counter(widget, api))
+    await expect(check({ reconcile })).rejects.toThrow('raise the option hotLoopLimit')
+    expect(await check({ reconcile }, { hotLoopLimit: Infinity })).toMatchObject({ complete: true })
+  })
+})
+
+test('checks see the same times before and after the search for hot loops', async () => {
+  const times = new Set<string>()
+  await check(
+    { reconcile: (_, { setStatus }) => setStatus({ count: 1 }) },
+    { always: () => times.add(now()), schedules: { faults: ['conflict'], limit: 2 } },
+  )
+  expect([...times]).toEqual(['2026-01-01T00:00:00.000Z'])
+})

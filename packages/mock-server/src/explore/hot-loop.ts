@@ -1,0 +1,95 @@
+import type { KubeRequest } from '../apiserver/endpoints/wire/message.ts'
+import { nameInBody } from '../control/fault-points.ts'
+import type { Trace } from './trace.ts'
+import type { VirtualTime } from './virtual-time.ts'
+
+/** Each object may change this often for free, so that a large but finite workload is not a loop. */
+const FREE_CHANGES = 20
+
+/** How many rounds of a loop its trace shows. */
+const SHOWN_ROUNDS = 3
+
+/** The program's writes keep triggering further writes. */
+export class HotLoopError extends Error {
+  override readonly name: string = 'HotLoopError'
+
+  constructor(label: string, changes: number) {
+    super(
+      `explore: hot loop: ${label} changed the cluster ${changes.toLocaleString('en-US')} times without a pause. ` +
+        'Each write probably triggers the next reconcile through a watch. Write only when the state differs, or ' +
+        'filter your own updates with a predicate. If the loop does end, raise the option hotLoopLimit.',
+    )
+  }
+}
+
+/**
+ * Counts the changes within one instant of virtual time. Time passes only while the program waits for a timer, so
+ * requeues, Lease renewals and heartbeats never add up.
+ */
+export class HotLoopDetector {
+  readonly #limit: number
+  readonly #time: VirtualTime
+  readonly #trace: Trace
+  /** By path, within the current instant. */
+  readonly #targets = new Map<string, { changes: number; traceLength: number }>()
+  #instant = 0
+  #mostChanges = 0
+  #excess = 0
+  #tickMs = 0
+  #hasChanges = false
+  #hasRedundantWrite = false
+
+  constructor(limit: number, time: VirtualTime, trace: Trace) {
+    this.#limit = limit
+    this.#time = time
+    this.#trace = trace
+  }
+
+  /** Whether a possible loop is under way and has not reached the limit yet. */
+  get isUndecided(): boolean {
+    return this.#time.elapsed === this.#instant && this.#excess > 0 && this.#limit < Infinity
+  }
+
+  /**
+   * The steps worth trying as a `tick` event. A whole second would make a throttled write or a fast heartbeat due every
+   * time, so it is only for a program that repeats a write unconditionally and then goes quiet.
+   */
+  clockSteps(hasGoneQuiet: boolean): number[] {
+    if (!this.#hasChanges) return []
+    return this.#hasRedundantWrite && hasGoneQuiet ? [1, 1_000] : [1]
+  }
+
+  /** Applies a `tick` event. */
+  startTicking(step: string): void {
+    if (!/^\d{1,9} ms$/.test(step))
+      throw new TypeError(`explore: invalid event 'tick ${step}'; expected a step such as 'tick 1 ms'`)
+    this.#tickMs = Number.parseInt(step)
+  }
+
+  /** Records a successful write. If it completes a hot loop, shortens the trace and returns the error. */
+  record(request: KubeRequest, label: string, hasChanged: boolean): HotLoopError | undefined {
+    if (this.#time.elapsed !== this.#instant) {
+      this.#instant = this.#time.elapsed
+      this.#targets.clear()
+      this.#mostChanges = this.#excess = 0
+    }
+    // Creates share a path. Only those with generateName count as one target.
+    const key = request.method === 'POST' ? `${request.path}/${nameInBody(request)}` : request.path
+    if (!hasChanged) {
+      this.#hasRedundantWrite ||= this.#targets.has(key)
+      return undefined
+    }
+    this.#hasChanges = true
+    const target = this.#targets.get(key) ?? { changes: 0, traceLength: 0 }
+    this.#targets.set(key, target)
+    if (++target.changes <= SHOWN_ROUNDS) target.traceLength = this.#trace.lines.length
+    // One step per round over all objects, so that their number does not speed up the clock.
+    if (target.changes > this.#mostChanges) {
+      this.#mostChanges = target.changes
+      this.#time.stepDate(this.#tickMs)
+    }
+    if (target.changes <= FREE_CHANGES || ++this.#excess <= this.#limit) return undefined
+    this.#trace.truncate(target.traceLength)
+    return new HotLoopError(label, target.changes)
+  }
+}

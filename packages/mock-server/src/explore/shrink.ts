@@ -1,0 +1,61 @@
+import { actorOf, splitEvent, type Schedule } from '../control/schedule.ts'
+import { NondeterminismError, type RunResult } from './scenario.ts'
+import { Search, unqueued, type Candidate } from './search.ts'
+
+/** The most runs that the search for a shorter schedule may take. */
+const MAX_RUNS = 150
+
+export interface FailingRun {
+  readonly schedule: Schedule
+  readonly result: RunResult
+}
+
+type Runner = (candidate: Candidate, search?: Search) => Promise<RunResult>
+
+/** Removes the events that a failure does not need. */
+export async function shrink(candidate: Candidate, result: RunResult, run: Runner): Promise<FailingRun> {
+  const trimmed = await dropEvents({ schedule: candidate.schedule, result }, run)
+  if (trimmed.schedule.length < 2) return trimmed
+  const needed = signaturesOf(candidate).filter((_, index) => trimmed.schedule.includes(candidate.schedule[index]!))
+  try {
+    return (await searchSubsets(needed, run)) ?? trimmed
+  } catch (error) {
+    // The failure that was already found is the more useful report.
+    if (error instanceof NondeterminismError) return trimmed
+    throw error
+  }
+}
+
+async function dropEvents(failing: FailingRun, run: Runner): Promise<FailingRun> {
+  for (const event of failing.schedule) {
+    const schedule = failing.schedule.filter((other) => other !== event)
+    const result = await run(unqueued(schedule))
+    if (result.failure !== undefined) return dropEvents({ schedule, result }, run)
+  }
+  return failing
+}
+
+/** Dropping an event renumbers the later requests, so this tries fewer events at every number where they fit. */
+async function searchSubsets(signatures: readonly string[], run: Runner): Promise<FailingRun | undefined> {
+  const queue: Candidate[] = []
+  const search = new Search((candidate) => {
+    const isRepeat = candidate.sites.at(-1)?.isRenewal
+    if (!isRepeat && isProperSubset(signaturesOf(candidate), signatures)) queue.push(candidate)
+  })
+  for (let runs = 0; runs < MAX_RUNS && queue.length > 0; runs++) {
+    const candidate = queue.shift()!
+    const result = await run(candidate, search)
+    if (result.failure !== undefined) return { schedule: candidate.schedule, result }
+  }
+  return undefined
+}
+
+/** An actor can move anywhere, and a fault to any request with the same key. */
+function signaturesOf({ schedule, sites }: Candidate): string[] {
+  return schedule.map((event, index) => actorOf(event) ?? `${splitEvent(event).kind}, ${sites[index]!.key}`)
+}
+
+function isProperSubset(part: readonly string[], whole: readonly string[]): boolean {
+  const count = (list: readonly string[], value: string): number => list.filter((other) => other === value).length
+  return part.length < whole.length && part.every((value) => count(part, value) <= count(whole, value))
+}
