@@ -5,8 +5,8 @@ import { parseSchedule, splitEvent } from './schedule.ts'
 
 /** Another server before the same storage, which can fall behind. */
 export interface Replica {
-  readonly control: { freeze(): void; thaw(): void }
-  ready(): Promise<void>
+  readonly control: { thaw(): void }
+  freezeAsReplica(): Promise<void>
   handleUnseen(request: KubeRequest): Promise<KubeResponse>
 }
 
@@ -50,10 +50,7 @@ export function orderSchedule(text: string, target: ScheduleTarget, actors: Sche
   let number = 0
   faults.meetNext(Math.max(0, ...events.map(({ request }) => request)), async (request, info) => {
     number++
-    if (number === replicaFrozenAt) {
-      await replica!.ready()
-      replica!.control.freeze()
-    }
+    if (number === replicaFrozenAt) await replica!.freezeAsReplica()
     let outcome: Outcome | undefined
     for (const { point, variant } of events.filter((event) => event.request === number)) {
       const at = { request, info, world: stage, before: number - 1, others }

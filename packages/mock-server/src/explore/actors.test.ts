@@ -16,7 +16,7 @@ async function childExistsWithWidget(kube: KubeServer): Promise<void> {
   expect(children).toHaveLength((await kube.dump('widgets')).length)
 }
 
-describe('a finalizer', { timeout: 30_000 }, () => {
+describe('a finalizer', () => {
   const scenario = (isRemovedFirst: boolean, electsLeader = false): ExploreOptions => ({
     setup,
     run: operator({
@@ -31,6 +31,7 @@ describe('a finalizer', { timeout: 30_000 }, () => {
         })(widget, api),
     }),
     others: userDeletes,
+    patience: 10_000,
     eventually: childExistsWithWidget,
   })
 
@@ -47,7 +48,7 @@ describe('a finalizer', { timeout: 30_000 }, () => {
   test('of a leader fails under one 503, and the trace folds the Lease renewals', async () => {
     const explored = explore({ ...scenario(true, true), schedules: { faults: ['unavailable'], limit: 30 } })
     await expect(explored).rejects.toThrow(
-      /deletes it, \d+ unavailable':\n\n(.+\n){9,20}.* 2\d more Lease requests succeed\n\n/,
+      /deletes it, \d+ unavailable':\n\n(.+\n){9,20}.* \d more Lease requests succeed\n\n/,
     )
   })
 })

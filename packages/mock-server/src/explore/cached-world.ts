@@ -309,8 +309,8 @@ export class CachedWorld implements ObservableStage {
     return this.#world.refuse(request, error)
   }
 
-  freezeReplica(): void {
-    this.#world.freezeReplica()
+  freezeReplica(): Promise<void> {
+    return this.#world.freezeReplica()
   }
 }
 

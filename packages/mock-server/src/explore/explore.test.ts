@@ -1,6 +1,8 @@
 import { yieldMacrotask } from '@freshread/core/apiserver'
 import { describe, expect, test, vi } from 'vitest'
 import type { KubeServer } from '../server/kube-server.ts'
+import { setup as setupWidget } from '../../test/explored-operator.ts'
+import { serve } from '../hosts/http.ts'
 import { setTimeout as wait } from 'node:timers/promises'
 import { explore, type Failure, type RunContext } from './explore.ts'
 
@@ -105,6 +107,7 @@ describe('explore', () => {
   })
 
   test('gives programs that go on for ever their time, and ends them', async () => {
+    const warn = vi.spyOn(console, 'warn').mockReturnValue()
     let ended = 0
     const explored = await explore({
       run: async ({ fetch, signal }) => {
@@ -119,6 +122,8 @@ describe('explore', () => {
     })
     expect(explored.complete).toBe(true)
     expect(ended).toBeGreaterThanOrEqual(explored.schedules)
+    expect(warn.mock.calls).toEqual([[expect.stringMatching(/never injected.*: crash$/)]])
+    warn.mockRestore()
   })
 
   test('finds a response that arrives after the next timer', async () => {
@@ -159,6 +164,26 @@ describe('explore', () => {
     await expect(explore({ run, schedules: { upTo: 3 } })).rejects.toThrow(
       /does not do the same thing every time. Request 1 was\n\nPOST .*"web-\d+".*\n\nand then\n\nPOST .*"web-\d+"/,
     )
+  })
+
+  test('serves stale custom resources from a replica', async () => {
+    const widget = '/apis/example.com/v1/namespaces/default/widgets/a'
+    const run = async ({ fetch }: RunContext): Promise<void> => {
+      await fetch(widget, { method: 'DELETE' })
+      expect((await fetch(`${widget}?resourceVersion=0`)).status).toBe(404)
+    }
+    const explored = explore({ setup: setupWidget, run, schedules: { only: '2 replica 1' } })
+    await expect(explored).rejects.toThrow(/expected 200 to be 404[^]*'2 replica 1'/)
+  })
+
+  test('injects faults into requests over a socket', async () => {
+    const run = async (context: RunContext): Promise<void> => {
+      const served = await serve({ server: context.server })
+      context.signal.addEventListener('abort', () => void served.close())
+      await naive({ ...context, fetch: (path, init) => fetch(served.url + String(path), init) })
+    }
+    const explored = explore({ run, always: atMostOnePod, outsideMs: 200, schedules: { faults: ['stale'] } })
+    await expect(explored).rejects.toThrow("under the schedule '2 stale'")
   })
 
   test('restores timers and random numbers', async () => {
@@ -270,6 +295,8 @@ describe('explore', () => {
     [{ run: careful, schedules: { upTo: 0 } }, 'schedules.upTo must be a positive integer, got 0'],
     [{ run: careful, schedules: { only: 'stale' } }, "expected a schedule such as '2 stale, 4 crash'"],
     [{ run: careful, schedules: { only: '1 odd' } }, "unknown event 'odd'"],
+    [{ run: careful, schedules: { only: '1 tick fast' } }, "expected a step such as 'tick 1 ms'"],
+    [{ run: careful, hotLoopLimit: 0 }, 'hotLoopLimit must be a positive number or Infinity, got 0'],
     [{ run: () => undefined }, 'the code made no request'],
   ])('refuses %j', async (options, message) => {
     await expect(explore(options as never)).rejects.toThrow(message)

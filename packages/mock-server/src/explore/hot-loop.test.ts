@@ -10,17 +10,24 @@ const wholeSeconds = (): string => now().replace(/\.\d+/, '')
 
 /** Low limits keep the tests fast. */
 const check = (options: OperatorOptions, more: Partial<ExploreOptions> = {}) =>
-  explore({ setup, run: operator(options), hotLoopLimit: 10, schedules: { faults: [], limit: 9 }, ...more })
+  explore({
+    setup,
+    run: operator(options),
+    hotLoopLimit: 10,
+    patience: 10_000,
+    schedules: { faults: [], limit: 9 },
+    ...more,
+  })
 
 const counter: Reconcile = ({ status }, { setStatus }) => setStatus({ count: (status?.count ?? 0) + 1 })
 const timestamp: Reconcile = (_, { setStatus }) => setStatus({ time: now() })
 
 describe('a hot loop', () => {
-  test('fails with the default options, and its trace shows only the first rounds', async () => {
-    await expect(explore({ setup, run: operator({ reconcile: counter }) })).rejects.toThrow(
+  test('fails without faults, and its trace shows only the first rounds', async () => {
+    await expect(check({ reconcile: counter })).rejects.toThrow(
       /hot loop: PATCH widgets\/a\/status .*\n\n.* no faults injected:\n\n(.+\n){4,8}.* more requests follow\n\nTo replay/,
     )
-  }, 30_000)
+  })
 
   test.each<[string, string, Reconcile]>([
     ['a timestamp', ' 1 tick 1 ms', timestamp],

@@ -16,7 +16,7 @@ import { isBetweenRequests, SearchCursor } from './search-cursor.ts'
 import { captureLogs } from './capture-logs.ts'
 import type { RunCoverage } from './coverage.ts'
 import { HotLoopDetector } from './hot-loop.ts'
-import { RequestHistory } from './request-history.ts'
+import { Branching } from './branching.ts'
 import { isLeaseRequest, isWriteRequest } from './request-labels.ts'
 
 /** The prefix of replica events. */
@@ -63,7 +63,7 @@ export class Run {
   readonly #coverage: RunCoverage
   readonly #cursor: SearchCursor
   readonly #trace = new Trace()
-  readonly #history: RequestHistory
+  readonly #branching: Branching
   readonly #hotLoop: HotLoopDetector
   /** The `idle` events that have not happened yet. */
   readonly #idleEvents: Set<Event>
@@ -100,7 +100,12 @@ export class Run {
     this.#schedule = schedule
     this.#coverage = scenario.coverage.beginRun(schedule)
     this.#cursor = new SearchCursor(candidate, search, time.isOutside)
-    this.#history = new RequestHistory(scenario.coverage.baseline)
+    this.#branching = new Branching(scenario, {
+      cursor: this.#cursor,
+      coverage: this.#coverage,
+      state: (seen, timer) => this.#state(seen, timer),
+      haveFaultsEnded: () => this.#faultsEnded,
+    })
     this.#hotLoop = new HotLoopDetector(scenario.hotLoopLimit, time, this.#trace)
     this.#idleEvents = new Set(schedule.filter((event) => splitEvent(event).kind === 'idle'))
     this.#others = new Map(Object.entries(scenario.others).map(([name, act]) => [name, () => act(world.kube)]))
@@ -166,7 +171,8 @@ export class Run {
     const number = this.#requests.length + 1
     const event = [...this.#idleEvents].find(({ request }) => request === number)
     if (event === undefined) {
-      this.#visitIdle(number)
+      const canReact = this.#world.openWatches > 0 && number <= maxRequests
+      if (canReact) this.#branching.atIdle(number, this.#process.hash.value, this.#others.keys())
       return false
     }
     this.#idleEvents.delete(event)
@@ -178,15 +184,6 @@ export class Run {
       throw error instanceof Ended || this.#cursor.isReplay ? error : new Ended()
     })
     return true
-  }
-
-  #visitIdle(number: number): void {
-    const canReact = this.#world.openWatches > 0 && !this.#faultsEnded && number <= maxRequests
-    if (!canReact || this.#others.size === 0 || !this.#cursor.isOpenAt(number) || !this.#coverage.includes(number))
-      return
-    const seen = this.#process.hash.value
-    if (this.#cursor.reach(this.#state(seen, 'idle'), number, 'idle') !== 'nobody') return
-    for (const name of this.#others.keys()) this.#cursor.offer(seen, `idle ${name}`, this.#history.siteOf())
   }
 
   /** Ends the program with its watches and timers, and waits for its clean-up. */
@@ -291,8 +288,8 @@ export class Run {
       .add(`${request.method} ${request.path}?${request.query}`)
       .add(request.body ?? '').value
     process.hash.count(requestKey)
-    this.#visit(at, number, process)
-    this.#history.recordRequest(info)
+    this.#cursor.compare(number, '', process.hash.value, () => `was ${request.method} ${request.path}`)
+    if (this.#branching.atRequest(number, process.hash.value, at) === 'known') throw new Ended()
 
     let outcome: Outcome | undefined
     for (const event of this.#schedule) {
@@ -307,25 +304,6 @@ export class Run {
     await this.#serve(incoming, number, label, requestKey, outcome)
     // Otherwise concurrent requests race, and their responses arrive in an order that differs between runs.
     await this.#time.settle(() => this.#served.some((served) => served.number === number))
-  }
-
-  /** Queues the events that are possible here, or ends the run if this state is already explored. */
-  #visit(at: SearchPoint, number: number, process: Process): void {
-    const seen = process.hash.value
-    this.#cursor.compare(number, '', seen, () => `was ${at.request.method} ${at.request.path}`)
-    const isCovered = this.#coverage.includes(number, at.info) && !this.#faultsEnded
-    if (!this.#cursor.isOpenAt(number)) return
-    const who = this.#cursor.reach(this.#state(seen, ''), number, '')
-    if (who === 'another') throw new Ended()
-    if (who === 'itself') return
-    this.#coverage.record(at.info, isCovered)
-    if (!isCovered) return
-    const site = this.#history.siteOf(at.info)
-    for (const [name, point] of this.#scenario.possible) {
-      if (!point.possible(at)) continue
-      for (const variant of point.variants?.(at) ?? [''])
-        this.#cursor.offer(seen, variant === '' ? name : `${name} ${variant}`, site)
-    }
   }
 
   /** Hash of everything that determines the rest of the run. */
@@ -349,14 +327,8 @@ export class Run {
       this.#note(request, faultPoints['late']!.description)
       // Timer order is part of the program's state.
       hash.add(name)
-    } else if (this.#cursor.isOpenAt(request) && this.#timerRaces <= maxLate) {
-      const who = this.#cursor.reach(this.#state(seen, name), request, name)
-      this.#isKnown ||= who === 'another'
-      const isPossible =
-        !this.#faultsEnded &&
-        this.#coverage.includes(request) &&
-        this.#scenario.possible.some(([possible]) => possible === 'late')
-      if (who === 'nobody' && isPossible) this.#cursor.offer(seen, name, this.#history.siteOf())
+    } else if (this.#timerRaces <= maxLate && this.#branching.atTimer(request, seen, name) === 'known') {
+      this.#isKnown = true
     }
     return isLate
   }
@@ -395,7 +367,7 @@ export class Run {
     const hasChanged = this.#world.revision !== before
     if (actor !== undefined) {
       this.#others.delete(actor)
-      this.#history.recordActor(hasChanged)
+      this.#branching.history.recordActor(hasChanged)
     }
     if (!hasChanged) return
     this.#hash.add(`${event.request} ${event.name}`)

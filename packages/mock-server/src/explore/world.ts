@@ -79,8 +79,8 @@ export class World implements ObservableStage {
     if (withReplica) await replica!.restart({ caches: this.#caches })
   }
 
-  freezeReplica(): void {
-    this.#replica!.control.freeze()
+  freezeReplica(): Promise<void> {
+    return this.#replica!.freezeAsReplica()
   }
 
   /** Restarts the server, optionally from a snapshot. */

@@ -130,6 +130,15 @@ export class Server {
     return this.#parts.backend.rest()
   }
 
+  /** Freezes all caches. Those of custom resources are started first, or they would later start with fresh data. */
+  async freezeAsReplica(): Promise<void> {
+    await this.ready()
+    const { storages } = this.#parts.backend
+    for (const resource of this.#parts.registry.all()) if (!resource.builtIn) storages.of(resource)
+    await storages.started()
+    this.control.freeze()
+  }
+
   /** The resourceVersion that each cache in use has reached, by storage key. */
   caches(): Readonly<Record<string, number>> {
     return this.#parts.backend.storages.resourceVersions()

@@ -1,0 +1,71 @@
+import type { SearchPoint } from '../control/fault-points.ts'
+import type { RunCoverage } from './coverage.ts'
+import { RequestHistory } from './request-history.ts'
+import type { Scenario } from './scenario.ts'
+import type { SearchCursor } from './search-cursor.ts'
+
+/** What branching needs to know about its run. */
+export interface BranchingRun {
+  readonly cursor: SearchCursor
+  readonly coverage: RunCoverage
+  /** Hash of everything that determines the rest of the run, given the program's hash. */
+  state(seen: number, timer: string): number
+  haveFaultsEnded(): boolean
+}
+
+/** `known` means that another run has explored the state, so this one can end. */
+type Visit = 'known' | undefined
+
+/** Offers the search the events that are possible at each point of one run. */
+export class Branching {
+  readonly history: RequestHistory
+  readonly #possible: Scenario['possible']
+  readonly #run: BranchingRun
+
+  constructor({ possible, coverage }: Scenario, run: BranchingRun) {
+    this.history = new RequestHistory(coverage.baseline)
+    this.#possible = possible
+    this.#run = run
+  }
+
+  atRequest(number: number, seen: number, at: SearchPoint): Visit {
+    const { cursor, coverage } = this.#run
+    const isCovered = coverage.includes(number, at.info) && !this.#run.haveFaultsEnded()
+    const reachedBy = this.#reach(number, seen, '')
+    if (reachedBy === 'nobody') coverage.record(at.info, isCovered)
+    if (reachedBy === 'nobody' && isCovered) {
+      const site = this.history.siteOf(at.info)
+      for (const [name, point] of this.#possible) {
+        if (!point.possible(at)) continue
+        for (const variant of point.variants?.(at) ?? [''])
+          cursor.offer(seen, variant === '' ? name : `${name} ${variant}`, site)
+      }
+    }
+    this.history.recordRequest(at.info)
+    return reachedBy === 'another' ? 'known' : undefined
+  }
+
+  /** @param name the event that makes this timer late */
+  atTimer(number: number, seen: number, name: string): Visit {
+    const reachedBy = this.#reach(number, seen, name)
+    if (reachedBy === 'nobody' && this.#possible.some(([kind]) => kind === 'late'))
+      this.#offerBefore(number, seen, name)
+    return reachedBy === 'another' ? 'known' : undefined
+  }
+
+  atIdle(number: number, seen: number, actors: Iterable<string>): void {
+    if (this.#reach(number, seen, 'idle') !== 'nobody') return
+    for (const actor of actors) this.#offerBefore(number, seen, `idle ${actor}`)
+  }
+
+  /** Undefined until the run has passed its schedule's last event. */
+  #reach(number: number, seen: number, timer: string): ReturnType<SearchCursor['reach']> | undefined {
+    const { cursor } = this.#run
+    return cursor.isOpenAt(number) ? cursor.reach(this.#run.state(seen, timer), number, timer) : undefined
+  }
+
+  #offerBefore(number: number, seen: number, name: string): void {
+    const { cursor, coverage } = this.#run
+    if (!this.#run.haveFaultsEnded() && coverage.includes(number)) cursor.offer(seen, name, this.history.siteOf())
+  }
+}
