@@ -5,10 +5,11 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { isBuiltin } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { packageName } from './packaging/commonjs.ts'
 import { packTarballs } from './packaging/tarballs.ts'
 import { PUBLIC_PACKAGES } from './packaging/workspace.ts'
 
-const IMPORT = /^(?:import|export) (?:[^"';]* from )?"([^."][^"]*)"|\bimport\("([^."][^"]*)"\)/gm
+const IMPORT = /^(?:import|export) (?:[^"';]* from )?"([^."][^"]*)"|\b(?:import|require)\("([^."][^"]*)"\)/gm
 
 /** Packages that built files import though only developers have them. */
 function missingDependencies(name: string): string[] {
@@ -18,9 +19,9 @@ function missingDependencies(name: string): string[] {
   const brought = new Set([`@freshread/${name}`, ...kinds.flatMap((kind) => Object.keys(manifest[kind] ?? {}))])
   const built = readdirSync(join(root, 'dist'), { recursive: true, encoding: 'utf8' })
   const imported = built
-    .filter((file) => file.endsWith('.mjs'))
+    .filter((file) => /\.[cm]js$/.test(file))
     .flatMap((file) => [...readFileSync(join(root, 'dist', file), 'utf8').matchAll(IMPORT)])
-    .map(([, fixed, loaded]) => /^(@[^/]+\/)?[^/]+/.exec((fixed ?? loaded)!)![0])
+    .map(([, fixed, loaded]) => packageName((fixed ?? loaded)!))
   return [...new Set(imported)].filter((dependency) => !isBuiltin(dependency) && !brought.has(dependency))
 }
 

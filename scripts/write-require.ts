@@ -1,7 +1,7 @@
-// Run in a package after its build: gives each of its modules in dist/ a twin for `require`. The twin loads the module
-// itself, so that there is one copy of everything; its types are the module's.
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { basename, join } from 'node:path'
+// Run in a package after its build: writes the file and the types that require() gets for each entry point. That file
+// loads the ES module wherever it can, so that import and require share one copy, and the CommonJS build elsewhere.
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { basename, join, posix } from 'node:path'
 
 interface PackageJson {
   readonly name: string
@@ -12,7 +12,7 @@ const { name, publishConfig } = JSON.parse(readFileSync('package.json', 'utf8'))
 
 for (const [path, target] of Object.entries(publishConfig.exports)) {
   if (typeof target === 'object' && target.require !== undefined)
-    writeFileSync(target.require, twin(path, target.require))
+    writeFileSync(target.require, loader(path, target.require))
 }
 for (const file of readdirSync('dist', { recursive: true, encoding: 'utf8' })) {
   if (!file.endsWith('.d.mts')) continue
@@ -23,18 +23,23 @@ for (const file of readdirSync('dist', { recursive: true, encoding: 'utf8' })) {
   )
 }
 
-function twin(path: string, file: string): string {
-  const specifier = join(name, path)
+function loader(path: string, file: string): string {
   return `'use strict'
 try {
   module.exports = require('./${basename(file, '.cjs')}.mjs')
 } catch (cause) {
   if (cause.code !== 'ERR_REQUIRE_ESM' && !/ES Module|import statement|'export'/.test(cause.message)) throw cause
-  throw new Error(
-    '${specifier} is an ES module, which require() cannot load here. Use Node 22.12 or later, or run jest with ES ' +
-      'modules: https://github.com/freshread/freshread/blob/main/docs/environments.md#jest',
-    { cause },
-  )
+  ${fallback(path, file)}
 }
 `
+}
+
+function fallback(path: string, file: string): string {
+  const commonJs = file.replace('./dist/', './dist/cjs/')
+  if (existsSync(commonJs)) return `module.exports = require('./${posix.relative(posix.dirname(file), commonJs)}')`
+  return `throw new Error(
+    '${posix.join(name, path)} is an ES module, which require() cannot load here. Use serve() instead, or run Jest ' +
+      'with ES modules: https://github.com/freshread/freshread/blob/main/docs/environments.md#jest',
+    { cause },
+  )`
 }

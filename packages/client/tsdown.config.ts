@@ -1,8 +1,9 @@
 import { defineConfig } from 'tsdown'
+import { commonJsBuild } from '../../scripts/packaging/commonjs.ts'
 import { buildEntries } from '../../scripts/packaging/manifests.ts'
 import { readManifest } from '../../scripts/packaging/workspace.ts'
 
-export default defineConfig({
+const esm = defineConfig({
   entry: buildEntries(readManifest(import.meta.dirname)),
   root: 'src',
   platform: 'neutral',
@@ -13,3 +14,5 @@ export default defineConfig({
   deps: { neverBundle: [/^(?!@freshread\/core)[a-z@]/] },
   inputOptions: { resolve: { conditionNames: ['@freshread/source', 'import', 'default'] } },
 })
+
+export default [esm, commonJsBuild(import.meta.dirname, esm)]

@@ -1,8 +1,9 @@
 import { defineConfig } from 'tsdown'
+import { commonJsBuild } from '../../scripts/packaging/commonjs.ts'
 import { buildEntries } from '../../scripts/packaging/manifests.ts'
 import { readManifest } from '../../scripts/packaging/workspace.ts'
 
-export default defineConfig({
+const esm = defineConfig({
   entry: buildEntries(readManifest(import.meta.dirname)),
   root: 'src',
   platform: 'neutral',
@@ -11,3 +12,6 @@ export default defineConfig({
   sourcemap: true,
   deps: { neverBundle: [/^[a-z@]/] },
 })
+
+// `contract` needs vitest, which is an ES module.
+export default [esm, commonJsBuild(import.meta.dirname, esm, ['index', 'apiserver', 'testing', 'etcd'])]

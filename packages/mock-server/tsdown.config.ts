@@ -1,9 +1,13 @@
+import { join } from 'node:path'
 import { defineConfig } from 'tsdown'
 import { dataAsText } from '../../scripts/data-as-text.ts'
+import { commonJsBuild } from '../../scripts/packaging/commonjs.ts'
 import { buildEntries } from '../../scripts/packaging/manifests.ts'
 import { readManifest } from '../../scripts/packaging/workspace.ts'
 
-export default defineConfig({
+const node20 = join(import.meta.dirname, '../../scripts/packaging/node-20.ts')
+
+const esm = defineConfig({
   entry: buildEntries(readManifest(import.meta.dirname)),
   root: 'src',
   platform: 'neutral',
@@ -15,5 +19,14 @@ export default defineConfig({
   // package.json promises .mjs, whatever its type says.
   fixedExtension: true,
   deps: { neverBundle: [/^[a-z@]/] },
+  inputOptions: {
+    transform: { inject: { 'Map.groupBy': [node20, 'groupBy'], 'Promise.withResolvers': [node20, 'withResolvers'] } },
+  },
   plugins: [dataAsText],
 })
+
+// The other entry points need msw, vitest or Playwright, and run where ES modules load.
+export default [
+  esm,
+  commonJsBuild(import.meta.dirname, esm, ['index', 'hosts/http', 'hosts/matchers', 'explore/explore']),
+]

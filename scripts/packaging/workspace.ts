@@ -12,6 +12,8 @@ export type ExportTarget = string | { readonly [condition: string]: ExportTarget
 /** The fields of package.json that packaging reads. */
 export interface Manifest {
   readonly name: string
+  readonly version?: string
+  readonly type?: string
   readonly exports: Readonly<Record<string, ExportTarget>>
   readonly bin?: Readonly<Record<string, string>>
   readonly dependencies?: Readonly<Record<string, string>>

@@ -12,26 +12,40 @@ const SCRIPT_VARIABLE =
 export class Project {
   readonly directory: string
   readonly #path: string
+  /** Keeps the programs away from the developer's cluster and from /var/run/secrets. */
+  readonly #isolation: Readonly<Record<string, string>>
 
   /** @param nodeDirectory contains the `node` that runs every command */
   constructor(parent: string, nodeDirectory: string) {
     this.directory = mkdtempSync(join(parent, 'project-'))
     cpSync(join(import.meta.dirname, 'project'), this.directory, { recursive: true })
     writeFileSync(join(this.directory, 'package.json'), JSON.stringify({ private: true, type: 'module' }))
+    this.#isolation = {
+      KUBECONFIG: join(this.directory, 'kubeconfig'),
+      KUBERNETES_SERVICE_HOST: '',
+      FRESHREAD_NO_IN_CLUSTER: '1',
+    }
     // The checkout's tools must not hide a missing dependency.
     const systemPath = (process.env['PATH'] ?? '').split(delimiter).filter((entry) => !entry.includes('node_modules'))
     this.#path = [nodeDirectory, join(this.directory, 'node_modules/.bin'), ...systemPath].join(delimiter)
   }
 
-  /** Runs a command in the project, and throws with its output if it fails. */
-  run(command: string, ...args: readonly string[]): void {
+  /** Runs a command in the project and returns its output. Throws with the output if it fails. */
+  run(command: string, ...args: readonly string[]): string {
     const line = [command, ...args].join(' ')
     console.log(`  $ ${line}`)
     const inherited = Object.entries(process.env).filter(([name]) => !SCRIPT_VARIABLE.test(name))
     // Cached registry metadata can lack a version that a newly published package requires.
-    const env = { ...Object.fromEntries(inherited), PATH: this.#path, npm_config_prefer_online: 'true' }
+    const env = {
+      ...Object.fromEntries(inherited),
+      PATH: this.#path,
+      npm_config_prefer_online: 'true',
+      ...this.#isolation,
+    }
     try {
-      execFileSync(command, args, { cwd: this.directory, env, stdio: 'pipe', timeout: COMMAND_TIMEOUT_MS })
+      return execFileSync(command, args, { cwd: this.directory, env, stdio: 'pipe', timeout: COMMAND_TIMEOUT_MS })
+        .toString()
+        .trim()
     } catch (cause) {
       const { message, stdout } = cause as Error & { stdout?: Buffer }
       throw new Error(`${message}\n${stdout ?? ''}`, { cause })

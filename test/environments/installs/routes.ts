@@ -1,5 +1,5 @@
 // The installation routes of docs/install.md.
-import { readFileSync, writeFileSync } from 'node:fs'
+import { cpSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { runEtcd } from '../../../packages/core/src/storage/etcd/run-etcd.ts'
 import { externalTool } from '../../../scripts/external-tool.ts'
@@ -40,6 +40,7 @@ function verifyInference(project: Project, scope: '@freshread' | 'freshread'): v
 function verifyRootPackage(project: Project): void {
   project.run('freshread', ...staleRead('freshread'))
   project.run('node', 'entry-points.js')
+  project.run('node', '--no-experimental-require-module', '--require=freshread/mock-server/http', '--eval=0')
   project.run('node', TSC, ...TSC_FLAGS, 'entry-points.ts', 'types.ts')
   verifyInference(project, 'freshread')
 }
@@ -53,6 +54,41 @@ async function verifyEtcd(project: Project): Promise<void> {
   } finally {
     await etcd.stop()
   }
+}
+
+/** Runs connect.js against a server with TLS. */
+function verifyConnect(project: Project, ...runtime: readonly string[]): void {
+  project.run('freshread', 'run', '--', ...runtime, 'connect.js')
+}
+
+/** Runs the samples of the getting-started page, except those that it marks as needing a later Node. */
+function verifyGettingStarted(project: Project): void {
+  const sections = readFileSync(join(ROOT, 'docs/start.md'), 'utf8').split(/^#+ /m)
+  const text = sections.filter((section) => !section.includes('Node 22.12')).join('')
+  for (const [, sample] of text.matchAll(/^```[jt]s\n(.*?)^```$/gms)) {
+    writeFileSync(join(project.directory, 'sample.js'), sample!)
+    project.run('freshread', 'run', '--', 'node', 'sample.js')
+  }
+}
+
+/** Tests examples/service with ts-jest, then with babel-jest, which also runs commonjs.jest.cjs. */
+function verifyJest(project: Project, { tarballs }: Sources): void {
+  const path = (name: string): string => join(project.directory, name)
+  cpSync(join(ROOT, 'examples/service'), project.directory, { recursive: true })
+  project.run('npm', 'install', ...tarballs, '@babel/preset-typescript@7', '@babel/plugin-transform-modules-commonjs@7')
+  project.run('jest')
+
+  const babel = { presets: ['@babel/preset-typescript'], plugins: ['@babel/plugin-transform-modules-commonjs'] }
+  writeFileSync(path('babel.config.json'), JSON.stringify(babel))
+  cpSync(path('commonjs.jest.cjs'), path('src/commonjs.spec.js'))
+  project.run('npm', 'pkg', 'delete', 'jest.preset')
+  project.run('jest')
+  project.run('npm', 'run', 'build')
+}
+
+/** Yarn does not read npm's configuration. */
+function registry(project: Project): string {
+  return project.run('npm', 'config', 'get', 'registry')
 }
 
 function besidePeers(peers: readonly string[], check: readonly [command: string, ...args: string[]]): Route {
@@ -75,7 +111,49 @@ export const routes: readonly Route[] = [
       project.run('npm', 'install', ...tarballs)
       project.run('freshread', ...staleRead('@freshread'))
       verifyInference(project, '@freshread')
+      verifyConnect(project, 'node')
+      verifyConnect(project, 'node', '--no-experimental-require-module')
+      verifyGettingStarted(project)
       await verifyEtcd(project)
+    },
+  },
+  {
+    name: 'tarballs with --legacy-peer-deps',
+    verify(project, { tarballs }) {
+      project.run('npm', 'install', '--legacy-peer-deps', ...tarballs)
+      verifyConnect(project, 'node')
+    },
+  },
+  {
+    name: 'tarballs with Yarn 1',
+    verify(project, { tarballs }) {
+      project.run('npx', '-y', 'yarn@1', 'add', '--cache-folder=.cache', `--registry=${registry(project)}`, ...tarballs)
+      verifyConnect(project, 'node')
+    },
+  },
+  {
+    name: "tarballs with Yarn 4 and Plug'n'Play",
+    verify(project, { tarballs }) {
+      const yarn = (...args: string[]): string => project.run('npx', '-y', '-p', '@yarnpkg/cli-dist@4', 'yarn', ...args)
+      const settings = { npmRegistryServer: registry(project), enableGlobalCache: false, enableTelemetry: false }
+      writeFileSync(join(project.directory, '.yarnrc.yml'), JSON.stringify(settings))
+      yarn('add', ...tarballs)
+      yarn('freshread', 'run', '--', 'node', 'connect.js')
+    },
+  },
+  { name: 'Jest on Node 20', oldestNode: true, verify: verifyJest },
+  { name: 'Jest on Node 24', verify: verifyJest },
+  {
+    name: 'connect() on Node 20, Node 26, Bun and Deno',
+    oldestNode: true,
+    verify(project, { tarballs }) {
+      const node20 = project.run('node', '-p', 'process.execPath')
+      project.run('npm', 'install', ...tarballs, 'node@26', 'bun@1', 'deno@2')
+      verifyConnect(project, 'bun')
+      verifyConnect(project, 'deno', 'run', '--allow-all')
+      const others = ['.bin/node', '.bin/bun', 'deno/deno'].map((path) => join(project.directory, 'node_modules', path))
+      const runtimes = [node20, ...others].map((path) => `--runtime=${path}`)
+      console.log(project.run(process.execPath, join(ROOT, 'packages/client/test/kubeconfig/main.ts'), ...runtimes))
     },
   },
   {

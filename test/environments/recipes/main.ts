@@ -79,12 +79,12 @@ function cellsOf(code: number | null, output: string): string[] | undefined {
     const parts = JSON.parse(result) as Record<string, string>
     return PARTS.map((part) => (parts[part] === 'works' ? 'works' : `unsupported: ${reason(parts[part]!)}`))
   }
-  const isRefused = /@freshread\/\S+ is an ES module, which require\(\) cannot load here/.test(output)
-  return isRefused ? PARTS.map(() => 'unsupported: ESM only') : undefined
+  return undefined
 }
 
 /** The first sentence of a refusal, without the name of what refused. */
 function reason(message: string): string {
+  if (message.includes('is an ES module')) return 'ESM only'
   return message.split(/[.;] /)[0]!.replace(/^setupKubeServer /, '')
 }
 

@@ -1,6 +1,8 @@
 const { Informer, KubeClient } = require('@freshread/client')
 const { serve } = require('@freshread/mock-server/http')
-const { setupKubeServer } = require('@freshread/mock-server/msw')
 const { check } = require('./checks.cjs')
 
-test('FreshRead', () => check({ setup: setupKubeServer, serve, KubeClient, Informer }))
+// Without --experimental-vm-modules this throws, and the check uses serve().
+const setup = () => require('@freshread/mock-server/msw').setupKubeServer()
+
+test('FreshRead', () => check({ setup, serve, KubeClient, Informer }))

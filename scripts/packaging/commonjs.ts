@@ -1,0 +1,67 @@
+// The CommonJS build in dist/cjs/, for loaders whose require() cannot load an ES module, such as Jest's.
+import { readFileSync, readdirSync } from 'node:fs'
+import { isBuiltin } from 'node:module'
+import { join } from 'node:path'
+import type { Rolldown, UserConfig } from 'tsdown'
+import { dataAsText } from '../data-as-text.ts'
+import { buildEntries } from './manifests.ts'
+import { readManifest } from './workspace.ts'
+
+/**
+ * Derives a package's CommonJS build from its ES module build.
+ *
+ * @param entries the output names to build. Default: all
+ */
+export function commonJsBuild(directory: string, esm: UserConfig, entries?: readonly string[]): UserConfig {
+  const manifest = readManifest(directory)
+  const requirable = Object.keys(manifest.dependencies ?? {}).filter(
+    (name) => !isEsmOnly(join(directory, 'node_modules', name)),
+  )
+  const external = new Set([...requirable, ...Object.keys(manifest.peerDependencies ?? {})])
+  const isExternal = (specifier: string): boolean => isBuiltin(specifier) || external.has(packageName(specifier))
+  return {
+    ...esm,
+    entry: Object.fromEntries(
+      Object.entries(buildEntries(manifest)).filter(([name]) => entries?.includes(name) ?? true),
+    ),
+    format: 'cjs',
+    platform: 'node',
+    outDir: 'dist/cjs',
+    dts: false,
+    sourcemap: false,
+    checks: { legacyCjs: false },
+    deps: { neverBundle: isExternal, alwaysBundle: (specifier) => !isExternal(specifier), onlyBundle: false },
+    // Jest supports import() only behind a flag.
+    outputOptions: { dynamicImportInCjs: false, esModule: true, strict: true, comments: { jsdoc: false } },
+    plugins: [jsonAsText, inlinedLicenses],
+  }
+}
+
+/** The package that a specifier such as `@scope/name/subpath` refers to. */
+export function packageName(specifier: string): string {
+  return /^(@[^/]+\/)?[^/]*/.exec(specifier)![0]
+}
+
+function isEsmOnly(directory: string): boolean {
+  const { type, exports = {} } = readManifest(directory)
+  return type === 'module' && !JSON.stringify(exports).includes('"require"')
+}
+
+/** Without the deferred parsing, which rewrites ES module output. */
+const jsonAsText: Rolldown.Plugin = { name: dataAsText.name, load: dataAsText.load }
+
+/** Writes the version and licence of each inlined package to licenses.md. */
+const inlinedLicenses: Rolldown.Plugin = {
+  name: 'inlined-licenses',
+  generateBundle() {
+    const directories = [...this.getModuleIds()].flatMap(
+      (id) => /^.*\/node_modules\/(?:@[^/]+\/)?[^/]+/.exec(id.replaceAll('\\', '/')) ?? [],
+    )
+    const sections = [...new Set(directories)].sort().map((directory) => {
+      const { name, version } = readManifest(directory)
+      const files = readdirSync(directory).filter((file) => /^(licen[cs]e|notice)/i.test(file))
+      return [`# ${name} ${version}`, ...files.map((file) => readFileSync(join(directory, file), 'utf8'))].join('\n\n')
+    })
+    if (sections.length > 0) this.emitFile({ type: 'asset', fileName: 'licenses.md', source: sections.join('\n') })
+  },
+}
