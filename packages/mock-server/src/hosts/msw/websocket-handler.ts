@@ -30,10 +30,12 @@ export function webSocketHandler(server: KubeServer, match: UrlMatcher): WebSock
 async function connect(server: KubeServer, { client, info }: Connection, path: string): Promise<void> {
   const closed = new AbortController()
   client.addEventListener('close', () => closed.abort())
+  const init = toInit(info.protocols)
   const headers = withProtocolToken({
+    ...Object.fromEntries(new Headers(init.headers)),
     connection: 'Upgrade',
     upgrade: 'websocket',
-    'sec-websocket-protocol': [info.protocols ?? []].flat().join(', '),
+    'sec-websocket-protocol': [init.protocols ?? []].flat().join(', '),
   })
   const query = client.url.search.slice(1)
   const response = await server.handle({ method: 'GET', path, query, headers, signal: closed.signal, local: true })
@@ -45,6 +47,16 @@ async function connect(server: KubeServer, { client, info }: Connection, path: s
   Object.defineProperty(socket, 'protocol', { get: () => session.protocol ?? '', set() {} })
   socket.addEventListener('open', () => session.onOpen(peerOf(client)), { once: true })
   forwardEvents(client, session)
+}
+
+interface WebSocketInit {
+  readonly protocols?: string | string[] | undefined
+  readonly headers?: Record<string, string>
+}
+
+/** Node's WebSocket also accepts an object with headers, which MSW reports as the protocols. */
+function toInit(argument: WebSocketInit | WebSocketInit['protocols']): WebSocketInit {
+  return typeof argument === 'object' && !Array.isArray(argument) ? argument : { protocols: argument }
 }
 
 function forwardEvents(client: Client, session: WebSocketSession): void {
