@@ -48,7 +48,7 @@ describe('attachFreshRead', () => {
     const response = await instance.get(LIST, { params: { limit: 5, resourceVersion: '0' } })
     await instance.get(`${LIST}?limit=5`, { params: { labelSelector: 'a=b' } })
     expect(paths().slice(1)).toEqual([
-      `${LIST}?limit=5&resourceVersion=7&resourceVersionMatch=NotOlderThan`,
+      `${LIST}?resourceVersion=7&resourceVersionMatch=NotOlderThan`,
       `${LIST}?limit=5&labelSelector=a=b&resourceVersion=7&resourceVersionMatch=NotOlderThan`,
     ])
     expect(response.config).toMatchObject({

@@ -162,6 +162,8 @@ function withUrl(config: Config, url: string, bare: BareInstance): Config {
     delete params[name]
     if (query.has(name)) params[name] = query.get(name)
   }
+  // The session drops the limit that the server ignores at resourceVersion=0.
+  if (!query.has('limit')) delete params['limit']
   const pinned = { ...config, params }
   return urlOf(pinned, bare) === url ? pinned : { ...config, url, baseURL: '', params: undefined }
 }

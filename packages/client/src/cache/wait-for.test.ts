@@ -1,9 +1,10 @@
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { type Cluster, settle, startCluster } from '../../test/cluster.ts'
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { BASE, type Cluster, settle, startCluster } from '../../test/cluster.ts'
 import { clientOf } from '../../test/kube.ts'
+import { KubeClient } from '../api/kube-client.ts'
 import { hasCondition } from './object-state.ts'
 import { rolloutStatusOf } from './rollout-status.ts'
-import { waitFor, waitForCondition, waitForDeletion, waitForRollout } from './wait-for.ts'
+import { waitFor, waitForCondition, waitForDeletion, waitForJob, waitForRollout } from './wait-for.ts'
 
 describe('against a server', () => {
   let cluster: Cluster
@@ -69,6 +70,54 @@ describe('against a server', () => {
     await expect(run(waitForCondition(maps, 'a', 'Ready'))).rejects.toThrow('namespaces "typo" not found')
     await expect(run(waitFor(maps, 'a', Boolean, limits))).rejects.toThrow('namespaces "typo" not found')
     await expect(run(waitForDeletion(maps.in(''), 'a'))).rejects.toThrow('A namespace is required')
+  })
+
+  it.each([
+    ['', ['default', 'kube-system'], undefined],
+    ['default', ['kube-system'], undefined],
+    ['kube-system', ['default', 'kube-system'], 'kube-system'],
+    ['', ['kube-system'], 'kube-system'],
+  ])('across namespaces, with the default %j and objects in %j, follows %s', async (namespace, existing, expected) => {
+    const warn = vi.fn()
+    const { session } = clientOf(cluster, { warn })
+    const fetch = (url: string, init: RequestInit) => cluster.fetch(new Request(url, init))
+    const maps = new KubeClient({ baseURL: BASE, session, namespace, fetch }).resource('v1', 'configmaps')
+    for (const each of existing) await run(maps.in(each).create({ metadata: { name: 'a' } }))
+    const found = run(waitFor(maps, 'a', Boolean))
+    if (expected) expect(await found).toHaveProperty('metadata.namespace', expected)
+    else await expect(found).rejects.toThrow('A namespace is required for configmaps')
+    expect(warn).toHaveBeenCalledTimes(expected ? 1 : 0)
+  })
+
+  it('warns of an unknown option, and needs no namespace for a cluster-scoped object', async () => {
+    const warn = vi.fn()
+    await run(
+      waitFor(clientOf(cluster, { warn }).resource('v1', 'namespaces'), 'default', Boolean, { timeout: 5 } as object),
+    )
+    expect(warn.mock.calls).toEqual([['waitFor: ignoring unknown option "timeout"; did you mean "timeoutMs"?']])
+  })
+
+  it.each([
+    [['SuccessCriteriaMet', 'Complete'], { kind: 'Job' }],
+    [['FailureTarget', 'Failed'], { name: 'JobFailedError', job: { kind: 'Job' } }],
+    [['FailureTarget'], { message: 'Job default/a was deleted before its result was seen' }],
+  ])('ends the wait for a Job that reaches %j and is then deleted', async (types, expected) => {
+    const jobs = resource('batch/v1', 'jobs')
+    await expect(run(waitForJob(jobs, 'a'))).rejects.toMatchObject({ code: 404 })
+    await run(
+      jobs.create({ metadata: { name: 'a' }, spec: { template: { spec: { ...spec, restartPolicy: 'Never' } } } }),
+    )
+    const outcome = waitForJob(jobs, 'a').catch((error: unknown) => error)
+    await expect(run(waitForJob(jobs, 'a', limits))).rejects.toThrow('waiting for Job default/a to finish')
+    const startTime = '2026-01-01T00:00:00Z'
+    const conditions = types.map((type) => ({ type, status: 'True' }))
+    await run(
+      jobs.status.patch('a', {
+        status: { conditions, startTime, ...(types.includes('Complete') && { completionTime: startTime }) },
+      }),
+    )
+    await run(jobs.delete('a', { propagationPolicy: 'Background' }))
+    expect(await run(outcome)).toMatchObject(expected)
   })
 
   it('treats selector syntax in a name as text', async () => {

@@ -1,0 +1,110 @@
+import { type HttpMethod, IsomorphicFetchHttpLibrary, RequestContext } from '@kubernetes/client-node'
+import { create } from 'axios'
+import * as undici from 'undici'
+import { beforeEach, describe, expect, it } from 'vitest'
+import {
+  PODS,
+  type RecordingServer,
+  instantSession,
+  startRecordingServer,
+  throttled,
+} from '../../test/recording-server.ts'
+import { KubeClient } from '../api/kube-client.ts'
+import { standardSignal } from '../lib/signal.ts'
+import { attachFreshRead } from './axios.ts'
+import { freshReadHttpLibrary } from './client-node/http-library.ts'
+import { wrapFetch } from './fetch.ts'
+import { freshReadInterceptor } from './undici.ts'
+
+let server: RecordingServer
+beforeEach(async () => {
+  server = await startRecordingServer()
+  return server.close
+})
+
+/** Like that of the abort-controller package, it has no `reason` or `throwIfAborted`. */
+class PolyfilledSignal extends EventTarget {
+  aborted = false
+
+  abort(): void {
+    this.aborted = true
+    this.dispatchEvent(new Event('abort'))
+  }
+}
+
+/** Stands in for node-fetch and the fetch of Node 20, which accept a polyfill. undici 7 rejects one. */
+const tolerantFetch: typeof fetch = (url, init) => fetch(url, { ...init, signal: standardSignal(init?.signal)! })
+
+class TolerantLibrary extends IsomorphicFetchHttpLibrary {
+  override send(request: RequestContext) {
+    request.setSignal(standardSignal(request.getSignal())!)
+    return super.send(request)
+  }
+}
+
+const path = `${PODS}/a`
+
+describe.each<[string, (signal: AbortSignal) => Promise<unknown>]>([
+  ['fetch', (signal) => wrapFetch(tolerantFetch, instantSession())(server.url + path, { signal })],
+  [
+    'KubeClient',
+    (signal) =>
+      new KubeClient({ baseURL: server.url, session: instantSession() }).request(
+        { method: 'GET', path },
+        { signal, timeoutMs: Infinity },
+      ),
+  ],
+  [
+    'undici',
+    (signal) =>
+      undici.request(server.url + path, {
+        signal,
+        dispatcher: new undici.Agent().compose(freshReadInterceptor(instantSession())),
+      }),
+  ],
+  [
+    'axios',
+    (signal) => {
+      const instance = create({ responseType: 'stream', proxy: false })
+      attachFreshRead(instance, instantSession())
+      return instance.get(server.url + path, { signal })
+    },
+  ],
+  [
+    'client-node',
+    (signal) => {
+      const request = new RequestContext(server.url + path, 'GET' as HttpMethod)
+      request.setSignal(signal)
+      return freshReadHttpLibrary(instantSession(), new TolerantLibrary()).send(request).toPromise()
+    },
+  ],
+])('%s', (_, get) => {
+  it('retries and aborts with a polyfilled signal', async () => {
+    const signal = new PolyfilledSignal()
+    server.replies.push(throttled, () => signal.abort())
+    await expect(get(signal as never)).rejects.toHaveProperty('name', expect.stringMatching(/^(Abort|Canceled)Error$/))
+    expect(server.requests).toHaveLength(2)
+  })
+
+  it.each([200, 503])('disconnects from a %i response of 700 MiB without retrying', async (status) => {
+    const closed = Promise.withResolvers()
+    server.replies.push((response) =>
+      response
+        .on('close', closed.resolve)
+        .writeHead(status, { 'content-length': 700 * 2 ** 20 })
+        .write('{'),
+    )
+    await expect(get(new AbortController().signal)).rejects.toThrow('exceeds the limit of 500 MiB')
+    await closed.promise
+    expect(server.requests).toHaveLength(1)
+  })
+})
+
+it('stops reading a body of undeclared length at the limit', async () => {
+  const mebibyte = new Uint8Array(2 ** 20)
+  let sent = 0
+  const body = new ReadableStream({ pull: (stream) => (++sent > 700 ? stream.close() : stream.enqueue(mebibyte)) })
+  const fetch = wrapFetch(async () => new Response(body), instantSession())
+  await expect(fetch(server.url + path)).rejects.toThrow(RangeError)
+  expect(sent).toBeLessThan(505)
+})
