@@ -5,8 +5,19 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { packTarballs } from '../../../scripts/packaging/tarballs.ts'
+import { run } from '../project.ts'
 import { releases } from '../releases.ts'
-import { createProject, run } from './project.ts'
+import { createProject } from './project.ts'
+
+/** Released tests that race real time, by file. Only these are retried; an incompatibility fails every attempt. */
+const RACING_TESTS = {
+  // Expects a stale read within a lag of 500 ms.
+  'examples/express/express.test.ts': 'shows an order that one process has taken',
+  // Gives React one second to render.
+  'examples/react-query/jsdom.test.ts': 'lists, adds and lists again in jsdom',
+  // In 3ce9822, it can find the button enabled before React has disabled it.
+  'examples/react-query/react-query.test.ts': 'shows a note in the list at once',
+}
 
 const { values, positionals } = parseArgs({
   options: { recipes: { type: 'boolean' }, languages: { type: 'string' } },
@@ -30,10 +41,13 @@ else rmSync(folder, { recursive: true })
 function commandsFor(project: string): string[][] {
   const [recipes, languages] = ['examples/recipes/main.ts', 'examples/other-languages/run']
   const has = (file: string): boolean => existsSync(join(project, file))
+  const vitest = ['vitest', 'run', '--maxWorkers=1']
+  const racingFiles = Object.keys(RACING_TESTS).filter(has)
+  const racingTitles = Object.values(RACING_TESTS).join('|')
   return [
     ['tsc'],
-    // Some released tests race real time and cannot be edited. An incompatibility fails every attempt.
-    ['vitest', 'run', '--maxWorkers=1', '--retry=2', 'examples/', 'scripts/readme.test.ts'],
+    [...vitest, '-t', `^(?!.*(${racingTitles}))`, 'examples/', 'scripts/readme.test.ts'],
+    ...(racingFiles.length > 0 ? [[...vitest, '--retry=2', '-t', racingTitles, ...racingFiles]] : []),
     ['node', 'examples/demo/main.ts'],
     ...(values.recipes && has(recipes) ? [['node', recipes]] : []),
     ...(values.languages && has(languages) ? [[languages, ...values.languages.split(',')]] : []),

@@ -1,0 +1,85 @@
+// A release's tests import its source files. Each of those is replaced by a module that re-exports the file's public
+// names from today's tarballs, so the tests run unchanged.
+import { cpSync, globSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { dirname, join, relative } from 'node:path'
+import { PUBLIC_PACKAGES } from '../../../scripts/packaging/workspace.ts'
+import { dependenciesOf, extractRelease, install, writeFiles, type Versions } from '../project.ts'
+import { expectedDifferences } from './expected-differences.ts'
+import { readModule } from './modules.ts'
+import { PublicApi } from './public-api.ts'
+import { excludedFiles, RELEASE, skippedTests, testHelpers, UNTYPED_FILES } from './selection.ts'
+
+const SUPPORT_PATHS = ['compatibility', 'conformance', 'scripts', 'package.json', 'tsconfig.base.json']
+const TEST_CODE = /\.test\.ts$|test-support\.ts$/
+
+export function createProject(project: string, tarballs: Versions): void {
+  const paths = PUBLIC_PACKAGES.map((name) => `packages/${name}`)
+  extractRelease(project, RELEASE, [...paths, ...SUPPORT_PATHS])
+  const folders = paths.map((path) => join(project, path))
+  const dependencies: Versions = Object.assign({}, ...folders.map(dependenciesOf), tarballs)
+  const api = new PublicApi(folders)
+  const find = (pattern: string): string[] => globSync(pattern, { cwd: project }).sort()
+  const sources = new Set(
+    find('packages/*/src/**/*.ts').flatMap((file) => (TEST_CODE.test(file) ? [] : join(project, file))),
+  )
+
+  const tests = find('packages/**/*.test.ts').filter((file) => !(file in excludedFiles))
+  const publicTests = tests.filter((file) => !importsInternals(join(project, file), sources, api))
+  const include = [...new Set([...publicTests, ...skippedTests.map(({ file }) => file)])]
+  const replacements = [...sources].map((file) => [relative(project, file), reexports(project, file, api)])
+
+  // With its manifest in place, a package's own name would resolve to the release.
+  for (const file of find('packages/*/{package,tsconfig}.json')) rmSync(join(project, file))
+  cpSync(join(project, 'packages'), join(project, 'original'), { recursive: true })
+  for (const file of ['selection.ts', 'skip-tests.ts']) cpSync(join(import.meta.dirname, file), join(project, file))
+  applyExpectedDifferences(project)
+  const setupFiles = ['./scripts/seed-properties.ts', './skip-tests.ts']
+  const test = { include, setupFiles, testTimeout: 60_000, hookTimeout: 60_000, execArgv: ['--expose-gc'] }
+  writeFiles(project, {
+    ...Object.fromEntries(replacements),
+    'vitest.config.js': `export default ${JSON.stringify({ test })}`,
+    'tsconfig.json': JSON.stringify({
+      extends: './tsconfig.base.json',
+      compilerOptions: { types: ['node'] },
+      files: [...find('packages/**/*.test-d.ts'), ...publicTests.filter((file) => !UNTYPED_FILES.test(file))],
+    }),
+  })
+  install(project, dependencies)
+}
+
+/** Whether a test, or its support code, imports a value that is neither public nor a test helper. */
+function importsInternals(test: string, sources: ReadonlySet<string>, api: PublicApi): boolean {
+  const files = new Set([test])
+  for (const file of files) {
+    for (const binding of readModule(file).imports.filter(({ isType }) => !isType)) {
+      if (!sources.has(binding.file)) files.add(binding.file)
+      else if (!api.find(binding) && !isTestHelper(binding.file, binding.name)) return true
+    }
+  }
+  return false
+}
+
+function isTestHelper(file: string, name: string): boolean {
+  return Object.entries(testHelpers).some(([path, names]) => file.endsWith(path) && names.includes(name))
+}
+
+/** The replacement of a source file. Its other internal values are left out, so no test can pass on released code. */
+function reexports(project: string, file: string, api: PublicApi): string {
+  const entryPoint = api.entryPoints.get(file)
+  if (entryPoint !== undefined) return `export * from '${entryPoint}'`
+  const original = relative(dirname(file), join(project, 'original', relative(join(project, 'packages'), file)))
+  const lines = [...readModule(file).exports.keys()].map((name) => {
+    if (isTestHelper(file, name)) return `export { ${name} } from '${original}'`
+    const found = api.find({ file, name, isType: true }) ?? { file: original, name, isType: true }
+    return `export ${found.isType ? 'type ' : ''}{ ${found.name} as ${name} } from '${found.file}'`
+  })
+  return lines.join('\n')
+}
+
+function applyExpectedDifferences(project: string): void {
+  for (const { file, before, after } of expectedDifferences) {
+    const parts = readFileSync(join(project, file), 'utf8').split(before)
+    if (parts.length === 1) throw new Error(`expected-differences.ts: ${RELEASE}:${file} does not contain ${before}`)
+    writeFileSync(join(project, file), parts.join(after))
+  }
+}
