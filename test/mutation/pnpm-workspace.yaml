@@ -1,0 +1,2 @@
+# A separate workspace, so that only `pnpm mutation` installs Stryker.
+packages: []

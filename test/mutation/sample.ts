@@ -1,0 +1,36 @@
+import { hash } from 'node:crypto'
+import { readFileSync } from 'node:fs'
+import { Instrumenter } from '@stryker-mutator/instrumenter'
+
+interface Position {
+  readonly line: number
+  readonly column: number
+}
+
+/** Lines and columns count from 1, as in Stryker's results. */
+export interface Mutant {
+  readonly fileName: string
+  readonly location: { readonly start: Position; readonly end: Position }
+  readonly replacement: string
+}
+
+const silent = new Proxy({}, { get: () => () => false }) as ConstructorParameters<typeof Instrumenter>[0]
+
+/** Every mutant that Stryker can create in these files, in a random order that the seed determines. */
+export async function shuffledMutants(files: readonly string[], seed: string): Promise<Mutant[]> {
+  const sources = files.map((name) => ({ name, content: readFileSync(name, 'utf8'), mutate: true }))
+  const options = { plugins: null, excludedMutations: [], ignorers: [] }
+  const { mutants } = await new Instrumenter(silent).instrument(sources, options)
+  return mutants
+    .map(({ id, fileName, location: { start, end }, replacement }) => ({
+      fileName,
+      location: { start: oneBased(start), end: oneBased(end) },
+      replacement,
+      rank: hash('sha256', `${seed} ${id}`),
+    }))
+    .sort((a, b) => (a.rank < b.rank ? -1 : 1))
+}
+
+function oneBased({ line, column }: Position): Position {
+  return { line: line + 1, column: column + 1 }
+}
