@@ -6,7 +6,7 @@ import { withCancellation } from './cancellation.ts'
 import { CandidateQueue } from './candidate-queue.ts'
 import { Coverage } from './coverage.ts'
 import { explainNondeterminism, report } from './failure.ts'
-import { HotLoopError } from './hot-loop.ts'
+import { findPacedLoop, findTimestampLoop, type Probe } from './hot-loop-probes.ts'
 import { checkOptions, type ExploreOptions, type SearchSettings } from './options.ts'
 import { randomFrom } from '../lib/random.ts'
 import { Run } from './run.ts'
@@ -104,7 +104,9 @@ class Explorer {
   }
 
   async runOnly(schedule: Schedule): Promise<Exploration> {
-    const { requests } = await this.#expectToPass(schedule)
+    const result = await this.#expectToPass(schedule)
+    await this.#expectNoLoop(findPacedLoop, schedule, result)
+    const { requests } = result
     return { schedules: 1, equivalent: 0, complete: false, unexplored: [], requests: requests.length, unmet: [] }
   }
 
@@ -119,9 +121,9 @@ class Explorer {
     for (let candidate = queue.take(); candidate !== undefined; candidate = queue.take()) {
       candidate.played = true
       const result = await this.#runCandidate(candidate, search)
-      const kinds = candidate.schedule.map((event) => splitEvent(event).kind)
-      for (const kind of kinds) injected.add(faultPoints[kind]!.fault)
-      if (kinds.every((kind) => kind === 'idle')) await this.#probeClock(candidate.schedule, result)
+      for (const event of candidate.schedule) injected.add(faultPoints[splitEvent(event).kind]!.fault)
+      await this.#expectNoLoop(findPacedLoop, candidate.schedule, result)
+      await this.#expectNoLoop(findTimestampLoop, candidate.schedule, result)
       if (!result.known) schedules++
       requests = Math.max(requests, result.requests.length)
     }
@@ -140,18 +142,17 @@ class Explorer {
     throw await report(this.#options, shortest.schedule, shortest.result)
   }
 
-  /**
-   * Repeats a run with a clock that moves. Otherwise requests take no time, so a rewritten timestamp changes nothing and
-   * its loop ends. The checks are left out, because they may expect exact times.
-   */
-  async #probeClock(schedule: Schedule, { clockSteps = [] }: RunResult): Promise<void> {
+  /** Probes cost extra runs, so they follow only the fault-free run and those with actors on an idle program. */
+  async #expectNoLoop(find: typeof findPacedLoop, schedule: Schedule, result: RunResult): Promise<void> {
     if (this.#time.isOutside || this.#scenario.hotLoopLimit === Infinity) return
-    const scenario = { ...this.#scenario, always: undefined, eventually: undefined, coverage: new Coverage(undefined) }
-    for (const ms of clockSteps) {
-      const probe = [...schedule, { request: schedule.at(-1)?.request ?? 1, name: `tick ${ms} ms` }]
-      const result = await new Run(scenario, this.#world, this.#time, unqueued(probe)).run()
-      if (result.failure?.error instanceof HotLoopError) throw await report(this.#options, probe, result)
-    }
+    if (schedule.some((event) => splitEvent(event).kind !== 'idle')) return
+    const loop = await find(schedule, result, this.#probe)
+    if (loop !== undefined) throw await report(this.#options, loop.schedule, loop.result)
+  }
+
+  readonly #probe: Probe = (schedule, rewrite) => {
+    const unchecked = { always: undefined, eventually: undefined, coverage: new Coverage(undefined) }
+    return new Run({ ...this.#scenario, ...unchecked, rewrite }, this.#world, this.#time, unqueued(schedule)).run()
   }
 
   readonly #run = (candidate: Candidate, search?: Search): Promise<RunResult> =>

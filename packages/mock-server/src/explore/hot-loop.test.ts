@@ -104,8 +104,41 @@ describe('no hot loop is reported for', () => {
 
   test('a finite loop, if the limit is raised', async () => {
     const reconcile: Reconcile = async (widget, api) => (widget.status?.count === 40 ? undefined : counter(widget, api))
-    await expect(check({ reconcile })).rejects.toThrow('raise the option hotLoopLimit')
+    await expect(check({ reconcile })).rejects.toThrow('set hotLoopLimit: Infinity')
     expect(await check({ reconcile }, { hotLoopLimit: Infinity })).toMatchObject({ complete: true })
+  })
+})
+
+describe('an update every 100 ms', () => {
+  const paced = (waitsForEvent: boolean) =>
+    explore({
+      setup,
+      schedules: { only: '' },
+      async run({ fetch, server, signal }) {
+        const path = '/apis/example.com/v1/namespaces/default/widgets'
+        const events = (await fetch(`${path}?watch=1`)).body!.getReader()
+        const headers = { 'content-type': 'application/merge-patch+json' }
+        const ping = { method: 'GET', path: '/livez/ping', query: '', headers: {}, body: undefined, signal }
+        while (!signal.aborted) {
+          if (waitsForEvent) await events.read()
+          await new Promise((resolve) => setTimeout(resolve, 100))
+          // Cheap requests bring the run to its cut-off sooner.
+          for (let count = 0; count < 20; count++) await server.handle(ping)
+          await fetch(`${path}/a/status`, {
+            method: 'PATCH',
+            headers,
+            body: JSON.stringify({ status: { time: now() } }),
+          })
+        }
+      },
+    })
+
+  test('is a hot loop if its watch event triggers the next', async () => {
+    await expect(paced(true)).rejects.toThrow('hot loop: PATCH widgets/a/status')
+  })
+
+  test('is a heartbeat otherwise', async () => {
+    expect((await paced(false)).requests).toBeGreaterThan(1000)
   })
 })
 

@@ -7,7 +7,7 @@ import type { VirtualTime } from './virtual-time.ts'
 const FREE_CHANGES = 20
 
 /** How many rounds of a loop its trace shows. */
-const SHOWN_ROUNDS = 3
+export const SHOWN_ROUNDS = 3
 
 /** The program's writes keep triggering further writes. */
 export class HotLoopError extends Error {
@@ -15,9 +15,9 @@ export class HotLoopError extends Error {
 
   constructor(label: string, changes: number) {
     super(
-      `explore: hot loop: ${label} changed the cluster ${changes.toLocaleString('en-US')} times without a pause. ` +
+      `explore: hot loop: ${label} changed the cluster ${changes.toLocaleString('en-US')} times and did not stop. ` +
         'Each write probably triggers the next reconcile through a watch. Write only when the state differs, or ' +
-        'filter your own updates with a predicate. If the loop does end, raise the option hotLoopLimit.',
+        'filter your own updates with a predicate. If the loop does end, set hotLoopLimit: Infinity.',
     )
   }
 }

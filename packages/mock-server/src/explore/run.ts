@@ -142,8 +142,10 @@ export class Run {
       if (this.#world.frozen) await this.#endFaults()
       const isCutOff = call === maxCalls || this.#requests.length >= maxRequests
       if (isCutOff) this.#coverage.recordCutOff()
+      const isCutOffWhileWatching = isCutOff && this.#world.openWatches > 0
       await this.#checkEventually()
-      return { trace: this.#trace, requests: this.#requests, clockSteps: this.#hotLoop.clockSteps(!isCutOff) }
+      const clockSteps = this.#hotLoop.clockSteps(!isCutOff)
+      return { trace: this.#trace, requests: this.#requests, clockSteps, isCutOffWhileWatching }
     } catch (ended) {
       if (!(ended instanceof Ended)) throw ended
       const result = { trace: this.#trace, requests: this.#requests }
@@ -388,7 +390,7 @@ export class Run {
     const { result, entry } =
       outcome !== undefined && 'response' in outcome
         ? { result: Promise.resolve(outcome.response), entry: undefined }
-        : await this.#world.send(request, by)
+        : await this.#world.send(this.#scenario.rewrite?.(request, number) ?? request, by)
     this.#open++
     void result.then((response) => {
       this.#open--

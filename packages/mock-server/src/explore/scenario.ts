@@ -32,6 +32,8 @@ export interface Scenario {
   /** Idle milliseconds after which a program that does not return is considered finished. */
   readonly patience: number
   readonly hotLoopLimit: number
+  /** Changes a request before it is served. */
+  readonly rewrite?: ((request: KubeRequest, number: number) => KubeRequest) | undefined
   /** The enabled events. */
   readonly possible: readonly [string, FaultPoint][]
 }
@@ -42,6 +44,7 @@ export interface RunResult {
   readonly requests: readonly KubeRequest[]
   /** The clock steps, in milliseconds, under which this run's writes might become a hot loop. */
   readonly clockSteps?: readonly number[]
+  readonly isCutOffWhileWatching?: boolean
   readonly known?: true
   readonly failure?: { readonly error: unknown; readonly check: Check }
 }

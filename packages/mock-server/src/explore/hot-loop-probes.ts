@@ -1,0 +1,71 @@
+import type { KubeRequest } from '../apiserver/endpoints/wire/message.ts'
+import type { Schedule } from '../control/schedule.ts'
+import { HotLoopError, SHOWN_ROUNDS } from './hot-loop.ts'
+import type { RunResult, Scenario } from './scenario.ts'
+import type { FailingRun } from './shrink.ts'
+import type { Line } from './trace.ts'
+
+/** Repeats a run without the checks, which may expect exact times and real writes. */
+export type Probe = (schedule: Schedule, rewrite?: Scenario['rewrite']) => Promise<RunResult>
+
+/** A run that is cut off is taken to be in its steady state after this many requests. */
+const STEADY_AFTER = 500
+
+/** Updates of one object that are at least this far apart count as a heartbeat, whatever triggers them. */
+const HEARTBEAT_MS = 1_000
+
+/** Updates depend on their own watch events if they become this many times rarer without them. */
+const SLOWDOWN = 10
+
+/** Requests take no time, so a rewritten timestamp changes nothing and its loop ends. This lets the clock move. */
+export async function findTimestampLoop(
+  schedule: Schedule,
+  { clockSteps = [] }: RunResult,
+  probe: Probe,
+): Promise<FailingRun | undefined> {
+  for (const ms of clockSteps) {
+    const ticking = [...schedule, { request: schedule.at(-1)?.request ?? 1, name: `tick ${ms} ms` }]
+    const result = await probe(ticking)
+    if (result.failure?.error instanceof HotLoopError) return { schedule: ticking, result }
+  }
+  return undefined
+}
+
+/**
+ * A loop with a debounce or a slow reconcile waits for timers, as a fast heartbeat does. This turns its updates into
+ * dry runs, which cause no watch events: a heartbeat goes on, and a loop stops.
+ */
+export async function findPacedLoop(
+  schedule: Schedule,
+  result: RunResult,
+  probe: Probe,
+): Promise<FailingRun | undefined> {
+  if (!result.isCutOffWhileWatching) return undefined
+  const updates = steadyUpdates(result)
+  const last = updates.at(-1)
+  const rounds = updates.filter(({ text }) => text === last!.text)
+  if (last === undefined || rounds.length < SLOWDOWN) return undefined
+  const durationMs = last.time - rounds[0]!.time
+  if (durationMs === 0 || durationMs >= (rounds.length - 1) * HEARTBEAT_MS) return undefined
+
+  const muted = await probe(schedule, (request, number) =>
+    number > STEADY_AFTER && isUpdate(request) ? { ...request, query: `dryRun=All&${request.query}` } : request,
+  )
+  const remaining = steadyUpdates(muted).filter(({ time }) => time <= last.time)
+  if (muted.failure !== undefined || remaining.length * SLOWDOWN > updates.length) return undefined
+
+  const { lines } = result.trace
+  const all = lines.filter(({ text }) => text === last.text)
+  result.trace.truncate(lines.indexOf(all[SHOWN_ROUNDS - 1]!) + 1)
+  return { schedule, result: { ...result, failure: { check: 'run', error: new HotLoopError(last.text, all.length) } } }
+}
+
+function steadyUpdates({ trace, requests }: RunResult): Line[] {
+  return trace.lines.filter(
+    ({ request = 0, response }) => request > STEADY_AFTER && response !== undefined && isUpdate(requests[request - 1]!),
+  )
+}
+
+function isUpdate({ method, path }: KubeRequest): boolean {
+  return (method === 'PUT' || method === 'PATCH') && !path.startsWith('/apis/coordination.k8s.io/')
+}
