@@ -45,11 +45,13 @@ server.disconnect()
 /** Alternates the two, so that each ratio compares batches that ran under the same load. */
 async function compare(name: string, plain: Get, withSession: Get): Promise<void> {
   if (!name.includes(values.only)) return
+  // A list costs several times as much as an object.
+  const count = Math.ceil(Number(values.requests) / (name.endsWith('list') ? 5 : 1))
   const baselines: number[] = []
   const ratios: number[] = []
   for (let round = -WARM_UP_ROUNDS; round < Number(values.rounds); round++) {
-    const baseline = await cpuMicroseconds(plain)
-    const measured = await cpuMicroseconds(withSession)
+    const baseline = await cpuMicroseconds(plain, count)
+    const measured = await cpuMicroseconds(withSession, count)
     if (round < 0) continue
     baselines.push(baseline)
     ratios.push(measured / baseline)
@@ -60,8 +62,7 @@ async function compare(name: string, plain: Get, withSession: Get): Promise<void
   )
 }
 
-async function cpuMicroseconds(get: Get): Promise<number> {
-  const count = Number(values.requests)
+async function cpuMicroseconds(get: Get, count: number): Promise<number> {
   const before = process.cpuUsage()
   for (let i = 0; i < count; i++) await get()
   const { user, system } = process.cpuUsage(before)

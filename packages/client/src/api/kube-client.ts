@@ -34,9 +34,9 @@ export interface KubeClientOptions {
   readonly fetch?: (url: string, init: RequestInit) => Promise<Response>
   /** An axios instance to send with instead. Its interceptors, agents and defaults apply, and it is not modified. */
   readonly axios?: AxiosLike
-  /** Creates the sockets for exec and WebSocket watches. Default: the global `WebSocket`. */
+  /** Creates the sockets for exec, port-forward and `watchTransport`. Default: the global `WebSocket`. */
   readonly webSocket?: WebSocketFactory
-  /** `websocket` avoids the browser limit of six HTTP/1.1 connections per origin. Default `fetch`. */
+  /** For watches and followed logs. `websocket` avoids a browser's limit of six connections per origin. Default `fetch`. */
   readonly watchTransport?: 'fetch' | 'websocket'
 }
 
