@@ -1,6 +1,6 @@
 import { FreshReadSession, KubeClient } from '@freshread/client'
 import { createKubeServer, FakeClock, type Images } from '@freshread/mock-server'
-import { afterAll, beforeEach, expect, it } from 'vitest'
+import { afterAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 import { deploy } from './deploy.ts'
 import { runJob } from './run-job.ts'
 
@@ -40,6 +40,8 @@ it('returns the exit code of a failed Job', async () => {
 })
 
 it('rolls back an image that crashes, while the old pods keep running', async () => {
+  const warn = vi.spyOn(console, 'warn').mockReturnValue()
+  onTestFinished(() => warn.mockRestore())
   await server.load(`
 apiVersion: apps/v1
 kind: Deployment
@@ -60,6 +62,7 @@ spec:
     .toEqual(['web:1 running', 'web:1 running', 'web:2 CrashLoopBackOff'])
 
   await clock.step(29_000)
+  expect(warn).toHaveBeenCalledWith(expect.stringContaining('is stuck after 3 s: CrashLoopBackOff'))
   expect(await failure).toBe('web:2 did not become ready; rolled back to web:1')
   expect(await podStates()).toEqual(['web:1 running', 'web:1 running'])
 })

@@ -1,5 +1,6 @@
 import { Informer } from '@freshread/client'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { expectWarning } from '../../../../../test/setup/warnings.ts'
 import { plainPod, startCluster } from '../../../test/cluster.ts'
 import { createKubeServer, type ContainerContext, type Images } from '../../index.ts'
 import { ImageRegistry } from './images.ts'
@@ -72,6 +73,7 @@ describe('pod lifecycle', () => {
   })
 
   it('backs off from 10 s up to 5 min, and keeps the previous log', async () => {
+    expectWarning('is stuck after 3 s: CrashLoopBackOff')
     const { run, step, container, log } = await setUp({
       app: ({ restartCount }) => {
         throw new Error(`crash ${restartCount}`)
@@ -151,6 +153,7 @@ describe('pod lifecycle', () => {
   })
 
   it('keeps an unknown command running, except in an init container or Job', async () => {
+    expectWarning('is not simulated')
     const { run, api, list } = await setUp()
     await api('jobs').create({
       metadata: { name: 'j' },
@@ -242,6 +245,7 @@ describe('images', () => {
   })
 
   it('backs off from a failing pull, and follows changes of the image', async () => {
+    expectWarning('does not match "app:bad"')
     const { kube, run, pods, container, events, log } = await setUp({ 'app:bad': { pullError: 'not found' } })
     const setImage = (image: string) => pods.patch('p', { spec: { containers: [{ name: 'app', image }] } }, 'strategic')
     await run({ image: 'UPPER' })
@@ -382,6 +386,7 @@ describe('readiness and probes', () => {
   })
 
   it('passes probes that nothing simulates, after their initial delay', async () => {
+    expectWarning('command "redis-cli" is not simulated')
     const { run, step, container } = await setUp()
     await run({
       startupProbe: { tcpSocket: { port: 1 }, initialDelaySeconds: 5 },
@@ -443,6 +448,7 @@ describe('test controls', () => {
 
 describe('images without set-up', () => {
   it('creates the directories that a real image would have, and no others', async () => {
+    expectWarning('Assuming that the real image has it')
     const { run } = await setUp({ exact: { files: {} } })
     const securityContext = { readOnlyRootFilesystem: true }
     const containers = [
