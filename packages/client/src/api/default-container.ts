@@ -3,7 +3,7 @@ import { KubeError } from './kube-error.ts'
 import { requireNamespace } from './missing-namespace.ts'
 import { objectPath } from './paths.ts'
 import type { PodResource } from './pod-request.ts'
-import type { KindType } from './types/inference.ts'
+import type { Pod } from './types/objects.generated.ts'
 
 const ANNOTATION = 'kubectl.kubernetes.io/default-container'
 
@@ -32,14 +32,25 @@ export async function withDefaultContainer<T>(
 
 async function defaultContainer(pods: PodResource, name: string, limits: CallLimits): Promise<string | undefined> {
   const path = objectPath(pods, requireNamespace(pods), name)
-  const { metadata, spec } = await pods.client.request<KindType<'v1', 'Pod'>>({ method: 'GET', path }, limits)
-  const names = [spec?.containers, spec?.initContainers, spec?.ephemeralContainers].flatMap(
+  const pod = await pods.client.request<Pod>({ method: 'GET', path }, limits)
+  const chosen = defaultContainerOf(pod)
+  const annotated = pod.metadata?.annotations?.[ANNOTATION]
+  if (annotated && annotated !== chosen) {
+    pods.client.session.options.warn(
+      `FreshRead: Pod ${name} has no container "${annotated}", which ${ANNOTATION} names; using "${chosen}"`,
+    )
+  }
+  return chosen
+}
+
+/** The container that kubectl would choose. */
+export function defaultContainerOf(pod: Pod): string | undefined {
+  const names = containerNames(pod)
+  return names.find((name) => name === pod.metadata?.annotations?.[ANNOTATION]) ?? names[0]
+}
+
+export function containerNames({ spec }: Pod): string[] {
+  return [spec?.containers, spec?.initContainers, spec?.ephemeralContainers].flatMap(
     (list) => list?.map((container) => container.name) ?? [],
   )
-  const annotated = metadata?.annotations?.[ANNOTATION]
-  if (!annotated || names.includes(annotated)) return annotated || names[0]
-  pods.client.session.options.warn(
-    `FreshRead: Pod ${name} has no container "${annotated}", which ${ANNOTATION} names; using "${names[0]}"`,
-  )
-  return names[0]
 }

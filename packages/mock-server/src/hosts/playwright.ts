@@ -1,3 +1,4 @@
+import { setImmediate, setTimeout } from 'node:timers/promises'
 import {
   expect as baseExpect,
   test as base,
@@ -69,6 +70,7 @@ export const test: TestType<
     async ({ kubeServer }, use, testInfo) => {
       const { server, close: _, ...address } = kubeServer
       await server.reset()
+      await letClientsSeeClosedSockets()
       server.journal.clear()
       server.audit.clear()
       await use({ ...server, ...address })
@@ -80,3 +82,10 @@ export const test: TestType<
     { auto: true },
   ],
 })
+
+/** A reset closes all connections. Until a keep-alive pool has noticed, its next request would fail. */
+async function letClientsSeeClosedSockets(): Promise<void> {
+  await setTimeout(10)
+  // On a busy machine, the timer can fire before Node has polled the sockets.
+  await setImmediate()
+}

@@ -1,3 +1,4 @@
+import { containerNames, defaultContainerOf } from '../../api/default-container.ts'
 import { followPodLogs } from '../../api/pod-logs.ts'
 import type { PodResource } from '../../api/pod-request.ts'
 import type { Pod } from '../../api/types/objects.generated.ts'
@@ -51,6 +52,7 @@ export class LogTail {
   #finishedRun: number | undefined
   #stream: AbortController | undefined
   #retry: { readonly cancel: () => void; readonly conditions: string } | undefined
+  #wasReconnecting = false
   #retryMs = FIRST_RETRY_MS
 
   constructor(view: AnyView, target: LogTarget) {
@@ -81,7 +83,10 @@ export class LogTail {
     const { items, connection, error } = this.#view.getSnapshot()
     const pod = items && (findObject(items, pods.namespace, name) as Pod | undefined)
     if (pod && pod.metadata?.uid !== this.#podUid) this.#startOver(pod)
-    const run = pod && latestRun(pod, container)
+    // The outage that interrupted the watch may have left the stream open but dead.
+    if (this.#wasReconnecting && connection === 'live') this.#disconnect()
+    this.#wasReconnecting = connection === 'reconnecting'
+    const run = pod && latestRun(pod, container ?? defaultContainerOf(pod))
     // A change in the container or the connection ends the wait for a retry.
     const conditions = JSON.stringify([run, connection])
     if (this.#stream || this.#retry?.conditions === conditions) return
@@ -164,9 +169,7 @@ export class LogTail {
   }
 }
 
-function latestRun({ metadata, spec, status = {} }: Pod, requested: string | undefined): ContainerRun | undefined {
-  const annotated = metadata?.annotations?.['kubectl.kubernetes.io/default-container']
-  const container = requested ?? (spec?.containers.find(({ name }) => name === annotated) ?? spec?.containers[0])?.name
+function latestRun({ status = {} }: Pod, container: string | undefined): ContainerRun | undefined {
   const found = [status.containerStatuses, status.initContainerStatuses, status.ephemeralContainerStatuses]
     .flat()
     .find((candidate) => candidate?.name === container)
@@ -175,10 +178,8 @@ function latestRun({ metadata, spec, status = {} }: Pod, requested: string | und
   return { container: found.name, restartCount: found.restartCount, isRunning: !!found.state?.running }
 }
 
-function unknownContainer({ metadata, spec }: Pod, container: string | undefined): Error | undefined {
-  const names = [spec?.containers, spec?.initContainers, spec?.ephemeralContainers].flatMap((containers = []) =>
-    containers.map(({ name }) => name),
-  )
+function unknownContainer(pod: Pod, container: string | undefined): Error | undefined {
+  const names = containerNames(pod)
   if (container === undefined || names.includes(container)) return undefined
-  return new Error(`Pod ${metadata?.name} has no container "${container}"; choose one of ${names.join(', ')}`)
+  return new Error(`Pod ${pod.metadata?.name} has no container "${container}"; choose one of ${names.join(', ')}`)
 }

@@ -9,10 +9,16 @@ interface LiveSource {
   readonly current: () => unknown
 }
 
+interface Subscription extends LiveSource {
+  readonly unsubscribe: () => void
+  /** The last data that the query received from the view. */
+  received?: unknown
+}
+
 /** Indexed by query function, so that options from a render that never commits are simply collected. */
 const sources = new WeakMap<object, LiveSource>()
 const observedClients = new WeakSet<QueryClient>()
-const subscriptions = new WeakMap<Query, LiveSource & { readonly unsubscribe: () => void }>()
+const subscriptions = new WeakMap<Query, Subscription>()
 
 /** Updates the query that uses `queryFn` from `source`, whenever it has an enabled observer. */
 export function keepLive(queryClient: QueryClient, queryFn: object, source: LiveSource): void {
@@ -25,6 +31,9 @@ export function keepLive(queryClient: QueryClient, queryFn: object, source: Live
 function onQueryEvent(queryClient: QueryClient, event: QueryCacheNotifyEvent): void {
   const { query } = event
   if (event.type === 'updated') {
+    const subscription = subscriptions.get(query)
+    if (subscription && event.action.type === 'success' && !event.action.manual)
+      subscription.received = query.state.data
     // In early 5.x versions, a cancelled fetch restores the data from before it began.
     const mayHaveReverted = event.action.type === 'error' || event.action.type === 'setState'
     if (mayHaveReverted && query.state.status !== 'error') publish(queryClient, query)
@@ -49,11 +58,9 @@ function subscribe(queryClient: QueryClient, query: Query, source: LiveSource): 
   const { view, current } = source
   if (subscriptions.get(query)?.view.id === view.id) return
   unsubscribe(query)
-  let published = current()
   const onFrame = (): void => {
     // A change to another object, or to the connection, must not undo an optimistic update.
-    if (current() !== published) publish(queryClient, query)
-    published = current()
+    if (current() !== subscriptions.get(query)?.received) publish(queryClient, query)
   }
   subscriptions.set(query, { ...source, unsubscribe: subscribePerFrame(clockOf(view), view, onFrame) })
   // Without data, the query fetches, which also waits for the session's writes.
@@ -66,6 +73,9 @@ function unsubscribe(query: Query): void {
 }
 
 function publish(queryClient: QueryClient, query: Query): void {
-  const data = subscriptions.get(query)?.current()
-  if (data !== undefined && data !== query.state.data) queryClient.setQueryData(query.queryKey, data)
+  const subscription = subscriptions.get(query)
+  const data = subscription?.current()
+  if (!subscription || data === undefined) return
+  subscription.received = data
+  if (data !== query.state.data) queryClient.setQueryData(query.queryKey, data)
 }

@@ -88,6 +88,7 @@ async function play(openPage: typeof livePage, steps: readonly Step[]): Promise<
   const histories = { a: new History(), b: new History(), object: new History() }
   const existing = new Set<Name>()
   const violations: string[] = []
+  const cancels = steps.some(({ type }) => type === 'cancel')
   let writes = 0
 
   const render = (when: string): void => {
@@ -120,7 +121,7 @@ async function play(openPage: typeof livePage, steps: readonly Step[]): Promise<
       freshMutation(queryClient, own, () => write(own, step)),
     ).mutate(undefined)
     // A cancelled refetch shows nothing new.
-    if (steps.some(({ type }) => type === 'cancel')) return
+    if (cancels) return
     for (const history of step.name === 'a' ? [histories.a, histories.object] : [histories.b]) {
       history.position = Math.max(history.position, position)
     }
@@ -136,8 +137,11 @@ async function play(openPage: typeof livePage, steps: readonly Step[]): Promise<
     }
   }
 
-  // Frameworks render after the notification, not during it.
-  const stops = page.observers.map((observer) => observer.subscribe(() => queueMicrotask(() => render('on an update'))))
+  const onUpdate = (): void => render('on an update')
+  // In 5.0, a cancel restores older data. That is repaired after the notification, but before a framework renders.
+  const stops = page.observers.map((observer) =>
+    observer.subscribe(cancels ? () => queueMicrotask(onUpdate) : onUpdate),
+  )
   try {
     for (const step of steps) {
       if ('index' in step) network.deliverResponse(step.index)
@@ -178,6 +182,26 @@ const anyStep: fc.Arbitrary<Step> = fc.oneof(
   { weight: 1, arbitrary: fc.constant({ type: 'cancel' }) },
 )
 
+/** Another client changes a new object while the mutation's refetch is in flight. */
+const OVERTAKEN_REFETCH: Step[] = [
+  { type: 'response and event', index: 0 },
+  { type: 'response and event', index: 0 },
+  { type: 'write', name: 'b', change: 'set', isOwn: true },
+  { type: 'response and event', index: 0 },
+  { type: 'write', name: 'b', change: 'set', isOwn: false },
+  { type: 'event' },
+  { type: 'event' },
+]
+
+/** A fetch sees an object that is absent in the frames before and after it. */
+const SHORT_LIVED_OBJECT: Step[] = [
+  { type: 'response and event', index: 0 },
+  { type: 'frame' },
+  { type: 'write', name: 'a', change: 'set', isOwn: true },
+  { type: 'response and event', index: 0 },
+  { type: 'write', name: 'a', change: 'delete', isOwn: false },
+]
+
 it.each([
   ['followInformer', followedPage],
   ['live queries', livePage],
@@ -185,5 +209,5 @@ it.each([
   const holds = fc.asyncProperty(fc.array(anyStep, { maxLength: 40, size: 'max' }), async (steps) => {
     expect(await play(openPage, steps)).toEqual([])
   })
-  await fc.assert(holds, { numRuns: 30 })
+  await fc.assert(holds, { numRuns: 30, examples: [[OVERTAKEN_REFETCH], [SHORT_LIVED_OBJECT]] })
 })
