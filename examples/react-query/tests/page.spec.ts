@@ -1,0 +1,57 @@
+import { expect, test } from '@freshread/mock-server/playwright'
+import { deploymentOf } from '../src/manifest.ts'
+
+test.use({ kubeOptions: { cluster: { delays: 'realistic' } } })
+
+test.beforeEach(async ({ page, kube }) => {
+  await page.addInitScript((url) => sessionStorage.setItem('cluster', url), kube.url)
+  await page.goto('/')
+  await expect(page.getByRole('status')).toHaveText('Connection: live')
+})
+
+test('shows its own writes although the cache lags', async ({ page, kube }) => {
+  kube.control.lag(300)
+  await page.getByLabel('Name').fill('web')
+  await page.getByRole('button', { name: 'Create' }).click()
+  await expect(page.getByLabel('Name')).toBeEmpty()
+  // No waiting: the row is there as soon as the mutation has ended.
+  expect(await page.getByRole('rowheader').allTextContents()).toEqual(['web'])
+  await expect(page.getByRole('row')).toContainText('1/1 ready')
+  await page.getByRole('button', { name: 'Delete' }).click()
+  await expect(page.getByRole('row')).toHaveCount(0)
+  expect(kube).toHaveReceivedRequest({ verb: 'list', resource: 'deployments' }, { times: 1 })
+})
+
+test('stays usable with eight open logs', async ({ page, kube }) => {
+  await kube.load(deploymentOf('web', 8))
+  await expect(page.getByRole('log')).toHaveText(Array(8).fill('started'))
+  await page.getByRole('button', { name: 'Scale up' }).click()
+  await expect(page.getByRole('row')).toContainText('9/9 ready')
+})
+
+test('resumes after a server restart, and repeats no log line', async ({ page, kube }) => {
+  await kube.load(deploymentOf('web'))
+  await expect(page.getByRole('log')).toHaveText('started')
+  await kube.control.restart()
+  await kube.load(deploymentOf('api'))
+  await expect(page.getByRole('row')).toContainText(['1/1 ready', '1/1 ready'])
+  await expect(page.getByText('log live')).toHaveCount(2)
+  await expect(page.getByRole('log')).toHaveText(['started', 'started'])
+})
+
+test('reports an offline period, and catches up afterwards', async ({ page, context, kube }) => {
+  await context.setOffline(true)
+  await expect(page.getByRole('status')).toHaveText('Connection: reconnecting')
+  await kube.load(deploymentOf('web'))
+  await context.setOffline(false)
+  await expect(page.getByRole('status')).toHaveText('Connection: live')
+  await expect(page.getByRole('row')).toContainText('1/1 ready')
+})
+
+test('shows a missing permission until it is granted', async ({ page, kube }) => {
+  const allow = kube.control.fail({ status: 403, message: 'pods is forbidden', match: { resource: 'pods' } })
+  await page.reload()
+  await expect(page.getByRole('alert')).toContainText('pods is forbidden')
+  allow()
+  await expect(page.getByRole('heading')).toHaveText('Pods (0)')
+})

@@ -1,0 +1,46 @@
+// Usage: pnpm check:pages [oldest|newest]...
+// Tests the React example, the hooks and the Playwright fixture from the tarballs, at both ends of the supported ranges.
+import { cpSync, mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { requireBrowser } from '../../../scripts/browser/index.ts'
+import { readOptions } from '../../../scripts/options.ts'
+import { packTarballs } from '../../../scripts/packaging/tarballs.ts'
+import { ROOT } from '../../../scripts/packaging/workspace.ts'
+import { Project } from '../installs/project.ts'
+
+/** Packages that replace those in the example's package.json. */
+const VERSIONS: Readonly<Record<string, readonly string[]>> = {
+  oldest: [
+    'react@18.0.0',
+    'react-dom@18.0.0',
+    '@types/react@18',
+    '@types/react-dom@18',
+    '@tanstack/react-query@5.0.0',
+    '@playwright/test@1.39.0',
+  ],
+  newest: [],
+}
+
+const { positionals } = readOptions({ allowPositionals: true })
+process.env['CHROMIUM'] = (await requireBrowser()).executablePath
+const directory = mkdtempSync(join(tmpdir(), 'freshread-pages-'))
+try {
+  const tarballs = Object.values(packTarballs(directory))
+  for (const name of positionals.length > 0 ? positionals : Object.keys(VERSIONS)) {
+    const versions = VERSIONS[name]
+    if (!versions) throw new Error(`Unknown argument ${name}; expected oldest or newest`)
+    console.log(name)
+    const project = new Project(directory, dirname(process.execPath))
+    cpSync(join(ROOT, 'examples/react-query'), project.directory, { recursive: true })
+    cpSync(join(import.meta.dirname, 'tests'), join(project.directory, 'tests'), { recursive: true })
+    cpSync(join(ROOT, 'packages/client/test/react.test.ts'), join(project.directory, 'react.test.ts'))
+    project.run('npm', 'install', '--save-exact', ...tarballs, ...versions, 'vitest', 'jsdom')
+    project.run('tsc')
+    project.run('vitest', 'run', 'react.test.ts', '--testTimeout=60000')
+    project.run('playwright', 'test', '--workers=2', '--timeout=120000')
+    console.log('  ok')
+  }
+} finally {
+  rmSync(directory, { recursive: true, force: true })
+}
