@@ -6,6 +6,7 @@ import { http as mswHttp, HttpResponse } from 'msw'
 import { setupServer } from 'msw/node'
 import { fetch as undiciFetch } from 'undici'
 import { afterEach, describe, expect, it } from 'vitest'
+import { expectWarning } from '../../../../test/setup/warnings.ts'
 import { createKubeServer, type KubeServer } from '../server/kube-server.ts'
 import { kubeHandlers, setupKubeServer, type InterceptedKubeServer, type SetupKubeServerOptions } from './msw.ts'
 
@@ -209,6 +210,7 @@ describe('setupKubeServer', () => {
   })
 
   it('leaves the refusal of unhandled requests to a set-up of your own', async () => {
+    expectWarning('without a matching request handler')
     const real = await outside()
     const server = createKubeServer()
     const network = setupServer(...kubeHandlers(server))

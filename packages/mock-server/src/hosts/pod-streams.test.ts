@@ -19,6 +19,7 @@ import { Exec, KubeConfig, PortForward } from '@kubernetes/client-node'
 import { WebSocketHandler } from '@kubernetes/client-node/dist/web-socket-handler.js'
 import { WebSocket } from 'ws'
 import { describe, expect, it, onTestFinished } from 'vitest'
+import { allowWarning } from '../../../../test/setup/warnings.ts'
 import { startCluster } from '../../test/cluster.ts'
 import { POD, podWith, startPod } from '../../test/pod-streams.ts'
 import type { Images, KubeServer } from '../index.ts'
@@ -112,6 +113,7 @@ describe.each(Object.keys(hosts))('clients of a cluster through %s', (host) => {
 
 describe('a client from connect()', () => {
   it('waits for rollouts, and evicts pods within their budget', async () => {
+    allowWarning('ImagePullBackOff')
     const { client, pods, api, settled, step } = await start('connect() over TLS')
     const selector = { matchLabels: { app: 'a' } }
     await api('poddisruptionbudgets').create({ metadata: { name: 'a' }, spec: { selector, minAvailable: 1 } })

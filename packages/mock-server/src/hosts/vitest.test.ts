@@ -124,9 +124,12 @@ describe('a failed test', () => {
     vi.restoreAllMocks()
     expect(printed).toMatch(/#1 DELETE \S+configmaps\/a -> 404 NotFound/)
   })
+})
 
+// The option is on the suite, because vitest 3.2 drops the options of an extended test.
+describe('a retried test', { retry: 1 }, () => {
   let attempts = 0
-  test('is retried with a new server', { retry: 1 }, async ({ kube }) => {
+  test('gets a new server', async ({ kube }) => {
     vi.spyOn(console, 'error').mockReturnValue()
     expect(await remove()).toBe(404)
     await kube.load(MAP)

@@ -3,6 +3,7 @@ import type { AddressInfo } from 'node:net'
 import { http as mswHttp, HttpResponse } from 'msw-v2'
 import { setupServer } from 'msw-v2/node'
 import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest'
+import { expectWarning } from '../../../../../test/setup/warnings.ts'
 import { createKubeServer } from '../../server/kube-server.ts'
 
 vi.mock('msw', () => import('msw-v2'))
@@ -54,6 +55,7 @@ it('streams a watch through msw 2', async () => {
 })
 
 it('leaves the refusal of unhandled requests to msw 2', async () => {
+  expectWarning('without a matching request handler')
   let asked = 0
   const outside = createServer((_, response) => void response.end(String(++asked)))
   await new Promise<void>((resolve) => outside.listen(0, '127.0.0.1', resolve))
