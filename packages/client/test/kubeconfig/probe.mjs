@@ -1,6 +1,7 @@
 // Usage: RUNTIME probe.mjs OPTIONS_JSON
 // Prints what the server received from the built client. It never calls exit(), so a leaked connection fails the run.
 import assert from 'node:assert/strict'
+import { setTimeout } from 'node:timers/promises'
 import { connect } from '../../dist/node.mjs'
 
 const { action, ...options } = JSON.parse(process.argv[2])
@@ -14,6 +15,8 @@ const actions = {
     const controller = new AbortController()
     const quiet = (await kube.stream({ method: 'GET', path: '/quiet' }, { signal: controller.signal })).getReader()
     await quiet.read()
+    // Longer than the timeout of an idle HTTP/1.1 connection.
+    await setTimeout(5000)
     controller.abort()
     await assert.rejects(quiet.read(), { name: 'AbortError' })
     await assert.rejects(kube.request({ method: 'POST', path: '/truncated' }), /The connection to/)
