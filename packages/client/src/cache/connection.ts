@@ -22,7 +22,7 @@ const NETWORK_EVENTS = ['online', 'offline']
 interface ConnectionListener {
   onChange(state: ConnectionState): void
   /** The browser went online or offline. */
-  readonly onNetworkChange: () => void
+  onNetworkChange(): void
 }
 
 /** Tracks the state of an informer's watch, and for how long it has been down. */
@@ -47,13 +47,13 @@ export class Connection {
 
   start(): void {
     const target = globalThis as Partial<EventTarget>
-    for (const event of NETWORK_EVENTS) target.addEventListener?.(event, this.#listener.onNetworkChange)
+    for (const event of NETWORK_EVENTS) target.addEventListener?.(event, this.#onNetworkChange)
     this.#change('connecting')
   }
 
   stop(): void {
     const target = globalThis as Partial<EventTarget>
-    for (const event of NETWORK_EVENTS) target.removeEventListener?.(event, this.#listener.onNetworkChange)
+    for (const event of NETWORK_EVENTS) target.removeEventListener?.(event, this.#onNetworkChange)
     this.#change('stopped')
   }
 
@@ -79,6 +79,11 @@ export class Connection {
     this.lastError = error
     this.isRefused ||= isPermanent(error)
     this.recordClose(false)
+  }
+
+  readonly #onNetworkChange = ({ type }: Event): void => {
+    if (type === 'offline') this.recordClose(false)
+    this.#listener.onNetworkChange()
   }
 
   #change(state: ConnectionState): void {

@@ -200,8 +200,10 @@ it('reports its connection, clears the error on resuming, and retries when the b
   expect([states, informer.lastError]).toEqual([['reconnecting', 'live'], undefined])
   // A watch that the server ends after its timeout is renewed without a change of state.
   await cluster.clock.step(500_000)
+  expect(states).toHaveLength(2)
+  window.dispatchEvent(new Event('offline'))
   informer.stop()
-  expect(states).toEqual(['reconnecting', 'live', 'stopped'])
+  expect(states.slice(2)).toEqual(['reconnecting', 'stopped'])
 })
 
 it('keeps the identity of snapshots and objects until they change, and freezes them', async () => {
