@@ -6,6 +6,7 @@ import { isExclusive, scenarios } from '../cluster/scenarios/index.ts'
 import { systemClock } from '../../../packages/core/src/clock.ts'
 import { addOns } from '../../../packages/mock-server/src/cluster/bootstrap/add-ons.ts'
 import { volumeProvisioner } from '../../../packages/mock-server/src/cluster/controllers/volumes/provisioner.ts'
+import { Delays } from '../../../packages/mock-server/src/cluster/delays.ts'
 import type { ClusterContext } from '../../../packages/mock-server/src/cluster/framework/component.ts'
 import { ComponentManager } from '../../../packages/mock-server/src/cluster/framework/manager.ts'
 import type { ApiObject, Node } from '../../../packages/mock-server/src/cluster/framework/objects.ts'
@@ -29,7 +30,7 @@ export async function recordCluster(prefixes: readonly string[]): Promise<void> 
   const folder = join(runFolder(defaultPort), 'controllers')
   const manager = new ComponentManager({ baseURL: server.base, fetch, clock: systemClock }, { nodes: NODES })
   for (const component of [registerNodes, addOns, volumeProvisioner]) manager.add<unknown>('kubelet', component)
-  manager.add('kubelet', (context) => new Kubelet(context))
+  manager.add('kubelet', (context) => new Kubelet(context, new Delays(context)))
   const target = manager.add('recorder', realTarget)
   try {
     await server.start()
