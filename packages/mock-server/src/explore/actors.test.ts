@@ -78,6 +78,12 @@ describe('an actor on an idle program', () => {
     expect(await explore(scenario(600_000))).toMatchObject({ complete: true })
   })
 
+  test('injects no fault during that wait, because the program could not recover', async () => {
+    expect(await explore({ ...scenario(600_000), schedules: { faults: ['crash'], limit: 12 } })).toMatchObject({
+      unmet: [],
+    })
+  })
+
   test('is skipped if it throws', async () => {
     const others = { 'a user': async (kube: KubeServer) => expect((await kube.fetch(CHILD)).status).toBe(404) }
     expect(await explore({ ...scenario(Infinity), others })).toMatchObject({ complete: true })

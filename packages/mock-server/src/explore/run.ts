@@ -161,6 +161,7 @@ export class Run {
         return await this.#check('eventually')
       } catch {
         // The program may repair the change at its next periodic requeue instead of watching for it.
+        this.#cursor.close()
         await this.#follow(this.#process, Math.min(this.#time.timers.last, maxResyncMs))
       }
     }
