@@ -1,5 +1,5 @@
-import { readdirSync, readFileSync } from 'node:fs'
-import { dirname, join, relative } from 'node:path'
+import { globSync, readFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
 
 /** A package whose files stand in layers. */
 export interface LayeredPackage {
@@ -35,11 +35,9 @@ function isTest(file: string): boolean {
 /** All source files of a package with what they import, by path below its root. Tests may import anything. */
 function readGraph(root: string): Map<string, readonly string[]> {
   const graph = new Map<string, readonly string[]>()
-  for (const entry of readdirSync(root, { recursive: true, withFileTypes: true })) {
-    const path = join(entry.parentPath, entry.name)
-    const file = relative(root, path)
-    if (!entry.isFile() || !file.endsWith('.ts') || file.endsWith('.d.ts') || isTest(file)) continue
-    const targets = importsOf(readFileSync(path, 'utf8'))
+  for (const file of globSync('**/*.ts', { cwd: root, exclude: ['**/node_modules'] }).sort()) {
+    if (file.endsWith('.d.ts') || isTest(file)) continue
+    const targets = importsOf(readFileSync(join(root, file), 'utf8'))
       .map((target) => join(dirname(file), target))
       .filter((target) => target.endsWith('.ts') && !target.startsWith('..') && !isTest(target))
     graph.set(file, targets)
