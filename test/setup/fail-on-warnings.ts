@@ -1,12 +1,5 @@
 import { afterAll, aroundEach } from 'vitest'
-import { allowWarning, checkWarnings, clearWarnings, recordWarnings } from './warnings.ts'
-
-/** Intended warnings that their tests do not declare yet. */
-const UNDECLARED = [
-  ['backs off from a failing pull', 'does not match "app:bad"'],
-  ['gives programs that go on for ever', 'faults were never injected'],
-  ['leaves the refusal of unhandled requests', 'without a matching request handler'],
-] as const
+import { checkWarnings, clearWarnings, recordWarnings } from './warnings.ts'
 
 const stopRecording = recordWarnings()
 /** The failure callbacks of a test run after this file's hook. Their output must not fail the next test. */
@@ -16,7 +9,6 @@ let hasLastTestFailed = false
 aroundEach(async (runTest, { task }) => {
   if (hasLastTestFailed) clearWarnings()
   const { warn, error } = console
-  for (const [title, pattern] of UNDECLARED) if (task.name.startsWith(title)) allowWarning(pattern)
   await runTest()
   hasLastTestFailed = true
   if (task.result?.state === 'fail') return

@@ -3,7 +3,7 @@ import { deepStrictEqual } from 'node:assert'
 import { after, afterEach, test } from 'node:test'
 import { createKubeServer, FakeClock } from '@freshread/mock-server'
 import { FreshReadSession, KubeClient } from '../../../packages/client/src/index.ts'
-import { checkWarnings, recordWarnings } from '../../setup/warnings.ts'
+import { allowWarning, checkWarnings, recordWarnings } from '../../setup/warnings.ts'
 import { readRecording } from './recordings.ts'
 import { NODES, runScenario } from './scenario.ts'
 import { scenarios } from './scenarios/index.ts'
@@ -25,6 +25,8 @@ async function settle(_namespace: string, seconds: number): Promise<void> {
 
 for (const [name, scenario] of Object.entries(scenarios)) {
   test(name, async () => {
+    // Some scenarios leave pods unschedulable or unready on purpose.
+    allowWarning(/is stuck after .*(Unschedulable|ReadinessGatesNotReady)/)
     const session = new FreshReadSession({ clock, plainReads: 'keep', warn: () => {} })
     const client = new KubeClient({ baseURL: 'https://cluster.test', fetch: kube.fetch, session })
     deepStrictEqual(await runScenario({ client, settle }, name, scenario), readRecording(name))
