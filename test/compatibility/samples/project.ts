@@ -23,6 +23,9 @@ export function createProject(project: string, release: string, tarballs: Versio
       // These have their own compiler options, or are tooling that imports the release's sources.
       exclude: ['examples/recipes/types', 'examples/installs'],
     }),
+    // The runner of the documentation samples imports this entry point by its path.
+    'packages/mock-server/src/hosts/http.ts':
+      "export * from '../../../../node_modules/@freshread/mock-server/dist/hosts/http.mjs'",
     // The examples in other languages start the command line by this path.
     'packages/mock-server/src/cli/main.ts': "import '../../../../node_modules/.bin/freshread'",
   })
