@@ -6,20 +6,31 @@ permissions: { contents: read }
 jobs:
   test:
     runs-on: ubuntu-latest
-    strategy:
-      matrix: { node: [20, 24] }
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         # The compatibility checks read earlier releases from the history.
         with: { fetch-depth: 0 }
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
-        with: { node-version: '${{ matrix.node }}' }
+        # The oldest Node that can install the workspace. Its scripts then run on the Node 24 that it installs.
+        with: { node-version: 20 }
       - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
         with: { go-version: stable }
       # The tests against a real etcd and a real kubectl must not be skipped here.
       - run: FRESHREAD_REQUIRE=etcd,kubectl .ci/run
       - run: FRESHREAD_ETCD=$(.ci/install-etcd) npx -y pnpm@12.21.0 stress --seconds 120
       - run: npx -y pnpm@12.21.0 demo
+  older-node:
+    runs-on: ubuntu-latest
+    strategy:
+      fail-fast: false
+      matrix: { node: [20, 22] }
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+        with: { node-version: '${{ matrix.node }}' }
+      - run: npx -y pnpm@12.21.0 install --frozen-lockfile
+      - run: .ci/test-on-node ${{ matrix.node }}
+      - run: npx -y pnpm@12.21.0 recipes 'Node ${{ matrix.node }}'
   container:
     runs-on: ubuntu-latest
     steps:

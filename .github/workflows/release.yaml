@@ -20,5 +20,6 @@ jobs:
           package-manager-cache: false
       # It builds and packs them, too.
       - run: npx -y pnpm@12.21.0 check
+      - run: npx -y pnpm@12.21.0 check:released-tests
       - run: npx -y pnpm@12.21.0 --recursive --filter './packages/*' publish --access public --provenance --no-git-checks
         env: { NODE_AUTH_TOKEN: '${{ secrets.NPM_TOKEN }}' }

@@ -1,0 +1,27 @@
+# Peers have the range *, so a new release can break users while the lockfile keeps CI green.
+name: newest-peers
+on:
+  schedule: [{ cron: '0 4 * * 2' }]
+  workflow_dispatch:
+permissions: { contents: read }
+jobs:
+  test:
+    runs-on: ubuntu-latest
+    strategy:
+      fail-fast: false
+      matrix:
+        packages:
+          - '@kubernetes/client-node'
+          - '@opentelemetry/*'
+          - '@playwright/test playwright-core'
+          - '@tanstack/query-core @tanstack/react-query react react-dom'
+          - 'axios undici'
+          - 'msw @mswjs/interceptors'
+          - 'vitest'
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+      - run: npx -y pnpm@12.21.0 install --frozen-lockfile
+      - run: npx -y pnpm@12.21.0 update --recursive --latest ${{ matrix.packages }}
+      - run: git diff -- '*package.json'
+      - run: npx -y pnpm@12.21.0 typecheck
+      - run: FRESHREAD_REQUIRE=chromium npx -y pnpm@12.21.0 test
