@@ -21,10 +21,13 @@ export interface ReconcileResult {
 /** Reconciles an object or a key. If it throws, the error is emitted and it is retried with backoff. */
 export type Reconciler<Subject> = (subject: Subject, context: ReconcileContext) => Promise<ReconcileResult | void>
 
+/** Keeps a predicate for any object from widening `T`. The built-in `NoInfer` would need TypeScript 5.4. */
+type NotInferred<T> = T extends infer Same ? Same : never
+
 /** Options for one source of a controller. */
 export interface SourceOptions<T> {
   /** Skips the source's changes for which it returns false. Default: every change is reconciled. */
-  readonly predicate?: Predicate<T>
+  readonly predicate?: Predicate<NotInferred<T>>
 }
 
 /** The options that every controller accepts. */

@@ -1,25 +1,31 @@
-import { Controller, Informer, isConditionTrue } from '@freshread/client'
+import { Controller, Informer } from '@freshread/client'
 import { expect, onTestFinished, test } from 'vitest'
 import { plainPod, startCluster } from '../../test/cluster.ts'
 
 test('settled({ controllers }) follows work that passes between the cluster and a controller', async () => {
   const { kube, api, list } = await startCluster({ delays: 'realistic' })
   const controller = new Controller({
-    for: new Informer(api('pods')),
+    for: new Informer(api('replicasets')),
     debounceMs: 1000,
-    async reconcile(pod) {
-      const { name } = pod.metadata
-      if (isConditionTrue(pod, 'Ready') && name.length < 4) await api('pods').apply(plainPod(`${name}x`))
+    // The controller is idle while the cluster starts the pods.
+    predicate: (set) => set?.status.readyReplicas === set?.spec.replicas,
+    async reconcile({ spec: { replicas }, status }) {
+      if (status.readyReplicas === replicas && replicas < 4)
+        await api('replicasets').patch('a', { spec: { replicas: replicas + 1 } })
     },
   })
   const controllers = [controller]
-  await expect(kube.cluster.settled({ controllers, timeoutMs: 250 })).rejects.toThrow('pods to start; call run()')
+  await expect(kube.cluster.settled({ controllers, timeoutMs: 250 })).rejects.toThrow(
+    'replicasets to start; call run()',
+  )
   await expect(kube.cluster.settled({ controllers: ['namespace' as never] })).rejects.toThrow('array of Controller')
 
   const stop = new AbortController()
   onTestFinished(() => stop.abort())
   void controller.run({ signal: stop.signal })
-  await api('pods').create(plainPod('x'))
+  const labels = { app: 'a' }
+  const spec = { selector: { matchLabels: labels }, template: { metadata: { labels }, spec: plainPod('a').spec } }
+  await api('replicasets').create({ metadata: { name: 'a' }, spec })
   await kube.cluster.settled({ controllers })
-  expect((await list('pods')).map((pod) => isConditionTrue(pod, 'Ready'))).toEqual([true, true, true, true])
+  expect(await list('replicasets')).toMatchObject([{ status: { readyReplicas: 4 } }])
 })

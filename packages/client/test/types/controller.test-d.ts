@@ -1,0 +1,31 @@
+// Checked by `pnpm typecheck`, and never run.
+import {
+  Controller,
+  type ControllerOptions,
+  type KubeCache,
+  type KubeClient,
+  type KubeObject,
+  generationChanged,
+  labelsChanged,
+} from '@freshread/client'
+import type { Node, Pod } from '@freshread/client/types'
+import { expectTypeOf, test } from 'vitest'
+
+declare const kube: KubeClient
+declare const cache: KubeCache
+
+test('a predicate for any object keeps the type of the source', () => {
+  const nodes = cache.of(kube.resource('v1', 'nodes'))
+  new Controller({
+    for: cache.of(kube.resource('v1', 'pods')),
+    predicate: generationChanged,
+    reconcile: async (pod) => void expectTypeOf(pod).toEqualTypeOf<Pod>(),
+  })
+    .watches(nodes, (node) => node.spec?.podCIDRs ?? [], { predicate: labelsChanged })
+    .owns(nodes, { predicate: (node) => expectTypeOf(node).toEqualTypeOf<Node | undefined>() })
+})
+
+test('options for one kind are options for any object', () => {
+  const widen = (options: ControllerOptions<Pod>): ControllerOptions<KubeObject> => options
+  expectTypeOf(widen).returns.toHaveProperty('informer')
+})
