@@ -195,3 +195,16 @@ it('follows a server that is restored to an older state', async () => {
   unsubscribe()
   informer.stop()
 })
+
+it('keeps the identity of followed rows when one is added before them', async () => {
+  await run(maps.create(map('b')))
+  const informer = new Informer(maps, selection)
+  followInformer(queryClient, informer)
+  await run(informer.start().whenSynced())
+  const rows = (): ConfigMap[] => queryClient.getQueryData(listQuery(maps, selection).queryKey)!.items
+  const [b] = rows()
+  await run(maps.create(map('a')))
+  await run(informer.waitForSession())
+  expect(rows()[1]).toBe(b)
+  informer.stop()
+})

@@ -4,6 +4,7 @@ import { inServerOrder } from '../../cache/store.ts'
 import type { KubeList, KubeObject } from '../../protocol/kube-types.ts'
 import { isComparable } from '../../protocol/resource-version.ts'
 import { type KubeQueryKey, keyOf } from './keys.ts'
+import { withOptions } from './override-options.ts'
 import { correctResponses, isSettling, restartRead } from './query-function.ts'
 import { only, refetch } from './refetch.ts'
 
@@ -144,11 +145,18 @@ export class InformerFollower<T extends KubeObject> {
     const stored = followed.stored(shown)
     if (!stored || isSettling(query)) return
     if (followed.isList || status === 'success') {
-      if (this.#hasReached(shown)) this.#queryClient.setQueryData(query.queryKey, stored)
+      if (this.#hasReached(shown)) this.#write(query, stored, followed)
     } else if (status === 'error' && fetchStatus === 'idle') {
       // A 404 has no version, so only the server knows whether the stored object is newer.
       this.#refetch(query)
     }
+  }
+
+  #write(query: Query, data: Data, { isList }: FollowedQuery): void {
+    const write = (): void => void this.#queryClient.setQueryData(query.queryKey, data)
+    if (!isList || typeof query.options.structuralSharing === 'function') return write()
+    // The default sharing compares rows by index, and would copy every row after an added or deleted one.
+    withOptions(query, { structuralSharing: false }, write)
   }
 
   #list(shown: Data): KubeList<T> {

@@ -1,5 +1,6 @@
 import type { Query, QueryClient, QueryFilters } from '@tanstack/query-core'
 import { isNotFound } from '../../api/kube-error.ts'
+import { withOptions } from './override-options.ts'
 import { isSettling, restartRead } from './query-function.ts'
 
 /** TanStack Query's default, which is none on a server. */
@@ -32,7 +33,8 @@ async function fetchAgain(queryClient: QueryClient, query: Query): Promise<void>
   // Cancelling a first or unobserved fetch could reject a pending `fetchQuery`.
   const mayCancel = query.state.data !== undefined && query.isActive()
   const isRestarted = query.state.fetchStatus === 'fetching' && !mayCancel && restartRead(query)
-  if (!isRestarted) withoutNotFoundRetries(query, () => replaceFetch(queryClient, query))
+  const retry = unlessNotFound(query.options.retry)
+  if (!isRestarted) withOptions(query, { retry }, () => replaceFetch(queryClient, query))
   await untilFetched(queryClient, query)
 }
 
@@ -55,19 +57,6 @@ async function untilFetched(queryClient: QueryClient, query: Query): Promise<voi
         resolve()
       })
     })
-  }
-}
-
-/** TanStack Query has no retry option for a single refetch, so this swaps the query's options while the fetch starts. */
-function withoutNotFoundRetries(query: Query, startFetch: () => void): void {
-  const { options } = query
-  if (!options || !Reflect.set(query, 'options', { ...options, retry: unlessNotFound(options.retry) })) {
-    throw new TypeError('FreshRead cannot set Query.options in this version of TanStack Query; install version 5')
-  }
-  try {
-    startFetch()
-  } finally {
-    query.options = options
   }
 }
 
