@@ -9,4 +9,22 @@ interface ExpectedDifference {
   readonly after: string
 }
 
-export const expectedDifferences: readonly ExpectedDifference[] = []
+const IGNORED_LIMIT =
+  'The server ignores `limit` with resourceVersion=0. Keeping it with another version truncated the list.'
+
+export const expectedDifferences: readonly ExpectedDifference[] = [
+  {
+    file: 'packages/client/src/adapters/axios.test.ts',
+    kind: 'corrected result',
+    reason: IGNORED_LIMIT,
+    before: '?limit=5&resourceVersion=7&',
+    after: '?resourceVersion=7&',
+  },
+  {
+    file: 'packages/client/src/session/version-tracker.test.ts',
+    kind: 'corrected result',
+    reason: IGNORED_LIMIT,
+    before: "'?continue=x', '?limit=1',",
+    after: "'?continue=x', '',",
+  },
+]
