@@ -80,6 +80,9 @@ function environment(dir: string, namespace: string, env: NodeJS.ProcessEnv = {}
     KUBECACHEDIR: join(dir, 'cache'),
     KUBECTL: process.env['KUBECTL'] ?? 'kubectl',
     NS: namespace,
+    // kubectl exits within moments, so collecting its garbage only costs time.
+    GOGC: 'off',
+    GOMEMLIMIT: '512MiB',
     LANG: 'C',
     TZ: 'UTC',
     TERM: 'dumb',
