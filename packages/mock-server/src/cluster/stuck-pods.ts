@@ -2,6 +2,7 @@ import { startTimer } from '@freshread/core/apiserver'
 import { isPodReady } from './controllers/common/pods.ts'
 import type { ClusterContext } from './framework/component.ts'
 import { isPodTerminal, keyOf, type Pod } from './framework/objects.ts'
+import type { Obstacle } from './kubelet/container-types.ts'
 import type { Kubelet } from './kubelet/kubelet.ts'
 import { SCHEDULER_NAME } from './scheduler/scheduler.ts'
 import { Warnings } from './warnings.ts'
@@ -10,12 +11,6 @@ import { Warnings } from './warnings.ts'
 const FIRST_CHECK_MS = 3000
 const SLOW_INIT_MS = 48_000
 const STARTING = ['ContainerCreating', 'PodInitializing']
-
-/** Why a pod makes no progress. Replicas with the same `reason` share one warning. */
-export interface Obstacle {
-  readonly reason?: string | undefined
-  readonly message?: string | undefined
-}
 
 /** Prints why a pod does not become ready or go away, which a test would otherwise only see as a timeout. */
 export function reportStuckPods(context: ClusterContext, kubelet: Kubelet): void {

@@ -7,6 +7,12 @@ export type Waiting = NonNullable<ContainerState['waiting']>
 /** A sidecar is an init container with `restartPolicy: Always`. */
 export type ContainerRole = 'init' | 'sidecar' | 'app' | 'ephemeral'
 
+/** Why a pod makes no progress. Replicas with the same `reason` share one warning. */
+export interface Obstacle {
+  readonly reason?: string | undefined
+  readonly message?: string | undefined
+}
+
 /** Records Events about one container. */
 export interface ContainerEvents {
   normal(reason: string, message: string): void
