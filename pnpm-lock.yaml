@@ -44,6 +44,9 @@ importers:
       '@tanstack/query-core':
         specifier: '*'
         version: 5.108.9
+      asn1js:
+        specifier: ^4.0.0
+        version: 4.1.0
       axios:
         specifier: '*'
         version: 1.21.1(debug@4.4.3(supports-color@7.2.0))(supports-color@7.2.0)
@@ -390,6 +393,9 @@ importers:
       '@sinonjs/fake-timers':
         specifier: ^15.5.0
         version: 15.5.0
+      asn1js:
+        specifier: ^4.0.0
+        version: 4.1.0
       commander:
         specifier: ^14.0.3
         version: 14.0.3
