@@ -27,4 +27,11 @@ export const expectedDifferences: readonly ExpectedDifference[] = [
     before: "'?continue=x', '?limit=1',",
     after: "'?continue=x', '',",
   },
+  {
+    file: 'packages/mock-server/src/cluster/kubelet/kubelet.test.ts',
+    kind: 'corrected result',
+    reason: 'A container with only `args` reported success without warning that nothing ran.',
+    before: `register it as "ghcr.io/acme/report"'),`,
+    after: `register it as "ghcr.io/acme/report"'), ...Array(2).fill(expect.stringContaining('is not simulated')),`,
+  },
 ]
