@@ -1,11 +1,5 @@
 import { type Command, InvalidArgumentError, Option } from 'commander'
-import {
-  CLUSTER_MODES,
-  DEFAULT_MAX_PODS,
-  MAX_NODES,
-  type ClusterDelays,
-  type ClusterOptions,
-} from '../cluster/options.ts'
+import { CLUSTER_MODES, MAX_NODES, type ClusterDelays, type ClusterOptions } from '../cluster/options.ts'
 import { several, wholeNumber } from './flag-values.ts'
 import { loadImages } from './images-flag.ts'
 
@@ -31,7 +25,7 @@ export function addClusterFlags(command: Command): void {
     ).choices(CLUSTER_MODES),
     clusterFlag(
       '--max-pods <n>',
-      `Pod count at which controllers create no more (default: ${DEFAULT_MAX_PODS})`,
+      'Pod count at which controllers create no more (default: as many as fit in the heap)',
     ).argParser(wholeNumber(1, 2 ** 31 - 1)),
   ]) {
     command.addOption(option)

@@ -53,7 +53,7 @@ export interface ClusterOptions {
    *   succeed, other containers become ready, and LoadBalancers get an address.
    */
   readonly mode?: 'guess' | 'strict' | 'chart'
-  /** Controllers create no pods beyond this total, so that the server does not run out of memory. Default 20,000. */
+  /** Controllers create no pods beyond this total. Default: as many as fit in the heap, at 60 kB each. */
   readonly maxPods?: number
   /** Makes the cluster take time, so that code that forgets to wait or to retry fails. Default: no delays. */
   readonly delays?: 'realistic' | ClusterDelays
@@ -64,8 +64,6 @@ export interface ClusterOptions {
 }
 
 export const CLUSTER_MODES: readonly NonNullable<ClusterOptions['mode']>[] = ['guess', 'strict', 'chart']
-
-export const DEFAULT_MAX_PODS = 20_000
 
 /** Upstream's limit. */
 export const MAX_NODES = 5000

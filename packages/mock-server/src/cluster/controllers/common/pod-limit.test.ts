@@ -1,4 +1,5 @@
-import { expect, it } from 'vitest'
+import v8 from 'node:v8'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import { captureWarnings, startCluster } from '../../../../test/cluster.ts'
 import { jobSpec, runTasks, workload } from '../../../../test/workloads.ts'
 
@@ -26,4 +27,15 @@ it('maxPods stops concurrent controllers at the limit, also behind a frozen cach
   await api('replicasets').patch('web', { spec: { replicas: 5 } })
   await step(1000)
   expect(await list('replicasets.apps')).toMatchObject([{ status: { readyReplicas: 5 } }])
+})
+
+it('maxPods defaults to what fits in the heap', async () => {
+  const statistics = { ...v8.getHeapStatistics(), heap_size_limit: 250_000 }
+  const spy = vi.spyOn(v8, 'getHeapStatistics').mockReturnValue(statistics)
+  onTestFinished(() => spy.mockRestore())
+  const warnings = captureWarnings()
+  const { api, step } = await startCluster()
+  await api('replicasets').create(workload('web', { replicas: 5 }))
+  await step(0)
+  expect(warnings).toEqual([expect.stringContaining('limit of 4 pods')])
 })

@@ -2,11 +2,22 @@ import { KubeError, type Informer } from '@freshread/client'
 import { onceForEach } from '../../../lib/memoize.ts'
 import type { ClusterContext } from '../../framework/component.ts'
 import { keyOf, type ApiObject, type Pod } from '../../framework/objects.ts'
-import { DEFAULT_MAX_PODS } from '../../options.ts'
 import { Warnings } from '../../warnings.ts'
 
 /** A workload that can never fit stops here: soon, but late enough for a quota or a failing pod to stop it first. */
 const OVERSIZED_PODS = 500
+
+/** A small pod, with its Events, its history and its copies in informers. */
+const HEAP_BYTES_PER_POD = 60_000
+/** V8's usual limit, for runtimes that do not report one. */
+const DEFAULT_HEAP_BYTES = 4 * 2 ** 30
+
+/** A fixed default would refuse workloads that a larger heap can run. */
+function podsThatFitInHeap(): number {
+  const heapBytes = globalThis.process?.getBuiltinModule?.('node:v8').getHeapStatistics().heap_size_limit
+  // Bun reports a small figure that it does not enforce.
+  return Math.floor((heapBytes && !('Bun' in globalThis) ? heapBytes : DEFAULT_HEAP_BYTES) / HEAP_BYTES_PER_POD)
+}
 
 type Workload = ApiObject & { spec?: { replicas?: number; parallelism?: number; completions?: number } }
 
@@ -26,7 +37,7 @@ export class PodLimit {
 
   constructor(context: ClusterContext) {
     this.#pods = context.informer('pods')
-    this.#max = context.options.maxPods ?? DEFAULT_MAX_PODS
+    this.#max = context.options.maxPods ?? podsThatFitInHeap()
   }
 
   /** @throws KubeError 403 instead of calling `create`, so that controllers report it like an exceeded quota */
