@@ -1,7 +1,16 @@
 import type { TcpSocket } from '../adapters/undici-internals.ts'
 import { type Clock, startTimer, systemClock } from '../lib/clock.ts'
 import { onAbort } from '../lib/signal.ts'
-import type { WebSocketLike } from './websocket.ts'
+
+/** The part of the WebSocket API that is used. The platform's, undici's and that of `ws` all fit. */
+export interface WebSocketLike {
+  binaryType: string
+  readonly protocol: string
+  readonly bufferedAmount: number
+  send(data: Uint8Array<ArrayBuffer>): void
+  close(): void
+  addEventListener(type: 'open' | 'message' | 'error' | 'close', listener: (event: object) => void): void
+}
 
 /** Methods of the `ws` package that the standard WebSocket lacks. */
 interface FlowControl {

@@ -2,17 +2,9 @@ import { findTcpSocket } from '../adapters/undici-internals.ts'
 import { type Clock, startTimer } from '../lib/clock.ts'
 import { abortable } from '../lib/deadline.ts'
 import { isBrowserFetch } from '../lib/platform.ts'
-import { MessageReceiver } from './websocket-messages.ts'
+import { MessageReceiver, type WebSocketLike } from './websocket-messages.ts'
 
-/** The part of the WebSocket API that is used. The platform's, undici's and that of `ws` all fit. */
-export interface WebSocketLike {
-  binaryType: string
-  readonly protocol: string
-  readonly bufferedAmount: number
-  send(data: Uint8Array<ArrayBuffer>): void
-  close(): void
-  addEventListener(type: 'open' | 'message' | 'error' | 'close', listener: (event: object) => void): void
-}
+export type { WebSocketLike }
 
 /** Creates a WebSocket that is still connecting. `url` starts with `ws:` or `wss:`. */
 export type WebSocketFactory = (
