@@ -57,9 +57,9 @@ class SessionDispatcher {
   readonly #session: Requester
   readonly #dispatch: Dispatch
   /** Set for a Client or a pool. Unlike an Agent, these ignore a request's `origin` and do not require one. */
-  #origin: string | null | undefined
-  /** Keeps the pins of a dispatcher apart if it does not reveal its origin, as a mock does not. */
-  #placeholder: string | undefined
+  readonly #origin: string | null | undefined
+  /** For requests without an origin. */
+  #learnedOrigin: string | undefined
 
   constructor(session: Requester, dispatch: Dispatch, origin: string | null | undefined) {
     this.#session = session
@@ -71,7 +71,7 @@ class SessionDispatcher {
     const request = new UndiciRequest(options)
     // A request to a forward proxy has the whole URL as its path.
     const origin = options.path.startsWith('/')
-      ? (this.#origin ?? options.origin?.toString().replace(/\/$/, '') ?? this.#placeholder)
+      ? (this.#origin ?? options.origin?.toString().replace(/\/$/, '') ?? this.#learnedOrigin)
       : ''
     if (origin === undefined) return this.#sendAndLearnOrigin(request, signal)
     return this.#run(request, origin, signal, (path) => this.#attempt(request, path, signal))
@@ -89,14 +89,14 @@ class SessionDispatcher {
       this.#attempt(request, firstPath, AbortSignal.any([signal, cancel.signal]))
     const first = observeOrigin(firstPath, () => sendOutgoing(outgoing, dispatch))
     first.result.catch(() => {})
-    this.#origin = first.origin
-    this.#placeholder = `http://${crypto.randomUUID()}.invalid`
+    // A dispatcher that reveals nothing, such as a mock, gets pins of its own.
+    this.#learnedOrigin = first.origin ?? `http://${crypto.randomUUID()}.invalid`
     let isUnused = true
     const cancelIfUnused = (): void => {
       if (isUnused) cancel.abort()
       isUnused = false
     }
-    return this.#run(request, first.origin ?? this.#placeholder, signal, (path) => {
+    return this.#run(request, this.#learnedOrigin, signal, (path) => {
       if (path !== firstPath) cancelIfUnused()
       if (!isUnused) return this.#attempt(request, path, signal)
       isUnused = false
