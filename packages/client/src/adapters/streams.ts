@@ -19,6 +19,7 @@ export function isStream(body: unknown): boolean {
 
 /** Returns an equivalent stream that reports each chunk to `listener` when the caller reads it. */
 export function observeWebStream(source: ReadableStream<Uint8Array>, listener: Listener): ReadableStream {
+  const ownsChunks = isByteStream(source)
   const reader = source.getReader()
   return new ReadableStream({
     // A fetch body supports BYOB readers wherever the platform has byte streams.
@@ -32,12 +33,21 @@ export function observeWebStream(source: ReadableStream<Uint8Array>, listener: L
         controller.byobRequest?.respond(0)
       } else {
         listener.transform(next.value)
-        // A byte stream detaches the buffer it is given, which the source may still be using.
-        controller.enqueue(new Uint8Array(next.value))
+        // A byte stream detaches the buffer it is given, which another kind of source may still be using.
+        controller.enqueue(ownsChunks ? (next.value as Uint8Array<ArrayBuffer>) : new Uint8Array(next.value))
       }
     },
     cancel: (reason) => reader.cancel(reason),
   })
+}
+
+function isByteStream(stream: ReadableStream): boolean {
+  try {
+    stream.getReader({ mode: 'byob' }).releaseLock()
+    return true
+  } catch {
+    return false
+  }
 }
 
 /** Reports chunks to `listener` as the caller reads them. A `data` listener would start the flow too early. */
