@@ -2,11 +2,14 @@ import { spawnSync } from 'node:child_process'
 import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
-import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest'
+import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { serve } from '../packages/mock-server/src/hosts/http.ts'
+import { withoutIncludes } from './includes.ts'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
-const pages = globSync(['README.md', 'packages/*/README.md', 'docs/*.md', 'docs/client/*.md'], { cwd: root }).sort()
+const pages = globSync(['README.md', 'packages/*/README.md', 'docs/*.md', 'docs/{guides,client,testing}/*.md'], {
+  cwd: root,
+}).sort()
 
 /** A TypeScript code block. */
 interface Sample {
@@ -17,7 +20,8 @@ interface Sample {
 }
 
 function samplesOf(page: string): Sample[] {
-  const text = readFileSync(join(root, page), 'utf8')
+  // Included files are checked as part of their example.
+  const text = withoutIncludes(readFileSync(join(root, page), 'utf8'))
   return [...text.matchAll(/^```ts\n(.*?)^```$/gms)].map(({ 1: code = '', index }) => ({
     page,
     line: text.slice(0, index).split('\n').length + 1,
@@ -123,8 +127,6 @@ describe('the samples in the READMEs and docs/', () => {
   describeSuites(suites.filter((sample) => !explores(sample)))
 
   describe('README.md, without the session', async () => {
-    // Hides the fixture's report of the expected failure.
-    beforeAll(() => vi.spyOn(console, 'error').mockReturnValue().mockRestore)
     const sample = suites.find(({ page }) => page === 'README.md')!
     // The longer lag keeps the read stale on a slow machine.
     const code = sample.code.replace(/^.*without this line.*$/m, '').replace(/lag\(\d+\)/, 'lag(60_000)')
