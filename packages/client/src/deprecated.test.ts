@@ -97,6 +97,14 @@ describe.each(releases)('pins and tokens of release %s', (release) => {
   })
 })
 
+it('writes the same tokens as d513c27, which must be able to read them', async () => {
+  for (const { pins, token } of readReleaseLines('d513c27', 'pins.jsonl').map((line) => JSON.parse(line))) {
+    const { session, clock } = setup([])
+    await clock.step(Date.UTC(2030, 0))
+    expect(session.importPins(pins).toToken()).toBe(token)
+  }
+})
+
 it.each(['HEAD', 'OPTIONS'])('retries %s, as both releases did', async (method) => {
   const { fetch, clock, times } = setup([
     { status: 429, headers: { 'retry-after': '1' } },

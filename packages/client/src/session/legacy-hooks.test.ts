@@ -1,5 +1,6 @@
 import { FakeClock } from '@freshread/core/testing'
 import { expect, it } from 'vitest'
+import { expectWarning } from '../../../../test/setup/warnings.ts'
 import { BASE, LIST, OBJECT, after, write } from '../../test/scripted-session.ts'
 import { NOT_YET, type Scripted, configMap, scriptedFetch } from '../../test/scripted.ts'
 import { wrapFetch } from '../adapters/fetch.ts'
@@ -63,7 +64,9 @@ it('calls an override without super if legacyHooks names it', async () => {
   await expect(writeAndRead(Offline)).rejects.toThrow('offline')
 })
 
-it('leaves unrelated members of the same names alone', async () => {
+it('leaves unrelated members of the same names alone, and warns that it does', async () => {
+  expectWarning('LoudJobs.run() does not call super.run()')
+  expectWarning('LoudJobs.plan() does not call super.plan()')
   class Jobs extends FreshReadSession {
     override knowledge = new Set<string>()
     override run(job: () => string, times: number): string {

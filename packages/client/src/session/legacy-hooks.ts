@@ -53,13 +53,15 @@ export class LegacyHooks {
   readonly #session: Hooks
   readonly #context: CallContext
   readonly #send: Send
+  readonly #warn: Settings['warn']
   #overridden: readonly string[] | undefined
 
-  constructor(session: object, context: CallContext, { clock }: Settings, send: Send) {
+  constructor(session: object, context: CallContext, { clock, warn }: Settings, send: Send) {
     this.knowledge = new LegacyKnowledge(context.tracker, clock)
     this.#session = session as Hooks
     this.#context = context
     this.#send = send
+    this.#warn = warn
   }
 
   async send<A extends Answered>(call: Call<A>): Promise<CallResult<A>> {
@@ -121,23 +123,38 @@ export class LegacyHooks {
     // Not in the constructor, which runs before a subclass has its fields.
     this.#overridden ??=
       (this.#session.constructor as { legacyHooks?: readonly string[] }).legacyHooks ??
-      ['run', 'plan'].filter((hook) => callsInherited(this.#session, hook))
+      ['run', 'plan'].filter((hook) => this.#detectOverride(hook))
     return this.#overridden.includes(name)
+  }
+
+  #detectOverride(name: string): boolean {
+    const method = subclassMember(this.#session, name)
+    if (typeof method !== 'function') return false
+    if (callsInherited(String(method), name)) return true
+    this.#warn(
+      `FreshRead: ${this.#session.constructor.name}.${name}() does not call super.${name}(), so the session does not call it. ` +
+        `Declare static legacyHooks = ['${name}'] if it is an override, or [] if it is not`,
+    )
+    return false
   }
 }
 
-/**
- * Whether the first subclass that defines `name` calls the session's own method, natively or as compilers rewrite
- * `super`. One release had no such methods, so its subclasses may use their names for code that must not run on every
- * request. Only the source distinguishes the two without running it.
- */
-function callsInherited(session: object, name: string): boolean {
+/** The member of the first subclass that defines `name`. */
+function subclassMember(session: object, name: string): unknown {
   const definitions: unknown[] = []
   for (let owner: object | null = session; owner; owner = Reflect.getPrototypeOf(owner)) {
     const descriptor = Object.getOwnPropertyDescriptor(owner, name)
     if (descriptor) definitions.push(descriptor.value)
   }
-  const method = definitions.at(-2)
+  return definitions.at(-2)
+}
+
+/**
+ * Whether a subclass's method calls the session's own, natively or as compilers rewrite
+ * `super`. One release had no such methods, so its subclasses may use their names for code that must not run on every
+ * request. Only the source distinguishes the two without running it.
+ */
+function callsInherited(source: string, name: string): boolean {
   const inheritedCall = new RegExp(String.raw`(\b(_?super|prototype)(\.|\[["'])|_super\w*\([^;]*["'])${name}\b`)
-  return typeof method === 'function' && inheritedCall.test(String(method))
+  return inheritedCall.test(source)
 }
