@@ -63,6 +63,7 @@ export function serverCases({ certificates: { root, intermediate, stranger }, po
     'an address as tls-server-name': {
       cluster: { server: `https://localhost:${ports.api}`, 'tls-server-name': '127.0.0.1' },
       expected: works,
+      limits: { bun: { sni: 'localhost' }, deno: { sni: 'localhost' } },
     },
     'the wrong tls-server-name': {
       cluster: { 'tls-server-name': 'other.test' },

@@ -26,6 +26,8 @@ export async function runPlugin(
     ...options,
     stdio: [interactive ? 'inherit' : 'ignore', 'pipe', interactive && isatty(2) ? 'inherit' : 'pipe'],
   })
+  // Without a pid the command did not start, and this rejects with the reason.
+  if (!child.pid) await once(child, 'spawn')
   let stderr = ''
   child.stderr?.setEncoding('utf8').on('data', (text: string) => {
     process.stderr.write(text)
@@ -33,7 +35,7 @@ export async function runPlugin(
   })
   for (const handle of [child, child.stdout, child.stderr]) (handle as Partial<Socket> | null)?.unref?.()
   const closed = new Promise((resolve) => child.once('close', resolve))
-  const kill = (): void => void (child.pid && child.kill())
+  const kill = (): void => void child.kill()
   process.once('exit', kill)
   try {
     const [[code, signal], output] = await Promise.all([once(child, 'exit'), readOutput(child.stdout!)])
