@@ -11,7 +11,7 @@ import type { CachedCollection, ReadContext } from './cached-collection.ts'
 import type { CollectionPool, CollectionSpec, PooledCollection } from './collection-pool.ts'
 import type { ConnectionState } from './connection.ts'
 import { Snapshots, type ViewSnapshot, connectionOf, deepFreeze } from './snapshot.ts'
-import { type Store, inServerOrder, objectRef } from './store.ts'
+import { type Store, inServerOrder, indexValues, objectRef } from './store.ts'
 import {
   type CachedListOptions,
   type CachedReadOptions,
@@ -90,7 +90,7 @@ export class CacheView<T extends KubeObject = KubeObject> {
     }
     const candidates = await this.#select(checked, (store) => inServerOrder(store.byIndex(index, value)))
     // Candidates from the server have not been through the index.
-    return candidates.filter((object) => indexes[index]!(object).includes(value)).map(copyJson)
+    return candidates.filter((object) => indexValues(indexes[index]!, object).includes(value)).map(copyJson)
   }
 
   /** Resolves once the snapshot reflects the session's writes so far. */

@@ -37,6 +37,7 @@ export class CachedCollection<T extends KubeObject> {
   constructor(resource: ResourceClient<T>, options: InformerOptions<T>, policy: ReadPolicy, onChange: () => void) {
     this.informer = new Informer(resource, options)
     this.#internals = internalsOf(this.informer)
+    this.#internals.listWatch.keepLabels()
     this.#policy = policy
     this.#clock = resource.client.session.options.clock
     this.#internals.observers.add(() => {

@@ -95,6 +95,14 @@ describe.each(['memory', 'the server'])('a read from %s', (source) => {
     expect(reads.includes('list')).toBe(source === 'the server')
   })
 
+  it('keeps the labels that a transform drops, and accepts one string from an index', async () => {
+    const { viewOf, run } = await filled()
+    const indexes = { namespace: ({ metadata }: ConfigMap) => metadata.namespace as never }
+    const view = await viewOf({ transform: () => ({ metadata: {} }), indexes })
+    expect(namesOf(await run(view.list({ labelSelector: 'app!=web' })))).toEqual(['a'])
+    expect(namesOf(await run(view.byIndex('namespace', 'n')))).toEqual(['a', 'c'])
+  })
+
   it('applies metadataOnly and transform once, and returns copies', async () => {
     const { viewOf, run } = await filled()
     const transform = ({ metadata }: ConfigMap) => void (metadata.labels!['app'] += '!')

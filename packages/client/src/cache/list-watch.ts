@@ -1,7 +1,7 @@
 import { isGone, watchError } from '../api/kube-error.ts'
 import { collectPages } from '../api/pager.ts'
 import type { ListOptions, ResourceClient, Selection } from '../api/resource-client.ts'
-import type { KubeList, KubeObject, WatchEvent } from '../protocol/kube-types.ts'
+import type { KubeList, KubeObject, ObjectMeta, WatchEvent } from '../protocol/kube-types.ts'
 import type { StoreEvent } from './store.ts'
 
 /** client-go's page size. */
@@ -10,6 +10,10 @@ const PAGE_SIZE = 500
 export const REQUEST_TIMEOUT_MS = 120_000
 
 const EVENT_TYPES: ReadonlySet<string> = new Set(['ADDED', 'MODIFIED', 'DELETED', 'BOOKMARK', 'ERROR'])
+
+type MetadataFields = readonly (keyof ObjectMeta)[]
+
+const IDENTITY_FIELDS: MetadataFields = ['name', 'namespace', 'uid', 'resourceVersion']
 
 interface ListWatchOptions<T> {
   readonly selection: Selection
@@ -38,6 +42,7 @@ export class ListWatch<T extends KubeObject> {
   readonly #resource: ResourceClient<T>
   readonly #query: Selection & { readonly metadataOnly?: boolean }
   readonly #options: ListWatchOptions<T>
+  #keptFields: MetadataFields = IDENTITY_FIELDS
 
   constructor(resource: ResourceClient<T>, options: ListWatchOptions<T>) {
     const { selection, metadataOnly } = options
@@ -50,10 +55,15 @@ export class ListWatch<T extends KubeObject> {
     return this.#options.metadataOnly
   }
 
+  /** Also protects the labels from the transform, so that selectors can be applied in memory. */
+  keepLabels(): void {
+    this.#keptFields = [...IDENTITY_FIELDS, 'labels']
+  }
+
   prepare(received: T): T {
     const { metadataOnly, transform } = this.#options
     const object = metadataOnly ? toPartialMetadata(received) : received
-    return transform ? applyTransform(object, transform) : object
+    return transform ? applyTransform(object, transform, this.#keptFields) : object
   }
 
   /** Lists at `resourceVersion` or later; `''` for the most recent state. */
@@ -148,11 +158,9 @@ function toPartialMetadata<T extends KubeObject>(object: T): T {
   return { apiVersion: 'meta.k8s.io/v1', kind: 'PartialObjectMetadata', metadata } as T
 }
 
-const IDENTITY_FIELDS = ['name', 'namespace', 'uid', 'resourceVersion'] as const
-
 /** Restores the fields that the store depends on, if the transform dropped or changed them. */
-function applyTransform<T extends KubeObject>(object: T, transform: (object: T) => T | void): T {
-  const identity = IDENTITY_FIELDS.map((field) => [field, object.metadata?.[field]] as const)
+function applyTransform<T extends KubeObject>(object: T, transform: (object: T) => T | void, kept: MetadataFields): T {
+  const identity = kept.map((field) => [field, object.metadata?.[field]] as const)
   const result = transform(object) ?? object
   if (typeof result !== 'object' || 'then' in result) {
     throw new TypeError('Informer: "transform" must be synchronous, and return an object or nothing')

@@ -174,7 +174,7 @@ export class Store<T extends KubeObject> implements ReadonlyStore<T> {
     }
     if (before && isUnchanged(before, object)) return
     // Index functions run first, so that one that throws leaves the store intact.
-    const entries = [...this.#indexes.values()].map((index) => ({ index, values: [...index.valuesOf(object)] }))
+    const entries = [...this.#indexes.values()].map((index) => ({ index, values: indexValues(index.valuesOf, object) }))
     for (const { index, values } of entries) reindex(index, key, values)
     this.#objects.set(key, object)
     this.#sorted = undefined
@@ -191,6 +191,12 @@ export class Store<T extends KubeObject> implements ReadonlyStore<T> {
     for (const index of this.#indexes.values()) reindex(index, key, [])
     this.#listener.onDelete(lastState)
   }
+}
+
+/** A function in plain JavaScript may return one string, which must not be indexed by its characters. */
+export function indexValues<T>(valuesOf: IndexFunction<T>, object: T): string[] {
+  const values: readonly string[] | string = valuesOf(object)
+  return typeof values === 'string' ? [values] : [...values]
 }
 
 function reindex<T>({ keysByValue, valuesByKey }: Index<T>, key: string, values: readonly string[]): void {

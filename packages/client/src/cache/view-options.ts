@@ -20,14 +20,14 @@ export interface CachedReadOptions extends CallLimits {
 
 /** Options of a cached list. */
 export interface CachedListOptions extends CachedReadOptions {
-  /** Narrows the view's selection in memory. A `transform` must keep the labels that it names. */
+  /** Narrows the view's selection in memory. */
   readonly labelSelector?: string | undefined
 }
 
 export const VIEW_RULES: Rules<ViewOptions<KubeObject>> = {
   ...COLLECTION_RULES,
   namespaces: {
-    expected: 'an array of namespace names',
+    expected: 'an array of namespace names, none of them empty',
     test: (value) => Array.isArray(value) && value.every((name) => typeof name === 'string' && name !== ''),
   },
 }
