@@ -7,7 +7,7 @@ import {
   type ReplicaSet,
   type ReplicationController,
 } from '../framework/objects.ts'
-import { matchesSelector } from '../framework/selectors.ts'
+import { matchesSelector } from '../../apiserver/resources/label-selector.ts'
 import { Dependents } from './common/dependents.ts'
 import { isDeleting } from './common/metadata.ts'
 import { BURST_REPLICAS, PodControl } from './common/pod-control.ts'

@@ -1,5 +1,5 @@
 import type { Node, Pod, PodAffinityTerm as Term } from '../framework/objects.ts'
-import { matchesSelector } from '../framework/selectors.ts'
+import { matchesSelector } from '../../apiserver/resources/label-selector.ts'
 import { resolvable, unresolvable, type ClusterState, type Filter } from './filter.ts'
 
 /** Counts pods by topology domain: the nodes that share one value of a label. */

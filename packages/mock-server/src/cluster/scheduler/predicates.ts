@@ -1,5 +1,5 @@
 import type { Node, NodeSelector, PodSpec, Taint, Toleration } from '../framework/objects.ts'
-import { matchesSelector } from '../framework/selectors.ts'
+import { matchesSelector } from '../../apiserver/resources/label-selector.ts'
 
 /** Whether a node satisfies a pod's `nodeSelector` and required node affinity. */
 export function matchesNodeAffinity({ nodeSelector, affinity }: PodSpec, node: Node): boolean {

@@ -1,5 +1,5 @@
 import type { Node, Pod, PodSpec } from '../framework/objects.ts'
-import { matchesSelector } from '../framework/selectors.ts'
+import { matchesSelector } from '../../apiserver/resources/label-selector.ts'
 import { resolvable, unresolvable, type ClusterState, type Filter } from './filter.ts'
 import { matchesNodeAffinity, untoleratedTaint } from './predicates.ts'
 

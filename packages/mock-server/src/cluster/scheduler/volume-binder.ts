@@ -1,7 +1,7 @@
 import type { ReadonlyStore } from '@freshread/client'
 import type { ClusterContext } from '../framework/component.ts'
 import type { Node, PersistentVolume, PersistentVolumeClaim, Pod, StorageClass } from '../framework/objects.ts'
-import { matchesSelector } from '../framework/selectors.ts'
+import { matchesSelector } from '../../apiserver/resources/label-selector.ts'
 import { unresolvable, type Filter } from './filter.ts'
 import { matchesNodeSelector } from './predicates.ts'
 import { parseAmounts } from './requests.ts'

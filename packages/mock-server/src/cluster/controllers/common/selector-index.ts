@@ -1,6 +1,6 @@
 import type { Informer } from '@freshread/client'
 import { keyOf, type ApiObject, type LabelSelector } from '../../framework/objects.ts'
-import { matchesSelector } from '../../framework/selectors.ts'
+import { matchesSelector } from '../../../apiserver/resources/label-selector.ts'
 import { ObjectIndex } from './object-index.ts'
 
 /** Relates objects that have a selector to the targets that they select, without scanning a namespace. */

@@ -1,6 +1,6 @@
 import { Quantity } from '../../../lib/go/quantity.ts'
 import type { Node, PersistentVolume, PersistentVolumeClaim } from '../../framework/objects.ts'
-import { matchesSelector } from '../../framework/selectors.ts'
+import { matchesSelector } from '../../../apiserver/resources/label-selector.ts'
 import { matchesNodeSelector } from '../../scheduler/predicates.ts'
 import { isDeleting } from '../common/metadata.ts'
 

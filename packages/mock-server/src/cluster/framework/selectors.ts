@@ -1,1 +1,0 @@
-export { matchesSelector } from '../../apiserver/resources/label-selector.ts'
