@@ -1,9 +1,10 @@
 import { isError } from '@freshread/core/apiserver'
 import { printSchedule, withFormatVersion, type Schedule } from '../control/schedule.ts'
 import { drawTrace } from './drawing.ts'
+import { HotLoopError } from './hot-loop.ts'
 import type { ExploreOptions } from './options.ts'
 import { NondeterminismError, type RunResult } from './scenario.ts'
-import { describeFailure } from './trace.ts'
+import type { Check } from './trace.ts'
 
 /** Finds the first request that differs between two fault-free runs. */
 export async function explainNondeterminism(
@@ -44,4 +45,11 @@ export async function report(
   // Some test runners print the stack, which begins with the message as it was.
   if (stack !== undefined) error.stack = stack.replace(message, () => error.message)
   return error
+}
+
+/** Names the failed check and its schedule. */
+export function describeFailure(check: Check, schedule: string, error: unknown): string {
+  const runVerdict = error instanceof HotLoopError ? 'The program did not settle' : 'The `run` function threw'
+  const verdict = check === 'run' ? runVerdict : `The \`${check}\` check failed`
+  return `${verdict} ${schedule === '' ? 'with no faults injected' : `under the schedule '${schedule}'`}`
 }

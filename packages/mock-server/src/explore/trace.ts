@@ -2,7 +2,6 @@ import type { JournalEntry } from '../control/journal.ts'
 import { firstValue, parseQuery } from '../apiserver/endpoints/wire/query.ts'
 import type { KubeRequest } from '../apiserver/endpoints/wire/message.ts'
 import type { RequestInfo } from '../apiserver/endpoints/wire/request-info.ts'
-import { HotLoopError } from './hot-loop.ts'
 
 /** The option whose function threw. A hot loop counts as `run`. */
 export type Check = 'run' | 'always' | 'eventually'
@@ -94,11 +93,4 @@ export function describeResponse(entry: JournalEntry, revision: number): string 
     parts.push(`from the cache as of ${givenResourceVersion}, the storage is at ${revision}`)
   if (waitedMs !== undefined && waitedMs > 0) parts.push(`after ${(waitedMs / 1000).toFixed(1)} s`)
   return parts.join(', ')
-}
-
-/** Names the failed check and its schedule. */
-export function describeFailure(check: Check, schedule: string, error: unknown): string {
-  const runVerdict = error instanceof HotLoopError ? 'The program did not settle' : 'The `run` function threw'
-  const verdict = check === 'run' ? runVerdict : `The \`${check}\` check failed`
-  return `${verdict} ${schedule === '' ? 'with no faults injected' : `under the schedule '${schedule}'`}`
 }
