@@ -30,7 +30,9 @@ for (const release of positionals.length > 0 ? positionals : releases) {
   const project = join(folder, release)
   createProject(project, release, tarballs)
   for (const command of commandsFor(project)) {
-    const passed = run(project, command)
+    // Each attempt is a new process: with --retry, a test would find the objects of its first attempt.
+    const attempts = command.some((argument) => argument in RACING_TESTS) ? 3 : 1
+    const passed = Array.from({ length: attempts }).some(() => run(project, command))
     console.log(`${passed ? 'passed' : 'FAILED'}: ${release}: ${command.join(' ')}`)
     if (!passed) process.exitCode = 1
   }
@@ -47,7 +49,7 @@ function commandsFor(project: string): string[][] {
   return [
     ['tsc'],
     [...vitest, '-t', `^(?!.*(${racingTitles}))`, 'examples/', 'scripts/readme.test.ts'],
-    ...(racingFiles.length > 0 ? [[...vitest, '--retry=2', '-t', racingTitles, ...racingFiles]] : []),
+    ...racingFiles.map((file) => [...vitest, '-t', racingTitles, file]),
     ['node', 'examples/demo/main.ts'],
     ...(values.recipes && has(recipes) ? [['node', recipes]] : []),
     ...(values.languages && has(languages) ? [[languages, ...values.languages.split(',')]] : []),
