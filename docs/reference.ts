@@ -1,11 +1,12 @@
-// Writes reference/: a page for each entry point of the packages, made of their types and docstrings.
+// Writes api-reference/: a page for each entry point of the packages, made of their types and docstrings.
 import { join } from 'node:path'
 import { Application } from 'typedoc'
 import { entryPoints } from './entry-points.ts'
+import { repository } from './repository.ts'
 
 const options = {
   plugin: ['typedoc-plugin-markdown'],
-  // The generated Kubernetes types have no descriptions, and their fields collide with the page's heading anchors.
+  // The fields of the generated Kubernetes types collide with the page's heading anchors.
   entryPoints: entryPoints.filter(({ name }) => name !== '@freshread/client/types').map(({ source }) => source),
   tsconfig: join(import.meta.dirname, 'tsconfig.reference.json'),
   // The packages are checked by a newer TypeScript, of their own.
@@ -15,13 +16,13 @@ const options = {
   excludeExternals: true,
   readme: 'none',
   disableGit: true,
-  sourceLinkTemplate: 'https://github.com/freshread/freshread/blob/main/packages/{path}#L{line}',
-  out: join(import.meta.dirname, 'reference'),
+  sourceLinkTemplate: `${repository ?? ''}/blob/main/packages/{path}#L{line}`,
+  out: join(import.meta.dirname, 'api-reference'),
   // For the plugin: a page for each entry point.
   outputFileStrategy: 'modules',
   excludeScopesInPaths: true,
   // What the site's sidebar shows of it.
-  navigationJson: join(import.meta.dirname, 'reference/navigation.json'),
+  navigationJson: join(import.meta.dirname, 'api-reference/navigation.json'),
   entryFileName: 'index',
   hideBreadcrumbs: true,
   hidePageHeader: true,
@@ -41,11 +42,13 @@ if (project) {
     const entry = entryPoints.find(({ source }) => source === module.sources?.[0]?.fullFileName)
     if (entry) module.name = entry.name
   }
-  // What a class inherits of the platform has its source there.
+  // Link only to sources in the repository, not to those of inherited platform members.
   for (const reflection of Object.values(project.reflections)) {
     if (!('sources' in reflection)) continue
     const declared = reflection as { sources?: { fullFileName: string }[] }
-    declared.sources = (declared.sources ?? []).filter(({ fullFileName }) => !fullFileName.includes('/node_modules/'))
+    declared.sources = (declared.sources ?? []).filter(
+      ({ fullFileName }) => repository && !fullFileName.includes('/node_modules/'),
+    )
   }
   await app.generateOutputs(project)
 }

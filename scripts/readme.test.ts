@@ -7,7 +7,7 @@ import { serve } from '../packages/mock-server/src/hosts/http.ts'
 import { withoutIncludes } from './includes.ts'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
-const pages = globSync(['README.md', 'packages/*/README.md', 'docs/*.md', 'docs/{guides,client,testing}/*.md'], {
+const pages = globSync(['README.md', 'packages/*/README.md', 'docs/{guides,client,testing,reference}/*.md'], {
   cwd: root,
 }).sort()
 
@@ -29,18 +29,11 @@ function samplesOf(page: string): Sample[] {
   }))
 }
 
-const readersOwn = readFileSync(new URL('readers-own.d.ts', import.meta.url), 'utf8')
-const readersNames = [...readersOwn.matchAll(/^ {2}const (\w+)/gm)].map(([, name]) => name)
-
 /** Whether a sample can run in Node without anything that the reader supplies. */
 function isComplete({ code }: Sample): boolean {
-  const names = code.replaceAll(/'[^'\n]*'|\/\/.*$|\.{3}/gm, ' ')
-  const uses = (name?: string): boolean => new RegExp(`(?<![.\\w/])${name}\\b(?!:)`).test(names)
-  const declares = (name?: string): boolean => new RegExp(`(const |async \\()([{[][^=]*\\b)?${name}\\b`).test(names)
   return (
     /^import .* from '@freshread\//m.test(code) &&
-    !/^declare |'@freshread\/mock-server\/browser'|@vitest-environment/m.test(code) &&
-    readersNames.every((name) => !uses(name) || declares(name))
+    !/^declare |'@freshread\/mock-server\/browser'|@vitest-environment/m.test(code)
   )
 }
 
@@ -89,13 +82,12 @@ const programs = complete.filter((sample) => !suites.includes(sample))
 
 describe('the samples in the READMEs and docs/', () => {
   test('type-check', { timeout: 60_000 }, () => {
-    writeFileSync(join(folder, 'readers-own.d.ts'), readersOwn)
     writeFileSync(
       join(folder, 'tsconfig.json'),
       JSON.stringify({
         extends: join(root, 'tsconfig.base.json'),
         compilerOptions: { types: ['node'] },
-        files: ['readers-own.d.ts', ...samples.map(write)],
+        files: samples.map(write),
       }),
     )
     const { stdout, stderr } = spawnSync(join(root, 'node_modules/.bin/tsc'), ['-p', folder, '--pretty', 'false'], {
@@ -109,10 +101,15 @@ describe('the samples in the READMEs and docs/', () => {
 
   test('include programs and tests that run', () => {
     expect(programs.map(({ page }) => page)).toEqual(
-      expect.arrayContaining(['docs/start.md', 'docs/testing.md', 'docs/client/retries.md', 'packages/core/README.md']),
+      expect.arrayContaining([
+        'README.md',
+        'docs/testing/writing-tests.md',
+        'docs/client/retries.md',
+        'packages/core/README.md',
+      ]),
     )
     expect(suites.map(({ page }) => page)).toEqual(
-      expect.arrayContaining(['README.md', 'docs/start.md', 'docs/explore.md']),
+      expect.arrayContaining(['README.md', 'docs/testing/setup.md', 'docs/testing/explore.md']),
     )
   })
 

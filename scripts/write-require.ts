@@ -39,7 +39,7 @@ function fallback(path: string, file: string): string {
   if (existsSync(commonJs)) return `module.exports = require('./${posix.relative(posix.dirname(file), commonJs)}')`
   return `throw new Error(
     '${posix.join(name, path)} is an ES module, which require() cannot load here. Use serve() instead, or run Jest ' +
-      'with ES modules: https://github.com/freshread/freshread/blob/main/docs/environments.md#jest',
+      'with ES modules; see docs/testing/setup.md#jest in the FreshRead repository',
     { cause },
   )`
 }

@@ -33,4 +33,4 @@ jobs:
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with: { node-version: 24 }
       - run: npx -y pnpm@12.21.0 recipes '${{ matrix.environment }}'
-      - run: git diff --exit-code docs/environments.md
+      - run: git diff --exit-code test/environments/recipes/README.md

@@ -21,5 +21,10 @@ jobs:
       # It builds and packs them, too.
       - run: npx -y pnpm@12.21.0 check
       - run: npx -y pnpm@12.21.0 check:released-tests
+      - name: Set the repository, which npm checks against the provenance
+        run: |
+          for package in packages/*/; do
+            (cd "$package" && npm pkg set repository.url="git+$GITHUB_SERVER_URL/$GITHUB_REPOSITORY.git")
+          done
       - run: npx -y pnpm@12.21.0 --recursive --filter './packages/*' publish --access public --provenance --no-git-checks
         env: { NODE_AUTH_TOKEN: '${{ secrets.NPM_TOKEN }}' }

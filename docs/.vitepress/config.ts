@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { slug } from 'github-slugger'
 import { defineConfig } from 'vitepress'
 import llmsTxt from 'vitepress-plugin-llms'
+import { repository } from '../repository.ts'
 import { linkWithinRepository, pageOf } from './links.ts'
 import { showLive } from './live.ts'
 
@@ -16,7 +17,7 @@ const isPage = (file: string): boolean =>
 
 const packages = ['@freshread/client', '@freshread/mock-server', '@freshread/core']
 /** The pages of the API, made by `reference.ts`. */
-const reference = JSON.parse(readFileSync(join(root, 'docs/reference/navigation.json'), 'utf8')) as {
+const reference = JSON.parse(readFileSync(join(root, 'docs/api-reference/navigation.json'), 'utf8')) as {
   title: string
   path: string
 }[]
@@ -41,7 +42,7 @@ export default defineConfig({
   vite: {
     plugins: [
       // llms.txt, and each page as markdown beside it.
-      llmsTxt({ ignoreFiles: ['docs/reference/**', 'CODE_OF_CONDUCT.md', 'SECURITY.md'] }),
+      llmsTxt({ ignoreFiles: ['docs/api-reference/**', 'CODE_OF_CONDUCT.md', 'SECURITY.md'] }),
       {
         // Pages outside this folder do not find it by themselves.
         name: 'vue-for-every-page',
@@ -54,99 +55,79 @@ export default defineConfig({
   },
   themeConfig: {
     search: { provider: 'local' },
-    socialLinks: [{ icon: 'github', link: 'https://github.com/freshread/freshread' }],
+    socialLinks: repository ? [{ icon: 'github', link: repository }] : [],
     outline: [2, 3],
     nav: [
-      { text: 'Start', link: '/start' },
-      { text: 'Client', link: '/packages/client' },
-      { text: 'Testing', link: '/testing' },
+      { text: 'Guides', link: '/guides/install' },
+      { text: 'Client', link: '/client/connecting' },
+      { text: 'Testing', link: '/testing/setup' },
       { text: 'Playground', link: '/playground/index.html', target: '_self' },
-      { text: 'Reference', link: '/reference/' },
+      { text: 'API', link: '/api-reference/' },
     ],
     sidebar: [
       {
-        text: 'Start',
+        text: 'Guides',
         items: [
-          { text: 'Overview', link: '/' },
-          { text: 'Getting started', link: '/start' },
-          { text: 'Install', link: '/install' },
-          { text: 'Recipes', link: '/recipes' },
-          { text: 'Examples', link: '/examples' },
+          { text: 'Install', link: '/guides/install' },
+          { text: 'Build a service', link: '/guides/service' },
+          { text: 'Build a live page', link: '/guides/live-page' },
+          { text: 'Build an operator', link: '/guides/operator' },
+          { text: 'More examples', link: '/examples' },
         ],
       },
       {
         text: 'Client',
         items: [
-          { text: 'Adapters', link: '/client/adapters' },
-          { text: 'Consistency', link: '/client/consistency' },
-          { text: 'Retries', link: '/client/retries' },
           { text: 'Connecting', link: '/client/connecting' },
           { text: 'KubeClient', link: '/client/kube-client' },
+          { text: 'Cached reads', link: '/client/cache' },
           { text: 'Types', link: '/client/types' },
           { text: 'Pods and waiting', link: '/client/pods' },
           { text: 'Informers', link: '/client/informers' },
           { text: 'Controllers', link: '/client/controllers' },
           { text: 'Live pages', link: '/client/live-pages' },
+          { text: 'Adapters', link: '/client/adapters' },
+          { text: 'Consistency', link: '/client/consistency' },
+          { text: 'Retries', link: '/client/retries' },
           { text: 'Observability', link: '/client/observability' },
-          { text: 'Support', link: '/client/support' },
         ],
       },
       {
         text: 'Testing',
         items: [
-          { text: 'Writing tests', link: '/testing' },
-          { text: 'Exploring faults', link: '/explore' },
-          { text: 'Testing a web UI', link: '/testing-pages' },
-          { text: 'Interception', link: '/interception' },
-          { text: 'Test runners and runtimes', link: '/environments' },
-          { text: 'Migrating from mocks', link: '/moving-from-mocks' },
-        ],
-      },
-      {
-        text: 'Mock server',
-        items: [
-          { text: 'Options', link: '/packages/mock-server' },
-          { text: 'Command line', link: '/command-line' },
-          { text: 'Loading objects', link: '/loading' },
-          { text: 'Authentication and RBAC', link: '/access' },
-          { text: 'Service IPs and node ports', link: '/services' },
-        ],
-      },
-      {
-        text: 'Simulated cluster',
-        items: [
-          { text: 'Overview', link: '/cluster' },
-          { text: 'Containers', link: '/containers' },
-          { text: 'Controllers', link: '/cluster-controllers' },
-          { text: 'Logs, exec and port-forward', link: '/cluster-streams' },
-          { text: 'Tested clients', link: '/cluster-suites' },
-        ],
-      },
-      {
-        text: 'Background',
-        items: [
-          { text: 'The watch cache', link: '/watch-cache' },
-          { text: 'Conformance', link: '/conformance' },
-          { text: 'Comparison and performance', link: '/compare' },
-        ],
-      },
-      {
-        text: 'Help',
-        items: [
-          { text: 'Troubleshooting', link: '/troubleshooting' },
-          { text: 'Limits', link: '/limits' },
-          { text: 'Compatibility', link: '/compatibility' },
+          { text: 'Test set-up', link: '/testing/setup' },
+          { text: 'Writing tests', link: '/testing/writing-tests' },
+          { text: 'Loading and dumping objects', link: '/testing/loading' },
+          { text: 'Simulated cluster', link: '/testing/cluster' },
+          { text: 'Containers', link: '/testing/containers' },
+          { text: 'Exploring faults', link: '/testing/explore' },
+          { text: 'Testing a web UI', link: '/testing/web-ui' },
+          { text: 'Interception', link: '/testing/interception' },
+          { text: 'Authentication, authorization and auditing', link: '/testing/access' },
         ],
       },
       {
         text: 'Reference',
+        items: [
+          { text: 'Command line', link: '/reference/command-line' },
+          { text: 'Troubleshooting', link: '/reference/troubleshooting' },
+          { text: 'Limits', link: '/reference/limits' },
+          { text: 'The watch cache', link: '/reference/watch-cache' },
+          { text: 'Conformance', link: '/reference/conformance' },
+          { text: 'Alternatives and performance', link: '/reference/performance' },
+          { text: 'Compatibility', link: '/reference/compatibility' },
+          { text: 'Server options', link: '/packages/mock-server#options' },
+        ],
+      },
+      {
+        text: 'API',
         items: packages.map((name) => ({
           text: name,
           link: `/packages/${name.replace('@freshread/', '')}`,
           collapsed: true,
           items: reference
             .filter(({ title }) => title.startsWith(name))
-            .map(({ title, path }) => ({ text: title, link: `/reference/${path.replace(/\.md$/, '')}` })),
+            .map(({ title, path }) => ({ text: title, link: `/api-reference/${path.replace(/\.md$/, '')}` })),
         })),
       },
       {

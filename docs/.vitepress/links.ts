@@ -1,11 +1,11 @@
 import { existsSync, statSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
 import type { MarkdownRenderer } from 'vitepress'
+import { repository } from '../repository.ts'
 
 const root = join(import.meta.dirname, '../..')
-const repository = 'https://github.com/freshread/freshread'
 
-/** Where a page of the repository stands in the site: `docs/testing.md` is `testing.md`, `examples/demo/README.md` is `examples/demo.md`. */
+/** A page's path in the site: without `docs/`, and with a README named after its folder. */
 export const pageOf = (file: string): string =>
   file
     .replace(/^docs\//, '')
@@ -29,6 +29,10 @@ export function linkWithinRepository(md: MarkdownRenderer, isPage: (file: string
       const isFolder = statSync(file).isDirectory()
       const place = relative(root, file)
       const page = isFolder ? join(place, 'README.md') : place
+      if (!isPage(page) && !repository) {
+        token.attrs = [['title', `${place} in the repository`]]
+        continue
+      }
       const url = isPage(page)
         ? `/${pageOf(page).replace(/(^index)?\.md$/, '')}`
         : `${repository}/${isFolder ? 'tree' : 'blob'}/main/${place}`

@@ -2,7 +2,7 @@
 interface ExpectedDifference {
   /** The path in the release. */
   readonly file: string
-  /** Any other change breaks the promise in docs/compatibility.md. */
+  /** Any other change breaks the promise in docs/reference/compatibility.md. */
   readonly kind: 'corrected result' | 'message wording'
   readonly reason: string
   readonly before: string

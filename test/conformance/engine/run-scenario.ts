@@ -28,7 +28,7 @@ const realClock: TargetClock = {
 }
 
 /**
- * Sends the steps of a scenario to a server and returns its answers in the normal form: docs/conformance.md says what
+ * Sends the steps of a scenario to a server and returns its answers in the normal form: docs/reference/conformance.md says what
  * is compared. Uses nothing but the platform's fetch.
  */
 export async function runScenario(scenario: Scenario, target: Target): Promise<Answer[]> {

@@ -1,4 +1,4 @@
-// Stand-ins for the programs that public test suites run in their pods; see docs/cluster-suites.md.
+// Stand-ins for the programs that public test suites run in their pods; see README.md.
 import type { ContainerFunction, Images } from '@freshread/mock-server'
 
 const WEB_ROOT = '/usr/share/nginx/html'

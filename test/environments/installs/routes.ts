@@ -1,4 +1,4 @@
-// The installation routes of docs/install.md.
+// The installation routes of docs/guides/install.md.
 import { cpSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { runEtcd } from '../../../packages/core/src/storage/etcd/run-etcd.ts'
@@ -61,9 +61,9 @@ function verifyConnect(project: Project, ...runtime: readonly string[]): void {
   project.run('freshread', 'run', '--', ...runtime, 'connect.js')
 }
 
-/** Runs the samples of the getting-started page, except those that it marks as needing a later Node. */
+/** Runs the samples of the test set-up page, except those that it marks as needing a later Node. */
 function verifyGettingStarted(project: Project): void {
-  const sections = readFileSync(join(ROOT, 'docs/start.md'), 'utf8').split(/^#+ /m)
+  const sections = readFileSync(join(ROOT, 'docs/testing/setup.md'), 'utf8').split(/^#+ /m)
   const text = sections.filter((section) => !section.includes('Node 22.12')).join('')
   for (const [, sample] of text.matchAll(/^```[jt]s\n(.*?)^```$/gms)) {
     writeFileSync(join(project.directory, 'sample.js'), sample!)

@@ -1,5 +1,5 @@
 // Installs the packages as npm would get them into fresh folders, runs the same test there in each environment, and
-// writes what came of it into the table of docs/environments.md. Names as arguments run those environments only.
+// writes the results into the tables of README.md. Names as arguments run those environments only.
 import { execFileSync, spawnSync } from 'node:child_process'
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -10,7 +10,7 @@ import { environments, moduleModes, type Environment } from './environments.ts'
 
 const PARTS = ['server', 'client', 'watch', 'informer'] as const
 const root = join(import.meta.dirname, '../../..')
-const docs = join(root, 'docs/environments.md')
+const docs = join(import.meta.dirname, 'README.md')
 const browser = await findBrowser()
 
 /** A row of a table: its first cell, and the others. */
