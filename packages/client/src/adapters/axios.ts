@@ -36,6 +36,12 @@ const attached = new WeakSet<object>()
  *
  * @returns an idempotent function that detaches the session
  * @throws TypeError if the instance is not from axios 1 or already has a session
+ *
+ * @example
+ * ```ts
+ * const http = axios.create({ baseURL: 'https://my.cluster' })
+ * const detach = attachFreshRead(http, new FreshReadSession())
+ * ```
  */
 export function attachFreshRead(instance: AxiosAttachable, session: Requester): () => void {
   checkSession('attachFreshRead', session)

@@ -33,6 +33,12 @@ export const globalFetch: Fetch = (input, init) => globalThis.fetch(input, init)
  * Returns a `fetch` that sends Kubernetes requests through a session. Other requests pass through unchanged.
  *
  * @throws TypeError if `fetch` is not a function or `session` is not a session
+ *
+ * @example
+ * ```ts
+ * const freshFetch = wrapFetch(fetch, new FreshReadSession())
+ * await freshFetch('https://my.cluster/api/v1/pods?resourceVersion=0')
+ * ```
  */
 export function wrapFetch(
   fetch: (input: string | URL | Request, init?: RequestInit) => Promise<Response>,

@@ -54,6 +54,12 @@ export const CLIENT_RULES: Rules<KubeClientOptions> = {
 /**
  * A client for any Kubernetes resource, built-in or custom, in Node and in browsers. Every request goes through its
  * session. Error responses are thrown as {@link KubeError}.
+ *
+ * @example
+ * ```ts
+ * const kube = new KubeClient({ baseURL: 'https://my.cluster' })
+ * const pod = await kube.resource('v1', 'pods', { namespace: 'default' }).get('web')
+ * ```
  */
 export class KubeClient implements KubeSender {
   readonly session: FreshReadSession

@@ -6,6 +6,11 @@ import { type DeleteOptions, splitDeleteOptions } from './resource-client.ts'
  * Starts a pod's graceful deletion, if its PodDisruptionBudgets allow it.
  *
  * @throws KubeError with code 429 if a budget forbids it. That response is not retried
+ *
+ * @example
+ * ```ts
+ * await evictPod(pods, 'web', { gracePeriodSeconds: 10 })
+ * ```
  */
 export async function evictPod(pods: PodResource, name: string, options: DeleteOptions = {}): Promise<void> {
   const path = podPath(pods, name, 'eviction')

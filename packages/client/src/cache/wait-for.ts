@@ -49,7 +49,14 @@ export function waitFor<T extends KubeObject>(
   return new ObjectWait(resource, name, { isMet: condition }).run(limits)
 }
 
-/** Waits for an entry of `status.conditions`, like `kubectl wait --for=condition=Ready`. The object need not exist yet. */
+/**
+ * Waits for an entry of `status.conditions`, like `kubectl wait --for=condition=Ready`. The object need not exist yet.
+ *
+ * @example
+ * ```ts
+ * const pod = await waitForCondition(pods, 'web', 'Ready', { timeoutMs: 60_000 })
+ * ```
+ */
 export function waitForCondition<T extends KubeObject>(
   resource: ResourceClient<T>,
   name: string,
@@ -81,7 +88,15 @@ export async function waitForCondition<T extends KubeObject>(
   ))!
 }
 
-/** Waits until the object is gone, or has been replaced by another of the same name. */
+/**
+ * Waits until the object is gone, or has been replaced by another of the same name.
+ *
+ * @example
+ * ```ts
+ * await pods.delete('web')
+ * await waitForDeletion(pods, 'web', { timeoutMs: 60_000 })
+ * ```
+ */
 export async function waitForDeletion(
   resource: ResourceClient,
   name: string,
@@ -101,6 +116,12 @@ export async function waitForDeletion(
 /**
  * Waits for a Deployment, StatefulSet or DaemonSet like `kubectl rollout status`. Rejects if it does not exist, is
  * deleted, or exceeds its progress deadline.
+ *
+ * @example
+ * ```ts
+ * await deployments.patch('web', { spec: { replicas: 3 } })
+ * await waitForRollout(deployments, 'web', { timeoutMs: 300_000 })
+ * ```
  */
 export function waitForRollout<T extends KubeObject>(
   resource: ResourceClient<T>,

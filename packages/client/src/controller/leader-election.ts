@@ -57,6 +57,13 @@ const RULES: Rules<LeaderElectionOptions> = {
 /**
  * A candidate in a leader election over a Lease, compatible with client-go. At most one candidate leads, provided that
  * their monotonic clocks run at about the same rate. Wall clocks do not matter.
+ *
+ * @example
+ * ```ts
+ * const leases = kube.resource('coordination.k8s.io/v1', 'leases', { namespace: 'default' })
+ * const elector = new LeaderElector(leases, { name: 'my-controller', identity: 'pod-1' })
+ * await elector.run((leading) => controller.run({ signal: leading }), { signal })
+ * ```
  */
 export class LeaderElector extends Emitter<LeaderElectionEvents> {
   readonly #options: Required<LeaderElectionOptions>

@@ -4,7 +4,16 @@ import { KubeClient } from '../api/kube-client.ts'
 import { type ClientOptions, type ConnectedOptions, connectedOptions } from '../node/connection.ts'
 import { ClientNodeCredentials } from './client-node-credentials.ts'
 
-/** Returns a {@link KubeClient} with the server, certificates and credentials of a KubeConfig's current context. */
+/**
+ * Returns a {@link KubeClient} with the server, certificates and credentials of a KubeConfig's current context.
+ *
+ * @example
+ * ```ts
+ * const kubeConfig = new KubeConfig()
+ * kubeConfig.loadFromDefault()
+ * const kube = makeKubeClient(kubeConfig, { namespace: 'default' })
+ * ```
+ */
 export function makeKubeClient(kubeConfig: KubeConfig, options: ClientOptions = {}): KubeClient {
   checkKubeConfig('makeKubeClient', kubeConfig)
   return new KubeClient(connectionOptions(kubeConfig, options))

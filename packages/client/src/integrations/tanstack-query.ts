@@ -24,7 +24,14 @@ export interface KubeMutation<Data, Variables> {
 /** The server decides whether a followed object exists, so its response must not predate the informer's events. */
 const LATEST = { consistent: true, share: false }
 
-/** A query for one object. */
+/**
+ * A query for one object.
+ *
+ * @example
+ * ```ts
+ * const pod = await queryClient.fetchQuery(objectQuery(pods, 'web'))
+ * ```
+ */
 export function objectQuery<T extends KubeObject>(resource: ResourceClient<T>, name: string): KubeQuery<T>
 /** Accepts a union of different kinds, as `KubeObject`. */
 export function objectQuery(resource: ResourceClient, name: string): KubeQuery<KubeObject>
@@ -35,7 +42,14 @@ export function objectQuery<T extends KubeObject>(resource: ResourceClient<T>, n
   }
 }
 
-/** A query for a list. */
+/**
+ * A query for a list.
+ *
+ * @example
+ * ```ts
+ * const { items } = await queryClient.fetchQuery(listQuery(pods, { labelSelector: 'app=web' }))
+ * ```
+ */
 export function listQuery<T extends KubeObject>(
   resource: ResourceClient<T>,
   selection?: Selection,

@@ -59,6 +59,13 @@ const RULES: Rules<TokenOptions> = { session: ofType('function'), header: httpNa
 /**
  * Carries read-your-writes across requests and processes. Each request gets a session with the pins of its token, and
  * the response returns the updated token. An invalid token is ignored, with one warning per middleware.
+ *
+ * @example
+ * ```ts
+ * const withSession = freshReadToken()
+ * const handle = (request: Request) =>
+ *   withSession(request, async (session) => Response.json(await cache.of(pods).list({ session })))
+ * ```
  */
 export function freshReadToken(options?: TokenOptions): TokenMiddleware {
   // Holds the state that outlives a request. It sends nothing itself.

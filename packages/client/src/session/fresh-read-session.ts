@@ -36,6 +36,14 @@ const OBSERVE_ONLY = { isNested: true, pin: false, consistent: false, share: fal
 /**
  * One reader's view of Kubernetes: a page, a job or a controller. No read through a session is older than what the
  * session has already written or seen, and transient failures are retried as the server asks.
+ *
+ * @example
+ * ```ts
+ * const session = new FreshReadSession()
+ * const url = 'https://my.cluster/api/v1/namespaces/default/configmaps'
+ * await session.fetch(`${url}/theme`, { method: 'DELETE' })
+ * await session.fetch(`${url}?resourceVersion=0`) // reflects the delete
+ * ```
  */
 export class FreshReadSession extends Emitter<SessionEvents> implements Requester {
   readonly options: ResolvedOptions

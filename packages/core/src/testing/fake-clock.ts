@@ -9,6 +9,13 @@ interface FakeTimer {
 /**
  * A clock that advances only when you call `step`. Timers fire in order, and the work that each one starts runs before
  * time advances further.
+ *
+ * @example
+ * ```ts
+ * const clock = new FakeClock()
+ * const server = createKubeServer({ clock })
+ * await clock.step(3000) // fires the server's timers of the next three seconds
+ * ```
  */
 export class FakeClock implements Clock {
   #now: number

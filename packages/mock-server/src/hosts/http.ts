@@ -130,6 +130,13 @@ function isCertificate(value: unknown): boolean {
  *
  * @throws TypeError if an option is invalid
  * @throws Error, such as `EADDRINUSE`, if it cannot listen
+ *
+ * @example
+ * ```ts
+ * const { url, close } = await serve({ port: 0 })
+ * await fetch(`${url}/api/v1/namespaces`)
+ * await close()
+ * ```
  */
 export async function serve(given: ServeOptions = {}): Promise<ServedKubeServer> {
   checkHostOptions('serve', given)

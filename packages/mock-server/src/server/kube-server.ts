@@ -60,6 +60,13 @@ export interface KubeServer {
  * `kubeHandlers` or `serve`.
  *
  * @throws TypeError if an option is invalid
+ *
+ * @example
+ * ```ts
+ * const server = createKubeServer({ cluster: { delays: 'realistic' } })
+ * await server.fetch('/api/v1/nodes')
+ * await server.close()
+ * ```
  */
 export function createKubeServer(options: KubeServerOptions = {}): KubeServer {
   checkOptions(options)

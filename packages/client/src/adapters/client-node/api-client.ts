@@ -15,6 +15,12 @@ const attached = new WeakMap<KubeConfig, KubeConfig['makeApiClient']>()
  *
  * @returns an idempotent function that undoes this. Clients created in the meantime keep the session
  * @throws TypeError if `kubeConfig` already has a session or is from client-node 0.x
+ *
+ * @example
+ * ```ts
+ * attachKubeConfig(kubeConfig, new FreshReadSession())
+ * const core = kubeConfig.makeApiClient(CoreV1Api)
+ * ```
  */
 export function attachKubeConfig(kubeConfig: KubeConfig, session: Requester): () => void {
   checkKubeConfig('attachKubeConfig', kubeConfig)
