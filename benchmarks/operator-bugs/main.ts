@@ -19,7 +19,7 @@ const { values, positionals } = readOptions({
 })
 
 interface Measurement {
-  readonly verdict: 'passed' | 'failed' | 'timed out'
+  readonly verdict: 'passed' | 'failed' | 'timed out' | 'crashed'
   readonly seconds: number
 }
 
@@ -33,16 +33,16 @@ async function measure({ name, scenario }: Bug, isFixed: boolean): Promise<Measu
   const timeout = new AbortController()
   const watchdog = setInterval(() => cpuSeconds() - start > Number(values['max-cpu-seconds']) && timeout.abort(), 200)
   let failure: Failure | undefined
+  let verdict: Measurement['verdict'] = 'passed'
   try {
     await explore({ setup, ...scenario(isFixed), signal: timeout.signal, onFailure: (found) => (failure = found) })
   } catch (error) {
-    if (!failure && !timeout.signal.aborted) throw error
-    if (values.trace) console.log(String(error))
+    verdict = failure ? 'failed' : timeout.signal.aborted ? 'timed out' : 'crashed'
+    if (values.trace || verdict === 'crashed') console.log(String(error))
   } finally {
     clearInterval(watchdog)
   }
   const seconds = cpuSeconds() - start
-  const verdict = failure ? 'failed' : timeout.signal.aborted ? 'timed out' : 'passed'
   const detail = failure ? ` (${failure.check}) under '${failure.schedule}'` : ''
   console.log(
     `${name.padEnd(38)} ${isFixed ? 'twin' : 'bug '} ${seconds.toFixed(1).padStart(5)} s  ${verdict}${detail}`,

@@ -258,6 +258,18 @@ describe('explore', () => {
     expect(order.slice(-2)).toEqual(['event', 'request'])
   })
 
+  test('draws the same random numbers while a concurrent request is served', async () => {
+    const drawn = new Set<number>()
+    const run = async ({ fetch }: RunContext): Promise<void> => {
+      const jitter = fetch(PODS)
+        .then(yieldMacrotask)
+        .then(() => drawn.add(Math.random()))
+      await Promise.all([jitter, fetch('/api/v1/nodes')])
+    }
+    await explore({ run, schedules: { only: '' } })
+    expect(drawn.size).toBe(1)
+  })
+
   test('draws the same random numbers whatever background work draws', async () => {
     let wake = (): void => {}
     const background = new Promise<void>((resolve) => (wake = resolve)).then(() => Math.random())

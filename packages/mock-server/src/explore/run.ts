@@ -74,6 +74,7 @@ export class Run {
   #queue: IncomingRequest[] = []
   #served: Served[] = []
   #open = 0
+  #hasConcurrentRequests = false
   readonly #requests: KubeRequest[] = []
   #eventCount = 0
   /** Requests before or by which something was written. */
@@ -272,8 +273,10 @@ export class Run {
   /** Applies the events scheduled for this request, then serves it. */
   async #dispatch(incoming: IncomingRequest): Promise<void> {
     const { process, request } = incoming
-    // The code first handles the watch events that it has received, so that they do not race with this request.
-    if (this.#world.openWatches > 0) await this.#time.rest()
+    // The code first handles the watch events and responses that it has received. Otherwise it would race with this
+    // request, and draw random numbers from the server's sequence.
+    if (this.#world.openWatches > 0 || this.#hasConcurrentRequests) await this.#time.rest()
+    this.#hasConcurrentRequests ||= this.#queue.length > 0
     const number = this.#requests.push(request)
     this.#timerRaces = 0
     const { info, label } = this.#world.labels.of(request)
