@@ -72,10 +72,10 @@ export class Evidence {
     this.#checkpoints = [...this.#checkpoints.slice(0, 1), checkpoint]
   }
 
-  /** Moves the store to each checkpoint that it agrees with. Returns whether there was one. */
-  passCheckpoints(): boolean {
+  /** Moves the store to each checkpoint that it agrees with. */
+  passCheckpoints(): void {
     // The result of a load in flight could be older than a checkpoint.
-    if (!this.isLoaded || this.#loadingAt !== undefined) return false
+    if (!this.isLoaded || this.#loadingAt !== undefined) return
     const pending = this.#checkpoints.filter(({ sentAt }) => sentAt > this.#currentAt)
     const reached = pending.filter((checkpoint) => checkpoint.isReachedBy(this.#store))
     for (const { version, sentAt } of reached) {
@@ -84,7 +84,6 @@ export class Evidence {
       this.#currentAt = Math.max(this.#currentAt, sentAt)
     }
     this.#checkpoints = pending.filter(({ sentAt }) => sentAt > this.#currentAt)
-    return reached.length > 0
   }
 
   judge(requirement: Requirement, access: Access = {}): Verdict {

@@ -1,9 +1,10 @@
 import type { ResourceClient } from '../api/resource-client.ts'
 import { type Rules, duration, validateOptions } from '../lib/validate.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
-import { CacheView } from './cache-view.ts'
+import type { CacheView } from './cache-view.ts'
 import { CollectionPool } from './collection-pool.ts'
 import { checkResource } from './informer-options.ts'
+import { PooledView } from './pooled-view.ts'
 import { VIEW_RULES, type ViewOptions } from './view-options.ts'
 
 /** Options of a {@link KubeCache}. */
@@ -59,7 +60,7 @@ export class KubeCache {
    */
   of<T extends KubeObject>(resource: ResourceClient<T>, options?: ViewOptions<T>): CacheView<T> {
     checkResource('KubeCache.of', resource)
-    return new CacheView(this.#pool, resource, validateOptions<ViewOptions<T>>('KubeCache.of', options, VIEW_RULES))
+    return new PooledView(this.#pool, resource, validateOptions<ViewOptions<T>>('KubeCache.of', options, VIEW_RULES))
   }
 
   /** Closes every watch, so that the process can exit. Unfinished and later reads reject. Idempotent. */
