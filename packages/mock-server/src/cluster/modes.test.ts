@@ -3,7 +3,18 @@ import { captureWarnings, plainPod, startCluster } from '../../test/cluster.ts'
 import { jobSpec, workload } from '../../test/workloads.ts'
 import { createKubeServer, type ClusterOptions, type Images } from '../index.ts'
 
-const images: Images = { web: ({ serve }) => serve(80, () => new Response()), failing: () => 3 }
+const images: Images = {
+  web: ({ serve }) => serve(80, () => new Response()),
+  redirect: ({ serve, env }) => serve(80, () => new Response(null, { status: 302, headers: { location: env['TO']! } })),
+  failing: () => 3,
+  scripts: { files: { '/run.sh': 'exit 0' } },
+  idle: {},
+}
+const redirectTo = (value: string) => ({
+  image: 'redirect',
+  env: [{ name: 'TO', value }],
+  readinessProbe: { httpGet: { port: 80 } },
+})
 const sh = (script: string) => ({ command: ['sh', '-c', script] })
 const volumeMounts = [{ name: 'v', mountPath: '/v' }]
 
@@ -36,6 +47,13 @@ describe.each(['guess', 'strict'] as const)('mode %s', (mode) => {
       'command -v curl || exit 0': 'command "curl" is not simulated',
       'cd /app/src': 'directory /app/src does not exist',
       'ulimit -n': 'printing the current value',
+      'echo true >/tmp/x; chmod 644 /tmp/x; /tmp/x': '"/tmp/x" is not executable',
+      'echo true >x; ln -s x y; exec ./y': '"./y" is not executable',
+      'trap "exit 1" ERR; false; true': 'a trap on ERR',
+      'set -C; echo >f; echo >f': 'option C',
+      'set -o pipefial': 'option pipefial',
+      'test "$(stat -c %u /tmp)" != 0': 'format %u',
+      'date +%j': 'format %j',
     })
     for (const [index, [script, problem]] of problems.entries()) {
       const name = `j${index}`
@@ -52,10 +70,21 @@ describe.each(['guess', 'strict'] as const)('mode %s', (mode) => {
   it('reports guesses about servers, probes, hooks and volumes', async () => {
     const { run, warnings } = await setUp({ mode })
     const projected = { sources: [{ clusterTrustBundle: { name: 'ca', path: 'ca.pem' } }] }
+    const fileKeyRef = { volumeName: 'v', path: 'env', key: 'A' }
     const cases: [problem: string, container: object, spec?: object][] = [
       ['command "nginx"', { command: ['nginx'] }],
       ['HTTP on port 81', { image: 'web', readinessProbe: { httpGet: { port: 81 } } }],
       ['HTTP on port 82', { image: 'web', lifecycle: { postStart: { httpGet: { port: 82 } } } }],
+      ['HTTPS on port 80', { image: 'web', readinessProbe: { httpGet: { port: 80, scheme: 'HTTPS' } } }],
+      ['host "db.invalid"', { image: 'web', readinessProbe: { tcpSocket: { port: 80, host: 'db.invalid' } } }],
+      ['host "localhost"', { image: 'web', startupProbe: { httpGet: { port: 80, host: 'localhost' } } }],
+      ['HTTP on port typo', { image: 'web', lifecycle: { postStart: { httpGet: { port: 'typo' } } } }],
+      ['redirect to "/login"', redirectTo('/login')],
+      [
+        'fileKeyRef "A"',
+        { env: [{ name: 'A', valueFrom: { fileKeyRef } }] },
+        { volumes: [{ name: 'v', emptyDir: {} }] },
+      ],
       ['gRPC on port 80', { image: 'web', startupProbe: { grpc: { port: 80 } } }],
       ['TCP on port 80', { ...sh('sleep 99'), readinessProbe: { tcpSocket: { port: 80 } } }],
       ['command "pg_isready"', { readinessProbe: { exec: sh('pg_isready; true') } }],
@@ -68,13 +97,69 @@ describe.each(['guess', 'strict'] as const)('mode %s', (mode) => {
     }
   })
 
+  it('reports a mounted script that Linux would not execute', async () => {
+    const { api, run, warnings } = await setUp({ mode })
+    const data = { ok: '#!/bin/sh\ntrue', bare: 'true', crlf: '#!/bin/sh\r\ntrue' }
+    await api('configmaps').create({ metadata: { name: 'scripts' }, data })
+    const user = { runAsUser: 1, runAsGroup: 1 }
+    const cases: [command: string, defaultMode: number | undefined, securityContext: object, problem?: string][] = [
+      ['/v/ok', undefined, {}, 'not executable (mode 0644, user 0)'],
+      ['/v/ok', 0o744, { runAsUser: 1 }, 'not executable (mode 0744, user 1)'],
+      ['/v/ok', 0o750, user, 'not executable (mode 0750, user 1)'],
+      ['/v/bare', 0o755, {}, 'no #! line'],
+      ['/v/crlf', 0o755, {}, 'carriage return'],
+      ['/v/ok', 0o700, {}],
+      ['/v/ok', 0o755, user],
+      ['/v/ok', 0o750, { ...user, fsGroup: 2 }],
+      ['sh /v/ok', undefined, {}],
+      ['sh -c /v/bare', 0o755, {}],
+    ]
+    for (const [command, defaultMode, securityContext, problem] of cases) {
+      const volumes = [{ name: 'v', configMap: { name: 'scripts', defaultMode } }]
+      const phase = await run(
+        { command: command.split(' '), volumeMounts },
+        { volumes, securityContext, restartPolicy: 'Never' },
+      )
+      expect(warnings.splice(0)).toEqual(problem ? [expect.stringContaining(problem)] : [])
+      expect(phase, `${command}`).toBe(problem && mode === 'strict' ? 'Failed' : 'Succeeded')
+    }
+  })
+
+  it("runs an image's files and their copies, until chmod sets a mode", async () => {
+    const { run, warnings } = await setUp({ mode })
+    const runOnce = (container: object) => run({ image: 'scripts', ...container }, { restartPolicy: 'Never' })
+    expect(await runOnce({ command: ['/run.sh'] })).toBe('Succeeded')
+    expect(await runOnce(sh('cp run.sh a; mv a b; echo true >b; ./b'))).toBe('Succeeded')
+    expect(warnings).toEqual([])
+    expect(await runOnce(sh('chmod 644 run.sh; ./run.sh'))).toBe(mode === 'strict' ? 'Failed' : 'Succeeded')
+    expect(warnings).toEqual([expect.stringContaining('not executable')])
+  })
+
+  it('reports a Job without a command, unless its image is registered', async () => {
+    const { api, settled, warnings } = await setUp({ mode })
+    for (const name of ['migrate', 'idle']) {
+      const template = { spec: { restartPolicy: 'Never', containers: [{ name, image: name }] } }
+      await api('jobs').create({ metadata: { name }, spec: { backoffLimit: 0, template } })
+    }
+    await settled()
+    expect((await api('jobs').get('migrate')).status).toMatchObject(mode === 'strict' ? { failed: 1 } : { active: 1 })
+    expect((await api('jobs').get('idle')).status).toMatchObject({ active: 1 })
+    expect(warnings).toEqual([expect.stringMatching(/Pod default\/migrate-.*no command.*"migrate": \(\) => 0/)])
+  })
+
   it('stays quiet about an image without a command, and about simulated behaviour', async () => {
     const { run, step, warnings } = await setUp({ mode })
     const readinessProbe = { tcpSocket: { port: 80 } }
     for (const container of [{}, { args: ['--port=80'], workingDir: '/app/src' }, { image: 'web' }]) {
       expect(await run({ ...container, readinessProbe })).toBe('Ready')
     }
-    const script = 'umask 077 && ulimit -n 1024 && hash -r && mkdir -p /app/a/b && echo done'
+    const https = { httpGet: { port: 80, scheme: 'HTTPS' } }
+    const loopback = { httpGet: { port: 80, host: '127.0.0.1' } }
+    expect(await run({ readinessProbe: https })).toBe('Ready')
+    expect(await run({ image: 'web', lifecycle: { postStart: https } })).toBe('Ready')
+    expect(await run({ image: 'web', readinessProbe: loopback }, { hostNetwork: true })).toBe('Ready')
+    expect(await run(redirectTo('https://login.invalid/'))).toBe('Ready')
+    const script = 'set -Eeuo pipefail +C; umask 077 && ulimit -n 1024 && hash -r && mkdir -p /app/a/b && echo done'
     expect(await run(sh(script), { restartPolicy: 'Never' })).toBe('Succeeded')
     await step(3000)
     expect(warnings).toEqual([])
@@ -134,6 +219,27 @@ describe('mode chart', () => {
 
 it('rejects an unknown mode', () => {
   expect(() => createKubeServer({ cluster: { mode: 'helm' as never } })).toThrow('one of guess, strict, chart')
+})
+
+it('a deleted pod names the finalizers that keep it', async () => {
+  const { api, run, step, warnings } = await setUp()
+  await run({})
+  await api('pods').patch('p0', { metadata: { finalizers: ['a.io/backup'] } })
+  await api('pods').delete('p0')
+  await step(2999)
+  expect(warnings).toEqual([])
+  await step(10_000)
+  expect(warnings).toEqual([expect.stringMatching(/p0 is stuck after 3 s: Terminating.*finalizers a.io\/backup/)])
+})
+
+it('an init container that still runs after 48 s is reported', async () => {
+  const { run, step, warnings } = await setUp()
+  for (const seconds of [40, 999])
+    await run({}, { initContainers: [{ name: 'wait', image: 'app', ...sh(`sleep ${seconds}`) }] })
+  await step(47_999)
+  expect(warnings).toEqual([])
+  await step(1)
+  expect(warnings).toEqual([expect.stringMatching(/p1 is stuck after 48 s: ContainersNotInitialized.*\[wait\]/)])
 })
 
 it('a stuck pod prints why, once for all replicas', async () => {

@@ -122,7 +122,7 @@ export class ContainerSupervisor {
     await pause(clock, startedAt + initialDelaySeconds * 1000 - clock.now(), exited)
     while (this.#isActive) {
       const result = await withTimeout(clock, timeoutSeconds * 1000, exited, (signal) =>
-        runHandler(probe, this.instance, signal),
+        runHandler(probe, this.instance, { kind: 'probe', pod: this.#sandbox.pod, signal }),
       )
       if (!this.#isActive) return
       const passed = typeof result === 'string'
@@ -142,7 +142,7 @@ export class ContainerSupervisor {
     const { spec, exited } = this.instance
     const hook = spec.lifecycle?.[name]
     if (!hook) return true
-    const result = await runHandler(hook, this.instance, exited)
+    const result = await runHandler(hook, this.instance, { kind: 'hook', pod: this.#sandbox.pod, signal: exited })
     // The kubelet ignores the status code of an HTTP hook.
     if (typeof result === 'string' || (hook.httpGet && !result.isRefused) || exited.aborted) return true
     const label = name === 'postStart' ? 'PostStartHook' : 'PreStopHook'

@@ -1,6 +1,6 @@
 import { messageOf, pause } from '@freshread/core/apiserver'
-import type { Container } from '../framework/objects.ts'
-import { commandGuess, formatCommand, imageRemedy } from './guesses.ts'
+import type { Container, Pod } from '../framework/objects.ts'
+import { commandGuess, formatCommand, imageRemedy, type Guess } from './guesses.ts'
 import { toText } from './runtime/bytes.ts'
 import type { ContainerInstance } from './runtime/container-instance.ts'
 import { EXIT_NOT_FOUND, raceAbort } from './runtime/signals.ts'
@@ -11,6 +11,14 @@ type Hook = NonNullable<NonNullable<Container['lifecycle']>['preStop']>
 /** `unhandled`: nothing in the pod simulates the port or command. It counts as a success, unless strict mode refuses it. */
 type HandlerResult = 'success' | 'unhandled' | { readonly failure: string; readonly isRefused?: true }
 
+interface HandlerContext {
+  readonly kind: 'probe' | 'hook'
+  readonly pod: Pod
+  readonly signal: AbortSignal
+}
+
+const LOOPBACK_HOSTS = new Set(['localhost', '127.0.0.1', '::1'])
+const REDIRECT_STATUSES = new Set([301, 302, 303, 307, 308])
 /** The kubelet's limit for the output of a probe. */
 const MAX_OUTPUT_LENGTH = 10_240
 
@@ -18,19 +26,22 @@ const MAX_OUTPUT_LENGTH = 10_240
 export function runHandler(
   handler: Probe & Hook,
   instance: ContainerInstance,
-  signal: AbortSignal,
+  context: HandlerContext,
 ): Promise<HandlerResult> {
-  const result = runAction(handler, instance, signal).catch((error: unknown) => ({ failure: messageOf(error) }))
-  return raceAbort(result, signal, { failure: 'context deadline exceeded' })
+  const result = runAction(handler, instance, context).catch((error: unknown) => ({ failure: messageOf(error) }))
+  return raceAbort(result, context.signal, { failure: 'context deadline exceeded' })
 }
 
 async function runAction(
   { exec, httpGet, tcpSocket, grpc, sleep }: Probe & Hook,
   instance: ContainerInstance,
-  signal: AbortSignal,
+  context: HandlerContext,
 ): Promise<HandlerResult> {
+  const { kind, pod, signal } = context
   if (exec) return runExec(exec.command ?? [], instance, signal)
-  if (httpGet) return runHttpGet(httpGet, instance)
+  const refusal = guessHost(instance, pod, (httpGet ?? tcpSocket)?.host)
+  if (refusal) return refusal
+  if (httpGet) return runHttpGet(httpGet, instance, kind)
   if (tcpSocket) {
     const port = resolvePort(instance.spec, tcpSocket.port)
     return port && instance.host.ports.get(port) ? 'success' : guessPort(instance, 'TCP', port ?? tcpSocket.port)
@@ -70,36 +81,81 @@ async function runExec(
 }
 
 async function runHttpGet(
-  { port, path = '/', httpHeaders = [] }: NonNullable<Hook['httpGet']>,
+  { port, scheme, path = '/', httpHeaders = [] }: NonNullable<Hook['httpGet']>,
   instance: ContainerInstance,
+  kind: HandlerContext['kind'],
 ): Promise<HandlerResult> {
   const number = resolvePort(instance.spec, port)
-  if (number === undefined) return { failure: `port "${port}" not found` }
+  if (number === undefined)
+    return kind === 'hook' ? guessPort(instance, 'HTTP', port) : { failure: `port "${port}" not found` }
   const handler = instance.host.ports.get(number)
   if (!handler || !('fetch' in handler)) return guessPort(instance, 'HTTP', number)
+  // The kubelet retries a hook without TLS, but not a probe.
+  const refusal = kind === 'probe' && scheme === 'HTTPS' && guessTls(instance, number)
+  if (refusal) return refusal
   const headers = httpHeaders.map(({ name, value }): [string, string] => [name, value])
-  const response = await handler.fetch(
-    new Request(`http://localhost:${number}/${path.replace(/^\//, '')}`, { headers }),
-  )
+  const url = new URL(`http://localhost:${number}/${path.replace(/^\//, '')}`)
+  const response = await handler.fetch(new Request(url.href, { headers }))
   response.body?.cancel().catch(() => {})
-  return response.status < 400 ? 'success' : { failure: `HTTP probe failed with statuscode: ${response.status}` }
+  if (response.status >= 400) return { failure: `HTTP probe failed with statuscode: ${response.status}` }
+  return (kind === 'probe' && guessRedirect(instance, url, response)) || 'success'
 }
 
 function resolvePort({ ports }: Container, port: number | string): number | undefined {
   return typeof port === 'number' ? port : ports?.find(({ name }) => name === port)?.containerPort
 }
 
+/** Warns about a guess, and returns a failure if strict mode refuses it. */
+function reportGuess({ host }: ContainerInstance, guess: Guess): HandlerResult | undefined {
+  return host.mayGuess(guess) ? undefined : { failure: guess.problem, isRefused: true }
+}
+
+function guessHost(instance: ContainerInstance, { spec }: Pod, host: string | undefined): HandlerResult | undefined {
+  // The kubelet connects from the node's network.
+  if (!host || instance.isPlaceholder || (spec.hostNetwork && LOOPBACK_HOSTS.has(host))) return undefined
+  return reportGuess(instance, {
+    problem: `host "${host}" of a probe or hook is outside the pod`,
+    assumption: 'it leads to the pod',
+    remedy: 'Remove the host field to reach the pod',
+  })
+}
+
+function guessTls(instance: ContainerInstance, port: number): HandlerResult | undefined {
+  return reportGuess(instance, {
+    problem: `a probe uses HTTPS on port ${port}, which serves plain HTTP`,
+    assumption: 'the real program serves TLS there',
+    remedy: 'TLS is not simulated; use scheme HTTP or a tcpSocket probe in this test',
+  })
+}
+
+/** The kubelet follows a redirect to the same host, and counts any other as a success. */
+function guessRedirect(
+  instance: ContainerInstance,
+  url: URL,
+  { status, headers }: Response,
+): HandlerResult | undefined {
+  const location = REDIRECT_STATUSES.has(status) && headers.get('location')
+  if (!location || (URL.canParse(location, url.href) && new URL(location, url).hostname !== url.hostname))
+    return undefined
+  return reportGuess(instance, {
+    topic: `redirect from ${url.href}`,
+    problem: `a probe's redirect to "${location}" is not followed`,
+    assumption: 'the probe succeeds',
+    remedy: 'Probe that path, or return its response from the handler',
+  })
+}
+
 function guessPort(
-  { spec, host, isPlaceholder }: ContainerInstance,
+  instance: ContainerInstance,
   protocol: 'HTTP' | 'TCP' | 'gRPC',
   port: number | string,
 ): HandlerResult {
+  const { spec, isPlaceholder } = instance
   const isDeclared = typeof port === 'number'
   if (isPlaceholder && isDeclared) return 'unhandled'
   const problem = `nothing serves ${protocol} on port ${port}`
   let remedy = imageRemedy(spec, `({ serve }) => serve(${port}, () => new Response())`)
   if (!isDeclared) remedy = "Add that name to the container's ports"
   if (protocol === 'gRPC') remedy = 'gRPC is not simulated; use another kind of probe in this test'
-  const isAllowed = host.mayGuess({ problem, assumption: 'the probe or hook succeeds', remedy })
-  return isAllowed ? 'unhandled' : { failure: problem, isRefused: true }
+  return reportGuess(instance, { problem, assumption: 'the probe or hook succeeds', remedy }) ?? 'unhandled'
 }

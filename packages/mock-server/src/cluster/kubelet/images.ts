@@ -27,15 +27,17 @@ export class ImageRegistry {
     return name === undefined ? {} : this.#images.get(name)!
   }
 
+  has(reference: string): boolean {
+    return this.#match(reference) !== undefined
+  }
+
   /** Warns once per image if the test probably meant to register it. */
-  warnIfMissing(reference: string, blocksJob: boolean): void {
-    if (this.#match(reference)) return
+  warnIfMissing(reference: string): void {
+    if (this.has(reference)) return
     const repository = repositoryOf(shortName(reference))
     const similar = [...this.#images.keys()].find((name) => repository.endsWith(`/${repositoryOf(name)}`))
-    if (!similar && !blocksJob) return
-    const problem = similar
-      ? `does not match "${similar}". To use that entry, register it as "${repository}"`
-      : `has no command or function, so its Job never finishes. Add "${repository}": () => 0 to cluster.images`
+    if (!similar) return
+    const problem = `does not match "${similar}". To use that entry, register it as "${repository}"`
     this.#warnings.once(
       [reference],
       `image "${reference}" ${problem}. If this is intended, register "${repository}": {}`,

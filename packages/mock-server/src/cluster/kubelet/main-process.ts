@@ -1,8 +1,8 @@
 import type { Container } from '../framework/objects.ts'
 import type { ContainerRole } from './container-types.ts'
-import { commandGuess, imageRemedy, mayGuess } from './guesses.ts'
+import { commandGuess, imageRemedy, mayGuess, type Guess } from './guesses.ts'
 import type { ContainerInstance } from './runtime/container-instance.ts'
-import { runFunction, type Program, type UnknownCommandHandler } from './runtime/process.ts'
+import { runFunction, type Process, type Program, type UnknownCommandHandler } from './runtime/process.ts'
 import { EXIT_NOT_FOUND, EXIT_TERMINATED, whenAborted } from './runtime/signals.ts'
 import type { Sandbox } from './sandbox.ts'
 
@@ -33,6 +33,13 @@ export function startMainProcess(
     return isJob ? EXIT_TERMINATED : 0
   }
 
+  // The whole container fails, because a script could ignore the exit code.
+  const refuse = ({ containerLog }: Process, { problem }: Guess): number => {
+    containerLog.write(`${problem}\n`)
+    instance.kill(EXIT_NOT_FOUND)
+    return EXIT_NOT_FOUND
+  }
+
   const onUnknownCommand: UnknownCommandHandler = async (process, gap) => {
     // Without a command, `args` go to the image's entry point.
     const isEntryPoint = !spec.command && process.command === command && !gap
@@ -42,17 +49,24 @@ export function startMainProcess(
       ? { problem: "the image's entry point is not simulated", assumption, remedy: imageRemedy(spec, '() => 0') }
       : commandGuess(spec, process.command[0] ?? '', assumption, gap)
     if (mayGuess(sandbox, guess, spec)) return assumesSuccess ? 0 : idle(process)
-    // The whole container fails, because a script could ignore the exit code.
-    process.containerLog.write(`${guess.problem}\n`)
-    instance.kill(EXIT_NOT_FOUND)
-    return EXIT_NOT_FOUND
+    return refuse(process, guess)
+  }
+
+  const idleInJob: Program = async (process) => {
+    const guess = {
+      problem: `image "${spec.image}" has no command or function, so its Job never finishes`,
+      assumption: 'it runs until stopped',
+      remedy: `${imageRemedy(spec, '() => 0')}. To keep it running, register {} instead`,
+    }
+    return mayGuess(sandbox, guess, spec) ? idle(process) : refuse(process, guess)
   }
 
   const { run } = host.image
   const hasCommand = command.length > 0 || spec.stdin
-  images.warnIfMissing(host.identity.image, isJob && !hasCommand && !isSkipped(sandbox, spec))
+  images.warnIfMissing(host.identity.image)
   if (run) instance.start((process) => runFunction(run, process), command, onUnknownCommand)
   else if (isSkipped(sandbox, spec)) instance.start(shouldExit ? succeed : idle, command, onUnknownCommand)
   else if (hasCommand) instance.start(host.spawn, command.length > 0 ? command : ['sh'], onUnknownCommand)
+  else if (isJob && !images.has(host.identity.image)) instance.start(idleInJob, command, onUnknownCommand)
   else instance.start(role === 'init' ? succeed : idle, command, onUnknownCommand)
 }

@@ -99,6 +99,7 @@ export class PodVolumes {
         path: normalizePath(mountPath),
         volume,
         subPath,
+        groupId: isProjected ? (this.#sandbox.pod.spec.securityContext?.fsGroup ?? 0) : undefined,
         readOnly: readOnly || isProjected || spec.persistentVolumeClaim?.readOnly === true,
       }
     })

@@ -29,6 +29,22 @@ it('maxPods stops concurrent controllers at the limit, also behind a frozen cach
   expect(await list('replicasets.apps')).toMatchObject([{ status: { readyReplicas: 5 } }])
 })
 
+it('a workload that alone exceeds maxPods stops at 500 pods, until it is scaled to fit', async () => {
+  const warnings = captureWarnings()
+  const { api, list, step } = await startCluster({ maxPods: 600 })
+  const web = workload('web', { replicas: 1_000_000 })
+  // Pods that nothing schedules keep the test fast.
+  Object.assign(web.spec.template.spec, { schedulerName: 'none' })
+  await api('replicasets').create(web)
+  await step(0)
+  expect(await list('replicasets.apps')).toMatchObject([{ status: { replicas: 500 } }])
+  expect(warnings).toEqual([expect.stringContaining('limit of 600 pods')])
+
+  await api('replicasets').patch('web', { spec: { replicas: 501 } })
+  await step(1000)
+  expect(await list('replicasets.apps')).toMatchObject([{ status: { replicas: 501 } }])
+})
+
 it('maxPods defaults to what fits in the heap', async () => {
   const statistics = { ...v8.getHeapStatistics(), heap_size_limit: 250_000 }
   const spy = vi.spyOn(v8, 'getHeapStatistics').mockReturnValue(statistics)

@@ -9,6 +9,8 @@ export interface Mount {
   readonly volume: Volume
   readonly subPath: string
   readonly readOnly: boolean
+  /** Set if the kubelet writes the files, which then belong to root and this group. Other files have no owner. */
+  readonly groupId?: number | undefined
   /** Whether a missing directory is created when a process enters or writes to it. */
   readonly assumesDirectory?: ((path: string) => boolean) | undefined
 }
@@ -50,6 +52,11 @@ export class FileSystem implements ContainerFileSystem {
     return this.stat(path) !== undefined
   }
 
+  /** See {@link Mount.groupId}. */
+  groupOf(path: string): number | undefined {
+    return this.#locate(this.#resolve(path))[0].groupId
+  }
+
   readFile(path: string): Uint8Array {
     const entry = this.stat(path)
     if (entry?.type !== 'file') throw new SystemError(entry ? 'EISDIR' : 'ENOENT', path)
@@ -61,7 +68,7 @@ export class FileSystem implements ContainerFileSystem {
   }
 
   writeFile(path: string, data: string | Uint8Array): void {
-    this.#set(this.#resolve(path), { type: 'file', mode: this.stat(path)?.mode ?? 0o644, data: toBytes(data) }, path)
+    this.#set(this.#resolve(path), { mode: 0o644, ...this.stat(path), type: 'file', data: toBytes(data) }, path)
   }
 
   appendFile(path: string, data: string | Uint8Array): void {
@@ -76,10 +83,16 @@ export class FileSystem implements ContainerFileSystem {
     this.#set(this.#resolveParent(path), entry.type === 'file' ? { ...entry, data: entry.data.slice() } : entry, path)
   }
 
+  /** Copies the contents and the mode, following symbolic links. */
+  copyFile(source: string, target: string): void {
+    const data = this.readFile(source)
+    this.#set(this.#resolve(target), { ...this.stat(source)!, type: 'file', data }, target)
+  }
+
   chmod(path: string, mode: number): void {
     const entry = this.stat(path)
     if (!entry) throw new SystemError('ENOENT', path)
-    this.#set(this.#resolve(path), { ...entry, mode }, path)
+    this.#set(this.#resolve(path), { ...entry, mode, ...(entry.type === 'file' && { isModeUnknown: false }) }, path)
   }
 
   readdir(path: string): string[] {

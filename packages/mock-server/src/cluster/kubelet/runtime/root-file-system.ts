@@ -36,7 +36,7 @@ export function createFileSystem(
   for (const path of ['/dev/null', terminationLog]) volume.set(path, EMPTY_FILE)
   const files = { '/etc/hostname': `${hostname}\n`, '/etc/hosts': '127.0.0.1\tlocalhost\n', ...image.files }
   for (const [path, data] of Object.entries(files)) {
-    volume.set(normalizePath(path), { type: 'file', mode: 0o644, data: toBytes(data) })
+    volume.set(normalizePath(path), { type: 'file', mode: 0o644, data: toBytes(data), isModeUnknown: true })
   }
   const mounts: Mount[] = [
     {

@@ -1,6 +1,7 @@
 import type { Clock } from '@freshread/core'
 import { onAbort } from '@freshread/core/apiserver'
 
+export const EXIT_NOT_EXECUTABLE = 126
 export const EXIT_NOT_FOUND = 127
 export const EXIT_KILLED = 137
 export const EXIT_BROKEN_PIPE = 141

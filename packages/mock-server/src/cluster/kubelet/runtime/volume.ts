@@ -1,7 +1,13 @@
 import { SystemError } from './system-error.ts'
 
 export type FileEntry =
-  | { readonly type: 'file'; readonly mode: number; readonly data: Uint8Array }
+  | {
+      readonly type: 'file'
+      readonly mode: number
+      readonly data: Uint8Array
+      /** An image's `files` declare no mode, so they may be executable. */
+      readonly isModeUnknown?: boolean
+    }
   | { readonly type: 'directory'; readonly mode: number }
   | { readonly type: 'symlink'; readonly mode: number; readonly target: string }
 

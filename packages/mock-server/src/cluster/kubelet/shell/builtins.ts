@@ -1,7 +1,7 @@
 import { messageOf } from '@freshread/core/apiserver'
 import { toText } from '../runtime/bytes.ts'
 import { EXIT_TERMINATED } from '../runtime/signals.ts'
-import { parseInteger, parseOptions, spawn } from './command.ts'
+import { ignoreUnsupported, parseInteger, parseOptions, spawn } from './command.ts'
 import { Jump, currentProcess, runSource, setVariable, type Shell } from './shell-state.ts'
 
 type Builtin = (shell: Shell, args: readonly string[]) => number | void | Promise<number | void>
@@ -13,6 +13,10 @@ const OPTION_NAMES: Readonly<Record<string, string>> = {
   u: 'nounset',
   x: 'xtrace',
 }
+const SIMULATED_OPTIONS = new Set([...Object.values(OPTION_NAMES), 'c', 'pipefail'])
+/** These only affect interactive use, diagnostics or features that are reported themselves. */
+const HARMLESS_OPTIONS = new Set([...'EThilmsv', 'errtrace', 'functrace', 'hashall', 'monitor', 'posix', 'verbose'])
+const UNSUPPORTED_TRAPS = new Set(['DEBUG', 'ERR', 'RETURN'])
 const SIGNAL_NAMES = new Map([
   ['0', 'EXIT'],
   ['15', 'TERM'],
@@ -47,7 +51,7 @@ export const BUILTINS: ReadonlyMap<string, Builtin> = new Map(
 )
 
 /** Applies the leading options of `sh` or `set`, and returns the operands. */
-export function applyOptions({ options }: Shell, args: readonly string[]): string[] {
+export function applyOptions({ options, process }: Shell, args: readonly string[]): string[] {
   const rest = [...args]
   while (/^[-+]/.test(rest[0] ?? '')) {
     const [sign, ...letters] = rest.shift()!
@@ -55,6 +59,8 @@ export function applyOptions({ options }: Shell, args: readonly string[]): strin
     // Long options, such as --login, have no effect.
     for (const letter of letters[0] === '-' ? [] : letters) {
       const name = (letter === 'o' ? rest.shift() : OPTION_NAMES[letter]) ?? letter
+      const isKnown = SIMULATED_OPTIONS.has(name) || HARMLESS_OPTIONS.has(name)
+      if (sign === '-' && !isKnown) ignoreUnsupported(process, `option ${name}`)
       if (sign === '-') options.add(name)
       else options.delete(name)
     }
@@ -147,10 +153,11 @@ function shift(shell: Shell, [count = '1']: readonly string[]): number {
   return 0
 }
 
-function trap({ traps }: Shell, [script = '-', ...signals]: readonly string[]): void {
+function trap({ traps, process }: Shell, [script = '-', ...signals]: readonly string[]): void {
   for (const signal of signals) {
     const name = SIGNAL_NAMES.get(signal) ?? signal.toUpperCase().replace(/^SIG/, '')
     if (script === '-') traps.delete(name)
+    else if (UNSUPPORTED_TRAPS.has(name)) ignoreUnsupported(process, `a trap on ${name}`)
     else traps.set(name, script)
   }
 }

@@ -1,4 +1,5 @@
 import type { ContainerOutput } from '../container-api.ts'
+import { commandGuess } from '../guesses.ts'
 import { Pipe } from '../runtime/pipe.ts'
 import type { Process } from '../runtime/process.ts'
 import { SystemError } from '../runtime/system-error.ts'
@@ -16,6 +17,12 @@ export class UnsupportedError extends Error {
     super(`${feature} is not supported by the simulated shell; register a function for the image or command`)
     this.feature = feature
   }
+}
+
+/** Warns that a command continues without `feature`. In strict mode, it throws {@link UnsupportedError}. */
+export function ignoreUnsupported({ host, command: [name = ''] }: Process, feature: string): void {
+  const guess = commandGuess(host.identity, name, 'it can be ignored', { unsupported: feature })
+  if (!host.mayGuess(guess)) throw new UnsupportedError(feature)
 }
 
 export const DISCARD: ContainerOutput = { write: () => {} }

@@ -5,7 +5,7 @@ import { runFunction, type Process } from '../runtime/process.ts'
 import { EXIT_BROKEN_PIPE, EXIT_TERMINATED, raceAbort } from '../runtime/signals.ts'
 import { SystemError } from '../runtime/system-error.ts'
 import { splitPath } from '../runtime/volume.ts'
-import { DISCARD, UnsupportedError, spawn, writeLines, type Command } from './command.ts'
+import { DISCARD, UnsupportedError, writeLines, type Command } from './command.ts'
 import { fileCommands } from './commands/files.ts'
 import { filterCommands } from './commands/filters.ts'
 import { find } from './commands/find.ts'
@@ -16,6 +16,7 @@ import { streamCommands } from './commands/streams.ts'
 import { systemCommands } from './commands/system.ts'
 import { tar } from './commands/tar.ts'
 import { conditionCommands } from './commands/conditions.ts'
+import { runScriptFile } from './script-file.ts'
 import { sh } from './sh.ts'
 import { MAX_DEPTH } from './shell-state.ts'
 
@@ -69,11 +70,6 @@ function findRegistered({ host }: Process, path: string): ContainerFunction | un
 
 function findBuiltIn(path: string): Command | undefined {
   return COMMANDS.get(path.replace(/^(?:\/usr(?:\/local)?)?\/s?bin\//, ''))
-}
-
-function runScriptFile(process: Process, path: string): Promise<number> {
-  const interpreter = /^#!(.+)/.exec(process.fs.readText(path))?.[1] ?? 'sh'
-  return spawn(process, [...interpreter.trim().split(/\s+/), ...process.command])
 }
 
 function which(process: Process, names: readonly string[]): number | Promise<number> {

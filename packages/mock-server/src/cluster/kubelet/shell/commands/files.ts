@@ -2,7 +2,14 @@ import type { FileSystem } from '../../runtime/file-system.ts'
 import type { Process } from '../../runtime/process.ts'
 import { SystemError } from '../../runtime/system-error.ts'
 import { DIRECTORY, splitPath, type FileEntry } from '../../runtime/volume.ts'
-import { UnsupportedError, forEachPath, parseOptions, writeLines, type Commands } from '../command.ts'
+import {
+  UnsupportedError,
+  forEachPath,
+  ignoreUnsupported,
+  parseOptions,
+  writeLines,
+  type Commands,
+} from '../command.ts'
 
 const MODE_BITS: Readonly<Record<string, number>> = {
   u: 0o700,
@@ -62,8 +69,7 @@ export const fileCommands: Commands = {
     const isRecursive = ['a', 'r', 'R'].some((letter) => options.has(letter))
     return forEachTransfer(process, operands, (source, target) => {
       if (isRecursive) return copyTree(fs, source, target)
-      fs.writeFile(target, fs.readFile(source))
-      fs.chmod(target, requireEntry(fs, source).mode)
+      fs.copyFile(source, target)
     })
   },
   mv: (process, args) =>
@@ -95,7 +101,10 @@ export const fileCommands: Commands = {
     return forEachPath(process, operands, (path) => {
       const entry = requireEntry(process.fs, path)
       const fields: Record<string, string> = { '%n': path, '%s': String(sizeOf(entry)), '%a': entry.mode.toString(8) }
-      const text = (options.get('c') ?? '  File: %n\n  Size: %s').replaceAll(/%./g, (field) => fields[field] ?? '?')
+      const text = (options.get('c') ?? '  File: %n\n  Size: %s').replaceAll(/%./g, (field) => {
+        if (!fields[field]) ignoreUnsupported(process, `format ${field}`)
+        return fields[field] ?? '?'
+      })
       process.stdout.write(`${text}\n`)
     })
   },

@@ -1,6 +1,7 @@
 import { pause } from '@freshread/core/apiserver'
+import type { Process } from '../../runtime/process.ts'
 import { raceAbort, withTimeout } from '../../runtime/signals.ts'
-import { UnsupportedError, parseOptions, spawn, writeLines, type Commands } from '../command.ts'
+import { UnsupportedError, ignoreUnsupported, parseOptions, spawn, writeLines, type Commands } from '../command.ts'
 
 const UNIT_MS: Readonly<Record<string, number>> = { s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 }
 const EXIT_TIMED_OUT = 124
@@ -39,7 +40,7 @@ export const systemCommands: Commands = {
     )
     return defined.length === names.length ? 0 : 1
   },
-  date({ host, stdout }, args) {
+  date(process, args) {
     const isoFormat = args.includes('-Iseconds') ? '+%FT%T+00:00' : undefined
     const [format = isoFormat ?? '+%a %b %e %T %Z %Y'] = parseOptions(
       args.filter((arg) => arg !== '-Iseconds'),
@@ -47,11 +48,12 @@ export const systemCommands: Commands = {
       { utc: 'u' },
     ).operands
     if (!format.startsWith('+')) throw new Error(`invalid date '${format}'`)
-    stdout.write(`${formatTime(format.slice(1), host.clock.now())}\n`)
+    process.stdout.write(`${formatNow(process, format.slice(1))}\n`)
   },
-  uptime({ host: { clock, startedAt }, stdout }) {
+  uptime(process) {
+    const { clock, startedAt } = process.host
     const minutes = Math.floor((clock.now() - startedAt) / 60_000)
-    stdout.write(` ${formatTime('%T', clock.now())} up ${minutes} min,  0 users,  load average: 0.00, 0.00, 0.00\n`)
+    process.stdout.write(` ${formatNow(process, '%T')} up ${minutes} min,  0 users,  load average: 0.00, 0.00, 0.00\n`)
   },
   uname({ fs, stdout }, args) {
     const { options } = parseOptions(args.length > 0 ? args : ['-s'], 'asnm')
@@ -99,7 +101,8 @@ function parseInterval(text: string): number {
 }
 
 /** `strftime` in UTC. */
-function formatTime(format: string, time: number): string {
+function formatNow(process: Process, format: string): string {
+  const time = process.host.clock.now()
   const date = new Date(time)
   const [Y, m, d, H, M, S, milliseconds] = date.toISOString().split(/\D/)
   const [a, , b] = date.toUTCString().split(/,? /)
@@ -121,5 +124,8 @@ function formatTime(format: string, time: number): string {
     z: '+0000',
     '%': '%',
   }
-  return format.replaceAll(/%(.)/g, (match, letter: string) => fields[letter] ?? match)
+  return format.replaceAll(/%(.)/g, (match, letter: string) => {
+    if (!fields[letter]) ignoreUnsupported(process, `format ${match}`)
+    return fields[letter] ?? match
+  })
 }

@@ -1,0 +1,42 @@
+import type { Guess } from '../guesses.ts'
+import type { Process } from '../runtime/process.ts'
+import { EXIT_NOT_EXECUTABLE } from '../runtime/signals.ts'
+import { spawn } from './command.ts'
+
+/** Runs a file with the interpreter in its `#!` line. */
+export async function runScriptFile(process: Process, path: string): Promise<number> {
+  const source = process.fs.readText(path)
+  const defect = findDefect(process, path, source)
+  if (defect && !process.host.mayGuess({ ...defect, assumption: 'it runs anyway' })) {
+    process.stderr.write(`${defect.problem}\n`)
+    return EXIT_NOT_EXECUTABLE
+  }
+  const interpreter = /^#!(.+)/.exec(source)?.[1] ?? 'sh'
+  return spawn(process, [...interpreter.trim().split(/\s+/), ...process.command])
+}
+
+/** Why Linux would refuse to execute the file. */
+function findDefect(process: Process, path: string, source: string): Pick<Guess, 'problem' | 'remedy'> | undefined {
+  const file = process.fs.stat(path)
+  if (file?.type !== 'file' || file.isModeUnknown) return undefined
+  if ((file.mode & executeBits(process, path)) === 0) {
+    return {
+      problem: `script "${path}" is not executable (mode 0${file.mode.toString(8)}, user ${process.host.userId})`,
+      remedy: 'Set defaultMode: 0755 on its volume, use chmod +x, or run it with sh',
+    }
+  }
+  if (/^#!.*\r/.test(source)) {
+    return { problem: `the #! line of script "${path}" ends with a carriage return`, remedy: 'Use LF line endings' }
+  }
+  // A shell interprets such a file itself, but the container runtime does not.
+  if (process.depth === 0 && !source.startsWith('#!')) {
+    return { problem: `script "${path}" has no #! line`, remedy: 'Start it with #!/bin/sh, or run it with sh' }
+  }
+  return undefined
+}
+
+function executeBits({ fs, host: { userId, groupIds } }: Process, path: string): number {
+  const groupId = fs.groupOf(path)
+  if (userId === 0 || groupId === undefined) return 0o111
+  return groupIds.includes(groupId) ? 0o010 : 0o001
+}
