@@ -81,7 +81,16 @@ export {
   listOptionsFromQuery,
   type RequestListOptions,
 } from './apimachinery/list-options.ts'
-export { monotonicNow, onAbort, pause, pauseRealTime, setBackgroundTimer, startTimer, yieldMacrotask } from './clock.ts'
+export {
+  monotonicNow,
+  onAbort,
+  pause,
+  pauseRealTime,
+  realTimeoutSignal,
+  setBackgroundTimer,
+  startTimer,
+  yieldMacrotask,
+} from './clock.ts'
 export { isLabelKey, isLabelValue, regexError, utf8Length } from './apimachinery/names.ts'
 export { isError, isErrorNamed, isStackOverflow, messageOf, toError } from './apimachinery/thrown.ts'
 export { compareUtf8 } from './apimachinery/utf8-order.ts'

@@ -62,6 +62,15 @@ describe.each(fakeTimers)('with fake timers ($name)', ({ install, advance }) => 
     expect(monotonicNow(systemClock)).toBe(before + 60_000)
   })
 
+  it('pauseRealTime waits when it is imported afterwards', async () => {
+    install()
+    const { pauseRealTime } = await import('./clock.ts')
+    // No fake timer replaces process.uptime().
+    const start = process.uptime()
+    await pauseRealTime(30)
+    expect(process.uptime() - start).toBeGreaterThan(0.02)
+  })
+
   it('a FakeClock imported afterwards steps', async () => {
     install()
     const { FakeClock } = await import('./testing/fake-clock.ts')

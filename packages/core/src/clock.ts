@@ -180,9 +180,31 @@ export function yieldMacrotask(): Promise<void> {
   })
 }
 
-/** Waits in real time, even under fake timers. If those were installed before the import, it only yields. */
-export function pauseRealTime(ms: number): Promise<void> {
-  return isFakeTimer(initialSetTimeout) ? yieldMacrotask() : new Promise((resolve) => initialSetTimeout(resolve, ms))
+/** A timeout that no fake timers replace, if the platform has it. It does not keep the process alive. */
+function atomicsTimeout(ms: number): Promise<unknown> | undefined {
+  if (typeof SharedArrayBuffer === 'undefined' || !Atomics.waitAsync) return undefined
+  return Promise.resolve(Atomics.waitAsync(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms).value)
+}
+
+/** Waits in real time, even under fake timers. Where those leave no real timer at all, it only yields. */
+export async function pauseRealTime(ms: number): Promise<void> {
+  if (!isFakeTimer(initialSetTimeout)) return new Promise((resolve) => initialSetTimeout(resolve, ms))
+  const timeout = atomicsTimeout(ms)
+  if (!timeout || !Channel) return yieldMacrotask()
+  // A listening port keeps the process alive.
+  const { port1 } = new Channel()
+  port1.addEventListener('message', () => {})
+  await timeout
+  port1.close()
+}
+
+/** Aborts after `ms` of real time. The fake timers of node:test also replace `AbortSignal.timeout`. */
+export function realTimeoutSignal(ms: number): AbortSignal {
+  const timeout = isFakeTimer(setTimeout) && atomicsTimeout(ms)
+  if (!timeout) return AbortSignal.timeout(ms)
+  const controller = new AbortController()
+  void timeout.then(() => controller.abort())
+  return controller.signal
 }
 
 /** Lets pending promises and short chains of tasks run. */

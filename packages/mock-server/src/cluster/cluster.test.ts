@@ -1,3 +1,4 @@
+import { mock } from 'node:test'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { plainPod, startCluster } from '../../test/cluster.ts'
 import { createKubeServer, FakeClock } from '../index.ts'
@@ -124,6 +125,15 @@ describe('settled()', () => {
     expect(await kube.dump('deployments.apps')).toMatchObject(ready(2))
     await kube.close()
     expect(vi.getTimerCount()).toBe(0)
+  })
+
+  test("times out under node:test's fake timers", async () => {
+    const { kube } = await startCluster()
+    kube.control.freeze({ resource: 'pods' })
+    await kube.load(plainPod('p'))
+    mock.timers.enable()
+    onTestFinished(() => mock.timers.reset())
+    await expect(kube.cluster.settled({ timeoutMs: 20 })).rejects.toThrow('Timed out after 20 ms')
   })
 
   test('works over any fetch', async () => {

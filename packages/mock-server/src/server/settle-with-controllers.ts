@@ -1,3 +1,4 @@
+import { realTimeoutSignal } from '@freshread/core/apiserver'
 import type { SettledController } from '../cluster/cluster.ts'
 
 const DEFAULT_TIMEOUT_MS = 60_000
@@ -13,8 +14,7 @@ export async function settleWithControllers(
   settleCluster: () => Promise<void>,
   { controllers, timeoutMs = DEFAULT_TIMEOUT_MS, skipDelays }: Options,
 ): Promise<void> {
-  // Unlike setTimeout, AbortSignal.timeout is not affected by fake timers.
-  const signal = AbortSignal.timeout(timeoutMs)
+  const signal = realTimeoutSignal(timeoutMs)
   let hasReconciled: boolean
   const onFinished = (): void => void (hasReconciled = true)
   for (const controller of controllers) controller.on('finished', onFinished)

@@ -1,4 +1,4 @@
-import { messageOf, pauseRealTime, yieldMacrotask } from '@freshread/core/apiserver'
+import { messageOf, pauseRealTime, realTimeoutSignal, yieldMacrotask } from '@freshread/core/apiserver'
 import type { SharedInformers } from './informers.ts'
 import type { WatchProgress } from './watch-progress.ts'
 
@@ -29,8 +29,7 @@ export async function settle(
   { informers, signal, busy }: Activity,
   { timeoutMs, giveUp }: SettleOptions,
 ): Promise<void> {
-  // Unlike setTimeout, AbortSignal.timeout is not affected by fake timers.
-  const deadline = AbortSignal.timeout(timeoutMs ?? DEFAULT_TIMEOUT_MS)
+  const deadline = realTimeoutSignal(timeoutMs ?? DEFAULT_TIMEOUT_MS)
   let stall: AbortSignal | undefined
   let confirmation: Confirmation | undefined
   let quietTurns = 0
@@ -46,7 +45,7 @@ export async function settle(
     else if ((confirmation ??= confirm(informers)).state === 'done') return
 
     if (hasAdvanced || behind.length === 0) stall = undefined
-    else if (timeoutMs === undefined) stall ??= AbortSignal.timeout(STALL_TIMEOUT_MS)
+    else if (timeoutMs === undefined) stall ??= realTimeoutSignal(STALL_TIMEOUT_MS)
     if (!hasAdvanced && giveUp?.()) return
     if (stall?.aborted) throw timeoutError(STALL_TIMEOUT_MS, pending)
     if (deadline.aborted) throw timeoutError(timeoutMs ?? DEFAULT_TIMEOUT_MS, pending)

@@ -1,7 +1,7 @@
 import v8 from 'node:v8'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { captureWarnings, startCluster } from '../../../../test/cluster.ts'
-import { jobSpec, runTasks, workload } from '../../../../test/workloads.ts'
+import { jobSpec, podTemplate, runTasks, workload } from '../../../../test/workloads.ts'
 
 it('maxPods stops concurrent controllers at the limit, also behind a frozen cache', async () => {
   const warnings = captureWarnings()
@@ -32,10 +32,10 @@ it('maxPods stops concurrent controllers at the limit, also behind a frozen cach
 it('a workload that alone exceeds maxPods stops at 500 pods, until it is scaled to fit', async () => {
   const warnings = captureWarnings()
   const { api, list, step } = await startCluster({ maxPods: 600 })
-  const web = workload('web', { replicas: 1_000_000 })
+  const template = podTemplate('web')
   // Pods that nothing schedules keep the test fast.
-  Object.assign(web.spec.template.spec, { schedulerName: 'none' })
-  await api('replicasets').create(web)
+  Object.assign(template.spec, { schedulerName: 'none' })
+  await api('replicasets').create(workload('web', { replicas: 1_000_000, template }))
   await step(0)
   expect(await list('replicasets.apps')).toMatchObject([{ status: { replicas: 500 } }])
   expect(warnings).toEqual([expect.stringContaining('limit of 600 pods')])
