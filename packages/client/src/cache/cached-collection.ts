@@ -97,7 +97,7 @@ export class CachedCollection<T extends KubeObject> {
           this.#reportToSession(goal)
           return fromStore()
         }
-        if (this.#stalledAt === this.store.resourceVersion && freshness.isDue(goal)) break
+        if (this.#isStalled() && freshness.isDue(goal)) break
         wait ??= this.#startWait(goal, signal)
         // After a timeout, a failed lookup or a rewind, the server's response is the result, including its error.
         if (!(await freshness.approach(goal, wait.signal).catch(() => false))) break
@@ -126,13 +126,17 @@ export class CachedCollection<T extends KubeObject> {
     feed.report(tracker, feed.address(ref), stateAtVersion(stored?.metadata?.resourceVersion ?? evidence.upperBound))
   }
 
+  #isStalled(): boolean {
+    return this.#stalledAt === this.store.resourceVersion || this.informer.connection === 'reconnecting'
+  }
+
   /** Whether the store is complete and followed, or about to be. */
   #isUsable(): boolean {
     const { connection, freshness } = this.#internals
     if (!this.informer.running || connection.isRefused) return false
     if (!freshness.evidence.isLoaded) return connection.lastError === undefined
     // Some aggregated APIs have versions that cannot be ordered.
-    return isComparable(this.store.resourceVersion) && connection.downForMs <= this.#policy.maxDisconnectedMs
+    return isComparable(this.store.resourceVersion) && !connection.isDownFor(this.#policy.maxDisconnectedMs)
   }
 
   #startWait(goal: Goal, signal: AbortSignal | undefined): Wait {

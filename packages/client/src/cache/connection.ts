@@ -41,8 +41,8 @@ export class Connection {
     this.#listener = listener
   }
 
-  get downForMs(): number {
-    return this.#downSince === undefined ? 0 : monotonicNow(this.#clock) - this.#downSince
+  isDownFor(ms: number): boolean {
+    return this.#downSince !== undefined && monotonicNow(this.#clock) - this.#downSince >= ms
   }
 
   start(): void {

@@ -176,6 +176,16 @@ describe('a lagging watch', () => {
     expect([events, reads]).toEqual([['add a'], ['metadata list']])
   })
 
+  it('is not waited for while it reconnects', async () => {
+    const { cache, maps, run, control, overrides } = await setUpCache()
+    const view = cache.of(maps, WEB)
+    await run(view.list())
+    overrides.set('watch', breakConnection)
+    control.dropWatches()
+    const created = await run(maps.create(labelled('a')))
+    expect(await view.get('a')).toEqual(created)
+  })
+
   it('is bypassed once it has been down for maxDisconnectedMs', async () => {
     const { cache, maps, others, run, control, cluster, overrides } = await setUpCache()
     const view = cache.of(maps, WEB)
