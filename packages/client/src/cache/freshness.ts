@@ -30,6 +30,10 @@ export interface Goal extends Access, Reader {
 
 /** How long to wait for an event that is likely but not certain, before asking the server. */
 const GRACE_MS = 100
+/** A list of this many objects is one request, like a GET. */
+const LISTED_OBJECTS_PER_GET = 500
+/** No event confirms a 404, so each read checks all of them again until the next checkpoint. */
+const MAX_RECHECKED = 1000
 
 /** Waits until an informer's store reflects what a session knows. Cached reads, controllers and UIs all use it. */
 export class Freshness<T extends KubeObject> {
@@ -132,8 +136,11 @@ export class Freshness<T extends KubeObject> {
     const { exclusions } = this.#store
     const hadRoom = exclusions.size < MAX_REQUIREMENTS
     for (const requirement of goal.own) this.evidence.exclude(requirement)
-    // The checkpoint that this requires will empty the exclusions.
-    if (hadRoom && exclusions.size >= MAX_REQUIREMENTS) {
+    const isSlow =
+      goal.own.length > MAX_RECHECKED &&
+      goal.own.filter((each) => this.evidence.judge(each) !== 'met').length > MAX_RECHECKED
+    // The checkpoint that this requires will clear both.
+    if (isSlow || (hadRoom && exclusions.size >= MAX_REQUIREMENTS)) {
       this.feed.requirementsOf().add({ ref: undefined, state: UNKNOWN, origin: 'write', sequence: nextSequence() })
     }
     return true
@@ -159,9 +166,17 @@ export class Freshness<T extends KubeObject> {
     if (findUndecided().every(isLikelyDelivered)) await this.waiters.untilTimeout(isDecided, GRACE_MS, signal)
     const undecided = findUndecided()
     if (undecided.length === 0) return true
-    if (goal.ref && !undecided.some((requirement) => isWorthListing(requirement, goal))) return false
+    if (goal.ref && !undecided.some((requirement) => this.#isWorthListing(requirement, goal))) return false
     await this.waiters.untilSettled(isDecided, this.server.decide(undecided, goal.tracker), signal)
     return true
+  }
+
+  /** For a `get`, a list of the collection pays off only if enough later reads profit from it. */
+  #isWorthListing(requirement: Requirement, { own }: Goal): boolean {
+    // A token without a version is new on each import.
+    if (requirement.ref || (requirement.state.kind !== 'version' && !own.includes(requirement))) return false
+    requirement.getCount = (requirement.getCount ?? 0) + 1
+    return requirement.getCount * LISTED_OBJECTS_PER_GET >= this.#store.size
   }
 
   #lastingGoal(own: readonly Requirement[]): Goal {
@@ -176,11 +191,6 @@ export class Freshness<T extends KubeObject> {
   #has(verdict: Verdict, goal: Goal): boolean {
     return goal.requirements.findLastIndex((requirement) => this.evidence.judge(requirement, goal) === verdict) !== -1
   }
-}
-
-/** A list also serves later reads, except for a token without a version, which each import makes new. */
-function isWorthListing(requirement: Requirement, { own }: Goal): boolean {
-  return !requirement.ref && (requirement.state.kind === 'version' || own.includes(requirement))
 }
 
 function isLikelyDelivered({ origin, state, isLookedUp }: Requirement): boolean {

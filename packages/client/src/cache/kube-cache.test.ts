@@ -285,6 +285,31 @@ it('lets a token with a version from the future delay only its own read', async 
   expect([await view.list(), await run(delayed), reads]).toEqual([[], [], ['watch', 'metadata list']])
 })
 
+it('does not list a large view for one get after a live list', async () => {
+  const { cache, maps, run, reads, cluster } = await setUpCache()
+  await run(
+    cluster.kube.load(
+      Array.from({ length: 501 }, (_, n) => ({ apiVersion: 'v1', kind: 'ConfigMap', ...labelled(`m${n}`) })),
+    ),
+  )
+  const view = cache.of(maps, WEB)
+  await run(view.waitForSession())
+  await run(maps.create(labelled('other', 'db')))
+  await run(maps.list({ labelSelector: 'app=db' }).all())
+  reads.length = 0
+  for (const name of ['m1', 'm2', 'm3']) await run(view.get(name))
+  expect(reads).toEqual(['get', 'metadata list', 'metadata list'])
+})
+
+it('replaces more than 1,000 unconfirmed 404s with one list', async () => {
+  const { maps, run, reads, follow } = await setUpCache()
+  const { informer } = await follow()
+  await run(Promise.allSettled(Array.from({ length: 1001 }, (_, n) => maps.get(`absent-${n}`))))
+  reads.length = 0
+  for (const _ of [1, 2, 3]) await run(informer.waitForSession())
+  expect(reads).toEqual(['metadata list'])
+})
+
 it('names bad input and the remedy', async () => {
   const { cache, kube, maps, run } = await setUpCache()
   await run(maps.create(labelled('a')))

@@ -26,6 +26,8 @@ export interface Requirement {
   dueVersion?: string | undefined
   /** The state comes from a lookup, so another GET would not add to it. */
   isLookedUp?: boolean
+  /** How many reads of one object it has sent to the server. */
+  getCount?: number
 }
 
 /** Beyond this many, requirements of objects are merged into one of the collection. */
