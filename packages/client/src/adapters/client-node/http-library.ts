@@ -15,7 +15,7 @@ interface Result extends Answered {
   /** An ApiException keeps this object, which is how `triesOf` finds its history. */
   readonly headers: ResponseContext['headers']
   /** The body, once the session has read it. */
-  content?: string | Buffer
+  content?: string | Uint8Array
   readonly listener?: Listener
 }
 
@@ -77,15 +77,22 @@ async function send(session: Requester, library: HttpLibrary, request: RequestCo
   return Object.assign(shallowCopy(result.context), { headers: result.headers, body: bodyForCaller(result) })
 }
 
-async function readBody(result: Result): Promise<string | Buffer> {
+/** client-node 1 has no `stream`, and an application's own HTTP library need not implement it. */
+function streamOf(body: ResponseContext['body']): ReturnType<ResponseContext['body']['stream']> {
+  try {
+    return body.stream()
+  } catch {
+    return null
+  }
+}
+
+async function readBody(result: Result): Promise<string | Uint8Array> {
   if (result.content !== undefined) return result.content
   const { context, headers, response } = result
-  const stream = context.body.stream?.()
-  if (stream) result.content = Buffer.from((await bytesOf(chunksOf(stream), response.headers)).buffer)
-  else
-    result.content = await (/protobuf|cbor/.test(headers['content-type'] ?? '')
-      ? context.body.binary()
-      : context.body.text())
+  const stream = streamOf(context.body)
+  const isBinary = /protobuf|cbor/.test(headers['content-type'] ?? '')
+  if (stream) result.content = await bytesOf(chunksOf(stream), response.headers)
+  else result.content = await (isBinary ? context.body.binary() : context.body.text())
   return result.content
 }
 
@@ -97,14 +104,14 @@ async function readBinary(body: ResponseContext['body']): Promise<Buffer> {
 
 function bodyForCaller({ context: { body }, content, listener }: Result): ResponseContext['body'] {
   if (content === undefined && !listener) return body
-  const observe = <T extends string | Buffer>(data: T): T => {
+  const observe = <T extends string | Uint8Array>(data: T): T => {
     listener?.transform(data)
     listener?.flush()
     return data
   }
   return {
     text: async () =>
-      observe(Buffer.isBuffer(content) ? new TextDecoder().decode(content) : (content ?? (await body.text()))),
+      observe(typeof content === 'object' ? new TextDecoder().decode(content) : (content ?? (await body.text()))),
     binary: async () => observe(content === undefined ? await readBinary(body) : Buffer.from(content)),
     stream() {
       const stream = content === undefined ? body.stream() : new Response(content as BodyInit).body
