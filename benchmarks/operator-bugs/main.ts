@@ -71,5 +71,3 @@ if (unknown !== undefined) throw new TypeError(`Unknown bug '${unknown}'; use on
 const selected = all.filter(({ name }) => positionals.length === 0 || positionals.includes(name))
 await measureAll(selected, false)
 if (!values['skip-twins']) await measureAll(selected, true)
-// An operator that was stopped at the time limit may still be retrying.
-process.exit()

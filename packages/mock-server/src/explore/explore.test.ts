@@ -284,6 +284,21 @@ describe('explore', () => {
     expect(drawn.size).toBe(1)
   })
 
+  test('cancels the timers that an aborted program starts while it stops', async () => {
+    const stop = new AbortController()
+    let retries = 0
+    const run = async ({ fetch }: RunContext): Promise<void> => {
+      const watch = await fetch(`${PODS}?watch=1`)
+      stop.abort(new Error('stopped'))
+      await watch.text()
+      setInterval(() => retries++, 1)
+    }
+    await expect(explore({ run, signal: stop.signal })).rejects.toThrow('stopped')
+    retries = 0
+    await wait(5)
+    expect(retries).toBe(0)
+  })
+
   describe('after a test timeout', () => {
     const globals = () => [Date, setTimeout, Math.random, console.warn]
     let before: unknown[]
