@@ -6,7 +6,8 @@ import { withCancellation } from './cancellation.ts'
 import { CandidateQueue } from './candidate-queue.ts'
 import { Coverage } from './coverage.ts'
 import { explainNondeterminism, report } from './failure.ts'
-import { findPacedLoop, findTimestampLoop, type Probe } from './hot-loop-probes.ts'
+import { findPacedLoop, findTimestampLoop, isBurst, type Probe } from './hot-loop-probes.ts'
+import type { HotLoopError } from './hot-loop.ts'
 import { checkOptions, type ExploreOptions, type SearchSettings } from './options.ts'
 import { randomFrom } from '../lib/random.ts'
 import { Run } from './run.ts'
@@ -77,12 +78,13 @@ export async function explore(options: ExploreOptions): Promise<Exploration> {
 class Explorer {
   readonly #options: ExploreOptions
   readonly #settings: SearchSettings
-  readonly #scenario: Scenario
+  #scenario: Scenario
   readonly #world: CachedWorld
   readonly #time: VirtualTime
+  #hasWarnedOfLoop = false
 
   constructor(options: ExploreOptions, settings: SearchSettings, world: CachedWorld, time: VirtualTime) {
-    const { run, always, eventually, others = {}, patience = 60_000, hotLoopLimit = 1_000 } = options
+    const { run, always, eventually, others = {}, patience = 60_000, hotLoopLimit = 3_000 } = options
     const coverage = new Coverage(settings.upTo)
     this.#scenario = { run, always, eventually, others, patience, hotLoopLimit, coverage, possible: settings.possible }
     this.#options = options
@@ -105,7 +107,7 @@ class Explorer {
 
   async runOnly(schedule: Schedule): Promise<Exploration> {
     const result = await this.#expectToPass(schedule)
-    await this.#expectNoLoop(findPacedLoop, schedule, result)
+    await this.#checkPacedLoop(schedule, result)
     const { requests } = result
     return { schedules: 1, equivalent: 0, complete: false, unexplored: [], requests: requests.length, unmet: [] }
   }
@@ -122,8 +124,8 @@ class Explorer {
       candidate.played = true
       const result = await this.#runCandidate(candidate, search)
       for (const event of candidate.schedule) injected.add(faultPoints[splitEvent(event).kind]!.fault)
-      await this.#expectNoLoop(findPacedLoop, candidate.schedule, result)
-      await this.#expectNoLoop(findTimestampLoop, candidate.schedule, result)
+      await this.#checkPacedLoop(candidate.schedule, result)
+      await this.#checkTimestampLoop(candidate.schedule, result)
       if (!result.known) schedules++
       requests = Math.max(requests, result.requests.length)
     }
@@ -143,23 +145,47 @@ class Explorer {
   }
 
   /** Probes cost extra runs, so they follow only the fault-free run and those with actors on an idle program. */
-  async #expectNoLoop(find: typeof findPacedLoop, schedule: Schedule, result: RunResult): Promise<void> {
-    if (this.#time.isOutside || this.#scenario.hotLoopLimit === Infinity) return
-    if (schedule.some((event) => splitEvent(event).kind !== 'idle')) return
-    const loop = await find(schedule, result, this.#probe)
-    if (loop !== undefined) throw await report(this.#options, loop.schedule, loop.result)
+  #shouldProbe(schedule: Schedule): boolean {
+    if (this.#time.isOutside || this.#scenario.hotLoopLimit === Infinity) return false
+    return schedule.every((event) => splitEvent(event).kind === 'idle')
   }
 
-  readonly #probe: Probe = (schedule, rewrite) => {
+  async #checkTimestampLoop(schedule: Schedule, result: RunResult): Promise<void> {
+    if (!this.#shouldProbe(schedule)) return
+    const loop = await findTimestampLoop(schedule, result, this.#probe)
+    if (loop === undefined || (await isBurst(loop.schedule, loop.result, this.#probe))) return
+    throw await report(this.#options, loop.schedule, loop.result)
+  }
+
+  /** A heartbeat that its own watch event arms makes the same requests, so by default this only warns. */
+  async #checkPacedLoop(schedule: Schedule, result: RunResult): Promise<void> {
+    if (this.#hasWarnedOfLoop || !this.#shouldProbe(schedule)) return
+    const loop = await findPacedLoop(schedule, result, this.#probe)
+    if (loop === undefined) return
+    if (this.#options.hotLoopLimit !== undefined) throw await report(this.#options, loop.schedule, loop.result)
+    this.#hasWarnedOfLoop = true
+    const { label } = loop.result.failure!.error as HotLoopError
+    console.warn(
+      `explore: possible hot loop: ${label} triggers itself through a watch more than once per second. ` +
+        'Set hotLoopLimit to a number to fail with a trace, or to Infinity if this is a heartbeat.',
+    )
+  }
+
+  readonly #probe: Probe = (schedule, isMuted) => {
     const unchecked = { always: undefined, eventually: undefined, coverage: new Coverage(undefined) }
-    return new Run({ ...this.#scenario, ...unchecked, rewrite }, this.#world, this.#time, unqueued(schedule)).run()
+    return new Run({ ...this.#scenario, ...unchecked, isMuted }, this.#world, this.#time, unqueued(schedule)).run()
   }
 
-  readonly #run = (candidate: Candidate, search?: Search): Promise<RunResult> =>
-    new Run(this.#scenario, this.#world, this.#time, candidate, search).run()
+  readonly #run = async (candidate: Candidate, search?: Search, printsLogs?: boolean): Promise<RunResult> => {
+    const result = await new Run(this.#scenario, this.#world, this.#time, candidate, search).run(printsLogs)
+    if (!(await isBurst(candidate.schedule, result, this.#probe))) return result
+    // Counting changes cannot find a loop in a program that exceeds the limit by design.
+    this.#scenario = { ...this.#scenario, hotLoopLimit: Infinity }
+    return this.#replay(candidate.schedule)
+  }
 
   readonly #replay = (schedule: Schedule, printsLogs?: boolean): Promise<RunResult> =>
-    new Run(this.#scenario, this.#world, this.#time, unqueued(schedule)).run(printsLogs)
+    this.#run(unqueued(schedule), undefined, printsLogs)
 
   async #expectToPass(schedule: Schedule, printsLogs?: boolean): Promise<RunResult> {
     const result = await this.#replay(schedule, printsLogs)

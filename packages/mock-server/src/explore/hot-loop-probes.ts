@@ -6,7 +6,7 @@ import type { FailingRun } from './shrink.ts'
 import type { Line } from './trace.ts'
 
 /** Repeats a run without the checks, which may expect exact times and real writes. */
-export type Probe = (schedule: Schedule, rewrite?: Scenario['rewrite']) => Promise<RunResult>
+export type Probe = (schedule: Schedule, isMuted?: Scenario['isMuted']) => Promise<RunResult>
 
 /** A run that is cut off is taken to be in its steady state after this many requests. */
 const STEADY_AFTER = 500
@@ -16,6 +16,14 @@ const HEARTBEAT_MS = 1_000
 
 /** Updates depend on their own watch events if they become this many times rarer without them. */
 const SLOWDOWN = 10
+
+/** Whether a run reached the limit with writes that do not depend on their watch events, such as those of a `for` loop. */
+export async function isBurst(schedule: Schedule, { failure }: RunResult, probe: Probe): Promise<boolean> {
+  if (!(failure?.error instanceof HotLoopError)) return false
+  const { since } = failure.error
+  const muted = await probe(schedule, ({ method }, number) => number > since && method !== 'GET')
+  return muted.failure?.error instanceof HotLoopError
+}
 
 /** Requests take no time, so a rewritten timestamp changes nothing and its loop ends. This lets the clock move. */
 export async function findTimestampLoop(
@@ -48,16 +56,17 @@ export async function findPacedLoop(
   const durationMs = last.time - rounds[0]!.time
   if (durationMs === 0 || durationMs >= (rounds.length - 1) * HEARTBEAT_MS) return undefined
 
-  const muted = await probe(schedule, (request, number) =>
-    number > STEADY_AFTER && isUpdate(request) ? { ...request, query: `dryRun=All&${request.query}` } : request,
-  )
+  const muted = await probe(schedule, (request, number) => number > STEADY_AFTER && isUpdate(request))
   const remaining = steadyUpdates(muted).filter(({ time }) => time <= last.time)
   if (muted.failure !== undefined || remaining.length * SLOWDOWN > updates.length) return undefined
 
   const { lines } = result.trace
   const all = lines.filter(({ text }) => text === last.text)
   result.trace.truncate(lines.indexOf(all[SHOWN_ROUNDS - 1]!) + 1)
-  return { schedule, result: { ...result, failure: { check: 'run', error: new HotLoopError(last.text, all.length) } } }
+  return {
+    schedule,
+    result: { ...result, failure: { check: 'run', error: new HotLoopError(last.text, all.length, STEADY_AFTER) } },
+  }
 }
 
 function steadyUpdates({ trace, requests }: RunResult): Line[] {

@@ -1,5 +1,5 @@
 import { generationChanged } from '@freshread/client'
-import { describe, expect, test } from 'vitest'
+import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { operator, setup, userDeletes, type OperatorOptions } from '../../test/explored-operator.ts'
 import { explore, type ExploreOptions } from './explore.ts'
 
@@ -41,6 +41,11 @@ describe('a hot loop', () => {
       'a counter behind a zero timeout',
       '',
       (...args) => new Promise((resolve) => setTimeout(resolve)).then(() => counter(...args)),
+    ],
+    [
+      'a timestamp and a requeue',
+      ' 1 tick 1 ms',
+      (...args) => timestamp(...args).then(() => ({ requeueAfterMs: 30_000 })),
     ],
     ['a counter and an exception', '', (...args) => counter(...args).then(() => Promise.reject(new Error('down')))],
   ])('is found and replayed for %s', async (_, schedule, reconcile) => {
@@ -102,6 +107,18 @@ describe('no hot loop is reported for', () => {
     expect(await check(options)).toMatchObject({ complete: true })
   })
 
+  test.each<[string, (api: Parameters<Reconcile>[1], count: number) => Promise<unknown>]>([
+    ['rewrites', ({ setStatus }, count) => setStatus({ count })],
+    ['generated names', ({ maps }) => maps.create({ metadata: { generateName: 'child-' } })],
+  ])('a burst of %s that needs no watch events', async (_, write) => {
+    const reconcile: Reconcile = async ({ status }, api) => {
+      if (status) return
+      for (let count = 0; count < 31; count++) await write(api, count)
+      await api.setStatus({ count: 30 })
+    }
+    expect(await check({ reconcile })).toMatchObject({ complete: true })
+  })
+
   test('a finite loop, if the limit is raised', async () => {
     const reconcile: Reconcile = async (widget, api) => (widget.status?.count === 40 ? undefined : counter(widget, api))
     await expect(check({ reconcile })).rejects.toThrow('set hotLoopLimit: Infinity')
@@ -110,8 +127,9 @@ describe('no hot loop is reported for', () => {
 })
 
 describe('an update every 100 ms', () => {
-  const paced = (waitsForEvent: boolean) =>
+  const paced = (waitsForEvent: boolean, more: Partial<ExploreOptions> = { hotLoopLimit: 1000 }) =>
     explore({
+      ...more,
       setup,
       schedules: { only: '' },
       async run({ fetch, server, signal }) {
@@ -137,7 +155,14 @@ describe('an update every 100 ms', () => {
     await expect(paced(true)).rejects.toThrow('hot loop: PATCH widgets/a/status')
   })
 
-  test('is a heartbeat otherwise', async () => {
+  test('only causes a warning without hotLoopLimit', async () => {
+    const warn = vi.spyOn(console, 'warn').mockImplementation(() => {})
+    onTestFinished(() => warn.mockRestore())
+    await paced(true, {})
+    expect(warn.mock.calls).toEqual([[expect.stringContaining('possible hot loop: PATCH widgets/a/status')]])
+  })
+
+  test('is a heartbeat if it needs no watch event', async () => {
     expect((await paced(false)).requests).toBeGreaterThan(1000)
   })
 })

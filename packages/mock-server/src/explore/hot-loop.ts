@@ -12,13 +12,19 @@ export const SHOWN_ROUNDS = 3
 /** The program's writes keep triggering further writes. */
 export class HotLoopError extends Error {
   override readonly name: string = 'HotLoopError'
+  /** The repeated write, as traces show it. */
+  readonly label: string
+  /** The number of a request at which the loop was under way. */
+  readonly since: number
 
-  constructor(label: string, changes: number) {
+  constructor(label: string, changes: number, since: number) {
     super(
       `explore: hot loop: ${label} changed the cluster ${changes.toLocaleString('en-US')} times and did not stop. ` +
         'Each write probably triggers the next reconcile through a watch. Write only when the state differs, or ' +
         'filter your own updates with a predicate. If the loop does end, set hotLoopLimit: Infinity.',
     )
+    this.label = label
+    this.since = since
   }
 }
 
@@ -35,6 +41,7 @@ export class HotLoopDetector {
   #instant = 0
   #mostChanges = 0
   #excess = 0
+  #excessSince = 0
   #tickMs = 0
   #hasChanges = false
   #hasRedundantWrite = false
@@ -67,7 +74,7 @@ export class HotLoopDetector {
   }
 
   /** Records a successful write. If it completes a hot loop, shortens the trace and returns the error. */
-  record(request: KubeRequest, label: string, hasChanged: boolean): HotLoopError | undefined {
+  record(request: KubeRequest, number: number, label: string, hasChanged: boolean): HotLoopError | undefined {
     if (this.#time.elapsed !== this.#instant) {
       this.#instant = this.#time.elapsed
       this.#targets.clear()
@@ -88,8 +95,9 @@ export class HotLoopDetector {
       this.#mostChanges = target.changes
       this.#time.stepDate(this.#tickMs)
     }
+    if (this.#excess === 0) this.#excessSince = number
     if (target.changes <= FREE_CHANGES || ++this.#excess <= this.#limit) return undefined
     this.#trace.truncate(target.traceLength)
-    return new HotLoopError(label, target.changes)
+    return new HotLoopError(label, target.changes, this.#excessSince)
   }
 }

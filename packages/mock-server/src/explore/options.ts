@@ -58,8 +58,9 @@ export interface ExploreOptions {
    */
   readonly patience?: number
   /**
-   * How many changes a program with an open watch may make without waiting for a timer, beyond 20 per object, before it
-   * fails as a hot loop. `Infinity` turns the check off. Default 1,000.
+   * How many changes may trigger each other through a watch without a timer in between, beyond 20 per object, before
+   * the program fails as a hot loop. If it is set, a fast loop that waits for timers also fails instead of causing a
+   * warning. `Infinity` turns the check off. Default 3,000.
    */
   readonly hotLoopLimit?: number
   /**

@@ -45,6 +45,8 @@ interface Served extends IncomingRequest {
   readonly revision: number
 }
 
+const asDryRun = (request: KubeRequest): KubeRequest => ({ ...request, query: `dryRun=All&${request.query}` })
+
 /** Thrown to end a run early. */
 class Ended {
   readonly failure: RunResult['failure']
@@ -394,7 +396,7 @@ export class Run {
     const { result, entry } =
       outcome !== undefined && 'response' in outcome
         ? { result: Promise.resolve(outcome.response), entry: undefined }
-        : await this.#world.send(this.#scenario.rewrite?.(request, number) ?? request, by)
+        : await this.#world.send(this.#scenario.isMuted?.(request, number) ? asDryRun(request) : request, by)
     this.#open++
     void result.then((response) => {
       this.#open--
@@ -419,7 +421,8 @@ export class Run {
       isLeaseRequest(info) && ['get', 'update', 'patch'].includes(info.verb) && response.status === 200 && !outcome
     this.#note(number, label, { response: summary + end, shown, isRenewal })
     if (isWriteRequest(info) && response.status < 300 && this.#world.openWatches > 0) {
-      const error = this.#hotLoop.record(request, label, hasWritten)
+      const isChange = hasWritten || this.#scenario.isMuted?.(request, number) === true
+      const error = this.#hotLoop.record(request, number, label, isChange)
       if (error !== undefined) throw new Ended({ error, check: 'run' })
     }
     if (hasWritten) {

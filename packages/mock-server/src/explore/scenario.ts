@@ -32,8 +32,8 @@ export interface Scenario {
   /** Idle milliseconds after which a program that does not return is considered finished. */
   readonly patience: number
   readonly hotLoopLimit: number
-  /** Changes a request before it is served. */
-  readonly rewrite?: ((request: KubeRequest, number: number) => KubeRequest) | undefined
+  /** Selects the writes to serve as dry runs, which cause no watch events. */
+  readonly isMuted?: ((request: KubeRequest, number: number) => boolean) | undefined
   /** The enabled events. */
   readonly possible: readonly [string, FaultPoint][]
 }
