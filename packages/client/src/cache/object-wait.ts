@@ -6,6 +6,7 @@ import { matchFields } from '../api/selectors.ts'
 import { type CallLimits, abortable, withDeadline } from '../lib/deadline.ts'
 import { messageOf } from '../lib/platform.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
+import type { ResponseEvent } from '../session/session-events.ts'
 import { Informer } from './informer.ts'
 import { describeState } from './object-state.ts'
 
@@ -31,6 +32,8 @@ export class ObjectWait<T extends KubeObject> {
   /** On a client for all namespaces, that of the object being followed. */
   #namespace: string | undefined
   #namespaceError: KubeError | undefined
+  /** The latest attempt's failure. The informer only receives it once the session has stopped retrying. */
+  #attemptError: unknown
 
   constructor(resource: ResourceClient<T>, name: string, goal: Goal<T>) {
     pathSegment('name', name)
@@ -52,7 +55,22 @@ export class ObjectWait<T extends KubeObject> {
       if (!this.#goal.failFast) return this.#watch(signal)
       return (await this.#checkNow(signal)) ? this.#lastSeen?.object : this.#watch(signal)
     }
-    return withDeadline(this.#resource.client.session.options.clock, limits, wait, () => this.#describe())
+    const { session } = this.#resource.client
+    session.on('response', this.#onResponse)
+    return withDeadline(session.options.clock, limits, wait, () => this.#describe()).finally(() =>
+      session.off('response', this.#onResponse),
+    )
+  }
+
+  readonly #onResponse = ({ request, outcome, status, error }: ResponseEvent): void => {
+    const { client, name: plural, namespace } = this.#resource
+    if (request.server !== client.server || request.resource !== plural || request.namespace !== namespace) return
+    const isOwnRead =
+      request.verb === 'get'
+        ? request.name === this.#name && !request.subresource
+        : request.query.get('fieldSelector') === this.#informer.selection.fieldSelector
+    const isTransient = outcome.kind === 'unavailable' || status === 429 || status >= 500
+    if (isOwnRead) this.#attemptError = isTransient ? (error ?? `HTTP ${status}`) : undefined
   }
 
   async #checkNow(signal: AbortSignal | undefined): Promise<boolean> {
@@ -127,10 +145,17 @@ export class ObjectWait<T extends KubeObject> {
 
   #describe(): string {
     const { description, describeState: describe = describeState } = this.#goal
-    const { lastError } = this.#informer
+    const lastError = this.#informer.lastError ?? this.#attemptError
     const object = this.#lastSeen?.object
     const state = object ? describe(object) : this.#lastSeen && (this.#namespaceError?.message ?? 'not found')
-    const details = [state, lastError && `last error: ${messageOf(lastError)}`].filter(Boolean).join('; ')
+    const details = [state, lastError && `last error: ${describeError(lastError)}`].filter(Boolean).join('; ')
     return [this.subject, description, `(${details || 'no response yet'})`].filter(Boolean).join(' ')
   }
+}
+
+/** Node's fetch only says "fetch failed", and has the socket's error code in its cause. */
+function describeError(error: unknown): string {
+  const message = messageOf(error)
+  const code = (error as { cause?: { code?: unknown } }).cause?.code
+  return typeof code === 'string' && !message.includes(code) ? `${message}: ${code}` : message
 }

@@ -120,6 +120,29 @@ describe('against a server', () => {
     expect(await run(outcome)).toMatchObject(expected)
   })
 
+  const failWith = (message: string) => () =>
+    Promise.reject(new TypeError(message, { cause: { code: 'ECONNREFUSED' } }))
+  it.each([
+    ['(last error: fetch failed: ECONNREFUSED)', failWith('fetch failed')],
+    ['(last error: connect ECONNREFUSED)', failWith('connect ECONNREFUSED')],
+    ['(last error: HTTP 503)', async () => new Response(null, { status: 503 })],
+    ['(last error: HTTP 429)', async () => new Response(null, { status: 429 })],
+  ])('reports %s when it times out between retries', async (expected, fetch) => {
+    const { session } = clientOf(cluster)
+    const pods = new KubeClient({ baseURL: BASE, session, fetch }).resource('v1', 'pods', { namespace: 'default' })
+    await expect(run(waitFor(pods, 'a', Boolean, { timeoutMs: 1000 }))).rejects.toThrow(expected)
+    await expect(run(waitForCondition(pods, 'a', 'Ready', { timeoutMs: 1000 }))).rejects.toThrow(expected)
+    expect(session.listenerCount('response')).toBe(0)
+  })
+
+  it("reports neither a failure that it has recovered from, nor another object's", async () => {
+    const pods = resource('v1', 'pods')
+    cluster.kube.control.failNext({ status: 503, match: { verb: 'watch' } })
+    cluster.kube.control.fail({ status: 503, match: { name: 'b' } })
+    const [result] = await run(Promise.allSettled([waitFor(pods, 'a', Boolean, limits), pods.get('b')]))
+    expect(result).toHaveProperty('reason.message', expect.stringContaining('default/a (not found)'))
+  })
+
   it('treats selector syntax in a name as text', async () => {
     const roles = resource('rbac.authorization.k8s.io/v1', 'roles')
     const metadata = { name: 'cn=a,ou=b' }
