@@ -122,6 +122,18 @@ it('tells a loading object from a missing one, and clears an error when the watc
   expect(latest()).toMatchObject({ object: { metadata: { name: 'a' } }, connection: 'live', error: undefined })
 })
 
+it('reports an error while connecting if the selector changes during an outage', async () => {
+  const { server, view, pass } = await setUp()
+  let selector = 'name=a'
+  const { latest, render } = mount(() => useConnection(view(selector)))
+  await pass()
+  server.control.fail({ status: 503 })
+  selector = 'name=b'
+  render()
+  await pass(6000)
+  expect(latest()).toMatchObject({ connection: 'connecting', error: { code: 503 } })
+})
+
 it('sends no request when rendered on a server, and hydrates over a loaded cache', async () => {
   const { server, view, pass } = await setUp()
   const page = createElement(() => `${useLiveList(view()).connection} ${usePodLogs(view(), 'a').state}`)

@@ -1,5 +1,5 @@
 import { MutationObserver, QueryClient, QueryObserver, dehydrate, hydrate } from '@tanstack/query-core'
-import { afterEach, beforeEach, expect, it } from 'vitest'
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { type Cluster, settle, startCluster } from '../../../test/cluster.ts'
 import { type ConfigMap, clientOf } from '../../../test/kube.ts'
 import { type CacheView, KubeCache, type ResourceClient } from '../../index.ts'
@@ -86,6 +86,54 @@ it('fails while the resource is forbidden, and recovers by itself', async () => 
   allow()
   await pass(5000)
   expect(state()).toMatchObject({ status: 'success', data: [] })
+})
+
+it('does not retry an invalid selector or a missing namespace, but follows the default for other errors', async () => {
+  await create('a')
+  const retry = vi.fn(() => false)
+  queryClient.setDefaultOptions({ queries: { retry } })
+  const invalid = liveListQuery(queryClient, cache.of(maps, { labelSelector: 'app in (' }))
+  await expect(run(queryClient.fetchQuery(invalid))).rejects.toMatchObject({ code: 400 })
+  const ambiguous = liveObjectQuery(queryClient, cache.of(maps.in('')), 'a')
+  await expect(run(queryClient.fetchQuery(ambiguous))).rejects.toThrow('pass { namespace }')
+  expect(retry).not.toHaveBeenCalled()
+  cluster.kube.control.fail({ status: 500 })
+  await expect(run(queryClient.fetchQuery(liveListQuery(queryClient, view)))).rejects.toMatchObject({ code: 500 })
+  expect(retry).toHaveBeenCalledOnce()
+})
+
+it.each([0, 3 * IDLE_MS])('shows no list from before a write on returning to a selector after %d ms', async (ms) => {
+  const options = liveListQuery(queryClient, view)
+  const observer = new QueryObserver(queryClient, options)
+  observer.subscribe(() => {})
+  await pass(300)
+  observer.setOptions(liveListQuery(queryClient, cache.of(maps, { labelSelector: 'app=db' })))
+  await pass(ms)
+  cluster.kube.control.lag(50)
+  await create('a')
+  observer.setOptions(options)
+  expect(observer.getCurrentResult().data).toBeUndefined()
+  await pass(500)
+  expect(names()).toEqual(['a'])
+})
+
+it('keeps prefetched data until a mutation outdates it', async () => {
+  await run(queryClient.prefetchQuery(liveListQuery(queryClient, view)))
+  await run(queryClient.prefetchQuery(listQuery(maps)))
+  await pass(3 * IDLE_MS)
+  expect(names()).toEqual([])
+  await run(new MutationObserver(queryClient, freshMutation(queryClient, maps, create)).mutate('a'))
+  expect(names()).toBeUndefined()
+  expect(queryClient.getQueryData(listQuery(maps).queryKey)?.items).toEqual([])
+})
+
+it('keeps its data when one observer replaces another, as in StrictMode', async () => {
+  const unmount = mountList()
+  await pass(300)
+  unmount()
+  mountList()
+  await pass(0)
+  expect(names()).toEqual([])
 })
 
 it('shows a mutation although only the watch is forbidden', async () => {

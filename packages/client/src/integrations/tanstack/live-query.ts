@@ -1,5 +1,6 @@
-import type { QueryClient } from '@tanstack/query-core'
+import type { DefaultError, QueryClient } from '@tanstack/query-core'
 import type { CacheView } from '../../cache/cache-view.ts'
+import { isPermanent } from '../../cache/connection.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { type LiveObjectOptions, checkView, findObject, missingNamespace, namespaceOf } from '../live/view.ts'
 import type { KubeQuery } from '../tanstack-query.ts'
@@ -7,11 +8,14 @@ import { keyOf } from './keys.ts'
 import { keepLive } from './live-subscriptions.ts'
 import { queryFunction } from './query-function.ts'
 import { checkQueryClient } from './refetch.ts'
+import { retryUnless } from './retry.ts'
 
 /** Options for `useQuery`, `fetchQuery` and the like. */
 export interface LiveQuery<Data> extends KubeQuery<Data> {
   /** The cache already shares unchanged objects. TanStack Query would copy those whose index has changed. */
   readonly structuralSharing: false
+  /** The query client's default, except that a rejected request, such as a 400 or 403, fails at once. */
+  readonly retry: (failures: number, error: DefaultError) => boolean
 }
 
 /**
@@ -69,7 +73,11 @@ function liveQuery<T extends KubeObject, Data>(
   const { indexes, transform, ...selection } = view.options
   // A function has no place in a key, so a view that has one is identified by its id.
   const target = { ...selection, live: transform || indexes ? view.id : true, ...(name !== undefined && { name }) }
-  return { queryKey: keyOf(view.resource, namespace, target), queryFn, structuralSharing: false }
+  const queryKey = keyOf<Data>(view.resource, namespace, target)
+  const isFinal = (error: unknown): boolean =>
+    isPermanent(error) || !!missingNamespace(view.getSnapshot().items ?? [], namespace, name)
+  const retry = retryUnless(isFinal, queryClient.defaultQueryOptions({ queryKey }).retry)
+  return { queryKey, queryFn, structuralSharing: false, retry }
 }
 
 /** Rejects if the view fails to load: its informer would retry forever, and the query would stay pending. */

@@ -30,6 +30,9 @@ export function keepLive(queryClient: QueryClient, queryFn: object, source: Live
 
 function onQueryEvent(queryClient: QueryClient, event: QueryCacheNotifyEvent): void {
   const { query } = event
+  if (event.type === 'observerRemoved' || (event.type === 'updated' && event.action.type === 'invalidate')) {
+    removeIfUnused(queryClient, query)
+  }
   if (event.type === 'updated') {
     const subscription = subscriptions.get(query)
     if (subscription && event.action.type === 'success' && !event.action.manual)
@@ -45,6 +48,18 @@ function onQueryEvent(queryClient: QueryClient, event: QueryCacheNotifyEvent): v
     // Early 5.x versions send this event before they switch to the query of a new key.
     queueMicrotask(() => onObserver(queryClient, event.observer))
   }
+}
+
+/**
+ * Nothing updates a live query without observers, so its next one would first render outdated data. `gcTime: 0` would
+ * also discard prefetched data.
+ */
+function removeIfUnused(queryClient: QueryClient, query: Query): void {
+  if (!subscriptions.has(query) && !sources.has(query.options.queryFn as object)) return
+  // Deferred, because another observer may take over in the same render.
+  queueMicrotask(() => {
+    if (query.getObserversCount() === 0 && query.state.fetchStatus === 'idle') queryClient.getQueryCache().remove(query)
+  })
 }
 
 function onObserver(queryClient: QueryClient, observer: QueryObserver): void {

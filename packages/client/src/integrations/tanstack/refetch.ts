@@ -2,9 +2,7 @@ import type { Query, QueryClient, QueryFilters } from '@tanstack/query-core'
 import { isNotFound } from '../../api/kube-error.ts'
 import { withOptions } from './override-options.ts'
 import { isSettling, restartRead } from './query-function.ts'
-
-/** TanStack Query's default, which is none on a server. */
-const DEFAULT_RETRIES = 'window' in globalThis ? 3 : 0
+import { retryUnless } from './retry.ts'
 
 export function checkQueryClient(owner: string, queryClient: QueryClient): void {
   // Version 4 has getLogger, and version 3 has executeMutation.
@@ -33,7 +31,7 @@ async function fetchAgain(queryClient: QueryClient, query: Query): Promise<void>
   // Cancelling a first or unobserved fetch could reject a pending `fetchQuery`.
   const mayCancel = query.state.data !== undefined && query.isActive()
   const isRestarted = query.state.fetchStatus === 'fetching' && !mayCancel && restartRead(query)
-  const retry = unlessNotFound(query.options.retry)
+  const retry = retryUnless(isNotFound, query.options.retry)
   if (!isRestarted) withOptions(query, { retry }, () => replaceFetch(queryClient, query))
   await untilFetched(queryClient, query)
 }
@@ -57,16 +55,5 @@ async function untilFetched(queryClient: QueryClient, query: Query): Promise<voi
         resolve()
       })
     })
-  }
-}
-
-/** The query's own retry policy, except that a 404 is final. */
-function unlessNotFound(
-  retry: Query['options']['retry'] = DEFAULT_RETRIES,
-): (failures: number, error: Error) => boolean {
-  return (failures, error) => {
-    if (isNotFound(error)) return false
-    if (typeof retry === 'function') return retry(failures, error)
-    return typeof retry === 'number' ? failures < retry : retry
   }
 }
