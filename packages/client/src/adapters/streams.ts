@@ -1,4 +1,5 @@
 import { isWebStream } from '../lib/platform.ts'
+import { textOf } from '../protocol/json-lines.ts'
 import type { Listener } from '../session/observe-stream.ts'
 
 /** The part of Node's `Readable` that is used here, so that browser bundles need not import it. */
@@ -15,6 +16,11 @@ export function isNodeStream(value: unknown): value is NodeStream {
 /** Whether a body can be read only once. */
 export function isStream(body: unknown): boolean {
   return isWebStream(body) || isNodeStream(body) || Symbol.asyncIterator in Object(body)
+}
+
+/** Reads a body within the size limit. A Response of node-fetch may hold a Buffer instead of a stream. */
+export function responseText(response: Response): Promise<string> {
+  return isStream(response.body) ? textOf(response.body!) : response.text()
 }
 
 /** Returns an equivalent stream that reports each chunk to `listener` when the caller reads it. */
@@ -60,18 +66,24 @@ export function observeNodeStream(stream: NodeStream, listener: Listener): void 
   }
 }
 
-export function toWebStream(source: AsyncIterable<Uint8Array>): ReadableStream<Uint8Array> {
+export function toWebStream(
+  source: AsyncIterable<Uint8Array>,
+  strategy?: QueuingStrategy<Uint8Array>,
+): ReadableStream<Uint8Array> {
   const chunks = source[Symbol.asyncIterator]()
-  return new ReadableStream({
-    async pull(controller) {
-      const { done, value } = await chunks.next()
-      if (done) controller.close()
-      else controller.enqueue(value)
+  return new ReadableStream(
+    {
+      async pull(controller) {
+        const { done, value } = await chunks.next()
+        if (done) controller.close()
+        else controller.enqueue(value)
+      },
+      async cancel() {
+        // The iterator alone would keep the connection until the next chunk arrives.
+        if (isNodeStream(source)) source.destroy()
+        await chunks.return?.()
+      },
     },
-    async cancel() {
-      // The iterator alone would keep the connection until the next chunk arrives.
-      if (isNodeStream(source)) source.destroy()
-      await chunks.return?.()
-    },
-  })
+    strategy,
+  )
 }

@@ -1,5 +1,5 @@
+import { responseText } from '../adapters/streams.ts'
 import { jsonOf } from '../lib/platform.ts'
-import { textOf } from '../protocol/json-lines.ts'
 import type { Status } from '../protocol/kube-types.ts'
 import { asStatus } from '../retry/classify.ts'
 
@@ -34,7 +34,7 @@ export async function responseError(
   response: Response,
   { method, url }: NonNullable<KubeError['request']>,
 ): Promise<KubeError> {
-  const text = await (response.body ? textOf(response.body) : response.text())
+  const text = await responseText(response)
   const status = asStatus(jsonOf(text)) as Status | undefined
   return new KubeError(response.status, status, response, { method, url: url.replace(/\?.*/, '') }, text)
 }

@@ -130,7 +130,9 @@ async function writeStdin(
     )
   if (typeof stdin === 'string' || isBytes(stdin)) await write(stdin as string | Uint8Array)
   else {
-    const reader = (isWebStream(stdin) ? stdin : toWebStream(stdin as AsyncIterable<Uint8Array>)).getReader()
+    // Reading ahead would let a source that reuses its buffer overwrite an unsent chunk.
+    const stream = isWebStream(stdin) ? stdin : toWebStream(stdin as AsyncIterable<Uint8Array>, { highWaterMark: 0 })
+    const reader = stream.getReader()
     // A pending read of process.stdin would keep the process alive.
     onAbort(signal, () => void reader.cancel().catch(() => {}))
     for (let next = await reader.read(); !next.done; next = await reader.read()) await write(next.value)

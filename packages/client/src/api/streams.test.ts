@@ -66,6 +66,20 @@ describe.each<[string, WebSocketFactory]>([
     expect([(await result).exitCode, clock.pendingTimers, stdin.destroyed]).toEqual([0, 0, true])
   })
 
+  it('sends stdin intact from a generator that reuses its buffer', async () => {
+    const { pods, connected } = await setUp()
+    async function* stdin() {
+      const buffer = new Uint8Array(1)
+      for (const byte of [1, 2, 3, 4]) yield buffer.fill(byte)
+    }
+    const result = execInPod(pods, 'p', ['cat'], { stdin: stdin() })
+    const { peer } = await connected
+    const received: unknown[] = []
+    peer.on('message', ([channel, byte]: Buffer) => (channel === 0 ? received.push(byte) : exit(peer)))
+    await result
+    expect(received).toEqual([1, 2, 3, 4])
+  })
+
   it('reads no faster than onStdout accepts', async () => {
     const { pods, connected } = await setUp()
     const messages = { received: 0, consumed: 0, mostUnread: 0 }
@@ -118,6 +132,21 @@ describe.each<[string, WebSocketFactory]>([
     await expect(following).rejects.toThrow('lost before the log ended')
     expect(lines).toEqual(['a', 'b'])
   })
+})
+
+it('reads a response whose body is a Buffer, as in node-fetch 2', async () => {
+  class BufferResponse extends Response {
+    constructor(body: ArrayBuffer, init: ResponseInit) {
+      super(body, init)
+      Object.defineProperty(this, 'body', { value: Buffer.from(body) })
+    }
+  }
+  const { kube } = stubClient(async ({ pathname }) => {
+    const response = pathname.endsWith('/a') ? Response.json({ kind: 'Node' }) : statusResponse(403)
+    return new BufferResponse(await response.arrayBuffer(), response)
+  })
+  await expect(kube.resource('v1', 'nodes').get('b')).rejects.toMatchObject({ code: 403 })
+  expect(await kube.resource('v1', 'nodes').get('a')).toEqual({ kind: 'Node' })
 })
 
 it('follows a log over HTTP if no WebSocket can be opened', async () => {

@@ -1,10 +1,11 @@
 import { type Fetch, wrapFetch } from '../adapters/fetch.ts'
+import { responseText } from '../adapters/streams.ts'
 import { withoutBodyTimeout } from '../adapters/undici-internals.ts'
 import { abortable, withDeadline } from '../lib/deadline.ts'
 import { messageOf } from '../lib/platform.ts'
 import { standardSignal } from '../lib/signal.ts'
 import { selectCluster } from '../protocol/cluster.ts'
-import { type ByteStream, textOf } from '../protocol/json-lines.ts'
+import type { ByteStream } from '../protocol/json-lines.ts'
 import { parseJson, stringifyJson } from '../protocol/json.ts'
 import { baseUrl } from '../protocol/request-path.ts'
 import type { FreshReadSession } from '../session/fresh-read-session.ts'
@@ -56,7 +57,7 @@ export class Transport {
 
   request(request: KubeRequest, options: CallOptions): Promise<object> {
     return this.#send(this.#options.fetch, request, options, async (response) => {
-      const text = await (response.body ? textOf(response.body) : response.text())
+      const text = await responseText(response)
       // Some aggregated APIs acknowledge a delete without a body.
       if (!text && request.method === 'DELETE') return { kind: 'Status', status: 'Success', code: response.status }
       return parseObject(text, request)

@@ -55,6 +55,18 @@ export class HandshakeError extends Error {
   override readonly name = 'HandshakeError'
 }
 
+type AbortableFactory = (
+  ...args: [...Parameters<WebSocketFactory>, signal?: AbortSignal]
+) => ReturnType<WebSocketFactory>
+
+const abortableFactories = new WeakSet<WebSocketFactory>()
+
+/** Makes a factory receive the caller's signal too. An application's own factory gets only its three arguments. */
+export function withHandshakeSignal(create: AbortableFactory): WebSocketFactory {
+  abortableFactories.add(create)
+  return create
+}
+
 interface Handshake {
   /** An `http:` or `https:` URL. */
   readonly url: URL
@@ -66,11 +78,12 @@ interface Handshake {
 }
 
 /** Resolves when the connection is open. Rejects with a {@link HandshakeError} or the signal's reason. */
-export async function connectWebSocket(create: WebSocketFactory, handshake: Handshake): Promise<WebSocketConnection> {
+export async function connectWebSocket(create: AbortableFactory, handshake: Handshake): Promise<WebSocketConnection> {
   const { url, protocols, headers, signal, clock } = handshake
   signal?.throwIfAborted()
   const connect = async (): Promise<WebSocketConnection> => {
-    const socket = await create(url.href.replace(/^http/, 'ws'), [...protocols], headers)
+    const args: Parameters<WebSocketFactory> = [url.href.replace(/^http/, 'ws'), [...protocols], headers]
+    const socket = await (signal && abortableFactories.has(create) ? create(...args, signal) : create(...args))
     socket.binaryType = 'arraybuffer'
     const opened = whenOpen(socket, url, clock)
     const receiver = new MessageReceiver(socket, signal ?? undefined, clock)

@@ -15,10 +15,13 @@ import {
 } from '../../../mock-server/src/hosts/node/certificate.ts'
 import { clientNodeVersions } from '../../test/client-node-versions.ts'
 import type { ConfigMap } from '../../test/kube.ts'
+import { startRecordingServer } from '../../test/recording-server.ts'
 import { type TlsServer, startTlsServer } from '../../test/tls-server.ts'
 import { makeApi } from '../adapters/client-node/api-client.ts'
 import type { KubeClient } from '../api/kube-client.ts'
+import { execInPod } from '../api/pod-exec.ts'
 import { FreshReadSession } from '../session/fresh-read-session.ts'
+import { CredentialCache } from '../node/auth/credential-cache.ts'
 import { connect } from '../node/connect.ts'
 import * as inCluster from '../node/kubeconfig/in-cluster.ts'
 import { connectionOptions, makeKubeClient } from './connect.ts'
@@ -320,6 +323,49 @@ describe('connect', () => {
     await whoAmI(connect({ kubeconfig }))
     await whoAmI(connect({ kubeconfig, headers: { 'Impersonate-User': 'bob' } }))
     expect(received).toEqual([['alice', 'a', 'b'], ['bob']])
+  })
+
+  it('warns that a context whose user is not defined connects anonymously', async () => {
+    const warn = vi.fn()
+    const text = readFileSync(writeKubeconfig({ token: 't' }), 'utf8').replace('"user":"u"', '"user":"typo"')
+    const kube = connect({ kubeconfig: write('config', text), session: new FreshReadSession({ warn }) })
+    expect(await whoAmI(kube)).toEqual({})
+    expect(warn.mock.calls).toEqual([[expect.stringMatching(/"team".*"typo".*set-context --user/)]])
+  })
+
+  it('sends a token over plain HTTP only if the server is written with http://', async () => {
+    const { url, requests, close } = await startRecordingServer()
+    onTestFinished(close)
+    const config = JSON.parse(readFileSync(writeKubeconfig({ token: 't' }), 'utf8'))
+    for (const server of [url, new URL(url).host]) {
+      config.clusters[0].cluster = { server, 'insecure-skip-tls-verify': true }
+      await whoAmI(connect({ kubeconfig: write('config', JSON.stringify(config)) }))
+    }
+    expect(requests.map(({ headers }) => headers.authorization)).toEqual(['Bearer t', undefined])
+  })
+
+  it('picks up a login within a minute, although anonymous requests get no 401', async () => {
+    vi.useFakeTimers({ toFake: ['Date'] })
+    const logIn = (token: string) =>
+      writeKubeconfig({ 'auth-provider': { name: 'oidc', config: { 'id-token': token } } })
+    const kube = connect({ kubeconfig: logIn(''), session: new FreshReadSession({ warn: () => {} }) })
+    expect(await whoAmI(kube)).toEqual({})
+    const token = `a.${Buffer.from('{"exp":99999999999}').toString('base64url')}.c`
+    logIn(token)
+    vi.advanceTimersByTime(60_000)
+    expect(await whoAmI(kube)).toEqual({ token })
+  })
+
+  it('stops waiting for a login, which keeps the process alive, when exec is aborted', async () => {
+    const get = vi.spyOn(CredentialCache.prototype, 'get')
+    const pods = connect({ kubeconfig: writeKubeconfig(execUser({ token: 't' })) }).resource('v1', 'pods')
+    const controller = new AbortController()
+    const result = execInPod(pods.in('team'), 'p', ['ls'], { signal: controller.signal })
+    await setImmediate()
+    controller.abort('reason')
+    await expect(result).rejects.toBe('reason')
+    await expect(get.mock.results[0]!.value).rejects.toBe('reason')
+    expect(await whoAmI(pods.client as KubeClient)).toEqual({ token: 't' })
   })
 
   it('trusts the CA of a context without a user', async () => {

@@ -3,6 +3,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { WebSocket } from 'ws'
 import { describeTransport } from '../adapters/fetch.ts'
 import type { KubeClientOptions } from '../api/kube-client.ts'
+import { withHandshakeSignal } from '../api/websocket.ts'
 import { type Clock, systemClock } from '../lib/clock.ts'
 import { HttpClient, type NetworkSettings } from './http/http-client.ts'
 import type { HeaderRecord } from './http/types.ts'
@@ -33,7 +34,7 @@ export function connectedOptions(source: CredentialSource, options: ClientOption
     ...options,
     baseURL: source.server,
     fetch: describeTransport(connection.fetch.bind(connection), { shareable: source.isShared }),
-    webSocket: options.webSocket ?? connection.webSocket.bind(connection),
+    webSocket: options.webSocket ?? withHandshakeSignal(connection.webSocket.bind(connection)),
     headers(context) {
       if (context.refresh) connection.refresh()
       return typeof headers === 'function' ? headers(context) : headers
@@ -72,8 +73,13 @@ class Connection {
   }
 
   /** Returns a socket that is still connecting. */
-  async webSocket(url: string, protocols: readonly string[], headers: HeadersInit): Promise<WebSocket> {
-    const credentials = await this.#source.load()
+  async webSocket(
+    url: string,
+    protocols: readonly string[],
+    headers: HeadersInit,
+    signal?: AbortSignal,
+  ): Promise<WebSocket> {
+    const credentials = await this.#source.load(signal)
     return this.#clientFor(credentials.network).webSocket(url, protocols, withCredentials(headers, credentials))
   }
 

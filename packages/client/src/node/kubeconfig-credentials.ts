@@ -77,6 +77,11 @@ function baseUrlOf({ url }: ResolvedContext): string {
 
 function identityOf(context: ResolvedContext, warn: Warn): Identity {
   const { url, cluster, user } = context
+  if (context.isUserMissing) {
+    warn(
+      `FreshRead: context "${context.name}" in ${user.file} has no credentials, because its user "${user.name}" is not defined; set one with kubectl config set-context --user`,
+    )
+  }
   const authenticated = maySendCredentials(context) ? context : { ...context, user: { ...user, value: {} } }
   const { username, password } = authenticated.user.value
   const authorization = basicAuthOf(url) ?? (username && basicAuth(username, password))
@@ -93,12 +98,10 @@ function identityOf(context: ResolvedContext, warn: Warn): Identity {
 
 /** kubectl sends no credentials over plain HTTP. Programs written for client-node rely on these exceptions. */
 function maySendCredentials({ url, cluster }: ResolvedContext): boolean {
-  return (
-    url.protocol === 'https:' ||
-    isLoopback(url) ||
-    cluster['insecure-skip-tls-verify'] === true ||
-    !!cluster['proxy-url']
-  )
+  if (url.protocol === 'https:') return true
+  // The author of a bare `host:port` probably expected TLS.
+  if (!String(cluster.server).includes('://')) return false
+  return isLoopback(url) || cluster['insecure-skip-tls-verify'] === true || !!cluster['proxy-url']
 }
 
 /** Reads certificate files on each call, so that a rotation takes effect at once. */

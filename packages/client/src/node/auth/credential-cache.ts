@@ -13,6 +13,9 @@ export interface Credential {
 export type CredentialProvider = () => Promise<Credential>
 export type Warn = (message: string) => void
 
+/** How often client-go reads a token file again. */
+export const RELOAD_PERIOD_MS = 60_000
+
 /** Keeps a credential until it expires or is rejected. Concurrent callers share one call to the provider. */
 export class CredentialCache {
   readonly #provider: CredentialProvider
@@ -26,7 +29,7 @@ export class CredentialCache {
   async get(signal: AbortSignal | undefined): Promise<Credential> {
     if (this.#current && Date.now() < (this.#current.expiresAt ?? Infinity)) return this.#current
     this.#pending ??= this.#provider()
-      .then((credential) => (this.#current = credential))
+      .then((credential) => (this.#current = expiringIfEmpty(credential)))
       .finally(() => (this.#pending = undefined))
     // A login continues after a caller gives up, but only waiting callers keep the process alive.
     const keepAlive = setInterval(() => {}, 60_000)
@@ -37,4 +40,9 @@ export class CredentialCache {
   invalidate(rejected: Credential): void {
     if (this.#current === rejected) this.#current = undefined
   }
+}
+
+/** Anonymous requests usually get a 403, so no 401 would prompt a reload after the user logs in. */
+function expiringIfEmpty(credential: Credential): Credential {
+  return credential.token || credential.cert ? credential : { expiresAt: Date.now() + RELOAD_PERIOD_MS }
 }

@@ -1,8 +1,8 @@
 import * as oauth from 'oauth4webapi'
+import { responseText } from '../../adapters/streams.ts'
 import { excerpt } from '../../api/kube-error.ts'
 import { systemClock } from '../../lib/clock.ts'
 import { jsonOf } from '../../lib/platform.ts'
-import { textOf } from '../../protocol/json-lines.ts'
 import { HttpClient } from '../http/http-client.ts'
 import { readPem } from '../kubeconfig/read.ts'
 import type { ProviderConfig } from '../kubeconfig/types.ts'
@@ -57,6 +57,6 @@ async function redeem(
   throw new Error(`the provider responded with ${problem}; log in again`)
 }
 
-async function fieldsOf({ body }: Response): Promise<Record<string, string | undefined>> {
-  return Object(body && jsonOf(await textOf(body))) as Record<string, string | undefined>
+async function fieldsOf(response: Response): Promise<Record<string, string | undefined>> {
+  return Object(jsonOf(await responseText(response))) as Record<string, string | undefined>
 }

@@ -1,7 +1,7 @@
 import { jsonOf, messageOf } from '../../lib/platform.ts'
 import { readKubeconfig } from '../kubeconfig/read.ts'
 import type { Entry, ProviderConfig, User } from '../kubeconfig/types.ts'
-import { saveProviderConfig } from '../kubeconfig/write.ts'
+import { oidcClientOf, saveProviderConfig } from '../kubeconfig/write.ts'
 import type { Credential, CredentialProvider, Warn } from './credential-cache.ts'
 
 /** client-go's allowance for clock skew. */
@@ -26,7 +26,7 @@ export function oidcProvider(user: Entry<User>, warn: Warn): CredentialProvider 
         )
         return {}
       }
-      const key = JSON.stringify([user.file, user.name])
+      const key = JSON.stringify([user.file, user.name, oidcClientOf(user.value)])
       const pending = refreshes.get(key) ?? refresh(user, config, warn).finally(() => refreshes.delete(key))
       refreshes.set(key, pending)
       config = await pending
@@ -54,9 +54,8 @@ async function refresh(user: Entry<User>, config: ProviderConfig, warn: Warn): P
 /** The user's entry as it is now in the file, unless that is unreadable or for another issuer or client. */
 function storedConfig({ file, name, value }: Entry<User>): ProviderConfig | undefined {
   try {
-    const stored = readKubeconfig(file).users.find((user) => user.name === name)?.value['auth-provider']?.config
-    const isSame = (key: string): boolean => stored?.[key] === value['auth-provider']?.config?.[key]
-    return isSame('idp-issuer-url') && isSame('client-id') ? stored : undefined
+    const stored = readKubeconfig(file).users.find((user) => user.name === name)?.value
+    return stored && oidcClientOf(stored) === oidcClientOf(value) ? stored['auth-provider']?.config : undefined
   } catch {
     return undefined
   }

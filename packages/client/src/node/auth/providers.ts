@@ -3,12 +3,9 @@ import { messageOf } from '../../lib/platform.ts'
 import { readReferencedFile } from '../kubeconfig/read.ts'
 import type { ResolvedContext } from '../kubeconfig/types.ts'
 import { cloudCredential } from './cloud-provider.ts'
-import type { CredentialProvider, Warn } from './credential-cache.ts'
+import { type CredentialProvider, RELOAD_PERIOD_MS, type Warn } from './credential-cache.ts'
 import { execCredential } from './exec-plugin.ts'
 import { oidcProvider } from './oidc.ts'
-
-/** How often client-go reads a token file again. */
-const TOKEN_FILE_PERIOD_MS = 60_000
 
 /** Selects the source of a user's token. As in kubectl, `tokenFile` comes first, then `token`, then a plugin. */
 export function providerFor(context: ResolvedContext, warn: Warn): CredentialProvider {
@@ -23,7 +20,7 @@ export function providerFor(context: ResolvedContext, warn: Warn): CredentialPro
 function tokenFileProvider(path: string, fallback?: CredentialProvider): CredentialProvider {
   let token: string | undefined
   return async () => {
-    const expiresAt = Date.now() + TOKEN_FILE_PERIOD_MS
+    const expiresAt = Date.now() + RELOAD_PERIOD_MS
     try {
       token = readReferencedFile('tokenFile', path).trim() || token
     } catch (error) {
@@ -55,6 +52,6 @@ function optionalBesideStaticCredential(
   return () =>
     plugin().catch((error: unknown) => {
       warn(`FreshRead: using the kubeconfig's certificate or password. ${messageOf(error)}`)
-      return { expiresAt: Date.now() + TOKEN_FILE_PERIOD_MS }
+      return {}
     })
 }

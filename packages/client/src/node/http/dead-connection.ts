@@ -2,6 +2,7 @@
 // have no such limit, which lets the retry of a slow read succeed.
 import { type Clock, startTimer } from '../../lib/clock.ts'
 import { parseRequest } from '../../protocol/request-path.ts'
+import { codedError } from './errors.ts'
 
 const READ_TIMEOUT_MS = 25_000
 /** A write cannot be retried, so it waits for longer than the 34 seconds that the API server allows it. */
@@ -13,8 +14,7 @@ const DELETE_COLLECTION_TIMEOUT_MS = 65_000
 export function expectResponse(clock: Clock, method: string, url: string, onDead: (error: Error) => void): () => void {
   const timeoutMs = timeoutFor(method, url)
   const onTimeout = (): void => {
-    const error = new Error(`No response from ${new URL(url).origin} within ${timeoutMs} ms`)
-    onDead(Object.assign(error, { code: 'ETIMEDOUT' }))
+    onDead(codedError('ETIMEDOUT', `No response from ${new URL(url).origin} within ${timeoutMs} ms`))
   }
   return startTimer(clock, onTimeout, timeoutMs)
 }

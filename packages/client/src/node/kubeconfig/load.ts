@@ -69,12 +69,14 @@ function resolveContext(config: Kubeconfig, name: string | undefined, source: st
       `connect: context "${name}" ${problem} in ${source}; set one with kubectl config set-context --cluster`,
     )
   }
+  const user = find(config.users, userName)
   return {
     name: context.name,
     namespace: String(namespace).trim() || 'default',
     url: serverUrl(cluster),
     cluster: cluster.value,
-    user: find(config.users, userName) ?? { name: userName, file: context.file, value: {} },
+    user: user ?? { name: userName, file: context.file, value: {} },
+    isUserMissing: !user && userName !== '',
   }
 }
 

@@ -72,4 +72,6 @@ export interface ResolvedContext {
   readonly url: URL
   readonly cluster: Cluster
   readonly user: Entry<User>
+  /** The context names a user that no file defines, so `user` is empty. */
+  readonly isUserMissing: boolean
 }

@@ -32,3 +32,17 @@ it.skipIf(process.platform === 'win32')('changes only the tokens, and keeps the 
   expect(readFileSync(target, 'utf8')).toContain('second: document')
   expect(readdirSync(directory)).toEqual(['link', 'target'])
 })
+
+it.each([
+  ['another issuer', { 'auth-provider': { name: 'oidc', config: { 'idp-issuer-url': 'b', 'client-id': 'a' } } }],
+  ['another client', { 'auth-provider': { name: 'oidc', config: { 'idp-issuer-url': 'a', 'client-id': 'b' } } }],
+  ['a plugin', { exec: { command: 'login' } }],
+])('does not save tokens in a user that now has %s', async (_, user) => {
+  const directory = mkdtempSync(join(tmpdir(), 'freshread-write-'))
+  onTestFinished(() => rmSync(directory, { recursive: true }))
+  const [file, text] = [join(directory, 'config'), JSON.stringify({ users: [{ name: 'me', user }] })]
+  writeFileSync(file, text)
+  const value = { 'auth-provider': { name: 'oidc', config: { 'idp-issuer-url': 'a', 'client-id': 'a' } } }
+  await expect(saveProviderConfig({ file, name: 'me', value }, { 'refresh-token': 'r' })).rejects.toThrow('replaced')
+  expect(readFileSync(file, 'utf8')).toBe(text)
+})

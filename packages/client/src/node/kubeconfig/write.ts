@@ -14,14 +14,26 @@ import { readKubeconfig } from './read.ts'
 import type { Entry, ProviderConfig, User } from './types.ts'
 import { decodeText, parseYamlDocument } from './yaml.ts'
 
+/** Identifies the issuer and client that a user's OIDC tokens belong to. */
+export function oidcClientOf(user: User): string {
+  const config = user['auth-provider']?.config
+  return JSON.stringify([config?.['idp-issuer-url'], config?.['client-id']])
+}
+
 /** Updates a user's `auth-provider` under kubectl's lock file, and keeps the other entries and the comments. */
-export async function saveProviderConfig({ file, name }: Entry<User>, values: ProviderConfig): Promise<void> {
+export async function saveProviderConfig(
+  { file, name, value: loaded }: Entry<User>,
+  values: ProviderConfig,
+): Promise<void> {
   accessSync(file, constants.W_OK)
   const lock = `${file}.lock`
   await pRetry(() => writeFileSync(lock, '', { flag: 'wx' }), { retries: 4, minTimeout: 20 })
   try {
-    const index = readKubeconfig(file).users.findIndex((user) => user.name === name)
-    if (index < 0) throw new Error(`the user "${name}" has been removed`)
+    const { users } = readKubeconfig(file)
+    const index = users.findIndex((user) => user.name === name)
+    if (index < 0 || oidcClientOf(users[index]!.value) !== oidcClientOf(loaded)) {
+      throw new Error(`the user "${name}" has been removed or replaced`)
+    }
     const text = decodeText(readFileSync(file))
     const document = parseYamlDocument(text)
     for (const [key, value] of Object.entries(values)) {
