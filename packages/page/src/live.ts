@@ -41,7 +41,7 @@ export class Live {
           })
         }
       } catch {
-        // It is gone, or not there yet.
+        // The server has stopped, or has not started yet.
       }
       this.isConnected.value = false
       await delay(systemClock, RETRY_MS)

@@ -39,7 +39,7 @@ export function sendSamples({ fetch }: Cluster): () => void {
   /** One after the other: a browser has few connections, and those that wait must leave some to the page. */
   async function repeat(ms: number, request: () => Promise<unknown>): Promise<void> {
     while (!isOver) {
-      // A server that is gone, the head of the page tells of.
+      // The page's header reports a lost connection.
       await request().catch(() => undefined)
       await delay(systemClock, ms)
     }

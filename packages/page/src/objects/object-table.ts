@@ -63,7 +63,7 @@ export class ObjectTable {
           this.#apply(event)
         }
       } catch {
-        // Whatever went wrong, the next list tells the whole state.
+        // The next list recovers from any failure.
       }
       await delay(systemClock, RETRY_MS)
     }
