@@ -179,6 +179,16 @@ describe('kubeOptions', () => {
     override?.call(test, { kubeOptions: { emulatedVersion: '1.36' } })
     test('apply to its tests', async ({ kube }) => expect(await minorOf(kube)).toBe('36'))
   })
+
+  describe.runIf('override' in test)('of a suite, after extend() with a type argument', () => {
+    const extended = test.extend<Pick<KubeFixture, 'kubeOptions'>>({
+      kubeOptions: { cluster: { delays: 'realistic' } },
+    })
+    extended.override?.({ kubeOptions: { cluster: { nodes: 2 } } })
+    extended('replace the extended options', ({ kubeOptions }) =>
+      expect(kubeOptions).toEqual({ cluster: { nodes: 2 } }),
+    )
+  })
 })
 
 describe('a server in this process', () => {
