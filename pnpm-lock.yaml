@@ -29,9 +29,12 @@ importers:
       '@opentelemetry/api':
         specifier: '*'
         version: 1.10.0
-      '@peculiar/x509':
-        specifier: ^2.2.0
-        version: 2.2.0
+      '@peculiar/asn1-schema':
+        specifier: ^2.11.1
+        version: 2.11.1
+      '@peculiar/asn1-x509':
+        specifier: ^2.11.1
+        version: 2.11.1
       '@playwright/test':
         specifier: '*'
         version: 1.65.1
@@ -80,9 +83,6 @@ importers:
       react:
         specifier: '*'
         version: 19.3.1
-      reflect-metadata:
-        specifier: ^0.2.2
-        version: 0.2.2
       socks:
         specifier: ^2.8.11
         version: 2.8.11
@@ -378,9 +378,12 @@ importers:
       '@noble/hashes':
         specifier: ^2.5.1
         version: 2.5.1
-      '@peculiar/x509':
-        specifier: ^2.2.0
-        version: 2.2.0
+      '@peculiar/asn1-schema':
+        specifier: ^2.11.1
+        version: 2.11.1
+      '@peculiar/asn1-x509':
+        specifier: ^2.11.1
+        version: 2.11.1
       '@sinonjs/fake-timers':
         specifier: ^15.5.0
         version: 15.5.0
@@ -402,9 +405,6 @@ importers:
       re2js:
         specifier: ^2.10.0
         version: 2.10.0
-      reflect-metadata:
-        specifier: ^0.2.2
-        version: 0.2.2
       unbash:
         specifier: ^6.0.6
         version: 6.0.6
@@ -430,6 +430,9 @@ importers:
       '@marcbachmann/cel-js':
         specifier: 8.0.0
         version: 8.0.0
+      '@peculiar/x509':
+        specifier: ^2.2.0
+        version: 2.2.0
       '@playwright/test':
         specifier: 1.65.1
         version: 1.65.1
@@ -448,6 +451,9 @@ importers:
       msw-v2:
         specifier: npm:msw@^2.14.0
         version: msw@2.15.0(@types/node@24.19.4)(typescript@7.0.2)
+      reflect-metadata:
+        specifier: ^0.2.2
+        version: 0.2.2
       undici:
         specifier: 8.13.1
         version: 8.13.1

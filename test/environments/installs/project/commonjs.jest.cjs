@@ -45,8 +45,6 @@ test('an entry point without a CommonJS build names the remedy', () => {
 })
 
 test.each(['client', 'core', 'mock-server'])('every CommonJS file of %s loads', (name) => {
-  // x509 needs this polyfill first.
-  require('reflect-metadata')
   const manifest = require.resolve(`@freshread/${name}/package.json`)
   const directory = join(dirname(manifest), 'dist/cjs')
   for (const file of readdirSync(directory, { recursive: true }).filter((one) => one.endsWith('.cjs'))) {
