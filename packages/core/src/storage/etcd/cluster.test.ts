@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { allowWarning } from '../../../../../test/setup/warnings.ts'
 import { externalTool } from '../../../../../scripts/external-tool.ts'
 import { KVError, type KV } from '../kv.ts'
 import { StoredValue } from '../value.ts'
@@ -138,6 +139,8 @@ describe.skipIf(binary === undefined)('EtcdKV on three members (skipped without 
 
 describe.skipIf(binary === undefined)('EtcdKV on an etcd that asks (skipped without etcd: set FRESHREAD_ETCD)', () => {
   it('speaks TLS with whom it trusts', { timeout: 60_000 }, async () => {
+    // grpc-js sends the endpoint's address as the server name.
+    allowWarning('Setting the TLS ServerName to an IP address')
     const etcd = await runEtcd(binary!, { tls: true })
     onTestFinished(() => etcd.stop())
     const certificate = join(etcd.folder, 'data/fixtures/client/cert.pem')
