@@ -1,4 +1,5 @@
 // Uses the ASN.1 packages directly. Copies of @peculiar/x509 share one registry, so ours would break an application's own.
+// asn1js is a dependency because it is their peer, which Yarn and --legacy-peer-deps do not install.
 import { type KeyObject, X509Certificate, createHash, generateKeyPairSync, randomBytes, sign } from 'node:crypto'
 import { isIP } from 'node:net'
 import { AsnConvert, OctetString } from '@peculiar/asn1-schema'
