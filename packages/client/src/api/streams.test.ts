@@ -69,6 +69,8 @@ describe.each<[string, WebSocketFactory]>([
   it('sends stdin intact from a generator that reuses its buffer', async () => {
     const { pods, connected } = await setUp()
     async function* stdin() {
+      // A full connection delays the first chunk.
+      vi.spyOn((await connected).socket, 'bufferedAmount', 'get').mockReturnValueOnce(Infinity)
       const buffer = new Uint8Array(1)
       for (const byte of [1, 2, 3, 4]) yield buffer.fill(byte)
     }
