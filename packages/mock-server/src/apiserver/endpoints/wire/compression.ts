@@ -9,6 +9,22 @@ const zlib = globalThis.process?.getBuiltinModule?.('node:zlib')
 /** Level 1, as upstream (`defaultGzipContentEncodingLevel`). */
 const OPTIONS: Zlib.ZlibOptions = { level: 1, chunkSize: 64 * 1024 }
 
+const SAMPLE_BYTES = 8 * 1024
+/** Huffman coding alone reduces the base64 of random bytes to 75%. JSON and protobuf fall well below this. */
+const REPETITIVE_RATIO = 0.72
+
+/**
+ * Like Go's encoder, uses only Huffman coding for data without repetitions, such as the base64 of a compressed Helm
+ * release. zlib would spend three quarters of its time on a search for matches that finds none.
+ */
+function optionsFor(bytes: Uint8Array): Zlib.ZlibOptions {
+  if (bytes.length < GZIP_THRESHOLD_BYTES) return OPTIONS
+  const middle = bytes.length >> 1
+  const compressed = zlib!.deflateRawSync(bytes.subarray(middle, middle + SAMPLE_BYTES), { level: OPTIONS.level })
+  const isRepetitive = compressed.length < SAMPLE_BYTES * REPETITIVE_RATIO
+  return isRepetitive ? OPTIONS : { ...OPTIONS, strategy: zlib!.constants.Z_HUFFMAN_ONLY }
+}
+
 /** False in browsers, where responses never cross a network. */
 export const canCompress: boolean = zlib !== undefined
 
@@ -22,7 +38,7 @@ const EMPTY_MEMBER = Uint8Array.of(0x1f, 0x8b, 8, 0, 0, 0, 0, 0, 0, 3, 3, 0, 0, 
  */
 export async function gzipFlushed(bytes: Uint8Array): Promise<Uint8Array> {
   const member = await new Promise<Uint8Array>((resolve, reject) => {
-    zlib!.gzip(bytes, OPTIONS, (error, result) => (error ? reject(error) : resolve(result)))
+    zlib!.gzip(bytes, optionsFor(bytes), (error, result) => (error ? reject(error) : resolve(result)))
   })
   const flushed = new Uint8Array(member.length + EMPTY_MEMBER.length)
   flushed.set(member)
@@ -40,18 +56,24 @@ export class GzipBody implements BodyStream {
   }
 
   start(sink: BodySink): void {
-    const gzip = (this.#gzip = zlib!.createGzip(OPTIONS))
+    // The first chunk selects the options.
+    const gzip = (chunk: Uint8Array = new Uint8Array(0)): Zlib.Gzip => (this.#gzip ??= this.#open(sink, chunk))
+    this.#source.start({
+      write: (chunk, onSent) => gzip(chunk).write(chunk, (error) => (error ? undefined : onSent?.())),
+      end: () => void gzip().end(),
+      fail: (error) => void gzip().destroy(error),
+    })
+  }
+
+  #open(sink: BodySink, firstChunk: Uint8Array): Zlib.Gzip {
+    const gzip = zlib!.createGzip(optionsFor(firstChunk))
     gzip.on('data', (chunk: Uint8Array) => {
       if (!sink.write(chunk)) gzip.pause()
     })
     gzip.on('end', () => sink.end())
     gzip.on('error', (error) => sink.fail(error))
     gzip.on('drain', () => this.#source.drain())
-    this.#source.start({
-      write: (chunk, onSent) => gzip.write(chunk, (error) => (error ? undefined : onSent?.())),
-      end: () => void gzip.end(),
-      fail: (error) => void gzip.destroy(error),
-    })
+    return gzip
   }
 
   drain(): void {
