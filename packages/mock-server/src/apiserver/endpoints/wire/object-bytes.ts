@@ -150,8 +150,8 @@ function endOfObject(json: Uint8Array, start: number): number {
   }
 }
 
-/** Typed lists have items without kind and apiVersion, which come first in an object of its own. */
+/** The length of the kind and apiVersion that start an object's JSON. The items of a typed list omit them. */
 function typeFieldsLength({ kind, apiVersion }: KubeObject): number {
-  const fields = answerJSON({ kind, apiVersion })
+  const fields = JSON.stringify({ kind, apiVersion })
   return fields === '{}' ? 1 : fields.length
 }
