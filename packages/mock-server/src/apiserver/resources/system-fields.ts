@@ -1,4 +1,5 @@
 import type { Clock } from '@freshread/core'
+import { formatTime } from '../../lib/format-time.ts'
 
 /**
  * A new `metadata.uid`. It is unique, not secret: what makes those (`crypto`) takes Node a tenth of a server's start to
@@ -29,16 +30,6 @@ function low(bits: number): string {
 /** The present as Kubernetes writes times: RFC 3339 in UTC, whole seconds (`apimachinery: metav1.Time`). */
 export function timestamp(clock: Clock, offsetSeconds = 0): string {
   return formatTime(clock.now() + offsetSeconds * 1000)
-}
-
-let latest = { second: NaN, text: '' }
-
-/** A time in milliseconds since the epoch as Kubernetes writes it. */
-export function formatTime(ms: number): string {
-  const second = Math.floor(ms / 1000)
-  // A write asks for the same second several times, and so do those after it.
-  if (second !== latest.second) latest = { second, text: `${new Date(second * 1000).toISOString().slice(0, 19)}Z` }
-  return latest.text
 }
 
 /** No vowels and no look-alikes, so that no words come out (`apimachinery: pkg/util/rand`). */

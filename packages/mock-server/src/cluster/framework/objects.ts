@@ -60,11 +60,6 @@ export function keyOf({ metadata }: ApiObject): string {
   return `${metadata.namespace ?? ''}/${metadata.name}`
 }
 
-/** Formats milliseconds since the epoch as a Kubernetes timestamp, which has whole seconds. */
-export function timestamp(ms: number): string {
-  return `${new Date(ms).toISOString().slice(0, 19)}Z`
-}
-
 /** Whether all containers have stopped for good. */
 export function isPodTerminal({ status }: Pod): boolean {
   return status.phase === 'Succeeded' || status.phase === 'Failed'

@@ -1,7 +1,8 @@
 import { deepEqual, messageOf, monotonicNow, onAbort } from '@freshread/core/apiserver'
 import { sha256 } from '@noble/hashes/sha2.js'
 import { encodeHex } from '../../lib/go/hex.ts'
-import { timestamp, type Container } from '../framework/objects.ts'
+import { formatTime } from '../../lib/format-time.ts'
+import type { Container } from '../framework/objects.ts'
 import { Backoff, formatDelay } from './backoff.ts'
 import { ContainerSupervisor } from './container-supervisor.ts'
 import type { ContainerEvents, ContainerRole, ContainerState, ContainerStatus, Waiting } from './container-types.ts'
@@ -139,7 +140,7 @@ export class ContainerWorker {
         reason,
         ...(message && { message }),
         ...state.running,
-        finishedAt: timestamp(time),
+        finishedAt: formatTime(time),
         containerID,
       },
     }
@@ -246,7 +247,7 @@ export class ContainerWorker {
     this.#isResizing = false
     if (!this.#launch(restartCount, { containerID })) return
     if (this.hasRun) this.#backoff.recordAttempt(monotonicNow(context.clock))
-    this.#enter({ running: { startedAt: timestamp(context.clock.now()) } })
+    this.#enter({ running: { startedAt: formatTime(context.clock.now()) } })
     const imageID = `${repositoryOf(image)}@${image.split('@')[1] ?? `sha256:${digest(image)}`}`
     Object.assign(this.#status, { restartCount, containerID, image, imageID })
     this.#events.normal('Created', 'Container created')

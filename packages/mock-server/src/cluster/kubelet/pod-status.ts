@@ -1,5 +1,6 @@
 import { isConditionTrue } from '@freshread/client'
-import { timestamp, type Pod, type PodCondition } from '../framework/objects.ts'
+import { formatTime } from '../../lib/format-time.ts'
+import type { Pod, PodCondition } from '../framework/objects.ts'
 import type { ContainerRole, ContainerStatus } from './container-types.ts'
 import type { ContainerWorker } from './container-worker.ts'
 import type { Sandbox } from './sandbox.ts'
@@ -17,7 +18,7 @@ export function buildPodStatus(
   phase: PodPhase,
   hasSandbox: boolean,
 ): Pod['status'] {
-  const now = timestamp(context.clock.now())
+  const now = formatTime(context.clock.now())
   const statusesOf = (...roles: ContainerRole[]): ContainerStatus[] =>
     containers.filter(({ role }) => roles.includes(role)).map((container) => container.status())
   const initContainerStatuses = statusesOf('init', 'sidecar')

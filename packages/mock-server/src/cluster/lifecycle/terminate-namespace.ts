@@ -1,6 +1,7 @@
 // The server also runs this without a cluster, so it must not load the client package.
 import { deepEqual, toError } from '@freshread/core/apiserver'
-import { timestamp, type ApiObject, type Namespace } from '../framework/objects.ts'
+import { formatTime } from '../../lib/format-time.ts'
+import type { ApiObject, Namespace } from '../framework/objects.ts'
 import { deletionConditions, type Leftovers } from './namespace-conditions.ts'
 
 const FINALIZER = 'kubernetes'
@@ -28,7 +29,7 @@ export async function terminateNamespace(access: NamespaceAccess, name: string):
   const namespace = await request('GET')
   if (!namespace?.metadata.deletionTimestamp) return
   const leftovers = await deleteContent(access.contentOf(name))
-  const conditions = deletionConditions(namespace, leftovers, timestamp(access.now()))
+  const conditions = deletionConditions(namespace, leftovers, formatTime(access.now()))
   const isReported = conditions.every((wanted) =>
     namespace.status.conditions?.some((other) => deepEqual(other, wanted)),
   )

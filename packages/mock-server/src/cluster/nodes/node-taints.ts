@@ -1,6 +1,7 @@
 import { isConditionTrue } from '@freshread/client'
+import { formatTime } from '../../lib/format-time.ts'
 import type { ClusterContext } from '../framework/component.ts'
-import { timestamp, type Node, type Taint } from '../framework/objects.ts'
+import type { Node, Taint } from '../framework/objects.ts'
 
 export function readyStatus({ status }: Node): string | undefined {
   return status.conditions?.find(({ type }) => type === 'Ready')?.status
@@ -30,7 +31,7 @@ export function nodeTaintController(context: ClusterContext): void {
     name: 'node-taints',
     for: nodes,
     async reconcile(node) {
-      const taints = changedTaints(node, timestamp(context.clock.now()))
+      const taints = changedTaints(node, formatTime(context.clock.now()))
       if (taints) await context.api('nodes').update({ ...node, spec: { ...node.spec, taints } })
     },
   })

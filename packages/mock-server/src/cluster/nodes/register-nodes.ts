@@ -1,8 +1,8 @@
 import { isConditionTrue } from '@freshread/client'
 import { messageOf } from '@freshread/core/apiserver'
+import { formatTime } from '../../lib/format-time.ts'
 import type { ClusterContext } from '../framework/component.ts'
 import { ignoreStatus } from '../framework/errors.ts'
-import { timestamp } from '../framework/objects.ts'
 import { healthyConditions, newNode, unreachableConditions } from './node-object.ts'
 
 export interface NodeControl {
@@ -20,7 +20,7 @@ export function registerNodes(context: ClusterContext): NodeControl {
     const described = typeof nodes === 'number' ? Array.from({ length: nodes }, () => ({})) : nodes
     for (const [index, node] of described.entries()) {
       await api
-        .create(newNode(node, index, gitVersion, timestamp(clock.now())))
+        .create(newNode(node, index, gitVersion, formatTime(clock.now())))
         .catch(ignoreStatus(409))
         .catch((cause: unknown) => {
           throw new Error(`option cluster.nodes[${index}]: ${messageOf(cause)}`, { cause })
@@ -30,7 +30,7 @@ export function registerNodes(context: ClusterContext): NodeControl {
   return {
     async setReachable(name, isReachable) {
       if (isConditionTrue(await api.get(name), 'Ready') === isReachable) return
-      const conditions = (isReachable ? healthyConditions : unreachableConditions)(timestamp(clock.now()))
+      const conditions = (isReachable ? healthyConditions : unreachableConditions)(formatTime(clock.now()))
       await api.status.patch(name, { status: { conditions } }, 'strategic')
     },
   }

@@ -8,12 +8,13 @@ import {
   newNotFound,
   type FieldError,
 } from '@freshread/core/apiserver'
+import { formatTime } from '../../../lib/format-time.ts'
 import { admitPosted, validatePosted } from '../../admission/chain.ts'
 import { ISSUER, issueToken, type AccountClaims } from '../../filters/authentication/service-account-tokens.ts'
 import { managerOrUserAgent } from '../../patch/managed-fields/manager-name.ts'
 import { defaultTo, ensureFields } from '../../resources/fields.ts'
 import { keyOf } from '../../resources/storage-key.ts'
-import { formatTime, timestamp } from '../../resources/system-fields.ts'
+import { timestamp } from '../../resources/system-fields.ts'
 import { asKind } from '../verbs/as-kind.ts'
 import { decodeRequestObject } from '../verbs/decode.ts'
 import { noteUpdate } from '../../patch/field-owners.ts'

@@ -1,6 +1,6 @@
 import type { KubeObject } from '@freshread/core'
 import { isInteger, newConflict, newInternalError, setOwn } from '@freshread/core/apiserver'
-import { formatTime } from '../../resources/system-fields.ts'
+import { formatTime } from '../../../lib/format-time.ts'
 import type { DeleteOptions } from './delete-options.ts'
 import type { RequestScope } from '../../scope.ts'
 

@@ -1,8 +1,9 @@
 import { controllerOf, controllerReference, isConditionTrue } from '@freshread/client'
 import { parseCron } from '../../../apiserver/registry/validation/cron.ts'
+import { formatTime } from '../../../lib/format-time.ts'
 import type { ClusterContext } from '../../framework/component.ts'
 import { ignoreStatus } from '../../framework/errors.ts'
-import { timestamp, type CronJob, type Draft, type Job } from '../../framework/objects.ts'
+import type { CronJob, Draft, Job } from '../../framework/objects.ts'
 import { excess } from '../common/counts.ts'
 import { byCreation, deleteObject, isDeleting, objectReference } from '../common/metadata.ts'
 import { reconcileEach } from '../common/reconciler.ts'
@@ -70,7 +71,7 @@ export function cronJobController(context: ClusterContext): void {
     if (!job) return
     await updateStatus(context, 'cronjobs', cronJob, {
       active: [...active.filter(({ uid }) => uid !== job.metadata.uid), objectReference(job)],
-      lastScheduleTime: timestamp(due),
+      lastScheduleTime: formatTime(due),
     })
   }
 
@@ -107,7 +108,7 @@ function newJob(cronJob: CronJob, due: number): Draft<Job> {
     metadata: {
       name: `${cronJob.metadata.name}-${Math.floor(due / 60_000)}`,
       labels: { ...metadata?.labels },
-      annotations: { ...metadata?.annotations, 'batch.kubernetes.io/cronjob-scheduled-timestamp': timestamp(due) },
+      annotations: { ...metadata?.annotations, 'batch.kubernetes.io/cronjob-scheduled-timestamp': formatTime(due) },
       ownerReferences: [controllerReference(cronJob)],
     },
     spec: spec!,

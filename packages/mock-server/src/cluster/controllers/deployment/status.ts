@@ -1,5 +1,6 @@
 import { findCondition, nextCondition, removeCondition, setCondition } from '@freshread/client'
-import { timestamp, type Deployment } from '../../framework/objects.ts'
+import { formatTime } from '../../../lib/format-time.ts'
+import type { Deployment } from '../../framework/objects.ts'
 import { sumOf } from '../common/counts.ts'
 import { allReplicaSets, availableOf, minAvailable, sizeOf, type Rollout } from './strategy.ts'
 
@@ -108,7 +109,7 @@ function updateCondition(status: Status, condition: Condition, now: number): voi
   const isSameStatus = previous?.status === condition.status
   // Each step of progress renews the deadline.
   if (isSameStatus && previous.reason === condition.reason && condition.reason !== UPDATED) return
-  const next = nextCondition({ status }, { ...condition, lastUpdateTime: timestamp(now) }, now)
+  const next = nextCondition({ status }, { ...condition, lastUpdateTime: formatTime(now) }, now)
   // As upstream, a changed condition moves to the end.
   removeCondition({ status }, condition.type)
   setCondition({ status }, next)

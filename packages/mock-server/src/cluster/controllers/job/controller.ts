@@ -1,6 +1,7 @@
 import { isConditionTrue, removeFinalizer, setCondition, type EventRecorder } from '@freshread/client'
+import { formatTime } from '../../../lib/format-time.ts'
 import type { ClusterContext } from '../../framework/component.ts'
-import { isPodTerminal, keyOf, timestamp, type Job, type Pod } from '../../framework/objects.ts'
+import { isPodTerminal, keyOf, type Job, type Pod } from '../../framework/objects.ts'
 import { Dependents } from '../common/dependents.ts'
 import { isDeleting } from '../common/metadata.ts'
 import { PodControl } from '../common/pod-control.ts'
@@ -167,7 +168,7 @@ class JobSync {
       active: this.#active.size,
       ready: [...this.#active].filter(isPodReady).length,
       terminating: this.#terminating,
-      ...(!status.startTime && !spec.suspend && { startTime: timestamp(this.#now) }),
+      ...(!status.startTime && !spec.suspend && { startTime: formatTime(this.#now) }),
       ...(isIndexed(this.#job) && { succeeded, completedIndexes: String(completedIndexes) }),
       ...(spec.backoffLimitPerIndex !== undefined && { failedIndexes: String(failedIndexes) }),
       ...(outcome &&
@@ -198,7 +199,7 @@ class JobSync {
     const isSuccess = type === 'SuccessCriteriaMet'
     await this.#writeStatus({
       conditions: this.#conditionsWith({ type: isSuccess ? 'Complete' : 'Failed', status: 'True', reason, message }),
-      ...(isSuccess && { completionTime: timestamp(this.#now) }),
+      ...(isSuccess && { completionTime: formatTime(this.#now) }),
     })
     if (isSuccess) this.#services.recorder.normal(this.#job, 'Completed', 'Job completed')
     else this.#services.recorder.warning(this.#job, reason, message)
@@ -206,7 +207,7 @@ class JobSync {
 
   #conditionsWith(condition: Condition): Condition[] | undefined {
     const draft = { status: { ...this.#job.status } }
-    const probed = { ...condition, lastProbeTime: timestamp(this.#now) }
+    const probed = { ...condition, lastProbeTime: formatTime(this.#now) }
     setCondition(draft, probed, this.#now)
     return draft.status.conditions
   }
