@@ -124,9 +124,9 @@ export class ObjectWait<T extends KubeObject> {
   /** Like `get()`, a wait needs a namespace. Earlier releases did not, so a name that leaves no doubt only warns. */
   #assumeNamespace(found: readonly string[]): string {
     const { client, name: plural } = this.#resource
-    const namespace = client.namespace || (found.length === 1 && found[0])
+    const namespace = found.length === 1 ? found[0] : found.find((each) => each === client.namespace)
     const problem = `${namespaceRequired(plural)}. "${this.#name}" exists in ${found.join(', ')}`
-    if (!namespace || !found.includes(namespace)) throw new TypeError(problem)
+    if (!namespace) throw new TypeError(problem)
     client.session.options.warn(`waitFor: ${problem}; assuming ${namespace}`)
     return namespace
   }

@@ -74,7 +74,8 @@ describe('against a server', () => {
 
   it.each([
     ['', ['default', 'kube-system'], undefined],
-    ['default', ['kube-system'], undefined],
+    ['default', ['kube-system'], 'kube-system'],
+    ['default', ['kube-public', 'kube-system'], undefined],
     ['kube-system', ['default', 'kube-system'], 'kube-system'],
     ['', ['kube-system'], 'kube-system'],
   ])('across namespaces, with the default %j and objects in %j, follows %s', async (namespace, existing, expected) => {
