@@ -71,6 +71,14 @@ function mount<Result>(useHook: () => Result) {
   return { results, latest: () => results.at(-1)!, render, unmount }
 }
 
+it.each([useLiveObject, usePodLogs])('%o rejects a namespace outside the view', async (useHook) => {
+  const { cache, pods, view } = await setUp()
+  for (const narrow of [view(), cache.of(pods(), { namespaces: ['a', 'b'] })]) {
+    const Probe = (): null => (useHook(narrow, 'web', { namespace: 'shop' }), null)
+    expect(() => renderToString(createElement(Probe))).toThrow('does not include the namespace "shop"')
+  }
+})
+
 it('shares one watch, and leaves none after a change of selector and unmounting', async () => {
   const { server, view, create, pass, watches } = await setUp()
   await Promise.all([create('a'), create('b')])

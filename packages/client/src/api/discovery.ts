@@ -11,10 +11,19 @@ export interface DiscoveredResource {
   readonly namespaced: boolean
 }
 
+const instances = new WeakMap<KubeSender, Discovery>()
+
 /** Maps kinds to resources, with a cache per group version. */
 export class Discovery {
   readonly #client: KubeSender
   readonly #known = new Map<string, readonly DiscoveredResource[]>()
+
+  /** The one that all users of a client share. */
+  static of(client: KubeSender): Discovery {
+    const discovery = instances.get(client) ?? new Discovery(client)
+    instances.set(client, discovery)
+    return discovery
+  }
 
   constructor(client: KubeSender) {
     this.#client = client

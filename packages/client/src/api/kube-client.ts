@@ -67,7 +67,7 @@ export class KubeClient implements KubeSender {
   readonly namespace: string | undefined
   readonly #server: string
   readonly #transport: Transport
-  readonly #discovery = new Discovery(this)
+  readonly #discovery = Discovery.of(this)
 
   constructor(options: KubeClientOptions) {
     const { axios, session = new FreshReadSession(), ...given } = validateOptions('KubeClient', options, CLIENT_RULES)

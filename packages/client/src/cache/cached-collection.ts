@@ -1,12 +1,15 @@
+import { Discovery } from '../api/discovery.ts'
 import type { ResourceClient } from '../api/resource-client.ts'
 import { type Clock, startTimer } from '../lib/clock.ts'
+import { onAbort } from '../lib/signal.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
 import { isComparable } from '../protocol/resource-version.ts'
 import { stateAtVersion } from '../session/observed-state.ts'
 import type { VersionTracker } from '../session/version-tracker.ts'
+import { isPermanent } from './connection.ts'
 import type { Goal } from './freshness.ts'
 import { Informer, type InformerInternals, type InformerOptions, internalsOf } from './informer.ts'
-import type { Narrowing } from './list-watch.ts'
+import { type Narrowing, keepingLabels } from './list-watch.ts'
 import { RewindError } from './reflector.ts'
 import type { ObjectRef, Store } from './store.ts'
 
@@ -20,6 +23,9 @@ export interface ReadContext {
   readonly signal: AbortSignal | undefined
 }
 
+/** Discovery only explains a mistake, so a read does not wait long for it. */
+const DISCOVERY_LIMITS = { maxWaitMs: 0, timeoutMs: 1000 }
+
 /** Serves each read of one informer's collection from memory if that is fresh enough, and from the server otherwise. */
 export class CachedCollection<T extends KubeObject> {
   readonly informer: Informer<T>
@@ -32,12 +38,13 @@ export class CachedCollection<T extends KubeObject> {
   readonly #waits = new Set<AbortController>()
   /** The store's version when a read last timed out waiting for an event. */
   #stalledAt: string | undefined
+  #isNamespaced: boolean | undefined
 
   /** @param onChange called after each batch of events, error and change of the connection state */
   constructor(resource: ResourceClient<T>, options: InformerOptions<T>, policy: ReadPolicy, onChange: () => void) {
-    this.informer = new Informer(resource, options)
+    const { transform } = options
+    this.informer = new Informer(resource, { ...options, ...(transform && { transform: keepingLabels(transform) }) })
     this.#internals = internalsOf(this.informer)
-    this.#internals.listWatch.keepLabels()
     this.#policy = policy
     this.#clock = resource.client.session.options.clock
     this.#internals.observers.add(() => {
@@ -50,9 +57,20 @@ export class CachedCollection<T extends KubeObject> {
     return this.#internals.store
   }
 
-  /** Whether an object or a request has shown that the resource has namespaces. */
-  get isNamespaced(): boolean {
-    return this.store.hasNamespaces || this.#internals.freshness.feed.hasSeenNamespace
+  /** Whether the resource has namespaces. Uses discovery if no object or request has shown it, and is false if that fails. */
+  async isNamespaced(signal: AbortSignal | undefined): Promise<boolean> {
+    if (this.store.hasNamespaces || this.#internals.freshness.feed.hasSeenNamespace) return true
+    if (this.store.size > 0) this.#isNamespaced = false
+    const { client, apiVersion, name } = this.informer.resource
+    try {
+      this.#isNamespaced ??= (
+        await Discovery.of(client).byName(apiVersion, name, { ...DISCOVERY_LIMITS, signal })
+      ).namespaced
+    } catch (error) {
+      signal?.throwIfAborted()
+      if (isPermanent(error)) this.#isNamespaced = false
+    }
+    return this.#isNamespaced ?? false
   }
 
   get(ref: ObjectRef, { tracker, signal }: ReadContext): Promise<T | undefined> {
@@ -149,11 +167,11 @@ export class CachedCollection<T extends KubeObject> {
       this.#endWaits()
     }
     const cancelTimer = startTimer(this.#clock, onTimeout, this.#policy.waitMs)
-    signal?.addEventListener('abort', abort)
+    const removeAbortListener = onAbort(signal, abort)
     this.#waits.add(controller)
     const end = (): void => {
       cancelTimer()
-      signal?.removeEventListener('abort', abort)
+      removeAbortListener()
       this.#waits.delete(controller)
     }
     return { signal: controller.signal, end }

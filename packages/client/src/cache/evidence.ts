@@ -94,15 +94,17 @@ export class Evidence {
     return verdict === 'undecided' ? this.#judgeByCheckpoints(requirement, access) : verdict
   }
 
-  /** Where possible, turns `met-for-now` into `met` by keeping late events of the object out of the store. */
-  exclude(requirement: Requirement): void {
+  /** Turns `met-for-now` into `met` by keeping late events of the object out of the store. Returns whether it could. */
+  exclude(requirement: Requirement): boolean {
     const { ref, state, sequence } = requirement
-    if (!ref || state.kind === 'unknown' || this.judge(requirement) === 'met') return
-    if (this.#judgeByStore(requirement) !== 'met-for-now' || this.#judgeLastingAbsence(requirement) === 'due') return
+    if (!ref || state.kind === 'unknown') return false
+    if (this.#judgeByStore(requirement) !== 'met-for-now' || this.#judgeLastingAbsence(requirement) === 'due')
+      return false
     const version = this.#knownVersion(state)
-    if (!isComparable(version)) return
+    if (!isComparable(version)) return false
     this.#store.exclusions.add(ref.key, sequence, version, state.kind === 'gone' ? state.uid : undefined)
     this.#excluded.add(requirement)
+    return true
   }
 
   #judgeByStore({ ref, state }: Requirement): Verdict {

@@ -4,7 +4,7 @@ import { UNKNOWN, nextSequence } from '../session/observations.ts'
 import { listedAddress, stateAtVersion, stateOfObject } from '../session/observed-state.ts'
 import type { VersionTracker } from '../session/version-tracker.ts'
 import { type Access, Evidence, type Verdict } from './evidence.ts'
-import type { ListWatch } from './list-watch.ts'
+import { type ListWatch, PAGE_SIZE } from './list-watch.ts'
 import { ObjectLookup } from './object-lookup.ts'
 import { MAX_REQUIREMENTS, type Requirement } from './requirements.ts'
 import { Selector } from './selector.ts'
@@ -24,14 +24,12 @@ interface FreshnessOptions<T extends KubeObject> {
 /** What one read waits for. It is fixed when the read begins, so later writes do not delay it. */
 export interface Goal extends Access, Reader {
   readonly requirements: readonly Requirement[]
-  /** The requirements that come from the informer's own session. */
+  /** The requirements that come from the informer's own session. They are the first of `requirements`. */
   readonly own: readonly Requirement[]
 }
 
 /** How long to wait for an event that is likely but not certain, before asking the server. */
 const GRACE_MS = 100
-/** A list of this many objects is one request, like a GET. */
-const LISTED_OBJECTS_PER_GET = 500
 /** No event confirms a 404, so each read checks all of them again until the next checkpoint. */
 const MAX_RECHECKED = 1000
 
@@ -132,15 +130,14 @@ export class Freshness<T extends KubeObject> {
 
   /** Returns whether the store may be read now. Unless the goal is lasting, it must be read synchronously. */
   tryFinish(goal: Goal): boolean {
-    if (!this.#isReached(goal)) return false
+    const provisional = this.#provisionalRequirements(goal)
+    if (!provisional) return false
     const { exclusions } = this.#store
     const hadRoom = exclusions.size < MAX_REQUIREMENTS
-    for (const requirement of goal.own) this.evidence.exclude(requirement)
-    const isSlow =
-      goal.own.length > MAX_RECHECKED &&
-      goal.own.filter((each) => this.evidence.judge(each) !== 'met').length > MAX_RECHECKED
+    let rechecked = 0
+    for (const requirement of provisional) if (!this.evidence.exclude(requirement)) rechecked++
     // The checkpoint that this requires will clear both.
-    if (isSlow || (hadRoom && exclusions.size >= MAX_REQUIREMENTS)) {
+    if (rechecked > MAX_RECHECKED || (hadRoom && exclusions.size >= MAX_REQUIREMENTS)) {
       this.feed.requirementsOf().add({ ref: undefined, state: UNKNOWN, origin: 'write', sequence: nextSequence() })
     }
     return true
@@ -166,31 +163,41 @@ export class Freshness<T extends KubeObject> {
     if (findUndecided().every(isLikelyDelivered)) await this.waiters.untilTimeout(isDecided, GRACE_MS, signal)
     const undecided = findUndecided()
     if (undecided.length === 0) return true
-    if (goal.ref && !undecided.some((requirement) => this.#isWorthListing(requirement, goal))) return false
+    // For a `get`, a list pays off once the GETs that it would have saved are as many as its pages.
+    if (goal.ref && !countGet(undecided, goal).some((getCount) => getCount * PAGE_SIZE >= this.#store.size))
+      return false
     await this.waiters.untilSettled(isDecided, this.server.decide(undecided, goal.tracker), signal)
     return true
-  }
-
-  /** For a `get`, a list of the collection pays off only if enough later reads profit from it. */
-  #isWorthListing(requirement: Requirement, { own }: Goal): boolean {
-    // A token without a version is new on each import.
-    if (requirement.ref || (requirement.state.kind !== 'version' && !own.includes(requirement))) return false
-    requirement.getCount = (requirement.getCount ?? 0) + 1
-    return requirement.getCount * LISTED_OBJECTS_PER_GET >= this.#store.size
   }
 
   #lastingGoal(own: readonly Requirement[]): Goal {
     return { isLasting: true, tracker: this.feed.tracker, own, requirements: own, sentAfter: this.feed.lastSequence }
   }
 
-  #isReached(goal: Goal): boolean {
-    return !this.isDue(goal) && !this.#has('undecided', goal)
+  /** The goal's own requirements that are met only for now, or `undefined` if the goal is not reached. */
+  #provisionalRequirements(goal: Goal): Requirement[] | undefined {
+    if (!this.evidence.isLoaded) return undefined
+    const provisional: Requirement[] = []
+    for (let index = goal.requirements.length - 1; index >= 0; index--) {
+      const requirement = goal.requirements[index]!
+      const verdict = this.evidence.judge(requirement, goal)
+      if (verdict === 'due' || verdict === 'undecided') return undefined
+      if (verdict === 'met-for-now' && index < goal.own.length) provisional.push(requirement)
+    }
+    return provisional.toReversed()
   }
 
   /** Searches from the end, because the latest requirement is usually the last to be met. */
   #has(verdict: Verdict, goal: Goal): boolean {
     return goal.requirements.findLastIndex((requirement) => this.evidence.judge(requirement, goal) === verdict) !== -1
   }
+}
+
+/** Charges one GET to each requirement that a list would settle for later reads, and returns their totals. */
+function countGet(undecided: readonly Requirement[], { own }: Goal): number[] {
+  // A token without a version is new on each import.
+  const lasting = undecided.filter((each) => !each.ref && (each.state.kind === 'version' || own.includes(each)))
+  return lasting.map((requirement) => (requirement.getCount = (requirement.getCount ?? 0) + 1))
 }
 
 function isLikelyDelivered({ origin, state, isLookedUp }: Requirement): boolean {

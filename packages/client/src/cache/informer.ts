@@ -35,7 +35,6 @@ export interface InformerEvents<T> {
 /** The parts of an informer that `KubeCache` builds on. */
 export interface InformerInternals<T extends KubeObject> {
   readonly store: Store<T>
-  readonly listWatch: ListWatch<T>
   readonly freshness: Freshness<T>
   readonly connection: Connection
   /** Called after each batch of events, error and change of the connection state. */
@@ -123,7 +122,6 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
     this.#syncWaiters = new Waiters(this.#clock)
     internals.set(this, {
       store: this.#store,
-      listWatch: this.#listWatch,
       freshness: this.#freshness,
       connection: this.#connection,
       observers: this.#observers,

@@ -5,7 +5,7 @@ import type { KubeList, KubeObject, ObjectMeta, WatchEvent } from '../protocol/k
 import type { StoreEvent } from './store.ts'
 
 /** client-go's page size. */
-const PAGE_SIZE = 500
+export const PAGE_SIZE = 500
 /** Per page. kube-apiserver ends a request after a minute, and the session may have waited before sending it. */
 export const REQUEST_TIMEOUT_MS = 120_000
 
@@ -42,7 +42,6 @@ export class ListWatch<T extends KubeObject> {
   readonly #resource: ResourceClient<T>
   readonly #query: Selection & { readonly metadataOnly?: boolean }
   readonly #options: ListWatchOptions<T>
-  #keptFields: MetadataFields = IDENTITY_FIELDS
 
   constructor(resource: ResourceClient<T>, options: ListWatchOptions<T>) {
     const { selection, metadataOnly } = options
@@ -55,15 +54,10 @@ export class ListWatch<T extends KubeObject> {
     return this.#options.metadataOnly
   }
 
-  /** Also protects the labels from the transform, so that selectors can be applied in memory. */
-  keepLabels(): void {
-    this.#keptFields = [...IDENTITY_FIELDS, 'labels']
-  }
-
   prepare(received: T): T {
     const { metadataOnly, transform } = this.#options
     const object = metadataOnly ? toPartialMetadata(received) : received
-    return transform ? applyTransform(object, transform, this.#keptFields) : object
+    return transform ? applyTransform(object, transform, IDENTITY_FIELDS) : object
   }
 
   /** Lists at `resourceVersion` or later; `''` for the most recent state. */
@@ -156,6 +150,11 @@ async function listAll<T extends KubeObject>(
 function toPartialMetadata<T extends KubeObject>(object: T): T {
   const { managedFields: _, ...metadata } = (object.metadata ?? {}) as { managedFields?: unknown }
   return { apiVersion: 'meta.k8s.io/v1', kind: 'PartialObjectMetadata', metadata } as T
+}
+
+/** Also protects the labels from a transform, so that selectors can be applied in memory. */
+export function keepingLabels<T extends KubeObject>(transform: (object: T) => T | void): (object: T) => T {
+  return (object) => applyTransform(object, transform, ['labels'])
 }
 
 /** Restores the fields that the store depends on, if the transform dropped or changed them. */

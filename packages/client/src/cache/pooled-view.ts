@@ -19,6 +19,7 @@ import {
   LIST_RULES,
   READ_RULES,
   type ViewOptions,
+  checkNamespace,
 } from './view-options.ts'
 
 /** A view that borrows one collection per namespace from the pool for each use. */
@@ -58,7 +59,7 @@ export class PooledView<T extends KubeObject> implements CacheView<T> {
     const ref = objectRef(name, checked.namespace || spec.resource.namespace)
     return this.#use(spec, checked, async (collection, context) => {
       const object = await collection.get(ref, context)
-      if (!ref.namespace && collection.isNamespaced) throw this.#namespaceRequired(name)
+      if (!ref.namespace && (await collection.isNamespaced(context.signal))) throw this.#namespaceRequired(name)
       return copyJson(object)
     })
   }
@@ -157,11 +158,8 @@ export class PooledView<T extends KubeObject> implements CacheView<T> {
   #specsIn(namespace: string | undefined): readonly CollectionSpec<T>[] {
     if (!namespace) return this.#specs
     pathSegment('namespace', namespace)
-    const spec = this.#specs.find(({ resource }) => !resource.namespace || resource.namespace === namespace)
-    if (spec) return [spec]
-    throw new TypeError(
-      `This view of ${this.resource.name} does not include the namespace ${describeValue(namespace)}; add it to the "namespaces" option of cache.of()`,
-    )
+    checkNamespace(this, namespace)
+    return this.#specs.filter(({ resource }) => !resource.namespace || resource.namespace === namespace)
   }
 
   #namespaceRequired(name: string): TypeError {

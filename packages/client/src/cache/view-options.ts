@@ -1,5 +1,5 @@
 import type { CallLimits } from '../lib/deadline.ts'
-import { type Rules, atLeast, ofType, withMethods } from '../lib/validate.ts'
+import { type Rules, atLeast, describeValue, ofType, withMethods } from '../lib/validate.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
 import type { FreshReadSession } from '../session/fresh-read-session.ts'
 import { COLLECTION_RULES, type InformerOptions } from './informer-options.ts'
@@ -40,3 +40,21 @@ export const READ_RULES: Rules<CachedReadOptions> = {
 }
 
 export const LIST_RULES: Rules<CachedListOptions> = { ...READ_RULES, labelSelector: ofType('string') }
+
+/** The parts of a view that select its namespaces. */
+export interface ViewScope {
+  readonly resource: { readonly name: string; readonly namespace: string }
+  readonly options: { readonly namespaces?: readonly string[] }
+}
+
+export function includesNamespace({ resource, options }: ViewScope, namespace: string): boolean {
+  const { namespaces = [resource.namespace] } = options
+  return namespaces.includes('') || namespaces.includes(namespace)
+}
+
+export function checkNamespace(view: ViewScope, namespace: string): void {
+  if (includesNamespace(view, namespace)) return
+  throw new TypeError(
+    `This view of ${view.resource.name} does not include the namespace ${describeValue(namespace)}; add it to the "namespaces" option of cache.of()`,
+  )
+}

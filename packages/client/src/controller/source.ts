@@ -1,5 +1,6 @@
 import type { CacheView } from '../cache/cache-view.ts'
 import type { Informer } from '../cache/informer.ts'
+import { includesNamespace } from '../cache/view-options.ts'
 import { copyJson } from '../protocol/json.ts'
 import type { Rule } from '../lib/validate.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
@@ -41,8 +42,7 @@ export async function readObject<T extends KubeObject>(
 ): Promise<T | undefined> {
   const [name = '', namespace] = key.split('/').toReversed()
   if (isInformer(source)) return copyJson(source.store.get(name, namespace))
-  const { namespaces = [source.resource.namespace] } = source.options
   // Another source may yield keys in namespaces that the view would reject.
-  if (namespace && !namespaces.includes('') && !namespaces.includes(namespace)) return undefined
+  if (namespace && !includesNamespace(source, namespace)) return undefined
   return source.get(name, { signal, ...(namespace && { namespace }) })
 }

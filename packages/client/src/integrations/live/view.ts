@@ -1,13 +1,14 @@
 import type { KubeSender } from '../../api/kube-request.ts'
 import type { CacheView } from '../../cache/cache-view.ts'
 import { storeKey } from '../../cache/store.ts'
+import { checkNamespace } from '../../cache/view-options.ts'
 import type { Clock } from '../../lib/clock.ts'
 import { describeValue, ofType, validateOptions } from '../../lib/validate.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 
 /** The part of a view that does not depend on its kind. */
 export interface AnyView extends Pick<CacheView<KubeObject>, 'id' | 'subscribe' | 'getSnapshot'> {
-  readonly resource: { readonly client: KubeSender; readonly namespace: string }
+  readonly resource: { readonly client: KubeSender; readonly name: string; readonly namespace: string }
   readonly options: { readonly namespaces?: readonly string[]; readonly transform?: object; readonly indexes?: object }
 }
 
@@ -52,6 +53,7 @@ export function clockOf(view: AnyView): Clock {
 export function namespaceOf(owner: string, view: AnyView, options: LiveObjectOptions | undefined): string {
   checkView(owner, view)
   const { namespace } = validateOptions(owner, options, { namespace: ofType('string') })
+  if (namespace) checkNamespace(view, namespace)
   const { namespaces = [view.resource.namespace] } = view.options
   return namespace ?? (namespaces.length === 1 ? namespaces[0]! : '')
 }
