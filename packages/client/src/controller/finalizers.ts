@@ -1,4 +1,4 @@
-import { isConflict, isNotFound } from '../api/kube-error.ts'
+import { KubeError, isConflict, isNotFound } from '../api/kube-error.ts'
 import type { ResourceClient } from '../api/resource-client.ts'
 import type { CallLimits } from '../lib/deadline.ts'
 import { describeValue, ofType, validateOptions } from '../lib/validate.ts'
@@ -122,11 +122,19 @@ async function updateFinalizers<T extends KubeObject>(
     const { name = '', namespace = '', resourceVersion } = current.metadata ?? {}
     if (!resourceVersion)
       throw new TypeError(`"${name}" has no resourceVersion; pass the object that the server returned`)
+    // The caller's copy can be current and still lack finalizers, if it has been through a cache's `transform`.
+    const expected = attempt === 1 ? current.metadata?.finalizers : undefined
+    const operations = [
+      ...(expected?.length ? [{ op: 'test', path: '/metadata/finalizers', value: expected }] : []),
+      { op: 'add', path: '/metadata/finalizers', value: finalizers },
+      { op: 'replace', path: '/metadata/resourceVersion', value: resourceVersion },
+    ]
     try {
-      return await resource.in(namespace).patch(name, { metadata: { resourceVersion, finalizers } }, 'merge', limits)
+      return await resource.in(namespace).patch(name, operations, 'json', limits)
     } catch (error) {
       if (isNotFound(error)) return undefined
-      if (!isConflict(error) || attempt === MAX_ATTEMPTS) throw error
+      const hasFailedTest = expected !== undefined && error instanceof KubeError && error.code === 422
+      if (!(hasFailedTest || isConflict(error)) || attempt === MAX_ATTEMPTS) throw error
       current = await readAgain(resource, current, limits)
     }
   }
