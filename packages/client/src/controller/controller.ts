@@ -2,6 +2,7 @@ import { storeKey } from '../cache/store.ts'
 import { type Clock, delay, monotonicNow, nextTask } from '../lib/clock.ts'
 import { type CallLimits, abortable, withDeadline } from '../lib/deadline.ts'
 import { Emitter } from '../lib/emitter.ts'
+import { nodeModule } from '../lib/platform.ts'
 import { type Rule, atLeast, checkOption, ofType, validateOptions, withMethods } from '../lib/validate.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
 import type { FreshReadSession } from '../session/fresh-read-session.ts'
@@ -18,7 +19,7 @@ import {
   type SourceOptions,
   validateControllerOptions,
 } from './options.ts'
-import { type ControllerSource, isInformer, readObject } from './source.ts'
+import { type ControllerSource, isInformer, isStopped, readObject } from './source.ts'
 import { Triggers } from './triggers.ts'
 import { WorkQueue } from './work-queue.ts'
 import { WriteBarrier } from './write-barrier.ts'
@@ -59,7 +60,8 @@ const SKIPPED_BACKOFFS = 5
 
 /**
  * Calls `reconcile` for every object that changes, never concurrently for one key. A reconcile starts only when the
- * sources reflect the session's earlier writes, which it would otherwise repeat.
+ * sources reflect earlier writes, which it would otherwise repeat: all of the session's with `for`, and its key's with
+ * `informer`. The option `independentKeys` overrides this.
  *
  * @example
  * ```ts
@@ -110,9 +112,9 @@ export class Controller<T extends KubeObject = KubeObject> extends Emitter<Contr
     this.watches(source, (object) => (!filter || filter(object) ? [storeKey(object)] : []), predicate && { predicate })
   }
 
-  /** Whether the controller is running and its sources have synced, for a readiness probe. */
+  /** Whether the controller is running, and its sources have synced and are not stopped. For a readiness probe. */
   isReady(): boolean {
-    return this.#run?.signal.aborted === false
+    return this.#isRunning() && !this.#triggers.sources().some(isStopped)
   }
 
   /** The controller's name and current load. `queueDepth` counts the keys that wait for a worker. */
@@ -182,7 +184,7 @@ export class Controller<T extends KubeObject = KubeObject> extends Emitter<Contr
         this.#debouncer.flush()
         this.#queue.skipBackoff(SKIPPED_BACKOFFS)
       }
-      return this.isReady() && this.#queue.isEmpty
+      return this.#isRunning() && this.#queue.isEmpty
     }
     const wait = async (signal: AbortSignal | undefined): Promise<void> => {
       let confirmedAtCount: number | undefined
@@ -242,6 +244,10 @@ export class Controller<T extends KubeObject = KubeObject> extends Emitter<Contr
     }
   }
 
+  #isRunning(): boolean {
+    return this.#run?.signal.aborted === false
+  }
+
   /** Never dispatches synchronously, so that a reconcile cannot see a store in the middle of a relist. */
   #scheduleDispatch(): void {
     if (this.#isDispatchScheduled || !this.#run) return
@@ -269,7 +275,8 @@ export class Controller<T extends KubeObject = KubeObject> extends Emitter<Contr
   }
 
   async #process(key: string, { signal, barrier }: Run): Promise<void> {
-    if (!this.#options.independentKeys) {
+    const { independentKeys = 'informer' in this.#options } = this.#options
+    if (!independentKeys) {
       await barrier.wait()
       if (signal.aborted) return
       this.#queue.markClean(key)
@@ -323,7 +330,7 @@ export class Controller<T extends KubeObject = KubeObject> extends Emitter<Contr
     try {
       await Promise.all(this.#triggers.sources().map((source) => source.waitForServer({ signal })))
     } catch (error) {
-      if (this.isReady()) throw error
+      if (this.#isRunning()) throw error
     }
   }
 
@@ -334,16 +341,16 @@ export class Controller<T extends KubeObject = KubeObject> extends Emitter<Contr
   #describe(): string {
     if (this.#state !== 'started') return 'call run() first'
     const [key] = this.pendingKeys()
-    return key && this.isReady() ? `${key} is pending` : 'a source is behind the server'
+    return key && this.#isRunning() ? `${key} is pending` : 'a source is behind the server'
   }
 }
 
-interface NodeProcess {
-  getBuiltinModule?(name: string): { channel(name: string): { publish(message: unknown): void } } | undefined
+interface DiagnosticsChannels {
+  channel(name: string): { publish(message: unknown): void }
 }
 
 /** For tools that cannot reach the controller, such as the mock server's `explore()`. Does nothing in a browser. */
 function publishError(key: string, error: unknown): void {
-  const diagnostics = (globalThis as { process?: NodeProcess }).process?.getBuiltinModule?.('diagnostics_channel')
+  const diagnostics = nodeModule<DiagnosticsChannels>('node:diagnostics_channel')
   diagnostics?.channel('freshread:reconcile:error').publish({ key, error })
 }

@@ -2,6 +2,7 @@ import { KubeError, isConflict, isNotFound } from '../api/kube-error.ts'
 import type { KubeSender } from '../api/kube-request.ts'
 import { ResourceClient } from '../api/resource-client.ts'
 import type { EventSource, ObjectReference } from '../api/types/objects.generated.ts'
+import { withDeadline } from '../lib/deadline.ts'
 import { LruMap } from '../lib/lru-map.ts'
 import { messageOf } from '../lib/platform.ts'
 import { timestamp } from '../protocol/timestamp.ts'
@@ -18,6 +19,8 @@ export interface Occurrence extends EventDetails {
 const MAX_CORRELATORS = 4096
 /** Bounds memory while the server is unreachable. */
 const MAX_PENDING = 50_000
+/** Later Events wait for each write, so one that hangs is dropped. */
+const WRITE_TIMEOUT_MS = 10_000
 /** Leaves room for the suffix within the 253 characters of a name. */
 const MAX_PREFIX_LENGTH = 236
 
@@ -58,7 +61,9 @@ export class EventWriter {
     this.#pending++
     this.#lastWrite = this.#lastWrite.then(async () => {
       try {
-        await this.#write({ ...occurrence, message }, series, count)
+        await withDeadline(occurrence.client.session.options.clock, { timeoutMs: WRITE_TIMEOUT_MS }, (signal) =>
+          this.#write({ ...occurrence, message }, series, count, signal),
+        )
         this.#hasWarned = false
       } catch (error) {
         if (!isNamespaceGone(error)) this.#report(occurrence, messageOf(error))
@@ -68,11 +73,16 @@ export class EventWriter {
     })
   }
 
-  async #write(occurrence: Occurrence, series: EventSeries, count: number): Promise<void> {
+  async #write(
+    occurrence: Occurrence,
+    series: EventSeries,
+    count: number,
+    signal: AbortSignal | undefined,
+  ): Promise<void> {
     const { client, source, type, involvedObject, reason, message, time } = occurrence
     const events = new ResourceClient(client, 'v1', 'events', involvedObject.namespace || 'default')
     const latest = { message, count, lastTimestamp: timestamp(time) }
-    if (series.name && (await succeeds(events.patch(series.name, latest), 404))) return
+    if (series.name && (await succeeds(events.patch(series.name, latest, 'merge', { signal }), 404))) return
     const event = {
       ...latest,
       involvedObject,
@@ -85,7 +95,7 @@ export class EventWriter {
     }
     // Another process may have used the name in the same millisecond.
     do series.name = this.#nextName(occurrence)
-    while (!(await succeeds(events.create({ ...event, metadata: { name: series.name } }), 409)))
+    while (!(await succeeds(events.create({ ...event, metadata: { name: series.name } }, { signal }), 409)))
   }
 
   /** Names end in the time in nanoseconds, so an object's Events are listed in order. */

@@ -1,9 +1,12 @@
 import { type Clock, delay } from '../lib/clock.ts'
+import { messageOf } from '../lib/platform.ts'
 import { backoff } from '../retry/policy.ts'
 import type { ControllerRunOptions } from './options.ts'
 import { type ControllerSource, isInformer, isStopped } from './source.ts'
 
 const RETRY_MS = 200
+/** A single failure is routine, such as a wait that a rewind ends. */
+const WARN_AT_FAILURES = 3
 
 /** Waits until sources reflect their sessions' writes. Callers share one wait, however many there are. */
 export class WriteBarrier {
@@ -54,10 +57,17 @@ export class WriteBarrier {
         if (waitForSource) await waitForSource(source)
         else if (!isInformer(source) || source.running) await source.waitForSession({ signal })
         return
-      } catch {
-        if (isStopped(source)) return
+      } catch (error) {
+        if (isStopped(source) || signal.aborted) return
+        if (attempt + 1 === WARN_AT_FAILURES) warnOfFailures(source, error)
         await delay(this.#clock, backoff(RETRY_MS, attempt), signal).catch(() => {})
       }
     }
   }
+}
+
+function warnOfFailures({ resource: { client, apiVersion, name } }: ControllerSource, error: unknown): void {
+  client.session.options.warn(
+    `FreshRead: a Controller is delayed because its wait for ${name} (${apiVersion}) keeps failing: ${messageOf(error)}`,
+  )
 }

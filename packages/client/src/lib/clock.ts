@@ -1,3 +1,5 @@
+import { nodeModule } from './platform.ts'
+
 /** A source of time, so that tests can step it. The `Clock` and `FakeClock` of `@freshread/core` fit. */
 export interface Clock {
   /** Wall-clock time in milliseconds since the Unix epoch. */
@@ -61,9 +63,8 @@ export async function delay(clock: Clock, ms: number, signal?: AbortSignal | nul
 
 type Scheduler = (callback: () => void) => unknown
 
-interface TaskSources {
+interface Timers {
   readonly setImmediate?: Scheduler
-  readonly process?: { getBuiltinModule?(name: string): TaskSources }
 }
 
 /** The fake timers of jest and vitest have a `clock` property. Those of node:test have another name. */
@@ -73,9 +74,10 @@ function isRealImmediate(schedule: Scheduler | undefined): boolean {
 
 /** Calls `callback` in a later task of the event loop, even under fake timers. */
 export function nextTask(callback: () => void): void {
-  const { setImmediate, process } = globalThis as TaskSources
   // Jest's jsdom environment hides both setImmediate and MessageChannel.
-  const immediate = [setImmediate, process?.getBuiltinModule?.('node:timers').setImmediate].find(isRealImmediate)
+  const immediate = [(globalThis as Timers).setImmediate, nodeModule<Timers>('node:timers')?.setImmediate].find(
+    isRealImmediate,
+  )
   if (immediate) return void immediate(callback)
   if (typeof MessageChannel !== 'function') return void setTimeout(callback)
   const { port1, port2 } = new MessageChannel()
