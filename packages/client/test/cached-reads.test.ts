@@ -188,7 +188,7 @@ describe.each(versions)('on Kubernetes %s', (emulatedVersion) => {
         await maps.create(labelled(`child-${numbers.push(children.store.size)}`, 'child'))
         if (numbers.length === count) done.abort()
       }
-      await run(new Controller({ informer, reconcile }).owns(children).run({ signal: done.signal }))
+      await run(new Controller({ for: informer, reconcile }).owns(children).run({ signal: done.signal }))
       expect(numbers).toEqual([...numbers.keys()])
     })
   })

@@ -34,11 +34,4 @@ export const expectedDifferences: readonly ExpectedDifference[] = [
     before: `register it as "ghcr.io/acme/report"'),`,
     after: `register it as "ghcr.io/acme/report"'), ...Array(2).fill(expect.stringContaining('is not simulated')),`,
   },
-  {
-    file: 'packages/client/src/runtime/controller.test.ts',
-    kind: 'corrected result',
-    reason: "A key was reconciled from a store that lacked another key's write, which created duplicate children.",
-    before: 'const second = new Controller({',
-    after: 'const second = new Controller({ independentKeys: true,',
-  },
 ]

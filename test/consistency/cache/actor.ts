@@ -65,7 +65,7 @@ export class Actor {
       if (step) await this.write(step)
       bounds = new Bounds(this.#written)
     }
-    return new Controller({ informer, reconcile }).run({ signal })
+    return new Controller({ informer, reconcile, independentKeys: false }).run({ signal })
   }
 
   importToken(other: Actor): void {
