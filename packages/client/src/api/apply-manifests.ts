@@ -29,7 +29,19 @@ export interface ApplyFailure {
   readonly error: unknown
 }
 
-/** Some of the objects were not applied. `errors` holds one error for each. */
+/**
+ * Some of the objects were not applied. `errors` holds one error for each.
+ *
+ * @example
+ * ```ts
+ * try {
+ *   await kube.apply(manifests)
+ * } catch (error) {
+ *   if (!isApplyError(error)) throw error
+ *   for (const failure of error.failures) console.error(failure.position, failure.error)
+ * }
+ * ```
+ */
 export class ApplyError extends AggregateError {
   override readonly name = 'ApplyError'
   readonly failures: readonly ApplyFailure[]

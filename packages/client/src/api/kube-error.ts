@@ -3,7 +3,19 @@ import { jsonOf } from '../lib/platform.ts'
 import type { Status } from '../protocol/kube-types.ts'
 import { asStatus } from '../retry/classify.ts'
 
-/** An error response from a Kubernetes API server or a proxy. {@link triesOf} returns the attempts before it. */
+/**
+ * An error response from a Kubernetes API server or a proxy. {@link triesOf} returns the attempts before it.
+ *
+ * @example
+ * ```ts
+ * try {
+ *   await pods.get('web')
+ * } catch (error) {
+ *   if (!isKubeError(error)) throw error
+ *   console.error(error.code, error.reason) // 404 NotFound
+ * }
+ * ```
+ */
 export class KubeError extends Error {
   override readonly name = 'KubeError'
   /** The HTTP status code. */

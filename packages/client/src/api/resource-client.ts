@@ -109,6 +109,12 @@ export interface StatusClient<T, Input = never> extends SubresourceClient<T, Inp
  * Reads and writes one resource. Created by `KubeClient.resource` and `KubeClient.kind`.
  *
  * @typeParam Input - what writes accept besides `T`. A client whose `T` was inferred accepts any `KubeObject`
+ * @example
+ * ```ts
+ * const configMaps = kube.resource('v1', 'configmaps', { namespace: 'default' })
+ * await configMaps.create({ metadata: { name: 'theme' } })
+ * await configMaps.patch('theme', { data: { color: 'blue' } })
+ * ```
  */
 export class ResourceClient<T extends KubeObject = KubeObject, Input extends KubeObject = never> {
   readonly client: KubeSender

@@ -7,6 +7,10 @@ const FIELD_PATH = /^[\w.-]+$/
  * Builds a `labelSelector` that requires all the given labels.
  *
  * @throws TypeError for an invalid key or value: label selectors have no escape syntax
+ * @example
+ * ```ts
+ * const { items } = await pods.list({ labelSelector: matchLabels({ app: 'web' }) }).all()
+ * ```
  */
 export function matchLabels(labels: Readonly<Record<string, string>>): string {
   const terms = Object.entries(labels).map(([key, value]) => {
@@ -18,7 +22,14 @@ export function matchLabels(labels: Readonly<Record<string, string>>): string {
   return terms.join(',')
 }
 
-/** Builds a `fieldSelector` that requires all the given fields, escaping the values. */
+/**
+ * Builds a `fieldSelector` that requires all the given fields, escaping the values.
+ *
+ * @example
+ * ```ts
+ * const { items } = await pods.list({ fieldSelector: matchFields({ 'spec.nodeName': 'node-1' }) }).all()
+ * ```
+ */
 export function matchFields(fields: Readonly<Record<string, string>>): string {
   const terms = Object.entries(fields).map(([path, value]) => {
     if (FIELD_PATH.test(path) && typeof value === 'string') return `${path}=${value.replace(/[\\,=]/g, '\\$&')}`

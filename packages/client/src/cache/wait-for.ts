@@ -151,7 +151,19 @@ export async function waitForRollout<T extends KubeObject>(
   return (await wait.run(limits))!
 }
 
-/** A Job ended with the condition `Failed`. */
+/**
+ * A Job ended with the condition `Failed`.
+ *
+ * @example
+ * ```ts
+ * try {
+ *   await waitForJob(jobs, 'migrate')
+ * } catch (error) {
+ *   if (!isJobFailedError(error)) throw error
+ *   console.error(error.message, error.job.metadata?.name)
+ * }
+ * ```
+ */
 export class JobFailedError<T extends KubeObject = KubeObject> extends Error {
   override readonly name = 'JobFailedError'
   /** The Job in its final state. */

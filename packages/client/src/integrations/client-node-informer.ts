@@ -38,6 +38,12 @@ export interface KubeConfigInformer<T extends KubernetesObject> extends ClientNo
  * @param path a collection, optionally with a query: `/api/v1/pods?fieldSelector=spec.nodeName=a`
  * @param listFn lists that collection, with the same selectors
  * @throws TypeError if `path` is not a collection
+ * @example
+ * ```ts
+ * const informer = makeInformer(kubeConfig, '/api/v1/pods', () => core.listPodForAllNamespaces())
+ * informer.on('add', (pod) => console.log(pod.metadata?.name))
+ * await informer.start()
+ * ```
  */
 export function makeInformer<T extends KubernetesObject>(
   kubeConfig: KubeConfig,

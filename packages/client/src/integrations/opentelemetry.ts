@@ -35,6 +35,10 @@ export const DURATION_BUCKETS: number[] = [0.005, 0.01, 0.025, 0.05, 0.075, 0.1,
  * Records a span for each attempt and metrics for a session, following OpenTelemetry's HTTP client conventions.
  *
  * @returns a function that stops recording and ends the open spans
+ * @example
+ * ```ts
+ * const detach = attachOpenTelemetry(kube.session) // after starting your SDK
+ * ```
  */
 export function attachOpenTelemetry(session: FreshReadSession, options?: OpenTelemetryOptions): () => void {
   checkSession('attachOpenTelemetry', session)

@@ -82,7 +82,8 @@ export function useLiveObject<T extends KubeObject>(
  * Returns the state of a view's watch. Changes to objects cause no render.
  *
  * @example
- * const isOffline = useConnection(cache.of(pods)).connection === 'reconnecting'
+ * const { connection, error } = useConnection(cache.of(pods))
+ * const isOffline = connection === 'reconnecting' || error !== undefined
  */
 export function useConnection<T extends KubeObject>(view: CacheView<T>): LiveConnection {
   checkView('useConnection', view)

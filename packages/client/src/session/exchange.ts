@@ -89,6 +89,12 @@ export function rememberTries(result: unknown, tries: readonly Try[] | undefined
 /**
  * The attempts behind a failure. Accepts a fetch Response, an AxiosError or AxiosResponse, client-node's ApiException
  * and this package's errors. Returns `undefined` for a success, and for a permanent error on the first attempt.
+ *
+ * @example
+ * ```ts
+ * const response = await session.fetch('https://cluster/api/v1/pods')
+ * if (!response.ok) console.table(triesOf(response))
+ * ```
  */
 export function triesOf(answer: unknown): readonly Try[] | undefined {
   return partsOf(answer)

@@ -27,6 +27,12 @@ export interface SetupKubeBrowserOptions extends SetupOptions {
  *
  * @throws TypeError if an option is invalid
  * @throws Error if msw is older than version 3
+ * @example
+ * ```ts
+ * const kube = await setupKubeBrowser()
+ * await kube.load({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'settings' } })
+ * const response = await fetch('/api/v1/namespaces/default/configmaps/settings')
+ * ```
  */
 export async function setupKubeBrowser(options: SetupKubeBrowserOptions = {}): Promise<InterceptedServer> {
   const { via = 'page', workerUrl, ...rest } = options ?? {}

@@ -31,7 +31,15 @@ interface MatcherResult {
   readonly message: () => string
 }
 
-/** Matchers for vitest and jest: `expect.extend(kubeMatchers)`. The vitest fixture registers them itself. */
+/**
+ * Matchers for vitest and jest: `expect.extend(kubeMatchers)`. The vitest fixture registers them itself.
+ *
+ * @example
+ * ```ts
+ * expect.extend(kubeMatchers)
+ * expect(kube).toHaveReceivedRequest({ verb: 'list', resource: 'pods' }, { times: 1 })
+ * ```
+ */
 export const kubeMatchers: {
   readonly toHaveNoStaleReads: (received: unknown, filter?: JournalFilter) => MatcherResult
   readonly toHaveReceivedRequest: (received: unknown, filter: JournalFilter, options?: RequestCount) => MatcherResult

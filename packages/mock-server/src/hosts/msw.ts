@@ -37,6 +37,11 @@ export async function setupKubeServer(options: SetupOptions = {}): Promise<Inter
 /**
  * Fails Kubernetes requests that no `setupKubeServer()` handles, so that hooks and leftover work cannot reach a
  * real cluster. Call it once in a setup file; the vitest fixture does so itself. Resolves to a function that undoes it.
+ *
+ * @example
+ * ```ts
+ * await blockRealClusters() // in your test runner's setup file
+ * ```
  */
 export async function blockRealClusters(): Promise<() => void> {
   checkRuntime('blockRealClusters', process.versions)

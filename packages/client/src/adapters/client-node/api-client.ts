@@ -40,7 +40,15 @@ export function attachKubeConfig(kubeConfig: KubeConfig, session: Requester): ()
   }
 }
 
-/** Creates one API client that uses a session. A `KubernetesObjectApi` defaults to the context's namespace. */
+/**
+ * Creates one API client that uses a session. A `KubernetesObjectApi` defaults to the context's namespace.
+ *
+ * @example
+ * ```ts
+ * const core = makeApi(kubeConfig, CoreV1Api, new FreshReadSession())
+ * const { items } = await core.listNamespacedPod({ namespace: 'default' })
+ * ```
+ */
 export function makeApi<T>(
   kubeConfig: KubeConfig,
   api: new (configuration: Configuration) => T,

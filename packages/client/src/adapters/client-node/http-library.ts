@@ -31,6 +31,11 @@ export function hasSession(library: HttpLibrary): boolean {
  * client-node's `ApiException`.
  *
  * @param inner sends a single attempt. Default: client-node's own library
+ * @example
+ * ```ts
+ * const baseServer = new ServerConfiguration('http://127.0.0.1:8001', {})
+ * const core = new CoreV1Api(createConfiguration({ baseServer, httpApi: freshReadHttpLibrary(session) }))
+ * ```
  */
 export function freshReadHttpLibrary(session: Requester, inner?: HttpLibrary): HttpLibrary {
   checkSession('freshReadHttpLibrary', session)

@@ -9,7 +9,14 @@ export type KubeQueryKey = readonly [...ResourceKey, namespace: string, target: 
 
 export type Resource = Pick<ResourceClient, 'client' | 'apiVersion' | 'name' | 'namespace'>
 
-/** The key that all queries of a resource begin with, to invalidate or remove them. */
+/**
+ * The key that all queries of a resource begin with, to invalidate or remove them.
+ *
+ * @example
+ * ```ts
+ * await queryClient.invalidateQueries({ queryKey: resourceKey(pods) })
+ * ```
+ */
 export function resourceKey({ client, apiVersion, name }: Omit<Resource, 'namespace'>): ResourceKey {
   return ['kubernetes', client.server, apiVersion, name]
 }
