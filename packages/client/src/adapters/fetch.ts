@@ -32,6 +32,14 @@ export const globalFetch: Fetch = (input, init) => globalThis.fetch(input, init)
 /**
  * Returns a `fetch` that sends Kubernetes requests through a session. Other requests pass through unchanged.
  *
+ * A `Request` always goes through its own dispatcher. In Node, one without a `resourceVersion` is therefore sent
+ * unchanged, as a consistent read. Pinning `resourceVersion=0` needs a copy, and from undici 7 (Node 24) only an
+ * in-process inspector session can read the dispatcher for it. Where Node forbids that, the request is sent unpinned
+ * with a warning. Passing the URL and `dispatcher` as fetch's arguments avoids this.
+ *
+ * Once a custom transport or the undici interceptor is in use, Node 20.16 and later recognize stacked adapters with an
+ * `AsyncLocalStorage`.
+ *
  * @throws TypeError if `fetch` is not a function or `session` is not a session
  *
  * @example

@@ -21,6 +21,14 @@ export type UndiciInterceptor = <D extends (options: never, handler: never) => b
 /**
  * Returns an undici interceptor that sends Kubernetes requests through a session. Needs undici 7 or later.
  *
+ * - A streamed request body is buffered for resending if its `Content-Length` is at most 3 MiB. Any other is sent once.
+ * - Pins belong to the origin that a `Client` or pool connects to. Older undici versions, including 7, do not pass it
+ *   to interceptors, so omit a request's `origin` or give the real one. A dispatcher that does not reveal it has its
+ *   own pins.
+ * - `close()` lets started requests finish, but allows no retry: you receive the last response. With `share: true`, a
+ *   read starts one microtask after the call.
+ * - `triesOf` works on the result of `request()`, but not on the `Response` of `fetch()`.
+ *
  * @example
  * const dispatcher = new Agent().compose(freshReadInterceptor(session))
  */

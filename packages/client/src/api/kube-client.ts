@@ -32,9 +32,19 @@ export interface KubeClientOptions {
   readonly headers?: HeaderValues | HeadersProvider
   /** Sends one attempt. Default: the global `fetch`, looked up on each call. */
   readonly fetch?: (url: string, init: RequestInit) => Promise<Response>
-  /** An axios instance to send with instead. Its interceptors, agents and defaults apply, and it is not modified. */
+  /**
+   * An axios instance to send with instead. Its interceptors, agents and defaults apply, and it is not modified.
+   *
+   * - The client returns the server's body and throws `KubeError`, even if an interceptor unwraps responses or replaces
+   *   errors.
+   * - Default `params` are added, except `resourceVersion`, `resourceVersionMatch` and those that the call sets.
+   * - `timeout` and `maxContentLength` do not apply to watches and logs.
+   */
   readonly axios?: AxiosLike
-  /** Creates the sockets for exec, port-forward and `watchTransport`. Default: the global `WebSocket`. */
+  /**
+   * Creates the sockets for exec, port-forward and `watchTransport`. The handshake times out after 30 s. Default: the
+   * global `WebSocket`.
+   */
   readonly webSocket?: WebSocketFactory
   /** For watches and followed logs. `websocket` avoids a browser's limit of six connections per origin. Default `fetch`. */
   readonly watchTransport?: 'fetch' | 'websocket'
@@ -170,8 +180,11 @@ export class KubeClient implements KubeSender {
   }
 
   /**
-   * Applies a manifest server-side: Namespaces first, then CRDs, which it waits for, then the rest in order. Returns the
-   * stored objects in input order.
+   * Applies a manifest server-side: Namespaces first, then CRDs, which it waits for, then the rest in order. Returns
+   * the stored objects in input order.
+   *
+   * The YAML parser is loaded on first use. Parsing needs more memory than the text: allow a 256 MB heap for 2.7 MB of
+   * empty maps.
    *
    * @param input YAML or JSON documents (text or bytes), an object, or an array of objects. Lists are flattened
    * @throws TypeError for invalid input, before anything is sent; ApplyError if some objects were not applied

@@ -6,6 +6,8 @@ import { asStatus } from '../retry/classify.ts'
 /**
  * An error response from a Kubernetes API server or a proxy. {@link triesOf} returns the attempts before it.
  *
+ * If a proxy responds with plain text, the message quotes its first 500 characters.
+ *
  * @example
  * ```ts
  * try {

@@ -18,7 +18,9 @@ export interface ExecOptions extends CallLimits {
   readonly container?: string
   /** The command's input, which is closed at its end. A stream is cancelled if the command exits first. */
   readonly stdin?: string | Uint8Array | ByteStream
-  /** Allocates a terminal, which merges stderr into stdout. */
+  /**
+   * Allocates a fixed-size terminal, which merges stderr into stdout.
+   */
   readonly tty?: boolean
   /** Receives stdout as it arrives, instead of the result. The connection is not read while a returned promise is pending. */
   readonly onStdout?: (chunk: Uint8Array) => unknown
@@ -54,6 +56,8 @@ const MAX_OUTPUT_BYTES = 64 * 2 ** 20
 /**
  * Runs a command in a container over WebSocket. No shell is involved, and a command that has started is never retried.
  * A non-zero exit code is a result, not an error.
+ *
+ * A quiet WebSocket is pinged every 5 s, so that proxies keep it open.
  *
  * @param command the program and its arguments: `['ls', '-l']`
  * @example

@@ -48,6 +48,10 @@ export async function podLogs(pods: PodResource, name: string, options: LogOptio
  * Yields a container's log line by line, without newlines, until the container stops. Leaving the loop closes the
  * connection. `timeoutMs` applies until the stream opens.
  *
+ * undici's `bodyTimeout` does not end a quiet log or watch. With `watchTransport: 'websocket'`, the log is followed
+ * over WebSocket, or over HTTP if none can be opened. Over WebSocket, kube-apiserver can drop the last chunk of a log
+ * if it reaches the kubelet over HTTP/1.1.
+ *
  * @example
  * for await (const line of followPodLogs(pods, 'web')) console.log(line)
  */

@@ -108,6 +108,10 @@ export interface StatusClient<T, Input = never> extends SubresourceClient<T, Inp
 /**
  * Reads and writes one resource. Created by `KubeClient.resource` and `KubeClient.kind`.
  *
+ * An integer above 2^53 reads as a rounded `number`, and keeps its original digits if you write it back unchanged.
+ * After a deep copy, an update, merge patch or apply recovers the digits with one extra GET, and warns if that is
+ * forbidden.
+ *
  * @typeParam Input - what writes accept besides `T`. A client whose `T` was inferred accepts any `KubeObject`
  * @example
  * ```ts

@@ -25,7 +25,11 @@ export interface CacheView<T extends KubeObject = KubeObject> {
   readonly connection: ConnectionState
   /** Returns a copy of an object, or `undefined` if it does not exist or is not selected. */
   get(name: string, options?: CachedReadOptions): Promise<T | undefined>
-  /** Returns copies of the objects, in the server's order. */
+  /**
+   * Returns copies of the objects, in the server's order.
+   *
+   * If it needs a lookup on the server, it also waits for any later write that the lookup showed.
+   */
   list(options?: CachedListOptions): Promise<T[]>
   /** Like {@link list}, for the objects that one of the view's `indexes` files under `value`. */
   byIndex(index: string, value: string, options?: CachedListOptions): Promise<T[]>

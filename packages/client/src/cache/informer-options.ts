@@ -17,6 +17,9 @@ export interface InformerOptions<T> extends Selection {
   /**
    * Whether to try a watch that streams the initial objects before falling back to a list. Default `auto`: yes, except
    * in browsers, which cannot read kube-apiserver 1.37's compression of that stream.
+   *
+   * If that watch fails, the informer lists in pages of 500 without reporting an error. Detecting a server that ignores
+   * the request takes a minute, which `false` avoids.
    */
   readonly watchList?: 'auto' | boolean
   /** Milliseconds between lists that recover lost events. Only differences are emitted. Default 0: never. */

@@ -52,6 +52,10 @@ const WARN_AFTER_FAILURES = 3
 /**
  * Keeps a local copy of a collection up to date, and emits each change once, across reconnects and relists.
  *
+ * It reloads the collection after a 410, and after three rejected, unreadable or empty watches. It also reloads after
+ * an etcd restore: when the session notices, or five seconds into a silent resumed watch. No watch outlasts its timeout
+ * by more than 30 s. The objects of an API without versions are compared by content.
+ *
  * @example
  * ```ts
  * const informer = new Informer(kube.resource('v1', 'pods', { namespace: 'shop' }))
@@ -213,6 +217,9 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
   /**
    * Resolves once the store reflects `resourceVersion` and the handlers have run, even if no selected object changed.
    * Rejects on abort or timeout, when the informer stops, or when the server is restored to an older state.
+   *
+   * It lists the collection's metadata if no event has brought the version within 200 ms. Any wait reloads the
+   * collection only if the watch withholds a change for three seconds, or for 1 ms per stored object if that is longer.
    */
   async waitForFresh(resourceVersion: string, limits: CallLimits = {}): Promise<void> {
     if (!isComparable(resourceVersion)) {
@@ -230,6 +237,8 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
   /**
    * Resolves once the store reflects the session's writes, deletes and imported tokens so far. No later event takes the
    * store back before them. Rejects like {@link waitForFresh}.
+   *
+   * Deleting an object that neither the session nor the informer has seen may cost a lookup.
    */
   waitForSession(limits: CallLimits = {}): Promise<void> {
     return this.#wait("reflect the session's writes", limits, (signal) =>

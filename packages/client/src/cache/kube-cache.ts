@@ -34,6 +34,9 @@ const RULES: Rules<KubeCacheOptions> = { waitMs: duration, maxDisconnectedMs: du
  * Reads Kubernetes objects from memory without missing your own writes. A read waits briefly if the watch is behind the
  * session, and then goes to the server.
  *
+ * Each informer tracks 10,000 objects whose changes its watch has not delivered yet, or 1,000 names that returned 404.
+ * Beyond either limit, it lists the collection's metadata once instead.
+ *
  * @example
  * ```ts
  * const cache = new KubeCache()

@@ -14,7 +14,12 @@ export interface ViewOptions<T> extends Omit<InformerOptions<T>, 'signal'> {
 export interface CachedReadOptions extends CallLimits {
   /** One of the view's namespaces. `get` needs it if the view has several or all. */
   readonly namespace?: string | undefined
-  /** The read is also as fresh as this session. It still uses the credentials of the view's client. */
+  /**
+   * The read is also as fresh as this session. It still uses the credentials of the view's client.
+   *
+   * The session remembers its last 500 to 1,000 responses and events, or fewer with a lower `maxObjects`. Beyond that,
+   * the read lists the collection's metadata once.
+   */
   readonly session?: FreshReadSession | undefined
 }
 

@@ -17,6 +17,9 @@ export interface EventRecorderOptions {
  * Records Events in the background. As in client-go, a repeated Event increases a count, similar ones are combined,
  * and a flood is dropped. A failed write goes to the session's `warn`, and never fails a reconcile.
  *
+ * The tenth message for one reason starts a combined Event. An object gets 25 writes per type, and then one every five
+ * minutes. An Event that fails, or finds 50,000 others waiting, is dropped with a warning.
+ *
  * @example
  * ```ts
  * const events = new EventRecorder(kube, { component: 'website-controller' })

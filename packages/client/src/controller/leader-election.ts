@@ -21,7 +21,9 @@ export interface LeaderElectionOptions {
   readonly identity: string
   /** Milliseconds that other candidates wait after the last renewal. Default 15,000. */
   readonly leaseDurationMs?: number
-  /** Milliseconds for which the leader retries a renewal. Each request may take half of it. Default 10,000. */
+  /**
+   * Milliseconds for which the leader retries a renewal or release. Each request may take half of it. Default 10,000.
+   */
   readonly renewDeadlineMs?: number
   /** Milliseconds between attempts. Default 2,000. */
   readonly retryPeriodMs?: number

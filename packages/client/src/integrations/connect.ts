@@ -7,6 +7,13 @@ import { ClientNodeCredentials } from './client-node-credentials.ts'
 /**
  * Returns a {@link KubeClient} with the server, certificates and credentials of a KubeConfig's current context.
  *
+ * Its connections are those of `connect()`, with client-node's limits:
+ *
+ * - `HTTPS_PROXY`, `tokenFile`, `as-groups`, `as-uid` and `as-user-extra` are ignored, and `KUBERNETES_EXEC_INFO` is
+ *   not set.
+ * - Version 1.0 ignores `proxy-url`, and 1.x does not cache an exec credential that has no `expirationTimestamp`.
+ * - An `http:` server needs `insecure-skip-tls-verify: true`.
+ *
  * @example
  * ```ts
  * const kubeConfig = new KubeConfig()

@@ -34,6 +34,15 @@ export const DURATION_BUCKETS: number[] = [0.005, 0.01, 0.025, 0.05, 0.075, 0.1,
 /**
  * Records a span for each attempt and metrics for a session, following OpenTelemetry's HTTP client conventions.
  *
+ * A span's attributes include `http.request.resend_count`, a redacted `url.full`, `freshread.pin` and
+ * `freshread.outcome`. The span of a streamed list or watch ends when the headers arrive. A shared read appears under
+ * its first caller.
+ *
+ * The histogram `http.client.request.duration` has `http.request.method`, `server.address`, `server.port`,
+ * `url.template`, `http.response.status_code` and `error.type`. The histogram `freshread.wait.duration` and the
+ * counters `freshread.unpins` and `freshread.give_ups` have `freshread.resource` and `freshread.reason`;
+ * `freshread.rewinds` has only the resource. Durations are in seconds.
+ *
  * @returns a function that stops recording and ends the open spans
  * @example
  * ```ts

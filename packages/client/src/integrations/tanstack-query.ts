@@ -27,6 +27,9 @@ const LATEST = { consistent: true, share: false }
 /**
  * A query for one object.
  *
+ * Refetching a deleted object fails immediately with a 404, which `isNotFound(error)` recognizes. Other errors follow
+ * your `retry` option.
+ *
  * @example
  * ```ts
  * const pod = await queryClient.fetchQuery(objectQuery(pods, 'web'))
@@ -71,6 +74,8 @@ export function listQuery<T extends KubeObject>(
  * also refetched after a failure, because a conflict means that they are out of date. A live query waits for its watch
  * instead of sending a request.
  *
+ * Reads in flight are restarted, so a pending `fetchQuery` includes the write.
+ *
  * @example
  * const remove = useMutation(freshMutation(queryClient, pods, (name: string) => pods.delete(name)))
  */
@@ -85,6 +90,9 @@ export function freshMutation<Data, Variables>(
 
 /**
  * Updates the list query that an informer selects, and the queries of its objects, from the informer's events.
+ *
+ * Whichever is newer wins, a query's response or the informer. Each batch of events updates the queries, whereas
+ * `liveListQuery` updates at most once per frame. A `metadataOnly` informer is rejected.
  *
  * @returns a function that stops the updates. The informer keeps running
  * @example

@@ -60,6 +60,9 @@ const RULES: Rules<TokenOptions> = { session: ofType('function'), header: httpNa
  * Carries read-your-writes across requests and processes. Each request gets a session with the pins of its token, and
  * the response returns the updated token. An invalid token is ignored, with one warning per middleware.
  *
+ * It reads up to eight tokens per request, and imports them with `mayBeOutdated`. Its sessions share which clusters
+ * cannot serve a list's version; see `FreshReadSession.shareCapabilitiesWith`.
+ *
  * @example
  * ```ts
  * const withSession = freshReadToken()

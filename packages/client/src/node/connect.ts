@@ -16,6 +16,13 @@ export interface ConnectOptions extends ClientOptions {
 /**
  * Returns a {@link KubeClient} for the cluster and namespace that kubectl would use. It sends no request.
  *
+ * Connecting times out after 30 s, and the TLS handshake after 10 s. Pings detect a dead HTTP/2 connection within 24 s.
+ * A reused HTTP/1.1 connection is dropped after 25 s without response headers (40 s for a write, 65 s for a collection
+ * delete), and TCP keep-alive covers idle watches.
+ *
+ * A credential plugin's output is limited to 16 MiB. Over HTTP/1.1, Deno garbles non-ASCII `as` values in requests with
+ * a body. In a bundle run by Bun, WebSockets support neither SOCKS nor several `as-groups`.
+ *
  * @throws Error if there is no configuration, or it cannot be loaded or lacks the context
  * @example
  * ```ts

@@ -51,6 +51,9 @@ const LINGER_MS = 1000
  * Forwards a local TCP port to a pod or a Service, like `kubectl port-forward`. A Service's pod is chosen again for
  * each connection.
  *
+ * Each TCP connection uses one WebSocket, whose protocol cannot signal the end of input. After the local client has
+ * finished sending, the connection closes once the pod has been quiet for a second.
+ *
  * @param resource a client for pods or for services
  * @param port a number or a name
  * @example

@@ -37,6 +37,10 @@ const OBSERVE_ONLY = { isNested: true, pin: false, consistent: false, share: fal
  * One reader's view of Kubernetes: a page, a job or a controller. No read through a session is older than what the
  * session has already written or seen, and transient failures are retried as the server asks.
  *
+ * A session finds the version of a list within 4,096 characters of either end of the body, and that of a watch event
+ * within its first 4,194,304. If the metadata lies elsewhere, reads that cover those objects are sent as consistent
+ * reads until one supplies a new pin.
+ *
  * @example
  * ```ts
  * const session = new FreshReadSession()
@@ -104,7 +108,9 @@ export class FreshReadSession extends Emitter<SessionEvents> implements Requeste
 
   /** Merges the pins in a token that may be outdated. */
   fromToken(token: string, options: ImportOptions): this
-  /** Merges the pins in a token. Invalid input throws a TypeError and changes nothing. */
+  /**
+   * Merges the pins in a token. Invalid input, or more than 524,288 characters, throws a TypeError and changes nothing.
+   */
   fromToken(token: string): this
   fromToken(token: string, options?: ImportOptions): this {
     const now = instantNow(this.#settings.clock)
@@ -115,6 +121,9 @@ export class FreshReadSession extends Emitter<SessionEvents> implements Requeste
   /**
    * From now on, shares with `other` which clusters cannot serve a list's version, so that only one of many short-lived
    * sessions waits three seconds to find out. Pins are not shared.
+   *
+   * Before Kubernetes 1.31, an idle cache never reaches a list's version. After the first timeout on such a pin, a
+   * session uses consistent reads in its place for that cluster.
    */
   shareCapabilitiesWith(other: FreshReadSession): this {
     this.#tracker.clustersWithIdleCaches = other.#tracker.clustersWithIdleCaches

@@ -31,7 +31,13 @@ export interface SessionOptions {
    * - `keep`: never.
    */
   readonly plainReads?: 'after-write' | 'pin' | 'keep'
-  /** How long `after-write` pins reads after a write, which is also how stale they can be. Default 10,000. */
+  /**
+   * How long `after-write` pins reads after a write, which is also how stale they can be. Default 10,000.
+   *
+   * The window is checked when a call starts, and its retries keep the pin. A write that changes nothing returns an old
+   * version. After a patch that might be such a no-op, a GET of that object is pinned, but a list only if another write
+   * or a consistent read within the window shows that the version is recent.
+   */
   readonly pinWindowMs?: number
   /** Whether a caller's `resourceVersion=0` is raised to the pin or left alone. Default `pin`. */
   readonly rv0?: 'pin' | 'leave'
@@ -49,6 +55,10 @@ export interface SessionOptions {
   /**
    * Whether identical concurrent reads may share one request. By default they do, except through a custom fetch or
    * adapter, which could add each caller's credentials.
+   *
+   * Pass `true` to share reads through undici, a `KubeClient` with `fetch` or `axios`, or your own fetch, dispatcher,
+   * agent, axios adapter, `transport`, `httpApi` or authenticator. `Request` objects, axios streams and client-node
+   * clusters with `proxy-url` are never shared.
    */
   readonly share?: boolean
   /**
@@ -57,7 +67,10 @@ export interface SessionOptions {
    * untouched. Default: every URL that looks like a Kubernetes API.
    */
   readonly servers?: readonly string[] | Readonly<Record<string, string>>
-  /** Distinguishes clusters behind one URL. Default: by the headers of Backstage and Busola. */
+  /**
+   * Distinguishes clusters behind one URL. It cannot see headers that a custom fetch adds later. Default: the value of
+   * `Backstage-Kubernetes-Cluster`, `X-Kubernetes-Cluster` or Busola's `X-Cluster-Url`.
+   */
   readonly cluster?: ClusterSelector
   /**
    * How many objects are tracked, counting their namespaces and resources. Beyond that the session starts over with

@@ -57,7 +57,13 @@ export interface SessionEvents {
   wait: (event: RequestEvent & { readonly reason: Reason; readonly delayMs: number }) => void
   /** A read drops its pin and is sent as a consistent read. */
   unpin: (event: RequestEvent & { readonly reason: Reason; readonly delayMs: number }) => void
-  /** Storage went back to an older version. The pins of the request's API group or whole cluster were dropped. */
+  /**
+   * Storage went back to an older version. The pins of the request's API group or whole cluster were dropped.
+   *
+   * The whole cluster's pins are dropped only for a core resource other than Events, because other resources may have
+   * their own storage. After a GET's pin times out, one LIST with `limit=1` checks for a rewind; it is not reported as
+   * an attempt.
+   */
   rewind: (event: {
     readonly request: RequestInfo
     readonly expected: string

@@ -80,8 +80,17 @@ export interface Cluster {
   failNode(name: string): Promise<void>
   /** Makes a failed node ready again. */
   recoverNode(name: string): Promise<void>
-  /** Sets the usage that `metrics.k8s.io` reports for a container, in place of its requests. */
+  /**
+   * Sets the usage that `metrics.k8s.io` reports for a container, in place of its requests.
+   *
+   * It writes the pod's annotation `usage.freshread.dev/CONTAINER`, which you can also set yourself, as in
+   * `cpu=250m,memory=64Mi`. An invalid one is ignored with a `Warning` header.
+   */
   setPodUsage(name: string, usage: PodUsage): Promise<void>
-  /** Sets the usage that `metrics.k8s.io` reports for a node, in place of the sum of its pods. */
+  /**
+   * Sets the usage that `metrics.k8s.io` reports for a node, in place of the sum of its pods.
+   *
+   * It writes the node's annotation `usage.freshread.dev/node`, in the format of {@link setPodUsage}.
+   */
   setNodeUsage(name: string, usage: ResourceUsage): Promise<void>
 }

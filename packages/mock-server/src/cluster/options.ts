@@ -10,7 +10,12 @@ export interface NodeOptions {
     readonly value?: string
     readonly effect: 'NoSchedule' | 'PreferNoSchedule' | 'NoExecute'
   }[]
-  /** Overrides or extends the default: `{ cpu: '64', memory: '256Gi', 'ephemeral-storage': '1Ti', pods: '1000' }`. */
+  /**
+   * Overrides or extends the default: `{ cpu: '64', memory: '256Gi', 'ephemeral-storage': '1Ti', pods: '1000' }`.
+   *
+   * A later change to the node's `status.capacity`, such as an added GPU, also applies to `allocatable` unless you have
+   * set that amount.
+   */
   readonly capacity?: Readonly<Record<string, string | number>>
 }
 
@@ -40,7 +45,12 @@ export interface ClusterDelays {
 
 /** Options of the simulated cluster. */
 export interface ClusterOptions {
-  /** The number of nodes, or a description of each. Default 1. */
+  /**
+   * The number of nodes, or a description of each. Default 1.
+   *
+   * Among the nodes that fit a pod, the scheduler prefers, in order: no `PreferNoSchedule` taint, preferred node
+   * affinity, the fewest pods of the same owner, and the fewest pods. Ties go to the first node.
+   */
   readonly nodes?: number | readonly NodeOptions[]
   /** The functions that containers run, by image name. Other images need no set-up. */
   readonly images?: Images
@@ -53,13 +63,22 @@ export interface ClusterOptions {
    *   succeed, other containers become ready, and LoadBalancers get an address.
    */
   readonly mode?: 'guess' | 'strict' | 'chart'
-  /** Controllers create no pods beyond this total. Default: as many as fit in the heap, at 60 kB each. */
+  /**
+   * Controllers create no pods beyond this total. Default: as many as fit in the heap, at 60 kB each.
+   *
+   * Finished pods count too. At the limit, controllers warn and report `FailedCreate`, as for a quota. A workload that
+   * alone exceeds it is stopped early, at about 500 pods. Pods that you create directly are never refused. `Infinity`
+   * removes the limit.
+   */
   readonly maxPods?: number
   /** Makes the cluster take time, so that code that forgets to wait or to retry fails. Default: no delays. */
   readonly delays?: 'realistic' | ClusterDelays
   /** Subjects the cluster's requests after start-up to the journal, audit log and faults. Default false. */
   readonly visibleTraffic?: boolean
-  /** The PEM certificates in `kube-root-ca.crt`. Default: the CA of a server with TLS, else a placeholder. */
+  /**
+   * The PEM certificates in `kube-root-ca.crt` and token Secrets. Default: the CA of a server with TLS, else a
+   * placeholder.
+   */
   readonly rootCA?: string
 }
 

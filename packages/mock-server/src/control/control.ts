@@ -124,8 +124,10 @@ export interface Control {
   /**
    * Replays a schedule from `explore()`, such as `'2 stale, 4 unavailable'`. The next request is number 1.
    *
+   * `POST /_freshread/schedule`, with a body such as `{"schedule": "2 stale"}`, supports neither `other` nor `crash`.
+   *
    * @param actors callbacks by name: `crash` restarts your program, and the rest run for `other` events
-   * @throws TypeError if the schedule needs a missing actor or contains `late`
+   * @throws TypeError if the schedule needs a missing actor or contains `late`, `tick` or `idle`
    */
   schedule(schedule: string, actors?: ScheduleActors): void
   /** Delays matching requests; `latency(0)` ends all delays. */

@@ -9,7 +9,12 @@ import type { KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/mess
 import { firstValue, parseQuery } from '../apiserver/endpoints/wire/query.ts'
 import type { RequestInfo } from '../apiserver/endpoints/wire/request-info.ts'
 
-/** A kind of fault that a Kubernetes client can encounter. */
+/**
+ * A kind of fault that a Kubernetes client can encounter.
+ *
+ * Under `late`, a timer never overtakes one that was set earlier with an equal or shorter delay, which is all that Node
+ * and browsers guarantee.
+ */
 export type Fault =
   /** All caches, or those of one resource, stop updating and later catch up. */
   | 'stale'

@@ -14,7 +14,13 @@ export interface ScheduleOptions {
   readonly upTo?: number
   /** Default: all faults. */
   readonly faults?: readonly Fault[]
-  /** The most runs. If there are more schedules, up to half of the runs are sampled at random. Default 500. */
+  /**
+   * The most runs. If there are more schedules, up to half of the runs are sampled at random. Default 500.
+   *
+   * Actors come first, for up to half of the runs: each alone, and then with one fault at each request that it caused.
+   * Single faults follow, starting with the writes if the run is longer than six requests. Longer schedules and faults
+   * at Lease renewals share the rest.
+   */
   readonly limit?: number
   /** Seeds the random numbers of the search, the server and the code. Default 1. */
   readonly seed?: number
@@ -28,7 +34,12 @@ export interface Failure {
   readonly check: Check
   /** The shortest failing schedule found. Replay it with {@link ScheduleOptions.only}. */
   readonly schedule: string
-  /** The requests, events and logged errors, one per line. */
+  /**
+   * The requests, events and logged errors, one per line.
+   *
+   * Calls of `console.warn` and `console.error` appear here, and are printed only for the first, fault-free run.
+   * Successive Lease renewals are folded.
+   */
   readonly trace: string
   /** @deprecated Use `trace`. */
   readonly story: string
@@ -50,7 +61,13 @@ export interface ExploreOptions {
   readonly always?: (kube: KubeServer) => unknown
   /** Checked at the end, when the caches have caught up and the code is idle. Throw to fail. */
   readonly eventually?: (kube: KubeServer) => unknown
-  /** Other clients' actions by name. Each runs at most once per run: before a request, or when the program is idle. */
+  /**
+   * Other clients' actions by name. Each runs at most once per run: before a request, or when the program is idle.
+   *
+   * If `eventually` fails after an action on an idle program, it is checked again after the program's pending timers,
+   * up to an hour later, so that a periodic requeue can repair the change. An action that throws at this point is
+   * skipped.
+   */
   readonly others?: Readonly<Record<string, OtherActor>>
   readonly schedules?: ScheduleOptions
   /**
@@ -61,6 +78,18 @@ export interface ExploreOptions {
    * How many changes may trigger each other through a watch without a timer in between, beyond 20 per object, before
    * the program fails as a hot loop. If it is set, a fast loop that waits for timers also fails instead of causing a
    * warning. `Infinity` turns the check off. Default 3,000.
+   *
+   * A program with an open watch is in a hot loop if it does one of these:
+   *
+   * - It exceeds the limit, and stops when its changes cause no watch events. A burst that needs no watch events, such
+   *   as a `for` loop, passes and turns the check off.
+   * - It does so once `Date` advances with its writes (`tick` in a schedule). A timestamp in whole seconds is found
+   *   only if it is written unconditionally and the program otherwise becomes idle.
+   * - It still updates an object more than once per second after 1,000 requests, and stops when those updates cause no
+   *   watch events. A debounced loop does that, but so does a heartbeat that its own watch event arms, so by default
+   *   this is only a warning.
+   *
+   * With `outsideMs`, only the first kind is found.
    */
   readonly hotLoopLimit?: number
   /**

@@ -34,6 +34,9 @@ interface MatcherResult {
 /**
  * Matchers for vitest and jest: `expect.extend(kubeMatchers)`. The vitest fixture registers them itself.
  *
+ * The import adds types for vitest and `@types/jest`. With `@jest/globals`, extend the `Matchers<R>` interface of the
+ * `expect` module with `KubeMatchers<R>`.
+ *
  * @example
  * ```ts
  * expect.extend(kubeMatchers)

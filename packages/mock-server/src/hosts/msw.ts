@@ -14,6 +14,9 @@ export type { UnhandledRequest } from './msw/unhandled.ts'
  * Starts a mock server, and intercepts this process's Kubernetes requests from fetch, axios, undici and
  * `@kubernetes/client-node`. Requires msw 3 and Node 22.12. In a browser bundle, it is `setupKubeBrowser`.
  *
+ * MSW also wraps the sockets of other protocols, so their `lookup` event reports a loopback address, and a TLS client
+ * that offers HTTP/1.1 never negotiates HTTP/2.
+ *
  * @example
  * ```ts
  * const kube = await setupKubeServer()

@@ -38,6 +38,8 @@ export interface KubeServerOptions {
   /**
    * The resourceVersion of the empty storage, at the start and after every reset. By default `createKubeServer` starts at
    * 1, and versions keep rising across resets, `setupKubeServer()` calls and fixtures, so that a client can be reused.
+   *
+   * A watch from `resourceVersion=1` starts at the empty storage in every test.
    */
   readonly initialResourceVersion?: number
   /** Logs each request to stderr. Default: whether the environment variable `FRESHREAD_DEBUG` is set. */
@@ -46,7 +48,12 @@ export interface KubeServerOptions {
   readonly allowForeignReset?: boolean
   /** Accepts privileged and hostProcess containers, as kubeadm and envtest clusters do. Default true. */
   readonly allowPrivileged?: boolean
-  /** Client certificate CAs (PEM) to publish in the ConfigMap `kube-system/extension-apiserver-authentication`. */
+  /**
+   * Client certificate CAs (PEM) to publish in the ConfigMap `kube-system/extension-apiserver-authentication`.
+   *
+   * `serve()` publishes its own `clientCA` and the CA of `clientCertificate` there too, as `client-ca-file`. The
+   * ConfigMap has no `requestheader-*` keys, because FreshRead is not a front proxy.
+   */
   readonly clientCA?: string
   /** The source of time, such as a `FakeClock`. Default: the system clock. */
   readonly clock?: Clock
@@ -78,7 +85,17 @@ export interface KubeServerOptions {
   readonly admissionPlugins?: Partial<Readonly<Record<AdmissionPluginName, boolean>>>
   /** A watch without `timeoutSeconds` lasts one to two times this long. Default 1,800. */
   readonly minRequestTimeoutSeconds?: number
-  /** The CIDR for cluster IPs, or two for dual-stack: `10.96.0.0/12,fd00::/108`. Default `10.0.0.0/24`. */
+  /**
+   * The CIDR for cluster IPs, or two for dual-stack: `10.96.0.0/12,fd00::/108`. Default `10.0.0.0/24`.
+   *
+   * A range has from 8 addresses to an IPv6 /64. For dual-stack, put the primary family first. A stored `kubernetes`
+   * ServiceCIDR overrides this option. Further ServiceCIDRs add addresses, but no family, unless they are unready or
+   * being deleted.
+   *
+   * Each IP has an IPAddress, which is deleted with its Service. No repair loop runs: a crashed replica's reservation
+   * expires after 60 seconds. Node ports are reserved under `/registry/freshread/nodeports/`, where a real
+   * kube-apiserver does not see them.
+   */
   readonly serviceClusterIPRange?: string
   /** The number of requests that the journal keeps. Default 1,000. */
   readonly journalLimit?: number

@@ -1,7 +1,27 @@
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import type { BuiltInKinds, BuiltInResources } from './built-in.generated.ts'
 
-/** Object types by `group/version/Kind`, for `kind()` and `apply()`. Add yours by module augmentation. */
+/**
+ * Object types by `group/version/Kind`, for `kind()` and `apply()`. Add yours by module augmentation.
+ *
+ * After an install from a git URL, the module to augment is `freshread/client`.
+ *
+ * @example
+ * ```ts
+ * interface Gadget extends KubeObject {
+ *   spec: { size: number }
+ * }
+ *
+ * declare module '@freshread/client' {
+ *   interface CustomKinds {
+ *     'example.com/v1/Gadget': Gadget // for kind() and apply()
+ *   }
+ *   interface CustomResources {
+ *     'example.com/v1/gadgets': Gadget // for resource()
+ *   }
+ * }
+ * ```
+ */
 export interface CustomKinds {}
 
 /** Object types by `group/version/plural`, for `resource()`. Add yours by module augmentation. */

@@ -21,6 +21,9 @@ export interface LiveQuery<Data> extends KubeQuery<Data> {
 /**
  * A query for a view's objects, in the server's order. It watches for as long as it has an enabled observer.
  *
+ * A view with `transform` or `indexes` has a key that is valid only in its own process, so do not persist or hydrate
+ * its query.
+ *
  * @example
  * const { data } = useQuery(liveListQuery(queryClient, cache.of(pods, { labelSelector: 'app=web' })))
  */
