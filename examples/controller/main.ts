@@ -5,7 +5,7 @@ import { connect } from '@freshread/client/node'
 import { MANAGER } from './manifests.ts'
 import { websiteController } from './website-controller.ts'
 
-const kube = await connect()
+const kube = connect()
 const cache = new KubeCache()
 const controller = websiteController(kube, cache).on('reconciled', (key) => console.log(`Reconciled ${key}`))
 
