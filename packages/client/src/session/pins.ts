@@ -16,8 +16,8 @@ export interface ExportedPins {
    */
   readonly servers: Table<string>
   /**
-   * For pins that come from a write, its time in milliseconds since the epoch. Earlier releases omit this field, and
-   * all their pins count as written at import.
+   * For pins that come from a write, its time in milliseconds since the epoch. Without this field, all pins count as
+   * written at import.
    */
   readonly writtenAt?: Table<number>
 }
