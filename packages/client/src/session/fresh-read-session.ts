@@ -108,9 +108,7 @@ export class FreshReadSession extends Emitter<SessionEvents> implements Requeste
 
   /** Merges the pins in a token that may be outdated. */
   fromToken(token: string, options: ImportOptions): this
-  /**
-   * Merges the pins in a token. Invalid input, or more than 524,288 characters, throws a TypeError and changes nothing.
-   */
+  /** Merges the pins in a token. Invalid input, or over 524,288 characters, throws a TypeError and changes nothing. */
   fromToken(token: string): this
   fromToken(token: string, options?: ImportOptions): this {
     const now = instantNow(this.#settings.clock)

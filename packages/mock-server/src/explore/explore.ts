@@ -31,9 +31,7 @@ export interface Exploration {
   readonly equivalent: number
   /** True if every schedule within the bound was covered and `unexplored` is empty. */
   readonly complete: boolean
-  /**
-   * Requests, other than retries, at which no fault was injected because of `upTo`, such as `CREATE pods`.
-   */
+  /** Requests, other than retries, at which no fault was injected because of `upTo`, such as `CREATE pods`. */
   readonly unexplored: readonly string[]
   /** The number of requests in the longest run. */
   readonly requests: number
