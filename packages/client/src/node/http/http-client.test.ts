@@ -9,7 +9,7 @@ import {
 import type { AddressInfo, Socket } from 'node:net'
 import { text } from 'node:stream/consumers'
 import fc from 'fast-check'
-import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
+import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { makeCertificate } from '../../../../mock-server/src/hosts/node/certificate.ts'
 import { isNetworkFailure } from '../../adapters/network-error.ts'
 import { systemClock } from '../../lib/clock.ts'
@@ -132,6 +132,51 @@ it('keeps a quiet stream open, and closes the connection after its last stream',
   await Promise.all([reader.cancel(), once(quiet, 'close')])
   vi.advanceTimersByTime(12_000)
   await once(sessions[0]!, 'close')
+})
+
+describe.each(['after a GOAWAY', 'with an unread body'])('%s', (situation) => {
+  async function openStream() {
+    vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
+    let stream!: ServerHttp2Stream
+    const { send, sessions } = await start((opened) => (stream = opened).respond())
+    const reader = (await send()).body!.getReader()
+    const session = sessions[0]!
+    const roundTrip = () => new Promise((resolve) => session.settings({}, resolve))
+    if (situation === 'after a GOAWAY') session.goaway()
+    // More than the stream's window.
+    else stream.write(Buffer.alloc(5 * 2 ** 20))
+    let bytesWritten: number
+    do {
+      bytesWritten = session.socket.bytesWritten
+      await roundTrip()
+      await roundTrip()
+    } while (session.socket.bytesWritten - bytesWritten > 1000)
+    const readAll = async () => {
+      while (!(await reader.read()).done);
+    }
+    return { stream, session, roundTrip, readAll }
+  }
+
+  it('keeps probing a live connection', async () => {
+    const { stream, session, roundTrip, readAll } = await openStream()
+    for (let round = 0; round < 5; round++) {
+      vi.advanceTimersByTime(12_000)
+      await Promise.race([once(session, 'ping'), once(session, 'remoteSettings')])
+      await roundTrip()
+    }
+    stream.end()
+    await readAll()
+  })
+
+  it('detects a dead connection', async () => {
+    const { readAll } = await openStream()
+    // No I/O happens between the two checks, so the server cannot reply.
+    for (const _ of [1, 2]) {
+      vi.advanceTimersByTime(12_000)
+      await new Promise((resolve) => process.nextTick(resolve))
+    }
+    await expect(readAll()).rejects.toThrow('no reply to an HTTP/2 ping')
+  })
 })
 
 it('lets the other requests proceed when the one that is connecting is aborted', async () => {

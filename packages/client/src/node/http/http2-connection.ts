@@ -126,7 +126,10 @@ export class Http2Connection {
       return
     }
     this.#bytesReadAtPing = this.#socket.bytesRead
-    this.#session.ping(() => (this.#bytesReadAtPing = undefined))
+    const onReply = (): void => void (this.#bytesReadAtPing = undefined)
+    // After a GOAWAY, Node cancels every ping. The server must acknowledge an empty SETTINGS frame too.
+    if (this.#session.closed) this.#session.settings({}, onReply)
+    else this.#session.ping(onReply)
   }
 }
 
