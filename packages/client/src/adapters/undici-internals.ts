@@ -1,5 +1,6 @@
 // Access to what undici, and so Node's fetch and WebSocket, has no API for. It uses the documented diagnostics channels
-// and two private members: a Request's dispatcher and a dispatched request's `bodyTimeout`. Other runtimes are unaffected.
+// and these private members: a Request's dispatcher, a dispatched request's `bodyTimeout`, an Agent's options and the
+// global dispatcher's slot. Other runtimes are unaffected.
 import { nodeModule } from '../lib/platform.ts'
 
 type Channels = Record<'subscribe' | 'unsubscribe', (name: string, listener: (message: never) => void) => void>
@@ -90,8 +91,35 @@ export async function findTcpSocket(
 
 /** undici 6 (Node 20 and 22) keeps a Request's dispatcher under a symbol, and drops it in `clone()`. */
 export function visibleDispatcher(request: Request): unknown {
-  const key = Object.getOwnPropertySymbols(request).find(({ description }) => description === 'dispatcher')
-  return key && Reflect.get(request, key)
+  return symbolProperty(request, 'dispatcher')
+}
+
+function symbolProperty(object: object, name: string): unknown {
+  const key = Object.getOwnPropertySymbols(object).find(({ description }) => description === name)
+  return key && Reflect.get(object, key)
+}
+
+/** The value of undici 8's `getGlobalDispatcher()`, without a dependency on undici. */
+export function globalDispatcher(): object | undefined {
+  return Reflect.get(globalThis, Symbol.for('undici.globalDispatcher.2')) as object | undefined
+}
+
+interface AgentOptions {
+  readonly connect?: object | (() => void) | undefined
+  /** Only an application's own. */
+  readonly factory: unknown
+}
+
+/**
+ * The options that an undici Agent was created with. Returns `undefined` for a dispatcher that they do not fully
+ * describe, or if they cannot be read. Callers then treat it as opaque, which is slower but correct.
+ */
+export function plainAgentOptions(agent: { readonly dispatch?: unknown }): AgentOptions | undefined {
+  const { dispatch } = Object.getPrototypeOf(agent) as typeof agent
+  if (agent.constructor.name !== 'Agent' || agent.dispatch !== dispatch) return undefined
+  const [options, factory] = [symbolProperty(agent, 'options'), symbolProperty(agent, 'factory')]
+  if (!options || typeof factory !== 'function') return undefined
+  return { ...options, factory: factory.name === 'defaultFactory' ? undefined : factory }
 }
 
 type DispatcherStorage = 'none' | 'visible' | 'private' | 'unreadable'

@@ -1,4 +1,5 @@
 import type { RequestContext } from '@kubernetes/client-node'
+import { plainAgentOptions } from '../undici-internals.ts'
 
 /** The request's undici dispatcher (client-node 2) or Node agent (client-node 1). */
 export function agentOf(request: RequestContext & { getAgent?(): object | undefined }): object | undefined {
@@ -10,14 +11,9 @@ export function agentOf(request: RequestContext & { getAgent?(): object | undefi
  * fully describe: a proxy, a subclass or a composed one.
  */
 export function agentOptions(agent: object): object | undefined {
+  if ('dispatch' in agent) return plainAgentOptions(agent)
   const prototype = Object.getPrototypeOf(agent) as object
   const isOverridden = (method: string): boolean => Reflect.get(agent, method) !== Reflect.get(prototype, method)
-  if (agent.constructor.name !== 'Agent' || ['dispatch', 'addRequest', 'createConnection'].some(isOverridden))
-    return undefined
-  const undiciField = (name: string): unknown => {
-    const key = Object.getOwnPropertySymbols(agent).find(({ description }) => description === name)
-    return key && Reflect.get(agent, key)
-  }
-  const options = 'options' in agent ? agent.options : undiciField('options')
-  return options ? { ...options, factory: undiciField('factory') } : undefined
+  const isPlain = agent.constructor.name === 'Agent' && !['addRequest', 'createConnection'].some(isOverridden)
+  return isPlain && 'options' in agent ? { ...(agent.options as object) } : undefined
 }

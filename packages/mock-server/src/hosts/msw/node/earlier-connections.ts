@@ -1,9 +1,9 @@
 import { connect, type Socket } from 'node:net'
-import { connect as connectTls, TLSSocket, type ConnectionOptions } from 'node:tls'
+import { connect as connectTls, TLSSocket } from 'node:tls'
 import { subscribeAll } from '../../diagnostics.ts'
 import { isForLocalApplication } from './local-applications.ts'
+import { connectOptionsOf } from './node-internals.ts'
 import { isTracked } from './sockets.ts'
-import { symbolProperty } from './symbol-property.ts'
 
 /** Published just before a request is written, by `connect()` and by every copy of undici, including that of `fetch`. */
 interface SendHeaders {
@@ -48,7 +48,7 @@ function reroute(socket: Socket, origin: URL): void {
   rerouted.add(socket)
   const host = origin.hostname.replace(/^\[|\]$/g, '')
   // The TLS options matter if the request turns out to be unhandled and is passed through.
-  const { socket: _tunnel, ...tls } = (symbolProperty(socket, 'connect-options') ?? {}) as ConnectionOptions
+  const { socket: _tunnel, ...tls } = connectOptionsOf(socket)
   const replacement =
     socket instanceof TLSSocket
       ? connectTls({ ...tls, host, port: Number(origin.port || 443) })

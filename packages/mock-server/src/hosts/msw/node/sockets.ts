@@ -5,7 +5,7 @@ import { SocketInterceptor } from '@mswjs/interceptors/net'
 import type { Connection } from '../connection.ts'
 import type { HttpClients, SocketAddress } from './http-clients.ts'
 import { onConnectionFirst, type ConnectionEvent } from './interceptors-internals.ts'
-import { symbolProperty } from './symbol-property.ts'
+import { resourcesOf } from './node-internals.ts'
 
 interface SocketConnection extends Connection {
   /** The peer, or the target of the tunnel if the peer is a proxy. */
@@ -76,10 +76,7 @@ function track({ socket, controller }: ConnectionEvent, socketPath: () => Socket
 
 /** Once MSW has responded on a socket, destroying it leaves the native handle and idle timer, which retain the server. */
 function release(socket: Socket): void {
-  const handle = Reflect.get(socket, '_handle') as { close(): void } | null
-  const timer = symbolProperty(socket, 'timeout') as NodeJS.Timeout | null | undefined
-  handle?.close()
-  timer?.close()
+  for (const resource of resourcesOf(socket)) resource.close()
 }
 
 /** MSW's view shares its stream state with the client, so `ws` gets a stream of its own. */

@@ -1,0 +1,21 @@
+// The only file that reads private members of Node's sockets. Its test fails if one of them moves.
+import type { Socket } from 'node:net'
+import type { ConnectionOptions } from 'node:tls'
+
+function symbolProperty(object: object, description: string): unknown {
+  const key = Object.getOwnPropertySymbols(object).find((symbol) => symbol.description === description)
+  return key === undefined ? undefined : Reflect.get(object, key)
+}
+
+/** The options that a TLS socket was connected with. */
+export function connectOptionsOf(socket: Socket): ConnectionOptions {
+  return (symbolProperty(socket, 'connect-options') ?? {}) as ConnectionOptions
+}
+
+/** A socket's native handle and idle timer, if it has them. */
+export function resourcesOf(socket: Socket): { close(): unknown }[] {
+  const resources = [Reflect.get(socket, '_handle'), symbolProperty(socket, 'timeout')] as ({
+    close(): unknown
+  } | null)[]
+  return resources.flatMap((resource) => resource ?? [])
+}
