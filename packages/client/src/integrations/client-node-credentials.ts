@@ -1,6 +1,7 @@
 import type { RequestOptions } from 'node:https'
 import type { KubeConfig } from '@kubernetes/client-node'
 import { discardCachedToken, hasCustomAuthenticator } from '../adapters/client-node/internals.ts'
+import { majorVersion } from '../adapters/client-node/version.ts'
 import { abortable } from '../lib/deadline.ts'
 import type { CredentialSource, Credentials } from '../node/connection.ts'
 
@@ -55,7 +56,12 @@ async function readCredentials(kubeConfig: KubeConfig): Promise<Credentials> {
   return {
     headers: Object.fromEntries(new Headers({ ...basicAuth, ...(options.headers as Record<string, string>) })),
     // The KubeConfig's other clients ignore HTTPS_PROXY too.
-    network: { tls: Object.fromEntries(tls), proxyUrl: cluster.proxyUrl, useProxyVariables: false },
+    network: {
+      tls: Object.fromEntries(tls),
+      proxyUrl: cluster.proxyUrl,
+      useProxyVariables: false,
+      clientNodeVersion: majorVersion(kubeConfig),
+    },
     invalidate: () => discardCachedToken(kubeConfig),
   }
 }

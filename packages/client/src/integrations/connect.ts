@@ -1,8 +1,23 @@
 import type { KubeConfig } from '@kubernetes/client-node'
-import { checkKubeConfig } from '../adapters/client-node/version.ts'
+import { checkKubeConfig, majorVersion } from '../adapters/client-node/version.ts'
 import { KubeClient } from '../api/kube-client.ts'
+import { type ConnectOptions, connectWithDefaults } from '../node/connect.ts'
 import { type ClientOptions, type ConnectedOptions, connectedOptions } from '../node/connection.ts'
 import { ClientNodeCredentials } from './client-node-credentials.ts'
+
+/**
+ * Like `connect()` from `@freshread/client/node`, with client-node's defaults: it ignores `HTTPS_PROXY` and
+ * `POD_NAMESPACE`, and uses the pod's service account only if there is no kubeconfig. Prefer the other in new code.
+ *
+ * @throws Error if there is no configuration, or it cannot be loaded or lacks the context
+ * @example
+ * ```ts
+ * const kube = connect({ context: 'staging' })
+ * ```
+ */
+export function connect(options: ConnectOptions = {}): KubeClient {
+  return connectWithDefaults(options, majorVersion())
+}
 
 /**
  * Returns a {@link KubeClient} with the server, certificates and credentials of a KubeConfig's current context.

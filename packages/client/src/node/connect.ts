@@ -32,10 +32,18 @@ export interface ConnectOptions extends ClientOptions {
  * ```
  */
 export function connect(options: ConnectOptions = {}): KubeClient {
+  return connectWithDefaults(options, undefined)
+}
+
+/** @param clientNodeVersion selects the defaults of the client-node entry point instead of kubectl's */
+export function connectWithDefaults(options: ConnectOptions, clientNodeVersion: 1 | 2 | undefined): KubeClient {
   checkConnectOptions(options)
   const { kubeconfig, context, session = new FreshReadSession(), ...clientOptions } = options
   const files = kubeconfig ? [resolve(kubeconfig)] : findKubeconfigFiles()
-  const credentials = new KubeconfigCredentials(files, context, session.options.warn)
+  const credentials = new KubeconfigCredentials(
+    { files, contextName: context, clientNodeVersion },
+    session.options.warn,
+  )
   const namespace = options.namespace ?? credentials.namespace
   return new KubeClient(connectedOptions(credentials, { ...clientOptions, session, namespace }))
 }

@@ -1,9 +1,8 @@
 import { createSecureContext } from 'node:tls'
 import { isDeepStrictEqual } from 'node:util'
-import type { WebSocket } from 'ws'
 import { describeTransport } from '../adapters/fetch.ts'
 import type { KubeClientOptions } from '../api/kube-client.ts'
-import { withHandshakeSignal } from '../api/websocket.ts'
+import { type WebSocketLike, withHandshakeSignal } from '../api/websocket.ts'
 import { type Clock, systemClock } from '../lib/clock.ts'
 import { HttpClient, type NetworkSettings } from './http/http-client.ts'
 import type { HeaderRecord } from './http/types.ts'
@@ -78,7 +77,7 @@ class Connection {
     protocols: readonly string[],
     headers: HeadersInit,
     signal?: AbortSignal,
-  ): Promise<WebSocket> {
+  ): Promise<WebSocketLike> {
     const credentials = await this.#source.load(signal)
     return this.#clientFor(credentials.network).webSocket(url, protocols, withCredentials(headers, credentials))
   }

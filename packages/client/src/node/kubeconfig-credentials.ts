@@ -6,7 +6,7 @@ import type { CredentialSource, Credentials } from './connection.ts'
 import { isLoopback } from './http/address.ts'
 import { basicAuth, basicAuthOf } from './http/basic-auth.ts'
 import type { HeaderRecord } from './http/types.ts'
-import { loadContext } from './kubeconfig/load.ts'
+import { type ContextSource, loadContext } from './kubeconfig/load.ts'
 import { readPem } from './kubeconfig/read.ts'
 import type { ResolvedContext } from './kubeconfig/types.ts'
 
@@ -21,16 +21,16 @@ export class KubeconfigCredentials implements CredentialSource {
   readonly server: string
   readonly namespace: string
   readonly isShared = true
-  readonly #files: readonly string[]
+  readonly #source: ContextSource
   readonly #warn: Warn
   #identity: Identity
   #wasRejected = false
 
-  constructor(files: readonly string[], contextName: string | undefined, warn: Warn) {
-    const context = loadContext(files, contextName)
+  constructor(source: ContextSource, warn: Warn) {
+    const context = loadContext(source)
     this.server = baseUrlOf(context)
     this.namespace = context.namespace
-    this.#files = files
+    this.#source = source
     this.#warn = warn
     this.#identity = identityOf(context, warn)
   }
@@ -39,13 +39,15 @@ export class KubeconfigCredentials implements CredentialSource {
     if (this.#wasRejected) this.#reload()
     this.#wasRejected = false
     const { context, headers, cache } = this.#identity
+    const { clientNodeVersion } = this.#source
     const credential = await cache.get(signal)
     return {
       headers: credential.token ? { ...headers, authorization: `Bearer ${credential.token}`.trim() } : headers,
       network: {
         tls: tlsOptions(context, credential),
         proxyUrl: context.cluster['proxy-url'],
-        useProxyVariables: true,
+        useProxyVariables: !clientNodeVersion,
+        clientNodeVersion,
       },
       invalidate: () => {
         cache.invalidate(credential)
@@ -59,7 +61,7 @@ export class KubeconfigCredentials implements CredentialSource {
     const previous = this.#identity.context
     let context: ResolvedContext
     try {
-      context = loadContext(this.#files, previous.name)
+      context = loadContext({ ...this.#source, contextName: previous.name })
     } catch {
       // The file was temporary or is being rewritten. The loaded plugin or token file may still work.
       return

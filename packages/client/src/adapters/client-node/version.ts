@@ -16,3 +16,8 @@ export function checkKubeConfig(owner: string, kubeConfig: clientNode.KubeConfig
   }
   if ('applyToRequest' in kubeConfig) throw unsupportedVersion(owner)
 }
+
+/** The major version of a KubeConfig's library. Default: that of the installed one. */
+export function majorVersion(kubeConfig: object | undefined = clientNode.KubeConfig?.prototype): 1 | 2 {
+  return 'createDispatcherOptions' in Object(kubeConfig) ? 2 : 1
+}

@@ -1,35 +1,42 @@
 // An application can set a proxy, a CA or a mock for its whole process with undici's `setGlobalDispatcher()`.
 import type { ConnectionOptions } from 'node:tls'
-import { agentOptions } from '../../adapters/client-node/agent-options.ts'
-import type { HttpResponse, Pool } from './types.ts'
+import { globalDispatcher, plainAgentOptions } from '../../adapters/undici-internals.ts'
+import { type WebSocketLike, globalWebSocket } from '../../api/websocket.ts'
+import type { HeaderRecord, HttpResponse, Pool } from './types.ts'
 
 interface Dispatcher {
   request(options: object): Promise<Omit<HttpResponse, 'status'> & { readonly statusCode: number }>
-}
-
-interface AgentOptions {
-  readonly connect?: ConnectionOptions | (() => void)
-  readonly factory?: () => void
-}
-
-function globalDispatcher(): Dispatcher | undefined {
-  return Reflect.get(globalThis, Symbol.for('undici.globalDispatcher.2')) as Dispatcher | undefined
 }
 
 /** The TLS options that fully describe the global dispatcher, or `undefined` if requests have to go through it. */
 export function globalTlsOptions(): ConnectionOptions | undefined {
   const dispatcher = globalDispatcher()
   if (!dispatcher) return {}
-  const { connect = {}, factory }: AgentOptions = agentOptions(dispatcher) ?? {}
-  return factory?.name === 'defaultFactory' && typeof connect === 'object' && !('socketPath' in connect)
-    ? connect
-    : undefined
+  const options = plainAgentOptions(dispatcher)
+  const connect = options?.connect ?? {}
+  return options && !options.factory && typeof connect === 'object' && !('socketPath' in connect) ? connect : undefined
+}
+
+/** Unlike `ws`, Node's own WebSocket connects through the global dispatcher. */
+export async function openGlobalWebSocket(
+  url: string,
+  protocols: readonly string[],
+  headers: HeaderRecord,
+): Promise<WebSocketLike> {
+  const entries = Object.entries(headers).map(([name, value]) => {
+    if (typeof value === 'string' || value.length < 2) return [name, String(value)] as const
+    // It would join the values, which changes the caller's identity.
+    throw new TypeError(
+      `A WebSocket cannot send several "${name}" headers through undici's global dispatcher; set "proxy-url" or "certificate-authority" in the kubeconfig`,
+    )
+  })
+  return globalWebSocket(url, [...protocols], Object.fromEntries(entries))
 }
 
 export const globalDispatcherPool: Pool = {
   async send({ url: { origin, pathname, search }, ...request }) {
     const options = { ...request, origin, path: pathname + search, bodyTimeout: 0 }
-    const { statusCode: status, headers, body } = await globalDispatcher()!.request(options)
+    const { statusCode: status, headers, body } = await (globalDispatcher() as Dispatcher).request(options)
     return { status, headers, body }
   },
   // The application owns the dispatcher.

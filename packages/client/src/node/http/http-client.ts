@@ -1,9 +1,9 @@
 import { validateHeaderValue } from 'node:http'
 import type { ConnectionOptions } from 'node:tls'
-import type { WebSocket } from 'ws'
+import type { WebSocketLike } from '../../api/websocket.ts'
 import type { Clock } from '../../lib/clock.ts'
 import { connectionError } from './errors.ts'
-import { globalDispatcherPool, globalTlsOptions } from './global-dispatcher.ts'
+import { globalDispatcherPool, globalTlsOptions, openGlobalWebSocket } from './global-dispatcher.ts'
 import { isIntercepted } from './interception.ts'
 import { parseProxy, proxyFromEnvironment } from './proxy.ts'
 import { toFetchResponse } from './response.ts'
@@ -16,6 +16,8 @@ export interface NetworkSettings {
   readonly proxyUrl?: string | undefined
   /** Whether `HTTPS_PROXY` and `HTTP_PROXY` apply when there is no `proxyUrl`. */
   readonly useProxyVariables: boolean
+  /** Keeps the User-Agent and routing that the client-node entry point has with this major version of client-node. */
+  readonly clientNodeVersion?: 1 | 2 | undefined
 }
 
 interface Origin {
@@ -23,7 +25,12 @@ interface Origin {
   readonly pool: Pool
 }
 
-const DEFAULT_HEADERS = { 'accept-encoding': 'gzip', 'user-agent': 'freshread' }
+/** The server derives a write's default field manager from the User-Agent. */
+const IDENTITY_HEADERS: Readonly<Record<1 | 2 | 'own', HeaderRecord>> = {
+  own: { 'user-agent': 'freshread' },
+  1: {},
+  2: { 'user-agent': 'undici' },
+}
 const REDIRECTS = [301, 302, 303, 307, 308]
 const MAX_REDIRECTS = 20
 
@@ -31,15 +38,17 @@ const MAX_REDIRECTS = 20
 export class HttpClient {
   readonly settings: NetworkSettings
   readonly #clock: Clock
+  readonly #identity: HeaderRecord
   readonly #origins = new Map<string, Origin>()
 
   constructor(settings: NetworkSettings, clock: Clock) {
     this.settings = settings
     this.#clock = clock
+    this.#identity = IDENTITY_HEADERS[settings.clientNodeVersion ?? 'own']
   }
 
   async fetch(first: HttpRequest): Promise<Response> {
-    let request = first
+    let request: HttpRequest = { ...first, headers: { 'accept-encoding': 'gzip', ...this.#identity, ...first.headers } }
     for (let redirects = 0; redirects <= MAX_REDIRECTS; redirects++) {
       const origin = this.#originOf(request.url)
       const response = await send(origin, request)
@@ -54,9 +63,11 @@ export class HttpClient {
   }
 
   /** Returns a socket that is still connecting. */
-  webSocket(url: string, protocols: readonly string[], headers: HeaderRecord): Promise<WebSocket> {
-    const { route } = this.#originOf(new URL(url.replace(/^ws/, 'http')))
-    return openWebSocket(route, url, protocols, { 'user-agent': DEFAULT_HEADERS['user-agent'], ...headers })
+  async webSocket(url: string, protocols: readonly string[], given: HeaderRecord): Promise<WebSocketLike> {
+    const { route, pool } = this.#originOf(new URL(url.replace(/^ws/, 'http')))
+    const headers = { ...this.#identity, ...given }
+    const usesDispatcher = pool === globalDispatcherPool && !this.settings.clientNodeVersion
+    return usesDispatcher ? openGlobalWebSocket(url, protocols, headers) : openWebSocket(route, url, protocols, headers)
   }
 
   /** Closes each connection once its requests have finished. */
@@ -74,8 +85,8 @@ export class HttpClient {
   }
 
   #createOrigin(origin: URL, useProxyVariables: boolean): Origin {
-    const { proxyUrl, tls: ownTls } = this.settings
-    const hasOwnSettings = proxyUrl || Object.keys(ownTls).length > 0
+    const { proxyUrl, tls: ownTls, clientNodeVersion } = this.settings
+    const hasOwnSettings = proxyUrl || Object.keys(ownTls).length > 0 || clientNodeVersion === 1
     const tls = hasOwnSettings ? ownTls : globalTlsOptions()
     if (!tls) return { route: { origin, tls: ownTls, proxy: undefined }, pool: globalDispatcherPool }
     let proxy: URL | undefined
@@ -92,7 +103,7 @@ async function send({ pool, route }: Origin, request: HttpRequest): Promise<Http
   try {
     // Over HTTP/2 an invalid header can be dropped silently, which would change the caller's identity.
     for (const [name, value] of Object.entries(request.headers)) validateHeaderValue(name, String(value))
-    return await pool.send({ ...request, headers: { ...DEFAULT_HEADERS, ...request.headers, ...length } })
+    return await pool.send({ ...request, headers: { ...request.headers, ...length } })
   } catch (error) {
     request.signal?.throwIfAborted()
     throw connectionError(error, route)

@@ -11,13 +11,13 @@ const PLAIN_HTTP_PORTS = ['80', '8001', '8080']
 
 /** The pod's service account as a kubeconfig, or `undefined` outside a pod. */
 export function inClusterKubeconfig(directory: string = SERVICE_ACCOUNT_DIRECTORY): Kubeconfig | undefined {
-  const { KUBERNETES_SERVICE_HOST: host, KUBERNETES_SERVICE_PORT: port = '443', POD_NAMESPACE } = process.env
+  const { KUBERNETES_SERVICE_HOST: host, KUBERNETES_SERVICE_PORT: port = '443' } = process.env
   if (!host) return undefined
   const address = `${isIPv6(host) ? `[${host}]` : host}:${port}`
   const isSidecar = PLAIN_HTTP_PORTS.includes(port) && isLoopback(new URL(`http://${address}`))
   const server = `${isSidecar ? 'http' : 'https'}://${address}`
   const [caFile, namespaceFile] = [join(directory, 'ca.crt'), join(directory, 'namespace')]
-  const namespace = POD_NAMESPACE || (existsSync(namespaceFile) ? readFileSync(namespaceFile, 'utf8') : '')
+  const namespace = existsSync(namespaceFile) ? readFileSync(namespaceFile, 'utf8') : ''
   const entry = { name: 'inClusterContext', file: directory }
   return {
     currentContext: entry.name,

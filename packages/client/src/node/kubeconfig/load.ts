@@ -26,16 +26,28 @@ function homeKubeconfig(): string[] {
   return path ? [path] : []
 }
 
-/** Merges `files` and selects a context. Falls back to the pod's service account if they select no cluster. */
-export function loadContext(files: readonly string[], contextName: string | undefined): ResolvedContext {
+/** Where to find a context. */
+export interface ContextSource {
+  readonly files: readonly string[]
+  readonly contextName: string | undefined
+  /** Set by the client-node entry point, which keeps that library's defaults instead of kubectl's. */
+  readonly clientNodeVersion?: 1 | 2 | undefined
+}
+
+/**
+ * Merges the files and selects a context. kubectl falls back to the pod's service account if they select no cluster, and
+ * prefers `POD_NAMESPACE` to its namespace. client-node uses it only if there are no files.
+ */
+export function loadContext({ files, contextName, clientNodeVersion }: ContextSource): ResolvedContext {
   const config = merge(files.map(readKubeconfig))
   const name = contextName || config.currentContext
   const context = find(config.contexts, name)?.value
   const selectsNothing = context ? !context.cluster : !name || files.length === 0
-  const pod = selectsNothing ? inClusterKubeconfig() : undefined
+  const pod = selectsNothing && (!clientNodeVersion || files.length === 0) ? inClusterKubeconfig() : undefined
   if (!pod) return resolveContext(config, name, files.join(', '))
   const inCluster = resolveContext(pod, (!context && name) || pod.currentContext, 'the in-cluster configuration')
-  return { ...inCluster, name: name ?? '', namespace: context?.namespace || inCluster.namespace }
+  const variable = clientNodeVersion ? undefined : process.env['POD_NAMESPACE']?.trim()
+  return { ...inCluster, name: name ?? '', namespace: context?.namespace || variable || inCluster.namespace }
 }
 
 /** Lookups return the first match, so the first file wins. */

@@ -1,0 +1,157 @@
+import { once } from 'node:events'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import type { AddressInfo } from 'node:net'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { Agent, getGlobalDispatcher, setGlobalDispatcher } from 'undici'
+import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { WebSocketServer } from 'ws'
+import { clientNodeVersions } from '../../test/client-node-versions.ts'
+import { type RecordingServer, startRecordingServer } from '../../test/recording-server.ts'
+import type { KubeClient } from '../api/kube-client.ts'
+import * as clientNodeEntry from '../client-node.ts'
+import * as nodeEntry from '../node.ts'
+import * as proxies from '../node/http/proxy.ts'
+import * as inCluster from '../node/kubeconfig/in-cluster.ts'
+
+let directory: string
+let server: RecordingServer
+
+beforeEach(async () => {
+  directory = mkdtempSync(join(tmpdir(), 'freshread-connect-'))
+  server = await startRecordingServer()
+  for (const name of ['KUBECONFIG', 'KUBERNETES_SERVICE_HOST', 'USERPROFILE', 'HOMEPATH']) vi.stubEnv(name, undefined)
+  vi.stubEnv('HOME', directory)
+  return () => {
+    vi.unstubAllEnvs()
+    vi.restoreAllMocks()
+    server.close()
+    rmSync(directory, { recursive: true })
+  }
+})
+
+function write(name: string, content: string): string {
+  writeFileSync(join(directory, name), content)
+  return join(directory, name)
+}
+
+function writeKubeconfig(
+  url: string,
+  user: object = {},
+  cluster: object = { 'insecure-skip-tls-verify': true },
+): string {
+  const config = {
+    'current-context': 'x',
+    clusters: [{ name: 'c', cluster: { server: url, ...cluster } }],
+    users: [{ name: 'u', user }],
+    contexts: [{ name: 'x', context: { cluster: 'c', user: 'u' } }],
+  }
+  return write('config', JSON.stringify(config))
+}
+
+function simulatePod(): void {
+  const { inClusterKubeconfig } = inCluster
+  vi.spyOn(inCluster, 'inClusterKubeconfig').mockImplementation(() => inClusterKubeconfig(directory))
+  write('namespace', 'pod')
+  vi.stubEnv('KUBERNETES_SERVICE_HOST', '127.0.0.1')
+}
+
+async function userAgentOf(kube: KubeClient): Promise<string | undefined> {
+  await kube.resource('v1', 'nodes').get('a')
+  return server.requests.at(-1)!.headers['user-agent']
+}
+
+/** Sets a global dispatcher that sends every request to `origin`, and returns the paths that it receives. */
+function redirectGlobally(origin: string): string[] {
+  const [previous, agent] = [getGlobalDispatcher(), new Agent()]
+  const paths: string[] = []
+  setGlobalDispatcher(
+    agent.compose((dispatch) => (options, handler) => {
+      paths.push(options.path)
+      return dispatch({ ...options, origin }, handler)
+    }),
+  )
+  onTestFinished(async () => {
+    setGlobalDispatcher(previous)
+    await agent.destroy()
+  })
+  return paths
+}
+
+describe.each([
+  ['node', nodeEntry.connect, true],
+  ['client-node', clientNodeEntry.connect, false],
+])('connect() from the entry point %s', (_, connect, followsKubectl) => {
+  it('sends the User-Agent that names its field manager', async () => {
+    const kube = connect({ kubeconfig: writeKubeconfig(server.url) })
+    expect(await userAgentOf(kube)).toBe(followsKubectl ? 'freshread' : 'undici')
+  })
+
+  it(`${followsKubectl ? 'uses' : 'ignores'} the proxy variables`, async () => {
+    const proxy = await startRecordingServer()
+    onTestFinished(proxy.close)
+    // The real function exempts loopback addresses.
+    vi.spyOn(proxies, 'proxyFromEnvironment').mockReturnValue(new URL(proxy.url))
+    await connect({ kubeconfig: writeKubeconfig(server.url) })
+      .resource('v1', 'nodes')
+      .get('a')
+    expect([proxy.requests.length, server.requests.length]).toEqual(followsKubectl ? [1, 0] : [0, 1])
+  })
+
+  it(`${followsKubectl ? 'uses' : 'ignores'} POD_NAMESPACE`, () => {
+    simulatePod()
+    vi.stubEnv('POD_NAMESPACE', 'variable')
+    expect(connect().namespace).toBe(followsKubectl ? 'variable' : 'pod')
+  })
+
+  it(`${followsKubectl ? 'uses the service account' : 'throws'} if the kubeconfig has no current-context`, () => {
+    simulatePod()
+    vi.stubEnv('POD_NAMESPACE', undefined)
+    const namespace = (): string | undefined => connect({ kubeconfig: write('config', 'contexts: []') }).namespace
+    if (followsKubectl) expect(namespace()).toBe('pod')
+    else expect(namespace).toThrow('no current-context')
+  })
+})
+
+it.each(clientNodeVersions)('makeKubeClient() sends the User-Agent of client-node %s', async (version, k8s) => {
+  const config = new k8s.KubeConfig()
+  config.loadFromFile(writeKubeconfig(server.url))
+  expect(await userAgentOf(clientNodeEntry.makeKubeClient(config))).toBe(version === '2' ? 'undici' : undefined)
+  expect(await userAgentOf(clientNodeEntry.makeKubeClient(config, { headers: { 'User-Agent': 'own' } }))).toBe('own')
+})
+
+describe('with a custom global dispatcher and no TLS settings, a WebSocket', () => {
+  const request = { method: 'GET', path: '/exec' }
+  /** Only the dispatcher can reach the plain HTTP server at this URL. */
+  async function startSockets(): Promise<{ sockets: WebSocketServer; url: string; paths: string[] }> {
+    const sockets = new WebSocketServer({ host: '127.0.0.1', port: 0 })
+    onTestFinished(() => sockets.close())
+    await once(sockets, 'listening')
+    const host = `127.0.0.1:${(sockets.address() as AddressInfo).port}`
+    return { sockets, url: `https://${host}`, paths: redirectGlobally(`http://${host}`) }
+  }
+
+  it('goes through it, with the credentials', async () => {
+    const { sockets, url, paths } = await startSockets()
+    sockets.on('connection', (socket, { headers }) => socket.send(String(headers.authorization)))
+    const kube = nodeEntry.connect({ kubeconfig: writeKubeconfig(url, { token: 't' }, {}) })
+    const reader = (await kube.upgrade(request, ['v5.channel.k8s.io'])).messages.getReader()
+    expect([new TextDecoder().decode((await reader.read()).value), paths]).toEqual(['Bearer t', ['/exec']])
+    await reader.cancel()
+  })
+
+  it('fails instead of joining impersonated groups', async () => {
+    const { url } = await startSockets()
+    const kube = nodeEntry.connect({ kubeconfig: writeKubeconfig(url, { as: 'a', 'as-groups': ['b', 'c'] }, {}) })
+    await expect(kube.upgrade(request, [])).rejects.toThrow(/several "impersonate-group" headers.*"proxy-url"/)
+  })
+
+  it('of the client-node entry point connects directly', async () => {
+    const { sockets, url } = await startSockets()
+    const onConnection = vi.fn()
+    sockets.on('connection', onConnection)
+    const kube = clientNodeEntry.connect({ kubeconfig: writeKubeconfig(url, {}, {}) })
+    await expect(kube.upgrade(request, [])).rejects.toThrow()
+    expect(onConnection).not.toHaveBeenCalled()
+  })
+})
