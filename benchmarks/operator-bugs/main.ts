@@ -1,4 +1,4 @@
-// Runs explore() with its default options on operator bugs rebuilt from public reports, and on their fixed twins.
+// Runs explore() on operator bugs rebuilt from public reports, and on their fixed twins. Only hotLoopLimit is set.
 // Exits with 1 if it misses a bug or a twin does not pass.
 //   pnpm explore:bugs [NAME...] [--skip-twins] [--trace] [--max-cpu-seconds 90]
 import { explore, type Failure } from '@freshread/mock-server/explore'
@@ -35,7 +35,13 @@ async function measure({ name, scenario }: Bug, isFixed: boolean): Promise<Measu
   let failure: Failure | undefined
   let verdict: Measurement['verdict'] = 'passed'
   try {
-    await explore({ setup, ...scenario(isFixed), signal: timeout.signal, onFailure: (found) => (failure = found) })
+    await explore({
+      setup,
+      ...scenario(isFixed),
+      hotLoopLimit: 3_000,
+      signal: timeout.signal,
+      onFailure: (found) => (failure = found),
+    })
   } catch (error) {
     verdict = failure ? 'failed' : timeout.signal.aborted ? 'timed out' : 'crashed'
     if (values.trace || verdict === 'crashed') console.log(String(error))

@@ -7,7 +7,7 @@ import { CandidateQueue } from './candidate-queue.ts'
 import { Coverage } from './coverage.ts'
 import { explainNondeterminism, report } from './failure.ts'
 import { findPacedLoop, findTimestampLoop, isBurst, type Probe } from './hot-loop-probes.ts'
-import type { HotLoopError } from './hot-loop.ts'
+import { defaultHotLoopLimit, HotLoopError } from './hot-loop.ts'
 import { checkOptions, type ExploreOptions, type SearchSettings } from './options.ts'
 import { randomFrom } from '../lib/random.ts'
 import { Run } from './run.ts'
@@ -41,7 +41,7 @@ export interface Exploration {
 
 /**
  * Runs code under many schedules of faults: lagging caches and replicas, crashes, conflicts and lost responses. It also
- * fails on a hot loop. It replaces timers, `Date` and random numbers process-wide meanwhile, so code that does I/O other
+ * reports hot loops. It replaces timers, `Date` and random numbers process-wide meanwhile, so code that does I/O other
  * than through the given `fetch` needs the option `outsideMs`.
  *
  * @example
@@ -84,7 +84,7 @@ class Explorer {
   #hasWarnedOfLoop = false
 
   constructor(options: ExploreOptions, settings: SearchSettings, world: CachedWorld, time: VirtualTime) {
-    const { run, always, eventually, others = {}, patience = 60_000, hotLoopLimit = 3_000 } = options
+    const { run, always, eventually, others = {}, patience = 60_000, hotLoopLimit = defaultHotLoopLimit } = options
     const coverage = new Coverage(settings.upTo)
     this.#scenario = { run, always, eventually, others, patience, hotLoopLimit, coverage, possible: settings.possible }
     this.#options = options
@@ -178,7 +178,17 @@ class Explorer {
 
   readonly #run = async (candidate: Candidate, search?: Search, printsLogs?: boolean): Promise<RunResult> => {
     const result = await new Run(this.#scenario, this.#world, this.#time, candidate, search).run(printsLogs)
-    if (!(await isBurst(candidate.schedule, result, this.#probe))) return result
+    const error = result.failure?.error
+    if (!(error instanceof HotLoopError)) return result
+    if (!(await isBurst(candidate.schedule, result, this.#probe))) {
+      // A long chain cannot be told from an endless one, unless only a moving clock keeps it going.
+      const isTicking = candidate.schedule.some((event) => splitEvent(event).kind === 'tick')
+      if (isTicking || this.#options.hotLoopLimit !== undefined) return result
+      console.warn(
+        `explore: possible hot loop: ${error.label} keeps triggering itself through a watch, so this run may never end. ` +
+          'Set hotLoopLimit to a number to fail with a trace, or to Infinity if the chain does end.',
+      )
+    }
     // Counting changes cannot find a loop in a program that exceeds the limit by design.
     this.#scenario = { ...this.#scenario, hotLoopLimit: Infinity }
     return this.#replay(candidate.schedule)

@@ -1,7 +1,8 @@
 import { generationChanged } from '@freshread/client'
-import { describe, expect, onTestFinished, test, vi } from 'vitest'
+import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { operator, setup, userDeletes, type OperatorOptions } from '../../test/explored-operator.ts'
 import { explore, type ExploreOptions } from './explore.ts'
+import * as hotLoop from './hot-loop.ts'
 
 type Reconcile = OperatorOptions['reconcile']
 
@@ -123,6 +124,43 @@ describe('no hot loop is reported for', () => {
     const reconcile: Reconcile = async (widget, api) => (widget.status?.count === 40 ? undefined : counter(widget, api))
     await expect(check({ reconcile })).rejects.toThrow('set hotLoopLimit: Infinity')
     expect(await check({ reconcile }, { hotLoopLimit: Infinity })).toMatchObject({ complete: true })
+  })
+})
+
+describe('without hotLoopLimit', () => {
+  const defaults = (reconcile: Reconcile, more: Partial<ExploreOptions> = {}) =>
+    explore({ setup, run: operator({ reconcile }), schedules: { only: '' }, ...more })
+  beforeEach(() => {
+    const limit = vi.spyOn(hotLoop, 'defaultHotLoopLimit', 'get').mockReturnValue(10)
+    return () => limit.mockRestore()
+  })
+
+  test('a long finite chain runs to its end, with one warning', async () => {
+    const warn = vi.spyOn(console, 'warn').mockImplementation(() => {})
+    onTestFinished(() => warn.mockRestore())
+    await defaults(async (widget, api) => (widget.status?.count === 40 ? undefined : counter(widget, api)), {
+      eventually: async (kube) => expect(await kube.dump('widgets')).toMatchObject([{ status: { count: 40 } }]),
+    })
+    expect(warn.mock.calls).toEqual([[expect.stringContaining('possible hot loop: PATCH widgets/a/status')]])
+  })
+
+  test('an endless chain warns, and runs until the signal aborts', async () => {
+    const stop = new AbortController()
+    const warn = vi.spyOn(console, 'warn').mockImplementation(() => {})
+    onTestFinished(() => warn.mockRestore())
+    const reconcile: Reconcile = (widget, api) => {
+      if (widget.status?.count === 50) stop.abort(new Error('stopped'))
+      return counter(widget, api)
+    }
+    await expect(defaults(reconcile, { signal: stop.signal })).rejects.toThrow('stopped')
+    expect(warn.mock.calls).toEqual([[expect.stringContaining('Set hotLoopLimit to a number to fail with a trace')]])
+  })
+
+  test('a rewritten timestamp still fails, also in a replay', async () => {
+    await expect(defaults(timestamp, { schedules: { faults: [], limit: 9 } })).rejects.toThrow(
+      /hot loop[^]*1 tick 1 ms/,
+    )
+    await expect(defaults(timestamp, { schedules: { only: '1 tick 1 ms' } })).rejects.toThrow('hot loop')
   })
 })
 

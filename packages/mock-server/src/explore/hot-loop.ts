@@ -6,6 +6,8 @@ import type { VirtualTime } from './virtual-time.ts'
 /** Each object may change this often for free, so that a large but finite workload is not a loop. */
 const FREE_CHANGES = 20
 
+export const defaultHotLoopLimit: number = 3_000
+
 /** How many rounds of a loop its trace shows. */
 export const SHOWN_ROUNDS = 3
 

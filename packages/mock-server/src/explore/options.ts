@@ -76,19 +76,17 @@ export interface ExploreOptions {
   readonly patience?: number
   /**
    * How many changes may trigger each other through a watch without a timer in between, beyond 20 per object, before
-   * the program fails as a hot loop. If it is set, a fast loop that waits for timers also fails instead of causing a
-   * warning. `Infinity` turns the check off. Default 3,000.
-   *
-   * A program with an open watch is in a hot loop if it does one of these:
+   * the program fails as a hot loop. `Infinity` turns the check off. A program with an open watch is in a hot loop if it
+   * does one of these:
    *
    * - It exceeds the limit, and stops when its changes cause no watch events. A burst that needs no watch events, such
    *   as a `for` loop, passes and turns the check off.
    * - It does so once `Date` advances with its writes (`tick` in a schedule). A timestamp in whole seconds is found
    *   only if it is written unconditionally and the program otherwise becomes idle.
    * - It still updates an object more than once per second after 1,000 requests, and stops when those updates cause no
-   *   watch events. A debounced loop does that, but so does a heartbeat that its own watch event arms, so by default
-   *   this is only a warning.
+   *   watch events. A debounced loop does that, but so does a heartbeat that its own watch event arms.
    *
+   * By default the limit is 3,000 and only the second kind fails. The others cause a warning, and the run goes on.
    * With `outsideMs`, only the first kind is found.
    */
   readonly hotLoopLimit?: number
