@@ -64,7 +64,7 @@ export interface ClusterOptions {
    */
   readonly mode?: 'guess' | 'strict' | 'chart'
   /**
-   * Controllers create no pods beyond this total. Default: as many as fit in the heap, at 60 kB each.
+   * Controllers create no pods beyond this total. Default: one per 10 kB of heap, with a warning at one per 60 kB.
    *
    * Finished pods count too. At the limit, controllers warn and report `FailedCreate`, as for a quota. A workload that
    * alone exceeds it is stopped early, at about 500 pods. Pods that you create directly are never refused. `Infinity`

@@ -45,13 +45,17 @@ it('a workload that alone exceeds maxPods stops at 500 pods, until it is scaled 
   expect(await list('replicasets.apps')).toMatchObject([{ status: { replicas: 501 } }])
 })
 
-it('maxPods defaults to what fits in the heap', async () => {
+it.each([
+  [10, ['may run out of memory']],
+  [26, ['may run out of memory', 'limit of 25 pods']],
+])('without maxPods, %i replicas in a heap for 25 minimal pods warn of %j', async (replicas, expected) => {
   const statistics = { ...v8.getHeapStatistics(), heap_size_limit: 250_000 }
   const spy = vi.spyOn(v8, 'getHeapStatistics').mockReturnValue(statistics)
   onTestFinished(() => spy.mockRestore())
   const warnings = captureWarnings()
-  const { api, step } = await startCluster()
-  await api('replicasets').create(workload('web', { replicas: 5 }))
+  const { api, list, step } = await startCluster()
+  await api('replicasets').create(workload('web', { replicas }))
   await step(0)
-  expect(warnings).toEqual([expect.stringContaining('limit of 4 pods')])
+  expect(warnings).toEqual(expected.map((text) => expect.stringContaining(text)))
+  if (replicas < 25) expect(await list('replicasets.apps')).toMatchObject([{ status: { replicas } }])
 })

@@ -7,16 +7,18 @@ import { Warnings } from '../../warnings.ts'
 /** A workload that can never fit stops here: soon, but late enough for a quota or a failing pod to stop it first. */
 const OVERSIZED_PODS = 500
 
-/** A small pod, with its Events, its history and its copies in informers. */
-const HEAP_BYTES_PER_POD = 60_000
+/** A typical pod, with its Events, its history and its copies in informers. */
+const TYPICAL_POD_BYTES = 60_000
+/** Well below the 18 kB of a minimal pending pod, so that the default refuses nothing that could fit. */
+const MIN_POD_BYTES = 10_000
 /** V8's usual limit, for runtimes that do not report one. */
 const DEFAULT_HEAP_BYTES = 4 * 2 ** 30
 
 /** A fixed default would refuse workloads that a larger heap can run. */
-function podsThatFitInHeap(): number {
+function podsThatFitInHeap(bytesPerPod: number): number {
   const heapBytes = globalThis.process?.getBuiltinModule?.('node:v8').getHeapStatistics().heap_size_limit
   // Bun reports a small figure that it does not enforce.
-  return Math.floor((heapBytes && !('Bun' in globalThis) ? heapBytes : DEFAULT_HEAP_BYTES) / HEAP_BYTES_PER_POD)
+  return Math.floor((heapBytes && !('Bun' in globalThis) ? heapBytes : DEFAULT_HEAP_BYTES) / bytesPerPod)
 }
 
 type Workload = ApiObject & { spec?: { replicas?: number; parallelism?: number; completions?: number } }
@@ -33,11 +35,13 @@ const pendingCreates = onceForEach((pods: Informer<Pod>) => {
 export class PodLimit {
   readonly #pods: Informer<Pod>
   readonly #max: number
+  readonly #warnAt: number
   readonly #warnings = new Warnings()
 
   constructor(context: ClusterContext) {
     this.#pods = context.informer('pods')
-    this.#max = context.options.maxPods ?? podsThatFitInHeap()
+    this.#max = context.options.maxPods ?? podsThatFitInHeap(MIN_POD_BYTES)
+    this.#warnAt = context.options.maxPods ?? podsThatFitInHeap(TYPICAL_POD_BYTES)
   }
 
   /** @throws KubeError 403 instead of calling `create`, so that controllers report it like an exceeded quota */
@@ -59,7 +63,14 @@ export class PodLimit {
     const { inFlight, unseen } = pendingCreates(this.#pods)
     const { parallelism = 0, completions = Infinity, replicas = Math.min(parallelism, completions) } = owner.spec ?? {}
     const isOversized = replicas > this.#max && store.byIndex('owner', owner.metadata.uid).length >= OVERSIZED_PODS
-    if (!isOversized && store.size + inFlight + unseen.size < this.#max) return
+    const count = store.size + inFlight + unseen.size
+    if (!isOversized && count < this.#max) {
+      if (count < this.#warnAt) return
+      return this.#warnings.once(
+        ['memory'],
+        `The simulated cluster has ${count} pods and may run out of memory. Raise --max-old-space-size, or set cluster.maxPods or --max-pods`,
+      )
+    }
     const message =
       `${owner.kind} ${keyOf(owner)} would exceed the simulated cluster's limit of ${this.#max} pods. ` +
       'Scale it down, or raise cluster.maxPods or --max-pods'
