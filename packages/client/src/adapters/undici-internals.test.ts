@@ -3,8 +3,6 @@ import * as undici7 from 'undici-7'
 import { describe, expect, it } from 'vitest'
 import { dispatcherStorage, globalDispatcher, plainAgentOptions } from './undici-internals.ts'
 
-const moved = (member: string): string => `undici has changed ${member}; update undici-internals.ts`
-
 describe.each([
   ['7', undici7 as unknown as typeof undici8],
   ['8', undici8],
@@ -12,11 +10,11 @@ describe.each([
   it("keeps an Agent's options and factory where they are read", () => {
     const connect = { ca: 'certificate' }
     const factory = (origin: string | URL): undici8.Dispatcher => new Pool(origin)
-    expect(plainAgentOptions(new Agent({ connect })), moved("an Agent's options")).toMatchObject({
+    expect(plainAgentOptions(new Agent({ connect }))).toMatchObject({
       connect,
       factory: undefined,
     })
-    expect(plainAgentOptions(new Agent({ factory })), moved("an Agent's factory")).toMatchObject({ factory })
+    expect(plainAgentOptions(new Agent({ factory }))).toMatchObject({ factory })
   })
 
   it('has no plain options for a composed, mocked or subclassed Agent', () => {
@@ -28,10 +26,10 @@ describe.each([
 
   it("keeps a Request's dispatcher where it is read", () => {
     const request = new Request('http://localhost') as unknown as globalThis.Request
-    expect(dispatcherStorage(request), moved("a Request's dispatcher")).toMatch(/visible|private/)
+    expect(dispatcherStorage(request)).toMatch(/visible|private/)
   })
 })
 
 it('finds the global dispatcher of undici 8', () => {
-  expect(globalDispatcher(), moved("the global dispatcher's slot")).toBe(undici8.getGlobalDispatcher())
+  expect(globalDispatcher()).toBe(undici8.getGlobalDispatcher())
 })

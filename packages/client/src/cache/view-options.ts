@@ -47,7 +47,7 @@ export const READ_RULES: Rules<CachedReadOptions> = {
 export const LIST_RULES: Rules<CachedListOptions> = { ...READ_RULES, labelSelector: ofType('string') }
 
 /** The parts of a view that select its namespaces. */
-export interface ViewScope {
+interface ViewScope {
   readonly resource: { readonly name: string; readonly namespace: string }
   readonly options: { readonly namespaces?: readonly string[] }
 }

@@ -4,9 +4,7 @@ import { connect } from 'node:tls'
 import { expect, onTestFinished, test } from 'vitest'
 import { connectOptionsOf, resourcesOf } from './node-internals.ts'
 
-const moved = (member: string): string => `Node has changed ${member}; update node-internals.ts`
-
-test("finds a socket's private members", async () => {
+test("Node keeps a socket's TLS options, handle and idle timer where they are read", async () => {
   const server = createServer((peer) => peer.destroy())
   await once(server.listen(0, '127.0.0.1'), 'listening')
   const socket = connect({ host: '127.0.0.1', port: (server.address() as AddressInfo).port, servername: 'cluster' })
@@ -16,6 +14,6 @@ test("finds a socket's private members", async () => {
   })
   socket.on('error', () => {}).setTimeout(60_000)
   const closable = { close: expect.any(Function) }
-  expect(connectOptionsOf(socket).servername, moved("a TLS socket's options")).toBe('cluster')
-  expect(resourcesOf(socket), moved("a socket's handle or idle timer")).toMatchObject([closable, closable])
+  expect(connectOptionsOf(socket).servername).toBe('cluster')
+  expect(resourcesOf(socket)).toMatchObject([closable, closable])
 })
