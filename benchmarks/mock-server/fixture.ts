@@ -1,6 +1,7 @@
-// CPU of a vitest file that uses the kube fixture, against the same tests on hand-written MSW handlers. It installs the
-// tarballs into a temporary project, so run `pnpm build` first.
-//   node benchmarks/mock-server/fixture.ts [--tests 10] [--rounds 5] [--keep]
+// CPU of a vitest file that uses the kube fixture, against the same tests on hand-written MSW handlers, and of each test
+// after the first with and without the simulated cluster. It installs the tarballs into a temporary project, so run
+// `pnpm build` first.
+//   pnpm exec node benchmarks/mock-server/fixture.ts [--tests 10] [--rounds 5] [--keep]
 import { execFileSync } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -15,6 +16,13 @@ const { values } = readOptions({
     keep: { type: 'boolean', default: false },
   },
 })
+
+const testCount = Number(values.tests)
+if (!(testCount >= 2)) throw new Error(`--tests must be at least 2, got ${values.tests}`)
+
+type Setup = keyof typeof SETUPS
+type Scope = 'whole run' | 'worker only' | 'each further test'
+type Round = Record<Setup, Record<Scope, number>>
 
 const MAPS = 'https://cluster.test/api/v1/namespaces/default/configmaps'
 
@@ -34,18 +42,29 @@ const SETUPS = {
     ).listen()
     afterEach(() => void items.splice(0))`,
   fixture: `import { test } from '@freshread/mock-server/vitest'`,
+  cluster: `
+    import { test as base } from '@freshread/mock-server/vitest'
+    const test = base.extend({ kubeOptions: { cluster: true } })`,
 }
 
 const TESTS = `
-  import { afterAll, expect } from 'vitest'
+  import { afterAll, describe, expect } from 'vitest'
   import { writeFileSync } from 'node:fs'
-  afterAll(() => writeFileSync('worker.json', JSON.stringify(process.cpuUsage())))
+  const recordCpu = (file) => afterAll(() => writeFileSync(file, JSON.stringify(process.cpuUsage())))
   const send = async (url, init) => (await fetch(url, init)).json()
-  for (let i = 0; i < ${Number(values.tests)}; i++) test('creates, gets and lists ' + i, async () => {
+  async function createGetAndList() {
     const map = { metadata: { name: 'a' }, data: { key: 'value' } }
     await send('${MAPS}', { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify(map) })
     expect(await send('${MAPS}/a')).toMatchObject(map)
-    expect((await send('${MAPS}')).items).toMatchObject([map])
+    expect((await send('${MAPS}')).items[0]).toMatchObject(map)
+  }
+  describe('first', () => {
+    recordCpu('first-test.json')
+    test('test 1', createGetAndList)
+  })
+  describe('further', () => {
+    recordCpu('worker.json')
+    for (let i = 2; i <= ${testCount}; i++) test('test ' + i, createGetAndList)
   })`
 
 const CONFIG = `
@@ -68,23 +87,36 @@ function readCpuMs(file: string): number {
   return (user + system) / 1000
 }
 
-function run(name: keyof typeof SETUPS): Record<'whole run' | 'worker only', number> {
+function run(name: Setup): Record<Scope, number> {
   const env = { ...process.env, NODE_COMPILE_CACHE: undefined }
   execFileSync(process.execPath, ['node_modules/vitest/vitest.mjs', 'run', `${name}.test.js`], { cwd: folder, env })
   const worker = readCpuMs('worker.json')
-  return { 'whole run': worker + readCpuMs('runner.json'), 'worker only': worker }
+  return {
+    'whole run': worker + readCpuMs('runner.json'),
+    'worker only': worker,
+    'each further test': (worker - readCpuMs('first-test.json')) / (testCount - 1),
+  }
 }
 
 const median = (numbers: readonly number[]): number => numbers.toSorted((a, b) => a - b)[numbers.length >> 1]!
 
+function compare(rounds: readonly Round[], scope: Scope, baseline: Setup, subject: Setup): void {
+  const cpuOf = (setup: Setup): number => median(rounds.map((round) => round[setup][scope]))
+  const figures = [baseline, subject].map((setup) => `${setup} ${cpuOf(setup).toFixed(1)} ms`)
+  console.log(`${scope}: ${figures.join(', ')}, ${(cpuOf(subject) / cpuOf(baseline)).toFixed(2)}x`)
+}
+
 try {
   install()
-  const rounds = Array.from({ length: Number(values.rounds) }, () => ({ msw: run('msw'), fixture: run('fixture') }))
-  for (const scope of ['whole run', 'worker only'] as const) {
-    const msw = median(rounds.map((round) => round.msw[scope]))
-    const fixture = median(rounds.map((round) => round.fixture[scope]))
-    console.log(`${scope}: MSW ${msw.toFixed(0)} ms, fixture ${fixture.toFixed(0)} ms, ${(fixture / msw).toFixed(2)}x`)
-  }
+  const rounds = Array.from({ length: Number(values.rounds) }, () => ({
+    msw: run('msw'),
+    fixture: run('fixture'),
+    cluster: run('cluster'),
+  }))
+  compare(rounds, 'whole run', 'msw', 'fixture')
+  compare(rounds, 'worker only', 'msw', 'fixture')
+  compare(rounds, 'each further test', 'msw', 'fixture')
+  compare(rounds, 'each further test', 'fixture', 'cluster')
 } finally {
   if (values.keep) console.log(`The project is in ${folder}`)
   else rmSync(folder, { recursive: true })
