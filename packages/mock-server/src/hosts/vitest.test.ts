@@ -182,12 +182,10 @@ describe('kubeOptions', () => {
 
   describe.runIf('override' in test)('of a suite, after extend() with a type argument', () => {
     const extended = test.extend<Pick<KubeFixture, 'kubeOptions'>>({
-      kubeOptions: { cluster: { delays: 'realistic' } },
+      kubeOptions: { audit: 'Metadata' },
     })
-    extended.override?.({ kubeOptions: { cluster: { nodes: 2 } } })
-    extended('replace the extended options', ({ kubeOptions }) =>
-      expect(kubeOptions).toEqual({ cluster: { nodes: 2 } }),
-    )
+    extended.override?.({ kubeOptions: { journalLimit: 5 } })
+    extended('replace the extended options', ({ kubeOptions }) => expect(kubeOptions).toEqual({ journalLimit: 5 }))
   })
 })
 
