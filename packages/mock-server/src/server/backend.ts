@@ -94,6 +94,7 @@ export class Backend {
   #requestMetrics = requestMetrics(this.#metrics)
   #current: Generation
   #initialRevision = 1
+  #readyRevision = 0
   #revisionBeforeRestore = 0
   #isReady = false
   #rebuilding: Promise<void> | undefined
@@ -130,6 +131,11 @@ export class Backend {
 
   get initialRevision(): number {
     return this.#initialRevision
+  }
+
+  /** The revision up to which only the server itself has written; 0 for an external or restored storage. */
+  get readyRevision(): number {
+    return this.#readyRevision
   }
 
   /** The highest revision that a client can have seen; 0 for an external storage. */
@@ -208,8 +214,12 @@ export class Backend {
     return this.#rebuild(async () => {
       const current = this.#current
       this.#revisionBeforeRestore = this.highestRevision
-      // First, since it throws when it is given something else.
-      if (snapshot !== undefined) (current.kv as MemoryKV).restore(snapshot)
+      if (snapshot !== undefined) {
+        // First, because it throws for an invalid snapshot.
+        const kv = current.kv as MemoryKV
+        kv.restore(snapshot)
+        this.#readyRevision = 0
+      }
       await current.storages.close()
       current.compactor.close()
       current.compactor = new Compactor({ kv: current.kv, clock: this.#housekeepingClock })
@@ -328,6 +338,7 @@ export class Backend {
       await bootstrap(kv, this.#options.registry, this.#options.clock, this.#options.serviceRanges)
       if (!this.#ended.signal.aborted) await this.#follow(lagged)
     })
+    if (this.ownsStorage) this.#readyRevision = (kv as MemoryKV).revision
     if (this.#rebuilding === undefined) this.#isReady = true
   }
 

@@ -25,12 +25,12 @@ export function loopbackConnection(parts: Components, isVisible: () => boolean):
     baseURL: 'https://kubernetes.default.svc',
     fetch,
     clock,
-    progress: backend.kv instanceof MemoryKV ? progressOf(backend.kv, registry) : undefined,
+    progress: backend.kv instanceof MemoryKV ? progressOf(backend.kv, registry, backend.readyRevision) : undefined,
   }
 }
 
 /** Only a storage in memory reports changes synchronously. */
-function progressOf(kv: MemoryKV, registry: MutableRegistry): StorageProgress {
+function progressOf(kv: MemoryKV, registry: MutableRegistry, readyRevision: number): StorageProgress {
   const prefixOf = (apiVersion: string, name: string): string => {
     const group = apiVersion.split('/').at(-2) ?? ''
     const resource = registry.preferred(group, name)
@@ -41,6 +41,10 @@ function progressOf(kv: MemoryKV, registry: MutableRegistry): StorageProgress {
     isEmpty(apiVersion, resource) {
       const start = prefixOf(apiVersion, resource)
       return kv.read({ start, end: prefixEnd(start), countOnly: true }).count === 0
+    },
+    hasOnlyInitialObjects(apiVersion, resource) {
+      const start = prefixOf(apiVersion, resource)
+      return kv.read({ start, end: prefixEnd(start) }).kvs.every(({ modRevision }) => modRevision <= readyRevision)
     },
     subscribe(apiVersion, resource, listener) {
       const watch = kv.watch({

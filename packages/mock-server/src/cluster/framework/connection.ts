@@ -16,6 +16,8 @@ export interface Connection {
 /** How far the storage has advanced for each resource. It carries no objects: those arrive only through watches. */
 export interface StorageProgress {
   isEmpty(apiVersion: string, resource: string): boolean
+  /** Whether every object is one that the API server created at start-up, and has not changed since. */
+  hasOnlyInitialObjects(apiVersion: string, resource: string): boolean
   /** Reports the resourceVersion of each later change, synchronously. Returns a function that unsubscribes. */
   subscribe(apiVersion: string, resource: string, listener: (resourceVersion: number) => void): () => void
 }

@@ -13,15 +13,21 @@ const INDEXES: Indexes = {
 
 const POD_INDEXES: Indexes = { ...INDEXES, node: (pod) => [(pod as Pod).spec.nodeName ?? ''] }
 
+interface Deferred {
+  readonly onCreate: (informer: Informer<ApiObject>) => void
+  readonly unsubscribe: () => void
+}
+
 /** One informer per resource, shared by all components. */
 export class SharedInformers {
   readonly #client: KubeClient
   readonly #storage: StorageProgress | undefined
   readonly #watches = new Map<string, WatchProgress>()
+  readonly #deferred = new Map<string, Deferred>()
   readonly #onWake: (synced: Promise<void>) => void
   #state: 'new' | 'started' | 'stopped' = 'new'
 
-  /** @param onWake called when a resource gets its first object, and its informer connects */
+  /** @param onWake called when a change to a resource makes its informer connect */
   constructor(client: KubeClient, storage: StorageProgress | undefined, onWake: (synced: Promise<void>) => void) {
     this.#onWake = onWake
     this.#client = client
@@ -35,8 +41,10 @@ export class SharedInformers {
     return [...this.#watches.values()]
   }
 
+  /** Finds a requested informer, and creates it if it was deferred. */
   find(apiVersion: string, resource: string): WatchProgress | undefined {
-    return this.#watches.get(`${apiVersion}/${resource}`)
+    const key = `${apiVersion}/${resource}`
+    return this.#deferred.has(key) ? this.#add(apiVersion, resource) : this.#watches.get(key)
   }
 
   get(apiVersion: string, resource: string): Informer<ApiObject> {
@@ -45,6 +53,26 @@ export class SharedInformers {
 
   builtIn(resource: ResourceName): Informer<ApiObject> {
     return this.get(API_VERSIONS[resource], resource)
+  }
+
+  /**
+   * Requests an informer that is not needed while its resource is unused. Most resources stay so: they are empty or, if
+   * cluster-scoped, have only the API server's initial objects, none of which has an owner or is being deleted.
+   *
+   * @param onCreate called at once if the resource is in use, or else on its first change or lookup
+   */
+  defer(
+    { apiVersion, name, namespaced }: { apiVersion: string; name: string; namespaced: boolean },
+    onCreate: Deferred['onCreate'],
+  ): void {
+    const key = `${apiVersion}/${name}`
+    const storage = this.#storage
+    const canDefer = storage && this.#state === 'started' && !this.find(apiVersion, name)
+    const isUnused =
+      canDefer && (namespaced ? storage.isEmpty(apiVersion, name) : storage.hasOnlyInitialObjects(apiVersion, name))
+    if (!isUnused) return onCreate(this.get(apiVersion, name))
+    const unsubscribe = storage.subscribe(apiVersion, name, () => this.find(apiVersion, name)?.wake())
+    this.#deferred.set(key, { onCreate, unsubscribe })
   }
 
   /** Stops watching a resource that is no longer served. */
@@ -69,7 +97,7 @@ export class SharedInformers {
   async start(): Promise<void> {
     if (this.#state === 'stopped') return
     this.#state = 'started'
-    for (const watch of this.all()) watch.start(this.#onWake)
+    for (const watch of this.all()) watch.start()
     const running = this.all().filter(({ informer }) => informer.running)
     await Promise.all(running.map(({ informer }) => informer.whenSynced()))
   }
@@ -77,6 +105,8 @@ export class SharedInformers {
   stop(): void {
     this.#state = 'stopped'
     for (const watch of this.all()) watch.stop()
+    for (const { unsubscribe } of this.#deferred.values()) unsubscribe()
+    this.#deferred.clear()
   }
 
   #add(apiVersion: string, resource: string): WatchProgress {
@@ -87,9 +117,14 @@ export class SharedInformers {
     })
     // It retries by itself, and `settled()` reports a lasting error.
     informer.on('error', () => {})
-    const watch = new WatchProgress(informer, this.#storage)
-    this.#watches.set(`${apiVersion}/${resource}`, watch)
-    if (this.#state === 'started') watch.start(this.#onWake)
+    const watch = new WatchProgress(informer, this.#storage, this.#onWake)
+    const key = `${apiVersion}/${resource}`
+    this.#watches.set(key, watch)
+    const deferred = this.#deferred.get(key)
+    this.#deferred.delete(key)
+    deferred?.unsubscribe()
+    deferred?.onCreate(informer)
+    if (this.#state === 'started') watch.start()
     return watch
   }
 }

@@ -6,30 +6,38 @@ import type { ApiObject } from './objects.ts'
 export class WatchProgress {
   readonly informer: Informer<ApiObject>
   readonly #storage: StorageProgress | undefined
+  readonly #onWake: (synced: Promise<void>) => void
   #unsubscribe: (() => void) | undefined
   #lastChange = 0
   #writes = 0
   #reflectedWrites = 0
 
-  constructor(informer: Informer<ApiObject>, storage: StorageProgress | undefined) {
+  /** @param onWake called if the informer starts because of a change */
+  constructor(
+    informer: Informer<ApiObject>,
+    storage: StorageProgress | undefined,
+    onWake: (synced: Promise<void>) => void,
+  ) {
     this.informer = informer
     this.#storage = storage
+    this.#onWake = onWake
   }
 
-  /**
-   * Starts the informer once its resource has an object. Most resources stay empty, and need no watch.
-   *
-   * @param onWake called if the informer starts later
-   */
-  start(onWake: (synced: Promise<void>) => void): void {
+  /** Starts the informer once its resource has an object. Most resources stay empty, and need no watch. */
+  start(): void {
     const { apiVersion, name } = this.informer.resource
     this.#unsubscribe = this.#storage?.subscribe(apiVersion, name, (resourceVersion) => {
       this.#lastChange = resourceVersion
-      if (this.informer.running) return this.informer.retryNow()
-      this.informer.start()
-      onWake(this.caughtUp())
+      if (this.informer.running) this.informer.retryNow()
+      else this.wake()
     })
     if (!this.#storage?.isEmpty(apiVersion, name)) this.informer.start()
+  }
+
+  /** Starts the informer after a change. */
+  wake(): void {
+    this.informer.start()
+    this.#onWake(this.caughtUp())
   }
 
   stop(): void {

@@ -1,6 +1,7 @@
 import type { KubeObject } from '@freshread/client'
-import { describe, expect, test } from 'vitest'
+import { describe, expect, onTestFinished, test } from 'vitest'
 import { plainPod, startCluster } from '../../../test/cluster.ts'
+import { createKubeServer } from '../../index.ts'
 
 const HOLD = { finalizers: ['example.com/hold'] }
 const RELEASE = { metadata: { finalizers: null } }
@@ -103,6 +104,41 @@ describe('garbage collection', () => {
       await client.resource(crd.apiVersion, 'customresourcedefinitions').delete(crd.metadata.name)
       expect(await names()).toEqual([])
     }
+  })
+
+  test.each(['Background', 'Foreground'] as const)(
+    "follows an owner that is one of the server's initial objects (%s)",
+    async (propagationPolicy) => {
+      const { client, create, names } = await collectorAlone()
+      const schemas = client.resource('flowcontrol.apiserver.k8s.io/v1', 'flowschemas')
+      await create('child', ownedBy(await schemas.get('probes')))
+      expect(await names()).toEqual(['child'])
+      await schemas.delete('probes', { propagationPolicy })
+      expect(await names()).toEqual([])
+      expect(await names('flowschemas')).not.toContain('probes')
+    },
+  )
+
+  test('watches a resource with only initial objects from its first change on', async () => {
+    const { kube, client, settled } = await startCluster({ visibleTraffic: true })
+    const watches = () => kube.journal.entries({ verb: 'watch', resource: 'priorityclasses' })
+    expect(watches()).toHaveLength(0)
+    await client.resource('scheduling.k8s.io/v1', 'priorityclasses').create({ metadata: { name: 'new' } })
+    await settled()
+    expect(watches()).toHaveLength(1)
+  })
+
+  test('collects a restored object whose revision is below those of the initial objects', async () => {
+    const source = createKubeServer()
+    onTestFinished(() => source.close())
+    const owner = { apiVersion: 'v1', kind: 'Node', metadata: { name: 'gone', uid: '1' } }
+    const metadata = { name: 'child', ...ownedBy(owner) }
+    await source.load({ apiVersion: 'storage.k8s.io/v1', kind: 'StorageClass', metadata, provisioner: 'a' })
+    // The RBAC policy gives this server more initial objects.
+    const target = await startCluster(false, { controllers: ['garbagecollector'], authorize: 'rbac' })
+    await target.kube.control.restore(source.control.snapshot())
+    await target.settled()
+    expect(await target.list('storageclasses')).toEqual([])
   })
 
   test('waits for load() to reach the owner', async () => {

@@ -98,7 +98,7 @@ export class ResourceCatalog {
     this.#resources.set(key, resource)
     // As upstream, do not watch Events: they are many, and expire by themselves.
     if (key === 'events.') return
-    this.#listen(this.#context.informers.get(resource.apiVersion, resource.name), resource)
+    this.#context.informers.defer(resource, (informer) => this.#listen(informer, resource))
   }
 
   #listen(informer: Informer<ApiObject>, resource: CatalogResource): void {
