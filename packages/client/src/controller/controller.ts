@@ -57,11 +57,12 @@ const IDLE_RULES = { signal: withMethods('addEventListener'), timeoutMs: DELAY, 
 const RECONCILES_PER_TASK = 1000
 /** Enough to get past conflicts, while a key that always fails still lets `whenIdle` resolve. */
 const SKIPPED_BACKOFFS = 5
+/** Programs that use `informer` may rely on a stalled watch not holding up their other keys. */
+const STALLED_AFTER_MS = 900
 
 /**
  * Calls `reconcile` for every object that changes, never concurrently for one key. A reconcile starts only when the
- * sources reflect earlier writes, which it would otherwise repeat: all of the session's with `for`, and its key's with
- * `informer`. The option `independentKeys` overrides this.
+ * sources reflect the session's earlier writes, which it would otherwise repeat. See the option `independentKeys`.
  *
  * @example
  * ```ts
@@ -275,9 +276,10 @@ export class Controller<T extends KubeObject = KubeObject> extends Emitter<Contr
   }
 
   async #process(key: string, { signal, barrier }: Run): Promise<void> {
-    const { independentKeys = 'informer' in this.#options } = this.#options
+    const { independentKeys } = this.#options
     if (!independentKeys) {
-      await barrier.wait()
+      const isBounded = independentKeys === undefined && 'informer' in this.#options
+      await (isBounded ? barrier.waitUnlessStalled(STALLED_AFTER_MS) : barrier.wait())
       if (signal.aborted) return
       this.#queue.markClean(key)
     }

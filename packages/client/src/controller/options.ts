@@ -40,7 +40,8 @@ export interface CommonControllerOptions<T> extends SourceOptions<T> {
   readonly concurrency?: number
   /**
    * Lets a key wait only for the writes of its own last reconcile, instead of all the session's. This is faster, and
-   * safe if no reconcile reads what another key or caller writes. Default: false with `for`, true with `informer`.
+   * safe if no reconcile reads what another key or caller writes. Default false. If it is unset with `informer`, a key
+   * waits at most 900 ms for the writes of others, and then continues without them.
    */
   readonly independentKeys?: boolean
   /** Delays a key until its changes pause for this many milliseconds, but ten times as long at most. Default 0. */

@@ -1,4 +1,4 @@
-import { type Clock, delay } from '../lib/clock.ts'
+import { type Clock, delay, startTimer } from '../lib/clock.ts'
 import { messageOf } from '../lib/platform.ts'
 import { backoff } from '../retry/policy.ts'
 import type { ControllerRunOptions } from './options.ts'
@@ -15,6 +15,7 @@ export class WriteBarrier {
   readonly #options: ControllerRunOptions
   readonly #waiters: (() => void)[] = []
   #isDraining = false
+  #isStalled = false
 
   constructor(sources: readonly ControllerSource[], clock: Clock, options: ControllerRunOptions) {
     this.#sources = sources
@@ -36,6 +37,20 @@ export class WriteBarrier {
     return new Promise((resolve) => {
       this.#waiters.push(resolve)
       if (!this.#isDraining) void this.#drain()
+    })
+  }
+
+  /** Like {@link wait}, but gives up after `timeoutMs`. Later calls then return at once, until the sources catch up. */
+  async waitUnlessStalled(timeoutMs: number): Promise<void> {
+    if (this.#isStalled) return
+    await new Promise<void>((resolve) => {
+      const finish = (isStalled: boolean): void => {
+        cancelTimer()
+        this.#isStalled = isStalled
+        resolve()
+      }
+      const cancelTimer = startTimer(this.#clock, () => finish(true), timeoutMs)
+      void this.wait().then(() => finish(false))
     })
   }
 
