@@ -291,3 +291,18 @@ describe('MemoryKV', () => {
     })
   })
 })
+
+it.each([
+  [1, 100],
+  [10, 100],
+  [100, 10],
+])('watches a snapshot that began at revision %i in a store that began at %i', async (saved, initialRevision) => {
+  const source = setUp({ initialRevision: saved })
+  await source.put('/a/old')
+  const { kv, put, watch } = setUp({ initialRevision })
+  kv.restore(source.kv.snapshot())
+  const responses = watch()
+  await put('/a/new')
+  expect(responses).toMatchObject([{ type: 'events', revision: saved + 2 }])
+  if (saved > 1) expect(watch({ startRevision: saved })).toEqual([{ type: 'compacted', compactRevision: saved + 1 }])
+})

@@ -39,6 +39,7 @@ export interface MemoryKVSnapshot {
 interface SavedState extends MemoryKVSnapshot {
   readonly mvcc: unknown
   readonly leases: unknown
+  readonly firstWatchable: number
 }
 
 /**
@@ -52,7 +53,7 @@ export class MemoryKV implements KV {
   readonly #maxRequestBytes: number
   readonly #maxHistoryBytes: number
   /** A watch from before the initial revision resumes another store's history, so it must start over. */
-  readonly #firstWatchable: number
+  #firstWatchable: number
   readonly #mvcc: Mvcc
   readonly #leases: Leases
   readonly #watchers = new WatcherGroup()
@@ -225,7 +226,12 @@ export class MemoryKV implements KV {
 
   /** Copies everything. Cheap in memory: values are shared. */
   snapshot(): MemoryKVSnapshot {
-    const state: SavedState = { revision: this.revision, mvcc: this.#mvcc.save(), leases: this.#leases.save() }
+    const state: SavedState = {
+      revision: this.revision,
+      mvcc: this.#mvcc.save(),
+      leases: this.#leases.save(),
+      firstWatchable: this.#firstWatchable,
+    }
     return state
   }
 
@@ -263,6 +269,7 @@ export class MemoryKV implements KV {
     if (state?.mvcc === undefined) throw new TypeError(`${method}: expected a value from snapshot()`)
     this.#mvcc.load(state.mvcc)
     this.#leases.load(state.leases)
+    this.#firstWatchable = state.firstWatchable
     this.#undelivered.length = 0
     this.#delivered = this.#mvcc.revision
   }
