@@ -1,3 +1,4 @@
+import * as clientNode from '@kubernetes/client-node'
 import type { KubeConfig } from '@kubernetes/client-node'
 import { checkKubeConfig, majorVersion } from '../adapters/client-node/version.ts'
 import { KubeClient } from '../api/kube-client.ts'
@@ -16,7 +17,7 @@ import { ClientNodeCredentials } from './client-node-credentials.ts'
  * ```
  */
 export function connect(options: ConnectOptions = {}): KubeClient {
-  return connectWithDefaults(options, majorVersion())
+  return connectWithDefaults(options, majorVersion(clientNode.KubeConfig?.prototype))
 }
 
 /**

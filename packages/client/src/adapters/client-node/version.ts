@@ -17,7 +17,7 @@ export function checkKubeConfig(owner: string, kubeConfig: clientNode.KubeConfig
   if ('applyToRequest' in kubeConfig) throw unsupportedVersion(owner)
 }
 
-/** The major version of a KubeConfig's library. Default: that of the installed one. */
-export function majorVersion(kubeConfig: object | undefined = clientNode.KubeConfig?.prototype): 1 | 2 {
+/** The major version of the library that a KubeConfig, or its prototype, comes from. */
+export function majorVersion(kubeConfig: object | undefined): 1 | 2 {
   return 'createDispatcherOptions' in Object(kubeConfig) ? 2 : 1
 }
