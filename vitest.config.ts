@@ -5,8 +5,8 @@ import { SlowestFirstSequencer } from './test/setup/sequencer.ts'
 
 const conditions = ['@freshread/source']
 
-/** Tests that leave nothing behind in their process and do not look at its heap: they share it, with all they import. */
-const together = [
+/** Tests that leave no global state and do not measure the heap. They share a process and its imported modules. */
+const shared = [
   'packages/client/src/**/*.test.ts',
   'packages/core/src/!(storage)/**/!(memory).test.ts',
   'packages/core/src/storage/*.test.ts',
@@ -14,17 +14,30 @@ const together = [
   'packages/mock-server/src/server/{load/*,loopback-client,numbers-and-keys}.test.ts',
   'packages/mock-server/src/cli/*-flags.test.ts',
   'packages/mock-server/src/hosts/node/*.test.ts',
-  'packages/client/test/{axios-versions,guarantees,read-your-writes,real-server,today}.test.ts',
+  'packages/client/test/{axios-versions,cached-reads,connections,guarantees,read-your-writes,real-server,today}.test.ts',
   'packages/mock-server/src/cli/{program,progress}.test.ts',
-  'packages/mock-server/src/hosts/msw/match.test.ts',
-  'examples/{two-services,thundering-herd}/*.test.ts',
+  'packages/mock-server/src/hosts/{http,msw/match}.test.ts',
+  'packages/mock-server/test/fuzz.test.ts',
+  'examples/{demo,two-services,thundering-herd}/*.test.ts',
   'scripts/{layers,lint/*,packaging/*}.test.ts',
-  'test/{compatibility,conformance/oracle,conformance/engine}/**/*.test.ts',
-  'test/conformance/!(conformance).test.ts',
+  'test/{compatibility,consistency}/**/*.test.ts',
+  'test/conformance/*.test.ts',
+  'test/conformance/{engine,oracle,versions}/**/*.test.ts',
 ]
-/** Long, CPU-bound tests. Node runs them faster than Vite's module runner, which reads each import through a getter. */
-const native = ['test/consistency/**/*.test.ts', 'test/conformance/{conformance,versions/*}.test.ts']
+/** Tests that need Vite's module runner: to mock modules or their exports, for a simulated DOM, or to test the fixture. */
+const vite = [
+  'packages/**/*{happy-dom,jsdom}.test.ts',
+  'packages/client/test/{react,tanstack-query-5.0}.test.ts',
+  'packages/client/src/integrations/connect{,-defaults}.test.ts',
+  'packages/core/src/clock.test.ts',
+  'packages/mock-server/src/explore/hot-loop.test.ts',
+  'packages/mock-server/src/hosts/{vitest,msw/handlers-msw2}.test.ts',
+]
 const all = ['{packages,examples,test,scripts}/**/*.test.ts']
+const except = (patterns: readonly string[]): string[] => [...configDefaults.exclude, ...patterns]
+
+// Node loads TypeScript faster than Vite's module runner, which also reads each import through a getter.
+const native = { experimental: { viteModuleRunner: false, nodeLoader: false } }
 
 // Workers, and the programs that tests start, then compile each file once.
 process.env['NODE_COMPILE_CACHE'] ??= join(import.meta.dirname, 'node_modules/.cache/node')
@@ -36,20 +49,12 @@ export default defineConfig({
   },
   test: {
     projects: [
+      { extends: true, test: { name: 'shared', ...native, isolate: false, include: shared, exclude: except(vite) } },
       {
         extends: true,
-        test: {
-          name: 'native',
-          isolate: false,
-          include: native,
-          experimental: { viteModuleRunner: false, nodeLoader: false },
-        },
+        test: { name: 'isolated', ...native, include: all, exclude: except([...shared, ...vite]) },
       },
-      { extends: true, test: { name: 'together', isolate: false, include: together } },
-      {
-        extends: true,
-        test: { name: 'apart', include: all, exclude: [...configDefaults.exclude, ...together, ...native] },
-      },
+      { extends: true, test: { name: 'vite', include: vite } },
     ],
     sequence: { sequencer: SlowestFirstSequencer },
     setupFiles: ['./test/setup/properties.ts', './test/setup/fail-on-warnings.ts'],
