@@ -11,6 +11,10 @@ it.each([
   ['status.phase=', true],
   ['reason=a\\,b\\=c', true],
   ['spec.unschedulable=false', undefined],
+  ['spec.priority=0', undefined],
+  ['spec.replicas=0', false],
+  ['spec=x', undefined],
+  ['no operator', undefined],
   ['status.successful=1', undefined],
   ['status.successful=1,spec.nodeName=n2', false],
 ])('predicts %s as %s', (fieldSelector, expected) => {
@@ -20,4 +24,13 @@ it.each([
 it('does not read fields from another API version, or assume labels that a response omits', () => {
   expect(new Selector('v2', { fieldSelector: 'spec.nodeName=n1' }).matches(objectRef('a'), {}, object)).toBeUndefined()
   expect(new Selector('v1', { labelSelector: '!app' }).matches(objectRef('a'))).toBeUndefined()
+})
+
+it.each([
+  [{}, true, true],
+  [{ labelSelector: 'a=b c' }, false, undefined],
+  [{ fieldSelector: 'spec.nodeName=n1' }, false, undefined],
+])('%j is empty: %s, and predicts %s from labels alone', (selection, isEmpty, match) => {
+  const selector = new Selector('v1', selection)
+  expect([selector.isEmpty, selector.matches(objectRef('a'), {})]).toEqual([isEmpty, match])
 })

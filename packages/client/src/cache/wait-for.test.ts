@@ -1,8 +1,10 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { BASE, type Cluster, settle, startCluster } from '../../test/cluster.ts'
 import { clientOf } from '../../test/kube.ts'
+import { INITIAL_EVENTS_END, bookmark, item, manualServer, track } from '../../test/manual-server.ts'
+import { statusResponse } from '../../test/stub-client.ts'
 import { KubeClient } from '../api/kube-client.ts'
-import { hasCondition } from './object-state.ts'
+import { describeState, hasCondition } from './object-state.ts'
 import { rolloutStatusOf } from './rollout-status.ts'
 import { waitFor, waitForCondition, waitForDeletion, waitForJob, waitForRollout } from './wait-for.ts'
 
@@ -160,20 +162,172 @@ it('ignores a condition from an earlier generation', () => {
   ])
 })
 
+const replicas = (readyReplicas: number, updatedReplicas: number) => ({ readyReplicas, updatedReplicas })
+const daemons = (updatedNumberScheduled: number, numberAvailable: number) => ({
+  desiredNumberScheduled: 1,
+  updatedNumberScheduled,
+  numberAvailable,
+})
+const partition = (at: number) => ({ updateStrategy: { rollingUpdate: { partition: at } } })
+const progress = { type: 'Progressing', status: 'True', reason: 'NewReplicaSetAvailable' }
+const exceeded = { type: 'Progressing', status: 'False', reason: 'ProgressDeadlineExceeded' }
+
 it.each([
-  ['deployments', {}, { observedGeneration: 1, updatedReplicas: 2, availableReplicas: 2 }, 'progressing'],
-  ['deployments', {}, { replicas: 3, updatedReplicas: 2, availableReplicas: 3 }, 'progressing'],
-  ['statefulsets', { rollingUpdate: { partition: 1 } }, { readyReplicas: 2, updatedReplicas: 1 }, 'complete'],
-  ['statefulsets', { rollingUpdate: { partition: 0 } }, { readyReplicas: 2, updatedReplicas: 1 }, 'progressing'],
-  ['statefulsets', {}, { readyReplicas: 2, currentRevision: 'a', updateRevision: 'b' }, 'progressing'],
-  ['daemonsets', {}, { desiredNumberScheduled: 1, updatedNumberScheduled: 1 }, 'progressing'],
-  ['daemonsets', {}, { desiredNumberScheduled: 1, updatedNumberScheduled: 1, numberAvailable: 1 }, 'complete'],
-  ['daemonsets', { type: 'OnDelete' }, {}, 'failed'],
-])('judges %s with %j and %j as %s', (resource, updateStrategy, status, phase) => {
+  ['deployments', {}, { observedGeneration: 1 }, 'progressing: its controller has not observed the latest spec'],
+  ['deployments', {}, { updatedReplicas: 1 }, 'progressing: 1 of 2 replicas updated'],
+  ['deployments', { paused: true }, {}, 'progressing: 0 of 2 replicas updated, paused'],
+  [
+    'deployments',
+    {},
+    { replicas: 3, updatedReplicas: 2, availableReplicas: 3 },
+    'progressing: 1 of 3 replicas still old',
+  ],
+  ['deployments', { replicas: 0 }, { conditions: [progress, { ...exceeded, type: 'Other' }] }, 'complete: complete'],
+  [
+    'deployments',
+    {},
+    { conditions: [{ ...progress, type: 'Available' }, exceeded] },
+    'failed: it exceeded its progress deadline',
+  ],
+  ['statefulsets', {}, replicas(1, 2), 'progressing: 1 of 2 replicas ready'],
+  ['statefulsets', partition(1), replicas(2, 1), 'complete: complete'],
+  ['statefulsets', partition(0), replicas(2, 1), 'progressing: 1 of 2 replicas updated'],
+  [
+    'statefulsets',
+    {},
+    { ...replicas(2, 0), currentRevision: 'a', updateRevision: 'b' },
+    'progressing: 0 of 2 replicas updated',
+  ],
+  ['statefulsets', {}, { ...replicas(2, 0), currentRevision: 'a', updateRevision: 'a' }, 'complete: complete'],
+  ['daemonsets', {}, daemons(0, 1), 'progressing: 0 of 1 pods updated'],
+  ['daemonsets', {}, daemons(1, 0), 'progressing: 0 of 1 pods available'],
+  ['daemonsets', {}, daemons(1, 1), 'complete: complete'],
+  [
+    'daemonsets',
+    { updateStrategy: { type: 'OnDelete' } },
+    {},
+    'failed: the OnDelete strategy has no rollout to wait for',
+  ],
+])('judges %s with %j and %j as "%s"', (resource, spec, status, expected) => {
   const workload = {
     metadata: { generation: 2 },
-    spec: { replicas: 2, updateStrategy },
+    spec: { replicas: 2, ...spec },
     status: { observedGeneration: 2, ...status },
   }
-  expect(rolloutStatusOf(resource)(workload).phase).toBe(phase)
+  const { phase, detail } = rolloutStatusOf(resource)(workload)
+  expect(`${phase}: ${detail}`).toBe(expected)
+})
+
+it('treats an object without a status as not ready', () => {
+  expect([hasCondition({}, 'Ready', 'True'), rolloutStatusOf('deployments')({}).phase]).toEqual([false, 'progressing'])
+})
+
+it.each<[object, string]>([
+  [{}, 'it exists, with no phase or conditions'],
+  [{ metadata: { deletionTimestamp: 'now' } }, 'terminating, finalizers: none'],
+  [{ metadata: { deletionTimestamp: 'now', finalizers: ['a', 'b'] } }, 'terminating, finalizers: a, b'],
+  [{ status: { conditions: [null, exceeded] } }, 'Progressing=False: ProgressDeadlineExceeded'],
+  [
+    {
+      metadata: { generation: 2 },
+      status: { observedGeneration: 1, conditions: [{ type: 'Ready', status: 'True', message: 'up' }] },
+    },
+    'Ready=True: up: outdated',
+  ],
+  [
+    {
+      status: {
+        initContainerStatuses: [{ name: 'a', state: { waiting: { reason: 'ErrImagePull' } } }],
+        containerStatuses: [{ name: 'b', state: { waiting: {} } }, { name: 'c', state: {} }, { name: 'd' }],
+      },
+    },
+    'container a: ErrImagePull; container b: waiting',
+  ],
+])('describes %j as "%s"', (object, expected) => {
+  expect(describeState(object)).toBe(expected)
+})
+
+it('names bad input and the remedy', async () => {
+  const { kube, maps } = manualServer()
+  const jobs = kube.resource('batch/v1', 'jobs')
+  const typo = { timeout: 1 } as never
+  const calls: [() => unknown, string][] = [
+    [() => waitFor(maps, 'a', 'Ready' as never), 'condition must be a function'],
+    [() => waitFor(maps, 'a/b', Boolean), 'Invalid name "a/b"'],
+    [() => waitForCondition(maps, 'a', ''), 'expected a condition type'],
+    [() => waitForCondition(maps, 'a', {} as never), 'expected a condition type'],
+    [
+      () => waitForCondition(maps, 'a', 'Ready', { status: true as never }),
+      'waitForCondition: option "status" must be a string',
+    ],
+    [() => waitForDeletion(maps, 'a', typo), 'waitForDeletion: unknown option'],
+    [() => waitForRollout(maps, 'a', typo), 'waitForRollout: unknown option'],
+    [() => waitForRollout(maps, 'a'), 'expected deployments, statefulsets or daemonsets, got configmaps'],
+    [() => waitForJob(undefined as never, 'a'), 'expected a client for Jobs'],
+    [() => waitForJob(jobs, 'a', typo), 'waitForJob: unknown option'],
+  ]
+  for (const [call, message] of calls) await expect((async () => call())()).rejects.toThrow(message)
+})
+
+describe('against a manual server', () => {
+  it('ignores other objects from a server that ignores the field selector, and then closes its watch', async () => {
+    const { maps, clock, send, watches } = manualServer()
+    const found = waitFor(maps, 'a', Boolean)
+    await clock.step(0)
+    await send('BOOKMARK', bookmark(10, INITIAL_EVENTS_END))
+    await send('ADDED', item('b', 11))
+    await send('ADDED', item('a', 12))
+    expect([await found, watches.size]).toEqual([item('a', 12), 0])
+  })
+
+  it('needs one GET for an object that is already deleted', async () => {
+    const { maps, takeRequests } = manualServer()
+    await waitForDeletion(maps, 'a')
+    expect(takeRequests()).toEqual(['get'])
+  })
+
+  it.each([
+    ['deployments', waitForRollout, [], 'The rollout of ConfigMap default/a failed: it was deleted'],
+    ['jobs', waitForJob, [item('a', 9, { uid: 'new' })], 'ConfigMap default/a was deleted before its result was seen'],
+    [
+      'jobs',
+      waitForJob,
+      [{ ...item('a', 9), status: { conditions: [{ type: 'Failed', status: 'True' }] } }],
+      'Job default/a failed (Failed=True)',
+    ],
+  ])('ends a wait for %s when the watch shows a failure', async (resource, wait, items, message) => {
+    const { kube, clock, send } = manualServer([item('a', 5)])
+    const waiting = track(wait(kube.resource('apps/v1', resource, { namespace: 'default' }), 'a'))
+    await clock.step(0)
+    for (const object of items) await send('ADDED', object)
+    await send('BOOKMARK', bookmark(10, INITIAL_EVENTS_END))
+    expect(waiting.state).toBe(message)
+  })
+
+  it('checks the namespace of a missing object once, and names the last state and error', async () => {
+    const { maps, clock, send, overrides, takeRequests } = manualServer()
+    const waiting = track(waitFor(maps, 'a', () => false, { timeoutMs: 1000 }))
+    await clock.step(0)
+    await send('BOOKMARK', bookmark(10, INITIAL_EVENTS_END))
+    await send('ADDED', item('a', 11))
+    await send('DELETED', item('a', 12))
+    expect(takeRequests()).toEqual(['watch-list', 'get'])
+    overrides.set('watch', () => statusResponse(500, { message: 'failed' }))
+    await send('ERROR', { kind: 'Status', code: 503 })
+    await clock.step(500)
+    overrides.set('watch', () => new Promise(() => {})).set('watch-list', () => new Promise(() => {}))
+    await clock.step(500)
+    expect(waiting.state).toContain('ConfigMap default/a (not found; last error: failed')
+  })
+
+  it('does not blame a timeout on the failures of other requests', async () => {
+    const { kube, maps, clock, overrides } = manualServer()
+    for (const kind of ['get', 'list']) overrides.set(kind, () => statusResponse(500))
+    const waiting = track(waitFor(maps, 'a', Boolean, { timeoutMs: 10 }))
+    await clock.step(0)
+    const secrets = kube.resource('v1', 'secrets', { namespace: 'default' })
+    await Promise.allSettled([maps.in('other').get('a'), secrets.get('a'), maps.list().all()])
+    await clock.step(10)
+    expect(waiting.state).toBe('Timed out after 10 ms waiting for configmaps default/a (no response yet)')
+  })
 })
