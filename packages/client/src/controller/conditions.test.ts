@@ -23,3 +23,8 @@ it('removeCondition removes one type', () => {
   expect([removeCondition(object, 'A'), removeCondition(object, 'A')]).toEqual([true, false])
   expect([findCondition(object, 'A'), isConditionTrue(object, 'B')]).toEqual([undefined, true])
 })
+
+it.each([undefined, {}, { status: {} }, { status: { conditions: [{ type: 'A', status: 'False' }] } }])(
+  'isConditionTrue is false for %j',
+  (object) => expect(isConditionTrue(object, 'A')).toBe(false),
+)

@@ -24,3 +24,17 @@ it.each([
   const child = setControllerReference(object('a'), object('child'))
   expect(() => setControllerReference(owner, child)).toThrow(message)
 })
+
+it.each([
+  [{ apiVersion: 'example.com/v2' }, 1],
+  [{ apiVersion: 'other.com/v1' }, 2],
+  [{ kind: 'Blog' }, 2],
+])('identifies an owner by group, kind and name: with %j there are %i', (type, count) => {
+  const child = setOwnerReference({ ...object('a'), ...type }, setOwnerReference(object('a'), object('child')))
+  expect(child.metadata?.ownerReferences).toHaveLength(count)
+})
+
+it('lets a cluster-scoped owner control an object that has no metadata yet', () => {
+  const child = setControllerReference<KubeObject>(object('a', { namespace: undefined }), {})
+  expect(child.metadata?.ownerReferences).toMatchObject([{ name: 'a' }])
+})

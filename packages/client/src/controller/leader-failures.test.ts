@@ -1,0 +1,164 @@
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { notFound, track } from '../../test/manual-server.ts'
+import { statusResponse, stubClient } from '../../test/stub-client.ts'
+import { type LeaderElectionOptions, LeaderElector, type Lease } from './leader-election.ts'
+
+/** A candidate `a` before a server that stores one Lease, unless `fail` returns a response. */
+function setUp(options: Partial<LeaderElectionOptions> = {}, lease?: Lease) {
+  const server = { lease, fail: (_method: string): Response | Promise<Response> | undefined => undefined }
+  const { kube, clock, requests, warnings } = stubClient(async (_, request) => {
+    const failure = server.fail(request.method)
+    if (failure) return failure
+    if (request.method !== 'GET') server.lease = (await request.json()) as Lease
+    return server.lease ? Response.json(server.lease) : notFound('l')
+  })
+  const leases = kube.resource<Lease>('coordination.k8s.io/v1', 'leases', { namespace: 'default' })
+  const elector = new LeaderElector(leases, { name: 'l', identity: 'a', ...options })
+  const abort = new AbortController()
+  onTestFinished(() => abort.abort())
+  const lost: Error[] = []
+  const untilLost = (signal: AbortSignal) =>
+    new Promise((resolve) => signal.addEventListener('abort', () => resolve(lost.push(signal.reason as Error))))
+  const start = async (work: (signal: AbortSignal) => unknown = untilLost) => {
+    const running = track(elector.run(work, { signal: abort.signal }))
+    await clock.step(0)
+    return running
+  }
+  const stop = async (stepMs = 0) => {
+    abort.abort(new Error('stopped'))
+    await clock.step(stepMs)
+  }
+  const takeMethods = () => requests.splice(0).map(({ method }) => method)
+  return { server, clock, warnings, elector, lost, untilLost, start, stop, takeMethods }
+}
+
+const heldBy = (holderIdentity: string): Lease => ({
+  metadata: { name: 'l' },
+  spec: { holderIdentity, leaseDurationSeconds: 15 },
+})
+
+it('renews without reading, announces itself once, and keeps the lease when it stops', async () => {
+  const { elector, server, clock, start, stop, takeMethods } = setUp()
+  const leaders = [elector.leader]
+  elector.on('new-leader', (identity) => leaders.push(identity))
+  await start()
+  await clock.step(4000)
+  await stop()
+  expect([takeMethods(), leaders]).toEqual([
+    ['GET', 'POST', 'PUT', 'PUT'],
+    ['', 'a'],
+  ])
+  expect(server.lease).toMatchObject({ kind: 'Lease', spec: { holderIdentity: 'a', leaseTransitions: 0 } })
+})
+
+it('acquires a Lease that has no spec', async () => {
+  const { elector, server, start } = setUp({}, { metadata: { name: 'l' } })
+  await start()
+  expect([elector.isLeader, server.lease?.spec?.leaseTransitions]).toEqual([true, 1])
+})
+
+describe('losing the lease', () => {
+  it('to another candidate names it, and releases nothing', async () => {
+    const { server, clock, lost, start, takeMethods } = setUp({ releaseOnCancel: true })
+    await start()
+    server.lease = heldBy('b')
+    server.fail = (method) => (method === 'PUT' ? statusResponse(409) : undefined)
+    await clock.step(2000)
+    expect(lost).toMatchObject([
+      { message: 'a is no longer the leader: b has taken the lease', cause: expect.any(Error) },
+    ])
+    expect(takeMethods().slice(2)).toEqual(['PUT', 'GET', 'GET'])
+  })
+
+  it('to a silent server takes 12 seconds, and warns once', async () => {
+    const { elector, server, clock, lost, warnings, start } = setUp()
+    await start()
+    server.fail = (method) => (method === 'PUT' ? statusResponse(500) : new Promise(() => {}))
+    await clock.step(11_999)
+    expect([elector.isLeader, lost]).toEqual([true, []])
+    await clock.step(1)
+    expect([elector.isLeader, lost[0]?.message]).toEqual([
+      false,
+      expect.stringContaining('waiting for a renewal of Lease l'),
+    ])
+    expect(warnings).toEqual([
+      'FreshRead: a request for Lease l failed: Timed out after 5000 ms waiting for Lease default/l',
+    ])
+  })
+})
+
+it('warns once for each series of failures, and not of a lost race', async () => {
+  const { server, clock, warnings, start } = setUp()
+  server.fail = (method) => (method === 'POST' ? statusResponse(409) : undefined)
+  await start()
+  server.lease = heldBy('b')
+  const counts = [warnings.length]
+  for (const code of [403, 403, 0, 403]) {
+    server.fail = () => (code ? statusResponse(code) : undefined)
+    await clock.step(3200)
+    counts.push(warnings.length)
+  }
+  expect(counts).toEqual([0, 1, 1, 1, 2])
+})
+
+it.each<[string, (reason: unknown) => unknown, string]>([
+  ['the reason', (reason) => reason, 'resolved'],
+  ['an error that the reason caused', (cause) => new Error('aborted', { cause }), 'resolved'],
+  ['another error', () => new Error('failed'), 'failed'],
+])('when work is stopped and throws %s, run() ends as "%s"', async (_, toError, state) => {
+  const { start, stop, untilLost } = setUp()
+  const running = await start(async (signal) => {
+    await untilLost(signal)
+    throw toError(signal.reason)
+  })
+  await stop()
+  expect(running.state).toBe(state)
+})
+
+describe('releaseOnCancel', () => {
+  it.each([
+    [403, 1, 'a request for Lease l failed: The server responded with 403'],
+    [500, 8, 'waiting for the release of Lease l (The server responded with 500'],
+  ])('gives up on %i after %i attempts', async (code, attempts, warning) => {
+    const { server, warnings, start, stop, takeMethods } = setUp({ releaseOnCancel: true })
+    const running = await start()
+    server.fail = () => statusResponse(code)
+    takeMethods()
+    await stop(10_000)
+    expect([running.state, takeMethods().length, warnings]).toEqual([
+      'resolved',
+      attempts,
+      [expect.stringContaining(warning)],
+    ])
+  })
+
+  it('sends nothing if the candidate never wrote', async () => {
+    const { start, stop, takeMethods } = setUp({ releaseOnCancel: true }, heldBy('b'))
+    await start()
+    await stop()
+    expect(takeMethods()).toEqual(['GET'])
+  })
+
+  it('accepts that the Lease was deleted', async () => {
+    const { server, warnings, start, stop } = setUp({ releaseOnCancel: true })
+    const running = await start()
+    server.lease = undefined
+    await stop()
+    expect([running.state, server.lease, warnings]).toEqual(['resolved', undefined, []])
+  })
+})
+
+it('names bad input, and only warns of an unknown option', async () => {
+  expect(() => new LeaderElector(undefined as never, { name: 'l', identity: 'a' })).toThrow('expected kube.resource(')
+  expect(() => setUp({ name: 'a/b' })).toThrow('Invalid name')
+  expect(() => setUp({ leaseDurationMs: 2 ** 31 * 1000 })).toThrow('must be a number up to 2147483647000')
+  expect(() => setUp({ renewDeadlineMs: 2400 })).toThrow('greater than 1.2 times retryPeriodMs')
+  expect(() => setUp({ releaseOnCancel: 1 as never })).toThrow(
+    'LeaderElector: option "releaseOnCancel" must be a boolean',
+  )
+  const { warnings, start } = setUp({ retryPeriodMs: undefined, retryPeriod: 1 } as never)
+  expect(warnings).toEqual([expect.stringContaining('did you mean "retryPeriodMs"')])
+  expect((await start('work' as never)).state).toContain('expected a function')
+  await start()
+  expect((await start()).state).toContain('already running')
+})
