@@ -17,6 +17,11 @@ describe('classify', () => {
     expect(outcome(504, body, { 'retry-after': '2' })).toEqual({ kind: 'behind', hintMs: 2000 })
   })
 
+  it('ignores the message of a 4xx, and a retryAfterSeconds of 0', () => {
+    expect(outcome(403, status({ message: 'Too large resource version' }))).toEqual({ kind: 'failed' })
+    expect(outcome(429, status({ details: { retryAfterSeconds: 0 } }))).toEqual({ kind: 'throttled' })
+  })
+
   it('knows a 504 whose cause has only a message', () => {
     const body = status({ details: { causes: [{ message: 'Too large resource version' }] } })
     expect(outcome(504, body)).toEqual({ kind: 'storage-behind' })
@@ -71,6 +76,11 @@ describe('classify', () => {
     ['Wed, 31 Dec 2025 00:00:00 GMT', undefined, 0],
     ['Thursday, 01-Jan-26 00:00:07 GMT', undefined, 7000],
     ['Thu Jan  1 00:00:07 2026', undefined, 7000],
+    ['12.25', undefined, 12_250],
+    ['x12.5', undefined, 1000],
+    ['12.5x', undefined, 1000],
+    ['on Thu Jan  1 00:00:07 2026', undefined, 1000],
+    ['Thu, 01 Jan 2026 00:00:07 GMT-0100', undefined, 1000],
     ['3, Thu, 01 Jan 2026 00:00:07 GMT', undefined, 7000],
   ])('takes Retry-After: %s with %s in the body for %i ms', (header, retryAfterSeconds, hintMs) => {
     const body = retryAfterSeconds === undefined ? undefined : status({ details: { retryAfterSeconds } })

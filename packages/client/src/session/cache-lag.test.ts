@@ -3,6 +3,7 @@ import { LIST_NOT_YET, NOT_YET, STORAGE_BEHIND, type Scripted, configMap, config
 import { LIST, OBJECT, PINNED_GET, PINNED_LIST, setup, write, after } from '../../test/scripted-session.ts'
 import { triesOf } from './exchange.ts'
 import { FreshReadSession } from './fresh-read-session.ts'
+import { CacheLag } from './cache-lag.ts'
 
 describe('ResourceVersionTooLarge', () => {
   it('is waited out once on a GET, which is then read unpinned', async () => {
@@ -255,5 +256,27 @@ describe('timing', () => {
     const session = new FreshReadSession({ maxWaitMs: 3000, warn })
     session.checkTimeout(100)
     expect(warn).toHaveBeenCalledOnce()
+  })
+})
+
+describe('CacheLag', () => {
+  it.each([
+    ['Retry-After', 20_000, 23_000, 8000, 31_000],
+    ['the length of the outage', 30_000, 33_000, 1000, 56_000],
+    ['a minute at most', 200_000, 203_000, 1000, 263_000],
+  ])('probes again after %s', (_, sentAt, now, retryAfterMs, probeAt) => {
+    const lag = new CacheLag()
+    if (sentAt > 20_000) lag.recordTimeout('7', 10_000, 13_000, 1000)
+    lag.recordTimeout('7', sentAt, now, retryAfterMs)
+    expect([probeAt - 1, probeAt, probeAt].map((time) => lag.admit('7', time))).toEqual([false, true, false])
+  })
+
+  it('remembers the lowest missed version until a read reaches it', () => {
+    const lag = new CacheLag()
+    for (const version of ['7', '9']) lag.recordTimeout(version, 0, 3000, 1000)
+    lag.recordSuccess('6')
+    expect(lag.isBehind('7')).toBe(true)
+    lag.recordSuccess('7')
+    expect(lag.isBehind('9')).toBe(false)
   })
 })

@@ -95,3 +95,85 @@ it("reads and changes the session's pins through knowledge", () => {
   knowledge.clear()
   expect(knowledge.servers.size).toBe(0)
 })
+
+it('exposes scopes, pending lists and rewinds through knowledge', () => {
+  const session = new (class extends FreshReadSession {})()
+  const knowledge = session['knowledge']
+  const [request, list] = [parseRequest('GET', OBJECT), parseRequest('GET', LIST)]
+  const start = knowledge.moment(request)
+  expect(start).toStrictEqual({ at: knowledge.time, version: undefined, uid: undefined })
+  knowledge.saw(request, { resourceVersion: '7' })
+  expect(knowledge.place([BASE, 'configmaps', 'default', 'a'])[0].version).toBe('7')
+  expect(knowledge.place(['other', 'pods'])).toEqual([{ parts: new Map() }, { parts: new Map() }])
+  const onRead = knowledge.handedOut(list)
+  expect(knowledge.moment(list).needed).toBe('')
+  onRead()
+  knowledge.saw(list, { resourceVersion: '9' }, knowledge.moment(list))
+  const neededAfter = (version: string) => [knowledge.wasBehind(list, version), knowledge.moment(list).needed]
+  expect([neededAfter('7'), neededAfter('9')]).toEqual([
+    [false, '9'],
+    [true, ''],
+  ])
+  expect([9, 8].map((found) => knowledge.isRewound(list, '9', found))).toEqual([false, true])
+  knowledge.saw(request, { resourceVersion: '10' }, start)
+  expect(session.exportPins().servers).toEqual({ [BASE]: { configmaps: '!' } })
+})
+
+it("translates the wall-clock times of a resource's lag", () => {
+  const clock = Object.assign(new FakeClock(50_000), { monotonic: () => 1000 })
+  const knowledge = new (class extends FreshReadSession {})({ clock })['knowledge']
+  const lagOf = () => knowledge.lagOf(parseRequest('GET', OBJECT))
+  const lag = lagOf()
+  lag.refusesPins = true
+  expect([lagOf().refusesPins, lag.refused('7', 50_000, 1000), lag.refused('7', 50_000, 1000)]).toEqual([
+    true,
+    false,
+    true,
+  ])
+  expect([lag.isExpected(undefined, 50_000), lag.isExpected('7', 50_999), lag.isExpected('7', 51_000)]).toEqual([
+    false,
+    true,
+    false,
+  ])
+  lag.answered('7')
+  expect(lag.isExpected('7', 51_000)).toBe(false)
+})
+
+it('drops the pin through plan, and marks the reads that are current', async () => {
+  const plans = new Set<string>()
+  class Logged extends FreshReadSession {
+    protected override plan(call: Call, needed?: string) {
+      const plan = super.plan(call, needed)
+      plans.add(`${call.request.verb} at "${plan.resourceVersion}": ${plan.isCurrent}`)
+      return plan
+    }
+  }
+  expect(await writeAndRead(Logged, NOT_YET, NOT_YET)).toEqual([
+    '?resourceVersion=7',
+    '?resourceVersion=7',
+    '',
+    '?limit=1',
+  ])
+  expect([...plans]).toEqual(['create at "": true', 'get at "7": false', 'get at "": true'])
+})
+
+it('keeps the deadline through run, which returns an abort as a result', async () => {
+  const results: unknown[] = []
+  class Audited extends FreshReadSession {
+    protected override async run(call: Call) {
+      const result = await super.run(call)
+      results.push([result.status, call.tries.length, result.error])
+      return result
+    }
+  }
+  const clock = new FakeClock()
+  const fetch = wrapFetch(scriptedFetch(clock, [{ status: 503 }]).fetch, new Audited({ clock, maxWaitMs: 400 }))
+  await after(clock, 1000, fetch(OBJECT))
+  const stop = new AbortController()
+  clock.setTimeout(() => stop.abort('left'), 100)
+  await expect(after(clock, 100, fetch(OBJECT, { signal: stop.signal }))).rejects.toBe('left')
+  expect(results).toEqual([
+    [503, 2, undefined],
+    [503, 1, 'left'],
+  ])
+})

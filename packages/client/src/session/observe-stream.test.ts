@@ -85,3 +85,25 @@ it('keeps only the start of a huge watch event, and reports one whose metadata c
     listener.transform(`${JSON.stringify({ object })}\n`)
   expect(seen).toEqual(['77', 'unreadable', '5'])
 })
+
+it.each([typed, untyped])('finds the version of a list that arrives as strings', (list) => {
+  const versions: unknown[] = []
+  const listener = observeList(({ resourceVersion }) => versions.push(resourceVersion))
+  for (const chunk of JSON.stringify(list).match(/.{1,30}/g)!) listener.transform(chunk)
+  listener.flush()
+  expect(versions).toEqual(['77'])
+})
+
+it.each(['string', 'bytes'])('keeps only the ends of a list of %s', (kind) => {
+  const padding = 'x'.repeat(5000)
+  const text = JSON.stringify({ padding, metadata: { resourceVersion: '77', continue: padding } })
+  const results: unknown[] = []
+  const listener = observeList(
+    (found) => results.push(found),
+    () => results.push('unreadable'),
+  )
+  for (const chunk of text.match(/.{1,3000}/g)!)
+    listener.transform(kind === 'string' ? chunk : new TextEncoder().encode(chunk))
+  listener.flush()
+  expect(results).toEqual(['unreadable'])
+})
