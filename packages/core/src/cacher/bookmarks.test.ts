@@ -73,3 +73,15 @@ describe('BookmarkTimeBuckets', () => {
     expect(pop(buckets)).toEqual(['past'])
   })
 })
+
+it('reports when the next bookmark is due, and returns the earliest watcher first', async () => {
+  const clock = new FakeClock(10_000)
+  const buckets = new BookmarkTimeBuckets(clock)
+  const [late, early, earliest] = [5500, 3500, 2500].map((ms) => ({ ms, nextBookmarkTime: (now: number) => now + ms }))
+  for (const watcher of [late!, early!, earliest!]) buckets.add(watcher)
+  expect(buckets.nextDueAt).toBe(12_000)
+  buckets.delete(earliest!)
+  expect(buckets.nextDueAt).toBe(13_000)
+  await clock.step(5000)
+  expect([buckets.popExpired(), buckets.nextDueAt]).toEqual([[early, late], Infinity])
+})

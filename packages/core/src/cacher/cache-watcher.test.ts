@@ -2,11 +2,12 @@ import { describe, expect, it } from 'vitest'
 import { cacherMetrics } from './metrics.ts'
 import { MetricsRegistry } from '../metrics/registry.ts'
 import { FakeClock } from '../testing/fake-clock.ts'
+import { FeatureGates } from '../features/feature-gates.ts'
 import { CacheWatcher, type CacheWatcherOptions } from './cache-watcher.ts'
 import { changeFor, type ElementFilter } from './convert.ts'
 import { WatchCacheEvent, type ChangeType, type StoreElement } from './event.ts'
 import { StateInterval, type WatchCacheInterval } from './interval.ts'
-import { brief, element } from './test-support.ts'
+import { brief, drain, element } from './test-support.ts'
 
 const everything: ElementFilter = () => true
 const labelled: ElementFilter = ({ labels }) => labels?.app === 'x'
@@ -303,4 +304,75 @@ describe('CacheWatcher', () => {
     }
     expect(w.stopped).toBe(true)
   })
+})
+
+it('keeps the order and ends only after its backlog, whenever the client reads', () => {
+  const { watcher: w, send } = watcher({ size: 40 })
+  const versions = Array.from({ length: 130 }, (_, index) => index + 1)
+  const received = []
+  for (const version of versions) {
+    expect(send(added(version))).not.toBe('blocked')
+    if (version > 75) received.push(w.poll())
+  }
+  w.forget(true)
+  expect(w.ended).toBe(false)
+  received.push(...drain(w))
+  expect(received.map((one) => one && 'object' in one && one.object.resourceVersion)).toEqual(versions)
+  expect(w.ended).toBe(true)
+})
+
+it('notifies a reader of a bookmark and of a drained end, but not from within its own poll', () => {
+  const { watcher: w, send } = watcher({ size: 1 })
+  let notified = 0
+  w.onReadable = () => notified++
+  w.offerBookmark(1)
+  expect(notified).toBe(1)
+  for (const version of [2, 3]) send(added(version))
+  w.offerBookmark(4)
+  expect([brief(w), notified]).toEqual([['BOOKMARK 1', 'ADDED o2 2', 'ADDED o3 3'], 1])
+  w.forget(true)
+  expect([w.ended, notified]).toEqual([true, 2])
+})
+
+it('drops a bookmark that is not newer than its replayed events', () => {
+  const replayed = [added(5)]
+  const { watcher: w } = watcher({ interval: { resourceVersion: 1, next: () => replayed.shift() } as never })
+  for (const version of [4, 5, 6]) w.offerBookmark(version)
+  expect(brief(w)).toEqual(['ADDED o5 5', 'BOOKMARK 6'])
+})
+
+it.each([
+  ['1.37', { storage_to_cache: 1, cache_to_watcher: 14, total: 15 }],
+  [
+    '1.38',
+    { storage_to_cache: 1, cacher_queue_latency: 2, watcher_queue_latency: 4, watcher_to_client_handler: 8, total: 15 },
+  ],
+])('measures the stages of a queued event as Kubernetes %s does', async (emulatedVersion, seconds) => {
+  const registry = new MetricsRegistry()
+  const metrics = cacherMetrics(registry, { group: '', resource: 'pods' }, new FeatureGates({ emulatedVersion }))
+  const { watcher: w, clock, send } = watcher({ size: 1, metrics })
+  for (const version of [1, 2]) w.offerBookmark(version)
+  const queued = new WatchCacheEvent('ADDED', element('a', 3), undefined, 3, clock.now() - 3000, clock.now() - 2000)
+  queued.index = 0
+  send(queued)
+  for (const ms of [4000, 8000]) {
+    await clock.step(ms)
+    w.poll()
+  }
+  const sums = registry.toText().matchAll(/dispatch_duration_seconds_sum.*stage="(\w+)"\} (\d+)/g)
+  expect(Object.fromEntries(Array.from(sums, ([, stage, sum]) => [stage, Number(sum)]))).toEqual(seconds)
+})
+
+it('reports room only once a full input queue has some', () => {
+  const { watcher: w, send } = watcher({ size: 1 })
+  let rooms = 0
+  w.onRoom = () => rooms++
+  for (const version of [1, 2, 3]) send(added(version))
+  expect([brief(w).length, rooms]).toEqual([3, 1])
+})
+
+it('sends the awaited bookmark at its own version, and later only newer ones', () => {
+  const { watcher: w } = watcher({ requiredResourceVersion: 5, bookmarkAfterResourceVersion: 4 })
+  for (const version of [4, 5, 5, 6]) w.offerBookmark(version)
+  expect(brief(w)).toEqual(['END 5', 'BOOKMARK 6'])
 })

@@ -2,6 +2,7 @@ import { afterEach, describe, expect, it } from 'vitest'
 import { cacherMetrics } from './metrics.ts'
 import { MetricsRegistry } from '../metrics/registry.ts'
 import { FakeClock } from '../testing/fake-clock.ts'
+import type { CacheWatcher } from './cache-watcher.ts'
 import { Dispatcher } from './dispatcher.ts'
 import { WatchCacheEvent } from './event.ts'
 import { brief, configMap, element, keyOf, setup, watchOptions, type Setup } from './test-support.ts'
@@ -9,7 +10,7 @@ import { IndexedWatchers } from './watchers.ts'
 import { yieldMacrotask } from '../clock.ts'
 
 let at: Setup
-afterEach(() => at.close())
+afterEach(() => at?.close())
 
 const watch = (rv = '1', options = {}) => at.delegator.watch('/configmaps/t1', watchOptions(rv, options))
 
@@ -227,5 +228,72 @@ describe('Dispatcher', () => {
       expect(versions[0]).toBeGreaterThan(2 + (round % 4))
       watcher.stop()
     }
+  })
+})
+
+describe('Dispatcher, blocked by a watcher', () => {
+  /** A dispatcher with a full budget, whose only watcher has room once `room.isFree`. */
+  async function blocked() {
+    const clock = new FakeClock()
+    const room = { isFree: false }
+    const log: string[] = []
+    const watcher = {
+      filter: () => true,
+      offer: () => (room.isFree ? 'delivered' : 'blocked'),
+      forget: () => void log.push('ended'),
+    } as unknown as CacheWatcher
+    const watchers = new IndexedWatchers()
+    watchers.add(watcher, { scope: { namespace: '', name: '' }, triggerValue: undefined, selection: '' })
+    const metrics = cacherMetrics(new MetricsRegistry(), { group: '', resource: 'configmaps' })
+    const onBookmarks = (version: number) => void log.push(`bookmark ${version}`)
+    const dispatcher = new Dispatcher({ clock, metrics, watchers, onBookmarks, queueSize: 2 })
+    await clock.step(2000)
+    const send = async (version: number) => {
+      dispatcher.event(new WatchCacheEvent('ADDED', element('a', version), undefined, version, 0, 0))
+      await clock.step(0)
+    }
+    const makeRoom = async () => {
+      room.isFree = true
+      watcher.onRoom?.()
+      await clock.step(0)
+      room.isFree = false
+    }
+    await send(5)
+    return { clock, dispatcher, log, send, makeRoom }
+  }
+
+  it('is full at its queue size, and reaches the queued versions afterwards', async () => {
+    const { dispatcher, log, makeRoom } = await blocked()
+    dispatcher.progress(5)
+    expect(dispatcher.isFull).toBe(false)
+    dispatcher.progress(7)
+    expect(dispatcher.isFull).toBe(true)
+    await makeRoom()
+    dispatcher.bookmarks()
+    expect([dispatcher.isFull, log]).toEqual([false, ['bookmark 7']])
+  })
+
+  it('keeps the unused part of its budget for the next wait', async () => {
+    const { clock, log, send, makeRoom } = await blocked()
+    await clock.step(40)
+    await makeRoom()
+    expect(clock.pendingTimers).toBe(0)
+    await send(6)
+    await clock.step(61)
+    expect(log).toEqual([])
+    await clock.step(1)
+    expect(log).toEqual(['ended'])
+  })
+
+  it.each([
+    ['goes on', () => {}, ['bookmark 5']],
+    ['is refilled', (dispatcher: Dispatcher) => dispatcher.replaced(20), ['bookmark 20']],
+    ['closes', (dispatcher: Dispatcher) => dispatcher.close(), []],
+  ])('sends the right bookmark if the cache %s meanwhile', async (_, meanwhile, expected) => {
+    const { dispatcher, log, makeRoom } = await blocked()
+    meanwhile(dispatcher)
+    dispatcher.bookmarks()
+    await makeRoom()
+    expect(log).toEqual(expected)
   })
 })

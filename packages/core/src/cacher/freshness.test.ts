@@ -291,3 +291,34 @@ describe('Freshness', () => {
     expect(freshness.waiting).toBe(0)
   })
 })
+
+describe('a crowd of waiters', () => {
+  it('is released in order of arrival, 256 in each turn of the event loop', async () => {
+    const freshness = new Freshness({ clock: new FakeClock() })
+    const released: number[] = []
+    const arrivals = Array.from({ length: 600 }, (_, index) => index)
+    for (const index of arrivals) void freshness.waitUntilFresh(5)!.then(() => released.push(index))
+    freshness.advance(5)
+    const counts = new Set<number>()
+    for (await Promise.resolve(); released.length < 600; await yieldMacrotask()) counts.add(released.length)
+    expect([[...counts], released]).toEqual([[256, 512], arrivals])
+  })
+
+  it('times out with the version that each one requested', async () => {
+    const clock = new FakeClock()
+    const freshness = new Freshness({ clock })
+    const results = Promise.allSettled([5, 5, 6].map(async (version) => freshness.waitUntilFresh(version)))
+    expect(clock.pendingTimers).toBe(1)
+    await clock.step(3000)
+    expect(await results).toMatchObject(
+      [5, 5, 6].map((version) => ({ reason: { message: expect.stringContaining(`: ${version},`) } })),
+    )
+  })
+
+  it('is rejected with the error that close() receives', async () => {
+    const freshness = new Freshness({ clock: new FakeClock() })
+    const waiting = freshness.waitUntilFresh(5)
+    freshness.close(new Error('closed'))
+    await expect(waiting).rejects.toThrow('closed')
+  })
+})

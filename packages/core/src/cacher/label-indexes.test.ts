@@ -72,3 +72,48 @@ it('has all that a selector matches, whatever changes', () => {
     { numRuns: 30 },
   )
 })
+
+describe('WatchCacheStorage.indexed', () => {
+  function filled(count: number, labelsOf: (index: number) => Record<string, string>) {
+    const storage = new WatchCacheStorage({ snapshots: false })
+    storage.replace(
+      Array.from({ length: count }, (_, index) => element(nameOf(index), 1, { labels: labelsOf(index) })),
+      1,
+    )
+    const find = (selector: string) =>
+      storage.indexed('/configmaps/', new SelectionPredicate({ label: LabelSelector.parse(selector) }))?.elements.size
+    return { storage, find, findTwice: (selector: string) => [find(selector), find(selector)][1] }
+  }
+
+  it.each([
+    [249, 1, 'app=a', undefined],
+    [250, 125, 'app=a', 125],
+    [250, 126, 'app=a', undefined],
+    [250, 1, 'app!=b', undefined],
+  ])('of %i objects, %i of them labelled, narrows %s to %s', (count, labelled, selector, size) => {
+    expect(filled(count, (index) => ({ app: index < labelled ? 'a' : 'b' })).findTwice(selector)).toBe(size)
+  })
+
+  it('keeps eight indexes at most, and empties them with the cache', () => {
+    const { storage, find, findTwice } = filled(250, (index) => (index === 0 ? { l0: 'a' } : {}))
+    expect(Array.from({ length: 9 }, (_, index) => findTwice(`l${index}=a`))).toEqual([
+      1,
+      ...Array(7).fill(0),
+      undefined,
+    ])
+    storage.replace(
+      Array.from({ length: 250 }, (_, index) => element(nameOf(index), 2)),
+      2,
+    )
+    expect(find('l0=a')).toBe(0)
+  })
+
+  it.each([
+    [99, 0],
+    [100, undefined],
+  ])('remembers a label across %i others: %s', (others, size) => {
+    const { find } = filled(250, () => ({}))
+    for (let index = 0; index <= others; index++) find(`l${index}=a`)
+    expect(find('l0=a')).toBe(size)
+  })
+})

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import { setup } from './test-support.ts'
 import { cacherMetrics } from './metrics.ts'
+import { FeatureGates } from '../features/feature-gates.ts'
 import { MetricsRegistry } from '../metrics/registry.ts'
 
 const gr = { group: 'apps', resource: 'deployments' }
@@ -48,4 +49,44 @@ it('shows a version by its last fifteen digits', async () => {
   at.delegator.cacher.watchCache.updateResourceVersion(1e15 + 7)
   expect(at.metrics.toText()).toContain('apiserver_watch_cache_resource_version{group="",resource="configmaps"} 7\n')
   await at.close()
+})
+
+it("exposes every series under upstream's name, with a description", () => {
+  const registry = new MetricsRegistry()
+  const metrics = cacherMetrics(registry, gr, new FeatureGates({ emulatedVersion: '1.38' }))
+  const { eventsReceived, eventsDispatched, initializations, initializationErrors, initEvents } = metrics
+  const { capacityIncrease, capacityDecrease, terminatedWatchers, filteredEvents } = metrics
+  const { current, total, skippedEvents } = metrics.stalls!
+  const counters = [eventsReceived, eventsDispatched, initializations, initializationErrors, initEvents]
+  for (const counter of [...counters, capacityIncrease, capacityDecrease, terminatedWatchers, filteredEvents])
+    counter.inc()
+  for (const gauge of [metrics.resourceVersion, metrics.capacity, metrics.shardedWatches, current]) gauge.set(1)
+  for (const histogram of [metrics.readWait, metrics.initializationDuration, metrics.dispatchDuration.total])
+    histogram.observe(1)
+  for (const counter of [total, skippedEvents]) counter.inc()
+  metrics.consistentRead(true, 'false')
+  metrics.consistencyCheck('success')
+  const described = Array.from(registry.toText().matchAll(/^# HELP (\w+) \[\w+\] \w/gm), ([, name]) => name)
+  expect(described.sort()).toEqual([
+    'apiserver_init_events_total',
+    'apiserver_storage_consistency_checks_total',
+    'apiserver_terminated_watchers_total',
+    'apiserver_watch_cache_consistent_read_total',
+    'apiserver_watch_cache_events_dispatched_total',
+    'apiserver_watch_cache_events_received_total',
+    'apiserver_watch_cache_initialization_duration_seconds',
+    'apiserver_watch_cache_initialization_errors_total',
+    'apiserver_watch_cache_initializations_total',
+    'apiserver_watch_cache_read_wait_seconds',
+    'apiserver_watch_cache_resource_version',
+    'apiserver_watch_cache_stalled_watchers',
+    'apiserver_watch_cache_watcher_skipped_events_total',
+    'apiserver_watch_cache_watcher_stalls_total',
+    'apiserver_watch_events_dispatch_duration_seconds',
+    'apiserver_watch_filtered_events_total',
+    'apiserver_watch_shards_total',
+    'watch_cache_capacity',
+    'watch_cache_capacity_decrease_total',
+    'watch_cache_capacity_increase_total',
+  ])
 })

@@ -11,6 +11,7 @@ import { KVError } from '../storage/kv.ts'
 import type { Watch, WatchEvent } from '../storage/storage.ts'
 import { StoreWatch } from '../storage/store-watch.ts'
 import { FakeClock } from '../testing/fake-clock.ts'
+import type { CacheBeginning } from './cacher-options.ts'
 import type { ListedState, ListerWatcher, ReflectorWatchOptions } from './lister-watcher.ts'
 import { Reflector } from './reflector.ts'
 import { stored } from './test-support.ts'
@@ -67,8 +68,8 @@ function newReflector(options: { watchList?: boolean } = {}) {
     random: () => 0,
   })
   const outcome: { done: boolean; error?: Error } = { done: false }
-  const start = (): void =>
-    void reflector.listAndWatch(controller.signal).then(
+  const start = (beginning?: CacheBeginning): void =>
+    void reflector.listAndWatch(controller.signal, beginning).then(
       () => (outcome.done = true),
       (error: Error) => Object.assign(outcome, { done: true, error }),
     )
@@ -267,4 +268,98 @@ describe('Reflector', () => {
     expect(at.outcome).toEqual({ done: true })
     expect(at.asked).toEqual([])
   })
+})
+
+describe('Reflector, once it has a state', () => {
+  async function listed(...watches: (Pushed | Error)[]) {
+    const at = newReflector({ watchList: false })
+    at.lists.push({ items: [], resourceVersion: 4 })
+    at.watches.push(...watches)
+    at.start()
+    await at.clock.step(0)
+    return at
+  }
+
+  it.each([
+    ['a 429', newTooManyRequests('busy', 1), 2],
+    ['unavailable storage', new KVError('unavailable', 'down'), 2],
+    ['closed storage', new KVError('closed', 'closed'), 1],
+    ['another error', Object.assign(new Error('failed'), { code: 'unavailable' }), 1],
+  ])('retries opening its watch only after a transient error: %s', async (_, error, attempts) => {
+    const at = await listed(error)
+    await at.clock.step(800)
+    expect(at.asked.slice(1)).toEqual(Array(attempts).fill('watch 4'))
+    expect(at.outcome).toEqual({ done: attempts === 1 })
+  })
+
+  it.each([
+    [999, true],
+    [1000, false],
+  ])('gives up on a watch that ends empty after %i ms: %s', async (ms, done) => {
+    const watch = newWatch()
+    const at = await listed(watch)
+    await at.clock.step(ms)
+    watch.end()
+    await at.clock.step(0)
+    expect(at.outcome).toEqual({ done })
+  })
+
+  it('applies a bookmark of the current revision although the dispatcher is full', async () => {
+    const watch = newWatch()
+    const at = await listed(watch)
+    watch.push(added('a', 5))
+    at.backpressure.isFull = true
+    for (const resourceVersion of [5, 6]) watch.push({ type: 'BOOKMARK', resourceVersion, initialEventsEnd: false })
+    expect(at.log.slice(1)).toEqual(['ADDED a 5', 'at 5', 'at 5'])
+  })
+})
+
+it('Reflector applies deletions and ignores plain bookmarks among the initial events', async () => {
+  const at = newReflector()
+  const watch = newWatch()
+  at.watches.push(watch)
+  const plain = { ...end(3), initialEventsEnd: false }
+  for (const event of [added('a', 2), plain, added('b', 4), { ...added('a', 5), type: 'DELETED' }, end(5)]) {
+    watch.push(event as WatchEvent)
+  }
+  at.start()
+  await at.clock.step(0)
+  expect(at.log).toEqual(['replace b 5'])
+})
+
+it.each([
+  [[2, 3, 4], 4, ['ADDED o2 2', 'ADDED o3 3', 'ADDED o4 4']],
+  [[2, 3, 4], 5, ['ADDED o2 2', 'ADDED o3 3', 'ADDED o4 4', 'at 5']],
+  [[], 1, []],
+])(
+  'Reflector starts from the objects %j at %i without a list, and skips their events',
+  async (versions, reached, log) => {
+    const at = newReflector()
+    const watch = newWatch()
+    at.watches.push(watch)
+    for (const version of [...versions, 6]) watch.push(added(`o${version}`, version))
+    at.start({ listed: 1, created: versions.map((rv) => stored(`o${rv}`, rv)), createdAt: 0, reached, watched: 1 })
+    await at.clock.step(0)
+    expect([at.log, at.asked]).toEqual([['replace  1', ...log, 'ADDED o6 6', 'at 6'], ['watch 1']])
+  },
+)
+
+it.each([true, false])('Reflector ends quietly when it is aborted while filling (watchList: %s)', async (watchList) => {
+  const at = newReflector({ watchList })
+  at.watches.push(new Error('aborted'))
+  at.start()
+  at.abort()
+  await at.clock.step(0)
+  expect([at.outcome, at.asked.length]).toEqual([{ done: true }, 1])
+})
+
+it('Reflector closes a watch that opens after the abort, without applying it', async () => {
+  const at = newReflector({ watchList: false })
+  const watch = newWatch()
+  watch.push(added('a', 2))
+  at.watches.push(watch)
+  at.start({ listed: 1, created: [], createdAt: 0, reached: 1, watched: 1 })
+  at.abort()
+  await at.clock.step(0)
+  expect([at.outcome, at.log, watch.ended]).toEqual([{ done: true }, ['replace  1'], true])
 })

@@ -141,3 +141,21 @@ it('hashes as Go does', () => {
   hash.write('default/pod/2')
   expect(hash.toString()).toBe('86bf3a5e80d1c5cb')
 })
+
+it('aborts a check in flight on stop, reports nothing and schedules no other', async () => {
+  const { clock, checker: running, storage, statuses, errors } = checker([{ rv: '5', items: [] }], [])
+  const reasons: unknown[] = []
+  storage.getList = (_key, { signal }) =>
+    new Promise((_, reject) =>
+      signal!.addEventListener('abort', () => (reasons.push(signal!.reason), reject(signal!.reason))),
+    )
+  await clock.step(1.25 * consistencyCheckPeriod)
+  running.stop()
+  await clock.step(0)
+  expect([reasons, statuses, errors, clock.pendingTimers]).toEqual([
+    [new Error('the consistency checker is stopped')],
+    [],
+    [],
+    0,
+  ])
+})
