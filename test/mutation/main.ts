@@ -1,11 +1,10 @@
 // Runs Stryker on a seeded random sample of mutants, and fails if the tests detect less than 90% of them.
-//   pnpm mutation [--seed 1] [--size 100] [--tests GLOB] [FILE OR FOLDER...]
+//   pnpm mutation [--seed 1] [--size 100] [--concurrency 1] [--tests GLOB] [FILE OR FOLDER...]
 // Stryker edits the sampled files in place and restores them at the end. Do not use the checkout meanwhile.
 import { globSync } from 'node:fs'
-import { relative } from 'node:path'
 import { Stryker } from '@stryker-mutator/core'
 import { readOptions } from '../../scripts/options.ts'
-import { shuffledMutants, type Mutant } from './sample.ts'
+import { describeMutant, rangeOf, shuffledMutants, type Mutant } from './sample.ts'
 
 const SOURCES = ['packages/client/src/{session,retry,cache,controller}', 'packages/core/src/{cacher,delegator}']
 const TEST_CODE = /\.test\.ts$|test-support\.ts$/
@@ -16,10 +15,13 @@ const { values, positionals } = readOptions({
   options: {
     seed: { type: 'string', default: '1' },
     size: { type: 'string', default: '100' },
+    concurrency: { type: 'string', default: '1' },
     tests: { type: 'string' },
   },
 })
-if (!/^[1-9]\d*$/.test(values.size)) throw new Error(`--size must be a positive integer: ${values.size}`)
+for (const name of ['size', 'concurrency'] as const) {
+  if (!/^[1-9]\d*$/.test(values[name])) throw new Error(`--${name} must be a positive integer: ${values[name]}`)
+}
 const paths = positionals.length > 0 ? positionals : SOURCES
 const files = globSync(paths.map((path) => (path.endsWith('.ts') ? path : `${path}/**/*.ts`)))
 const mutants = await shuffledMutants(files.filter((file) => !TEST_CODE.test(file)).sort(), values.seed)
@@ -28,10 +30,13 @@ if (mutants.length === 0)
 const sample = mutants.slice(0, Number(values.size))
 
 if (values.tests !== undefined) process.env['FRESHREAD_MUTATION_TESTS'] = values.tests
+process.env['FRESHREAD_MUTATION_SAMPLE'] = sample.map(describeMutant).join('\n')
 const results = await new Stryker({
   mutate: sample.map(rangeOf),
   testRunner: 'vitest',
-  plugins: [import.meta.resolve('@stryker-mutator/vitest-runner')],
+  plugins: [import.meta.resolve('@stryker-mutator/vitest-runner'), import.meta.resolve('./skip-unsampled.ts')],
+  checkers: ['skip-unsampled'],
+  concurrency: Number(values.concurrency),
   vitest: { configFile: 'test/mutation/vitest.config.ts', pool: 'forks', related: false },
   // In a copy of the checkout, the workspace's links would still lead to the unchanged packages.
   inPlace: true,
@@ -41,21 +46,21 @@ const results = await new Stryker({
   timeoutMS: 60_000,
 }).runMutationTest()
 
-// Stryker also tests the mutants nested in a sampled range. Counting them would favour large blocks.
-const statuses = new Map(results.map((result) => [describe(result), result.status]))
-const missed = sample.map(describe).filter((mutant) => !['Killed', 'Timeout'].includes(statuses.get(mutant) ?? ''))
-for (const mutant of missed.sort()) console.log(`${statuses.get(mutant) ?? 'Not run'}: ${mutant}`)
-const percent = 100 - (100 * missed.length) / sample.length
+const resultOf = new Map(results.map((result) => [describeMutant(result), result]))
+const isDetected = (mutant: Mutant): boolean =>
+  ['Killed', 'Timeout'].includes(resultOf.get(describeMutant(mutant))?.status ?? '')
+
+// The reason shows whether the mutant failed a test, or a busy machine did.
+const lines = sample.map(describeMutant).map((mutant) => {
+  const { status = 'Not run', statusReason = '' } = resultOf.get(mutant) ?? {}
+  return `${status}: ${mutant}${statusReason.replace(/^(.{1,120}).*(\n.*)*/, '\n    $1')}`
+})
+console.log(lines.sort().join('\n'))
+for (const [name, part] of Map.groupBy(sample, ({ fileName }) => fileName.split('/src/')[0])) {
+  console.log(`${name}: ${part.filter(isDetected).length} of ${part.length}`)
+}
+const percent = (100 * sample.filter(isDetected).length) / sample.length
 console.log(
   `Detected ${percent.toFixed(1)}% of ${sample.length} mutants, drawn from ${mutants.length} with seed ${values.seed}`,
 )
 if (percent < TARGET_PERCENT) process.exitCode = 1
-
-/** The `mutate` option counts columns from 0. */
-function rangeOf({ fileName, location: { start, end } }: Mutant): string {
-  return `${relative('.', fileName)}:${start.line}:${start.column - 1}-${end.line}:${end.column - 1}`
-}
-
-function describe(mutant: Mutant): string {
-  return `${rangeOf(mutant)} -> ${mutant.replacement.replaceAll(/\s+/g, ' ')}`
-}

@@ -1,5 +1,6 @@
 import { hash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
+import { relative } from 'node:path'
 import { Instrumenter } from '@stryker-mutator/instrumenter'
 
 interface Position {
@@ -22,13 +23,22 @@ export async function shuffledMutants(files: readonly string[], seed: string): P
   const options = { plugins: null, excludedMutations: [], ignorers: [] }
   const { mutants } = await new Instrumenter(silent).instrument(sources, options)
   return mutants
-    .map(({ id, fileName, location: { start, end }, replacement }) => ({
-      fileName,
-      location: { start: oneBased(start), end: oneBased(end) },
-      replacement,
-      rank: hash('sha256', `${seed} ${id}`),
-    }))
+    .map((mutant) => ({ ...withOneBasedLocation(mutant), rank: hash('sha256', `${seed} ${mutant.id}`) }))
     .sort((a, b) => (a.rank < b.rank ? -1 : 1))
+}
+
+/** Converts a mutant of the instrumenter, which counts from 0. */
+export function withOneBasedLocation({ fileName, location: { start, end }, replacement }: Mutant): Mutant {
+  return { fileName, location: { start: oneBased(start), end: oneBased(end) }, replacement }
+}
+
+/** The `mutate` option counts columns from 0. */
+export function rangeOf({ fileName, location: { start, end } }: Mutant): string {
+  return `${relative('.', fileName)}:${start.line}:${start.column - 1}-${end.line}:${end.column - 1}`
+}
+
+export function describeMutant(mutant: Mutant): string {
+  return `${rangeOf(mutant)} -> ${mutant.replacement.replaceAll(/\s+/g, ' ')}`
 }
 
 function oneBased({ line, column }: Position): Position {

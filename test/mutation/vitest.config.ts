@@ -1,8 +1,31 @@
-import { defineConfig } from 'vitest/config'
+import { globSync } from 'node:fs'
+import { matchesGlob } from 'node:path'
+import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config'
+import { BaseSequencer, type TestSpecification } from 'vitest/node'
 import config from '../../vitest.config.ts'
 
-const tests = process.env['FRESHREAD_MUTATION_TESTS'] ?? 'packages/{client,core}/**/*.test.ts'
-const { projects: _projects, ...options } = config.test ?? {}
+const UNIT_TEST = /\/src\/(session|retry|cache|controller|cacher|delegator)\//
+const selected = globSync(process.env['FRESHREAD_MUTATION_TESTS'] ?? 'packages/{client,core}/{src,test}/**/*.test.ts')
 
-// One project with isolated files, so that the effects of one mutant do not reach the next.
-export default defineConfig({ ...config, test: { ...options, include: [tests] } })
+/** A mutant's run ends at the first failure, so the slow suites run only for mutants that the unit tests miss. */
+class UnitTestsFirstSequencer extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const rank = ({ moduleId, project }: TestSpecification): number =>
+      project.config.isolate ? 2 : UNIT_TEST.test(moduleId) ? 0 : 1
+    return files.toSorted((a, b) => rank(a) - rank(b))
+  }
+}
+
+// Files share a process as they do in `pnpm test`. Each mutant gets new processes.
+const projects = (config.test!.projects as TestProjectInlineConfiguration[]).map((project) => ({
+  ...project,
+  test: {
+    ...project.test,
+    include: selected.filter((file) => project.test!.include!.some((glob) => matchesGlob(file, glob))),
+  },
+}))
+
+export default defineConfig({
+  ...config,
+  test: { ...config.test, projects, sequence: { sequencer: UnitTestsFirstSequencer } },
+})

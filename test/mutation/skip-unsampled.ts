@@ -1,0 +1,17 @@
+// A Stryker plugin. Stryker selects mutants by source range, which also includes those nested in a sampled one.
+import { describeMutant, withOneBasedLocation, type Mutant } from './sample.ts'
+
+const sample = new Set(process.env['FRESHREAD_MUTATION_SAMPLE']?.split('\n'))
+
+function checkOne(mutant: Mutant): object {
+  const isSampled = sample.has(describeMutant(withOneBasedLocation(mutant)))
+  return isSampled ? { status: 'passed' } : { status: 'compileError', reason: 'Not in the sample' }
+}
+
+const checker = {
+  init: async (): Promise<void> => {},
+  check: async (mutants: readonly (Mutant & { readonly id: string })[]): Promise<object> =>
+    Object.fromEntries(mutants.map((mutant) => [mutant.id, checkOne(mutant)])),
+}
+
+export const strykerPlugins: readonly object[] = [{ kind: 'Checker', name: 'skip-unsampled', factory: () => checker }]
