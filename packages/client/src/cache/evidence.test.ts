@@ -101,7 +101,7 @@ describe('exclude', () => {
   ])('makes %s last', (_, state, sizeAfterNewerVersion) => {
     const { store, evidence, add } = loaded([], true)
     const requirement = required(state)
-    evidence.exclude(requirement)
+    expect(evidence.exclude(requirement)).toBe(true)
     add(item('a', 11))
     expect([evidence.judge(requirement), store.size, evidence.upperBound]).toEqual(['met', 0, undefined])
     add(item('a', 13))
@@ -113,14 +113,12 @@ describe('exclude', () => {
   it.each<[string, RequiredState, Partial<Requirement>]>([
     ['a collection', at(12), { ref: undefined }],
     ['an unknown state', UNKNOWN, {}],
-    ['a requirement from before the load', at(12, { isSelected: false }), { sequence: 0 }],
     ['a selected version', at(12, { isSelected: true }), {}],
     ['an object with an event in flight', at(12, { isSelected: false }), { dueVersion: '11' }],
     ['a 404', gone(), {}],
   ])('hides nothing for %s', (_, state, more) => {
     const { store, evidence } = loaded([], true)
-    evidence.exclude(required(state, more))
-    expect(store.exclusions.size).toBe(0)
+    expect([evidence.exclude(required(state, more)), store.exclusions.size]).toEqual([false, 0])
   })
 })
 

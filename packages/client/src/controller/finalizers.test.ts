@@ -9,9 +9,7 @@ const deleting = { deletionTimestamp: '2026-01-01T00:00:00Z' }
 
 function setUp(stored: KubeObject[]) {
   const server = manualServer(stored)
-  server.overrides.set('write', async (request) =>
-    Response.json(item('a', 11, ((await request.json()) as KubeObject).metadata)),
-  )
+  server.overrides.set('write', () => Response.json(item('a', 11, ours)))
   const stop = new AbortController()
   const handlers = { apply: vi.fn(async () => {}), cleanup: vi.fn(async () => {}) }
   const reconciler = withFinalizer(server.maps, OURS, handlers)
