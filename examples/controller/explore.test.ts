@@ -29,7 +29,7 @@ test('a Website gets a listing that never outlives it, whatever fails', { timeou
     },
     always: async (server) => expect(await missingListings(server)).toBeGreaterThanOrEqual(0),
     eventually: async (server) => expect(await missingListings(server)).toBe(0),
-    hotLoopLimit: 3000, // fails a reconcile that keeps triggering itself
+    hotLoopLimit: 100, // fails a reconcile that keeps triggering itself
     schedules: { limit: 40 }, // omit for a thorough search
   })
 })

@@ -61,5 +61,5 @@ test('reports a name that is taken', async () => {
 
   const response = await post('/settings/theme', {})
 
-  expect([response.status, await response.json()]).toEqual([409, { reason: 'AlreadyExists' }])
+  expect([response.status, await response.json()]).toMatchObject([409, { reason: 'AlreadyExists' }])
 })

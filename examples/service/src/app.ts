@@ -27,6 +27,6 @@ export async function createApp(kube: KubeClient, cache: KubeCache): Promise<Exp
 }
 
 const reportKubeError: ErrorRequestHandler = (error, _request, response, next) => {
-  if (isKubeError(error)) response.status(error.code).json({ reason: error.reason })
+  if (isKubeError(error)) response.status(error.code).json({ reason: error.reason, message: error.message })
   else next(error)
 }

@@ -40,8 +40,9 @@ export interface CommonControllerOptions<T> extends SourceOptions<T> {
   readonly concurrency?: number
   /**
    * Lets a key wait only for the writes of its own last reconcile, instead of all the session's. This is faster, and
-   * safe if no reconcile reads what another key or caller writes. Default false. If it is unset with `informer`, a key
-   * waits at most 900 ms for the writes of others, and then continues without them.
+   * safe if no reconcile reads what another key or caller writes. With `false`, a key waits for all of them.
+   *
+   * Default: `false` with `for`. With `informer`, a key waits for the writes of others for at most 900 ms.
    */
   readonly independentKeys?: boolean
   /** Delays a key until its changes pause for this many milliseconds, but ten times as long at most. Default 0. */

@@ -86,7 +86,7 @@ export interface ExploreOptions {
    * - It still updates an object more than once per second after 1,000 requests, and stops when those updates cause no
    *   watch events. A debounced loop does that, but so does a heartbeat that its own watch event arms.
    *
-   * By default the limit is 3,000 and only the second kind fails. The others cause a warning, and the run goes on.
+   * If it is unset, only the second kind fails, at 3,000 changes. The others cause a warning, and the run continues.
    * With `outsideMs`, only the first kind is found.
    */
   readonly hotLoopLimit?: number
