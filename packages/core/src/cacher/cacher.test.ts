@@ -12,7 +12,7 @@ import { brief, configMap, keyOf, listOptions, names, setup, watchOptions, type 
 import { defaultNamespaceScopedAttributes } from '../storage/selection-predicate.ts'
 
 let at: Setup
-afterEach(() => at.close())
+afterEach(() => at?.close())
 
 const watch = (rv: string, options = {}) => at.delegator.watch('/configmaps/t1', watchOptions(rv, options))
 const list = (rv = '', match = '', selector = {}) =>
