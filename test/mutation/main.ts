@@ -47,8 +47,12 @@ const results = await new Stryker({
 }).runMutationTest()
 
 const resultOf = new Map(results.map((result) => [describeMutant(result), result]))
-const isDetected = (mutant: Mutant): boolean =>
-  ['Killed', 'Timeout'].includes(resultOf.get(describeMutant(mutant))?.status ?? '')
+
+/** A Timeout has a reason if Stryker found an endless loop. Without one, a busy machine may have caused it. */
+function isDetected(mutant: Mutant): boolean {
+  const { status, statusReason } = resultOf.get(describeMutant(mutant)) ?? {}
+  return status === 'Killed' || (status === 'Timeout' && Boolean(statusReason))
+}
 
 // The reason shows whether the mutant failed a test, or a busy machine did.
 const lines = sample.map(describeMutant).map((mutant) => {
