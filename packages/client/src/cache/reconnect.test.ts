@@ -405,3 +405,11 @@ it('reports a transform that returns something other than an object', async () =
   const { errors } = await manualServer([item('a', 5)]).follow({ transform: () => 'a' as never })
   expect(errors).toEqual([expect.stringContaining('"transform" must be synchronous, and return an object')])
 })
+
+it('does not pass bookmarks to the transform', async () => {
+  const server = manualServer()
+  const transform = vi.fn()
+  const { informer } = await server.follow({ transform })
+  await server.send('BOOKMARK', bookmark(11))
+  expect([informer.store.resourceVersion, transform.mock.calls]).toEqual(['11', []])
+})

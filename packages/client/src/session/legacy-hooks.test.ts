@@ -177,3 +177,16 @@ it('keeps the deadline through run, which returns an abort as a result', async (
     [503, 1, 'left'],
   ])
 })
+
+it('gives run the outcome that dropped the pin, after a single attempt too', async () => {
+  const reasons: unknown[] = []
+  class Audited extends FreshReadSession {
+    protected override async run(call: Call) {
+      const result = await super.run(call)
+      reasons.push(call.unpinned)
+      return result
+    }
+  }
+  await writeAndRead(Audited, { status: 400 })
+  expect(reasons).toEqual([undefined, 'rejected'])
+})

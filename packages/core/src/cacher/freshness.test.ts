@@ -319,6 +319,6 @@ describe('a crowd of waiters', () => {
     const freshness = new Freshness({ clock: new FakeClock() })
     const waiting = freshness.waitUntilFresh(5)
     freshness.close(new Error('closed'))
-    await expect(waiting).rejects.toThrow('closed')
+    await expect(waiting).rejects.toHaveProperty('message', 'closed')
   })
 })
