@@ -36,8 +36,8 @@ const vite = [
 const all = ['{packages,examples,test,scripts}/**/*.test.ts']
 const except = (patterns: readonly string[]): string[] => [...configDefaults.exclude, ...patterns]
 
-// Node loads TypeScript faster than Vite's module runner, which also reads each import through a getter.
-const native = { experimental: { viteModuleRunner: false, nodeLoader: false } }
+// Node loads TypeScript faster than Vite's module runner, which also reads each import through a getter. Node 20 cannot.
+const native = process.features.typescript ? { experimental: { viteModuleRunner: false, nodeLoader: false } } : {}
 
 // Workers, and the programs that tests start, then compile each file once.
 process.env['NODE_COMPILE_CACHE'] ??= join(import.meta.dirname, 'node_modules/.cache/node')
