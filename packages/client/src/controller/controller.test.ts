@@ -295,7 +295,6 @@ describe("the session's earlier writes", () => {
   it('gives each of 200 keys the next free number', async () => {
     const numbers = new Set<number>()
     const { controller, informer } = await start({
-      independentKeys: false,
       async reconcile(key) {
         if (!key.startsWith('parent/')) return
         numbers.add(informer.store.size)
@@ -312,7 +311,6 @@ describe("the session's earlier writes", () => {
     await run(maps.create(map('a')))
     const seen: number[] = []
     const { controller, informer } = await start({
-      independentKeys: false,
       filter: () => false,
       reconcile: async () => void seen.push(Number(informer.store.get('a', 'default')?.data?.['n'])),
     })
@@ -327,10 +325,7 @@ describe("the session's earlier writes", () => {
 
   it('stops during the wait without starting the reconcile', async () => {
     const keys: string[] = []
-    const { controller, running } = await start({
-      independentKeys: false,
-      reconcile: async (key) => void keys.push(key),
-    })
+    const { controller, running } = await start({ reconcile: async (key) => void keys.push(key) })
     cluster.kube.control.freeze()
     await run(maps.create(map('a')))
     controller.enqueue('x/y')
