@@ -61,5 +61,6 @@ test('reports a name that is taken', async () => {
 
   const response = await post('/settings/theme', {})
 
-  expect([response.status, await response.json()]).toMatchObject([409, { reason: 'AlreadyExists' }])
+  const body = { reason: 'AlreadyExists', message: expect.stringContaining('already exists') }
+  expect([response.status, await response.json()]).toEqual([409, body])
 })
