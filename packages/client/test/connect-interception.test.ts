@@ -10,6 +10,7 @@ import { parse } from 'yaml'
 import { systemClock } from '../src/lib/clock.ts'
 import { type ConnectOptions, connect } from '../src/node.ts'
 import { HttpClient } from '../src/node/http/http-client.ts'
+import { KUBECTL_PROFILE } from '../src/node/profile.ts'
 import { socksProxy } from './kubeconfig/proxies.ts'
 
 afterEach(() => vi.unstubAllEnvs())
@@ -48,7 +49,7 @@ it('setupKubeServer keeps writes off earlier HTTP/2 connections', async () => {
   const configMaps = configMapsOf(real.kubeconfig)
   await configMaps.create({ metadata: { name: 'a' } })
   // makeKubeClient() has these settings.
-  const client = new HttpClient({ tls: { rejectUnauthorized: false }, useProxyVariables: false }, systemClock)
+  const client = new HttpClient({ tls: { rejectUnauthorized: false }, profile: { ...KUBECTL_PROFILE, useProxyVariables: false } }, systemClock)
   const post = () => client.fetch({ url: new URL('/api/v1/namespaces', real.url), method: 'POST', headers: {} })
   await (await post()).text()
 

@@ -7,8 +7,8 @@ import { parseRequest } from '../protocol/request-path.ts'
 import { FreshReadSession } from '../session/fresh-read-session.ts'
 import { type ApplyOptions, applyManifests } from './apply-manifests.ts'
 import { sessionOptions } from './call-options.ts'
-import { Credentials, type HeaderValues, type HeadersProvider } from './credentials.ts'
 import { Discovery } from './discovery.ts'
+import { HeaderSource, type HeaderValues, type HeadersProvider } from './header-source.ts'
 import type { CallOptions, KubeRequest, KubeSender } from './kube-request.ts'
 import { explainOmittedNamespace } from './missing-namespace.ts'
 import { ResourceClient } from './resource-client.ts'
@@ -90,7 +90,7 @@ export class KubeClient implements KubeSender {
     this.#transport = new Transport({
       baseURL,
       session,
-      credentials: new Credentials(given.headers ?? {}),
+      headerSource: new HeaderSource(given.headers ?? {}),
       fetch: fetch ? wrapFetch(fetch as Fetch, session) : session.fetch,
       webSocket: given.webSocket ?? globalWebSocket,
       watchTransport: given.watchTransport ?? 'fetch',

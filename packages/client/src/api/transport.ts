@@ -11,7 +11,7 @@ import { baseUrl } from '../protocol/request-path.ts'
 import type { FreshReadSession } from '../session/fresh-read-session.ts'
 import { sessionOptions } from './call-options.ts'
 import { trackStream } from './connection-limit.ts'
-import type { Credentials } from './credentials.ts'
+import type { HeaderSource } from './header-source.ts'
 import { KubeError, excerpt, isNotFound, responseError } from './kube-error.ts'
 import type { CallOptions, KubeRequest } from './kube-request.ts'
 import { requestTarget } from './paths.ts'
@@ -21,7 +21,7 @@ import { HandshakeError, type WebSocketConnection, type WebSocketFactory, connec
 interface TransportOptions {
   readonly baseURL: string
   readonly session: FreshReadSession
-  readonly credentials: Credentials
+  readonly headerSource: HeaderSource
   /** Sends through the session. */
   readonly fetch: Fetch
   readonly webSocket: WebSocketFactory
@@ -47,11 +47,11 @@ export class Transport {
   }
 
   get cluster(): string | undefined {
-    const { baseURL, session, credentials } = this.#options
+    const { baseURL, session, headerSource } = this.#options
     return selectCluster(
       session.options.cluster,
       `${baseURL}/api/v1/pods`,
-      new Map(Object.entries(credentials.current)),
+      new Map(Object.entries(headerSource.current)),
     )
   }
 
@@ -84,10 +84,10 @@ export class Transport {
     callerSignal?: AbortSignal,
   ): Promise<WebSocketConnection> {
     const signal = standardSignal(callerSignal)
-    const { baseURL, credentials, webSocket, fetch, session } = this.#options
+    const { baseURL, headerSource, webSocket, fetch, session } = this.#options
     const { clock } = session.options
     const url = baseURL + requestTarget(request)
-    return credentials.use(signal, async (headers) => {
+    return headerSource.use(signal, async (headers) => {
       try {
         return await connectWebSocket(webSocket, { url: new URL(url, baseUrl()), protocols, headers, signal, clock })
       } catch (error) {
@@ -106,7 +106,7 @@ export class Transport {
     options: CallOptions,
     read: (response: Response) => Promise<T>,
   ): Promise<T> {
-    const { baseURL, session, credentials } = this.#options
+    const { baseURL, session, headerSource } = this.#options
     const { method, path, accept = 'application/json', contentType = 'application/json' } = request
     const url = baseURL + requestTarget(request)
     const freshRead = sessionOptions(options)
@@ -114,7 +114,7 @@ export class Transport {
 
     const exchange = async (signal: AbortSignal | undefined): Promise<T> => {
       const body = request.body === undefined ? undefined : await this.#encodeBody(request, signal)
-      return credentials.use(signal, async (headers) => {
+      return headerSource.use(signal, async (headers) => {
         const response = await fetch(url, {
           method,
           headers: { ...headers, accept, ...(body !== undefined && { 'content-type': contentType }) },

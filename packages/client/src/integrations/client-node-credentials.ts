@@ -1,9 +1,9 @@
 import type { RequestOptions } from 'node:https'
 import type { KubeConfig } from '@kubernetes/client-node'
 import { discardCachedToken, hasCustomAuthenticator } from '../adapters/client-node/internals.ts'
-import { majorVersion } from '../adapters/client-node/version.ts'
 import { abortable } from '../lib/deadline.ts'
-import type { CredentialSource, Credentials } from '../node/connection.ts'
+import type { CredentialSource, Credentials } from '../node/authenticated-client.ts'
+import type { ConnectionProfile } from '../node/profile.ts'
 
 const TLS_OPTIONS = ['ca', 'cert', 'key', 'pfx', 'passphrase', 'rejectUnauthorized', 'servername']
 
@@ -12,9 +12,11 @@ export class ClientNodeCredentials implements CredentialSource {
   readonly server: string
   readonly #kubeConfig: KubeConfig
   readonly #initialContext: KubeConfig
+  readonly #profile: ConnectionProfile
   #runningPlugin: Promise<Credentials> | undefined
 
-  constructor(kubeConfig: KubeConfig, server: string) {
+  constructor(kubeConfig: KubeConfig, server: string, profile: ConnectionProfile) {
+    this.#profile = profile
     this.#kubeConfig = kubeConfig
     this.server = server
     this.#initialContext = Object.create(kubeConfig, {
@@ -29,9 +31,9 @@ export class ClientNodeCredentials implements CredentialSource {
 
   load(signal?: AbortSignal): Promise<Credentials> {
     const config = this.#configForServer()
-    if (!config.getCurrentUser()?.exec) return abortable(readCredentials(config), signal)
+    if (!config.getCurrentUser()?.exec) return abortable(readCredentials(config, this.#profile), signal)
     // client-node would start the plugin once for each concurrent request.
-    this.#runningPlugin ??= readCredentials(config).finally(() => (this.#runningPlugin = undefined))
+    this.#runningPlugin ??= readCredentials(config, this.#profile).finally(() => (this.#runningPlugin = undefined))
     return abortable(this.#runningPlugin, signal)
   }
 
@@ -47,7 +49,7 @@ export class ClientNodeCredentials implements CredentialSource {
   }
 }
 
-async function readCredentials(kubeConfig: KubeConfig): Promise<Credentials> {
+async function readCredentials(kubeConfig: KubeConfig, profile: ConnectionProfile): Promise<Credentials> {
   const cluster = kubeConfig.getCurrentCluster()!
   const options: RequestOptions = {}
   await kubeConfig.applyToHTTPSOptions(options)
@@ -55,13 +57,7 @@ async function readCredentials(kubeConfig: KubeConfig): Promise<Credentials> {
   const tls = Object.entries(options).filter(([name, value]) => TLS_OPTIONS.includes(name) && value !== undefined)
   return {
     headers: Object.fromEntries(new Headers({ ...basicAuth, ...(options.headers as Record<string, string>) })),
-    // The KubeConfig's other clients ignore HTTPS_PROXY too.
-    network: {
-      tls: Object.fromEntries(tls),
-      proxyUrl: cluster.proxyUrl,
-      useProxyVariables: false,
-      clientNodeVersion: majorVersion(kubeConfig),
-    },
+    network: { tls: Object.fromEntries(tls), proxyUrl: cluster.proxyUrl, profile },
     invalidate: () => discardCachedToken(kubeConfig),
   }
 }

@@ -1,24 +1,9 @@
-import * as clientNode from '@kubernetes/client-node'
 import type { KubeConfig } from '@kubernetes/client-node'
-import { checkKubeConfig, majorVersion } from '../adapters/client-node/version.ts'
+import { checkKubeConfig } from '../adapters/client-node/version.ts'
 import { KubeClient } from '../api/kube-client.ts'
-import { type ConnectOptions, connectWithDefaults } from '../node/connect.ts'
-import { type ClientOptions, type ConnectedOptions, connectedOptions } from '../node/connection.ts'
+import { clientNodeProfile } from '../compat/client-node-profile.ts'
+import { type ClientOptions, type ConnectedOptions, connectedOptions } from '../node/authenticated-client.ts'
 import { ClientNodeCredentials } from './client-node-credentials.ts'
-
-/**
- * Like `connect()` from `@freshread/client/node`, with client-node's defaults: it ignores `HTTPS_PROXY` and
- * `POD_NAMESPACE`, and uses the pod's service account only if there is no kubeconfig. Prefer the other in new code.
- *
- * @throws Error if there is no configuration, or it cannot be loaded or lacks the context
- * @example
- * ```ts
- * const kube = connect({ context: 'staging' })
- * ```
- */
-export function connect(options: ConnectOptions = {}): KubeClient {
-  return connectWithDefaults(options, majorVersion(clientNode.KubeConfig?.prototype))
-}
 
 /**
  * Returns a {@link KubeClient} with the server, certificates and credentials of a KubeConfig's current context.
@@ -45,5 +30,5 @@ export function makeKubeClient(kubeConfig: KubeConfig, options: ClientOptions = 
 export function connectionOptions(kubeConfig: KubeConfig, options: ClientOptions): ConnectedOptions {
   const cluster = kubeConfig.getCurrentCluster()
   if (!cluster) throw new TypeError('The KubeConfig has no active cluster; load it and set its current context first')
-  return connectedOptions(new ClientNodeCredentials(kubeConfig, cluster.server), options)
+  return connectedOptions(new ClientNodeCredentials(kubeConfig, cluster.server, clientNodeProfile(kubeConfig)), options)
 }

@@ -2,9 +2,10 @@ import { resolve } from 'node:path'
 import { CLIENT_RULES, KubeClient } from '../api/kube-client.ts'
 import { ofType, validateOptions } from '../lib/validate.ts'
 import { FreshReadSession } from '../session/fresh-read-session.ts'
-import { type ClientOptions, connectedOptions } from './connection.ts'
+import { type ClientOptions, connectedOptions } from './authenticated-client.ts'
 import { KubeconfigCredentials } from './kubeconfig-credentials.ts'
 import { findKubeconfigFiles } from './kubeconfig/load.ts'
+import { type ConnectionProfile, KUBECTL_PROFILE } from './profile.ts'
 
 export interface ConnectOptions extends ClientOptions {
   /** The path of a kubeconfig file. Default: `KUBECONFIG`, then `~/.kube/config`, then the pod's service account. */
@@ -32,16 +33,15 @@ export interface ConnectOptions extends ClientOptions {
  * ```
  */
 export function connect(options: ConnectOptions = {}): KubeClient {
-  return connectWithDefaults(options, undefined)
+  return connectWithProfile(options, KUBECTL_PROFILE)
 }
 
-/** @param clientNodeVersion selects the defaults of the client-node entry point instead of kubectl's */
-export function connectWithDefaults(options: ConnectOptions, clientNodeVersion: 1 | 2 | undefined): KubeClient {
+export function connectWithProfile(options: ConnectOptions, profile: ConnectionProfile): KubeClient {
   checkConnectOptions(options)
   const { kubeconfig, context, session = new FreshReadSession(), ...clientOptions } = options
   const files = kubeconfig ? [resolve(kubeconfig)] : findKubeconfigFiles()
   const credentials = new KubeconfigCredentials(
-    { files, contextName: context, clientNodeVersion },
+    { files, contextName: context, profile },
     session.options.warn,
   )
   const namespace = options.namespace ?? credentials.namespace

@@ -2,7 +2,7 @@ import type { ConnectionOptions } from 'node:tls'
 import { type Credential, CredentialCache, type Warn } from './auth/credential-cache.ts'
 import { impersonationHeaders } from './auth/impersonation.ts'
 import { providerFor } from './auth/providers.ts'
-import type { CredentialSource, Credentials } from './connection.ts'
+import type { CredentialSource, Credentials } from './authenticated-client.ts'
 import { isLoopback } from './http/address.ts'
 import { basicAuth, basicAuthOf } from './http/basic-auth.ts'
 import type { HeaderRecord } from './http/types.ts'
@@ -39,15 +39,13 @@ export class KubeconfigCredentials implements CredentialSource {
     if (this.#wasRejected) this.#reload()
     this.#wasRejected = false
     const { context, headers, cache } = this.#identity
-    const { clientNodeVersion } = this.#source
     const credential = await cache.get(signal)
     return {
       headers: credential.token ? { ...headers, authorization: `Bearer ${credential.token}`.trim() } : headers,
       network: {
         tls: tlsOptions(context, credential),
         proxyUrl: context.cluster['proxy-url'],
-        useProxyVariables: !clientNodeVersion,
-        clientNodeVersion,
+        profile: this.#source.profile,
       },
       invalidate: () => {
         cache.invalidate(credential)

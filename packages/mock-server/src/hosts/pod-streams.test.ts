@@ -14,7 +14,7 @@ import {
   waitForDeletion,
   waitForRollout,
 } from '@freshread/client'
-import { connect } from '@freshread/client/client-node'
+import { connect } from '@freshread/client/node'
 import { Exec, KubeConfig, PortForward } from '@kubernetes/client-node'
 import { WebSocketHandler } from '@kubernetes/client-node/dist/web-socket-handler.js'
 import { WebSocket } from 'ws'

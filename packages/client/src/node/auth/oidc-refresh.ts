@@ -4,6 +4,7 @@ import { excerpt } from '../../api/kube-error.ts'
 import { systemClock } from '../../lib/clock.ts'
 import { jsonOf } from '../../lib/platform.ts'
 import { HttpClient } from '../http/http-client.ts'
+import { KUBECTL_PROFILE } from '../profile.ts'
 import { readPem } from '../kubeconfig/read.ts'
 import type { ProviderConfig } from '../kubeconfig/types.ts'
 
@@ -14,7 +15,7 @@ type RequestOptions = oauth.DiscoveryRequestOptions & oauth.TokenEndpointRequest
 /** Redeems the refresh token, and returns the fields to update. As with kubectl, only the API server checks the claims. */
 export async function refreshTokens(config: ProviderConfig): Promise<ProviderConfig> {
   const ca = readPem(config, 'idp-certificate-authority')
-  const client = new HttpClient({ tls: ca ? { ca } : {}, useProxyVariables: true }, systemClock)
+  const client = new HttpClient({ tls: ca ? { ca } : {}, profile: KUBECTL_PROFILE }, systemClock)
   const issuer = new URL(config['idp-issuer-url']!)
   const signal = AbortSignal.timeout(REFRESH_TIMEOUT_MS)
   const options: RequestOptions = {

@@ -13,6 +13,7 @@ import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { makeCertificate } from '../../../../mock-server/src/hosts/node/certificate.ts'
 import { isNetworkFailure } from '../../adapters/network-error.ts'
 import { systemClock } from '../../lib/clock.ts'
+import { KUBECTL_PROFILE } from '../profile.ts'
 import { HttpClient } from './http-client.ts'
 import type { HttpRequest } from './types.ts'
 
@@ -33,7 +34,7 @@ async function start(onStream: (stream: ServerHttp2Stream, headers: IncomingHttp
   )
   await once(server.listen(0, '127.0.0.1'), 'listening')
   const url = new URL(`https://127.0.0.1:${(server.address() as AddressInfo).port}`)
-  const client = new HttpClient({ tls: { ca: certificate.cert }, useProxyVariables: false }, systemClock)
+  const client = new HttpClient({ tls: { ca: certificate.cert }, profile: { ...KUBECTL_PROFILE, useProxyVariables: false } }, systemClock)
   onTestFinished(() => {
     for (const socket of sockets) socket.destroy()
     server.close()

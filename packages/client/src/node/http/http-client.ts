@@ -2,6 +2,7 @@ import { validateHeaderValue } from 'node:http'
 import type { ConnectionOptions } from 'node:tls'
 import type { WebSocketLike } from '../../api/websocket.ts'
 import type { Clock } from '../../lib/clock.ts'
+import type { ConnectionProfile } from '../profile.ts'
 import { connectionError } from './errors.ts'
 import { globalDispatcherPool, globalTlsOptions, openGlobalWebSocket } from './global-dispatcher.ts'
 import { isIntercepted } from './interception.ts'
@@ -14,23 +15,15 @@ import { openWebSocket } from './websocket.ts'
 export interface NetworkSettings {
   readonly tls: ConnectionOptions
   readonly proxyUrl?: string | undefined
-  /** Whether `HTTPS_PROXY` and `HTTP_PROXY` apply when there is no `proxyUrl`. */
-  readonly useProxyVariables: boolean
-  /** Keeps the User-Agent and routing that the client-node entry point has with this major version of client-node. */
-  readonly clientNodeVersion?: 1 | 2 | undefined
+  readonly profile: ConnectionProfile
 }
 
-interface Origin {
+/** The route and the connections to one origin. */
+interface Destination {
   readonly route: Route
   readonly pool: Pool
 }
 
-/** The server derives a write's default field manager from the User-Agent. */
-const IDENTITY_HEADERS: Readonly<Record<1 | 2 | 'own', HeaderRecord>> = {
-  own: { 'user-agent': 'freshread' },
-  1: {},
-  2: { 'user-agent': 'undici' },
-}
 const REDIRECTS = [301, 302, 303, 307, 308]
 const MAX_REDIRECTS = 20
 
@@ -38,23 +31,24 @@ const MAX_REDIRECTS = 20
 export class HttpClient {
   readonly settings: NetworkSettings
   readonly #clock: Clock
-  readonly #identity: HeaderRecord
-  readonly #origins = new Map<string, Origin>()
+  readonly #userAgent: HeaderRecord
+  readonly #destinations = new Map<string, Destination>()
 
   constructor(settings: NetworkSettings, clock: Clock) {
     this.settings = settings
     this.#clock = clock
-    this.#identity = IDENTITY_HEADERS[settings.clientNodeVersion ?? 'own']
+    const { userAgent } = settings.profile
+    this.#userAgent = userAgent ? { 'user-agent': userAgent } : {}
   }
 
   async fetch(first: HttpRequest): Promise<Response> {
-    let request: HttpRequest = { ...first, headers: { 'accept-encoding': 'gzip', ...this.#identity, ...first.headers } }
+    let request: HttpRequest = { ...first, headers: { 'accept-encoding': 'gzip', ...this.#userAgent, ...first.headers } }
     for (let redirects = 0; redirects <= MAX_REDIRECTS; redirects++) {
-      const origin = this.#originOf(request.url)
-      const response = await send(origin, request)
+      const destination = this.#destinationOf(request.url)
+      const response = await send(destination, request)
       const { location } = response.headers
       if (!REDIRECTS.includes(response.status) || typeof location !== 'string') {
-        return toFetchResponse(response, origin.route, request.signal)
+        return toFetchResponse(response, destination.route, request.signal)
       }
       response.body.on('error', () => {}).destroy()
       request = redirected(request, response.status, new URL(location, request.url))
@@ -64,29 +58,29 @@ export class HttpClient {
 
   /** Returns a socket that is still connecting. */
   async webSocket(url: string, protocols: readonly string[], given: HeaderRecord): Promise<WebSocketLike> {
-    const { route, pool } = this.#originOf(new URL(url.replace(/^ws/, 'http')))
-    const headers = { ...this.#identity, ...given }
-    const usesDispatcher = pool === globalDispatcherPool && !this.settings.clientNodeVersion
+    const { route, pool } = this.#destinationOf(new URL(url.replace(/^ws/, 'http')))
+    const headers = { ...this.#userAgent, ...given }
+    const usesDispatcher = pool === globalDispatcherPool && this.settings.profile.globalDispatcher === 'all'
     return usesDispatcher ? openGlobalWebSocket(url, protocols, headers) : openWebSocket(route, url, protocols, headers)
   }
 
   /** Closes each connection once its requests have finished. */
   close(): void {
-    for (const { pool } of this.#origins.values()) pool.close()
+    for (const { pool } of this.#destinations.values()) pool.close()
   }
 
-  #originOf(url: URL): Origin {
+  #destinationOf(url: URL): Destination {
     // A test against the mock server must not depend on the machine's proxy.
-    const useProxyVariables = this.settings.useProxyVariables && !isIntercepted()
+    const useProxyVariables = this.settings.profile.useProxyVariables && !isIntercepted()
     const key = `${url.origin} ${useProxyVariables}`
-    const origin = this.#origins.get(key) ?? this.#createOrigin(new URL(url.origin), useProxyVariables)
-    this.#origins.set(key, origin)
-    return origin
+    const destination = this.#destinations.get(key) ?? this.#createDestination(new URL(url.origin), useProxyVariables)
+    this.#destinations.set(key, destination)
+    return destination
   }
 
-  #createOrigin(origin: URL, useProxyVariables: boolean): Origin {
-    const { proxyUrl, tls: ownTls, clientNodeVersion } = this.settings
-    const hasOwnSettings = proxyUrl || Object.keys(ownTls).length > 0 || clientNodeVersion === 1
+  #createDestination(origin: URL, useProxyVariables: boolean): Destination {
+    const { proxyUrl, tls: ownTls, profile } = this.settings
+    const hasOwnSettings = proxyUrl || Object.keys(ownTls).length > 0 || profile.globalDispatcher === 'none'
     const tls = hasOwnSettings ? ownTls : globalTlsOptions()
     if (!tls) return { route: { origin, tls: ownTls, proxy: undefined }, pool: globalDispatcherPool }
     let proxy: URL | undefined
@@ -97,7 +91,7 @@ export class HttpClient {
   }
 }
 
-async function send({ pool, route }: Origin, request: HttpRequest): Promise<HttpResponse> {
+async function send({ pool, route }: Destination, request: HttpRequest): Promise<HttpResponse> {
   // Node sends the body of a DELETE without a length unless it is given one.
   const length = request.body === undefined ? {} : { 'content-length': String(Buffer.byteLength(request.body)) }
   try {

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs'
 import { delimiter, join, resolve } from 'node:path'
 import { parseAddress } from '../http/address.ts'
+import type { ConnectionProfile } from '../profile.ts'
 import { inClusterKubeconfig } from './in-cluster.ts'
 import { readKubeconfig } from './read.ts'
 import type { Cluster, Entry, Kubeconfig, ResolvedContext } from './types.ts'
@@ -30,23 +31,20 @@ function homeKubeconfig(): string[] {
 export interface ContextSource {
   readonly files: readonly string[]
   readonly contextName: string | undefined
-  /** Set by the client-node entry point, which keeps that library's defaults instead of kubectl's. */
-  readonly clientNodeVersion?: 1 | 2 | undefined
+  readonly profile: ConnectionProfile
 }
 
-/**
- * Merges the files and selects a context. kubectl falls back to the pod's service account if they select no cluster, and
- * prefers `POD_NAMESPACE` to its namespace. client-node uses it only if there are no files.
- */
-export function loadContext({ files, contextName, clientNodeVersion }: ContextSource): ResolvedContext {
+/** Merges the files and selects a context, or else the pod's service account. */
+export function loadContext({ files, contextName, profile }: ContextSource): ResolvedContext {
   const config = merge(files.map(readKubeconfig))
   const name = contextName || config.currentContext
   const context = find(config.contexts, name)?.value
   const selectsNothing = context ? !context.cluster : !name || files.length === 0
-  const pod = selectsNothing && (!clientNodeVersion || files.length === 0) ? inClusterKubeconfig() : undefined
+  const mayFallBack = profile.serviceAccountFallback === 'no-cluster' || files.length === 0
+  const pod = selectsNothing && mayFallBack ? inClusterKubeconfig() : undefined
   if (!pod) return resolveContext(config, name, files.join(', '))
   const inCluster = resolveContext(pod, (!context && name) || pod.currentContext, 'the in-cluster configuration')
-  const variable = clientNodeVersion ? undefined : process.env['POD_NAMESPACE']?.trim()
+  const variable = profile.usePodNamespaceVariable ? process.env['POD_NAMESPACE']?.trim() : undefined
   return { ...inCluster, name: name ?? '', namespace: context?.namespace || variable || inCluster.namespace }
 }
 

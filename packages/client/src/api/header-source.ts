@@ -13,7 +13,7 @@ export type HeadersProvider = (context: {
 }) => HeaderValues | Promise<HeaderValues>
 
 /** Supplies request headers, and refreshes them once after a 401. */
-export class Credentials {
+export class HeaderSource {
   readonly #source: HeaderValues | HeadersProvider
   /** Refreshes in flight, by the headers that were rejected. */
   readonly #refreshes = new Map<string, Promise<HeaderValues>>()

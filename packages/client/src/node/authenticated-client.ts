@@ -27,22 +27,22 @@ export interface CredentialSource {
 
 /** The options of a `KubeClient` that authenticates with `source`. */
 export function connectedOptions(source: CredentialSource, options: ClientOptions): ConnectedOptions {
-  const connection = new Connection(source, options.session?.options?.clock ?? systemClock)
+  const client = new AuthenticatedClient(source, options.session?.options?.clock ?? systemClock)
   const { headers = {} } = options
   return {
     ...options,
     baseURL: source.server,
-    fetch: describeTransport(connection.fetch.bind(connection), { shareable: source.isShared }),
-    webSocket: options.webSocket ?? withHandshakeSignal(connection.webSocket.bind(connection)),
+    fetch: describeTransport(client.fetch.bind(client), { shareable: source.isShared }),
+    webSocket: options.webSocket ?? withHandshakeSignal(client.webSocket.bind(client)),
     headers(context) {
-      if (context.refresh) connection.refresh()
+      if (context.refresh) client.refresh()
       return typeof headers === 'function' ? headers(context) : headers
     },
   }
 }
 
 /** Authenticated HTTP and WebSocket access to one server. */
-class Connection {
+class AuthenticatedClient {
   readonly #source: CredentialSource
   readonly #clock: Clock
   readonly #rejected: Credentials[] = []

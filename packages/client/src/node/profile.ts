@@ -1,0 +1,22 @@
+/** The defaults of a connection that neither the kubeconfig nor an option selects. The entry point chooses them. */
+export interface ConnectionProfile {
+  /** The server derives a write's default field manager from the User-Agent. `undefined` sends none. */
+  readonly userAgent: string | undefined
+  /** Whether `HTTPS_PROXY` and `HTTP_PROXY` apply when the kubeconfig has no `proxy-url`. */
+  readonly useProxyVariables: boolean
+  /** The traffic that uses undici's global dispatcher when the kubeconfig has no TLS or proxy settings. */
+  readonly globalDispatcher: 'all' | 'requests' | 'none'
+  /** When a pod's service account applies: if the kubeconfig files select no cluster, or only if there are none. */
+  readonly serviceAccountFallback: 'no-cluster' | 'no-files'
+  /** Whether `POD_NAMESPACE` takes precedence over the service account's namespace. */
+  readonly usePodNamespaceVariable: boolean
+}
+
+/** Follows kubectl. */
+export const KUBECTL_PROFILE: ConnectionProfile = {
+  userAgent: 'freshread',
+  useProxyVariables: true,
+  globalDispatcher: 'all',
+  serviceAccountFallback: 'no-cluster',
+  usePodNamespaceVariable: true,
+}
