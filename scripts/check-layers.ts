@@ -42,6 +42,8 @@ const packages: readonly LayeredPackage[] = [
       [''],
       ['deprecated.ts'],
       ['integrations/'],
+      // `makeKubeClient` and `makeInformer` select this profile.
+      ['compat/client-node-profile.ts'],
       ['node/'],
       ['controller/'],
       ['cache/'],

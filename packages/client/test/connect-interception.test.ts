@@ -49,7 +49,10 @@ it('setupKubeServer keeps writes off earlier HTTP/2 connections', async () => {
   const configMaps = configMapsOf(real.kubeconfig)
   await configMaps.create({ metadata: { name: 'a' } })
   // makeKubeClient() has these settings.
-  const client = new HttpClient({ tls: { rejectUnauthorized: false }, profile: { ...KUBECTL_PROFILE, useProxyVariables: false } }, systemClock)
+  const client = new HttpClient(
+    { tls: { rejectUnauthorized: false }, profile: { ...KUBECTL_PROFILE, useProxyVariables: false } },
+    systemClock,
+  )
   const post = () => client.fetch({ url: new URL('/api/v1/namespaces', real.url), method: 'POST', headers: {} })
   await (await post()).text()
 

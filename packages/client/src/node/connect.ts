@@ -40,10 +40,7 @@ export function connectWithProfile(options: ConnectOptions, profile: ConnectionP
   checkConnectOptions(options)
   const { kubeconfig, context, session = new FreshReadSession(), ...clientOptions } = options
   const files = kubeconfig ? [resolve(kubeconfig)] : findKubeconfigFiles()
-  const credentials = new KubeconfigCredentials(
-    { files, contextName: context, profile },
-    session.options.warn,
-  )
+  const credentials = new KubeconfigCredentials({ files, contextName: context, profile }, session.options.warn)
   const namespace = options.namespace ?? credentials.namespace
   return new KubeClient(connectedOptions(credentials, { ...clientOptions, session, namespace }))
 }

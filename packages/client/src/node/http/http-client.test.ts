@@ -34,7 +34,10 @@ async function start(onStream: (stream: ServerHttp2Stream, headers: IncomingHttp
   )
   await once(server.listen(0, '127.0.0.1'), 'listening')
   const url = new URL(`https://127.0.0.1:${(server.address() as AddressInfo).port}`)
-  const client = new HttpClient({ tls: { ca: certificate.cert }, profile: { ...KUBECTL_PROFILE, useProxyVariables: false } }, systemClock)
+  const client = new HttpClient(
+    { tls: { ca: certificate.cert }, profile: { ...KUBECTL_PROFILE, useProxyVariables: false } },
+    systemClock,
+  )
   onTestFinished(() => {
     for (const socket of sockets) socket.destroy()
     server.close()

@@ -42,7 +42,10 @@ export class HttpClient {
   }
 
   async fetch(first: HttpRequest): Promise<Response> {
-    let request: HttpRequest = { ...first, headers: { 'accept-encoding': 'gzip', ...this.#userAgent, ...first.headers } }
+    let request: HttpRequest = {
+      ...first,
+      headers: { 'accept-encoding': 'gzip', ...this.#userAgent, ...first.headers },
+    }
     for (let redirects = 0; redirects <= MAX_REDIRECTS; redirects++) {
       const destination = this.#destinationOf(request.url)
       const response = await send(destination, request)
