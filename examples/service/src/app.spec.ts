@@ -64,3 +64,16 @@ test('reports a name that is taken', async () => {
   const body = { reason: 'AlreadyExists', message: expect.stringContaining('already exists') }
   expect([response.status, await response.json()]).toEqual([409, body])
 })
+
+test('reveals no stack trace and no server address', async () => {
+  const log = jest.spyOn(console, 'error').mockImplementation(() => {})
+  const responses = [await fetch(urlOf('/settings/a%2Fb')), await fetch(urlOf('/settings/%zz'))]
+  responses.push(await post('/settings/theme', { size: 12 }))
+  cluster.server.control.failNext({ status: 403 })
+  responses.push(await post('/settings/theme', {}))
+
+  expect(responses.map(({ status }) => status)).toEqual([400, 400, 400, 500])
+  for (const response of responses) expect(await response.text()).not.toMatch(/node_modules|127\.0\.0\.1/)
+  expect(log).toHaveBeenCalledTimes(1)
+  log.mockRestore()
+})

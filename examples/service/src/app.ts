@@ -1,11 +1,18 @@
 import { type KubeCache, type KubeClient, isKubeError } from '@freshread/client'
 import express, { type ErrorRequestHandler, type Express } from 'express'
 
+const NAME = /^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$/
+
 /** Stores settings as ConfigMaps. Reads come from the cache, and include this process's earlier writes. */
 export async function createApp(kube: KubeClient, cache: KubeCache): Promise<Express> {
   const configMaps = await kube.kind('v1', 'ConfigMap')
   const settings = cache.of(configMaps, { labelSelector: 'app=settings' })
   const app = express().use(express.json())
+
+  app.param('name', (_request, response, next, name: string) => {
+    if (NAME.test(name)) next()
+    else response.status(400).json({ reason: 'BadRequest', message: 'Use a name of a-z, 0-9, "-" and "."' })
+  })
 
   app.post('/settings/:name', async (request, response) => {
     const metadata = { name: request.params.name, labels: { app: 'settings' } }
@@ -23,10 +30,19 @@ export async function createApp(kube: KubeClient, cache: KubeCache): Promise<Exp
     response.json((await settings.list()).map(({ metadata }) => metadata?.name))
   })
 
-  return app.use(reportKubeError)
+  return app.use(reportError)
 }
 
-const reportKubeError: ErrorRequestHandler = (error, _request, response, next) => {
-  if (isKubeError(error)) response.status(error.code).json({ reason: error.reason, message: error.message })
-  else next(error)
+// Callers learn only of their own mistakes. Express's default handler would send a stack trace, and a KubeError's own
+// message can name the API server.
+const reportError: ErrorRequestHandler = (error, _request, response, _next) => {
+  if (isKubeError(error) && error.status && [400, 409, 422].includes(error.code)) {
+    response.status(error.code).json({ reason: error.reason, message: error.status.message })
+  } else if (error.status >= 400 && error.status < 500) {
+    // Express could not parse the URL or the body.
+    response.status(error.status).json({ reason: 'BadRequest', message: error.message })
+  } else {
+    console.error(error)
+    response.status(500).json({ reason: 'InternalError', message: 'The settings are unavailable' })
+  }
 }
