@@ -1,8 +1,17 @@
+import { isKubeError } from '@freshread/client'
 import { freshMutation, liveListQuery } from '@freshread/client/tanstack-query'
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
-import { useState } from 'react'
+import { type SyntheticEvent, useState } from 'react'
 import { cache, deployments } from './kube.ts'
 import { deploymentOf } from './manifest.ts'
+
+const NAME = /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/
+
+async function createDeployment(name: string) {
+  // The server would also refuse the name, but with a paragraph for each field that contains it.
+  if (!NAME.test(name)) throw new Error('Use up to 63 lowercase letters, digits and inner hyphens.')
+  return deployments.create(deploymentOf(name))
+}
 
 export function Deployments() {
   const queryClient = useQueryClient()
@@ -12,20 +21,31 @@ export function Deployments() {
   const [newName, setNewName] = useState('')
   const error = write.error ?? list.error
 
-  const create = () =>
-    write.mutate(() => deployments.create(deploymentOf(newName)), { onSuccess: () => setNewName('') })
+  const create = (event: SyntheticEvent) => {
+    event.preventDefault()
+    write.mutate(() => createDeployment(newName), { onSuccess: () => setNewName('') })
+  }
   const scale = (name: string, replicas: number) => write.mutate(() => deployments.patch(name, { spec: { replicas } }))
   const remove = (name: string) => write.mutate(() => deployments.delete(name))
 
   return (
     <fieldset disabled={write.isPending}>
       <legend>Deployments</legend>
-      <label>
-        Name <input value={newName} onChange={(event) => setNewName(event.target.value)} />
-      </label>{' '}
-      <button onClick={create}>Create</button>
-      {error && <p role="alert">{error.message}</p>}
+      <form onSubmit={create}>
+        <label>
+          Name <input value={newName} onChange={(event) => setNewName(event.target.value)} />
+        </label>{' '}
+        <button>Create</button>
+      </form>
+      {error && <p role="alert">{(isKubeError(error) && error.status?.message) || error.message}</p>}
       <table>
+        <thead>
+          <tr>
+            <th scope="col">Deployment</th>
+            <th scope="col">Pods</th>
+            <th scope="col">Actions</th>
+          </tr>
+        </thead>
         <tbody>
           {list.data?.map(({ metadata: { name = '' } = {}, spec: { replicas = 1 } = {}, status }) => (
             <tr key={name}>

@@ -12,21 +12,28 @@ test.beforeEach(async ({ page, kube }) => {
 test('shows its own writes although the cache lags', async ({ page, kube }) => {
   kube.control.lag(300)
   await page.getByLabel('Name').fill('web')
-  await page.getByRole('button', { name: 'Create' }).click()
+  await page.getByLabel('Name').press('Enter')
   await expect(page.getByLabel('Name')).toBeEmpty()
   // No waiting: the row is there as soon as the mutation has ended.
   expect(await page.getByRole('rowheader').allTextContents()).toEqual(['web'])
-  await expect(page.getByRole('row')).toContainText('1/1 ready')
+  await expect(page.locator('tbody tr')).toContainText('1/1 ready')
   await page.getByRole('button', { name: 'Delete' }).click()
-  await expect(page.getByRole('row')).toHaveCount(0)
+  await expect(page.locator('tbody tr')).toHaveCount(0)
   expect(kube).toHaveReceivedRequest({ verb: 'list', resource: 'deployments' }, { times: 1 })
+})
+
+test('explains an invalid name in one line', async ({ page }) => {
+  await page.getByLabel('Name').fill('My App')
+  await page.getByRole('button', { name: 'Create' }).click()
+  await expect(page.getByRole('alert')).toHaveText('Use up to 63 lowercase letters, digits and inner hyphens.')
+  await expect(page.locator('thead th')).toHaveText(['Deployment', 'Pods', 'Actions'])
 })
 
 test('stays usable with eight open logs', async ({ page, kube }) => {
   await kube.load(deploymentOf('web', 8))
   await expect(page.getByRole('log')).toHaveText(Array(8).fill('started'))
   await page.getByRole('button', { name: 'Scale up' }).click()
-  await expect(page.getByRole('row')).toContainText('9/9 ready')
+  await expect(page.locator('tbody tr')).toContainText('9/9 ready')
 })
 
 test('resumes after a server restart, and repeats no log line', async ({ page, kube }) => {
@@ -34,7 +41,7 @@ test('resumes after a server restart, and repeats no log line', async ({ page, k
   await expect(page.getByRole('log')).toHaveText('started')
   await kube.control.restart()
   await kube.load(deploymentOf('api'))
-  await expect(page.getByRole('row')).toContainText(['1/1 ready', '1/1 ready'])
+  await expect(page.locator('tbody tr')).toContainText(['1/1 ready', '1/1 ready'])
   await expect(page.getByText('log live')).toHaveCount(2)
   await expect(page.getByRole('log')).toHaveText(['started', 'started'])
 })
@@ -45,7 +52,7 @@ test('reports an offline period, and catches up afterwards', async ({ page, cont
   await kube.load(deploymentOf('web'))
   await context.setOffline(false)
   await expect(page.getByRole('status')).toHaveText('Connection: live')
-  await expect(page.getByRole('row')).toContainText('1/1 ready')
+  await expect(page.locator('tbody tr')).toContainText('1/1 ready')
 })
 
 test('shows a missing permission until it is granted', async ({ page, kube }) => {
