@@ -25,10 +25,16 @@ async function setUp({ cluster = false } = {}) {
   await server.ready()
   const logRequests: AbortSignal[] = []
   const session = new FreshReadSession({ clock, random: () => 0.5, warn: () => {} })
-  const fetch = (url: string, init: RequestInit): Promise<Response> => {
+  let held: Promise<void> | undefined
+  const fetch = async (url: string, init: RequestInit): Promise<Response> => {
     if (url.includes('follow=true')) logRequests.push(init.signal!)
-    return server.fetch(url, init)
+    const response = await server.fetch(url, init)
+    if (!url.includes('watch=true') || !response.ok) return response
+    const gate = new TransformStream({ transform: async (chunk, output) => output.enqueue((await held, chunk)) })
+    return new Response(response.body!.pipeThrough(gate), response)
   }
+  // Another process, with its own session.
+  const backend = new KubeClient({ baseURL: 'http://kube.test', fetch: (url, init) => server.fetch(url, init) })
   const kube = new KubeClient({ baseURL: 'http://kube.test', session, fetch })
   const cache = new KubeCache({ idleMs: IDLE_MS })
   onTestFinished(async () => {
@@ -41,6 +47,14 @@ async function setUp({ cluster = false } = {}) {
     cache,
     pods,
     logRequests,
+    settings: cache.of(kube.resource('v1', 'configmaps', { namespace: 'kube-public' })),
+    backend: backend.resource('v1', 'configmaps', { namespace: 'kube-public' }),
+    /** Holds back watch events until the returned function is called. */
+    holdEvents(): () => void {
+      let release!: () => void
+      held = new Promise((resolve) => (release = resolve))
+      return release
+    },
     view: (labelSelector = '') => cache.of(pods(), { labelSelector }),
     watches: async () => (await server.control.state()).watches,
     create: (name: string, script = 'sleep 3600') =>
@@ -156,6 +170,106 @@ it('sends no request when rendered on a server, and hydrates over a loaded cache
   act(() => root.unmount())
 })
 
+type Setting = { metadata?: { name?: string }; data?: Record<string, string> }
+const setting = (name: string, value = '1') => ({ metadata: { name }, data: { value } })
+const summary = (items: readonly Setting[] | undefined) =>
+  items?.map(({ metadata, data }) => `${metadata?.name}${data?.['value']}`).join() ?? 'loading'
+const withoutRepeats = (values: readonly unknown[]) => values.filter((value, index) => value !== values[index - 1])
+
+it('renders initial objects on a server, hydrates them without a mismatch, and goes on live', async () => {
+  const { server, settings, backend, pass } = await setUp()
+  await backend.create(setting('a'))
+  const { items: initial } = await backend.list().all()
+  const texts: string[] = []
+  const page = createElement(() => {
+    const { object } = useLiveObject(settings, 'a', { initial: initial[0] })
+    texts.push(`${summary(useLiveList(settings, { initial }).items)} ${summary(object ? [object] : undefined)}`)
+    return texts.at(-1)
+  })
+  const container = Object.assign(document.createElement('div'), { innerHTML: renderToString(page) })
+  expect([container.textContent, server.journal.reads({ verb: 'watch' })]).toEqual(['a1 a1', []])
+  const onRecoverableError = vi.fn()
+  const root = await act(async () => hydrateRoot(container, page, { onRecoverableError }))
+  await pass()
+  await backend.patch('a', setting('a', '2'))
+  await pass()
+  expect(withoutRepeats(texts)).toEqual(['a1 a1', 'a2 a2'])
+  expect(onRecoverableError).not.toHaveBeenCalled()
+  act(() => root.unmount())
+})
+
+it('never goes back from initial objects to a loaded view that lags', async () => {
+  const { settings, backend, pass, holdEvents } = await setUp()
+  await Promise.all([backend.create(setting('a')), backend.create(setting('b'))])
+  const other = mount(() => summary(useLiveList(settings).items))
+  await pass()
+  const release = holdEvents()
+  await backend.patch('a', setting('a', '2'))
+  await backend.create(setting('c'))
+  // No remaining object has a version that shows these deletions.
+  await backend.delete('b')
+  await backend.create(setting('d'))
+  await backend.delete('d')
+  const { items: initial } = await backend.list().all()
+  const list = mount(() => summary(useLiveList(settings, { initial: [...initial] }).items))
+  const deleted = mount(() => useLiveObject(settings, 'b', { initial: null }).object)
+  await pass(1000)
+  expect(other.latest()).toBe('a1,b1')
+  release()
+  await pass()
+  await backend.create(setting('e'))
+  await pass()
+  expect(withoutRepeats(list.results)).toEqual(['a2,c1', 'a2,c1,e1'])
+  expect(withoutRepeats(deleted.results)).toEqual([null])
+})
+
+it('shows newer initial objects at once, and ignores older ones', async () => {
+  const { server, settings, backend, pass, holdEvents } = await setUp()
+  const read = async () => (await backend.list().all()).items
+  await Promise.all([backend.create(setting('a')), backend.create(setting('b'))])
+  let initial = await read()
+  const { results, render } = mount(() => summary(useLiveList(settings, { initial: [...initial] }).items))
+  await pass()
+  const release = holdEvents()
+  await backend.create(setting('c'))
+  await backend.delete('b')
+  initial = await read()
+  render()
+  expect(results.at(-1)).toBe('a1,c1')
+  release()
+  await backend.patch('a', setting('a', '2'))
+  await pass()
+  const outdated = await read()
+  await backend.delete('c')
+  await backend.patch('a', setting('a', '3'))
+  await backend.create(setting('d'))
+  await pass()
+  results.length = 0
+  initial = outdated
+  render()
+  await pass()
+  const lists = server.journal.reads({ verb: 'list' }).length
+  render()
+  await pass()
+  expect(withoutRepeats(results)).toEqual(['a3,d1'])
+  expect(server.journal.reads({ verb: 'list' })).toHaveLength(lists)
+})
+
+it('keeps the initial objects and reports the error while it cannot catch up', async () => {
+  const { server, settings, backend, pass } = await setUp()
+  mount(() => useLiveList(settings))
+  await pass()
+  const initial = [await backend.create(setting('a'))]
+  const allow = server.control.fail({ status: 403, match: { verb: 'list' } })
+  const { latest } = mount(() => useLiveList(settings, { initial }))
+  await backend.create(setting('b'))
+  await pass()
+  expect([summary(latest().items), latest().error]).toMatchObject(['a1', { code: 403 }])
+  allow()
+  await pass(1000)
+  expect([summary(latest().items), latest().error]).toEqual(['a1,b1', undefined])
+})
+
 it('waits for a container, keeps a tail, resumes without repeats and closes its stream', async () => {
   const { server, pods, view, create, pass, logRequests } = await setUp({ cluster: true })
   const { latest, unmount } = mount(() => usePodLogs(view(), 'a', { maxLines: 3 }))
@@ -199,6 +313,8 @@ it('appends the log of a restarted container, and starts over for a new pod', as
 it('names the remedy for invalid arguments', async () => {
   const { cache, pods, view } = await setUp()
   expect(() => useLiveList(pods() as never)).toThrow('expected a view from cache.of(resource)')
+  expect(() => useLiveList(view(), { initial: { items: [] } as never })).toThrow('"initial" must be an array')
+  expect(() => useLiveObject(view(), 'a', { initial: [] as never })).toThrow('"initial" must be an object')
   expect(() => usePodLogs(view(), 'a', { maxLines: 0 })).toThrow('"maxLines" must be a whole number')
   expect(() => usePodLogs(cache.of(pods(), { metadataOnly: true }), 'a')).toThrow('without "metadataOnly"')
 })

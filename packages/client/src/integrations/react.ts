@@ -3,9 +3,10 @@ import * as React from 'react'
 import { requireNamespace } from '../api/missing-namespace.ts'
 import type { CacheView } from '../cache/cache-view.ts'
 import type { ViewSnapshot } from '../cache/snapshot.ts'
-import { type Rules, ofType, validateOptions } from '../lib/validate.ts'
+import { type Rule, type Rules, ofType, validateOptions } from '../lib/validate.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
 import { subscribePerFrame } from './live/frames.ts'
+import { ShownItems, catchUp, fingerprint } from './live/initial-items.ts'
 import { EMPTY_LOG, type LogSnapshot, LogTail } from './live/log-tail.ts'
 import {
   type AnyView,
@@ -43,6 +44,16 @@ const LOG_RULES: Rules<PodLogsOptions> = {
   },
 }
 
+const isObject = (value: unknown): boolean => typeof (value as KubeObject | null)?.metadata?.name === 'string'
+const INITIAL_ITEMS: Rule = {
+  expected: 'an array of objects with their metadata, such as the result of view.list()',
+  test: (value) => Array.isArray(value) && value.every(isObject),
+}
+const INITIAL_OBJECT: Rule = {
+  expected: 'an object with its metadata, or null',
+  test: (value) => value === null || isObject(value),
+}
+
 /** What a server renders. Its cache may hold objects, but hydration has to match an empty one. */
 const LOADING: ViewSnapshot<never> = { items: undefined, connection: 'connecting', error: undefined }
 
@@ -50,32 +61,52 @@ const LOADING: ViewSnapshot<never> = { items: undefined, connection: 'connecting
  * Returns a view's objects in the server's order, and renders again when they change, at most once per frame.
  * Unchanged objects keep their identity.
  *
+ * @param options `initial` is the same selection as a server read it. The hook returns these objects until the view is
+ *   known to be at least as new, which costs one list of the metadata
  * @example
  * const { items, connection, error } = useLiveList(cache.of(pods, { labelSelector: 'app=web' }))
  */
-export function useLiveList<T extends KubeObject>(view: CacheView<T>): ViewSnapshot<T> {
+export function useLiveList<T extends KubeObject>(
+  view: CacheView<T>,
+  options?: { readonly initial?: readonly T[] | undefined },
+): ViewSnapshot<T> {
   checkView('useLiveList', view)
-  return useSelection(view, (snapshot) => snapshot, '')
+  const { initial } = validateOptions('useLiveList', options, { initial: INITIAL_ITEMS })
+  const live = useSelection(view, (snapshot) => snapshot, '')
+  return useInitial(view, live, initial, '')
 }
 
 /**
  * Returns one object of a view. Changes to other objects cause no render.
  *
+ * @param options `initial` is the object as a server read it, or `null` if it was absent; see {@link useLiveList}
  * @example
  * const { object: pod } = useLiveObject(cache.of(pods), 'web-0')
  */
 export function useLiveObject<T extends KubeObject>(
   view: CacheView<T>,
   name: string,
-  options?: LiveObjectOptions,
+  options?: LiveObjectOptions & { readonly initial?: T | null | undefined },
 ): LiveObject<T> {
-  const namespace = namespaceOf('useLiveObject', view, options)
+  const rules = { namespace: ofType('string'), initial: INITIAL_OBJECT }
+  const { initial, ...place } = validateOptions('useLiveObject', options, rules)
+  const namespace = namespaceOf('useLiveObject', view, place)
   const select = ({ items, connection, error }: ViewSnapshot<T>): LiveObject<T> => {
     const mistake = items && missingNamespace(items, namespace, name)
     if (mistake) throw mistake
     return { object: items && (findObject(items, namespace, name) ?? null), connection, error }
   }
-  return useSelection(view, select, `${namespace}/${name}`)
+  const key = `${namespace}/${name}`
+  const live = useSelection(view, select, key)
+  const liveList = React.useMemo(() => ({ ...live, items: asList(live.object) }), [live])
+  const { items, connection, error } = useInitial(view, liveList, asList(initial), key)
+  const object = items && (items[0] ?? null)
+  return React.useMemo(() => ({ object, connection, error }), [object, connection, error])
+}
+
+function asList<T>(object: T | null | undefined): T[] | undefined {
+  if (object === undefined) return undefined
+  return object === null ? [] : [object]
 }
 
 /**
@@ -111,6 +142,42 @@ export function usePodLogs<T extends KubeObject>(
     return new LogTail(view, { pods, name, container, maxLines })
   }, [view.id, namespace, name, container, maxLines])
   return useStore(view, tail, () => EMPTY_LOG)
+}
+
+/**
+ * Replaces the live objects with the initial ones until the view has caught up with the server. The initial objects carry
+ * no list version, so nothing less shows that the view has received the deletions that preceded them.
+ *
+ * @param selectKey changes when the selection within the view does
+ */
+function useInitial<T extends KubeObject>(
+  view: CacheView<T>,
+  live: ViewSnapshot<T>,
+  initial: readonly T[] | undefined,
+  selectKey: string,
+): ViewSnapshot<T> {
+  const shown = React.useMemo(() => new ShownItems<T>(), [view.id, selectKey])
+  // Compared by content, so that an array that is rebuilt on each render causes no further request.
+  const content = React.useMemo(() => initial && fingerprint(initial), [initial])
+  const start = React.useMemo(() => initial && shown.mergedWith(initial), [shown, content])
+  const [attempt, setAttempt] = React.useState<{ start?: readonly T[]; isDone?: boolean; error?: unknown }>({})
+  const { isDone, error } = attempt.start === start ? attempt : { isDone: false, error: undefined }
+  React.useEffect(() => {
+    if (!start || isDone) return undefined
+    return catchUp(view, {
+      onDone: () => setAttempt({ start, isDone: true }),
+      onError: (cause) => setAttempt({ start, error: cause }),
+    })
+  }, [start, isDone])
+  const snapshot = React.useMemo(() => {
+    if (!start) return live
+    // A view that nobody subscribed to for a while, as in a hidden <Activity>, loads again.
+    if (isDone) return live.items ? live : { ...live, items: shown.items ?? start }
+    return { ...live, items: start, error: live.error ?? error }
+  }, [live, start, isDone, error])
+  // Only a committed render counts, because React may discard the others.
+  React.useEffect(() => shown.record(snapshot.items, initial), [shown, snapshot.items, content])
+  return snapshot
 }
 
 /**

@@ -1,0 +1,98 @@
+import type { CacheView } from '../../cache/cache-view.ts'
+import { inServerOrder, storeKey } from '../../cache/store.ts'
+import { startTimer } from '../../lib/clock.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import { isOlder, newerOf } from '../../protocol/resource-version.ts'
+import { clockOf } from './view.ts'
+
+const FIRST_RETRY_MS = 500
+const MAX_RETRY_MS = 15_000
+
+/** The newest resourceVersion in each namespace. A view may have one watch for each, and they advance separately. */
+type Versions = ReadonlyMap<string | undefined, string | undefined>
+
+/** What a component has displayed, so that objects from a later server render never take it back. */
+export class ShownItems<T extends KubeObject> {
+  items: readonly T[] | undefined
+  #shownUpTo: Versions = new Map()
+  #previous: readonly T[] = []
+
+  /** @param initial the server's latest objects. Without them, nothing is scanned */
+  record(items: readonly T[] | undefined, initial: readonly T[] | undefined): void {
+    this.items = items
+    if (!items || !initial) return
+    this.#shownUpTo = including(this.#shownUpTo, items)
+    this.#previous = initial
+  }
+
+  /**
+   * Combines the displayed objects with a server's, either of which may be newer. An object that one side lacks is gone
+   * if that side had it before or has reached its version, and is new otherwise.
+   */
+  mergedWith(initial: readonly T[]): readonly T[] {
+    const { items = [] } = this
+    const shownUpTo = including(this.#shownUpTo, items)
+    const renderedUpTo = including(new Map(), initial)
+    const renderedBefore = new Set(this.#previous.map(({ metadata }) => metadata?.uid))
+    const onlyShown = new Map(items.map((object) => [storeKey(object), object]))
+    const merged: T[] = []
+    for (const object of initial) {
+      const shown = onlyShown.get(storeKey(object))
+      onlyShown.delete(storeKey(object))
+      if (shown) merged.push(isReached(object, versionOf(shown)) ? shown : object)
+      else if (!isReached(object, shownUpTo.get(object.metadata?.namespace))) merged.push(object)
+    }
+    for (const object of onlyShown.values()) {
+      const { namespace, uid } = object.metadata ?? {}
+      if (!renderedBefore.has(uid) && !isReached(object, renderedUpTo.get(namespace))) merged.push(object)
+    }
+    return Object.freeze(inServerOrder(merged))
+  }
+}
+
+function versionOf({ metadata }: KubeObject): string | undefined {
+  return metadata?.resourceVersion
+}
+
+function isReached(object: KubeObject, version: string | undefined): boolean {
+  return version !== undefined && (version === versionOf(object) || isOlder(versionOf(object), version))
+}
+
+function including(versions: Versions, objects: readonly KubeObject[]): Versions {
+  const result = new Map(versions)
+  for (const object of objects) {
+    const namespace = object.metadata?.namespace
+    result.set(namespace, newerOf(result.get(namespace), versionOf(object)))
+  }
+  return result
+}
+
+/** Equal for the same versions of the same objects. */
+export function fingerprint(objects: readonly KubeObject[]): string {
+  return objects.map((object) => `${storeKey(object)}/${versionOf(object)}`).join()
+}
+
+/** Waits until a view reflects the server's current state, and retries after errors. Returns a function that cancels. */
+export function catchUp<T extends KubeObject>(
+  view: CacheView<T>,
+  { onDone, onError }: { onDone(): void; onError(error: unknown): void },
+): () => void {
+  const controller = new AbortController()
+  const { signal } = controller
+  let cancelTimer: (() => void) | undefined
+  const attempt = async (retryMs: number): Promise<void> => {
+    try {
+      await view.waitForServer({ signal })
+      if (!signal.aborted) onDone()
+    } catch (error) {
+      if (signal.aborted || view.connection === 'stopped') return
+      onError(error)
+      cancelTimer = startTimer(clockOf(view), () => void attempt(Math.min(retryMs * 2, MAX_RETRY_MS)), retryMs)
+    }
+  }
+  void attempt(FIRST_RETRY_MS)
+  return () => {
+    controller.abort()
+    cancelTimer?.()
+  }
+}
