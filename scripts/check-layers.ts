@@ -40,7 +40,8 @@ const packages: readonly LayeredPackage[] = [
     layers: [
       // The entry points.
       [''],
-      ['deprecated.ts'],
+      // The old API wraps the new one.
+      ['compat/'],
       ['integrations/'],
       // `makeKubeClient` and `makeInformer` select this profile.
       ['compat/client-node-profile.ts'],
@@ -55,7 +56,11 @@ const packages: readonly LayeredPackage[] = [
       ['retry/'],
       ['protocol/'],
       ['lib/'],
+      // Only types: the deprecated members that public interfaces inherit.
+      ['compat/deprecated-members.ts'],
     ],
+    // The public classes, which translate released names and options before they call the code below.
+    openTo: { 'compat/': ['session/fresh-read-session.ts', 'api/kube-client.ts'] },
   },
   {
     root: 'test/conformance',

@@ -9,14 +9,14 @@ afterEach(() => root !== undefined && rmSync(root, { recursive: true }))
 
 const layers = [['door.ts'], ['verbs/', 'virtual/'], ['wire/'], ['go/']]
 
-function offences(files: Readonly<Record<string, string>>): string[] {
+function offences(files: Readonly<Record<string, string>>, openTo = {}): string[] {
   root = mkdtempSync(join(tmpdir(), 'layers-'))
   for (const [file, text] of Object.entries(files)) {
     const path = join(root, file)
     mkdirSync(dirname(path), { recursive: true })
     writeFileSync(path, text)
   }
-  return checkLayers({ root, layers }).map(({ file, message }) => `${file} ${message}`)
+  return checkLayers({ root, layers, openTo }).map(({ file, message }) => `${file} ${message}`)
 }
 
 describe('checkLayers', () => {
@@ -47,6 +47,15 @@ describe('checkLayers', () => {
   it('refuses an import of a neighbour', () => {
     expect(offences({ 'virtual/a.ts': "import { get } from '../verbs/get.ts'", 'verbs/get.ts': '' })).toEqual([
       'virtual/a.ts imports sideways: verbs/get.ts (virtual/ → verbs/)',
+    ])
+  })
+
+  it('opens a higher layer only to the files that are named', () => {
+    const text = "import { get } from '../verbs/get.ts'"
+    const files = { 'wire/a.ts': `${text}\nimport { b } from '../door.ts'`, 'wire/b.ts': text }
+    expect(offences(files, { 'verbs/': ['wire/a.ts'] })).toEqual([
+      'wire/a.ts imports upwards: door.ts (wire/ → door.ts)',
+      'wire/b.ts imports upwards: verbs/get.ts (wire/ → verbs/)',
     ])
   })
 

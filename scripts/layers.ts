@@ -12,6 +12,8 @@ export interface LayeredPackage {
   readonly layers: readonly (readonly string[])[]
   /** Files that may import from any layer. They are still checked for cycles. */
   readonly exempt?: readonly string[]
+  /** For an entry of the layers, the lower files that may import it all the same. */
+  readonly openTo?: Readonly<Record<string, readonly string[]>>
 }
 
 /** An import that leads where none may. */
@@ -61,7 +63,7 @@ function placeOf(
 }
 
 /** Says which imports of a package lead upwards, sideways or round in a circle. */
-export function checkLayers({ root, layers, exempt = [] }: LayeredPackage): Offence[] {
+export function checkLayers({ root, layers, exempt = [], openTo = {} }: LayeredPackage): Offence[] {
   const graph = readGraph(root)
   const offences: Offence[] = []
   for (const [file, targets] of graph) {
@@ -74,6 +76,7 @@ export function checkLayers({ root, layers, exempt = [] }: LayeredPackage): Offe
     for (const target of targets) {
       const to = placeOf(target, layers)
       if (to === undefined || to.layer > from.layer || to.entry === from.entry) continue
+      if (openTo[to.entry]?.includes(file)) continue
       const way = to.layer === from.layer ? 'sideways' : 'upwards'
       offences.push({ file, message: `imports ${way}: ${target} (${from.entry} → ${to.entry})` })
     }

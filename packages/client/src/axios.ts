@@ -5,7 +5,7 @@ export { triesOf } from './session/exchange.ts'
 export type { RequestOptions, SessionOptions } from './session/options.ts'
 export { FreshReadSession } from './session/fresh-read-session.ts'
 export { RetryBudget } from './retry/budget.ts'
-export { Session } from './deprecated.ts'
+export { Session } from './compat/deprecated.ts'
 
 declare module 'axios' {
   interface AxiosRequestConfig {

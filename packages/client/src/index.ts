@@ -1,7 +1,6 @@
 export { FreshReadSession } from './session/fresh-read-session.ts'
 export type {
   AttemptEvent,
-  GiveUpReason,
   RequestEvent,
   ResponseEvent,
   SessionEvents,
@@ -14,8 +13,9 @@ export type { RetryBudgetOptions } from './retry/budget.ts'
 export type { ClusterSelector } from './protocol/cluster.ts'
 export { attachDebugLog } from './integrations/debug-log.ts'
 export type { StatusLike } from './retry/classify.ts'
-export { Session, attachFreshRead, classify, decide } from './deprecated.ts'
-export type { AnswerView, Decision, Exchange, Outcome, PolicyState } from './deprecated.ts'
+export { Session, attachFreshRead, classify, decide } from './compat/deprecated.ts'
+export type { AnswerView, Decision, Exchange, Outcome, PolicyState } from './compat/deprecated.ts'
+export type { GiveUpReason } from './retry/loop.ts'
 export type { Reason } from './retry/policy.ts'
 export { compareResourceVersions, isComparable } from './protocol/resource-version.ts'
 export { parseRequest } from './protocol/request-path.ts'

@@ -1,5 +1,5 @@
 import { describeValue, suggest } from '../lib/validate.ts'
-import { type RequestOptions, checkOptions, isSessionOption } from '../session/options.ts'
+import { type RequestOptions, checkRequestOptions, isRequestOption } from '../session/options.ts'
 import type { CallOptions } from './kube-request.ts'
 
 /** Candidates for "did you mean". Each method removes its own options before the rest is checked. */
@@ -17,10 +17,10 @@ const OPTION_NAMES = Object.values({
 export function sessionOptions(options: CallOptions): RequestOptions {
   const { signal: _, timeoutMs, ...rest } = options
   for (const [name, value] of Object.entries(rest)) {
-    if (value === undefined || isSessionOption(name)) continue
+    if (value === undefined || isRequestOption(name)) continue
     throw new TypeError(`KubeClient: unknown option "${name}"; ${remedyFor(name, value)}`)
   }
-  return checkOptions({ ...(timeoutMs !== undefined && timeoutMs >= 0 && { maxWaitMs: timeoutMs }), ...rest })
+  return checkRequestOptions({ ...(timeoutMs !== undefined && timeoutMs >= 0 && { maxWaitMs: timeoutMs }), ...rest })
 }
 
 /** For functions that have always ignored unknown options, and so cannot reject them. */

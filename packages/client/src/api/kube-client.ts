@@ -1,5 +1,6 @@
 import { type AxiosLike, fetchOfAxios } from '../adapters/axios-fetch.ts'
 import { type Fetch, wrapFetch } from '../adapters/fetch.ts'
+import { currentRequestOptions } from '../compat/options.ts'
 import { type Rules, ofType, oneOf, validateOptions, withMethods } from '../lib/validate.ts'
 import type { ByteStream } from '../protocol/json-lines.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
@@ -168,7 +169,7 @@ export class KubeClient implements KubeSender {
     kind: string,
     options: CallOptions & { readonly namespace?: string } = {},
   ): Promise<ResourceClient<T>> {
-    const { namespace = this.namespace ?? '', ...call } = options
+    const { namespace = this.namespace ?? '', ...call } = currentRequestOptions(options, this.session)
     // Validate even when discovery is cached: a misspelt "namespace" would select all namespaces.
     sessionOptions(call)
     const { name, namespaced } = await this.#discovery.byKind(apiVersion, kind, call)
@@ -176,7 +177,7 @@ export class KubeClient implements KubeSender {
   }
 
   async kindOf(apiVersion: string, resource: string, options: CallOptions = {}): Promise<string> {
-    return (await this.#discovery.byName(apiVersion, resource, options)).kind
+    return (await this.#discovery.byName(apiVersion, resource, currentRequestOptions(options, this.session))).kind
   }
 
   /**
@@ -196,19 +197,20 @@ export class KubeClient implements KubeSender {
     input: string | Uint8Array | KubeObject | readonly KubeObject[],
     options: ApplyOptions = {},
   ): Promise<KubeObject[]> {
-    return applyManifests(this, input, options)
+    return applyManifests(this, input, currentRequestOptions(options, this.session))
   }
 
   async request<R>(request: KubeRequest, options: CallOptions = {}): Promise<R> {
+    const current = currentRequestOptions(options, this.session)
     try {
-      return (await this.#transport.request(request, options)) as R
+      return (await this.#transport.request(request, current)) as R
     } catch (error) {
-      throw await explainOmittedNamespace(error, request, this.#discovery, options)
+      throw await explainOmittedNamespace(error, request, this.#discovery, current)
     }
   }
 
-  stream(request: KubeRequest, options: CallOptions = {}): Promise<ByteStream> {
-    return this.#transport.stream(request, options)
+  async stream(request: KubeRequest, options: CallOptions = {}): Promise<ByteStream> {
+    return this.#transport.stream(request, currentRequestOptions(options, this.session))
   }
 
   upgrade(request: KubeRequest, protocols: readonly string[], signal?: AbortSignal): Promise<WebSocketConnection> {

@@ -1,42 +1,52 @@
-import pRetry from 'p-retry'
 import { isNetworkFailure } from '../adapters/network-error.ts'
-import { delay, monotonicNow } from '../lib/clock.ts'
+import { monotonicNow } from '../lib/clock.ts'
 import { withDeadline } from '../lib/deadline.ts'
 import { clusterKey } from '../protocol/cluster.ts'
-import { type Outcome, classify } from '../retry/classify.ts'
-import { decide } from '../retry/policy.ts'
+import { classify } from '../retry/classify.ts'
+import { type AttemptResult, RetryLoop, type Retryable } from '../retry/loop.ts'
+import { overrideSettings } from '../session/options.ts'
 import { sessionOptions } from './call-options.ts'
 import { KubeError } from './kube-error.ts'
 import type { CallOptions, KubeSender } from './kube-request.ts'
 
 const UNPINNED_GET = { verb: 'get', replayable: true, pinned: false, last: false, fallback: 'error' } as const
 
+interface Result<T> extends AttemptResult {
+  readonly body?: T
+  readonly error?: unknown
+}
+
 /**
- * GETs a path such as `/api/v1` under the session's retry policy and budget. The session itself passes these URLs
- * through, because it cannot distinguish them from those of other software.
+ * GETs a path such as `/api/v1` in the session's retry loop. The session itself passes these URLs through, because it
+ * cannot distinguish them from those of other software.
  */
 export function getNonResource<T>(client: KubeSender, path: string, options: CallOptions): Promise<T> {
-  const { clock, random, retryBudget, maxWaitMs } = { ...client.session.options, ...sessionOptions(options) }
+  const { clock, random, retryBudget, maxWaitMs } = overrideSettings(client.session.options, sessionOptions(options))
   const deadline = monotonicNow(clock) + maxWaitMs
-  const get = (signal: AbortSignal | undefined): Promise<T> =>
-    pRetry(() => client.request<T>({ method: 'GET', path }, { signal }), {
-      retries: Infinity,
-      minTimeout: 0,
-      async shouldRetry({ error, attemptNumber }) {
-        const outcome = outcomeOf(error, clock.now())
-        const progress = { earlier: attemptNumber - 1, remainingMs: deadline - monotonicNow(clock), random: random() }
-        const { action, ms } = decide({ ...UNPINNED_GET, ...progress }, outcome)
-        if (action !== 'wait') return false
-        if (outcome.hintMs === undefined && !retryBudget.trySpend(clusterKey(client))) return false
-        await delay(clock, ms, signal)
-        return true
-      },
-    }).finally(() => signal?.throwIfAborted())
+  const get = async (signal: AbortSignal | undefined): Promise<T> => {
+    const request: Retryable<Result<T>> = {
+      attempt: () =>
+        client.request<T>({ method: 'GET', path }, { signal }).then(
+          (body) => ({ status: 200, outcome: { kind: 'ok' }, body }),
+          (error: unknown) => ({ ...classifyError(error, clock.now()), error }),
+        ),
+      policyState: (_, number) => ({ ...UNPINNED_GET, earlier: number - 1 }),
+    }
+    const limits = { clock, random, retryBudget, cluster: clusterKey(client), resource: path, deadline, signal }
+    const { outcome, body, error } = await new RetryLoop(request, limits).run()
+    signal?.throwIfAborted()
+    if (outcome.kind !== 'ok') throw error
+    return body as T
+  }
   return withDeadline(clock, options, get, () => `GET ${path}`)
 }
 
-function outcomeOf(error: unknown, now: number): Outcome {
-  if (!(error instanceof KubeError)) return { kind: isNetworkFailure(error) ? 'unavailable' : 'failed' }
+function classifyError(error: unknown, now: number): AttemptResult {
+  if (!(error instanceof KubeError)) {
+    return { status: 0, outcome: { kind: isNetworkFailure(error) ? 'unavailable' : 'failed' } }
+  }
   const { headers = new Headers() } = Object(error.response) as Partial<Response>
-  return classify(error.code, headers, error.status, now)
+  const outcome = classify(error.code, headers, error.status, now)
+  // A redirect that was not followed is an error too.
+  return { status: error.code, outcome: outcome.kind === 'ok' ? { kind: 'failed' } : outcome }
 }

@@ -1,8 +1,9 @@
 import { checkSession } from '../adapters/check-session.ts'
 import type { RequestInfo } from '../protocol/request-path.ts'
+import type { GiveUpReason } from '../retry/loop.ts'
 import type { Reason } from '../retry/policy.ts'
 import type { FreshReadSession } from '../session/fresh-read-session.ts'
-import type { AttemptEvent, GiveUpReason } from '../session/session-events.ts'
+import type { AttemptEvent } from '../session/session-events.ts'
 import { errorType, redactUrl } from './redact.ts'
 import { subscribe } from './subscribe.ts'
 

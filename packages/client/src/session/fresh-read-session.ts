@@ -1,37 +1,20 @@
 import type { EventEmitter } from 'eventemitter3'
 import { type Fetch, globalFetch, wrapFetch } from '../adapters/fetch.ts'
+import { type CompatibleExchange, sendLegacyExchange } from '../compat/legacy-exchange.ts'
+import { HookedCore, type LegacyCall, type LegacyPlan, type LegacyResult } from '../compat/legacy-hooks.ts'
+import { currentRequestOptions, publicOptions, withCurrentNames } from '../compat/options.ts'
 import { Emitter } from '../lib/emitter.ts'
 import { instantNow } from '../lib/instant.ts'
-import { selectCluster } from '../protocol/cluster.ts'
-import { type RequestInfo, isRead, parseRequest } from '../protocol/request-path.ts'
-import { Call, type CallContext, type CallResult } from './call.ts'
-import { type Answered, type Exchange, type ExchangeRequest, type Requester, rememberTries } from './exchange.ts'
-import { type CompatibleExchange, sendLegacyExchange } from './legacy-exchange.ts'
-import { type LegacyCall, LegacyHooks, type LegacyPlan, type LegacyResult } from './legacy-hooks.ts'
-import { roleOf } from './nested-requests.ts'
-import { observeRead } from './observe-read.ts'
-import { observeWrite } from './observe-write.ts'
-import {
-  type ResolvedOptions,
-  type SessionOptions,
-  type Settings,
-  checkOptions,
-  publicOptions,
-  resolveSettings,
-} from './options.ts'
+import type { Answered, Exchange, Requester } from './exchange.ts'
+import { type ResolvedOptions, type SessionOptions, resolveSettings } from './options.ts'
 import { type ExportedPins, type ImportOptions, collectPins, mergePins, pinsFromJson, pinsToJson } from './pins.ts'
-import { probeForRewind } from './rewind.ts'
-import { type SessionEvents, type SessionStats, createCounters } from './session-events.ts'
-import { SingleFlight } from './single-flight.ts'
+import { SessionCore } from './session-core.ts'
+import type { SessionEvents, SessionStats } from './session-events.ts'
 import { decodeToken, encodeToken } from './token.ts'
-import { VersionTracker } from './version-tracker.ts'
-import { WarningReporter } from './warnings.ts'
+import type { VersionTracker } from './version-tracker.ts'
 
 /** How long kube-apiserver waits for its cache before it reports ResourceVersionTooLarge. */
 const SERVER_WAIT_MS = 3000
-const API_METHOD = /^(GET|HEAD|OPTIONS|POST|PUT|PATCH|DELETE)$/i
-/** Sends a request once and unchanged, and records its response. */
-const OBSERVE_ONLY = { isNested: true, pin: false, consistent: false, share: false } as const
 
 /**
  * One reader's view of Kubernetes: a page, a job or a controller. No read through a session is older than what the
@@ -56,32 +39,24 @@ export class FreshReadSession extends Emitter<SessionEvents> implements Requeste
   /** @deprecated Use `exportPins`, `importPins` and `clear`. */
   // oxlint-disable-next-line typescript/no-explicit-any -- a subclass may have its own member of this name
   declare protected knowledge: any
-  /** Only a subclass has them. */
-  readonly #hooks: LegacyHooks | undefined
-  readonly #settings: Settings
+  readonly #core: SessionCore
   readonly #tracker: VersionTracker
-  readonly #context: CallContext
-  readonly #counters = createCounters()
-  readonly #singleFlight = new SingleFlight(() => this.#counters.shared++)
   #hasWarnedOfTimeout = false
 
   /** @throws TypeError for an unknown option or an invalid value */
   constructor(options?: SessionOptions) {
     super()
-    this.#settings = resolveSettings(options)
-    this.options = publicOptions(this.#settings)
-    this.#tracker = new VersionTracker(this.#settings.maxObjects, this)
-    const warnings = new WarningReporter(this)
-    this.#context = { tracker: this.#tracker, events: this, counters: this.#counters, warnings }
-    if (new.target !== FreshReadSession) {
-      this.#hooks = new LegacyHooks(this, this.#context, this.#settings, (call) => this.#send(call))
-      if (!Reflect.has(this, 'knowledge')) this.knowledge = this.#hooks.knowledge
-    }
+    const settings = resolveSettings(withCurrentNames(options))
+    this.options = publicOptions(settings)
+    // Only a subclass can use the deprecated protected members.
+    this.#core = new.target === FreshReadSession ? new SessionCore(this, settings) : new HookedCore(this, settings)
+    this.#tracker = this.#core.context.tracker
+    if (this.#core instanceof HookedCore && !Reflect.has(this, 'knowledge')) this.knowledge = this.#core.knowledge
   }
 
   /** Counters since the session was created. */
   stats(): SessionStats {
-    return { ...this.#counters }
+    return { ...this.#core.context.counters }
   }
 
   /** Drops the pins of one API server, given by URL or id, or of all. */
@@ -96,7 +71,7 @@ export class FreshReadSession extends Emitter<SessionEvents> implements Requeste
 
   /** Merges another session's pins, keeping the newer of each. Invalid input throws a TypeError and changes nothing. */
   importPins(exported: ExportedPins): this {
-    const now = instantNow(this.#settings.clock)
+    const now = instantNow(this.#core.settings.clock)
     mergePins(this.#tracker, pinsFromJson(exported, now.wall), now)
     return this
   }
@@ -111,7 +86,7 @@ export class FreshReadSession extends Emitter<SessionEvents> implements Requeste
   /** Merges the pins in a token. Invalid input, or over 524,288 characters, throws a TypeError and changes nothing. */
   fromToken(token: string): this
   fromToken(token: string, options?: ImportOptions): this {
-    const now = instantNow(this.#settings.clock)
+    const now = instantNow(this.#core.settings.clock)
     mergePins(this.#tracker, decodeToken(token, now.wall), now, options)
     return this
   }
@@ -143,21 +118,14 @@ export class FreshReadSession extends Emitter<SessionEvents> implements Requeste
   /** Also accepts an exchange with the deprecated `view` and `share`. */
   request<A>(exchange: CompatibleExchange<A>): Promise<A>
   async request<A>(exchange: CompatibleExchange<A>): Promise<A> {
-    const settings = exchange.options ? { ...this.#settings, ...checkOptions(exchange.options) } : this.#settings
-    const request = this.#parse(exchange)
-    const role = request && roleOf(this, exchange, request, (outer) => this.#parse(outer))
-    if (!request || role === 'forward') return exchange.send(exchange.url)
-    const send = <B extends Answered>(current: Exchange<B>): Promise<B> =>
-      this.#run(
-        new Call(this.#context, current, request, role === 'observe' ? { ...settings, ...OBSERVE_ONLY } : settings),
-      )
-    return await (exchange.view
-      ? sendLegacyExchange(exchange, request, send)
-      : send(exchange as Exchange<A & Answered>))
+    const route = this.#core.route(exchange, currentRequestOptions(exchange.options, this))
+    if (!route) return exchange.send(exchange.url)
+    if (exchange.view) return sendLegacyExchange(exchange, route.request, (current) => this.#core.run(current, route))
+    return await this.#core.run(exchange as Exchange<A & Answered>, route)
   }
 
   override emit<E extends keyof SessionEvents>(event: E, ...args: EventEmitter.EventArgs<SessionEvents, E>): boolean {
-    this.#counters[event]++
+    this.#core.context.counters[event]++
     return super.emit(event, ...args)
   }
 
@@ -170,7 +138,7 @@ export class FreshReadSession extends Emitter<SessionEvents> implements Requeste
   /** @deprecated Override `request`. */
   protected run<C extends LegacyCall, R extends Promise<LegacyResult>>(call: C, ...unused: never[]): R
   protected run(call: LegacyCall): Promise<LegacyResult> {
-    return this.#hooks!.run(call)
+    return (this.#core as HookedCore).inheritedRun(call)
   }
 
   /** @deprecated Override `request`, and pass the `consistent` or `pin` option. */
@@ -186,37 +154,6 @@ export class FreshReadSession extends Emitter<SessionEvents> implements Requeste
     ...unused: never[]
   ): R
   protected plan(call: LegacyCall, needed?: string): LegacyPlan {
-    return this.#hooks!.plan(call, needed)
-  }
-
-  #parse({
-    method,
-    url,
-    contentType,
-    headers,
-  }: Omit<ExchangeRequest<unknown>, 'send' | 'replayable'>): RequestInfo | undefined {
-    if (!API_METHOD.test(method)) return undefined
-    const request = parseRequest(method, url, contentType, this.#settings.servers)
-    const cluster = request && selectCluster(this.#settings.cluster, url, headers)
-    return cluster ? { ...request, cluster } : request
-  }
-
-  /** Runs a call and records its final result. Earlier attempts never reach the caller, so they pin nothing. */
-  async #run<A extends Answered>(call: Call<A>): Promise<A> {
-    const result = await (this.#hooks?.send(call) ?? this.#send(call))
-    const { reply, error, tries } = result
-    const isWrite = !isRead(call.request)
-    rememberTries(reply ?? error, tries)
-    if (isWrite) observeWrite(this.#context, call, result)
-    if (!reply) throw error
-    return isWrite ? reply : observeRead(this.#tracker, call, result, reply)
-  }
-
-  async #send<A extends Answered>(call: Call<A>): Promise<CallResult<A>> {
-    const result = await this.#singleFlight.run(call)
-    if (result.reply && call.request.verb === 'get' && call.pinning.hasTimedOut && !call.giveUpReason) {
-      void probeForRewind(this.#tracker, call)
-    }
-    return result
+    return (this.#core as HookedCore).inheritedPlan(call, needed)
   }
 }

@@ -1,3 +1,4 @@
+import type { DeprecatedRequestOptions, DeprecatedSessionOptions } from '../compat/deprecated-members.ts'
 import { type Clock, systemClock } from '../lib/clock.ts'
 import { type Rules, atLeast, duration, ofType, oneOf, validateOptions, withMethods } from '../lib/validate.ts'
 import { type ClusterSelector, clusterFromProxyHeaders } from '../protocol/cluster.ts'
@@ -5,7 +6,7 @@ import { baseUrl } from '../protocol/request-path.ts'
 import { RetryBudget, type RetryBudgetOptions } from '../retry/budget.ts'
 
 /** Options for one request. They override the session's. */
-export interface RequestOptions {
+export interface RequestOptions extends DeprecatedRequestOptions {
   /** `false` sends this read exactly as written. Default true. */
   readonly pin?: boolean
   /** Reads the server's current state: no pin is added, and `resourceVersion=0` is removed. Default false. */
@@ -18,12 +19,10 @@ export interface RequestOptions {
   readonly share?: boolean
   /** The application does not see this response, so cached reads need not catch up with it. Default false. */
   readonly background?: boolean
-  /** @deprecated Use `maxWaitMs`. */
-  readonly deadlineMs?: number
 }
 
 /** Options of a session. */
-export interface SessionOptions {
+export interface SessionOptions extends DeprecatedSessionOptions {
   /**
    * When to pin a read that has no resource version, which the server would serve consistently.
    * - `after-write` (default): only at the version of the session's own write, within `pinWindowMs` of it.
@@ -83,10 +82,6 @@ export interface SessionOptions {
   readonly random?: () => number
   /** Receives warnings about the client's configuration. Default `console.warn`. */
   readonly warn?: (message: string) => void
-  /** @deprecated Use `maxWaitMs`. */
-  readonly deadlineMs?: number
-  /** @deprecated Use `maxObjects`. */
-  readonly maxOwnObjects?: number
 }
 
 /** The type of `session.options`: every option with its default filled in. */
@@ -96,12 +91,13 @@ export interface ResolvedOptions extends Required<Omit<SessionOptions, 'servers'
   readonly retryBudget: RetryBudget
 }
 
+type Current<Options> = Omit<Options, keyof DeprecatedSessionOptions>
+
 /** The options in effect for a call. `share` has no default here, because that depends on the transport. */
-export type Settings = Omit<ResolvedOptions, 'share' | 'deadlineMs' | 'maxOwnObjects'> &
-  RequestOptions & {
-    /** An outer adapter retries this request. */
-    readonly isNested?: boolean
-  }
+export type Settings = Current<Omit<ResolvedOptions, 'share'> & RequestOptions> & {
+  /** An outer adapter retries this request. */
+  readonly isNested?: boolean
+}
 
 const DEFAULTS: Omit<Settings, 'servers' | 'retryBudget'> = {
   plainReads: 'after-write',
@@ -120,7 +116,21 @@ const DEFAULTS: Omit<Settings, 'servers' | 'retryBudget'> = {
 
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null
 
-const RULES: Rules<SessionOptions & RequestOptions> = {
+/** The options that determine what a session tracks and where it reports. One request cannot change them. */
+export const SESSION_ONLY_RULES: Rules<Pick<SessionOptions, 'servers' | 'cluster' | 'maxObjects' | 'warn'>> = {
+  servers: {
+    expected: 'an array or record of URLs',
+    test: (value) => isObject(value) && Object.values(value).every((url: string) => URL.canParse(url, baseUrl())),
+  },
+  cluster: ofType('function'),
+  maxObjects: atLeast(0),
+  warn: ofType('function'),
+}
+
+/** The options that each call reads. A session sets their defaults, and a request may override them. */
+type CallOverrides = Omit<Current<SessionOptions & RequestOptions>, keyof typeof SESSION_ONLY_RULES>
+
+const CALL_RULES: Rules<CallOverrides> = {
   pin: ofType('boolean'),
   consistent: ofType('boolean'),
   background: ofType('boolean'),
@@ -132,47 +142,31 @@ const RULES: Rules<SessionOptions & RequestOptions> = {
   maxWaitMs: duration,
   retryBudget: { expected: 'a RetryBudget, its options or false', test: (value) => value === false || isObject(value) },
   share: ofType('boolean'),
-  servers: {
-    expected: 'an array or record of URLs',
-    test: (value) => isObject(value) && Object.values(value).every((url: string) => URL.canParse(url, baseUrl())),
-  },
-  cluster: ofType('function'),
-  maxObjects: atLeast(0),
   clock: withMethods('now', 'setTimeout', 'clearTimeout'),
   random: ofType('function'),
-  warn: ofType('function'),
-  deadlineMs: duration,
-  maxOwnObjects: atLeast(0),
 }
 
-export function isSessionOption(name: string): boolean {
-  return Object.hasOwn(RULES, name)
+export function isRequestOption(name: string): boolean {
+  return Object.hasOwn(CALL_RULES, name)
 }
 
-/** Returns the options that have a value, under their current names. Throws a TypeError for an invalid one. */
-export function checkOptions<T extends RequestOptions | SessionOptions>(options: T | undefined): T {
-  const { deadlineMs, maxOwnObjects, ...current } = validateOptions<SessionOptions>('FreshRead', options, RULES)
-  return {
-    ...(deadlineMs !== undefined && { maxWaitMs: deadlineMs }),
-    ...(maxOwnObjects !== undefined && { maxObjects: maxOwnObjects }),
-    ...current,
-  } as T
+/** Returns a request's options that have a value. Throws a TypeError for an unknown or invalid one. */
+export function checkRequestOptions(options: RequestOptions): CallOverrides {
+  return validateOptions<CallOverrides>('FreshRead', options, CALL_RULES)
 }
 
 /** Validates a session's options and fills in the defaults. */
 export function resolveSettings(options: SessionOptions | undefined): Settings {
-  const { servers, retryBudget, ...others } = checkOptions(options)
+  const rules = { ...CALL_RULES, ...SESSION_ONLY_RULES }
+  const { servers, retryBudget, ...others } = validateOptions<Current<SessionOptions>>('FreshRead', options, rules)
   return { ...DEFAULTS, ...others, servers: servers && serverIds(servers), retryBudget: toBudget(retryBudget) }
 }
 
-/** Adds derived values as non-enumerable properties, so that spreading `session.options` does not make them explicit. */
-export function publicOptions(settings: Settings): ResolvedOptions {
-  const derived = {
-    share: { value: settings.share ?? true },
-    deadlineMs: { value: settings.maxWaitMs },
-    maxOwnObjects: { value: settings.maxObjects },
-  }
-  return Object.defineProperties({ ...settings }, derived) as ResolvedOptions
+/** Validates a request's options and applies them to its session's settings. */
+export function overrideSettings(settings: Settings, options: RequestOptions | undefined): Settings {
+  if (!options) return settings
+  const { retryBudget = settings.retryBudget, ...others } = checkRequestOptions(options)
+  return { ...settings, ...others, retryBudget: toBudget(retryBudget) }
 }
 
 function serverIds(servers: NonNullable<SessionOptions['servers']>): Map<string, string> {

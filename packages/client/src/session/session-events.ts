@@ -1,6 +1,8 @@
+import type { DeprecatedThrottleDetails } from '../compat/deprecated-members.ts'
 import type { Emitter } from '../lib/emitter.ts'
 import type { RequestInfo } from '../protocol/request-path.ts'
 import type { Outcome } from '../retry/classify.ts'
+import type { GiveUpReason } from '../retry/loop.ts'
 import type { Reason } from '../retry/policy.ts'
 import type { Try } from './exchange.ts'
 
@@ -31,15 +33,10 @@ export interface ResponseEvent extends AttemptEvent {
   readonly durationMs: number
 }
 
-interface ThrottledOutcome extends Outcome {
+interface ThrottledOutcome extends Outcome, DeprecatedThrottleDetails {
   /** The cause is a lagging cache rather than load. */
   readonly behind: boolean
-  /** @deprecated Always false: a disruption budget's 429 is not throttling. */
-  readonly disruptionBudget: boolean
 }
-
-/** Why retrying stopped: `maxWaitMs` ran out, the retry budget is empty, or the policy allows no further attempt. */
-export type GiveUpReason = 'deadline' | 'retry-budget' | 'policy'
 
 /** The events of a session. */
 export interface SessionEvents {

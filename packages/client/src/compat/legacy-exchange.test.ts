@@ -2,7 +2,7 @@ import { FakeClock } from '@freshread/core/testing'
 import { expect, it, vi } from 'vitest'
 import { type Scripted, configMap, configMapList, scriptedFetch } from '../../test/scripted.ts'
 import { LIST, OBJECT, after } from '../../test/scripted-session.ts'
-import { FreshReadSession } from './fresh-read-session.ts'
+import { FreshReadSession } from '../session/fresh-read-session.ts'
 import type { CompatibleExchange } from './legacy-exchange.ts'
 
 function setUp(script: Scripted[]) {

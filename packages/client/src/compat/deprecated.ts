@@ -1,11 +1,11 @@
 // Names and signatures of earlier releases, expressed through the current ones. Bundlers drop those that are unused.
-import { attachFreshRead as attachToAxios } from './adapters/axios.ts'
-import type { HeaderLookup } from './protocol/headers.ts'
-import * as classification from './retry/classify.ts'
-import * as policy from './retry/policy.ts'
-import { retryAfterMs } from './retry/retry-after.ts'
-import { FreshReadSession } from './session/fresh-read-session.ts'
-import type { CompatibleExchange, CompatibleView } from './session/legacy-exchange.ts'
+import { attachFreshRead as attachToAxios } from '../adapters/axios.ts'
+import type { HeaderLookup } from '../protocol/headers.ts'
+import * as classification from '../retry/classify.ts'
+import * as policy from '../retry/policy.ts'
+import { retryAfterMs } from '../retry/retry-after.ts'
+import { FreshReadSession } from '../session/fresh-read-session.ts'
+import type { CompatibleExchange, CompatibleView } from './legacy-exchange.ts'
 
 /** @deprecated Use `FreshReadSession`. */
 export const Session: typeof FreshReadSession = FreshReadSession

@@ -1,9 +1,9 @@
 import { type Clock, monotonicNow } from '../lib/clock.ts'
 import { instantNow } from '../lib/instant.ts'
 import type { RequestInfo } from '../protocol/request-path.ts'
-import type { Metadata } from './observe-stream.ts'
-import { type ResourceScope, type Scope, addressOf } from './scope-tree.ts'
-import type { Baseline, VersionTracker } from './version-tracker.ts'
+import type { Metadata } from '../session/observe-stream.ts'
+import { type ResourceScope, type Scope, addressOf } from '../session/scope-tree.ts'
+import type { Baseline, VersionTracker } from '../session/version-tracker.ts'
 
 /** The tracker's state when a request was sent. */
 export interface Moment {

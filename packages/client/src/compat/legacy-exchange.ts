@@ -7,8 +7,8 @@ import {
   type ResponseAccess,
   rememberTries,
   triesOf,
-} from './exchange.ts'
-import { metadataOf } from './observe-stream.ts'
+} from '../session/exchange.ts'
+import { metadataOf } from '../session/observe-stream.ts'
 
 /** A response as adapters for the first release present it. */
 interface LegacyView {

@@ -5,7 +5,7 @@ import { BASE, LIST, OBJECT, after, write } from '../../test/scripted-session.ts
 import { NOT_YET, type Scripted, configMap, scriptedFetch } from '../../test/scripted.ts'
 import { wrapFetch } from '../adapters/fetch.ts'
 import { parseRequest } from '../protocol/request-path.ts'
-import { FreshReadSession } from './fresh-read-session.ts'
+import { FreshReadSession } from '../session/fresh-read-session.ts'
 
 type Call = Parameters<FreshReadSession['run']>[0]
 

@@ -1,0 +1,16 @@
+// Deprecated members of public interfaces. This file has only types, so a file of any layer may extend them.
+
+export interface DeprecatedRequestOptions {
+  /** @deprecated Use `maxWaitMs`. */
+  readonly deadlineMs?: number
+}
+
+export interface DeprecatedSessionOptions extends DeprecatedRequestOptions {
+  /** @deprecated Use `maxObjects`. */
+  readonly maxOwnObjects?: number
+}
+
+export interface DeprecatedThrottleDetails {
+  /** @deprecated Always false: a disruption budget's 429 is not throttling. */
+  readonly disruptionBudget: boolean
+}

@@ -1,0 +1,149 @@
+import { instantNow } from '../lib/instant.ts'
+import { type RequestInfo, isObjectRead, isRead } from '../protocol/request-path.ts'
+import { Call, type CallContext, type CallResult } from '../session/call.ts'
+import type { Answered, Exchange, Try } from '../session/exchange.ts'
+import { observeWrite } from '../session/observe-write.ts'
+import type { RequestOptions, ResolvedOptions, Settings } from '../session/options.ts'
+import { type Plan, planRead } from '../session/read-planner.ts'
+import { addressOf } from '../session/scope-tree.ts'
+import { SessionCore } from '../session/session-core.ts'
+import type { SessionEmitter } from '../session/session-events.ts'
+import { CONSISTENT, type Freshness } from '../session/version-tracker.ts'
+import { type Lag, LegacyKnowledge, type Moment } from './legacy-knowledge.ts'
+import { publicOptions } from './options.ts'
+import { findOverrides } from './override-detection.ts'
+
+/** The argument of the deprecated `run` and `plan`. */
+export interface LegacyCall {
+  readonly exchange: Exchange<Answered>
+  readonly request: RequestInfo
+  readonly options: ResolvedOptions & RequestOptions
+  readonly lag: Lag
+  /** The wall-clock time by which all waits must end. */
+  readonly deadline: number
+  readonly tries: Try[]
+  sentWith?: string | undefined
+  /** Why the pin was dropped. */
+  unpinned?: string | undefined
+}
+
+/** The result of the deprecated `plan`. */
+export interface LegacyPlan extends Moment {
+  readonly url: string
+  readonly resourceVersion: string
+  readonly pin?: string | undefined
+}
+
+/** The result of the deprecated `run`. */
+export interface LegacyResult {
+  readonly status: number
+  readonly answer?: Answered | undefined
+  readonly body?: unknown
+  readonly error?: unknown
+  readonly tries?: readonly Try[]
+  readonly sent?: Moment
+}
+
+/** A session's protected methods, which a subclass may have overridden. */
+interface Hooks {
+  run(call: LegacyCall): Promise<LegacyResult>
+  plan(call: LegacyCall, needed?: string): LegacyPlan
+}
+
+/** A call whose attempts are planned by the deprecated `plan`. */
+class HookedCall extends Call<Answered> {
+  /** The plan of the latest attempt. */
+  sent: LegacyPlan
+  readonly #legacy: LegacyCall
+  readonly #inherited: Hooks['plan']
+  readonly #effective: Hooks['plan']
+
+  constructor(context: CallContext, legacy: LegacyCall, inherited: Hooks['plan'], effective: Hooks['plan']) {
+    const { exchange, request, options, deadline, tries } = legacy
+    super(context, exchange, request, { ...options, maxWaitMs: deadline - options.clock.now() }, tries)
+    this.sent = inherited(legacy)
+    this.#legacy = legacy
+    this.#inherited = inherited
+    this.#effective = effective
+  }
+
+  override plan(): Plan {
+    const legacy = this.#legacy
+    if (this.pinning.hasFallenBack) legacy.unpinned ??= this.tries.at(-1)?.outcome
+    const isUnpinned = super.plan().resourceVersion === undefined && this.#inherited(legacy).resourceVersion
+    this.sent = this.#effective(legacy, isUnpinned ? '' : undefined)
+    legacy.sentWith = this.sent.resourceVersion
+    return { ...this.sent, resourceVersion: this.sent.resourceVersion || undefined }
+  }
+}
+
+/** The core of a session subclass. It routes calls through the overrides of the deprecated `run` and `plan`. */
+export class HookedCore extends SessionCore {
+  readonly knowledge: LegacyKnowledge
+  readonly #session: Hooks
+  /** Requests that reached `super.run()`, which records a write whatever the override then returns or throws. */
+  readonly #sent = new WeakSet<RequestInfo>()
+  #overridden: readonly string[] | undefined
+
+  constructor(session: SessionEmitter, settings: Settings) {
+    super(session, settings)
+    this.knowledge = new LegacyKnowledge(this.context.tracker, settings.clock)
+    this.#session = session as SessionEmitter & Hooks
+  }
+
+  protected override async send<A extends Answered>(call: Call<A>): Promise<CallResult<A>> {
+    if (!this.#overrides('run') && !this.#overrides('plan')) return super.send(call)
+    const { exchange, request, settings, calledAt } = call
+    // For an override that builds its own result.
+    const defaults = { plan: call.plan(), baseline: this.context.tracker.baseline(addressOf(request), calledAt, false) }
+    const legacy: LegacyCall = {
+      exchange,
+      request,
+      options: publicOptions(settings),
+      lag: this.knowledge.lagOf(request),
+      deadline: calledAt.wall + settings.maxWaitMs,
+      tries: [],
+    }
+    const { answer, ...returned } = await (this.#overrides('run')
+      ? this.#session.run(legacy)
+      : this.inheritedRun(legacy))
+    const kind = answer && returned.status < 400 ? 'ok' : 'failed'
+    const result: CallResult<A> = { ...defaults, ...returned, outcome: { kind }, reply: answer as A }
+    if (!isRead(request) && !this.#sent.has(request)) observeWrite(this.context, call, result)
+    return result
+  }
+
+  /** Implements `super.run()`. */
+  async inheritedRun(legacy: LegacyCall): Promise<LegacyResult> {
+    const inherited = this.inheritedPlan.bind(this)
+    const effective = this.#overrides('plan') ? this.#session.plan.bind(this.#session) : inherited
+    const call = new HookedCall(this.context, legacy, inherited, effective)
+    this.#sent.add(legacy.request)
+    try {
+      const { reply, ...result } = await super.send(call)
+      return { ...result, answer: reply, sent: call.sent }
+    } catch (error) {
+      return { error, status: call.tries.at(-1)?.status ?? 0 }
+    }
+  }
+
+  /** Implements `super.plan()`. */
+  inheritedPlan({ exchange, request, options, unpinned }: LegacyCall, needed?: string): LegacyPlan {
+    const calledAt = instantNow(options.clock)
+    let required: Freshness = CONSISTENT
+    if (needed) required = { kind: 'at-least', version: needed, writtenAt: calledAt }
+    else if (needed === undefined && !unpinned) required = this.context.tracker.requiredFreshness(addressOf(request))
+    const { resourceVersion = '', ...plan } = planRead(
+      { url: exchange.url, request, settings: options, calledAt },
+      required,
+    )
+    const isCurrent = !resourceVersion && (isObjectRead(request) || !isRead(request))
+    return { ...plan, ...this.knowledge.moment(request), resourceVersion, isCurrent }
+  }
+
+  #overrides(name: keyof Hooks): boolean {
+    // Not in the constructor, which runs before a subclass has its fields.
+    this.#overridden ??= findOverrides(this.#session, ['run', 'plan'], this.settings.warn)
+    return this.#overridden.includes(name)
+  }
+}

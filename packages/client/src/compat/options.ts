@@ -1,0 +1,72 @@
+// Translates the session and request options of earlier releases to the current ones.
+import { atLeast, checkOption, duration } from '../lib/validate.ts'
+import {
+  type RequestOptions,
+  type ResolvedOptions,
+  SESSION_ONLY_RULES,
+  type SessionOptions,
+  type Settings,
+} from '../session/options.ts'
+
+const RENAMED = [
+  { former: 'deadlineMs', current: 'maxWaitMs', rule: duration },
+  { former: 'maxOwnObjects', current: 'maxObjects', rule: atLeast(0) },
+] as const
+
+const SESSION_ONLY = Object.keys(SESSION_ONLY_RULES) as (keyof typeof SESSION_ONLY_RULES)[]
+
+/** The options that each session has warned about. */
+const warned = new WeakMap<object, Set<string>>()
+
+/** Renames deprecated options. The current name wins if both are given. */
+export function withCurrentNames<T extends SessionOptions | RequestOptions | undefined>(options: T): T {
+  let result = options as SessionOptions
+  for (const { former, current, rule } of RENAMED) {
+    if (!isGiven(result, former)) continue
+    const { [former]: value, ...others } = result
+    checkOption('FreshRead', former, value, rule)
+    result = isGiven(result, current) ? others : { ...others, [current]: value }
+  }
+  return result as T
+}
+
+/**
+ * Renames a request's deprecated options, and drops those that only a session can honour. Releases accepted and ignored
+ * them on a request, so they cause a warning instead of an error.
+ */
+export function currentRequestOptions<T extends RequestOptions | undefined>(
+  options: T,
+  session: { readonly options: ResolvedOptions },
+): T {
+  let result = withCurrentNames(options) as SessionOptions
+  for (const name of SESSION_ONLY) {
+    if (!isGiven(result, name)) continue
+    const { [name]: value, ...others } = result
+    checkOption('FreshRead', name, value, SESSION_ONLY_RULES[name])
+    if (value !== session.options[name]) warnOfIgnoredOption(session, name)
+    result = others
+  }
+  return result as T
+}
+
+/** Adds derived values as non-enumerable properties, so that spreading `session.options` does not make them explicit. */
+export function publicOptions(settings: Settings): ResolvedOptions {
+  const derived = {
+    share: { value: settings.share ?? true },
+    deadlineMs: { value: settings.maxWaitMs },
+    maxOwnObjects: { value: settings.maxObjects },
+  }
+  return Object.defineProperties({ ...settings }, derived) as ResolvedOptions
+}
+
+/** Like option validation, this considers only enumerable own properties. */
+function isGiven(options: SessionOptions | undefined, name: keyof SessionOptions): boolean {
+  return options?.[name] !== undefined && Object.prototype.propertyIsEnumerable.call(options, name)
+}
+
+function warnOfIgnoredOption(session: { readonly options: ResolvedOptions }, name: string): void {
+  const names = warned.get(session) ?? new Set()
+  if (names.has(name)) return
+  warned.set(session, names.add(name))
+  session.options.warn(`FreshRead: ignoring option "${name}" of a request; pass it to new FreshReadSession()`)
+}

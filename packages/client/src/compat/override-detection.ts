@@ -1,0 +1,76 @@
+// One release had no `run` or `plan`, so its subclasses may use those names for code that must not run on every request.
+// Only a method's source distinguishes that from an override without running it.
+
+/** The inherited methods that a subclass overrides: those in its `legacyHooks`, or else those that call `super`. */
+export function findOverrides(
+  session: object,
+  names: readonly string[],
+  warn: (message: string) => void,
+): readonly string[] {
+  const { legacyHooks, name: subclass } = session.constructor as { legacyHooks?: readonly string[]; name: string }
+  if (legacyHooks) return legacyHooks
+  return names.filter((name) => {
+    const method = subclassMember(session, name)
+    if (typeof method !== 'function') return false
+    if (callsInherited(String(method), name)) return true
+    warn(
+      `FreshRead: ${subclass}.${name}() does not call super.${name}(), so the session does not call it. ` +
+        `Declare static legacyHooks = ['${name}'] if it is an override, or [] if it is not`,
+    )
+    return false
+  })
+}
+
+/** The member of the first subclass that defines `name`. */
+function subclassMember(session: object, name: string): unknown {
+  const definitions: unknown[] = []
+  for (let owner: object | null = session; owner; owner = Reflect.getPrototypeOf(owner)) {
+    const descriptor = Object.getOwnPropertyDescriptor(owner, name)
+    if (descriptor) definitions.push(descriptor.value)
+  }
+  return definitions.at(-2)
+}
+
+/** Whether source code refers to the inherited method, natively or as compilers rewrite `super`. */
+export function callsInherited(source: string, name: string): boolean {
+  const access = String.raw`\b(_?super|prototype)\s*(\.\s*${name}(?![\w$])|\[\s*"${name}")`
+  const helperCall = String.raw`_super\w*\([^;]*"${name}"`
+  return new RegExp(`${access}|${helperCall}`).test(codeOf(source))
+}
+
+const COMMENT = /\/\/.*|\/\*[^]*?\*\//y
+const STRING = /"(?:\\[^]|[^"\\\n])*"|'(?:\\[^]|[^'\\\n])*'/y
+/** From the start of a template, or the end of a substitution, to the next substitution or the end. */
+const TEMPLATE_TEXT = /[`}](?:\\[^]|\$(?!\{)|[^`\\$])*(?:`|\$\{)/y
+const REGEXP = /\/(?:\\.|\[(?:\\.|[^\]\\\n])*\]|[^/\\[\n])+\//y
+/** A slash that follows these starts a regular expression rather than a division. */
+const BEFORE_REGEXP = /(?:[(,=:[!&|?{};>]|\b(?:return|typeof|case|await|yield|else))\s*$/
+
+/** Removes comments, and the text of strings, templates and regular expressions. A string of one word may be a key, and stays. */
+function codeOf(source: string): string {
+  let code = ''
+  let index = 0
+  /** For each open brace, whether it began a template's substitution. */
+  const braces: boolean[] = []
+  const read = (pattern: RegExp): string | undefined => {
+    pattern.lastIndex = index
+    const token = pattern.exec(source)?.[0]
+    index += token?.length ?? 0
+    return token
+  }
+  const readToken = (): string => {
+    const char = source[index]!
+    if (read(COMMENT)) return ' '
+    const string = read(STRING)?.slice(1, -1)
+    if (string !== undefined) return /^\w+$/.test(string) ? `"${string}"` : '""'
+    if (char === '/' && BEFORE_REGEXP.test(code) && read(REGEXP)) return '""'
+    if (char === '{') braces.push(false)
+    const template = (char === '`' || (char === '}' && braces.pop())) && read(TEMPLATE_TEXT)
+    if (!template) return source[index++]!
+    if (template.endsWith('`')) return '""'
+    braces.push(true)
+    return '""+'
+  }
+  while (index < source.length) code += readToken()
+  return code
+}

@@ -1,0 +1,96 @@
+import { selectCluster } from '../protocol/cluster.ts'
+import { type RequestInfo, isRead, parseRequest } from '../protocol/request-path.ts'
+import { Call, type CallContext, type CallResult } from './call.ts'
+import { type Answered, type Exchange, type ExchangeRequest, rememberTries } from './exchange.ts'
+import { roleOf } from './nested-requests.ts'
+import { observeRead } from './observe-read.ts'
+import { observeWrite } from './observe-write.ts'
+import { type RequestOptions, type Settings, overrideSettings } from './options.ts'
+import { probeForRewind } from './rewind.ts'
+import { type SessionEmitter, createCounters } from './session-events.ts'
+import { SingleFlight } from './single-flight.ts'
+import { VersionTracker } from './version-tracker.ts'
+import { WarningReporter } from './warnings.ts'
+
+const API_METHOD = /^(GET|HEAD|OPTIONS|POST|PUT|PATCH|DELETE)$/i
+/** Sends a request once and unchanged, and records its response. */
+const OBSERVE_ONLY = { isNested: true, pin: false, consistent: false, share: false } as const
+
+type Message = Omit<ExchangeRequest<unknown>, 'send' | 'replayable'>
+
+/** A request that the session handles, and the settings for it. */
+export interface Route {
+  readonly request: RequestInfo
+  readonly settings: Settings
+}
+
+/** A session's request path: route the request, send it with pins and retries, and record the response. */
+export class SessionCore {
+  readonly settings: Settings
+  readonly context: CallContext
+  readonly #singleFlight = new SingleFlight(() => this.context.counters.shared++)
+
+  /** @param session the public object, which emits the events and identifies the session */
+  constructor(session: SessionEmitter, settings: Settings) {
+    this.settings = settings
+    this.context = {
+      tracker: new VersionTracker(settings.maxObjects, session),
+      events: session,
+      counters: createCounters(),
+      warnings: new WarningReporter(session),
+    }
+  }
+
+  /**
+   * Returns `undefined` for a request that passes through: it is not for a Kubernetes resource, or an outer adapter of
+   * this session handles it.
+   *
+   * @throws TypeError for an unknown option or an invalid value
+   */
+  route(message: Message, options: RequestOptions | undefined): Route | undefined {
+    const settings = overrideSettings(this.settings, options)
+    const request = this.#parse(message)
+    const role = request && roleOf(this.context.events, message, request, (outer) => this.#parse(outer))
+    if (!request || role === 'forward') return undefined
+    return { request, settings: role === 'observe' ? { ...settings, ...OBSERVE_ONLY } : settings }
+  }
+
+  /** Sends a request and returns its final response. Earlier attempts never reach the caller, so they pin nothing. */
+  async run<A extends Answered>(exchange: Exchange<A>, { request, settings }: Route): Promise<A> {
+    const call = new Call(this.context, exchange, request, settings)
+    const result = await this.send(call)
+    const { reply, error, tries } = result
+    rememberTries(reply ?? error, tries)
+    if (!reply) throw error
+    return isRead(request) ? observeRead(this.context.tracker, call, result, reply) : reply
+  }
+
+  /** Runs a call's attempts. A write is recorded even if this rejects. */
+  protected send<A extends Answered>(call: Call<A>): Promise<CallResult<A>> {
+    return isRead(call.request) ? this.#sendRead(call) : this.#sendWrite(call)
+  }
+
+  async #sendRead<A extends Answered>(call: Call<A>): Promise<CallResult<A>> {
+    const result = await this.#singleFlight.run(call)
+    if (result.reply && call.request.verb === 'get' && call.pinning.hasTimedOut && !call.giveUpReason) {
+      void probeForRewind(this.context.tracker, call)
+    }
+    return result
+  }
+
+  async #sendWrite<A extends Answered>(call: Call<A>): Promise<CallResult<A>> {
+    try {
+      return await call.run()
+    } finally {
+      // The caller's clock, budget or adapter may have thrown after the server applied the write.
+      if (call.lastAttempt) observeWrite(this.context, call, call.lastAttempt)
+    }
+  }
+
+  #parse({ method, url, contentType, headers }: Message): RequestInfo | undefined {
+    if (!API_METHOD.test(method)) return undefined
+    const request = parseRequest(method, url, contentType, this.settings.servers)
+    const cluster = request && selectCluster(this.settings.cluster, url, headers)
+    return cluster ? { ...request, cluster } : request
+  }
+}
