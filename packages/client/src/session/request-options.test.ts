@@ -100,7 +100,7 @@ describe('a write is recorded although this throws after its response', () => {
   }
 
   class Emitting extends FreshReadSession {
-    override emit(event: string, ..._: unknown[]): boolean {
+    override emit(...[event]: unknown[]): boolean {
       return event === 'response' && fail()
     }
   }
