@@ -1,4 +1,5 @@
 import { abortable } from '../lib/deadline.ts'
+import { addImpersonationHeader, isImpersonationHeader } from './identity-headers.ts'
 import { KubeError } from './kube-error.ts'
 
 /** A record, a `Headers` object, or name-value pairs. */
@@ -15,12 +16,15 @@ export type HeadersProvider = (context: {
 /** Supplies request headers, and refreshes them once after a 401. */
 export class HeaderSource {
   readonly #source: HeaderValues | HeadersProvider
+  readonly #refreshTransport: (() => void) | undefined
   /** Refreshes in flight, by the headers that were rejected. */
   readonly #refreshes = new Map<string, Promise<HeaderValues>>()
   #latest: Record<string, string> = {}
 
-  constructor(source: HeaderValues | HeadersProvider) {
+  /** @param refreshTransport discards the credentials that the transport adds itself */
+  constructor(source: HeaderValues | HeadersProvider, refreshTransport?: () => void) {
     this.#source = source
+    this.#refreshTransport = refreshTransport
   }
 
   /** The static headers, or those that the provider returned last. */
@@ -28,18 +32,27 @@ export class HeaderSource {
     return typeof this.#source === 'function' ? this.#latest : toRecord(this.#source)
   }
 
+  /** The lower-cased headers of a new request. Static ones are returned synchronously. */
+  load(signal: AbortSignal | undefined): Record<string, string> | Promise<Record<string, string>> {
+    const source = this.#source
+    if (typeof source !== 'function') return toRecord(source)
+    signal?.throwIfAborted()
+    const values = Promise.resolve(source({ refresh: false, signal }))
+    return abortable(values, signal).then((given) => (this.#latest = toRecord(given)))
+  }
+
   /** Calls `send` with lower-cased headers. Resending a write is safe, because authentication precedes any effect. */
   async use<T>(signal: AbortSignal | undefined, send: (headers: Record<string, string>) => Promise<T>): Promise<T> {
     const source = this.#source
-    if (typeof source !== 'function') return send(toRecord(source))
-    signal?.throwIfAborted()
-    const headers = toRecord(await abortable(Promise.resolve(source({ refresh: false, signal })), signal))
-    this.#latest = headers
+    const headers = typeof source === 'function' ? await this.load(signal) : toRecord(source)
     try {
       return await send(headers)
     } catch (error) {
       if (!(error instanceof KubeError && error.code === 401)) throw error
-      return send(toRecord(await abortable(this.#refresh(source, headers), signal)))
+      this.#refreshTransport?.()
+      if (typeof source === 'function') return send(toRecord(await abortable(this.#refresh(source, headers), signal)))
+      if (!this.#refreshTransport || 'authorization' in headers) throw error
+      return send(headers)
     }
   }
 
@@ -61,13 +74,17 @@ function toRecord(values: HeaderValues = {}): Record<string, string> {
   const entries = Symbol.iterator in values ? [...values] : Object.entries(values)
   if (entries.length === 0) return {}
   const headers = new Headers()
+  const impersonation: Record<string, string> = {}
   for (const [name, value] of entries) {
+    if (value === undefined) continue
+    const impersonates = isImpersonationHeader(name.toLowerCase())
+    if (impersonates) addImpersonationHeader(impersonation, name.toLowerCase(), value)
     try {
-      if (value !== undefined) headers.append(name, value)
+      headers.append(name, impersonates ? '' : value)
     } catch {
       // The platform's error quotes the value, which may be a credential.
       throw new TypeError(`KubeClient: invalid header "${name}"; remove line breaks and characters outside Latin-1`)
     }
   }
-  return Object.fromEntries(headers)
+  return { ...Object.fromEntries(headers), ...impersonation }
 }

@@ -1,7 +1,6 @@
-import { type AxiosLike, fetchOfAxios } from '../adapters/axios-fetch.ts'
-import { type Fetch, wrapFetch } from '../adapters/fetch.ts'
+import type { AxiosLike } from '../adapters/axios-fetch.ts'
 import { currentRequestOptions } from '../compat/options.ts'
-import { type Rules, ofType, oneOf, validateOptions, withMethods } from '../lib/validate.ts'
+import { type Rule, type Rules, describeValue, ofType, oneOf, validateOptions, withMethods } from '../lib/validate.ts'
 import type { ByteStream } from '../protocol/json-lines.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
 import { parseRequest } from '../protocol/request-path.ts'
@@ -9,14 +8,16 @@ import { FreshReadSession } from '../session/fresh-read-session.ts'
 import { type ApplyOptions, applyManifests } from './apply-manifests.ts'
 import { sessionOptions } from './call-options.ts'
 import { Discovery } from './discovery.ts'
-import { HeaderSource, type HeaderValues, type HeadersProvider } from './header-source.ts'
+import type { HeaderValues, HeadersProvider } from './header-source.ts'
+import { Identity } from './identity.ts'
 import type { CallOptions, KubeRequest, KubeSender } from './kube-request.ts'
 import { explainOmittedNamespace } from './missing-namespace.ts'
 import { ResourceClient } from './resource-client.ts'
-import { Transport } from './transport.ts'
+import { NODE_TRANSPORT, type NodeTransport, ServerLink } from './server-link.ts'
+import { TRANSPORT, Transport } from './transport.ts'
 import type { InputType, KindType, Manifest, ManifestType, ResourceType } from './types/inference.ts'
 import type { IfDateModel } from './types/wire.ts'
-import { type WebSocketConnection, type WebSocketFactory, globalWebSocket } from './websocket.ts'
+import type { WebSocketConnection, WebSocketFactory } from './websocket.ts'
 
 /** Options of a {@link KubeClient}. */
 export interface KubeClientOptions {
@@ -62,6 +63,31 @@ export const CLIENT_RULES: Rules<KubeClientOptions> = {
   watchTransport: oneOf('fetch', 'websocket'),
 }
 
+/** `Identity` checks these, with messages that quote no credential. */
+const checkedLater: Rule = { expected: 'an identity', test: () => true }
+
+const WITH_RULES: Rules<Parameters<KubeClient['with']>[0]> = {
+  session: CLIENT_RULES.session,
+  namespace: CLIENT_RULES.namespace,
+  token: checkedLater,
+  impersonate: checkedLater,
+}
+
+interface InternalOptions extends KubeClientOptions {
+  /** Set by `with()`. */
+  readonly [TRANSPORT]?: Transport
+  readonly [NODE_TRANSPORT]?: NodeTransport
+}
+
+function createTransport(options: InternalOptions): Transport {
+  const { session = new FreshReadSession(), ...given } = validateOptions<KubeClientOptions>(
+    'KubeClient',
+    options,
+    CLIENT_RULES,
+  )
+  return new Transport(new ServerLink(given, session, options?.[NODE_TRANSPORT]), session)
+}
+
 /**
  * A client for any Kubernetes resource, built-in or custom, in Node and in browsers. Every request goes through its
  * session. Error responses are thrown as {@link KubeError}.
@@ -76,36 +102,83 @@ export class KubeClient implements KubeSender {
   readonly session: FreshReadSession
   /** The default namespace, if one is configured. */
   readonly namespace: string | undefined
-  readonly #server: string
   readonly #transport: Transport
   readonly #discovery = Discovery.of(this)
+  #server: string | undefined
+
+  static {
+    // Defined here so that it stays out of the public type.
+    Object.defineProperty(this.prototype, TRANSPORT, {
+      get(this: KubeClient) {
+        return this.#transport
+      },
+    })
+  }
 
   constructor(options: KubeClientOptions) {
-    const { axios, session = new FreshReadSession(), ...given } = validateOptions('KubeClient', options, CLIENT_RULES)
-    const { baseURL: url = axios?.defaults.baseURL, fetch = axios && fetchOfAxios(axios) } = given
-    if (!url) throw new TypeError('KubeClient: option baseURL is missing; pass the URL of the API server')
-    const baseURL = url.replace(/\/+$/, '')
-    this.session = session
-    this.namespace = given.namespace
-    this.#server = parseRequest('GET', `${baseURL}/api/v1/pods`, null, session.options.servers)?.server ?? baseURL
-    this.#transport = new Transport({
-      baseURL,
-      session,
-      headerSource: new HeaderSource(given.headers ?? {}),
-      fetch: fetch ? wrapFetch(fetch as Fetch, session) : session.fetch,
-      webSocket: given.webSocket ?? globalWebSocket,
-      watchTransport: given.watchTransport ?? 'fetch',
-    })
+    const { [TRANSPORT]: transport = createTransport(options), namespace } = (options ?? {}) as InternalOptions
+    this.session = transport.session
+    this.namespace = namespace
+    this.#transport = transport
   }
 
   /** The API server as the session's events name it: its origin and path prefix, or its configured id. */
   get server(): string {
+    const { baseURL } = this.#transport.link
+    this.#server ??=
+      parseRequest('GET', `${baseURL}/api/v1/pods`, null, this.session.options.servers)?.server ?? baseURL
     return this.#server
   }
 
   /** The cluster behind `server` that the headers select. With a `headers` function, that of the latest request. */
   get cluster(): string | undefined {
     return this.#transport.cluster
+  }
+
+  /**
+   * Returns a client with another session, default namespace or user. It shares this client's connections, discovery
+   * and retry budget, and sends no request, so a service can call this for each request that it handles.
+   *
+   * The new client never falls back to this client's identity. A custom `fetch`, WebSocket factory or dispatcher must
+   * therefore add no credentials of its own to a request that has an `Authorization` header.
+   *
+   * @throws TypeError if `token` or `impersonate` is present but empty or `undefined`, or if the transport cannot
+   * express the identity. Only `connect()` and `makeKubeClient()` can send several groups, or values of an extra key
+   * @example
+   * ```ts
+   * const jane = kube.with({ impersonate: { user: 'jane', groups: ['dev'] } })
+   * const { items } = await jane.resource('v1', 'pods', { namespace: 'team' }).list().all()
+   * ```
+   */
+  with(options: {
+    /** Default: this client's session. */
+    readonly session?: FreshReadSession | undefined
+    /** Default: this client's namespace. */
+    readonly namespace?: string | undefined
+    /** A bearer token that replaces all of this client's credentials and its impersonation. It is never refreshed. */
+    readonly token?: string
+    /** Replaces this client's impersonation. Requests authenticate with `token`, or else as this client does. */
+    readonly impersonate?: {
+      /** The username, such as `jane` or `system:serviceaccount:team:builder`. */
+      readonly user: string
+      readonly groups?: readonly string[] | undefined
+      readonly uid?: string | undefined
+      /** Further attributes, such as `{ 'example.com/scopes': ['read'] }`. The server lower-cases the keys. */
+      readonly extra?: Readonly<Record<string, readonly string[]>> | undefined
+    }
+  }): KubeClient {
+    // A promise or a missing object has no "token" either, and would select this client's identity.
+    if (Object.prototype.toString.call(options) !== '[object Object]') {
+      throw new TypeError(`KubeClient.with: expected options such as { token }, got ${describeValue(options)}`)
+    }
+    const { session = this.session, namespace = this.namespace } = validateOptions(
+      'KubeClient.with',
+      options,
+      WITH_RULES,
+    )
+    const { link, identity } = this.#transport
+    const transport = new Transport(link, session, Identity.derive(identity, options))
+    return new KubeClient({ [TRANSPORT]: transport, namespace } as KubeClientOptions)
   }
 
   /**

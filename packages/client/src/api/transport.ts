@@ -4,6 +4,7 @@ import { withoutBodyTimeout } from '../adapters/undici-internals.ts'
 import { abortable, withDeadline } from '../lib/deadline.ts'
 import { messageOf } from '../lib/platform.ts'
 import { standardSignal } from '../lib/signal.ts'
+import { describeValue } from '../lib/validate.ts'
 import { selectCluster } from '../protocol/cluster.ts'
 import type { ByteStream } from '../protocol/json-lines.ts'
 import { parseJson, stringifyJson } from '../protocol/json.ts'
@@ -11,21 +12,22 @@ import { baseUrl } from '../protocol/request-path.ts'
 import type { FreshReadSession } from '../session/fresh-read-session.ts'
 import { sessionOptions } from './call-options.ts'
 import { trackStream } from './connection-limit.ts'
-import type { HeaderSource } from './header-source.ts'
+import type { Identity } from './identity.ts'
 import { KubeError, excerpt, isNotFound, responseError } from './kube-error.ts'
-import type { CallOptions, KubeRequest } from './kube-request.ts'
+import type { CallOptions, KubeRequest, KubeSender } from './kube-request.ts'
 import { requestTarget } from './paths.ts'
+import type { ServerLink } from './server-link.ts'
 import { webSocketLogFetch, webSocketWatchFetch } from './websocket-fetch.ts'
-import { HandshakeError, type WebSocketConnection, type WebSocketFactory, connectWebSocket } from './websocket.ts'
+import { HandshakeError, type WebSocketConnection, connectWebSocket } from './websocket.ts'
 
-interface TransportOptions {
-  readonly baseURL: string
-  readonly session: FreshReadSession
-  readonly headerSource: HeaderSource
-  /** Sends through the session. */
-  readonly fetch: Fetch
-  readonly webSocket: WebSocketFactory
-  readonly watchTransport: 'fetch' | 'websocket'
+/** The key of a `KubeClient`'s transport. It is registered, so that it works across copies of this package. */
+export const TRANSPORT: unique symbol = Symbol.for('freshread.transport')
+
+/** @throws TypeError unless `client` is a `KubeClient` */
+export function transportOf(client: KubeSender): Transport {
+  const transport = (client as { [TRANSPORT]?: Transport } | undefined)?.[TRANSPORT]
+  if (transport) return transport
+  throw new TypeError(`Expected a KubeClient, such as kube.with({ token }), got ${describeValue(client)}`)
 }
 
 /** JSON allows these unescaped, but YAML rejects them or reads them as line breaks. */
@@ -33,30 +35,46 @@ const UNSAFE_IN_YAML = /[\x7f-\x9f\u2028\u2029\ufffe\uffff]/g
 
 /** Sends a `KubeClient`'s requests over HTTP or WebSocket, and throws error responses as `KubeError`. */
 export class Transport {
-  readonly #options: TransportOptions
-  readonly #watchFetch: Fetch
-  readonly #logFetch: Fetch
+  readonly link: ServerLink
+  readonly session: FreshReadSession
+  /** `undefined` for the original client's own identity. */
+  readonly identity: Identity | undefined
+  /** Sends through the session. */
+  readonly fetch: Fetch
 
-  constructor(options: TransportOptions) {
-    const { fetch, webSocket, session, watchTransport } = options
-    this.#options = options
-    const select = (overWebSocket: typeof webSocketWatchFetch): Fetch =>
-      watchTransport === 'fetch' ? fetch : wrapFetch(overWebSocket(webSocket, fetch, session.options.clock), session)
-    this.#watchFetch = select(webSocketWatchFetch)
-    this.#logFetch = select(webSocketLogFetch)
+  /** @throws TypeError if the link cannot express the identity */
+  constructor(link: ServerLink, session: FreshReadSession, identity?: Identity) {
+    const fetch = link.fetchFor(identity)
+    this.link = link
+    this.session = session
+    this.identity = identity
+    this.fetch = fetch ? wrapFetch(fetch, session) : session.fetch
   }
 
   get cluster(): string | undefined {
-    const { baseURL, session, headerSource } = this.#options
-    return selectCluster(
-      session.options.cluster,
-      `${baseURL}/api/v1/pods`,
-      new Map(Object.entries(headerSource.current)),
-    )
+    const { baseURL, headerSource } = this.link
+    const headers = new Map(Object.entries(this.#asIdentity(headerSource.current)))
+    return selectCluster(this.session.options.cluster, `${baseURL}/api/v1/pods`, headers)
+  }
+
+  /** Calls `send` with this client's headers, and once more if it throws a 401 and they can be refreshed. */
+  async withHeaders<T>(
+    signal: AbortSignal | undefined,
+    send: (headers: Record<string, string>) => Promise<T>,
+  ): Promise<T> {
+    const { link, identity } = this
+    const sendAsIdentity = (original: Record<string, string>): Promise<T> => {
+      const headers = this.#asIdentity(original)
+      link.checkHeaders(headers)
+      return send(headers)
+    }
+    // A user's rejected token says nothing about the original client's credentials.
+    if (identity?.hasToken) return sendAsIdentity(await link.headerSource.load(signal))
+    return link.headerSource.use(signal, sendAsIdentity)
   }
 
   request(request: KubeRequest, options: CallOptions): Promise<object> {
-    return this.#send(this.#options.fetch, request, options, async (response) => {
+    return this.#send(this.fetch, request, options, async (response) => {
       const text = await responseText(response)
       // Some aggregated APIs acknowledge a delete without a body.
       if (!text && request.method === 'DELETE') return { kind: 'Status', status: 'Success', code: response.status }
@@ -65,13 +83,13 @@ export class Transport {
   }
 
   async stream(request: KubeRequest, options: CallOptions): Promise<ByteStream> {
-    const { baseURL, session, fetch: httpFetch } = this.#options
+    const { link, session, fetch: httpFetch } = this
     const { watch, follow } = request.query ?? {}
     let fetch = httpFetch
-    if (watch) fetch = this.#watchFetch
-    else if (follow && request.path.endsWith('/log')) fetch = this.#logFetch
+    if (watch) fetch = this.#streamFetch(webSocketWatchFetch)
+    else if (follow && request.path.endsWith('/log')) fetch = this.#streamFetch(webSocketLogFetch)
     if ((watch || follow) && fetch === httpFetch && options.signal) {
-      trackStream(new URL(baseURL, baseUrl()).origin, options.signal, session.options.warn)
+      trackStream(new URL(link.baseURL, baseUrl()).origin, options.signal, session.options.warn)
     }
     return withoutBodyTimeout(request.path, () =>
       this.#send(fetch, request, options, async ({ body }) => body ?? new Blob([]).stream()),
@@ -84,10 +102,11 @@ export class Transport {
     callerSignal?: AbortSignal,
   ): Promise<WebSocketConnection> {
     const signal = standardSignal(callerSignal)
-    const { baseURL, headerSource, webSocket, fetch, session } = this.#options
+    const { fetch, session } = this
+    const { baseURL, webSocket } = this.link
     const { clock } = session.options
     const url = baseURL + requestTarget(request)
-    return headerSource.use(signal, async (headers) => {
+    return this.withHeaders(signal, async (headers) => {
       try {
         return await connectWebSocket(webSocket, { url: new URL(url, baseUrl()), protocols, headers, signal, clock })
       } catch (error) {
@@ -100,21 +119,33 @@ export class Transport {
     })
   }
 
+  #asIdentity(headers: Record<string, string>): Record<string, string> {
+    return this.identity ? { ...this.identity.inherit(headers), ...this.identity.headers } : headers
+  }
+
+  #streamFetch(overWebSocket: typeof webSocketWatchFetch): Fetch {
+    const { link, session, fetch } = this
+    if (link.watchTransport === 'fetch') return fetch
+    return wrapFetch(overWebSocket(link.webSocket, fetch, session.options.clock), session)
+  }
+
   async #send<T>(
     fetch: Fetch,
     request: KubeRequest,
     options: CallOptions,
     read: (response: Response) => Promise<T>,
   ): Promise<T> {
-    const { baseURL, session, headerSource } = this.#options
+    const { session } = this
+    const { baseURL, session: original } = this.link
     const { method, path, accept = 'application/json', contentType = 'application/json' } = request
     const url = baseURL + requestTarget(request)
-    const freshRead = sessionOptions(options)
+    const sharedBudget = session !== original && { retryBudget: original.options.retryBudget }
+    const freshRead = { ...sharedBudget, ...sessionOptions(options) }
     session.checkTimeout(options.timeoutMs)
 
     const exchange = async (signal: AbortSignal | undefined): Promise<T> => {
       const body = request.body === undefined ? undefined : await this.#encodeBody(request, signal)
-      return headerSource.use(signal, async (headers) => {
+      return this.withHeaders(signal, async (headers) => {
         const response = await fetch(url, {
           method,
           headers: { ...headers, accept, ...(body !== undefined && { 'content-type': contentType }) },
@@ -155,7 +186,7 @@ export class Transport {
     } catch (error) {
       if (isNotFound(error)) return undefined
       if (!(error instanceof KubeError && [403, 405].includes(error.code))) throw error
-      this.#options.session.options.warn(
+      this.session.options.warn(
         `FreshRead: an integer above 2^53 in ${path} may be rounded; pass it as a bigint, or allow "get" (${messageOf(error)})`,
       )
       return undefined

@@ -3,6 +3,7 @@ import type { KubeConfig } from '@kubernetes/client-node'
 import { discardCachedToken, hasCustomAuthenticator } from '../adapters/client-node/internals.ts'
 import { abortable } from '../lib/deadline.ts'
 import type { CredentialSource, Credentials } from '../node/authenticated-client.ts'
+import { withoutCertificate } from '../node/http/client-certificate.ts'
 import type { ConnectionProfile } from '../node/profile.ts'
 
 const TLS_OPTIONS = ['ca', 'cert', 'key', 'pfx', 'passphrase', 'rejectUnauthorized', 'servername']
@@ -35,6 +36,15 @@ export class ClientNodeCredentials implements CredentialSource {
     // client-node would start the plugin once for each concurrent request.
     this.#runningPlugin ??= readCredentials(config, this.#profile).finally(() => (this.#runningPlugin = undefined))
     return abortable(this.#runningPlugin, signal)
+  }
+
+  async loadAnonymous(): Promise<Credentials> {
+    const config = Object.create(this.#configForServer(), {
+      getCurrentUser: { value: () => ({ name: '' }) },
+    }) as KubeConfig
+    const { network } = await readCredentials(config, this.#profile)
+    // A custom authenticator may apply to any user.
+    return { headers: {}, network: { ...network, tls: withoutCertificate(network.tls) } }
   }
 
   /** After `setCurrentContext()`, another cluster's credentials must not be sent to this server. */

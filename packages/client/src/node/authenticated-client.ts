@@ -1,21 +1,25 @@
 import { createSecureContext } from 'node:tls'
 import { isDeepStrictEqual } from 'node:util'
 import { describeTransport } from '../adapters/fetch.ts'
+import { isImpersonationHeader, valuesOf } from '../api/identity-headers.ts'
 import type { KubeClientOptions } from '../api/kube-client.ts'
+import { NODE_TRANSPORT, type NodeTransport } from '../api/server-link.ts'
 import { type WebSocketLike, withHandshakeSignal } from '../api/websocket.ts'
 import { type Clock, systemClock } from '../lib/clock.ts'
+import { hasCertificate } from './http/client-certificate.ts'
 import { HttpClient, type NetworkSettings } from './http/http-client.ts'
-import type { HeaderRecord } from './http/types.ts'
+import type { HeaderRecord, HttpRequest } from './http/types.ts'
 
 export type ClientOptions = Omit<KubeClientOptions, 'baseURL' | 'axios' | 'fetch'>
-export type ConnectedOptions = KubeClientOptions & Required<Pick<KubeClientOptions, 'baseURL' | 'fetch'>>
+export type ConnectedOptions = KubeClientOptions &
+  Required<Pick<KubeClientOptions, 'baseURL' | 'fetch'>> & { readonly [NODE_TRANSPORT]: NodeTransport }
 
 /** The settings of one request. */
 export interface Credentials {
-  readonly headers: HeaderRecord
+  readonly headers: Readonly<Record<string, string>>
   readonly network: NetworkSettings
   /** Called after a 401, so that the next `load()` bypasses its caches. */
-  invalidate(): void
+  invalidate?(): void
 }
 
 export interface CredentialSource {
@@ -23,21 +27,21 @@ export interface CredentialSource {
   /** Whether all callers get the same credentials. */
   readonly isShared: boolean
   load(signal?: AbortSignal): Promise<Credentials>
+  /** The cluster's settings without any of the user's. It runs no credential plugin. */
+  loadAnonymous(): Promise<Credentials>
 }
 
 /** The options of a `KubeClient` that authenticates with `source`. */
 export function connectedOptions(source: CredentialSource, options: ClientOptions): ConnectedOptions {
   const client = new AuthenticatedClient(source, options.session?.options?.clock ?? systemClock)
-  const { headers = {} } = options
+  const webSocket = withHandshakeSignal(client.webSocket.bind(client))
+  const { isShared } = source
   return {
     ...options,
     baseURL: source.server,
-    fetch: describeTransport(client.fetch.bind(client), { shareable: source.isShared }),
-    webSocket: options.webSocket ?? withHandshakeSignal(client.webSocket.bind(client)),
-    headers(context) {
-      if (context.refresh) client.refresh()
-      return typeof headers === 'function' ? headers(context) : headers
-    },
+    fetch: describeTransport(client.fetch.bind(client), { shareable: isShared }),
+    webSocket: options.webSocket ?? webSocket,
+    [NODE_TRANSPORT]: { webSocket, isShared, refresh: () => client.refresh() },
   }
 }
 
@@ -46,29 +50,34 @@ class AuthenticatedClient {
   readonly #source: CredentialSource
   readonly #clock: Clock
   readonly #rejected: Credentials[] = []
-  #client: HttpClient | undefined
+  /** A client certificate authenticates every request on its connection, so other users need connections without it. */
+  readonly #clients: { certificate?: HttpClient; plain?: HttpClient } = {}
 
   constructor(source: CredentialSource, clock: Clock) {
     this.#source = source
     this.#clock = clock
   }
 
-  async fetch(url: string, { method = 'GET', headers, body, signal }: RequestInit): Promise<Response> {
-    const credentials = await this.#source.load(signal ?? undefined)
-    const response = await this.#clientFor(credentials.network).fetch({
-      url: new URL(url),
-      method: method.toUpperCase(),
-      headers: withCredentials(headers, credentials),
-      body: (body ?? undefined) as string | undefined,
-      signal: signal ?? undefined,
-    })
-    if (response.status === 401) this.#rejected.push(credentials)
+  async fetch(url: string, { method = 'GET', headers, body, signal, redirect }: RequestInit): Promise<Response> {
+    const own = new Headers(headers)
+    const credentials = await this.#credentialsFor(own, signal ?? undefined)
+    const response = await this.#clientFor(credentials.network).fetch(
+      {
+        url: new URL(url),
+        method: method.toUpperCase(),
+        headers: withCredentials(own, credentials),
+        body: (body ?? undefined) as HttpRequest['body'],
+        signal: signal ?? undefined,
+      },
+      { omitCertificate: own.has('authorization'), followRedirects: redirect !== 'manual' },
+    )
+    if (response.status === 401 && credentials.invalidate) this.#rejected.push(credentials)
     return response
   }
 
   /** Discards the credentials that got a 401. */
   refresh(): void {
-    for (const credentials of this.#rejected.splice(0)) credentials.invalidate()
+    for (const credentials of this.#rejected.splice(0)) credentials.invalidate?.()
   }
 
   /** Returns a socket that is still connecting. */
@@ -78,17 +87,24 @@ class AuthenticatedClient {
     headers: HeadersInit,
     signal?: AbortSignal,
   ): Promise<WebSocketLike> {
-    const credentials = await this.#source.load(signal)
-    return this.#clientFor(credentials.network).webSocket(url, protocols, withCredentials(headers, credentials))
+    const own = new Headers(headers)
+    const credentials = await this.#credentialsFor(own, signal)
+    const options = { omitCertificate: own.has('authorization') }
+    return this.#clientFor(credentials.network).webSocket(url, protocols, withCredentials(own, credentials), options)
+  }
+
+  /** A caller's own credentials replace all of the source's, because the server prefers a certificate to a token. */
+  #credentialsFor(own: Headers, signal: AbortSignal | undefined): Promise<Credentials> {
+    return own.has('authorization') ? this.#source.loadAnonymous() : this.#source.load(signal)
   }
 
   /** Replaces the connections when the certificates or the proxy have changed. */
   #clientFor(network: NetworkSettings): HttpClient {
-    const current = this.#client
+    const kind = hasCertificate(network.tls) ? 'certificate' : 'plain'
+    const current = this.#clients[kind]
     if (current && (isDeepStrictEqual(network, current.settings) || this.#isMidRotation(network))) return current
     current?.close()
-    this.#client = new HttpClient(network, this.#clock)
-    return this.#client
+    return (this.#clients[kind] = new HttpClient(network, this.#clock))
   }
 
   /** A certificate and its key are separate files, so for a moment they may not match. */
@@ -104,11 +120,11 @@ class AuthenticatedClient {
 }
 
 /** As in client-go, the caller's headers take precedence, and its impersonated user inherits no groups. */
-function withCredentials(headers: HeadersInit | undefined, credentials: Credentials): HeaderRecord {
-  const own = new Headers(headers)
+function withCredentials(own: Headers, credentials: Credentials): HeaderRecord {
   const impersonates = own.has('impersonate-user')
   const defaults = Object.entries(credentials.headers).filter(
-    ([name]) => !(impersonates && name.startsWith('impersonate-')),
+    ([name]) => !(impersonates && isImpersonationHeader(name)),
   )
-  return Object.fromEntries([...defaults, ...own])
+  const headers = Object.entries(Object.fromEntries([...defaults, ...own]))
+  return Object.fromEntries(headers.map(([name, value]) => [name, valuesOf(name, value)]))
 }

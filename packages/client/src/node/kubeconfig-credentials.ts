@@ -1,18 +1,18 @@
 import type { ConnectionOptions } from 'node:tls'
 import { type Credential, CredentialCache, type Warn } from './auth/credential-cache.ts'
-import { impersonationHeaders } from './auth/impersonation.ts'
+import { kubeconfigImpersonation } from './auth/impersonation.ts'
 import { providerFor } from './auth/providers.ts'
 import type { CredentialSource, Credentials } from './authenticated-client.ts'
 import { isLoopback } from './http/address.ts'
 import { basicAuth, basicAuthOf } from './http/basic-auth.ts'
-import type { HeaderRecord } from './http/types.ts'
+import type { NetworkSettings } from './http/http-client.ts'
 import { type ContextSource, loadContext } from './kubeconfig/load.ts'
 import { readPem } from './kubeconfig/read.ts'
 import type { ResolvedContext } from './kubeconfig/types.ts'
 
-interface Identity {
+interface LoadedContext {
   readonly context: ResolvedContext
-  readonly headers: HeaderRecord
+  readonly headers: Credentials['headers']
   readonly cache: CredentialCache
 }
 
@@ -23,7 +23,7 @@ export class KubeconfigCredentials implements CredentialSource {
   readonly isShared = true
   readonly #source: ContextSource
   readonly #warn: Warn
-  #identity: Identity
+  #loaded: LoadedContext
   #wasRejected = false
 
   constructor(source: ContextSource, warn: Warn) {
@@ -32,21 +32,17 @@ export class KubeconfigCredentials implements CredentialSource {
     this.namespace = context.namespace
     this.#source = source
     this.#warn = warn
-    this.#identity = identityOf(context, warn)
+    this.#loaded = prepareContext(context, warn)
   }
 
   async load(signal?: AbortSignal): Promise<Credentials> {
     if (this.#wasRejected) this.#reload()
     this.#wasRejected = false
-    const { context, headers, cache } = this.#identity
+    const { context, headers, cache } = this.#loaded
     const credential = await cache.get(signal)
     return {
       headers: credential.token ? { ...headers, authorization: `Bearer ${credential.token}`.trim() } : headers,
-      network: {
-        tls: tlsOptions(context, credential),
-        proxyUrl: context.cluster['proxy-url'],
-        profile: this.#source.profile,
-      },
+      network: this.#network(context, credential),
       invalidate: () => {
         cache.invalidate(credential)
         this.#wasRejected = true
@@ -54,9 +50,22 @@ export class KubeconfigCredentials implements CredentialSource {
     }
   }
 
+  async loadAnonymous(): Promise<Credentials> {
+    const context = withoutUser(this.#loaded.context)
+    return { headers: clusterHeaders(context), network: this.#network(context, {}) }
+  }
+
+  #network(context: ResolvedContext, credential: Credential): NetworkSettings {
+    return {
+      tls: tlsOptions(context, credential),
+      proxyUrl: context.cluster['proxy-url'],
+      profile: this.#source.profile,
+    }
+  }
+
   /** A login command may have written a new token or certificate into the file itself. */
   #reload(): void {
-    const previous = this.#identity.context
+    const previous = this.#loaded.context
     let context: ResolvedContext
     try {
       context = loadContext({ ...this.#source, contextName: previous.name })
@@ -67,7 +76,7 @@ export class KubeconfigCredentials implements CredentialSource {
     if (baseUrlOf(context) !== this.server) {
       throw new Error(`The context "${previous.name}" no longer refers to ${this.server}; create a new client`)
     }
-    if (JSON.stringify(context) !== JSON.stringify(previous)) this.#identity = identityOf(context, this.#warn)
+    if (JSON.stringify(context) !== JSON.stringify(previous)) this.#loaded = prepareContext(context, this.#warn)
   }
 }
 
@@ -75,25 +84,33 @@ function baseUrlOf({ url }: ResolvedContext): string {
   return url.origin + url.pathname.replace(/\/+$/, '')
 }
 
-function identityOf(context: ResolvedContext, warn: Warn): Identity {
-  const { url, cluster, user } = context
+function prepareContext(context: ResolvedContext, warn: Warn): LoadedContext {
+  const { url, user } = context
   if (context.isUserMissing) {
     warn(
       `FreshRead: context "${context.name}" in ${user.file} has no credentials, because its user "${user.name}" is not defined; set one with kubectl config set-context --user`,
     )
   }
-  const authenticated = maySendCredentials(context) ? context : { ...context, user: { ...user, value: {} } }
+  const authenticated = maySendCredentials(context) ? context : withoutUser(context)
   const { username, password } = authenticated.user.value
   const authorization = basicAuthOf(url) ?? (username && basicAuth(username, password))
   return {
     context,
     cache: new CredentialCache(providerFor(authenticated, warn)),
     headers: {
-      ...impersonationHeaders(user, warn),
+      ...kubeconfigImpersonation(user, warn),
       ...(authorization && { authorization }),
-      ...(cluster['disable-compression'] === true && { 'accept-encoding': 'identity' }),
+      ...clusterHeaders(context),
     },
   }
+}
+
+function withoutUser(context: ResolvedContext): ResolvedContext {
+  return { ...context, user: { ...context.user, value: {} } }
+}
+
+function clusterHeaders({ cluster }: ResolvedContext): Credentials['headers'] {
+  return cluster['disable-compression'] === true ? { 'accept-encoding': 'identity' } : {}
 }
 
 /** kubectl sends no credentials over plain HTTP. Programs written for client-node rely on these exceptions. */

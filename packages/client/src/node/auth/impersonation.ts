@@ -1,17 +1,16 @@
-import type { HeaderRecord } from '../http/types.ts'
+import { impersonationHeaders } from '../../api/identity-headers.ts'
 import type { Entry, User } from '../kubeconfig/types.ts'
 import type { Warn } from './credential-cache.ts'
 
 /** The headers for `as`, `as-uid`, `as-groups` and `as-user-extra`. */
-export function impersonationHeaders({ name, value: user }: Entry<User>, warn: Warn): HeaderRecord {
-  const headers: Record<string, string[]> = {}
-  const add = (header: string, values: string | readonly string[] | undefined): void => {
-    for (const value of [values || []].flat()) (headers[`impersonate-${header}`] ??= []).push(utf8Bytes(value))
-  }
-  add('user', user.as)
-  add('uid', user['as-uid'])
-  add('group', user['as-groups'])
-  for (const [key, values] of Object.entries(user['as-user-extra'] ?? {})) add(`extra-${escapeKey(key)}`, values)
+export function kubeconfigImpersonation({ name, value: user }: Entry<User>, warn: Warn): Record<string, string> {
+  const extra = Object.entries(user['as-user-extra'] ?? {}).map(([key, values]) => [key, listOf(values)] as const)
+  const headers = impersonationHeaders({
+    user: listOf(user.as)[0] ?? '',
+    uid: listOf(user['as-uid'])[0],
+    groups: listOf(user['as-groups']),
+    extra: Object.fromEntries(extra),
+  })
   if (user.as || Object.keys(headers).length === 0) return headers
   warn(
     `FreshRead: not impersonating, because user "${name}" has as-groups, as-uid or as-user-extra without "as"; add it`,
@@ -19,13 +18,7 @@ export function impersonationHeaders({ name, value: user }: Entry<User>, warn: W
   return {}
 }
 
-/** Node sends each character of a header as one byte, and the server reads UTF-8. */
-function utf8Bytes(value: string): string {
-  return Buffer.from(String(value).trim()).toString('latin1')
-}
-
-/** Percent-encodes the bytes that a header name cannot contain. */
-function escapeKey(key: string): string {
-  const escape = (char: string): string => Buffer.from(char).toString('hex').replaceAll(/../g, '%$&')
-  return key.replaceAll(/[^\w!#$&'*+.^`|~-]/gu, escape).toLowerCase()
+/** YAML may give a single value or a number where a list of strings is expected. */
+function listOf(values: string | readonly string[] | undefined): string[] {
+  return [values || []].flat().map((value) => String(value).trim())
 }

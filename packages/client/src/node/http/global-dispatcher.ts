@@ -24,7 +24,7 @@ export async function openGlobalWebSocket(
   headers: HeaderRecord,
 ): Promise<WebSocketLike> {
   const entries = Object.entries(headers).map(([name, value]) => {
-    if (typeof value === 'string' || value.length < 2) return [name, String(value)] as const
+    if (typeof value === 'string') return [name, value] as const
     // It would join the values, which changes the caller's identity.
     throw new TypeError(
       `A WebSocket cannot send several "${name}" headers through undici's global dispatcher; set "proxy-url" or "certificate-authority" in the kubeconfig`,
@@ -35,7 +35,15 @@ export async function openGlobalWebSocket(
 
 export const globalDispatcherPool: Pool = {
   async send({ url: { origin, pathname, search }, ...request }) {
-    const options = { ...request, origin, path: pathname + search, bodyTimeout: 0 }
+    // Over HTTP/2, undici joins repeated headers, which changes the caller's identity.
+    const isRepeated = Object.values(request.headers).some(Array.isArray)
+    const options = {
+      ...request,
+      origin,
+      path: pathname + search,
+      bodyTimeout: 0,
+      ...(isRepeated && { allowH2: false }),
+    }
     const { statusCode: status, headers, body } = await (globalDispatcher() as Dispatcher).request(options)
     return { status, headers, body }
   },

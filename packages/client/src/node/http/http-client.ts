@@ -3,6 +3,7 @@ import type { ConnectionOptions } from 'node:tls'
 import type { WebSocketLike } from '../../api/websocket.ts'
 import type { Clock } from '../../lib/clock.ts'
 import type { ConnectionProfile } from '../profile.ts'
+import { hasCertificate, withoutCertificate } from './client-certificate.ts'
 import { connectionError } from './errors.ts'
 import { globalDispatcherPool, globalTlsOptions, openGlobalWebSocket } from './global-dispatcher.ts'
 import { isIntercepted } from './interception.ts'
@@ -24,6 +25,13 @@ interface Destination {
   readonly pool: Pool
 }
 
+interface SendOptions {
+  /** Omits a client certificate that the application's global dispatcher would supply. Default false. */
+  readonly omitCertificate?: boolean
+  /** Default true. */
+  readonly followRedirects?: boolean
+}
+
 const REDIRECTS = [301, 302, 303, 307, 308]
 const MAX_REDIRECTS = 20
 
@@ -32,25 +40,29 @@ export class HttpClient {
   readonly settings: NetworkSettings
   readonly #clock: Clock
   readonly #userAgent: HeaderRecord
+  /** Otherwise the application's global dispatcher decides how to connect. */
+  readonly #hasOwnSettings: boolean
   readonly #destinations = new Map<string, Destination>()
 
   constructor(settings: NetworkSettings, clock: Clock) {
     this.settings = settings
     this.#clock = clock
-    const { userAgent } = settings.profile
+    const { proxyUrl, tls, profile } = settings
+    const { userAgent } = profile
+    this.#hasOwnSettings = Boolean(proxyUrl) || Object.keys(tls).length > 0 || profile.globalDispatcher === 'none'
     this.#userAgent = userAgent ? { 'user-agent': userAgent } : {}
   }
 
-  async fetch(first: HttpRequest): Promise<Response> {
+  async fetch(first: HttpRequest, options: SendOptions = {}): Promise<Response> {
     let request: HttpRequest = {
       ...first,
       headers: { 'accept-encoding': 'gzip', ...this.#userAgent, ...first.headers },
     }
     for (let redirects = 0; redirects <= MAX_REDIRECTS; redirects++) {
-      const destination = this.#destinationOf(request.url)
+      const destination = this.#destinationOf(request.url, options)
       const response = await send(destination, request)
       const { location } = response.headers
-      if (!REDIRECTS.includes(response.status) || typeof location !== 'string') {
+      if (!REDIRECTS.includes(response.status) || typeof location !== 'string' || options.followRedirects === false) {
         return toFetchResponse(response, destination.route, request.signal)
       }
       response.body.on('error', () => {}).destroy()
@@ -60,8 +72,13 @@ export class HttpClient {
   }
 
   /** Returns a socket that is still connecting. */
-  async webSocket(url: string, protocols: readonly string[], given: HeaderRecord): Promise<WebSocketLike> {
-    const { route, pool } = this.#destinationOf(new URL(url.replace(/^ws/, 'http')))
+  async webSocket(
+    url: string,
+    protocols: readonly string[],
+    given: HeaderRecord,
+    options: SendOptions = {},
+  ): Promise<WebSocketLike> {
+    const { route, pool } = this.#destinationOf(new URL(url.replace(/^ws/, 'http')), options)
     const headers = { ...this.#userAgent, ...given }
     const usesDispatcher = pool === globalDispatcherPool && this.settings.profile.globalDispatcher === 'all'
     return usesDispatcher ? openGlobalWebSocket(url, protocols, headers) : openWebSocket(route, url, protocols, headers)
@@ -72,24 +89,25 @@ export class HttpClient {
     for (const { pool } of this.#destinations.values()) pool.close()
   }
 
-  #destinationOf(url: URL): Destination {
+  #destinationOf(url: URL, { omitCertificate = false }: SendOptions): Destination {
     // A test against the mock server must not depend on the machine's proxy.
     const useProxyVariables = this.settings.profile.useProxyVariables && !isIntercepted()
-    const key = `${url.origin} ${useProxyVariables}`
-    const destination = this.#destinations.get(key) ?? this.#createDestination(new URL(url.origin), useProxyVariables)
+    const dropsCertificate = omitCertificate && !this.#hasOwnSettings && hasCertificate(globalTlsOptions() ?? {})
+    const key = `${url.origin} ${useProxyVariables} ${dropsCertificate}`
+    const destination =
+      this.#destinations.get(key) ?? this.#createDestination(new URL(url.origin), useProxyVariables, dropsCertificate)
     this.#destinations.set(key, destination)
     return destination
   }
 
-  #createDestination(origin: URL, useProxyVariables: boolean): Destination {
-    const { proxyUrl, tls: ownTls, profile } = this.settings
-    const hasOwnSettings = proxyUrl || Object.keys(ownTls).length > 0 || profile.globalDispatcher === 'none'
-    const tls = hasOwnSettings ? ownTls : globalTlsOptions()
+  #createDestination(origin: URL, useProxyVariables: boolean, dropsCertificate: boolean): Destination {
+    const { proxyUrl, tls: ownTls } = this.settings
+    const tls = this.#hasOwnSettings ? ownTls : globalTlsOptions()
     if (!tls) return { route: { origin, tls: ownTls, proxy: undefined }, pool: globalDispatcherPool }
     let proxy: URL | undefined
     if (proxyUrl) proxy = parseProxy(proxyUrl, '"proxy-url" in the kubeconfig')
     else if (useProxyVariables) proxy = proxyFromEnvironment(origin)
-    const route = { origin, tls, proxy }
+    const route = { origin, tls: dropsCertificate ? withoutCertificate(tls) : tls, proxy }
     return { route, pool: new SocketPool(route, this.#clock) }
   }
 }

@@ -8,7 +8,7 @@ export interface HttpRequest {
   readonly url: URL
   readonly method: string
   readonly headers: HeaderRecord
-  readonly body?: string | undefined
+  readonly body?: string | Uint8Array | undefined
   readonly signal?: AbortSignal | undefined
 }
 
