@@ -10,7 +10,7 @@ import { type Decision, DecisionCache } from './decision-cache.ts'
 import { KubeError, responseError } from './kube-error.ts'
 import type { KubeSender } from './kube-request.ts'
 import type { ServerLink } from './server-link.ts'
-import { TRANSPORT, type Transport, transportOf } from './transport.ts'
+import { type Transport, findTransport, transportOf } from './transport.ts'
 
 /** A read, as the API server's authorizer sees it. */
 export interface ReadAttributes {
@@ -81,7 +81,7 @@ export async function authorize(
 function isSameCluster(user: KubeSender, headers: Record<string, string>, owner: KubeSender): boolean {
   const { baseURL } = transportOf(user).link
   // Two sessions may have different ids for one URL.
-  const ownerUrl = (owner as { [TRANSPORT]?: Transport })[TRANSPORT]?.link.baseURL
+  const ownerUrl = findTransport(owner)?.link.baseURL
   if (ownerUrl !== baseURL && (ownerUrl !== undefined || owner.server !== user.server)) return false
   const lookup = { get: (name: string) => headers[name] }
   return selectCluster(owner.session.options.cluster, `${baseURL}/api/v1/pods`, lookup) === owner.cluster

@@ -2,6 +2,7 @@ import { KubeError, isNotFound } from './kube-error.ts'
 import type { CallOptions, KubeSender } from './kube-request.ts'
 import { getNonResource } from './non-resource.ts'
 import { apiVersionPath } from './paths.ts'
+import { findTransport } from './transport.ts'
 
 /** A resource as listed by discovery. */
 export interface DiscoveredResource {
@@ -11,22 +12,23 @@ export interface DiscoveredResource {
   readonly namespaced: boolean
 }
 
-const instances = new WeakMap<KubeSender, Discovery>()
+const caches = new WeakMap<object, Map<string, readonly DiscoveredResource[]>>()
 
 /** Maps kinds to resources, with a cache per group version. */
 export class Discovery {
   readonly #client: KubeSender
-  readonly #known = new Map<string, readonly DiscoveredResource[]>()
+  readonly #known: Map<string, readonly DiscoveredResource[]>
 
-  /** The one that all users of a client share. */
+  /** Sends requests as `client`. All clients that `with()` derives from one original share the cache. */
   static of(client: KubeSender): Discovery {
-    const discovery = instances.get(client) ?? new Discovery(client)
-    instances.set(client, discovery)
-    return discovery
+    return new Discovery(client)
   }
 
-  constructor(client: KubeSender) {
+  private constructor(client: KubeSender) {
+    const owner = findTransport(client)?.link ?? client
     this.#client = client
+    this.#known = caches.get(owner) ?? new Map()
+    caches.set(owner, this.#known)
   }
 
   /**

@@ -103,7 +103,6 @@ export class KubeClient implements KubeSender {
   /** The default namespace, if one is configured. */
   readonly namespace: string | undefined
   readonly #transport: Transport
-  readonly #discovery = Discovery.of(this)
   #server: string | undefined
 
   static {
@@ -245,12 +244,12 @@ export class KubeClient implements KubeSender {
     const { namespace = this.namespace ?? '', ...call } = currentRequestOptions(options, this.session)
     // Validate even when discovery is cached: a misspelt "namespace" would select all namespaces.
     sessionOptions(call)
-    const { name, namespaced } = await this.#discovery.byKind(apiVersion, kind, call)
+    const { name, namespaced } = await Discovery.of(this).byKind(apiVersion, kind, call)
     return new ResourceClient<T>(this, apiVersion, name, namespaced ? namespace : '', kind)
   }
 
   async kindOf(apiVersion: string, resource: string, options: CallOptions = {}): Promise<string> {
-    return (await this.#discovery.byName(apiVersion, resource, currentRequestOptions(options, this.session))).kind
+    return (await Discovery.of(this).byName(apiVersion, resource, currentRequestOptions(options, this.session))).kind
   }
 
   /**
@@ -278,7 +277,7 @@ export class KubeClient implements KubeSender {
     try {
       return (await this.#transport.request(request, current)) as R
     } catch (error) {
-      throw await explainOmittedNamespace(error, request, this.#discovery, current)
+      throw await explainOmittedNamespace(error, request, Discovery.of(this), current)
     }
   }
 

@@ -8,6 +8,7 @@ import { overrideSettings } from '../session/options.ts'
 import { sessionOptions } from './call-options.ts'
 import { KubeError } from './kube-error.ts'
 import type { CallOptions, KubeSender } from './kube-request.ts'
+import { findTransport } from './transport.ts'
 
 const UNPINNED_GET = { verb: 'get', replayable: true, pinned: false, last: false, fallback: 'error' } as const
 
@@ -21,7 +22,8 @@ interface Result<T> extends AttemptResult {
  * cannot distinguish them from those of other software.
  */
 export function getNonResource<T>(client: KubeSender, path: string, options: CallOptions): Promise<T> {
-  const { clock, random, retryBudget, maxWaitMs } = overrideSettings(client.session.options, sessionOptions(options))
+  const overrides = { ...findTransport(client)?.sharedOptions, ...sessionOptions(options) }
+  const { clock, random, retryBudget, maxWaitMs } = overrideSettings(client.session.options, overrides)
   const deadline = monotonicNow(clock) + maxWaitMs
   const get = async (signal: AbortSignal | undefined): Promise<T> => {
     const request: Retryable<Result<T>> = {

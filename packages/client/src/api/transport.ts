@@ -9,6 +9,7 @@ import { selectCluster } from '../protocol/cluster.ts'
 import type { ByteStream } from '../protocol/json-lines.ts'
 import { parseJson, stringifyJson } from '../protocol/json.ts'
 import { baseUrl } from '../protocol/request-path.ts'
+import type { RetryBudget } from '../retry/budget.ts'
 import type { FreshReadSession } from '../session/fresh-read-session.ts'
 import { sessionOptions } from './call-options.ts'
 import { trackStream } from './connection-limit.ts'
@@ -23,9 +24,14 @@ import { HandshakeError, type WebSocketConnection, connectWebSocket } from './we
 /** The key of a `KubeClient`'s transport. It is registered, so that it works across copies of this package. */
 export const TRANSPORT: unique symbol = Symbol.for('freshread.transport')
 
+/** Returns `undefined` for another implementation of `KubeSender`. */
+export function findTransport(client: KubeSender): Transport | undefined {
+  return (client as { [TRANSPORT]?: Transport } | undefined)?.[TRANSPORT]
+}
+
 /** @throws TypeError unless `client` is a `KubeClient` */
 export function transportOf(client: KubeSender): Transport {
-  const transport = (client as { [TRANSPORT]?: Transport } | undefined)?.[TRANSPORT]
+  const transport = findTransport(client)
   if (transport) return transport
   throw new TypeError(`Expected a KubeClient, such as kube.with({ token }), got ${describeValue(client)}`)
 }
@@ -55,6 +61,12 @@ export class Transport {
     const { baseURL, headerSource } = this.link
     const headers = new Map(Object.entries(this.#asIdentity(headerSource.current)))
     return selectCluster(this.session.options.cluster, `${baseURL}/api/v1/pods`, headers)
+  }
+
+  /** The original client's settings that override those of this client's session. */
+  get sharedOptions(): { readonly retryBudget: RetryBudget } | undefined {
+    const original = this.link.session
+    return this.session === original ? undefined : { retryBudget: original.options.retryBudget }
   }
 
   /** Calls `send` with this client's headers, and once more if it throws a 401 and they can be refreshed. */
@@ -136,11 +148,10 @@ export class Transport {
     read: (response: Response) => Promise<T>,
   ): Promise<T> {
     const { session } = this
-    const { baseURL, session: original } = this.link
+    const { baseURL } = this.link
     const { method, path, accept = 'application/json', contentType = 'application/json' } = request
     const url = baseURL + requestTarget(request)
-    const sharedBudget = session !== original && { retryBudget: original.options.retryBudget }
-    const freshRead = { ...sharedBudget, ...sessionOptions(options) }
+    const freshRead = { ...this.sharedOptions, ...sessionOptions(options) }
     session.checkTimeout(options.timeoutMs)
 
     const exchange = async (signal: AbortSignal | undefined): Promise<T> => {
