@@ -23,17 +23,33 @@ export function responseText(response: Response): Promise<string> {
   return isStream(response.body) ? textOf(response.body!) : response.text()
 }
 
+/** Cancels the source of an unreachable stream. fetch does that for an unread body, but not for one that has a reader. */
+let abandoned: FinalizationRegistry<ReadableStreamDefaultReader> | undefined
+
+function cancelWhenCollected(stream: ReadableStream, reader: ReadableStreamDefaultReader): void {
+  // Some edge runtimes and React Native have no finalizers.
+  if (typeof FinalizationRegistry !== 'function') return
+  abandoned ??= new FinalizationRegistry(cancelQuietly)
+  abandoned.register(stream, reader, reader)
+}
+
+/** Cancelling a broken stream rejects, and its owner is gone. */
+function cancelQuietly(reader: ReadableStreamDefaultReader): void {
+  reader.cancel().catch(() => {})
+}
+
 /** Returns an equivalent stream that reports each chunk to `listener` when the caller reads it. */
 export function observeWebStream(source: ReadableStream<Uint8Array>, listener: Listener): ReadableStream {
   const ownsChunks = isByteStream(source)
   const reader = source.getReader()
-  return new ReadableStream({
+  const observed = new ReadableStream({
     // A fetch body supports BYOB readers wherever the platform has byte streams.
     type: ('ReadableByteStreamController' in globalThis ? 'bytes' : undefined) as 'bytes',
     async pull(controller: ReadableByteStreamController) {
       let next = await reader.read()
       while (next.value?.length === 0) next = await reader.read()
       if (next.done) {
+        abandoned?.unregister(reader)
         listener.flush()
         controller.close()
         controller.byobRequest?.respond(0)
@@ -45,6 +61,8 @@ export function observeWebStream(source: ReadableStream<Uint8Array>, listener: L
     },
     cancel: (reason) => reader.cancel(reason),
   })
+  cancelWhenCollected(observed, reader)
+  return observed
 }
 
 function isByteStream(stream: ReadableStream): boolean {

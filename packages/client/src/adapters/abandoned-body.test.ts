@@ -1,0 +1,80 @@
+import { once } from 'node:events'
+import { type ServerResponse, createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { setImmediate } from 'node:timers/promises'
+import { HttpMethod, RequestContext } from '@kubernetes/client-node'
+import axios from 'axios'
+import * as undici from 'undici'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { KubeClient } from '../api/kube-client.ts'
+import { FreshReadSession } from '../session/fresh-read-session.ts'
+import { attachFreshRead } from './axios.ts'
+import { freshReadHttpLibrary } from './client-node/http-library.ts'
+import { freshReadInterceptor } from './undici.ts'
+
+/** A server that starts a body and leaves it open. */
+async function startServer(): Promise<{ origin: string; responses: ServerResponse[] }> {
+  const responses: ServerResponse[] = []
+  const server = createServer((_, response) => {
+    responses.push(response)
+    response.writeHead(200, { 'content-type': 'application/json' }).write('{')
+  })
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  onTestFinished(() => void server.close().closeAllConnections())
+  return { origin: `http://127.0.0.1:${(server.address() as AddressInfo).port}`, responses }
+}
+
+async function collectGarbage(): Promise<void> {
+  globalThis.gc!()
+  await setImmediate()
+}
+
+const session = new FreshReadSession()
+const clientNodeBody = async (url: string) =>
+  (await freshReadHttpLibrary(session).send(new RequestContext(url, HttpMethod.GET)).toPromise()).body
+
+const clients: Record<string, (url: string) => Promise<unknown>> = {
+  'plain fetch': (url) => fetch(url),
+  'session.fetch': (url) => session.fetch(url),
+  'a clone': async (url) => (await session.fetch(url)).clone(),
+  "axios's fetch adapter"(url) {
+    const instance = axios.create({ adapter: 'fetch', responseType: 'stream' })
+    attachFreshRead(instance, session)
+    return instance.get(url)
+  },
+  undici: (url) => undici.fetch(url, { dispatcher: new undici.Agent().compose(freshReadInterceptor(session)) }),
+  'client-node': clientNodeBody,
+  "client-node's stream": async (url) => (await clientNodeBody(url)).stream(),
+  KubeClient(url) {
+    const { origin, pathname, searchParams } = new URL(url)
+    const request = { method: 'GET', path: pathname, query: Object.fromEntries(searchParams) }
+    return new KubeClient({ baseURL: origin, session }).stream(request)
+  },
+}
+
+describe.each([
+  ['list', '/api/v1/pods'],
+  ['watch', '/api/v1/pods?watch=true'],
+])('the unread body of a %s', (_, path) => {
+  it.each(Object.keys(clients))('releases its connection after garbage collection with %s', async (name) => {
+    const { origin, responses } = await startServer()
+    await clients[name]!(origin + path).then(() => {})
+    await vi.waitFor(
+      async () => {
+        await collectGarbage()
+        expect(responses.map(({ closed }) => closed)).toEqual([true])
+      },
+      { timeout: 4000 },
+    )
+  })
+})
+
+it('keeps a body whose reader is still in use', async () => {
+  const { origin, responses } = await startServer()
+  const reader = await session.fetch(`${origin}/api/v1/pods`).then(({ body }) => body!.getReader())
+  await collectGarbage()
+  await reader.read()
+  await collectGarbage()
+  responses[0]!.end('}')
+  expect(new TextDecoder().decode((await reader.read()).value)).toBe('}')
+})
