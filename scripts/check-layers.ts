@@ -60,7 +60,7 @@ const packages: readonly LayeredPackage[] = [
       ['compat/deprecated-members.ts'],
     ],
     // The public classes, which translate released names and options before they call the code below.
-    openTo: { 'compat/': ['session/fresh-read-session.ts', 'api/kube-client.ts'] },
+    openTo: { 'compat/': ['session/fresh-read-session.ts', 'api/kube-client.ts', 'controller/controller.ts'] },
   },
   {
     root: 'test/conformance',

@@ -77,7 +77,6 @@ export { Controller } from './controller/controller.ts'
 export type { ControllerEvents, ReconcileOutcome } from './controller/controller.ts'
 export type {
   CommonControllerOptions,
-  ControllerOptions,
   ControllerRunOptions,
   ObjectControllerOptions,
   ReconcileContext,
@@ -85,6 +84,7 @@ export type {
   Reconciler,
   SourceOptions,
 } from './controller/options.ts'
+export type { ControllerOptions } from './compat/controller-options.ts'
 export type { ControllerSource } from './controller/source.ts'
 export { annotationsChanged, generationChanged, labelsChanged } from './controller/predicates.ts'
 export type { Predicate } from './controller/predicates.ts'

@@ -1,4 +1,5 @@
-export { followInformer, freshMutation, listQuery, objectQuery, resourceKey } from './integrations/tanstack-query.ts'
+export { followInformer } from './compat/informer-follower.ts'
+export { freshMutation, listQuery, objectQuery, resourceKey } from './integrations/tanstack-query.ts'
 export type { KubeMutation, KubeQuery } from './integrations/tanstack-query.ts'
 export type { KubeQueryKey, ResourceKey } from './integrations/tanstack/keys.ts'
 export { type LiveQuery, liveListQuery, liveObjectQuery } from './integrations/tanstack/live-query.ts'

@@ -1,4 +1,4 @@
-import { storeKey } from '../cache/store.ts'
+import { type AnyControllerOptions, type ControllerOptions, controllerSettings } from '../compat/controller-options.ts'
 import { type Clock, delay, monotonicNow, nextTask } from '../lib/clock.ts'
 import { type CallLimits, abortable, withDeadline } from '../lib/deadline.ts'
 import { Emitter } from '../lib/emitter.ts'
@@ -8,18 +8,8 @@ import type { KubeObject } from '../protocol/kube-types.ts'
 import type { FreshReadSession } from '../session/fresh-read-session.ts'
 import { Debouncer } from './debouncer.ts'
 import { EventWriter } from './event-writer.ts'
-import { resolveKind } from './object-kind.ts'
-import {
-  type AnyControllerOptions,
-  type ControllerOptions,
-  type ControllerRunOptions,
-  type ObjectControllerOptions,
-  type ReconcileContext,
-  type ReconcileResult,
-  type SourceOptions,
-  validateControllerOptions,
-} from './options.ts'
-import { type ControllerSource, isInformer, isStopped, readObject } from './source.ts'
+import type { ControllerRunOptions, ControllerSettings, ObjectControllerOptions, SourceOptions } from './options.ts'
+import { type ControllerSource, keyOf, managedSource } from './source.ts'
 import { Triggers } from './triggers.ts'
 import { WorkQueue } from './work-queue.ts'
 import { WriteBarrier } from './write-barrier.ts'
@@ -57,8 +47,6 @@ const IDLE_RULES = { signal: withMethods('addEventListener'), timeoutMs: DELAY, 
 const RECONCILES_PER_TASK = 1000
 /** Enough to get past conflicts, while a key that always fails still lets `whenIdle` resolve. */
 const SKIPPED_BACKOFFS = 5
-/** Programs that use `informer` may rely on a stalled watch not holding up their other keys. */
-const STALLED_AFTER_MS = 900
 
 /**
  * Calls `reconcile` for every object that changes, never concurrently for one key. A reconcile starts only when the
@@ -77,7 +65,7 @@ const STALLED_AFTER_MS = 900
  * ```
  */
 export class Controller<T extends KubeObject = KubeObject> extends Emitter<ControllerEvents> {
-  readonly #options: AnyControllerOptions<KubeObject>
+  readonly #settings: ControllerSettings
   readonly #name: string
   readonly #session: FreshReadSession
   readonly #clock: Clock
@@ -96,26 +84,27 @@ export class Controller<T extends KubeObject = KubeObject> extends Emitter<Contr
 
   /** Reconciles objects. @throws TypeError for an unknown or invalid option */
   constructor(options: ObjectControllerOptions<T>)
-  /** Reconciles keys. */
+  /** @deprecated Pass the source as `for`. */
   constructor(options: ControllerOptions<T, ControllerSource<T>>)
+  /** @deprecated Pass the source as `for`. */
   constructor(options: ControllerOptions<T>)
-  constructor(options: AnyControllerOptions<KubeObject>) {
+  constructor(options: AnyControllerOptions) {
     super()
-    this.#options = validateControllerOptions(options)
-    const { name, filter, predicate, debounceMs = 0, baseDelayMs = 5, maxDelayMs = 1_000_000 } = this.#options
-    const source = 'for' in this.#options ? this.#options.for : this.#options.informer
+    this.#settings = controllerSettings(options)
+    const { source, name, filter, predicate, debounceMs = 0, baseDelayMs = 5, maxDelayMs = 1_000_000 } = this.#settings
     this.#name = name ?? source.resource.name
     this.#session = source.resource.client.session
     this.#clock = this.#session.options.clock
     this.#queue = new WorkQueue(this.#clock, { baseDelayMs, maxDelayMs }, () => this.#scheduleDispatch())
     this.#debouncer = new Debouncer(this.#clock, debounceMs, (key) => this.#queue.add(key))
     this.#triggers = new Triggers(source, (key) => this.#debouncer.add(key))
-    this.watches(source, (object) => (!filter || filter(object) ? [storeKey(object)] : []), predicate && { predicate })
+    const ownKey = (object: KubeObject): string[] => (!filter || filter(object) ? [keyOf(object)] : [])
+    this.watches(source.original, ownKey, predicate && { predicate })
   }
 
   /** Whether the controller is running, and its sources have synced and are not stopped. For a readiness probe. */
   isReady(): boolean {
-    return this.#isRunning() && !this.#triggers.sources().some(isStopped)
+    return this.#isRunning() && !this.#triggers.sources().some((source) => source.isStopped())
   }
 
   /** The controller's name and current load. `queueDepth` counts the keys that wait for a worker. */
@@ -216,15 +205,17 @@ export class Controller<T extends KubeObject = KubeObject> extends Emitter<Contr
     checkOption('Controller.run', 'waitForSource', waitForSource, ofType('function'))
     if (this.#state === 'started') throw new TypeError('Controller: already running; await the previous run() first')
     this.#state = 'started'
-    const sources = this.#triggers.sources()
-    const ownInformers = waitForSource ? [] : sources.filter(isInformer).filter(({ running }) => !running)
+    const sources = this.#triggers
+      .sources()
+      .map((source) => (waitForSource ? managedSource(source, waitForSource) : source))
+    const stops: ((() => void) | undefined)[] = []
     const sessions = new Set(sources.map(({ resource }) => resource.client.session))
-    const barrier = new WriteBarrier(sources, this.#clock, options)
+    const barrier = new WriteBarrier(sources, this.#clock, signal)
     const countWrite = (): void => void this.#writeCount++
     try {
       for (const session of sessions) session.on('write', countWrite)
       this.#triggers.start()
-      for (const informer of ownInformers) informer.start()
+      for (const source of sources) stops.push(source.start?.())
       await barrier.whenSynced()
       this.#run = { signal, barrier }
       this.#scheduleDispatch()
@@ -239,7 +230,7 @@ export class Controller<T extends KubeObject = KubeObject> extends Emitter<Contr
       this.#debouncer.clear()
       await Promise.all(this.#inFlight)
       this.#queue.clear()
-      for (const informer of ownInformers) informer.stop()
+      for (const stop of stops) stop?.()
       this.#state = 'stopped'
       this.#notifyIfIdle()
     }
@@ -262,7 +253,7 @@ export class Controller<T extends KubeObject = KubeObject> extends Emitter<Contr
 
   #dispatch(): void {
     this.#isDispatchScheduled = false
-    const { concurrency = 1 } = this.#options
+    const { concurrency = 1 } = this.#settings
     while (this.#run && !this.#run.signal.aborted && this.#pauses === 0 && this.#inFlight.size < concurrency) {
       const key = this.#queue.get()
       if (key === undefined) return
@@ -276,10 +267,9 @@ export class Controller<T extends KubeObject = KubeObject> extends Emitter<Contr
   }
 
   async #process(key: string, { signal, barrier }: Run): Promise<void> {
-    const { independentKeys } = this.#options
-    if (!independentKeys) {
-      const isBounded = independentKeys === undefined && 'informer' in this.#options
-      await (isBounded ? barrier.waitUnlessStalled(STALLED_AFTER_MS) : barrier.wait())
+    const { waitForOthersMs } = this.#settings
+    if (waitForOthersMs > 0) {
+      await barrier.waitUnlessStalled(waitForOthersMs)
       if (signal.aborted) return
       this.#queue.markClean(key)
     }
@@ -299,7 +289,7 @@ export class Controller<T extends KubeObject = KubeObject> extends Emitter<Contr
     const startedAt = monotonicNow(this.#clock)
     let error: unknown
     try {
-      const result = await this.#reconcile(key, { signal, failures: this.#queue.failuresOf(key) })
+      const result = await this.#settings.reconcileKey(key, { signal, failures: this.#queue.failuresOf(key) })
       if (signal.aborted) return
       const requeueAfterMs = result?.requeueAfterMs ?? Infinity
       checkOption('reconcile', 'requeueAfterMs', requeueAfterMs, DELAY)
@@ -318,19 +308,10 @@ export class Controller<T extends KubeObject = KubeObject> extends Emitter<Contr
     this.emit('finished', { key, durationMs, failures: this.#queue.failuresOf(key), error })
   }
 
-  async #reconcile(key: string, context: ReconcileContext): Promise<ReconcileResult | void> {
-    const options = this.#options
-    if (!('for' in options)) return options.reconcile(key, context)
-    const { signal } = context
-    const object = await readObject(options.for, key, signal)
-    if (!object) return options.reconcileMissing?.(key, context)
-    return options.reconcile(await resolveKind(options.for.resource, object, { signal }), context)
-  }
-
   async #catchUp(signal: AbortSignal | undefined): Promise<void> {
     await abortable(EventWriter.of(this.#session).flush(), signal)
     try {
-      await Promise.all(this.#triggers.sources().map((source) => source.waitForServer({ signal })))
+      await Promise.all(this.#triggers.sources().map((source) => source.waitForServer(signal)))
     } catch (error) {
       if (this.#isRunning()) throw error
     }

@@ -237,7 +237,7 @@ it('names bad input and the remedy', async () => {
   const { signal } = new AbortController()
   const create = (options: object) => () => new Controller({ reconcile: never, ...options } as never)
   const calls: [() => unknown, string][] = [
-    [create({}), 'option "informer" is required to reconcile keys, or "for"'],
+    [create({}), 'option "for" is required'],
     [create({ for: [] }), 'Controller: option "for" must be an Informer, or a view'],
     [create({ informer, for: informer }), 'option "for" conflicts with "informer"'],
     [create({ informer, reconcileMissing: never }), 'option "reconcileMissing" conflicts with "informer"'],

@@ -1,8 +1,8 @@
-import type { Informer } from '../cache/informer.ts'
 import { type Rules, atLeast, duration, ofType, validateOptions } from '../lib/validate.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
+import { resolveKind } from './object-kind.ts'
 import type { Predicate } from './predicates.ts'
-import { type ControllerSource, SOURCE } from './source.ts'
+import { type ControllerSource, SOURCE, type Source, toSource } from './source.ts'
 
 /** The second argument of `reconcile`. */
 export interface ReconcileContext {
@@ -42,7 +42,7 @@ export interface CommonControllerOptions<T> extends SourceOptions<T> {
    * Lets a key wait only for the writes of its own last reconcile, instead of all the session's. This is faster, and
    * safe if no reconcile reads what another key or caller writes. With `false`, a key waits for all of them.
    *
-   * Default: `false` with `for`. With `informer`, a key waits for the writes of others for at most 900 ms.
+   * Default: `false` with `for`.
    */
   readonly independentKeys?: boolean
   /** Delays a key until its changes pause for this many milliseconds, but ten times as long at most. Default 0. */
@@ -63,14 +63,6 @@ export interface ObjectControllerOptions<T extends KubeObject> extends CommonCon
   readonly reconcileMissing?: Reconciler<string>
 }
 
-/** Options of a controller whose reconciler receives keys. */
-export interface ControllerOptions<T extends KubeObject, Source = Informer<T>> extends CommonControllerOptions<T> {
-  /** The objects to reconcile. */
-  readonly informer: Source
-  /** Reconciles the object `namespace/name` (`/name` if cluster-scoped), which may have been deleted. */
-  readonly reconcile: Reconciler<string>
-}
-
 /** Options of `Controller.run`. */
 export interface ControllerRunOptions {
   /** Stops the controller. */
@@ -83,13 +75,16 @@ export interface ControllerRunOptions {
   readonly waitForSource?: (source: ControllerSource) => Promise<void>
 }
 
-export type AnyControllerOptions<T extends KubeObject> =
-  | ObjectControllerOptions<T>
-  | ControllerOptions<T, ControllerSource<T>>
+/** A controller's validated options. */
+export interface ControllerSettings extends Omit<CommonControllerOptions<KubeObject>, 'independentKeys'> {
+  readonly source: Source
+  readonly reconcileKey: Reconciler<string>
+  /** How long a key waits for the writes of other keys and callers. It always waits for its own. */
+  readonly waitForOthersMs: number
+}
 
-const RULES: Rules<ObjectControllerOptions<KubeObject> & ControllerOptions<KubeObject>> = {
+export const CONTROLLER_RULES: Rules<ObjectControllerOptions<KubeObject>> = {
   for: SOURCE,
-  informer: SOURCE,
   name: ofType('string'),
   reconcile: ofType('function'),
   reconcileMissing: ofType('function'),
@@ -102,18 +97,21 @@ const RULES: Rules<ObjectControllerOptions<KubeObject> & ControllerOptions<KubeO
   maxDelayMs: duration,
 }
 
-export function validateControllerOptions<T extends KubeObject>(
-  given: AnyControllerOptions<T>,
-): AnyControllerOptions<T> {
-  const options = validateOptions<AnyControllerOptions<T>>('Controller', given, RULES)
-  if (!('for' in options || 'informer' in options)) {
-    throw new TypeError('Controller: option "informer" is required to reconcile keys, or "for" to reconcile objects')
-  }
+/** @throws TypeError for a missing, unknown or invalid option */
+export function resolveControllerSettings(given: ObjectControllerOptions<KubeObject>): ControllerSettings {
+  const options = validateOptions('Controller', given, CONTROLLER_RULES)
+  if (!options.for) throw new TypeError('Controller: option "for" is required; pass a view from cache.of()')
   if (!options.reconcile) throw new TypeError('Controller: option "reconcile" is required')
-  for (const name of ['for', 'reconcileMissing']) {
-    if (name in options && 'informer' in options) {
-      throw new TypeError(`Controller: option "${name}" conflicts with "informer"; pass the source only as "for"`)
-    }
+  const source = toSource(options.for)
+  return {
+    ...options,
+    source,
+    async reconcileKey(key, context) {
+      const { signal } = context
+      const object = await source.get(key, signal)
+      if (!object) return options.reconcileMissing?.(key, context)
+      return options.reconcile(await resolveKind(source.resource, object, { signal }), context)
+    },
+    waitForOthersMs: options.independentKeys ? 0 : Infinity,
   }
-  return options
 }

@@ -1,46 +1,46 @@
-import { storeKey } from '../cache/store.ts'
 import { describeValue, ofType, validateOptions } from '../lib/validate.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
 import type { SourceOptions } from './options.ts'
 import { controllerOf } from './owner-references.ts'
-import { type ControllerSource, SOURCE, onChange } from './source.ts'
+import { type ChangeListener, type ControllerSource, SOURCE, type Source, keyOf, toSource } from './source.ts'
 
 type KeysOf = (object: KubeObject) => readonly string[]
 
 interface Trigger {
-  readonly source: ControllerSource
-  readonly listener: (object: KubeObject | undefined, before: KubeObject | undefined) => void
+  readonly source: Source
+  readonly listener: ChangeListener
 }
 
 /** Turns changes in a controller's sources into keys. */
 export class Triggers {
-  readonly #primary: ControllerSource
+  readonly #primary: Source
   readonly #enqueue: (key: string) => void
   readonly #triggers: Trigger[] = []
   readonly #subscriptions: (() => void)[] = []
   /** The uid of each primary object by key, if the controller owns anything. A view has no synchronous lookup. */
   #uids: Map<string, string | undefined> | undefined
 
-  constructor(primary: ControllerSource, enqueue: (key: string) => void) {
+  constructor(primary: Source, enqueue: (key: string) => void) {
     this.#primary = primary
     this.#enqueue = enqueue
   }
 
-  sources(): ControllerSource[] {
+  sources(): Source[] {
     return [...new Set(this.#triggers.map(({ source }) => source))]
   }
 
-  add(source: ControllerSource, keysOf: KeysOf, options: SourceOptions<KubeObject> | undefined): void {
-    if (!SOURCE.test(source)) {
-      throw new TypeError(`Controller: a source must be ${SOURCE.expected}, got ${describeValue(source)}`)
+  add(original: ControllerSource, keysOf: KeysOf, options: SourceOptions<KubeObject> | undefined): void {
+    if (!SOURCE.test(original)) {
+      throw new TypeError(`Controller: a source must be ${SOURCE.expected}, got ${describeValue(original)}`)
     }
     const { predicate } = validateOptions('Controller', options, { predicate: ofType('function') })
-    const listener: Trigger['listener'] = (object, before) => {
+    const listener: ChangeListener = (object, before) => {
       if (predicate && !predicate(object, before)) return
       if (before) for (const key of keysOf(before)) this.#enqueue(key)
       if (object) for (const key of keysOf(object)) this.#enqueue(key)
     }
-    this.#triggers.push({ source, listener })
+    const known = [this.#primary, ...this.sources()].find((source) => source.original === original)
+    this.#triggers.push({ source: known ?? toSource(original), listener })
   }
 
   /** Returns a function that maps an object to the primary object that controls it. */
@@ -57,7 +57,7 @@ export class Triggers {
 
   /** Enqueues the keys of existing objects, and of each change until {@link stop}. */
   start(): void {
-    for (const { source, listener } of this.#triggers) this.#subscriptions.push(onChange(source, listener))
+    for (const { source, listener } of this.#triggers) this.#subscriptions.push(source.onChange(listener))
   }
 
   stop(): void {
@@ -67,9 +67,9 @@ export class Triggers {
 
   #trackUids(): Map<string, string | undefined> {
     const uids = new Map<string, string | undefined>()
-    const listener: Trigger['listener'] = (object, before) => {
-      if (object) uids.set(storeKey(object), object.metadata?.uid)
-      else if (before) uids.delete(storeKey(before))
+    const listener: ChangeListener = (object, before) => {
+      if (object) uids.set(keyOf(object), object.metadata?.uid)
+      else if (before) uids.delete(keyOf(before))
     }
     this.#triggers.push({ source: this.#primary, listener })
     return uids

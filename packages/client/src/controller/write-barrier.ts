@@ -1,8 +1,7 @@
 import { type Clock, delay, startTimer } from '../lib/clock.ts'
 import { messageOf } from '../lib/platform.ts'
 import { backoff } from '../retry/policy.ts'
-import type { ControllerRunOptions } from './options.ts'
-import { type ControllerSource, isInformer, isStopped } from './source.ts'
+import type { Source } from './source.ts'
 
 const RETRY_MS = 200
 /** A single failure is routine, such as a wait that a rewind ends. */
@@ -10,26 +9,22 @@ const WARN_AT_FAILURES = 3
 
 /** Waits until sources reflect their sessions' writes. Callers share one wait, however many there are. */
 export class WriteBarrier {
-  readonly #sources: readonly ControllerSource[]
+  readonly #sources: readonly Source[]
   readonly #clock: Clock
-  readonly #options: ControllerRunOptions
+  readonly #signal: AbortSignal
   readonly #waiters: (() => void)[] = []
   #isDraining = false
   #isStalled = false
 
-  constructor(sources: readonly ControllerSource[], clock: Clock, options: ControllerRunOptions) {
+  constructor(sources: readonly Source[], clock: Clock, signal: AbortSignal) {
     this.#sources = sources
     this.#clock = clock
-    this.#options = options
+    this.#signal = signal
   }
 
   /** Resolves once every source has loaded its objects. */
   async whenSynced(): Promise<void> {
-    const { signal, waitForSource } = this.#options
-    const synced = this.#sources.map((source) =>
-      isInformer(source) && !waitForSource ? source.whenSynced({ signal }) : this.#waitFor(source),
-    )
-    await Promise.all(synced)
+    await Promise.all(this.#sources.map((source) => source.whenSynced?.(this.#signal) ?? this.#waitFor(source)))
   }
 
   /** Resolves once all writes so far are reflected, or on abort. Continuous writes delay it by one round at most. */
@@ -65,15 +60,13 @@ export class WriteBarrier {
   }
 
   /** Retries, because continuing with a stale store would repeat the writes. */
-  async #waitFor(source: ControllerSource): Promise<void> {
-    const { signal, waitForSource } = this.#options
+  async #waitFor(source: Source): Promise<void> {
+    const signal = this.#signal
     for (let attempt = 0; !signal.aborted; attempt++) {
       try {
-        if (waitForSource) await waitForSource(source)
-        else if (!isInformer(source) || source.running) await source.waitForSession({ signal })
-        return
+        return await source.waitForSession(signal)
       } catch (error) {
-        if (isStopped(source) || signal.aborted) return
+        if (source.isStopped() || signal.aborted) return
         if (attempt + 1 === WARN_AT_FAILURES) warnOfFailures(source, error)
         await delay(this.#clock, backoff(RETRY_MS, attempt), signal).catch(() => {})
       }
@@ -81,7 +74,7 @@ export class WriteBarrier {
   }
 }
 
-function warnOfFailures({ resource: { client, apiVersion, name } }: ControllerSource, error: unknown): void {
+function warnOfFailures({ resource: { client, apiVersion, name } }: Source, error: unknown): void {
   client.session.options.warn(
     `FreshRead: a Controller is delayed because its wait for ${name} (${apiVersion}) keeps failing: ${messageOf(error)}`,
   )

@@ -6,7 +6,8 @@ import { KubeClient } from '../api/kube-client.ts'
 import { Informer } from '../cache/informer.ts'
 import type { KubeList } from '../protocol/kube-types.ts'
 import type { ResourceClient } from '../api/resource-client.ts'
-import { followInformer, freshMutation, listQuery, objectQuery, resourceKey } from './tanstack-query.ts'
+import { followInformer } from '../compat/informer-follower.ts'
+import { freshMutation, listQuery, objectQuery, resourceKey } from './tanstack-query.ts'
 
 let cluster: Cluster
 let maps: ResourceClient<ConfigMap>

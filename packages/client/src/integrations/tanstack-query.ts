@@ -1,8 +1,6 @@
 import type { DataTag, QueryClient, QueryFunctionContext } from '@tanstack/query-core'
-import type { Informer } from '../cache/informer.ts'
 import type { KubeList, KubeObject } from '../protocol/kube-types.ts'
 import type { ResourceClient, Selection } from '../api/resource-client.ts'
-import { InformerFollower } from './tanstack/informer-follower.ts'
 import { type KubeQueryKey, type Resource, keyOf, resourceKey } from './tanstack/keys.ts'
 import { queryFunction } from './tanstack/query-function.ts'
 import { checkQueryClient, refetch } from './tanstack/refetch.ts'
@@ -86,25 +84,4 @@ export function freshMutation<Data, Variables>(
 ): KubeMutation<Data, Variables> {
   checkQueryClient('freshMutation', queryClient)
   return { mutationFn, onSettled: () => refetch(queryClient, { queryKey: resourceKey(resource) }) }
-}
-
-/**
- * Updates the list query that an informer selects, and the queries of its objects, from the informer's events.
- *
- * Whichever is newer wins, a query's response or the informer. Each batch of events updates the queries, whereas
- * `liveListQuery` updates at most once per frame. A `metadataOnly` informer is rejected.
- *
- * @returns a function that stops the updates. The informer keeps running
- * @example
- * const unfollow = followInformer(queryClient, new Informer(pods).start())
- */
-export function followInformer<T extends KubeObject>(queryClient: QueryClient, informer: Informer<T>): () => void
-/** Accepts a union of different kinds, as `KubeObject`. */
-export function followInformer(queryClient: QueryClient, informer: Informer): () => void
-export function followInformer<T extends KubeObject>(queryClient: QueryClient, informer: Informer<T>): () => void {
-  checkQueryClient('followInformer', queryClient)
-  if (informer.metadataOnly) {
-    throw new TypeError('followInformer: queries hold whole objects; use an informer without "metadataOnly"')
-  }
-  return new InformerFollower(queryClient, informer).start()
 }

@@ -1,12 +1,36 @@
 import type { Query, QueryCacheNotifyEvent, QueryClient, QueryKey } from '@tanstack/query-core'
-import type { Informer } from '../../cache/informer.ts'
-import { inServerOrder } from '../../cache/store.ts'
-import type { KubeList, KubeObject } from '../../protocol/kube-types.ts'
-import { isComparable } from '../../protocol/resource-version.ts'
-import { type KubeQueryKey, keyOf } from './keys.ts'
-import { withOptions } from './override-options.ts'
-import { correctResponses, isSettling, restartRead } from './query-function.ts'
-import { only, refetch } from './refetch.ts'
+import type { Informer } from '../cache/informer.ts'
+import { inServerOrder } from '../cache/store.ts'
+import type { KubeList, KubeObject } from '../protocol/kube-types.ts'
+import { isComparable } from '../protocol/resource-version.ts'
+import { type KubeQueryKey, keyOf } from '../integrations/tanstack/keys.ts'
+import { withOptions } from '../integrations/tanstack/override-options.ts'
+import { correctResponses, isSettling, restartRead } from '../integrations/tanstack/query-function.ts'
+import { checkQueryClient, only, refetch } from '../integrations/tanstack/refetch.ts'
+
+/**
+ * Updates the list query that an informer selects, and the queries of its objects, from the informer's events.
+ *
+ * Whichever is newer wins, a query's response or the informer. Each batch of events updates the queries, whereas
+ * `liveListQuery` updates at most once per frame. A `metadataOnly` informer is rejected.
+ *
+ * @returns a function that stops the updates. The informer keeps running
+ * @deprecated Use `liveListQuery` and `liveObjectQuery`.
+ */
+export function followInformer<T extends KubeObject>(queryClient: QueryClient, informer: Informer<T>): () => void
+/**
+ * Accepts a union of different kinds, as `KubeObject`.
+ *
+ * @deprecated Use `liveListQuery` and `liveObjectQuery`.
+ */
+export function followInformer(queryClient: QueryClient, informer: Informer): () => void
+export function followInformer<T extends KubeObject>(queryClient: QueryClient, informer: Informer<T>): () => void {
+  checkQueryClient('followInformer', queryClient)
+  if (informer.metadataOnly) {
+    throw new TypeError('followInformer: queries hold whole objects; use an informer without "metadataOnly"')
+  }
+  return new InformerFollower(queryClient, informer).start()
+}
 
 /** A list or an object. */
 type Data = KubeObject | undefined
@@ -22,7 +46,7 @@ interface FollowedQuery {
  * Merges an informer into the queries that it covers. A query has two sources, its responses and the store, and either
  * can be ahead. The store wins once the informer has reached the response's version.
  */
-export class InformerFollower<T extends KubeObject> {
+class InformerFollower<T extends KubeObject> {
   readonly #queryClient: QueryClient
   readonly #informer: Informer<T>
   readonly #followed = new Map<Query, FollowedQuery>()
