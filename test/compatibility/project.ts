@@ -6,7 +6,7 @@ import { delimiter, dirname, join } from 'node:path'
 export type Versions = Record<string, string>
 
 const repository = join(import.meta.dirname, '../..')
-const TEST_TOOLS = new Set(['@types/node', 'fast-check', 'happy-dom', 'jsdom', 'node', 'typescript', 'vitest'])
+const TEST_TOOLS = new Set(['@types/node', 'fast-check', 'happy-dom', 'jsdom', 'typescript', 'vitest'])
 
 /** Runs a command with the project's programs on PATH, and returns whether it succeeded. */
 export function run(project: string, [command = '', ...args]: readonly string[], env: NodeJS.ProcessEnv = {}): boolean {
@@ -30,12 +30,22 @@ export function extractRelease(project: string, release: string, paths: readonly
   mustRun(project, ['tar', '-xf', archive])
 }
 
+/** The hash of a folder's content in a release, or `undefined` if it has no such folder. */
+export function treeOf(release: string, path: string): string | undefined {
+  const command = ['rev-parse', '--verify', '--quiet', `${release}:${path}`]
+  return spawnSync('git', command, { cwd: repository, encoding: 'utf8' }).stdout.trim() || undefined
+}
+
 /** Replaces the release's package.json with one for its test tools and `packages`, and installs them. */
 export function install(project: string, packages: Versions): void {
   const tools = Object.entries(dependenciesOf(project)).filter(([name]) => TEST_TOOLS.has(name))
   const dependencies = { ...Object.fromEntries(tools), ...packages }
-  writeFiles(project, { 'package.json': JSON.stringify({ private: true, type: 'module', dependencies }) })
-  mustRun(project, ['npm', 'install', '--no-audit', '--no-fund', '--prefer-offline', '--loglevel=error'])
+  writeFiles(project, {
+    'package.json': JSON.stringify({ private: true, type: 'module', dependencies }),
+    // pnpm links the files from its store, which is many times faster than npm. The layout is npm's.
+    'pnpm-workspace.yaml': 'nodeLinker: hoisted\nignoreScripts: true\n',
+  })
+  mustRun(project, ['pnpm', 'install', '--no-frozen-lockfile', '--prefer-offline', '--loglevel=error'])
 }
 
 export function dependenciesOf(folder: string): Versions {

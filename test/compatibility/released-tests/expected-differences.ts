@@ -1,5 +1,6 @@
 /** A changed expectation in a released test. The test still runs, with every `before` in its file replaced by `after`. */
 interface ExpectedDifference {
+  readonly release: string
   /** The path in the release. */
   readonly file: string
   /** Any other change breaks the promise in docs/reference/compatibility.md. */
@@ -14,6 +15,7 @@ const IGNORED_LIMIT =
 
 export const expectedDifferences: readonly ExpectedDifference[] = [
   {
+    release: 'd513c27',
     file: 'packages/client/src/adapters/axios.test.ts',
     kind: 'corrected result',
     reason: IGNORED_LIMIT,
@@ -21,6 +23,7 @@ export const expectedDifferences: readonly ExpectedDifference[] = [
     after: '?resourceVersion=7&',
   },
   {
+    release: 'd513c27',
     file: 'packages/client/src/session/version-tracker.test.ts',
     kind: 'corrected result',
     reason: IGNORED_LIMIT,
@@ -28,6 +31,7 @@ export const expectedDifferences: readonly ExpectedDifference[] = [
     after: "'?continue=x', '',",
   },
   {
+    release: 'd513c27',
     file: 'packages/mock-server/src/cluster/kubelet/kubelet.test.ts',
     kind: 'corrected result',
     reason: 'A container with only `args` reported success without warning that nothing ran.',

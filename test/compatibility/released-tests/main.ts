@@ -1,16 +1,15 @@
-// Type-checks and runs the latest release's public-API tests against today's tarballs. Needs a build.
-//   pnpm check:released-tests [VITEST ARGUMENTS, such as runtime/informer -t resync]
+// Type-checks and runs the public-API tests of the releases against today's tarballs. Needs a build.
+//   pnpm check released-tests [VITEST ARGUMENTS, such as cache/informer -t resync]
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { packTarballs } from '../../../scripts/packaging/tarballs.ts'
 import { run } from '../project.ts'
-import { createProject } from './project.ts'
-import { RELEASE } from './selection.ts'
+import { CONFIG_FILE, createProject } from './project.ts'
+import { selections } from './selection.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'freshread-released-tests-'))
-const project = join(folder, RELEASE)
-createProject(project, packTarballs(folder))
+const tarballs = packTarballs(folder)
 
 // The tests must not find a real cluster. The compile cache shortens the start of each file.
 const env = {
@@ -20,10 +19,22 @@ const env = {
   KUBE_API: undefined,
   NODE_COMPILE_CACHE: join(folder, 'compile-cache'),
 }
-const failed = [['tsc'], ['vitest', 'run', ...process.argv.slice(2)]].filter((command) => !run(project, command, env))
-if (failed.length === 0) rmSync(folder, { recursive: true })
+const vitestArguments = process.argv.slice(2)
+const covered = new Set<string>()
+const failures: string[] = []
+for (const [index, selection] of selections.entries()) {
+  const project = join(folder, selection.release)
+  createProject(project, selection, tarballs, covered)
+  // A filter may select only files that a later release has already run.
+  const allowNone = index > 0 && vitestArguments.length > 0 ? ['--passWithNoTests'] : []
+  for (const command of [['tsc'], ['vitest', 'run', '--config', CONFIG_FILE, ...allowNone, ...vitestArguments]]) {
+    if (!run(project, command, env)) failures.push(`${command[0]} of ${selection.release}`)
+  }
+}
+
+if (failures.length === 0) rmSync(folder, { recursive: true })
 else {
-  console.error(`FAILED: ${failed.map(([name]) => name).join(' and ')}. The project is kept in ${project}`)
-  console.error(`Restore the behaviour of ${RELEASE}, or see ${join(import.meta.dirname, 'expected-differences.ts')}`)
+  console.error(`FAILED: ${failures.join(', ')}. The projects are kept in ${folder}`)
+  console.error(`Restore the released behaviour, or see ${join(import.meta.dirname, 'expected-differences.ts')}`)
   process.exitCode = 1
 }

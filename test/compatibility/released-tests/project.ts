@@ -6,15 +6,25 @@ import { PUBLIC_PACKAGES } from '../../../scripts/packaging/workspace.ts'
 import { dependenciesOf, extractRelease, install, writeFiles, type Versions } from '../project.ts'
 import { expectedDifferences } from './expected-differences.ts'
 import { readModule } from './modules.ts'
+import type { TestFiles } from './narrow-config.ts'
 import { PublicApi } from './public-api.ts'
-import { excludedFiles, RELEASE, skippedTests, testHelpers, UNTYPED_FILES } from './selection.ts'
+import { UNTYPED_FILES, type Selection } from './selection.ts'
 
-const SUPPORT_PATHS = ['compatibility', 'conformance', 'scripts', 'package.json', 'tsconfig.base.json']
+export const CONFIG_FILE = 'narrowed.config.js'
 const TEST_CODE = /\.test\.ts$|test-support\.ts$/
 
-export function createProject(project: string, tarballs: Versions): void {
+/** `covered` holds the code of the tests that later releases run. Those are left out, and this release's are added. */
+export function createProject(project: string, selection: Selection, tarballs: Versions, covered: Set<string>): void {
+  const { release, supportPaths, excludedFiles, skippedTests } = selection
   const paths = PUBLIC_PACKAGES.map((name) => `packages/${name}`)
-  extractRelease(project, RELEASE, [...paths, ...SUPPORT_PATHS])
+  extractRelease(project, release, [
+    ...paths,
+    ...supportPaths,
+    'package.json',
+    'tsconfig.base.json',
+    'vitest.config.ts',
+  ])
+  applyExpectedDifferences(project, release)
   const folders = paths.map((path) => join(project, path))
   const dependencies: Versions = Object.assign({}, ...folders.map(dependenciesOf), tarballs)
   const api = new PublicApi(folders)
@@ -24,20 +34,28 @@ export function createProject(project: string, tarballs: Versions): void {
   )
 
   const tests = find('packages/**/*.test.ts').filter((file) => !(file in excludedFiles))
-  const publicTests = tests.filter((file) => !importsInternals(join(project, file), sources, api))
-  const include = [...new Set([...publicTests, ...skippedTests.map(({ file }) => file)])]
-  const replacements = [...sources].map((file) => [relative(project, file), reexports(project, file, api)])
+  const publicTests = tests.filter((file) => !importsInternals(join(project, file), sources, api, selection))
+  const selected = [...new Set([...publicTests, ...skippedTests.map(([file]) => file)])]
+  const include = selected.filter((file) => !covered.has(codeOf(join(project, file))))
+  for (const file of include) covered.add(codeOf(join(project, file)))
+  const testFiles: TestFiles = {
+    excluded: find('**/*.test.ts').filter((file) => !include.includes(file)),
+    partial: include.filter((file) => skippedTests.some(([skipped]) => skipped === file)),
+    skippedTests,
+  }
+  const replacements = [...sources].map((file) => [relative(project, file), reexports(project, file, api, selection)])
 
   // With its manifest in place, a package's own name would resolve to the release.
   for (const file of find('packages/*/{package,tsconfig}.json')) rmSync(join(project, file))
   cpSync(join(project, 'packages'), join(project, 'original'), { recursive: true })
-  for (const file of ['selection.ts', 'skip-tests.ts']) cpSync(join(import.meta.dirname, file), join(project, file))
-  applyExpectedDifferences(project)
-  const setupFiles = ['./scripts/seed-properties.ts', './skip-tests.ts']
-  const test = { include, setupFiles, testTimeout: 60_000, hookTimeout: 60_000, execArgv: ['--expose-gc'] }
+  for (const file of ['narrow-config.ts', 'skip-tests.ts']) cpSync(join(import.meta.dirname, file), join(project, file))
   writeFiles(project, {
     ...Object.fromEntries(replacements),
-    'vitest.config.js': `export default ${JSON.stringify({ test })}`,
+    [CONFIG_FILE]: [
+      "import { narrowConfig } from './narrow-config.ts'",
+      "import config from './vitest.config.ts'",
+      `export default narrowConfig(config, ${JSON.stringify(testFiles)})`,
+    ].join('\n'),
     'tsconfig.json': JSON.stringify({
       extends: './tsconfig.base.json',
       compilerOptions: { types: ['node'] },
@@ -47,39 +65,46 @@ export function createProject(project: string, tarballs: Versions): void {
   install(project, dependencies)
 }
 
+/** A test file and the test files that it repeats, without import paths, which change when files move. */
+function codeOf(test: string): string {
+  return readFileSync(test, 'utf8')
+    .replaceAll(/ from '\.[^']*'$/gm, '')
+    .replaceAll(/(?<=import[ (]')\.[^']*\.test\.ts/g, (path) => codeOf(join(dirname(test), path)))
+}
+
 /** Whether a test, or its support code, imports a value that is neither public nor a test helper. */
-function importsInternals(test: string, sources: ReadonlySet<string>, api: PublicApi): boolean {
+function importsInternals(test: string, sources: ReadonlySet<string>, api: PublicApi, selection: Selection): boolean {
   const files = new Set([test])
   for (const file of files) {
     for (const binding of readModule(file).imports.filter(({ isType }) => !isType)) {
       if (!sources.has(binding.file)) files.add(binding.file)
-      else if (!api.find(binding) && !isTestHelper(binding.file, binding.name)) return true
+      else if (!api.find(binding) && !isTestHelper(selection, binding.file, binding.name)) return true
     }
   }
   return false
 }
 
-function isTestHelper(file: string, name: string): boolean {
+function isTestHelper({ testHelpers }: Selection, file: string, name: string): boolean {
   return Object.entries(testHelpers).some(([path, names]) => file.endsWith(path) && names.includes(name))
 }
 
 /** The replacement of a source file. Its other internal values are left out, so no test can pass on released code. */
-function reexports(project: string, file: string, api: PublicApi): string {
+function reexports(project: string, file: string, api: PublicApi, selection: Selection): string {
   const entryPoint = api.entryPoints.get(file)
   if (entryPoint !== undefined) return `export * from '${entryPoint}'`
   const original = relative(dirname(file), join(project, 'original', relative(join(project, 'packages'), file)))
   const lines = [...readModule(file).exports.keys()].map((name) => {
-    if (isTestHelper(file, name)) return `export { ${name} } from '${original}'`
+    if (isTestHelper(selection, file, name)) return `export { ${name} } from '${original}'`
     const found = api.find({ file, name, isType: true }) ?? { file: original, name, isType: true }
     return `export ${found.isType ? 'type ' : ''}{ ${found.name} as ${name} } from '${found.file}'`
   })
   return lines.join('\n')
 }
 
-function applyExpectedDifferences(project: string): void {
-  for (const { file, before, after } of expectedDifferences) {
+function applyExpectedDifferences(project: string, release: string): void {
+  for (const { file, before, after } of expectedDifferences.filter((one) => one.release === release)) {
     const parts = readFileSync(join(project, file), 'utf8').split(before)
-    if (parts.length === 1) throw new Error(`expected-differences.ts: ${RELEASE}:${file} does not contain ${before}`)
+    if (parts.length === 1) throw new Error(`expected-differences.ts: ${release}:${file} does not contain ${before}`)
     writeFileSync(join(project, file), parts.join(after))
   }
 }

@@ -1,12 +1,29 @@
-// Every test file of the release runs if it imports only public values and test helpers. These lists adjust that rule.
+// Every test file of a release runs if it imports only public values and test helpers. These lists adjust that rule.
 
-export const RELEASE = 'd513c27'
+/** A test of internals, by a part of its full title. The other tests of its file run. */
+export type SkippedTest = readonly [file: string, title: string, reason: string]
+
+export interface Selection {
+  readonly release: string
+  /** Paths outside the packages that the tests read. */
+  readonly supportPaths: readonly string[]
+  /** Internal values that tests use for set-up or to read results. They are taken from the release. */
+  readonly testHelpers: Readonly<Record<string, readonly string[]>>
+  /** Files that cannot run against a tarball, with the reason. */
+  readonly excludedFiles: Readonly<Record<string, string>>
+  readonly skippedTests: readonly SkippedTest[]
+}
+
+/** Tests that run without a type check, because their support code mixes public and internal types. */
+export const UNTYPED_FILES = /core.src.(cacher|delegator)/
 
 const client = 'packages/client/src'
 const server = 'packages/mock-server/src'
 
-/** Internal values that tests use for set-up or to read results. They are taken from the release. */
-export const testHelpers: Readonly<Record<string, readonly string[]>> = {
+const MOCKS_A_MODULE = "vi.mock() does not reach an installed package's imports"
+const RELOADS_A_MODULE = 'Reloads a source module'
+
+const testHelpers: Selection['testHelpers'] = {
   [`${client}/lib/clock.ts`]: ['delay'],
   [`${server}/apiserver/endpoints/wire/header-text.ts`]: ['headerText'],
   [`${server}/apiserver/endpoints/wire/protobuf/envelope.ts`]: ['decodeProtobuf'],
@@ -18,32 +35,60 @@ export const testHelpers: Readonly<Record<string, readonly string[]>> = {
   [`${server}/hosts/node/certificate.ts`]: ['authoritiesOf', 'makeCertificate'],
 }
 
-/** Files that cannot run against a tarball, with the reason. */
-export const excludedFiles: Readonly<Record<string, string>> = {
-  'packages/core/src/cacher/yield-macrotask.test.ts': 'Reloads a source module',
-  [`${server}/hosts/msw/handlers-msw2.test.ts`]: "vi.mock() does not reach an installed package's imports",
-}
-
-/** Tests that run without a type check, because their support code mixes public and internal types. */
-export const UNTYPED_FILES = /core.src.(cacher|delegator)/
-
-/** Tests of internals, by a part of their full title. The other tests of these files run. */
-export const skippedTests = (
+const skippedTests: readonly SkippedTest[] = [
+  [`${client}/api/transport.test.ts`, 'sends a token as a subprotocol', 'Calls globalWebSocket'],
+  [`${client}/integrations/connect.test.ts`, 'opens WebSockets with', 'Calls connectionOptions'],
   [
-    [`${client}/api/transport.test.ts`, 'sends a token as a subprotocol', 'Calls globalWebSocket'],
-    [`${client}/integrations/connect.test.ts`, 'opens WebSockets with', 'Calls connectionOptions'],
-    [
-      `${client}/integrations/connect.test.ts`,
-      "uses the pod's service account",
-      "Redirects the path by spying on an internal call, and would otherwise read the machine's own service account",
+    `${client}/integrations/connect.test.ts`,
+    "uses the pod's service account",
+    "Redirects the path by spying on an internal call, and would otherwise read the machine's own service account",
+  ],
+  [`${client}/protocol/request-path.test.ts`, 'withResourceVersion', 'Calls withResourceVersion'],
+  [`${server}/cluster/cluster.test.ts`, 'works over any fetch', 'Creates a ComponentManager'],
+  [`${server}/cluster/kubelet/kubelet.test.ts`, '> matches ', 'Creates an ImageRegistry'],
+  [`${server}/control/access.test.ts`, 'redaction covers every', 'Calls redactHeaders'],
+  [`${server}/hosts/msw/answers-arrive.test.ts`, 'is a Status all the same', 'Calls fetchThrough'],
+  [`${server}/hosts/msw/test-suites.test.ts`, 'even if it closes synchronously', 'Calls idle-sockets.ts'],
+]
+
+/** Newest first. A file that a later release has unchanged runs only there. */
+export const selections: readonly Selection[] = [
+  {
+    release: '51fb0dd',
+    supportPaths: ['scripts', 'test/setup', 'test/conformance', 'test/compatibility'],
+    testHelpers: {
+      ...testHelpers,
+      [`${client}/api/websocket.ts`]: ['globalWebSocket'],
+      [`${client}/lib/deadline.ts`]: ['abortable'],
+      [`${client}/lib/signal.ts`]: ['standardSignal'],
+      [`${client}/protocol/json-lines.ts`]: ['textLines'],
+    },
+    excludedFiles: {
+      'packages/core/src/clock.test.ts': RELOADS_A_MODULE,
+      [`${server}/hosts/msw/handlers-msw2.test.ts`]: MOCKS_A_MODULE,
+    },
+    skippedTests: [
+      ...skippedTests,
+      [`${client}/cache/wait-for.test.ts`, 'ignores a condition from an earlier', 'Calls hasCondition'],
+      [`${client}/cache/wait-for.test.ts`, 'judges ', 'Calls rolloutStatusOf'],
+      [`${client}/cache/wait-for.test.ts`, 'treats an object without a status', 'Calls hasCondition'],
+      [`${client}/cache/wait-for.test.ts`, 'describes ', 'Calls describeState'],
+      [`${client}/integrations/connect.test.ts`, 'stops waiting for a login', 'Spies on CredentialCache'],
+      [`${client}/session/pinning.test.ts`, 'pins at the newest version that a cache', 'Calls trackerOf'],
     ],
-    [`${client}/protocol/request-path.test.ts`, 'withResourceVersion', 'Calls withResourceVersion'],
-    [`${client}/runtime/wait-for.test.ts`, 'ignores a condition from an earlier', 'Calls hasCondition'],
-    [`${client}/runtime/wait-for.test.ts`, 'judges ', 'Calls rolloutStatusOf'],
-    [`${server}/cluster/cluster.test.ts`, 'works over any fetch', 'Creates a ComponentManager'],
-    [`${server}/cluster/kubelet/kubelet.test.ts`, '> matches ', 'Creates an ImageRegistry'],
-    [`${server}/control/access.test.ts`, 'redaction covers every', 'Calls redactHeaders'],
-    [`${server}/hosts/msw/answers-arrive.test.ts`, 'is a Status all the same', 'Calls fetchThrough'],
-    [`${server}/hosts/msw/test-suites.test.ts`, 'even if it closes synchronously', 'Calls idle-sockets.ts'],
-  ] as const
-).map(([file, title, reason]) => ({ file, title, reason }))
+  },
+  {
+    release: 'd513c27',
+    supportPaths: ['scripts', 'compatibility', 'conformance'],
+    testHelpers,
+    excludedFiles: {
+      'packages/core/src/cacher/yield-macrotask.test.ts': RELOADS_A_MODULE,
+      [`${server}/hosts/msw/handlers-msw2.test.ts`]: MOCKS_A_MODULE,
+    },
+    skippedTests: [
+      ...skippedTests,
+      [`${client}/runtime/wait-for.test.ts`, 'ignores a condition from an earlier', 'Calls hasCondition'],
+      [`${client}/runtime/wait-for.test.ts`, 'judges ', 'Calls rolloutStatusOf'],
+    ],
+  },
+]

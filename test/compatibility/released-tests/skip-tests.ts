@@ -1,9 +1,15 @@
 // A set-up file of the temporary project.
-import { beforeEach } from 'vitest'
-import { skippedTests } from './selection.ts'
+import { beforeEach, inject } from 'vitest'
+import type { SkippedTest } from './selection.ts'
+
+declare module 'vitest' {
+  interface ProvidedContext {
+    skippedTests: readonly SkippedTest[]
+  }
+}
 
 beforeEach(({ task, skip }) => {
-  for (const { file, title, reason } of skippedTests) {
+  for (const [file, title, reason] of inject('skippedTests')) {
     if (task.file.name === file && task.fullTestName.includes(title)) skip(reason)
   }
 })
