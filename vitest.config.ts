@@ -5,8 +5,8 @@ import { SlowestFirstSequencer } from './test/setup/sequencer.ts'
 
 const conditions = ['@freshread/source']
 
-/** Tests that leave no global state and do not measure the heap. They share a process and its imported modules. */
-const shared = [
+/** Unit tests that leave no global state and do not measure the heap. They share a process and its imported modules. */
+const unit = [
   'packages/client/src/**/*.test.ts',
   'packages/core/src/!(storage)/**/!(memory).test.ts',
   'packages/core/src/storage/*.test.ts',
@@ -14,12 +14,16 @@ const shared = [
   'packages/mock-server/src/server/{load/*,loopback-client,numbers-and-keys}.test.ts',
   'packages/mock-server/src/cli/*-flags.test.ts',
   'packages/mock-server/src/hosts/node/*.test.ts',
-  'packages/client/test/{axios-versions,cached-reads,connections,guarantees,read-your-writes,real-server,today}.test.ts',
   'packages/mock-server/src/cli/{program,progress}.test.ts',
   'packages/mock-server/src/hosts/{http,msw/match}.test.ts',
+]
+/** Slower tests that can share a process too. `pnpm test:unit` leaves them out. */
+const shared = [
+  'packages/client/test/{axios-versions,cached-reads,connections,guarantees,read-your-writes,real-server,today}.test.ts',
+  'packages/mock-server/src/apiserver/endpoints/streams/kubectl.test.ts',
   'packages/mock-server/test/fuzz.test.ts',
   'examples/{demo,two-services,thundering-herd}/*.test.ts',
-  'scripts/{layers,lint/*,packaging/*}.test.ts',
+  'scripts/{guides,layers,sample-output,lint/*,packaging/*}.test.ts',
   'test/{compatibility,consistency}/**/*.test.ts',
   'test/conformance/*.test.ts',
   'test/conformance/{engine,oracle,versions}/**/*.test.ts',
@@ -49,16 +53,20 @@ export default defineConfig({
   },
   test: {
     projects: [
+      {
+        extends: true,
+        test: { name: 'unit', ...native, isolate: false, include: unit, exclude: except([...shared, ...vite]) },
+      },
       { extends: true, test: { name: 'shared', ...native, isolate: false, include: shared, exclude: except(vite) } },
       {
         extends: true,
-        test: { name: 'isolated', ...native, include: all, exclude: except([...shared, ...vite]) },
+        test: { name: 'isolated', ...native, include: all, exclude: except([...unit, ...shared, ...vite]) },
       },
       { extends: true, test: { name: 'vite', include: vite } },
     ],
     sequence: { sequencer: SlowestFirstSequencer },
     setupFiles: ['./test/setup/properties.ts', './test/setup/fail-on-warnings.ts'],
-    reporters: ['default', './scripts/summary-reporter.ts'],
+    reporters: ['minimal', './scripts/summary-reporter.ts'],
     // A test that needs more has a bug: time is stepped, never slept for.
     testTimeout: 20_000,
     execArgv: ['--expose-gc'],

@@ -4,6 +4,8 @@ import { delimiter, resolve } from 'node:path'
 
 type Tool = 'chromium' | 'etcd' | 'kubectl'
 
+export const SKIP_MESSAGE = 'Skipping the tests that need'
+
 /** The path of a tool, or undefined after {@link reportMissingTool}. */
 export function externalTool(name: Tool): string | undefined {
   const path = findTool(name)
@@ -27,7 +29,7 @@ export function reportMissingTool(name: Tool, reason = 'not found'): void {
   const problem = `${reason} (set ${settingName(name)} or put it on PATH)`
   const required = (process.env['FRESHREAD_REQUIRE'] ?? '').split(',')
   if (required.includes(name)) throw new Error(`FRESHREAD_REQUIRE lists ${name}: ${problem}`)
-  console.log(`Skipping the tests that need ${name}: ${problem}`)
+  console.log(`${SKIP_MESSAGE} ${name}: ${problem}`)
 }
 
 function settingName(name: Tool): string {

@@ -1,7 +1,15 @@
 import type { Reporter, TestModule } from 'vitest/node'
+import { SKIP_MESSAGE } from './external-tool.ts'
 
-/** Ends the output with `N passed, N failed`, the line that CI and scripts read. */
+/** Ends the output with the missing tools, and with `N passed, N failed`, the line that CI and scripts read. */
 export default class SummaryReporter implements Reporter {
+  readonly #skipReasons = new Set<string>()
+
+  // The main reporter hides the output of files that pass.
+  onUserConsoleLog({ content }: { readonly content: string }): void {
+    for (const line of content.split('\n')) if (line.startsWith(SKIP_MESSAGE)) this.#skipReasons.add(line)
+  }
+
   onTestRunEnd(modules: readonly TestModule[], errors: readonly unknown[]): void {
     let passed = 0
     let failed = errors.length
@@ -16,6 +24,7 @@ export default class SummaryReporter implements Reporter {
       }
     }
     process.once('exit', () => {
+      for (const reason of this.#skipReasons) console.log(reason)
       console.log(`\n${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`)
     })
   }

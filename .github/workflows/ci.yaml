@@ -17,7 +17,7 @@ jobs:
         with: { go-version: stable }
       # The tests against a real etcd and a real kubectl must not be skipped here.
       - run: FRESHREAD_REQUIRE=etcd,kubectl .ci/run
-      - run: FRESHREAD_ETCD=$(.ci/install-etcd) npx -y pnpm@12.21.0 stress --seconds 120
+      - run: FRESHREAD_ETCD=$(.ci/install-etcd) npx -y pnpm@12.21.0 suite stress --seconds 120
       - run: npx -y pnpm@12.21.0 demo
   older-node:
     runs-on: ubuntu-latest
@@ -30,7 +30,7 @@ jobs:
         with: { node-version: '${{ matrix.node }}' }
       - run: npx -y pnpm@12.21.0 install --frozen-lockfile
       - run: .ci/test-on-node ${{ matrix.node }}
-      - run: npx -y pnpm@12.21.0 recipes 'Node ${{ matrix.node }}'
+      - run: npx -y pnpm@12.21.0 check recipes 'Node ${{ matrix.node }}'
   container:
     runs-on: ubuntu-latest
     steps:

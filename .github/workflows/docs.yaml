@@ -11,7 +11,7 @@ jobs:
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with: { node-version: 24 }
       # Fails on dead links.
-      - run: npx -y pnpm@12.21.0 docs:build
+      - run: npx -y pnpm@12.21.0 site build
       - uses: actions/upload-pages-artifact@fc324d3547104276b827a68afc52ff2a11cc49c9 # v5.0.0
         if: github.event_name == 'push'
         with: { path: docs/dist }

@@ -14,8 +14,8 @@ jobs:
         with: { go-version: stable }
       - run: npx -y pnpm@12.21.0 install --frozen-lockfile
       - run: npx -y pnpm@12.21.0 oracle build
-      - run: npx -y pnpm@12.21.0 oracle:verify
-      - run: npx -y pnpm@12.21.0 client:real
+      - run: npx -y pnpm@12.21.0 oracle verify
+      - run: npx -y pnpm@12.21.0 suite real-client
       - run: npx -y pnpm@12.21.0 oracle start
       - run: npx -y pnpm@12.21.0 test verbs.test subresources.test definition.test
         env: { KUBE_API: 'http://127.0.0.1:18080' }

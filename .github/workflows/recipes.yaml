@@ -32,5 +32,18 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with: { node-version: 24 }
-      - run: npx -y pnpm@12.21.0 recipes '${{ matrix.environment }}'
+      - run: npx -y pnpm@12.21.0 check recipes '${{ matrix.environment }}'
       - run: git diff --exit-code test/environments/recipes/README.md
+  # .ci/run has only the most common install routes, and the oldest React and Playwright.
+  installs:
+    if: github.event_name != 'push'
+    runs-on: ubuntu-latest
+    strategy:
+      fail-fast: false
+      matrix: { task: [installs, pages, 'releases --recipes'] }
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with: { fetch-depth: 0 }
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+        with: { node-version: 24 }
+      - run: npx -y pnpm@12.21.0 check ${{ matrix.task }}

@@ -20,7 +20,7 @@ jobs:
           package-manager-cache: false
       # It builds and packs them, too.
       - run: npx -y pnpm@12.21.0 check
-      - run: npx -y pnpm@12.21.0 check:released-tests
+      - run: npx -y pnpm@12.21.0 check --no-build released-tests
       - name: Set the repository, which npm checks against the provenance
         run: |
           for package in packages/*/; do

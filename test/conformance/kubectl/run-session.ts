@@ -83,6 +83,8 @@ function environment(dir: string, namespace: string, env: NodeJS.ProcessEnv = {}
     // kubectl exits within moments, so collecting its garbage only costs time.
     GOGC: 'off',
     GOMEMLIMIT: '512MiB',
+    // Sessions already run in parallel, and Go's idle threads spin.
+    GOMAXPROCS: '1',
     LANG: 'C',
     TZ: 'UTC',
     TERM: 'dumb',

@@ -1,0 +1,95 @@
+// The tasks of the grouped scripts in package.json. `pnpm check layers` runs `groups.check.tasks.layers`.
+
+/** A command line. It is split at spaces and runs without a shell. */
+type Command = string
+
+export interface Task {
+  readonly purpose: string
+  /** Run in order. The last one receives the caller's arguments. */
+  readonly commands: readonly Command[]
+  /** The task reads the built packages. */
+  readonly needsBuild?: boolean
+}
+
+export interface Group {
+  readonly tasks: Readonly<Record<string, Task>>
+  /** Names for several tasks, which share one build. `default` runs if the caller names nothing. */
+  readonly sets?: Readonly<Record<string, readonly string[]>>
+}
+
+/** Runs a program against the packages' sources instead of their builds. */
+const SOURCE = 'node --conditions=@freshread/source'
+
+const task = (purpose: string, ...commands: Command[]): Task => ({ purpose, commands })
+const afterBuild = (purpose: string, ...commands: Command[]): Task => ({ purpose, commands, needsBuild: true })
+/** Some tools have their own lockfile, to keep them out of the workspace's install. */
+const install = (folder: string): Command => `pnpm --dir ${folder} install --frozen-lockfile`
+
+const API = 'test/compatibility/api'
+const QUICK = ['format', 'layers', 'manifests', 'lint', 'types', 'unused']
+const BUILT = ['api', 'size', 'packages', 'releases']
+
+export const groups: Readonly<Record<string, Group>> = {
+  check: {
+    sets: { default: [...QUICK, ...BUILT], quick: QUICK, built: BUILT },
+    tasks: {
+      format: task('Formatting', 'oxfmt --check'),
+      layers: task('Imports go down the layers', 'node scripts/check-layers.ts'),
+      manifests: task('The generated fields of each package.json', 'node scripts/sync-manifests.ts --check'),
+      lint: task('Lint rules', 'oxlint --deny-warnings'),
+      types: task('Types', 'node scripts/typecheck.ts'),
+      unused: task('Unused files, exports and dependencies', 'knip'),
+      api: afterBuild('The API reports, and every released name', install(API), `pnpm --dir ${API} check`),
+      size: afterBuild('Bundle sizes', 'size-limit'),
+      packages: afterBuild('The contents and types of the tarballs', 'node scripts/check-packages.ts'),
+      releases: afterBuild("The releases' examples and samples", 'node test/compatibility/samples/main.ts'),
+      'released-tests': afterBuild("The releases' own tests", 'node test/compatibility/released-tests/main.ts'),
+      installs: afterBuild('Each documented install route', 'node test/environments/installs/main.ts'),
+      pages: afterBuild('React and Playwright at both ends of their ranges', 'node test/environments/pages/main.ts'),
+      recipes: afterBuild('Other test runners and runtimes', `${SOURCE} test/environments/recipes/main.ts`),
+    },
+  },
+  suite: {
+    tasks: {
+      cluster: task('The simulated cluster against recordings', `${SOURCE} test/conformance/cluster/replay.ts`),
+      helm: task('The simulated cluster with Helm', `${SOURCE} test/conformance/suites/helm.ts`),
+      kubeconfig: afterBuild('connect() against kubectl', 'node packages/client/test/kubeconfig/main.ts'),
+      bounds: task('The CPU and heap of pathological requests', `${SOURCE} test/conformance/bounds/cli.ts`),
+      differential: task('Generated objects against a real server', `${SOURCE} test/conformance/differential/cli.ts`),
+      'real-client': task('The client against a real server', `${SOURCE} test/conformance/oracle/client-suite.ts`),
+      sessions: task("The client's guarantees under random faults", `${SOURCE} test/consistency/sessions/cli.ts`),
+      stress: task("The server's consistency under load", `${SOURCE} test/consistency/stress/cli.ts`),
+      'operator-bugs': task('The seeded bugs that explore() finds', `${SOURCE} benchmarks/operator-bugs/main.ts`),
+      mutation: task(
+        'Stryker on a sample of mutants',
+        install('test/mutation'),
+        'tsc -p test/mutation',
+        'node test/mutation/main.ts',
+      ),
+    },
+  },
+  generate: {
+    tasks: {
+      api: afterBuild('The API reports', install(API), `pnpm --dir ${API} start --update`),
+      guides: task("The guides' copies of example files", 'node scripts/sync-guides.ts'),
+      manifests: task(
+        'The generated fields of each package.json, and the lockfile',
+        'node scripts/sync-manifests.ts',
+        'oxfmt package.json packages/*/package.json',
+        'pnpm install --no-frozen-lockfile',
+      ),
+      types: task('The types of the built-in kinds', `${SOURCE} scripts/generate-types.ts`),
+    },
+  },
+  site: {
+    tasks: {
+      build: task(
+        'Builds the manual into docs/dist, and fails on a dead link',
+        install('docs'),
+        'pnpm --dir docs run build',
+        'node packages/page/build.ts site --out docs/dist/playground',
+      ),
+      dev: task('Serves the manual', install('docs'), 'pnpm --dir docs run reference', 'pnpm --dir docs run dev'),
+    },
+  },
+}
