@@ -140,6 +140,15 @@ export default defineConfig({
           { text: 'Security', link: '/SECURITY' },
         ],
       },
+      {
+        text: 'Decisions',
+        items: [
+          { text: 'Our own HTTP client', link: '/decisions/http-client' },
+          { text: 'The inspector', link: '/decisions/inspector' },
+          { text: 'The default for plain reads', link: '/decisions/plain-reads' },
+          { text: 'Our own YAML and CEL', link: '/decisions/yaml-and-cel' },
+        ],
+      },
     ],
   },
 })
