@@ -86,6 +86,7 @@ export default defineConfig({
           { text: 'Informers', link: '/client/informers' },
           { text: 'Controllers', link: '/client/controllers' },
           { text: 'Live pages', link: '/client/live-pages' },
+          { text: 'A proxy for pages', link: '/client/proxy' },
           { text: 'Adapters', link: '/client/adapters' },
           { text: 'Consistency', link: '/client/consistency' },
           { text: 'Retries', link: '/client/retries' },

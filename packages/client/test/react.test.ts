@@ -1,7 +1,7 @@
 // @vitest-environment jsdom
 // Imports only packages, because `pnpm check:pages` also runs this file with React 18.
 import { setImmediate as nextTask } from 'node:timers/promises'
-import { FreshReadSession, KubeCache, KubeClient, podLogs } from '@freshread/client'
+import { FreshReadSession, KubeCache, KubeClient, createKubeProxy, podLogs } from '@freshread/client'
 import { useConnection, useLiveList, useLiveObject, usePodLogs } from '@freshread/client/react'
 import { FakeClock } from '@freshread/core/testing'
 import { createKubeServer } from '@freshread/mock-server'
@@ -294,6 +294,23 @@ it('waits for a container, keeps a tail, resumes without repeats and closes its 
   expect([beforeOutage?.aborted, latest().lines]).toEqual([true, ['3', '4', '5']])
   unmount()
   expect(logRequests.at(-1)?.aborted).toBe(true)
+})
+
+it('shows pods and follows their logs through the proxy', async () => {
+  const { cache, pods, backend, create, pass, watches } = await setUp({ cluster: true })
+  const proxy = createKubeProxy({ client: () => backend.client as KubeClient, resources: ['pods', 'pods/log'] })
+  const fetch = (url: string, init: RequestInit): Promise<Response> => proxy(new Request(url, init))
+  const page = new KubeClient({ baseURL: 'http://app.test', session: pods().client.session, fetch })
+  const view = cache.of(page.resource('v1', 'pods', { namespace: 'default' }))
+  const { latest, unmount } = mount(() => [useLiveList(view).items?.length, usePodLogs(view, 'a').lines])
+  await create('a', 'echo 1; sleep 1; echo 2; sleep 3600')
+  await expect.poll(() => podLogs(pods(), 'a'), { timeout: 15_000 }).toContain('1')
+  await pass(2000)
+  expect(latest()).toEqual([1, ['1', '2']])
+  const open = await watches()
+  unmount()
+  await pass(3 * IDLE_MS)
+  expect(await watches()).toBe(open - 1)
 })
 
 it('appends the log of a restarted container, and starts over for a new pod', async () => {

@@ -1,0 +1,123 @@
+import type { KubeClient } from '../../api/kube-client.ts'
+import { type Rules, describeValue, ofType, validateOptions } from '../../lib/validate.ts'
+import { chunksOf } from '../../protocol/json-lines.ts'
+import type { NodeRequest, NodeResponse } from '../token-middleware.ts'
+import { Allowlist } from './allowlist.ts'
+import { forward } from './forward.ts'
+import { type IncomingRequest, type OutgoingResponse, bodyOf, toFetchRequest, writeResponse } from './node-host.ts'
+import { Refusal } from './refusal.ts'
+import { checkMethod, checkSameOrigin, readBody } from './request-guards.ts'
+
+type ProxyOptions = Parameters<typeof createKubeProxy>[0]
+
+const RULES: Rules<ProxyOptions> = {
+  client: ofType('function'),
+  resources: {
+    expected: 'an array of resource names that is not empty, such as ["pods", "deployments.apps"]',
+    test: (value) => Array.isArray(value) && value.length > 0 && value.every((entry) => typeof entry === 'string'),
+  },
+  pathPrefix: {
+    expected: 'an escaped path such as "/kube"',
+    test: (value) => typeof value === 'string' && /^(\/(?!\.\.?(\/|$))[\w.~%@:+-]+)*\/?$/.test(value),
+  },
+}
+
+/**
+ * Returns a request handler through which a page can use `KubeClient`, `KubeCache` and the hooks without cluster
+ * credentials. It works as a fetch-style handler, and as middleware for Express or `node:http`.
+ *
+ * The API server authorizes each request as the user's. The proxy refuses other resources and paths, writes from other
+ * origins, bodies over 3 MiB and WebSockets. Of the page's headers, it forwards only `Accept` and `Content-Type`.
+ *
+ * @throws TypeError for a missing or invalid option
+ * @example
+ * ```ts
+ * const proxy = createKubeProxy({
+ *   pathPrefix: '/kube',
+ *   resources: ['pods', 'pods/log', 'deployments.apps'],
+ *   async client(request) {
+ *     const user = await signedInUser(request)
+ *     return user && kube.with({ impersonate: { user: user.name } })
+ *   },
+ * })
+ * ```
+ */
+export function createKubeProxy(options: {
+  /**
+   * Returns the client of the signed-in user, or `undefined` for a 401. It must not read the body. Under Express or
+   * `node:http`, `nodeRequest` is the host's own request, with whatever earlier middleware has added to it.
+   */
+  client(request: Request, nodeRequest?: NodeRequest): KubeClient | undefined | Promise<KubeClient | undefined>
+  /** The resources to serve, as `plural[.group][/subresource]`. A resource does not include its subresources. */
+  readonly resources: readonly string[]
+  /** The path at which the page reaches the proxy. Default: the root, or Express's mount path. */
+  readonly pathPrefix?: string | undefined
+}): {
+  (request: NodeRequest, response: NodeResponse, next?: (error?: unknown) => void): void
+  (request: Request): Promise<Response>
+} {
+  const { client: clientFor, resources, pathPrefix } = validateOptions('createKubeProxy', options, RULES)
+  if (!clientFor || !resources) {
+    throw new TypeError('createKubeProxy: the options "client" and "resources" are required')
+  }
+  const allowlist = new Allowlist(resources)
+  const prefix = pathPrefix?.replace(/\/$/, '') ?? ''
+
+  /** @param target the path and query as they were sent */
+  async function serve(request: Request, target: string, nodeRequest?: IncomingRequest): Promise<Response> {
+    const { method, headers } = request
+    const [, path = '', query = ''] = /^([^?#]*)([^#]*)/.exec(target.slice(prefix.length))!
+    const upstreamPath = allowlist.resolve(method, path)
+    if (method !== 'GET') checkSameOrigin(request)
+    const client = await clientFor(request, nodeRequest)
+    if (!client) throw new Refusal(401, 'Sign in to use the Kubernetes API')
+    const chunks = nodeRequest ? bodyOf(nodeRequest) : request.body && chunksOf(request.body)
+    const body = method !== 'GET' && chunks ? await readBody(headers, chunks as AsyncIterable<Uint8Array>) : undefined
+    return forward(client, request, upstreamPath + query, body)
+  }
+
+  function check(method: string, target: string, upgrade: unknown): void {
+    if (!target.startsWith(`${prefix}/`)) {
+      throw new Refusal(404, `The path ${describeValue(target)} does not start with the proxy's "pathPrefix"`)
+    }
+    checkMethod(method, upgrade)
+  }
+
+  async function handleFetch(request: Request): Promise<Response> {
+    const { pathname, search } = new URL(request.url)
+    check(request.method, pathname + search, request.headers.get('upgrade'))
+    return serve(request, pathname + search)
+  }
+
+  async function handleNode(request: IncomingRequest, response: OutgoingResponse, target: string): Promise<Response> {
+    // Before the conversion, because `Request` rejects some methods and targets.
+    check(request.method ?? '', target, request.headers['upgrade'])
+    return serve(toFetchRequest(request, response), target, request)
+  }
+
+  function proxy(request: Request | IncomingRequest, response?: OutgoingResponse, next?: (error?: unknown) => void) {
+    // Fetch-style hosts pass a context of their own as the second argument.
+    if (typeof response?.writeHead !== 'function') return handleFetch(request as Request).catch(reportRefusal)
+    const incoming = request as IncomingRequest
+    const target = (pathPrefix === undefined ? incoming.url : (incoming.originalUrl ?? incoming.url)) ?? ''
+    if (next && !target.startsWith(`${prefix}/`)) return next()
+    return handleNode(incoming, response, target)
+      .catch(reportRefusal)
+      .then((result) => writeResponse(result, response), next ?? ((error) => failRequest(error, response)))
+      .finally(() => incoming.resume())
+  }
+
+  return proxy as ReturnType<typeof createKubeProxy>
+}
+
+/** Any other error is the application's, and goes to the host's error handling. */
+function reportRefusal(error: unknown): Response {
+  if (error instanceof Refusal) return error.toResponse()
+  throw error
+}
+
+/** Plain `node:http` has no error handler, and a rejection would end the process. */
+function failRequest(error: unknown, response: OutgoingResponse): Promise<void> {
+  console.error('createKubeProxy: the "client" function failed.', error)
+  return writeResponse(new Refusal(500, "The proxy failed; see your server's log").toResponse(), response)
+}

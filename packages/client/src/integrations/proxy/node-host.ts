@@ -1,0 +1,76 @@
+// Adapts `node:http` and Express to a fetch-style handler, without importing either.
+import type { NodeRequest } from '../token-middleware.ts'
+
+/** The parts of a request of `node:http` or Express that the proxy uses. */
+export interface IncomingRequest extends NodeRequest {
+  readonly method?: string | undefined
+  readonly url?: string | undefined
+  /** Express removes its mount path from `url`. */
+  readonly originalUrl?: string | undefined
+  readonly readableEnded: boolean
+  /** Set by a body parser. */
+  readonly body?: unknown
+  iterator(options: { destroyOnReturn: boolean }): AsyncIterable<Uint8Array>
+  resume(): unknown
+}
+
+/** The parts of a response of `node:http` or Express that the proxy uses. */
+export interface OutgoingResponse {
+  readonly destroyed: boolean
+  writeHead(status: number, headers: Record<string, string>): unknown
+  flushHeaders(): void
+  write(chunk: Uint8Array): boolean
+  end(): unknown
+  destroy(): unknown
+  on(event: 'close' | 'drain', listener: () => void): unknown
+}
+
+/** The request without its body. Its signal aborts when the response closes. The target must start with a slash. */
+export function toFetchRequest(request: IncomingRequest, response: OutgoingResponse): Request {
+  const headers = new Headers()
+  for (const [name, value] of Object.entries(request.headers)) {
+    // HTTP/2 has pseudo-headers, of which `:authority` replaces Host.
+    const known = name === ':authority' ? 'host' : name
+    if (!known.startsWith(':')) for (const each of [value ?? []].flat()) headers.append(known, each)
+  }
+  const origin = `http://${headers.get('host')}`
+  const url =
+    (URL.canParse(origin) ? new URL(origin).origin : 'http://localhost') + (request.originalUrl ?? request.url)
+  const closed = new AbortController()
+  if (response.destroyed) closed.abort()
+  response.on('close', () => closed.abort())
+  return new Request(url, { method: request.method ?? 'GET', headers, signal: closed.signal })
+}
+
+export async function* bodyOf(request: IncomingRequest): AsyncGenerator<Uint8Array> {
+  const { readableEnded, body } = request
+  // Destroying the request would close the socket before a 413 is sent.
+  if (!readableEnded) return yield* request.iterator({ destroyOnReturn: false })
+  if (ArrayBuffer.isView(body)) yield body as Uint8Array
+  else if (body !== undefined) yield new TextEncoder().encode(typeof body === 'string' ? body : JSON.stringify(body))
+}
+
+/** Reads the next chunk only after the socket has accepted the previous one. */
+export async function writeResponse({ status, headers, body }: Response, response: OutgoingResponse): Promise<void> {
+  const reader = body?.getReader()
+  let resume: (() => void) | undefined
+  const onClose = (): void => {
+    reader?.cancel().catch(() => {})
+    resume?.()
+  }
+  if (response.destroyed) return onClose()
+  response.on('close', onClose)
+  response.on('drain', () => resume?.())
+  response.writeHead(status, Object.fromEntries(headers))
+  // A quiet watch sends nothing else.
+  response.flushHeaders()
+  try {
+    for (let next = await reader?.read(); next && !next.done; next = await reader?.read()) {
+      if (!response.write(next.value) && !response.destroyed) await new Promise<void>((resolve) => (resume = resolve))
+    }
+    response.end()
+  } catch {
+    // The page must see a broken stream, not one that ended.
+    response.destroy()
+  }
+}

@@ -1,0 +1,49 @@
+import { describeValue } from '../../lib/validate.ts'
+import { Refusal } from './refusal.ts'
+
+const METHODS: readonly string[] = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE']
+/** kube-apiserver's own limit. */
+const MAX_BODY_BYTES = 3 * 1024 * 1024
+
+export function checkMethod(method: string, upgrade: unknown): void {
+  if (!METHODS.includes(method)) {
+    throw new Refusal(405, `The proxy does not accept the method ${describeValue(method)}; use ${METHODS.join(', ')}`)
+  }
+  if (/websocket/i.test(String(upgrade))) {
+    throw new Refusal(400, "The proxy does not accept WebSockets; remove watchTransport: 'websocket' from the client")
+  }
+}
+
+/** A browser attaches the user's cookies to a request from any site, and marks its origin in one of two headers. */
+export function checkSameOrigin({ headers, url }: Request): void {
+  const site = headers.get('sec-fetch-site')
+  const origin = headers.get('origin')
+  const host = headers.get('host')?.toLowerCase() ?? new URL(url).host
+  const isOwnHost = origin === null || (URL.canParse(origin) && new URL(origin).host === host)
+  // Sec-Fetch-Site comes first, because a reverse proxy may have changed the Host. Browsers omit it over plain HTTP.
+  if (site ? site !== 'same-origin' : !isOwnHost) {
+    throw new Refusal(403, 'The proxy accepts writes only from pages of its own origin')
+  }
+}
+
+/** Reads a body, and stops as soon as it exceeds the limit. The declared length may be missing or false. */
+export async function readBody(
+  headers: Headers,
+  source: AsyncIterable<Uint8Array>,
+): Promise<Uint8Array<ArrayBuffer> | undefined> {
+  const tooLarge = (): Refusal => new Refusal(413, `The request body exceeds the limit of ${MAX_BODY_BYTES} bytes`)
+  if (Number(headers.get('content-length')) > MAX_BODY_BYTES) throw tooLarge()
+  const chunks: Uint8Array[] = []
+  let size = 0
+  try {
+    for await (const chunk of source) {
+      size += chunk.byteLength
+      if (size > MAX_BODY_BYTES) break
+      chunks.push(chunk)
+    }
+  } catch {
+    throw new Refusal(400, 'The request body is incomplete, or the server has already read it')
+  }
+  if (size > MAX_BODY_BYTES) throw tooLarge()
+  return size === 0 ? undefined : new Uint8Array(await new Blob(chunks as BlobPart[]).arrayBuffer())
+}
