@@ -20,6 +20,8 @@ export class HeaderSource {
   /** Refreshes in flight, by the headers that were rejected. */
   readonly #refreshes = new Map<string, Promise<HeaderValues>>()
   #latest: Record<string, string> = {}
+  /** The static headers from which `#latest` was computed. */
+  #latestEntries: HeaderEntries = []
 
   /** @param refreshTransport discards the credentials that the transport adds itself */
   constructor(source: HeaderValues | HeadersProvider, refreshTransport?: () => void) {
@@ -29,31 +31,40 @@ export class HeaderSource {
 
   /** The static headers, or those that the provider returned last. */
   get current(): Record<string, string> {
-    return typeof this.#source === 'function' ? this.#latest : toRecord(this.#source)
-  }
-
-  /** The lower-cased headers of a new request. Static ones are returned synchronously. */
-  load(signal: AbortSignal | undefined): Record<string, string> | Promise<Record<string, string>> {
-    const source = this.#source
-    if (typeof source !== 'function') return toRecord(source)
-    signal?.throwIfAborted()
-    const values = Promise.resolve(source({ refresh: false, signal }))
-    return abortable(values, signal).then((given) => (this.#latest = toRecord(given)))
+    return typeof this.#source === 'function' ? this.#latest : this.#normalize(this.#source)
   }
 
   /** Calls `send` with lower-cased headers. Resending a write is safe, because authentication precedes any effect. */
-  async use<T>(signal: AbortSignal | undefined, send: (headers: Record<string, string>) => Promise<T>): Promise<T> {
+  async use<T>(signal: AbortSignal | undefined, send: (headers: Record<string, string>) => Promise<T>, { mayRefresh }: { readonly mayRefresh: boolean }): Promise<T> {
     const source = this.#source
-    const headers = typeof source === 'function' ? await this.load(signal) : toRecord(source)
+    const headers = typeof source === 'function' ? await this.#load(source, signal) : this.#normalize(source)
     try {
       return await send(headers)
     } catch (error) {
-      if (!(error instanceof KubeError && error.code === 401)) throw error
+      if (!(mayRefresh && error instanceof KubeError && error.code === 401)) throw error
       this.#refreshTransport?.()
       if (typeof source === 'function') return send(toRecord(await abortable(this.#refresh(source, headers), signal)))
       if (!this.#refreshTransport || 'authorization' in headers) throw error
       return send(headers)
     }
+  }
+
+  async #load(provider: HeadersProvider, signal: AbortSignal | undefined): Promise<Record<string, string>> {
+    signal?.throwIfAborted()
+    this.#latest = toRecord(await abortable(Promise.resolve(provider({ refresh: false, signal })), signal))
+    return this.#latest
+  }
+
+  /** The application may change its static headers at any time. Comparing them is much faster than normalizing them. */
+  #normalize(values: HeaderValues): Record<string, string> {
+    const entries = entriesOf(values)
+    const known = this.#latestEntries
+    const isUnchanged =
+      entries.length === known.length && entries.every(([name, value], index) => name === known[index]![0] && value === known[index]![1])
+    if (isUnchanged) return this.#latest
+    this.#latest = toRecord(entries)
+    this.#latestEntries = entries.map(([name, value]) => [name, value])
+    return this.#latest
   }
 
   #refresh(provider: HeadersProvider, rejected: Record<string, string>): Promise<HeaderValues> {
@@ -67,11 +78,17 @@ export class HeaderSource {
   }
 }
 
+type HeaderEntries = readonly (readonly [string, string])[]
+
+function entriesOf(values: HeaderValues): HeaderEntries {
+  return Symbol.iterator in values ? [...values] : Object.entries(values)
+}
+
 function toRecord(values: HeaderValues = {}): Record<string, string> {
   if (typeof values !== 'object') {
     throw new TypeError('KubeClient: "headers" must return an object, such as { authorization: "Bearer …" }')
   }
-  const entries = Symbol.iterator in values ? [...values] : Object.entries(values)
+  const entries = entriesOf(values)
   if (entries.length === 0) return {}
   const headers = new Headers()
   const impersonation: Record<string, string> = {}

@@ -33,8 +33,11 @@ export class Identity {
 
   /** Equal only for equal identities. */
   get key(): string {
+    if (this.#key !== undefined) return this.#key
+    let key = ''
     // No header contains a line break.
-    return (this.#key ??= Object.entries(this.headers).flat().join('\n'))
+    for (const name in this.headers) key += `${name}\n${this.headers[name]}\n`
+    return (this.#key = key)
   }
 
   /** Whether a header of the original client must not be sent. */
@@ -42,11 +45,11 @@ export class Identity {
     return this.hasToken ? isIdentityHeader(name) : isImpersonationHeader(name)
   }
 
-  /** The original client's headers, without those that this identity replaces. */
-  inherit(headers: Record<string, string>): Record<string, string> {
-    const inherited: Record<string, string> = {}
-    for (const name in headers) if (!this.replaces(name)) inherited[name] = headers[name]!
-    return inherited
+  /** Replaces the identity in the original client's headers. */
+  applyTo(original: Readonly<Record<string, string>>): Record<string, string> {
+    const headers = { ...this.headers }
+    for (const name in original) if (!this.replaces(name)) headers[name] = original[name]!
+    return headers
   }
 }
 

@@ -78,6 +78,6 @@ export class ServerLink {
 function refusingRepeatedHeaders(create: WebSocketFactory): WebSocketFactory {
   return (url, protocols, headers) => {
     refuseRepeatedHeaders(headers, 'this WebSocket')
-    return create(url, protocols, headers)
+    return create(url, protocols, { ...headers })
   }
 }

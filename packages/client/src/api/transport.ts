@@ -59,8 +59,8 @@ export class Transport {
 
   get cluster(): string | undefined {
     const { baseURL, headerSource } = this.link
-    const headers = new Map(Object.entries(this.#asIdentity(headerSource.current)))
-    return selectCluster(this.session.options.cluster, `${baseURL}/api/v1/pods`, headers)
+    const headers = this.#asIdentity(headerSource.current)
+    return selectCluster(this.session.options.cluster, `${baseURL}/api/v1/pods`, { get: (name) => headers[name] })
   }
 
   /** The original client's settings that override those of this client's session. */
@@ -70,7 +70,7 @@ export class Transport {
   }
 
   /** Calls `send` with this client's headers, and once more if it throws a 401 and they can be refreshed. */
-  async withHeaders<T>(
+  withHeaders<T>(
     signal: AbortSignal | undefined,
     send: (headers: Record<string, string>) => Promise<T>,
   ): Promise<T> {
@@ -81,8 +81,7 @@ export class Transport {
       return send(headers)
     }
     // A user's rejected token says nothing about the original client's credentials.
-    if (identity?.hasToken) return sendAsIdentity(await link.headerSource.load(signal))
-    return link.headerSource.use(signal, sendAsIdentity)
+    return link.headerSource.use(signal, sendAsIdentity, { mayRefresh: !identity?.hasToken })
   }
 
   request(request: KubeRequest, options: CallOptions): Promise<object> {
@@ -132,7 +131,7 @@ export class Transport {
   }
 
   #asIdentity(headers: Record<string, string>): Record<string, string> {
-    return this.identity ? { ...this.identity.inherit(headers), ...this.identity.headers } : headers
+    return this.identity?.applyTo(headers) ?? headers
   }
 
   #streamFetch(overWebSocket: typeof webSocketWatchFetch): Fetch {

@@ -3,6 +3,7 @@ import { unsentAnswer } from '../apiserver/endpoints/wire/status.ts'
 import { concatBytes } from '../apiserver/endpoints/wire/body-stream.ts'
 import { MAX_BODY_BYTES, type KubeRequest, type KubeResponse } from '../apiserver/endpoints/wire/message.ts'
 import { pacedBody, readableBody } from './readable-body.ts'
+import { repeatedHeadersOf } from '../apiserver/endpoints/wire/repeated-headers.ts'
 
 /** What answers requests: a server. */
 export interface RequestHandler {
@@ -60,6 +61,8 @@ export interface FetchHost {
   readonly path?: string | undefined
   /** Headers that the host adds to what the request brings. */
   readonly headersFor?: (request: KubeRequest['headers']) => Readonly<Record<string, string>> | undefined
+  /** The request's header names and values in turn, if the host knows how they were sent. */
+  readonly rawHeaders?: (request: Request) => readonly string[]
   /** What answers are made of; default the platform's Response. */
   readonly Response?: ResponseClass
   /** Response bytes that the host has taken but the client has not read. */
@@ -81,6 +84,7 @@ export async function fetchThrough(server: RequestHandler, request: Request, hos
     path,
     query: url.search.slice(1),
     headers,
+    repeatedHeaders: repeatedHeadersOf(headers, () => host.rawHeaders?.(request) ?? []),
     body: request.body === null ? undefined : await readBody(request.body),
     signal: request.signal,
     local: true,

@@ -8,6 +8,7 @@ import { fetchThrough, type ResponseClass } from '../fetch.ts'
 import { urlMatcher, type ServerAddress } from './match.ts'
 import { yieldMacrotask } from '@freshread/core/apiserver'
 import { applicationRequests, connections, upgrading } from './connection.ts'
+import { rawHeaders } from './raw-headers.ts'
 import { webSocketHandler } from './websocket-handler.ts'
 import { closeIdleSocketsUnderFakeTimers } from '../idle-sockets.ts'
 
@@ -80,7 +81,14 @@ async function answer(server: KubeServer, request: Request, url: URL, path: stri
   }
   const connection = connections.get(request)
   const isUpgrade = request.headers.get('upgrade')?.toLowerCase() === 'websocket'
-  const host = { url, path, headersFor: corsOf, Response: MswResponse, unreadBytes: connection?.unreadBytes }
+  const host = {
+    url,
+    path,
+    headersFor: corsOf,
+    rawHeaders,
+    Response: MswResponse,
+    unreadBytes: connection?.unreadBytes,
+  }
   if (!isUpgrade) return fetchThrough(server, request, host)
   if (connection !== undefined) return fetchThrough(upgrading(server, connection), request, host)
   const message = 'kubeHandlers() serves only the global WebSocket class. For other clients use setupKubeServer().'

@@ -7,12 +7,16 @@ import {
   type KubeRequest,
   type KubeResponse,
 } from '../../apiserver/endpoints/wire/message.ts'
+import { repeatedHeadersOf } from '../../apiserver/endpoints/wire/repeated-headers.ts'
 import { yieldMacrotask } from '@freshread/core/apiserver'
 
 /** A request from node:http or from node:http2's compatibility API. */
 export type IncomingRequest = IncomingMessage | Http2ServerRequest
 export type OutgoingResponse = ServerResponse | Http2ServerResponse
-export type RequestHead = Pick<KubeRequest, 'method' | 'path' | 'query' | 'headers' | 'remoteAddress'>
+export type RequestHead = Pick<
+  KubeRequest,
+  'method' | 'path' | 'query' | 'headers' | 'repeatedHeaders' | 'remoteAddress'
+>
 
 /** Clients that treat the server as a proxy send an absolute URL, whose authority replaces the Host header. */
 const REQUEST_TARGET = /^(?:https?:\/\/([^/?]*))?([^?]*)\??(.*)$/is
@@ -25,7 +29,8 @@ export function readHead(request: IncomingRequest): RequestHead {
   }
   if (authority !== undefined) headers['host'] = authority
   const { method = 'GET', socket } = request
-  return { method, path: path || '/', query, headers, remoteAddress: socket.remoteAddress }
+  const repeatedHeaders = repeatedHeadersOf(headers, () => request.rawHeaders)
+  return { method, path: path || '/', query, headers, repeatedHeaders, remoteAddress: socket.remoteAddress }
 }
 
 /** Keeps just enough of an oversized body for the server to return 413, and discards the rest. */

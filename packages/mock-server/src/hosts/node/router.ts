@@ -128,7 +128,7 @@ async function route(
   head: RequestHead,
   signal: AbortSignal,
 ): Promise<KubeResponse> {
-  const { method, path, query, headers, remoteAddress = '' } = head
+  const { method, path, headers, remoteAddress = '' } = head
   if (isOfPage(method, path)) {
     // Any site may link to the page. The requests that the page sends are checked separately.
     return mayControl(control, remoteAddress, { host: headers['host'] }) ? respondPage(path) : controlDenied(control)
@@ -137,7 +137,7 @@ async function route(
   if (isControl && !mayControl(control, remoteAddress, headers)) return controlDenied(control)
   const certificate = readsCertificates ? clientCertificate(request.socket) : undefined
   const body = await readBody(request)
-  const message = { method, path, query, headers, body, remoteAddress, clientCertificate: certificate, signal }
+  const message = { ...head, body, remoteAddress, clientCertificate: certificate, signal }
   return isControl ? server.handleControl(message) : server.handle(message)
 }
 

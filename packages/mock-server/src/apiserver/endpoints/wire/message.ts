@@ -10,6 +10,8 @@ export interface KubeRequest {
   readonly query: string
   /** Names in lower case; several values joined by `, `. */
   readonly headers: Readonly<Record<string, string | undefined>>
+  /** The separate values of `Impersonate-*` headers that were sent several times. A comma does not separate values. */
+  readonly repeatedHeaders?: Readonly<Record<string, readonly string[]>> | undefined
   /** The whole body; absent when there is none. Read by the host, at most {@link MAX_BODY_BYTES} + 1 bytes of it. */
   readonly body?: Uint8Array | undefined
   /** The client certificate's identity, or `invalid` if no trusted CA signed it. */

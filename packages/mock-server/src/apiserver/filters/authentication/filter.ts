@@ -27,7 +27,7 @@ export async function impersonate(
   impersonation: Impersonation,
   caller: UserInfo,
 ): Promise<UserInfo> {
-  const wanted = wantedUser(request.headers)
+  const wanted = wantedUser(request)
   if (wanted === undefined) return caller
   const { user, constraint } = await impersonation.impersonate(wanted, attributesOf(caller, info))
   audit?.impersonated(user, constraint)

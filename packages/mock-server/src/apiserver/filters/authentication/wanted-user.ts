@@ -19,22 +19,22 @@ const EXTRA = 'impersonate-extra-'
  *
  * @returns undefined when there is none
  */
-export function wantedUser(headers: KubeRequest['headers']): WantedUser | undefined {
-  if (!impersonates(headers)) return undefined
-  const header = (name: string): string => headerText(headers[name] ?? '')
-  const username = header('impersonate-user')
-  const uid = header('impersonate-uid')
-  const groups = listed(header('impersonate-group')).filter((group) => group !== '')
-  const extra = extraOf(headers)
+export function wantedUser(request: KubeRequest): WantedUser | undefined {
+  if (!impersonates(request.headers)) return undefined
+  const [username = ''] = valuesOf(request, 'impersonate-user')
+  const [uid = ''] = valuesOf(request, 'impersonate-uid')
+  const groups = valuesOf(request, 'impersonate-group')
+  const extra = extraOf(request)
   if (username !== '') return { username, uid, groups, extra }
   if (uid === '' && groups.length === 0 && extra.size === 0) return undefined
   const wanted = `&user.DefaultInfo{Name:"", UID:${goQuote(uid)}, Groups:${goStrings(groups)}, Extra:${goExtra(extra)}}`
   throw newBadRequest(`requested ${wanted} without impersonating a user name`)
 }
 
-/** The values of a header that may be there several times. */
-function listed(values: string): readonly string[] {
-  return values.split(',').map((value) => value.trim())
+/** One value for each time that the header was sent. Go does not split a value at commas. */
+function valuesOf({ headers, repeatedHeaders }: KubeRequest, name: string): readonly string[] {
+  const value = headers[name]
+  return value === undefined ? [] : (repeatedHeaders?.[name] ?? [value]).map(headerText)
 }
 
 /** Whether any header is about that, which hardly any request has. */
@@ -43,15 +43,16 @@ function impersonates(headers: KubeRequest['headers']): boolean {
   return false
 }
 
-/** `Impersonate-Extra-…` headers by what follows, which may be escaped. */
-function extraOf(headers: KubeRequest['headers']): WantedUser['extra'] {
-  const found = Object.entries(headers).filter(([name]) => name.startsWith(EXTRA))
-  return new Map(
-    found.map(([name, values]) => {
-      const key = name.slice(EXTRA.length)
-      return [percentDecode(key) ?? key, listed(values ?? '')]
-    }),
-  )
+/** The `Impersonate-Extra-…` headers, by their unescaped key. */
+function extraOf(request: KubeRequest): WantedUser['extra'] {
+  const extra = new Map<string, readonly string[]>()
+  for (const name in request.headers) {
+    if (!name.startsWith(EXTRA)) continue
+    const escaped = name.slice(EXTRA.length)
+    const key = percentDecode(escaped) ?? escaped
+    extra.set(key, [...(extra.get(key) ?? []), ...valuesOf(request, name)])
+  }
+  return extra
 }
 
 /** A Go `[]string` as `%#v` prints it. */

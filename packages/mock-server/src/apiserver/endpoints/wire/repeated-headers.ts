@@ -1,0 +1,20 @@
+import type { KubeRequest } from './message.ts'
+
+/**
+ * Recovers the `Impersonate-*` values that a host has joined with commas, since a group's name may contain one.
+ *
+ * @param lines returns names and values in turn, as they were sent
+ */
+export function repeatedHeadersOf(
+  headers: KubeRequest['headers'],
+  lines: () => readonly string[],
+): KubeRequest['repeatedHeaders'] {
+  const repeated = new Map<string, string[]>()
+  for (const name in headers) {
+    if (name.startsWith('impersonate-') && headers[name]?.includes(',')) repeated.set(name, [])
+  }
+  if (repeated.size === 0) return undefined
+  const raw = lines()
+  for (let index = 0; index < raw.length; index += 2) repeated.get(raw[index]!.toLowerCase())?.push(raw[index + 1]!)
+  return Object.fromEntries([...repeated].filter(([, values]) => values.length > 1))
+}
