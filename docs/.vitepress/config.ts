@@ -81,6 +81,7 @@ export default defineConfig({
           { text: 'Connecting', link: '/client/connecting' },
           { text: 'KubeClient', link: '/client/kube-client' },
           { text: 'Cached reads', link: '/client/cache' },
+          { text: 'Serving many users', link: '/client/many-users' },
           { text: 'Types', link: '/client/types' },
           { text: 'Pods and waiting', link: '/client/pods' },
           { text: 'Informers', link: '/client/informers' },

@@ -7,11 +7,12 @@ import { readOptions } from '../../../scripts/options.ts'
 import { built } from './build.ts'
 import { RealServer } from './real-server.ts'
 
-/** Run in this order: the last leaves objects in a namespace that the others expect to be empty. */
+/** Run in this order: the last two leave objects in a namespace that the others expect to be empty. */
 const SUITES = [
   'packages/client/test/cached-reads.test.ts',
   'packages/client/test/behaviours.test.ts',
   'packages/client/test/real-server.test.ts',
+  'packages/client/test/identities.test.ts',
 ]
 const root = join(import.meta.dirname, '../../..')
 
@@ -27,7 +28,7 @@ process.on('SIGINT', () => (isInterrupted = true))
 for (const apiServer of binaries) {
   if (isInterrupted) break
   const version = execFileSync(apiServer, ['--version'], { encoding: 'utf8' }).trim()
-  const server = new RealServer({ apiServer })
+  const server = new RealServer({ apiServer, authorization: 'RBAC' })
   try {
     await server.start()
     const passed = SUITES.map((suite) => runSuite(suite, server)).every(Boolean)
@@ -38,8 +39,14 @@ for (const apiServer of binaries) {
   }
 }
 
-function runSuite(suite: string, { base, controlBase }: RealServer): boolean {
-  const env = { ...process.env, FRESHREAD_REAL_BEHAVIOURS: '1', KUBE_API: base, KUBE_CONTROL: controlBase }
+function runSuite(suite: string, { base, secureBase, controlBase }: RealServer): boolean {
+  const env = {
+    ...process.env,
+    FRESHREAD_REAL_BEHAVIOURS: '1',
+    KUBE_API: base,
+    KUBE_TLS_API: secureBase,
+    KUBE_CONTROL: controlBase,
+  }
   const args = ['run', '--testTimeout=120000', `--testNamePattern=${values.test}`, suite]
   return spawnSync(join(root, 'node_modules/.bin/vitest'), args, { cwd: root, env, stdio: 'inherit' }).status === 0
 }

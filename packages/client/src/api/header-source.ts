@@ -35,7 +35,11 @@ export class HeaderSource {
   }
 
   /** Calls `send` with lower-cased headers. Resending a write is safe, because authentication precedes any effect. */
-  async use<T>(signal: AbortSignal | undefined, send: (headers: Record<string, string>) => Promise<T>, { mayRefresh }: { readonly mayRefresh: boolean }): Promise<T> {
+  async use<T>(
+    signal: AbortSignal | undefined,
+    send: (headers: Record<string, string>) => Promise<T>,
+    { mayRefresh }: { readonly mayRefresh: boolean },
+  ): Promise<T> {
     const source = this.#source
     const headers = typeof source === 'function' ? await this.#load(source, signal) : this.#normalize(source)
     try {
@@ -60,7 +64,8 @@ export class HeaderSource {
     const entries = entriesOf(values)
     const known = this.#latestEntries
     const isUnchanged =
-      entries.length === known.length && entries.every(([name, value], index) => name === known[index]![0] && value === known[index]![1])
+      entries.length === known.length &&
+      entries.every(([name, value], index) => name === known[index]![0] && value === known[index]![1])
     if (isUnchanged) return this.#latest
     this.#latest = toRecord(entries)
     this.#latestEntries = entries.map(([name, value]) => [name, value])

@@ -70,10 +70,7 @@ export class Transport {
   }
 
   /** Calls `send` with this client's headers, and once more if it throws a 401 and they can be refreshed. */
-  withHeaders<T>(
-    signal: AbortSignal | undefined,
-    send: (headers: Record<string, string>) => Promise<T>,
-  ): Promise<T> {
+  withHeaders<T>(signal: AbortSignal | undefined, send: (headers: Record<string, string>) => Promise<T>): Promise<T> {
     const { link, identity } = this
     const sendAsIdentity = (original: Record<string, string>): Promise<T> => {
       const headers = this.#asIdentity(original)
