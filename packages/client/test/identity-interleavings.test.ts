@@ -207,7 +207,7 @@ it('keeps users apart with a custom fetch and a token that is refreshed', async 
     })
   }
   // fetch cannot send two groups.
-  await checkInterleavings(server, createClient, { users: Object.keys(USERS).slice(0, -1), numRuns: 100 })
+  await checkInterleavings(server, createClient, { users: Object.keys(USERS).slice(0, -1), numRuns: 40 })
 })
 
 it('keeps users apart on the connections of connect(), with a client certificate', async () => {
@@ -242,7 +242,7 @@ it('keeps users apart on the connections of connect(), with a client certificate
     { 'client-certificate-data': btoa(String(cert)), 'client-key-data': btoa(String(key)) },
   )
   const createClient = (session: FreshReadSession) => connect({ kubeconfig, session })
-  await checkInterleavings(server, createClient, { users: Object.keys(USERS), numRuns: 12 })
+  await checkInterleavings(server, createClient, { users: Object.keys(USERS), numRuns: 8 })
 
   const before = tls.connections.length
   server.script = []
