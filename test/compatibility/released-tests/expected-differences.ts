@@ -38,4 +38,12 @@ export const expectedDifferences: readonly ExpectedDifference[] = [
     before: `register it as "ghcr.io/acme/report"'),`,
     after: `register it as "ghcr.io/acme/report"'), ...Array(2).fill(expect.stringContaining('is not simulated')),`,
   },
+  {
+    release: '51fb0dd',
+    file: 'packages/client/src/controller/lifecycle.test.ts',
+    kind: 'message wording',
+    reason: 'The error for a missing source no longer recommends the deprecated option.',
+    before: 'option "informer" is required to reconcile keys, or "for"',
+    after: 'option "for" is required',
+  },
 ]
