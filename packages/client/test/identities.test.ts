@@ -68,7 +68,10 @@ async function seed(kube: KubeClient): Promise<void> {
 }
 
 async function firstEvent(kube: KubeClient): Promise<unknown> {
-  for await (const { type } of kube.resource('v1', 'configmaps', { namespace: 'default' }).watch()) return type
+  for await (const { type } of kube
+    .resource('v1', 'configmaps', { namespace: 'default' })
+    .watch({ resourceVersion: '0' }))
+    return type
   return undefined
 }
 
