@@ -42,8 +42,8 @@ export function install(project: string, packages: Versions): void {
   const dependencies = { ...Object.fromEntries(tools), ...packages }
   writeFiles(project, {
     'package.json': JSON.stringify({ private: true, type: 'module', dependencies }),
-    // pnpm links the files from its store, which is many times faster than npm. The layout is npm's.
-    'pnpm-workspace.yaml': 'nodeLinker: hoisted\nignoreScripts: true\n',
+    // pnpm links the files from its store, which is much faster than npm. As with npm, every package is importable.
+    'pnpm-workspace.yaml': 'shamefullyHoist: true\nignoreScripts: true\n',
   })
   mustRun(project, ['pnpm', 'install', '--no-frozen-lockfile', '--prefer-offline', '--loglevel=error'])
 }

@@ -75,6 +75,7 @@ export const selections: readonly Selection[] = [
       [`${client}/cache/wait-for.test.ts`, 'describes ', 'Calls describeState'],
       [`${client}/integrations/connect.test.ts`, 'stops waiting for a login', 'Spies on CredentialCache'],
       [`${client}/session/pinning.test.ts`, 'pins at the newest version that a cache', 'Calls trackerOf'],
+      [`${server}/cluster/cluster.test.ts`, 'does not spin while it waits', 'Spies on ComponentManager'],
     ],
   },
   {

@@ -1,11 +1,11 @@
 // Runs the examples and documentation samples of each release, unchanged, against today's tarballs. Needs a build.
 //   node test/compatibility/samples/main.ts [--recipes] [--languages python,go,…] [REVISION…]
-import { existsSync, mkdtempSync, rmSync } from 'node:fs'
+import { existsSync, globSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { packTarballs } from '../../../scripts/packaging/tarballs.ts'
-import { run } from '../project.ts'
+import { run, treeOf } from '../project.ts'
 import { releases } from '../releases.ts'
 import { createProject } from './project.ts'
 
@@ -26,10 +26,12 @@ const { values, positionals } = parseArgs({
 
 const folder = mkdtempSync(join(tmpdir(), 'freshread-releases-'))
 const tarballs = packTarballs(folder)
+/** The content hashes of the example folders that have run. Releases share many of them. */
+const testedExamples = new Set<string | undefined>()
 for (const release of positionals.length > 0 ? positionals : releases) {
   const project = join(folder, release)
   createProject(project, release, tarballs)
-  for (const command of commandsFor(project)) {
+  for (const command of commandsFor(project, claimExamples(project, release))) {
     // Each attempt is a new process: with --retry, a test would find the objects of its first attempt.
     const attempts = command.some((argument) => argument in RACING_TESTS) ? 3 : 1
     const passed = Array.from({ length: attempts }).some(() => run(project, command))
@@ -40,17 +42,31 @@ for (const release of positionals.length > 0 ? positionals : releases) {
 if (process.exitCode === 1) console.error(`The projects are kept in ${folder}`)
 else rmSync(folder, { recursive: true })
 
-function commandsFor(project: string): string[][] {
-  const [recipes, languages] = ['examples/recipes/main.ts', 'examples/other-languages/run']
+/** The release's example folders that no other release has run unchanged. */
+function claimExamples(project: string, release: string): string[] {
+  const examples = globSync('examples/*/', { cwd: project }).filter(
+    (path) => !testedExamples.has(treeOf(release, path)),
+  )
+  for (const path of examples) testedExamples.add(treeOf(release, path))
+  return examples.map((path) => `${path}/`)
+}
+
+function commandsFor(project: string, examples: readonly string[]): string[][] {
+  const [demo, recipes, languages] = [
+    'examples/demo/main.ts',
+    'examples/recipes/main.ts',
+    'examples/other-languages/run',
+  ]
   const has = (file: string): boolean => existsSync(join(project, file))
-  const vitest = ['vitest', 'run', '--maxWorkers=1']
-  const racingFiles = Object.keys(RACING_TESTS).filter(has)
+  const isSelected = (file: string): boolean => has(file) && examples.some((path) => file.startsWith(path))
+  const vitest = ['vitest', 'run', '--maxWorkers=1', '--reporter=minimal']
+  const racingFiles = Object.keys(RACING_TESTS).filter(isSelected)
   const racingTitles = Object.values(RACING_TESTS).join('|')
   return [
     ['tsc'],
-    [...vitest, '-t', `^(?!.*(${racingTitles}))`, 'examples/', 'scripts/readme.test.ts'],
+    [...vitest, '-t', `^(?!.*(${racingTitles}))`, ...examples, 'scripts/readme.test.ts'],
     ...racingFiles.map((file) => [...vitest, '-t', racingTitles, file]),
-    ['node', 'examples/demo/main.ts'],
+    ...(isSelected(demo) ? [['node', demo]] : []),
     ...(values.recipes && has(recipes) ? [['node', recipes]] : []),
     ...(values.languages && has(languages) ? [[languages, ...values.languages.split(',')]] : []),
   ]

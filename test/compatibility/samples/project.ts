@@ -1,10 +1,12 @@
 import { existsSync, mkdirSync, renameSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import { dependenciesOf, extractRelease, install, mustRun, writeFiles, type Versions } from '../project.ts'
+import { dependenciesOf, extractRelease, install, mustRun, treeOf, writeFiles, type Versions } from '../project.ts'
 
 /** Taken from a release. Its packages' code is left out, so imports can only resolve to the tarballs. */
 const SAMPLE_PATHS = ['examples', 'scripts', 'docs/*.md', 'README.md', 'packages/*/README.md']
 const CONFIG_PATHS = ['package.json', 'tsconfig.base.json', 'vitest.config.ts']
+/** Where a release's vitest.config.ts imports its set-up from, if not from scripts/. */
+const SETUP_PATH = 'test/setup'
 
 /** Creates a project with a release's samples, the library versions they were written for, and today's tarballs. */
 export function createProject(project: string, release: string, tarballs: Versions): void {
@@ -14,20 +16,22 @@ export function createProject(project: string, release: string, tarballs: Versio
     mustRun(project, ['tar', '-xzf', tarball])
     renameSync(join(project, 'package'), join(project, 'packages', basename(name)))
   }
-  extractRelease(project, release, [...SAMPLE_PATHS, ...CONFIG_PATHS])
+  const setupPaths = treeOf(release, SETUP_PATH) ? [SETUP_PATH] : []
+  extractRelease(project, release, [...SAMPLE_PATHS, ...CONFIG_PATHS, ...setupPaths])
   writeFiles(project, {
     'tsconfig.json': JSON.stringify({
       extends: './tsconfig.base.json',
       compilerOptions: { types: ['node'], jsx: 'react-jsx' },
       include: ['examples'],
       // These have their own compiler options, or are tooling that imports the release's sources.
-      exclude: ['examples/recipes/types', 'examples/installs'],
+      exclude: ['examples/recipes/types', 'examples/installs', 'examples/service'],
     }),
     // The runner of the documentation samples imports this entry point by its path.
     'packages/mock-server/src/hosts/http.ts':
       "export * from '../../../../node_modules/@freshread/mock-server/dist/hosts/http.mjs'",
     // The examples in other languages start the command line by this path.
-    'packages/mock-server/src/cli/main.ts': "import '../../../../node_modules/.bin/freshread'",
+    'packages/mock-server/src/cli/main.ts':
+      "import '../../../../node_modules/@freshread/mock-server/dist/cli/main.mjs'",
   })
   const workspaces = ['examples', 'scripts/browser'].map((path) => join(project, path)).filter(existsSync)
   install(project, Object.assign({}, ...workspaces.map(dependenciesOf), tarballs))
