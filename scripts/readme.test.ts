@@ -2,9 +2,10 @@ import { spawnSync } from 'node:child_process'
 import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
-import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest'
+import { afterAll, afterEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { serve } from '../packages/mock-server/src/hosts/http.ts'
 import { withoutIncludes } from './includes.ts'
+import { SampleOutput } from './sample-output.ts'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
 const pages = globSync(['README.md', 'packages/*/README.md', 'docs/{guides,client,testing,reference}/*.md'], {
@@ -17,16 +18,20 @@ interface Sample {
   /** Its first line in the page, from 1. */
   readonly line: number
   readonly code: string
+  /** The next code block if it has no language, or else an empty string. */
+  readonly nextBlock: string
 }
 
 function samplesOf(page: string): Sample[] {
   // Included files are checked as part of their example.
   const text = withoutIncludes(readFileSync(join(root, page), 'utf8'))
-  return [...text.matchAll(/^```ts\n(.*?)^```$/gms)].map(({ 1: code = '', index }) => ({
-    page,
-    line: text.slice(0, index).split('\n').length + 1,
-    code,
-  }))
+  const blocks = [...text.matchAll(/^```(\S*)\n(.*?)^```$/gms)]
+  return blocks.flatMap(({ 1: language, 2: code = '', index }, position) => {
+    if (language !== 'ts') return []
+    const [, nextLanguage, nextCode = ''] = blocks[position + 1] ?? []
+    const line = text.slice(0, index).split('\n').length + 1
+    return { page, line, code, nextBlock: nextLanguage === '' ? nextCode : '' }
+  })
 }
 
 /** Whether a sample can run in Node without anything that the reader supplies. */
@@ -48,8 +53,15 @@ function write({ page, line, code }: Sample): string {
   return file
 }
 
-async function run(sample: Sample): Promise<void> {
-  await import(pathToFileURL(write(sample)).href)
+/** The samples reach these through a global. */
+const outputs: SampleOutput[] = []
+vi.stubGlobal('sampleOutputs', outputs)
+
+async function run(sample: Sample): Promise<SampleOutput> {
+  const output = new SampleOutput(sample.code, sample.line, `sampleOutputs[${outputs.length}].record`)
+  outputs.push(output)
+  await import(pathToFileURL(write({ ...sample, code: output.code })).href)
+  return output
 }
 
 /** Points KUBECONFIG at a new server, so that `connect()` never finds the developer's cluster. */
@@ -60,16 +72,23 @@ async function useTemporaryCluster(): Promise<void> {
   onTestFinished(() => close())
 }
 
-/** Marks the tests that a page presents as failing. */
-const expectFailure = (sample: Sample): Sample => ({
-  ...sample,
-  page: `failing ${sample.page}`,
-  code: sample.code.replace(/^test\(/m, 'test.fails('),
-})
+/** Declares a sample's tests, and checks that they fail with every line of `error`. */
+async function declareFailingSuite(sample: Sample, error: string): Promise<void> {
+  let message = ''
+  // `test.fails` accepts any error, and discards it after this hook.
+  afterEach(({ task }) => void (message ||= task.result?.errors?.[0]?.message ?? ''))
+  await run({ ...sample, page: `failing ${sample.page}`, code: sample.code.replace(/^test\(/m, 'test.fails(') })
+  test('fails with the documented error', () => {
+    expect(error, 'Show the error in the next code block, without a language').not.toBe('')
+    for (const line of error.split('\n')) expect(message).toContain(line)
+  })
+}
 
 function describeSuites(selected: readonly Sample[]): void {
   describe.each(selected)('$page, line $line', async (sample) => {
-    await run(sample.code.includes('// This test fails') ? expectFailure(sample) : sample)
+    if (sample.code.includes('// This test fails')) return declareFailingSuite(sample, sample.nextBlock)
+    const output = await run(sample)
+    afterAll(() => expect(output.mismatches()).toEqual([]))
   })
 }
 
@@ -90,7 +109,9 @@ describe('the samples in the READMEs and docs/', () => {
         files: samples.map(write),
       }),
     )
-    const { stdout, stderr } = spawnSync(join(root, 'node_modules/.bin/tsc'), ['-p', folder, '--pretty', 'false'], {
+    // Parallel checkers repeat each other's work, and other tests need the cores.
+    const flags = ['-p', folder, '--pretty', 'false', '--singleThreaded']
+    const { stdout, stderr } = spawnSync(join(root, 'node_modules/.bin/tsc'), flags, {
       cwd: root,
       encoding: 'utf8',
     })
@@ -118,7 +139,7 @@ describe('the samples in the READMEs and docs/', () => {
 
   test.each(programs)('run: $page, line $line', { timeout: 60_000 }, async (sample) => {
     await useTemporaryCluster()
-    await run(sample)
+    expect((await run(sample)).mismatches()).toEqual([])
   })
 
   describeSuites(suites.filter((sample) => !explores(sample)))
@@ -127,6 +148,6 @@ describe('the samples in the READMEs and docs/', () => {
     const sample = suites.find(({ page }) => page === 'README.md')!
     // The longer lag keeps the read stale on a slow machine.
     const code = sample.code.replace(/^.*without this line.*$/m, '').replace(/lag\(\d+\)/, 'lag(60_000)')
-    await run(expectFailure({ ...sample, code }))
+    await declareFailingSuite({ ...sample, code }, 'expected [] to match object')
   })
 })
