@@ -86,18 +86,12 @@ importers:
       react:
         specifier: '*'
         version: 19.3.1
-      socks:
-        specifier: ^2.8.11
-        version: 2.8.11
       unbash:
         specifier: ^6.0.6
         version: 6.0.6
       ws:
         specifier: ^8.23.0
         version: 8.23.0
-      yaml:
-        specifier: ^2.9.1
-        version: 2.9.1
     devDependencies:
       '@arethetypeswrong/cli':
         specifier: 0.18.5
@@ -259,9 +253,6 @@ importers:
 
   packages/client:
     dependencies:
-      cross-spawn:
-        specifier: ^7.1.2
-        version: 7.1.2
       eventemitter3:
         specifier: ^5.0.4
         version: 5.0.4
@@ -274,15 +265,6 @@ importers:
       p-retry:
         specifier: ^7.1.1
         version: 7.1.1
-      socks:
-        specifier: ^2.8.11
-        version: 2.8.11
-      ws:
-        specifier: ^8.23.0
-        version: 8.23.0
-      yaml:
-        specifier: ^2.9.1
-        version: 2.9.1
     devDependencies:
       '@freshread/core':
         specifier: workspace:*
@@ -338,6 +320,9 @@ importers:
       client-node-1:
         specifier: npm:@kubernetes/client-node@1.4.0
         version: '@kubernetes/client-node@1.4.0(bare-buffer@3.7.3)(supports-color@7.2.0)'
+      cross-spawn:
+        specifier: ^7.1.2
+        version: 7.1.2
       query-core-5.0:
         specifier: npm:@tanstack/query-core@5.0.0
         version: '@tanstack/query-core@5.0.0'
@@ -347,12 +332,21 @@ importers:
       react-dom:
         specifier: 19.3.1
         version: 19.3.1(react@19.3.1)
+      socks:
+        specifier: ^2.8.11
+        version: 2.8.11
       undici:
         specifier: ^8.14.1
         version: 8.14.1
       undici-7:
         specifier: npm:undici@7.0.0
         version: undici@7.0.0
+      ws:
+        specifier: ^8.23.0
+        version: 8.23.0
+      yaml:
+        specifier: ^2.9.1
+        version: 2.9.1
 
   packages/core:
     dependencies:

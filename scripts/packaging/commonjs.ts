@@ -51,7 +51,7 @@ function isEsmOnly(directory: string): boolean {
 const jsonAsText: Rolldown.Plugin = { name: dataAsText.name, load: dataAsText.load }
 
 /** Writes the version and licence of each inlined package to licenses.md. */
-const inlinedLicenses: Rolldown.Plugin = {
+export const inlinedLicenses: Rolldown.Plugin = {
   name: 'inlined-licenses',
   generateBundle() {
     const directories = [...this.getModuleIds()].flatMap(

@@ -86,6 +86,22 @@ function verifyJest(project: Project, { tarballs }: Sources): void {
   project.run('npm', 'run', 'build')
 }
 
+/** Runs bundled.js from each bundler's output, with no option beyond the platform and the format. */
+function verifyBundlers(project: Project, { tarballs }: Sources): void {
+  project.run('npm', 'install', ...tarballs, 'esbuild', 'vite')
+  const esbuild = (...args: string[]): string => project.run('esbuild', '--bundle', '--platform=node', ...args)
+  const banner = "import { createRequire } from 'node:module'; const require = createRequire(import.meta.url);"
+  esbuild('bundled.js', '--format=esm', '--outfile=out/esm.mjs')
+  esbuild('bundled.js', '--format=esm', '--outfile=out/banner.mjs', `--banner:js=${banner}`)
+  esbuild('bundled.js', '--format=cjs', '--outfile=out/commonjs.cjs')
+  project.run('vite', 'build', '--ssr', 'bundled.js', '--outDir', 'out/vite')
+  for (const file of ['esm.mjs', 'banner.mjs', 'commonjs.cjs', 'vite/bundled.js']) {
+    project.run('freshread', 'run', '--', 'node', `out/${file}`)
+  }
+  esbuild('@freshread/client', '--format=esm', '--outfile=copy.mjs')
+  project.run('node', 'two-copies.js')
+}
+
 /** Yarn does not read npm's configuration. */
 function registry(project: Project): string {
   return project.run('npm', 'config', 'get', 'registry')
@@ -141,6 +157,7 @@ export const routes: readonly Route[] = [
       yarn('freshread', 'run', '--', 'node', 'connect.js')
     },
   },
+  { name: 'bundlers: esbuild, Vite SSR and two copies', verify: verifyBundlers },
   { name: 'Jest on Node 20', oldestNode: true, verify: verifyJest },
   { name: 'Jest on Node 24', verify: verifyJest },
   {

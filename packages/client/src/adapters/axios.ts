@@ -1,4 +1,5 @@
 import type { AxiosError, AxiosResponse, InternalAxiosRequestConfig } from 'axios'
+import { sharedState } from '../lib/shared-state.ts'
 import { type Requester, rememberTries, triesOf } from '../session/exchange.ts'
 import { sendOutgoing } from '../session/nested-requests.ts'
 import type { RequestOptions } from '../session/options.ts'
@@ -28,7 +29,7 @@ interface BareInstance {
 
 const UNSUPPORTED = 'attachFreshRead: not an axios 1 instance; install axios 1.0 or later and pass axios.create()'
 
-const attached = new WeakSet<object>()
+const attached = sharedState('attachedAxios', () => new WeakSet<object>())
 
 /**
  * Sends an axios instance's requests through a session. Interceptors and transforms run once per request; `timeout`

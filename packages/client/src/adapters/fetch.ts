@@ -1,3 +1,4 @@
+import { sharedState } from '../lib/shared-state.ts'
 import type { Requester } from '../session/exchange.ts'
 import { sendOutgoing } from '../session/nested-requests.ts'
 import type { RequestOptions } from '../session/options.ts'
@@ -19,7 +20,7 @@ interface TransportTraits {
   defaultHeader?(name: string): unknown
 }
 
-const transports = new WeakMap<object, TransportTraits>()
+const transports = sharedState('transports', () => new WeakMap<object, TransportTraits>())
 
 export function describeTransport<F extends object>(fetch: F, traits: TransportTraits): F {
   transports.set(fetch, traits)

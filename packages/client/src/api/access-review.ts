@@ -3,6 +3,7 @@ import { globalFetch, wrapFetch } from '../adapters/fetch.ts'
 import { responseText } from '../adapters/streams.ts'
 import { abortable, withDeadline } from '../lib/deadline.ts'
 import { jsonOf } from '../lib/platform.ts'
+import { sharedState } from '../lib/shared-state.ts'
 import { standardSignal } from '../lib/signal.ts'
 import { clusterKey, selectCluster } from '../protocol/cluster.ts'
 import { FreshReadSession } from '../session/fresh-read-session.ts'
@@ -39,7 +40,7 @@ interface Reviews {
 }
 
 /** By link, because a service derives a new client for each request that it handles. */
-const reviewsByLink = new WeakMap<ServerLink, Reviews>()
+const reviewsByLink = sharedState('accessReviews', () => new WeakMap<ServerLink, Reviews>())
 
 /**
  * Resolves if a SelfSubjectAccessReview, sent as `user`, allows the read.

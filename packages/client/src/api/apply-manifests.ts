@@ -1,3 +1,4 @@
+import { recognizeAcrossCopies } from '../lib/across-copies.ts'
 import { delay, monotonicNow } from '../lib/clock.ts'
 import { messageOf } from '../lib/platform.ts'
 import { type KubeError, isNotFound } from './kube-error.ts'
@@ -43,6 +44,10 @@ export interface ApplyFailure {
  * ```
  */
 export class ApplyError extends AggregateError {
+  static {
+    recognizeAcrossCopies(this, 'ApplyError')
+  }
+
   override readonly name = 'ApplyError'
   readonly failures: readonly ApplyFailure[]
   /** The objects that were applied, as stored. */

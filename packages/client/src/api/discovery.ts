@@ -1,3 +1,4 @@
+import { sharedState } from '../lib/shared-state.ts'
 import { KubeError, isNotFound } from './kube-error.ts'
 import type { CallOptions, KubeSender } from './kube-request.ts'
 import { getNonResource } from './non-resource.ts'
@@ -12,7 +13,7 @@ export interface DiscoveredResource {
   readonly namespaced: boolean
 }
 
-const caches = new WeakMap<object, Map<string, readonly DiscoveredResource[]>>()
+const caches = sharedState('discovery', () => new WeakMap<object, Map<string, readonly DiscoveredResource[]>>())
 
 /** Maps kinds to resources, with a cache per group version. */
 export class Discovery {

@@ -1,4 +1,5 @@
 import { responseText } from '../adapters/streams.ts'
+import { recognizeAcrossCopies } from '../lib/across-copies.ts'
 import { jsonOf } from '../lib/platform.ts'
 import type { Status } from '../protocol/kube-types.ts'
 import { asStatus } from '../retry/classify.ts'
@@ -19,6 +20,10 @@ import { asStatus } from '../retry/classify.ts'
  * ```
  */
 export class KubeError extends Error {
+  static {
+    recognizeAcrossCopies(this, 'KubeError')
+  }
+
   override readonly name = 'KubeError'
   /** The HTTP status code. */
   readonly code: number

@@ -1,5 +1,6 @@
 import { warnOfUnknownOptions } from '../api/call-options.ts'
 import type { ResourceClient } from '../api/resource-client.ts'
+import { recognizeAcrossCopies } from '../lib/across-copies.ts'
 import type { CallLimits } from '../lib/deadline.ts'
 import { type Rules, atLeast, ofType, validateOptions, withMethods } from '../lib/validate.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
@@ -168,6 +169,10 @@ export async function waitForRollout<T extends KubeObject>(
  * ```
  */
 export class JobFailedError<T extends KubeObject = KubeObject> extends Error {
+  static {
+    recognizeAcrossCopies(this, 'JobFailedError')
+  }
+
   override readonly name = 'JobFailedError'
   /** The Job in its final state. */
   readonly job: T

@@ -5,6 +5,7 @@ import type { EventSource, ObjectReference } from '../api/types/objects.generate
 import { withDeadline } from '../lib/deadline.ts'
 import { LruMap } from '../lib/lru-map.ts'
 import { messageOf } from '../lib/platform.ts'
+import { sharedState } from '../lib/shared-state.ts'
 import { timestamp } from '../protocol/timestamp.ts'
 import type { FreshReadSession } from '../session/fresh-read-session.ts'
 import { EventCorrelator, type EventDetails, type EventSeries } from './event-correlator.ts'
@@ -24,7 +25,7 @@ const WRITE_TIMEOUT_MS = 10_000
 /** Leaves room for the suffix within the 253 characters of a name. */
 const MAX_PREFIX_LENGTH = 236
 
-const writers = new WeakMap<FreshReadSession, EventWriter>()
+const writers = sharedState('eventWriters', () => new WeakMap<FreshReadSession, EventWriter>())
 
 /** Writes Events one at a time. A session's recorders share one writer, so that their Events stay in order. */
 export class EventWriter {

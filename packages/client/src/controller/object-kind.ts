@@ -1,5 +1,6 @@
 import type { ResourceClient } from '../api/resource-client.ts'
 import type { CallLimits } from '../lib/deadline.ts'
+import { sharedState } from '../lib/shared-state.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
 
 interface TypeMeta {
@@ -11,7 +12,7 @@ interface TypeMeta {
  * The kinds of metadata-only objects, by their `metadata`. The objects themselves stay PartialObjectMetadata: with
  * their real kind, the server would accept one in an update and erase its data.
  */
-const resolvedKinds = new WeakMap<object, TypeMeta>()
+const resolvedKinds = sharedState('resolvedKinds', () => new WeakMap<object, TypeMeta>())
 
 function knownType({ apiVersion, kind, metadata }: KubeObject): TypeMeta | undefined {
   if (apiVersion && kind && kind !== 'PartialObjectMetadata') return { apiVersion, kind }

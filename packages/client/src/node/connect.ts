@@ -22,7 +22,7 @@ export interface ConnectOptions extends ClientOptions {
  * delete), and TCP keep-alive covers idle watches.
  *
  * A credential plugin's output is limited to 16 MiB. Over HTTP/1.1, Deno garbles non-ASCII `as` values in requests with
- * a body. In a bundle run by Bun, WebSockets support neither SOCKS nor several `as-groups`.
+ * a body.
  *
  * @throws Error if there is no configuration, or it cannot be loaded or lacks the context
  * @example

@@ -3,11 +3,13 @@
  * are kept on the side and written back for as long as the number is unchanged.
  */
 
+import { sharedState } from '../lib/shared-state.ts'
+
 type Container = Record<string, unknown>
 type Literals = WeakMap<object, Map<string, string>>
 
 /** The digits of rounded integers, by the object or array that holds them and their key in it. */
-const originalDigits: Literals = new WeakMap()
+const originalDigits: Literals = sharedState('originalDigits', () => new WeakMap())
 
 const MAY_HAVE_LARGE_INTEGER = /\d{16}\s*[,\]}]/
 const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g

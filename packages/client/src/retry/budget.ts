@@ -1,3 +1,4 @@
+import { recognizeAcrossCopies } from '../lib/across-copies.ts'
 import type { Clock } from '../lib/clock.ts'
 import { LruMap } from '../lib/lru-map.ts'
 import { atLeast, validateOptions } from '../lib/validate.ts'
@@ -20,6 +21,10 @@ const MAX_ENTRIES = 1000
  * releases two more. The delays in a session's events and counters exclude the time in that queue.
  */
 export class RetryBudget {
+  static {
+    recognizeAcrossCopies(this, 'RetryBudget')
+  }
+
   readonly #capacity: number
   readonly #refillPerSuccess: number
   readonly #tokens = new LruMap<number>(MAX_ENTRIES)

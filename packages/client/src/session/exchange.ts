@@ -1,3 +1,4 @@
+import { sharedState } from '../lib/shared-state.ts'
 import type { HeaderLookup } from '../protocol/headers.ts'
 import type { AnswerView } from '../retry/classify.ts'
 import type { Listener } from './observe-stream.ts'
@@ -73,7 +74,7 @@ export interface Try {
   readonly waitedMs: number
 }
 
-const histories = new WeakMap<object, readonly Try[]>()
+const histories = sharedState('tries', () => new WeakMap<object, readonly Try[]>())
 
 /** Clients rewrap responses and errors, so a history is attached to every part that may reach the caller. */
 function partsOf(result: unknown): object[] {

@@ -3,6 +3,7 @@ import { type Fetch, globalFetch, wrapFetch } from '../adapters/fetch.ts'
 import { type CompatibleExchange, sendLegacyExchange } from '../compat/legacy-exchange.ts'
 import { HookedCore, type LegacyCall, type LegacyPlan, type LegacyResult } from '../compat/legacy-hooks.ts'
 import { currentRequestOptions, publicOptions, withCurrentNames } from '../compat/options.ts'
+import { recognizeAcrossCopies } from '../lib/across-copies.ts'
 import { Emitter } from '../lib/emitter.ts'
 import { instantNow } from '../lib/instant.ts'
 import type { Answered, Exchange, Requester } from './exchange.ts'
@@ -11,7 +12,7 @@ import { type ExportedPins, type ImportOptions, collectPins, mergePins, pinsFrom
 import { SessionCore } from './session-core.ts'
 import type { SessionEvents, SessionStats } from './session-events.ts'
 import { decodeToken, encodeToken } from './token.ts'
-import type { VersionTracker } from './version-tracker.ts'
+import { type VersionTracker, trackerOf } from './version-tracker.ts'
 
 /** How long kube-apiserver waits for its cache before it reports ResourceVersionTooLarge. */
 const SERVER_WAIT_MS = 3000
@@ -33,6 +34,10 @@ const SERVER_WAIT_MS = 3000
  * ```
  */
 export class FreshReadSession extends Emitter<SessionEvents> implements Requester {
+  static {
+    recognizeAcrossCopies(this, 'FreshReadSession')
+  }
+
   readonly options: ResolvedOptions
   /** The global `fetch`, sent through this session. */
   readonly fetch: Fetch = wrapFetch(globalFetch, this)
@@ -99,7 +104,7 @@ export class FreshReadSession extends Emitter<SessionEvents> implements Requeste
    * session uses consistent reads in its place for that cluster.
    */
   shareCapabilitiesWith(other: FreshReadSession): this {
-    this.#tracker.clustersWithIdleCaches = other.#tracker.clustersWithIdleCaches
+    this.#tracker.clustersWithIdleCaches = trackerOf(other).clustersWithIdleCaches
     return this
   }
 

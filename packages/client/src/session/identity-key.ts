@@ -1,5 +1,7 @@
-const ids = new WeakMap<object, number>()
-let lastId = 0
+import { sharedState } from '../lib/shared-state.ts'
+
+const ids = sharedState('referenceIds', () => new WeakMap<object, number>())
+const counter = sharedState('lastReferenceId', () => ({ lastId: 0 }))
 
 /** Deeper objects are compared by reference, which also ends cycles. */
 const MAX_DEPTH = 6
@@ -31,6 +33,6 @@ function plainData(value: { toJSON?: unknown }): object | undefined {
 }
 
 function referenceKey(value: object): string {
-  if (!ids.has(value)) ids.set(value, ++lastId)
+  if (!ids.has(value)) ids.set(value, ++counter.lastId)
   return `#${ids.get(value)}`
 }

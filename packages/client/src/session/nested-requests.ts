@@ -1,6 +1,7 @@
 // Adapters can be stacked, as with a KubeClient over a global dispatcher that has the interceptor. Only the outermost
 // may pin and retry. No marker on a request survives every HTTP library, so the inner ones consult the call context.
 import { nodeModule } from '../lib/platform.ts'
+import { sharedState } from '../lib/shared-state.ts'
 import { clusterKey } from '../protocol/cluster.ts'
 import type { RequestInfo } from '../protocol/request-path.ts'
 import type { ExchangeRequest } from './exchange.ts'
@@ -42,11 +43,11 @@ class SynchronousStorage implements ContextStorage {
   }
 }
 
-let storage: ContextStorage | undefined
+const tracking = sharedState<{ storage?: ContextStorage }>('nestedRequests', () => ({}))
 
 /** Starts tracking. This waits until a transport could contain an adapter: before Node 24 it slows every promise. */
 export function expectNestedRequests(): void {
-  storage ??= new (
+  tracking.storage ??= new (
     nodeModule<{ AsyncLocalStorage: new () => ContextStorage }>('node:async_hooks')?.AsyncLocalStorage ??
     SynchronousStorage
   )()
@@ -55,6 +56,7 @@ export function expectNestedRequests(): void {
 /** Calls a transport so that adapters inside it recognize the request. */
 export async function sendOutgoing<T>(outgoing: Outgoing, send: () => Promise<T>): Promise<T> {
   if (outgoing.customTransport) expectNestedRequests()
+  const { storage } = tracking
   const context = [...(storage?.getStore() ?? []), outgoing]
   try {
     return await (storage ? storage.run(context, send) : send())
@@ -74,7 +76,7 @@ export function roleOf(
   parse: (message: Message) => RequestInfo | undefined,
 ): 'handle' | 'forward' | 'observe' {
   let role: 'handle' | 'observe' = 'handle'
-  for (const outgoing of storage?.getStore() ?? []) {
+  for (const outgoing of tracking.storage?.getStore() ?? []) {
     const hasOtherBody = typeof body === 'string' && typeof outgoing.body === 'string' && body !== outgoing.body
     const outer = !hasOtherBody && outgoing.method.toUpperCase() === method.toUpperCase() && parse(outgoing)
     if (!outer || targetOf(outer) !== targetOf(request)) continue

@@ -1,4 +1,5 @@
 import type { Configuration, KubeConfig, KubernetesObjectApi } from '@kubernetes/client-node'
+import { sharedState } from '../../lib/shared-state.ts'
 import type { Requester } from '../../session/exchange.ts'
 import { checkSession } from '../check-session.ts'
 import { freshReadHttpLibrary, hasSession } from './http-library.ts'
@@ -8,7 +9,7 @@ import { checkKubeConfig } from './version.ts'
 type ApiClass<T> = new (configuration: Configuration) => T
 
 /** The original `makeApiClient` of each attached KubeConfig. */
-const attached = new WeakMap<KubeConfig, KubeConfig['makeApiClient']>()
+const attached = sharedState('attachedKubeConfigs', () => new WeakMap<KubeConfig, KubeConfig['makeApiClient']>())
 
 /**
  * Makes every API client created from `kubeConfig` from now on use a session, `KubernetesObjectApi` included.

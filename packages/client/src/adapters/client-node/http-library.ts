@@ -1,5 +1,6 @@
 import * as clientNode from '@kubernetes/client-node'
 import type { HttpLibrary, RequestContext, ResponseContext } from '@kubernetes/client-node'
+import { sharedState } from '../../lib/shared-state.ts'
 import { bytesOf } from '../../protocol/body.ts'
 import { chunksOf } from '../../protocol/json-lines.ts'
 import type { Answered, Requester } from '../../session/exchange.ts'
@@ -20,7 +21,7 @@ interface Result extends Answered {
 }
 
 /** The library that each of ours wraps. A request must not pass through two sessions. */
-const innerLibraries = new WeakMap<HttpLibrary, HttpLibrary>()
+const innerLibraries = sharedState('innerLibraries', () => new WeakMap<HttpLibrary, HttpLibrary>())
 
 export function hasSession(library: HttpLibrary): boolean {
   return innerLibraries.has(library)

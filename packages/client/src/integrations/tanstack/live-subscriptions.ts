@@ -1,4 +1,5 @@
 import type { Query, QueryCacheNotifyEvent, QueryClient, QueryObserver } from '@tanstack/query-core'
+import { sharedState } from '../../lib/shared-state.ts'
 import { subscribePerFrame } from '../live/frames.ts'
 import { type AnyView, clockOf } from '../live/view.ts'
 
@@ -16,9 +17,9 @@ interface Subscription extends LiveSource {
 }
 
 /** Indexed by query function, so that options from a render that never commits are simply collected. */
-const sources = new WeakMap<object, LiveSource>()
-const observedClients = new WeakSet<QueryClient>()
-const subscriptions = new WeakMap<Query, Subscription>()
+const sources = sharedState('liveSources', () => new WeakMap<object, LiveSource>())
+const observedClients = sharedState('observedQueryClients', () => new WeakSet<QueryClient>())
+const subscriptions = sharedState('liveSubscriptions', () => new WeakMap<Query, Subscription>())
 
 /** Updates the query that uses `queryFn` from `source`, whenever it has an enabled observer. */
 export function keepLive(queryClient: QueryClient, queryFn: object, source: LiveSource): void {

@@ -1,4 +1,5 @@
 import type { Query, QueryKey } from '@tanstack/query-core'
+import { sharedState } from '../../lib/shared-state.ts'
 
 /** Returns a response, or newer data to use in its place. */
 type Correction = (response: unknown) => unknown
@@ -11,7 +12,7 @@ interface QueryReads {
 }
 
 /** Indexed by the query's key array, which is all that a query function receives in TanStack Query 5.0. */
-const readsByKey = new WeakMap<QueryKey, QueryReads>()
+const readsByKey = sharedState('queryReads', () => new WeakMap<QueryKey, QueryReads>())
 
 function readsOf(queryKey: QueryKey): QueryReads {
   const reads = readsByKey.get(queryKey) ?? { corrections: new Set(), restart: undefined, hasResolved: false }

@@ -1,4 +1,5 @@
 import { jsonOf, messageOf } from '../../lib/platform.ts'
+import { sharedState } from '../../lib/shared-state.ts'
 import { readKubeconfig } from '../kubeconfig/read.ts'
 import type { Entry, ProviderConfig, User } from '../kubeconfig/types.ts'
 import { oidcClientOf, saveProviderConfig } from '../kubeconfig/write.ts'
@@ -8,7 +9,7 @@ import type { Credential, CredentialProvider, Warn } from './credential-cache.ts
 const EXPIRY_MARGIN_MS = 10_000
 
 /** Refreshes in flight, by user. A refresh token may be valid only once, so clients share them. */
-const refreshes = new Map<string, Promise<ProviderConfig>>()
+const refreshes = sharedState('oidcRefreshes', () => new Map<string, Promise<ProviderConfig>>())
 
 /** The `oidc` auth provider. As kubectl does, it writes refreshed tokens back to the kubeconfig. */
 export function oidcProvider(user: Entry<User>, warn: Warn): CredentialProvider {

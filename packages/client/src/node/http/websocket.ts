@@ -1,6 +1,4 @@
-import { createRequire } from 'node:module'
 import type { Socket } from 'node:net'
-import { dirname } from 'node:path'
 import type { WebSocket } from 'ws'
 import { dial } from './dial.ts'
 import { connectionError } from './errors.ts'
@@ -13,7 +11,7 @@ export async function openWebSocket(
   protocols: readonly string[],
   headers: HeaderRecord,
 ): Promise<WebSocket> {
-  const ws = installedWsInBun() ?? (await import('ws'))
+  const ws = await import('ws')
   const closed = new AbortController()
   const createConnection = (_: unknown, callback: (error: Error | null, socket?: Socket) => void): void => {
     dial(route, ['http/1.1'], closed.signal).then(
@@ -24,15 +22,4 @@ export async function openWebSocket(
   const bunOptions = { tls: { allowPartialTrustChain: true, ...route.tls }, proxy: route.proxy?.href }
   const options: object = { headers, createConnection, ...(process.versions['bun'] && bunOptions) }
   return new ws.WebSocket(url, [...protocols], options).once('close', () => closed.abort())
-}
-
-/** Bun replaces `ws` with a client that joins repeated headers and has no SOCKS. A bundle has only that one. */
-function installedWsInBun(): { WebSocket: typeof WebSocket } | undefined {
-  if (!process.versions['bun']) return undefined
-  try {
-    const load = createRequire(import.meta.url)
-    return load(dirname(load.resolve('ws/package.json'))) as { WebSocket: typeof WebSocket }
-  } catch {
-    return undefined
-  }
 }
