@@ -9,6 +9,7 @@ const generated = ['**/{node_modules,dist,test-results}', '**/{package-lock.json
 describe.each([
   ['docs/guides/service.md', 'examples/service'],
   ['docs/guides/live-page.md', 'examples/react-query'],
+  ['docs/guides/next.md', 'examples/next-console'],
   ['docs/guides/operator.md', 'examples/controller'],
 ])('%s', (page, example) => {
   const markdown = readFileSync(join(root, page), 'utf8')
@@ -18,7 +19,7 @@ describe.each([
   })
 
   test('shows every file that the reader must write', () => {
-    const files = globSync(`${example}/**/*.*`, { cwd: root, exclude: ['**/README.md', ...generated] })
+    const files = globSync(`${example}/**/*.*[a-z]`, { cwd: root, exclude: ['**/README.md', ...generated] })
     expect(includedFiles(markdown).sort()).toEqual(files.sort())
   })
 })

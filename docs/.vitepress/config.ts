@@ -71,6 +71,7 @@ export default defineConfig({
           { text: 'Install', link: '/guides/install' },
           { text: 'Build a service', link: '/guides/service' },
           { text: 'Build a live page', link: '/guides/live-page' },
+          { text: 'Build a Next.js console', link: '/guides/next' },
           { text: 'Build an operator', link: '/guides/operator' },
           { text: 'More examples', link: '/examples' },
         ],

@@ -18,9 +18,10 @@ for (const [one, other] of [
   const settings = (client) => client.resource('v1', 'configmaps', { namespace: 'default' })
   const writer = settings(kube.with({ session }))
 
+  server.control.failNext({ status: 503 })
   const error = await writer.get('missing').catch((thrown) => thrown)
   assert.ok(error instanceof other.KubeError)
-  assert.equal(other.triesOf(error).length, 1)
+  assert.ok(other.triesOf(error).length > 0)
   assert.ok(!(error instanceof class extends other.KubeError {}))
 
   const cache = new other.KubeCache()

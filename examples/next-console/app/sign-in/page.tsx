@@ -1,0 +1,15 @@
+import { signIn } from '../actions'
+import { Form } from '../form'
+
+export default function SignIn() {
+  return (
+    <main>
+      <h1>Sign in</h1>
+      <Form action={signIn} button="Sign in">
+        <label>
+          Kubernetes token <input name="token" type="password" required />
+        </label>
+      </Form>
+    </main>
+  )
+}

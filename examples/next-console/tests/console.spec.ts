@@ -1,0 +1,73 @@
+import { expect } from '@freshread/mock-server/playwright'
+import type { Page } from '@playwright/test'
+import { test } from './replicas'
+
+const users = ['alice', 'bob', 'carol'].map((username) => [`${username}-token`, { username, groups: [] }])
+test.use({ kubeOptions: { cluster: true, authorize: 'rbac', tokens: Object.fromEntries(users) } })
+
+async function signIn(page: Page, url: string, user: string) {
+  await page.goto(url)
+  await page.getByLabel('Kubernetes token').fill(`${user}-token`)
+  await page.keyboard.press('Enter')
+  await expect(page.getByText(`Signed in as ${user}`)).toBeVisible()
+}
+
+async function deploy(page: Page, name: string) {
+  await page.getByLabel('Name').fill(name)
+  await page.getByRole('button', { name: 'Deploy' }).click()
+}
+
+const alertOf = (page: Page) => page.locator('main').getByRole('alert')
+
+test('shows each write on both replicas while their watches lag', async ({ page, kube, replicas: [one, other] }) => {
+  const errors: Error[] = []
+  page.on('pageerror', (error) => errors.push(error)) // such as a hydration mismatch
+  await signIn(page, one, 'alice')
+  await page.goto(other)
+  await expect(page.getByRole('status')).toHaveText('live')
+  kube.control.lag(300)
+
+  for (const name of ['api', 'checkout', 'web']) {
+    await deploy(page, name)
+    await expect(page.getByLabel('Name')).toBeEmpty()
+    // No waiting: the row is there as soon as the form has finished, and in the HTML of the other replica.
+    expect(await page.getByRole('rowheader').allTextContents()).toContain(name)
+    expect(await (await page.request.get(one)).text()).toContain(`<th scope="row">${name}</th>`)
+  }
+
+  await page.reload()
+  await expect(page.getByText('1/1 ready')).toHaveCount(3)
+  await expect(page.getByRole('status')).toHaveText('live')
+  await page.screenshot({ path: 'test-results/console.png' })
+  expect(errors).toEqual([])
+})
+
+test('gives each user the rights of their Role, and keeps the rows live', async ({ browser, replicas }) => {
+  const [alice, bob, carol] = await Promise.all([browser.newPage(), browser.newPage(), browser.newPage()])
+  await signIn(alice, replicas[0], 'alice')
+  await signIn(bob, replicas[1], 'bob')
+
+  await deploy(alice, 'billing')
+  await expect(bob.getByRole('rowheader')).toHaveText(['billing'])
+
+  await bob.getByRole('button', { name: 'Delete billing' }).click()
+  await deploy(bob, 'api')
+  await expect(alertOf(bob)).toHaveText(['Your role does not allow this.', 'Your role does not allow this.'])
+
+  // The replica has the rows in memory, but Carol has no Role.
+  await signIn(carol, replicas[1], 'carol')
+  await expect(alertOf(carol)).toHaveText('Your role does not allow this.')
+  expect(await carol.content()).not.toContain('billing')
+
+  await alice.getByRole('button', { name: 'Delete billing' }).click()
+  await expect(bob.getByRole('rowheader')).toHaveCount(0)
+})
+
+test('ends the watch of a page that leaves', async ({ page, kube, replicas: [url] }) => {
+  const watches = async () => (await kube.control.state()).watches
+  await signIn(page, url, 'bob')
+  await expect(page.getByRole('status')).toHaveText('live')
+  const open = await watches()
+  await page.close()
+  await expect.poll(watches).toBe(open - 1)
+})

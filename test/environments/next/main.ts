@@ -1,0 +1,24 @@
+// Usage: pnpm check:next
+// Builds examples/next-console from the tarballs, without a kubeconfig, and runs its Playwright tests.
+import { cpSync, mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { requireBrowser } from '../../../scripts/browser/index.ts'
+import { packTarballs } from '../../../scripts/packaging/tarballs.ts'
+import { ROOT } from '../../../scripts/packaging/workspace.ts'
+import { Project } from '../installs/project.ts'
+
+process.env['CHROMIUM'] = (await requireBrowser()).executablePath
+process.env['NEXT_TELEMETRY_DISABLED'] = '1'
+const directory = mkdtempSync(join(tmpdir(), 'freshread-next-'))
+try {
+  const project = new Project(directory, dirname(process.execPath))
+  // Next.js would type-check the programs of the install checks.
+  rmSync(project.directory, { recursive: true })
+  cpSync(join(ROOT, 'examples/next-console'), project.directory, { recursive: true })
+  project.run('npm', 'install', ...Object.values(packTarballs(directory)))
+  project.run('npm', 'test')
+  console.log('  ok')
+} finally {
+  rmSync(directory, { recursive: true, force: true })
+}
