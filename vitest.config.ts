@@ -7,7 +7,7 @@ const conditions = ['@freshread/source']
 
 /** Unit tests that leave no global state and do not measure the heap. They share a process and its imported modules. */
 const unit = [
-  'packages/client/src/**/*.test.ts',
+  'packages/client/src/**/!(abandoned-body).test.ts',
   'packages/core/src/!(storage)/**/!(memory).test.ts',
   'packages/core/src/storage/*.test.ts',
   'packages/mock-server/src/{apiserver,cluster,control,lib,server/controllers}/**/*.test.ts',
@@ -69,7 +69,8 @@ export default defineConfig({
     reporters: ['minimal', './scripts/summary-reporter.ts'],
     // A test that needs more has a bug: time is stepped, never slept for.
     testTimeout: 20_000,
-    execArgv: ['--expose-gc'],
+    // The workers already fill the cores, so the garbage collector's helper threads only add CPU time.
+    execArgv: ['--expose-gc', '--single-threaded-gc'],
     maxConcurrency: 4,
     // Some tests wait for an etcd or a browser: meanwhile no core is left idle.
     maxWorkers: availableParallelism() + 1,
