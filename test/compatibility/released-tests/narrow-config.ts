@@ -11,7 +11,7 @@ export interface TestFiles {
 
 /** Narrows a release's own vitest configuration, which knows the files that may share a process. */
 export function narrowConfig(config: ViteUserConfig, { excluded, partial, skippedTests }: TestFiles): ViteUserConfig {
-  const projects = (config.test?.projects as TestProjectInlineConfiguration[]).map((project) => ({
+  const projects = (config.test!.projects as TestProjectInlineConfiguration[]).map((project) => ({
     ...project,
     test: { ...project.test, exclude: [...(project.test?.exclude ?? ['**/node_modules/**']), ...excluded, ...partial] },
   }))
