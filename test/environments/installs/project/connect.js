@@ -14,5 +14,6 @@ assert.ok(isKubeError(error) && isNotFound(error), error)
 
 const hasOneCopy = !process.execArgv.includes('--no-experimental-require-module')
 assert.equal(kube instanceof KubeClient, hasOneCopy)
-assert.equal(error instanceof KubeError, hasOneCopy)
+// The error classes recognize instances from another copy.
+assert.ok(error instanceof KubeError)
 assert.equal(require('@freshread/mock-server').createKubeServer === createKubeServer, hasOneCopy)
