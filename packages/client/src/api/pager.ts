@@ -15,11 +15,19 @@ export interface Listing<T> extends AsyncIterable<Page<T>> {
 
 type FetchPage<T> = (continueToken: string | undefined) => Promise<Partial<KubeList<T>>>
 
+/** Called before a page is requested, with the last item so far. Returns a function that receives the page. */
+export type PageObserver<T> = (previous: T | undefined) => (page: KubeList<T>) => void
+
 /** How often a list starts over after its continue token has expired. */
 const MAX_RESTARTS = 3
 
-export function paginate<T extends KubeObject>(path: string, fetchPage: FetchPage<T>): Listing<T> {
-  return { [Symbol.asyncIterator]: () => pages(path, fetchPage), all: () => collectPages(pages(path, fetchPage)) }
+export function paginate<T extends KubeObject>(
+  path: string,
+  fetchPage: FetchPage<T>,
+  observe?: PageObserver<T>,
+): Listing<T> {
+  const iterate = (): AsyncGenerator<Page<T>> => pages(path, fetchPage, observe)
+  return { [Symbol.asyncIterator]: iterate, all: () => collectPages(iterate()) }
 }
 
 /** Joins pages. `transform` runs page by page, so that the original objects are never all in memory. */
@@ -37,21 +45,29 @@ export async function collectPages<T>(
   return list!
 }
 
-async function* pages<T extends KubeObject>(path: string, fetchPage: FetchPage<T>): AsyncGenerator<Page<T>> {
+async function* pages<T extends KubeObject>(
+  path: string,
+  fetchPage: FetchPage<T>,
+  observe: PageObserver<T> | undefined,
+): AsyncGenerator<Page<T>> {
   let token: string | undefined
+  let lastItem: T | undefined
   let restarts = 0
   for (;;) {
     let page: KubeList<T>
+    const onPage = observe?.(lastItem)
     try {
       page = normalize(path, await fetchPage(token))
     } catch (error) {
       if (!token || !isGone(error) || ++restarts > MAX_RESTARTS) throw error
-      token = undefined
+      token = lastItem = undefined
       continue
     }
     if (token && page.metadata.continue === token) {
       throw new TypeError(`The server returned the same continue token twice for ${path}; list without "limit"`)
     }
+    onPage?.(page)
+    lastItem = page.items.at(-1) ?? lastItem
     yield { ...page, restarted: restarts > 0 && !token }
     token = page.metadata.continue
     if (!token) return

@@ -3,6 +3,7 @@ import { jsonLines } from '../protocol/json-lines.ts'
 import type { KubeList, KubeObject, Status, WatchEvent } from '../protocol/kube-types.ts'
 import { createOrUpdate } from './create-or-update.ts'
 import type { CallOptions, KubeSender } from './kube-request.ts'
+import { observeListing } from './observe-listing.ts'
 import { type Listing, paginate } from './pager.ts'
 import { collectionPath, objectPath } from './paths.ts'
 import { readStream } from './read-stream.ts'
@@ -160,11 +161,14 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
       options
     const path = this.#path()
     const accept = metadataOnly ? acceptAs('PartialObjectMetadataList') : undefined
-    return paginate<T>(path, (token) => {
+    const observe = call.background ? undefined : observeListing<T>(this, { labelSelector, fieldSelector })
+    const fetchPage = (token: string | undefined): Promise<KubeList<T>> => {
       const position = token ? { continue: token } : { resourceVersion, resourceVersionMatch }
       const query = { labelSelector, fieldSelector, limit, ...position }
-      return this.client.request({ method: 'GET', path, query, accept }, call)
-    })
+      // The session would record only the list's version. `observe` records its items instead.
+      return this.client.request({ method: 'GET', path, query, accept }, observe ? { ...call, background: true } : call)
+    }
+    return paginate<T>(path, fetchPage, observe)
   }
 
   /**

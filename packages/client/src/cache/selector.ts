@@ -1,10 +1,12 @@
-import type { Selection } from '../api/resource-client.ts'
-import type { KubeObject } from '../protocol/kube-types.ts'
-import { type LabelMatcher, type Labels, parseLabelSelector } from '../protocol/label-selector.ts'
-import type { ObjectRef } from './store.ts'
+import { digest } from '../lib/digest.ts'
+import { type LabelRequirement, labelTerms, meetsRequirement, parseLabelTerm } from '../protocol/label-selector.ts'
+import { type Attributes, fieldKey, hashAttribute } from '../session/attributes.ts'
+import type { Selectors, Subject } from '../session/facts.ts'
 
 /** `undefined` means that only the server can decide. */
-type Match = boolean | undefined
+export type Match = boolean | undefined
+
+type Term = (subject: Subject, attributes: Attributes | undefined) => Match
 
 const FIELD_TERMS = /(?:\\.|[^,\\])+/g
 const FIELD_TERM = /^([\w.-]+)(!=|==?)(.*)$/s
@@ -18,50 +20,84 @@ const DERIVED_FIELDS: ReadonlySet<string> = new Set([
   'status.successful',
 ])
 
-/** Predicts whether an informer's watch includes an object. */
+/** Predicts whether a watch includes an object, from its attributes or their hashes. */
 export class Selector {
-  readonly isEmpty: boolean
-  readonly #apiVersion: string
-  readonly #hasLabelSelector: boolean
-  readonly #labelMatcher: LabelMatcher | undefined
-  readonly #fieldTerms: readonly string[]
+  /** By their text, with a prefix for the kind of selector. */
+  readonly #terms: ReadonlyMap<string, Term>
 
-  constructor(apiVersion: string, { labelSelector = '', fieldSelector = '' }: Selection) {
-    this.isEmpty = !labelSelector && !fieldSelector
-    this.#apiVersion = apiVersion
-    this.#hasLabelSelector = Boolean(labelSelector)
-    this.#fieldTerms = fieldSelector.match(FIELD_TERMS) ?? []
-    try {
-      this.#labelMatcher = parseLabelSelector(labelSelector)
-    } catch {
-      // The server reports an invalid selector when the informer connects.
+  private constructor(terms: Iterable<readonly [string, Term]>) {
+    this.#terms = new Map(terms)
+  }
+
+  static parse(apiVersion: string, { labelSelector = '', fieldSelector = '' }: Selectors): Selector {
+    return new Selector([
+      ...labelTerms(labelSelector).map((text) => [`label ${text}`, labelTerm(text)] as const),
+      ...fieldTerms(fieldSelector).map((text) => [`field ${text}`, fieldTerm(text, apiVersion)] as const),
+    ])
+  }
+
+  get isEmpty(): boolean {
+    return this.#terms.size === 0
+  }
+
+  /** The terms that remain to be tested for an object that is known to match `other`. */
+  without(other: Selector): Selector {
+    return new Selector([...this.#terms].filter(([text]) => !other.#terms.has(text)))
+  }
+
+  matches(subject: Subject, attributes?: Attributes): Match {
+    let result: Match = true
+    for (const term of this.#terms.values()) {
+      const match = term(subject, attributes)
+      if (match === false) return false
+      result &&= match
     }
+    return result
   }
+}
 
-  /** @param object the response, which need not be the whole object */
-  matches(ref: ObjectRef, labels?: Labels, object?: unknown): Match {
-    const results = this.#fieldTerms.map((term) => this.#matchesField(term, ref, labels && object))
-    if (this.#hasLabelSelector) results.push(labels && this.#labelMatcher?.(labels))
-    if (results.includes(false)) return false
-    return results.includes(undefined) ? undefined : true
+/** The paths that {@link Selector.matches} needs among an object's attributes. */
+export function selectedFields({ fieldSelector = '' }: Selectors): string[] {
+  const paths = fieldTerms(fieldSelector).flatMap((text) => FIELD_TERM.exec(text)?.[1] ?? [])
+  return paths.filter((path) => !path.startsWith('metadata.') && !DERIVED_FIELDS.has(path))
+}
+
+function fieldTerms(selector: string): readonly string[] {
+  return selector.match(FIELD_TERMS) ?? []
+}
+
+function labelTerm(text: string): Term {
+  let plain: LabelRequirement
+  try {
+    plain = parseLabelTerm(text)
+  } catch {
+    // The server reports an invalid selector when the informer connects.
+    return () => undefined
   }
+  const hashed = { ...plain, key: hashAttribute(plain.key), values: plain.values.map(hashAttribute) }
+  const comparesNumbers = plain.operator === '<' || plain.operator === '>'
+  return ({ isHashed }, attributes) => {
+    if (!attributes || (isHashed && comparesNumbers)) return undefined
+    return meetsRequirement(attributes, isHashed ? hashed : plain)
+  }
+}
 
-  #matchesField(term: string, ref: ObjectRef, object: unknown): Match {
-    const [, path, operator, escaped = ''] = FIELD_TERM.exec(term) ?? []
-    const expected = escaped.replace(/\\(.)/g, '$1')
-    const actual = path && this.#fieldValue(path, ref, object)
+function fieldTerm(text: string, apiVersion: string): Term {
+  const [, path = '', operator, escaped = ''] = FIELD_TERM.exec(text) ?? []
+  const expected = escaped.replace(/\\(.)/g, '$1')
+  const isEqualWanted = operator !== '!='
+  if (path === 'metadata.name' || path === 'metadata.namespace') {
+    const member = path === 'metadata.name' ? 'name' : 'namespace'
+    const hash = digest(expected)
+    return (subject) => (subject[member] === (subject.isHashed ? hash : expected)) === isEqualWanted
+  }
+  const plain = [fieldKey(apiVersion, path), expected, '']
+  const hashed = plain.map(hashAttribute)
+  return ({ isHashed }, attributes) => {
+    const [key, value, omitted] = isHashed ? hashed : plain
+    const actual = attributes?.[key!]
     // An omitted boolean or number is "false" or "0" in a built-in kind, and empty in a custom resource.
-    if (actual === undefined || (actual === '' && (expected === 'false' || expected === '0'))) return undefined
-    return (actual === expected) !== (operator === '!=')
-  }
-
-  #fieldValue(path: string, ref: ObjectRef, object: unknown): string | undefined {
-    if (path === 'metadata.name') return ref.name
-    if (path === 'metadata.namespace') return ref.namespace
-    if ((object as KubeObject | undefined)?.apiVersion !== this.#apiVersion || DERIVED_FIELDS.has(path))
-      return undefined
-    const value =
-      path.split('.').reduce((parent, key) => (Object(parent) as Record<string, unknown>)[key], object) ?? ''
-    return typeof value === 'object' ? undefined : String(value)
+    if (actual === undefined || (actual === omitted && (expected === 'false' || expected === '0'))) return undefined
+    return (actual === value) === isEqualWanted
   }
 }

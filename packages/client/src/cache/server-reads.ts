@@ -1,118 +1,143 @@
-import { copyJson } from '../protocol/json.ts'
-import type { KubeList, KubeObject } from '../protocol/kube-types.ts'
-import { nextSequence } from '../session/observations.ts'
-import { stateAtVersion } from '../session/observed-state.ts'
-import type { VersionTracker } from '../session/version-tracker.ts'
-import { Checkpoint } from './checkpoint.ts'
-import type { ListWatch, Narrowing } from './list-watch.ts'
-import type { LookupOptions, LookupResult, ObjectLookup } from './object-lookup.ts'
-import type { Requirement } from './requirements.ts'
-import type { SessionFeed } from './session-feed.ts'
-import { SharedRequests } from './shared-requests.ts'
-import type { ObjectRef, Store } from './store.ts'
+import { KubeError } from '../api/kube-error.ts'
+import { addressOfCollection } from '../api/observe-listing.ts'
+import type { ResourceClient, Selection } from '../api/resource-client.ts'
+import { matchFields } from '../api/selectors.ts'
+import { nextSequence } from '../lib/sequence.ts'
+import { type Flight, SingleFlight } from '../lib/single-flight.ts'
+import type { KubeObject } from '../protocol/kube-types.ts'
+import { attributesOf } from '../session/attributes.ts'
+import { type Fact, type State, type Subject, createFact, keyOf } from '../session/facts.ts'
+import { objectState, stateOfListing } from '../session/response-state.ts'
+import type { Judge } from './judge.ts'
+import { REQUEST_TIMEOUT_MS, listAll } from './list-watch.ts'
+import { storeKey } from './store.ts'
+
+/** The part of a view that one read covers. */
+export interface ReadScope extends Subject {
+  /** In addition to the view's own. */
+  readonly labelSelector?: string | undefined
+}
+
+export function scopeKey(scope: ReadScope): string {
+  return `${keyOf(scope)}?${scope.labelSelector ?? ''}`
+}
+
+/** What a caller needs from a request. */
+export interface RequestNeeds {
+  /** The request must be sent after this sequence number. */
+  readonly sentAfter: number
+  readonly metadataOnly: boolean
+  /** For one object: a 404 is not enough, because it has no version. */
+  readonly needsVersion?: boolean
+}
+
+export interface ServerResult<T> {
+  readonly fact: Fact
+  /** The selected objects, as the server sent them. They are shared between callers. */
+  readonly objects: readonly T[]
+}
 
 interface ServerReadsOptions<T extends KubeObject> {
-  readonly listWatch: ListWatch<T>
-  readonly lookup: ObjectLookup<T>
-  readonly feed: SessionFeed
-  readonly store: Store<T>
-  onCheckpoint(checkpoint: Checkpoint): void
+  readonly resource: ResourceClient<T>
+  readonly selection: Selection
+  readonly judge: Judge
+  onResult(scope: ReadScope, fact: Fact): void
 }
 
-/** The session that a read is for, and the sequence number that its request must follow. */
-export interface Reader {
-  readonly tracker: VersionTracker
-  readonly sentAfter: number
-}
+const CALL_OPTIONS = { consistent: true, background: true, timeoutMs: REQUEST_TIMEOUT_MS }
+/** Most views then need one request, as they would without a cache. A stalled server cannot serve a second page. */
+const PAGE_SIZE = 10_000
 
-/** More undecided objects than this are resolved by one list. */
-const MAX_OBJECT_LOOKUPS = 8
-
-/** Consistent reads of an informer's collection. Each is shared, and its result becomes a bound for later reads. */
+/** Consistent reads of an informer's collection. Each scope has at most one request in flight. */
 export class ServerReads<T extends KubeObject> {
   readonly #options: ServerReadsOptions<T>
-  readonly #objects = new SharedRequests<LookupResult<T> & { readonly sentAt: number }>()
-  readonly #lists = new SharedRequests<KubeList<T>>()
-  readonly #checkpoints = new SharedRequests<void>()
+  /** A flight's `sentAfter` is when it was sent. */
+  readonly #flights = new SingleFlight<RequestNeeds, ServerResult<T>>()
 
   constructor(options: ServerReadsOptions<T>) {
     this.#options = options
   }
 
   abortAll(reason: Error): void {
-    for (const requests of [this.#objects, this.#lists, this.#checkpoints]) requests.abortAll(reason)
+    this.#flights.abortAll(reason)
   }
 
-  /** Reads metadata, after which the watch alone decides the requirements. It outlives its caller, for later reads. */
-  async decide(requirements: readonly Requirement[], tracker: VersionTracker): Promise<void> {
-    if (requirements.length > MAX_OBJECT_LOOKUPS || requirements.some(({ ref }) => !ref)) {
-      return this.#listMetadata(requirements.reduce((latest, { sequence }) => Math.max(latest, sequence), 0))
+  /** Whether {@link read} would join a request that is in flight. */
+  canJoin(scope: ReadScope, needs: RequestNeeds): boolean {
+    return this.#flights.find(scopeKey(scope), (leader) => satisfies(leader, needs)) !== undefined
+  }
+
+  /**
+   * Sends a request or joins one. If the request in flight is not enough, this waits for it and returns `undefined`,
+   * because its result may make another unnecessary.
+   */
+  async read(
+    scope: ReadScope,
+    needs: RequestNeeds,
+    signal: AbortSignal | undefined,
+  ): Promise<ServerResult<T> | undefined> {
+    signal?.throwIfAborted()
+    const key = scopeKey(scope)
+    const flight =
+      this.#flights.find(key) ??
+      this.#flights.start(key, { ...needs, sentAfter: nextSequence() }, (started) => this.#send(scope, started))
+    if (satisfies(flight.leader, needs)) return flight.join(signal)
+    await flight.ended(signal)
+    return undefined
+  }
+
+  async #send(scope: ReadScope, { leader, signal }: Flight<RequestNeeds, ServerResult<T>>): Promise<ServerResult<T>> {
+    const { metadataOnly, needsVersion, sentAfter: sentAt } = leader
+    // Before Kubernetes 1.38, a GET does not wait for the server's watch cache.
+    const got = scope.name && !needsVersion ? await this.#get(scope, metadataOnly, signal) : undefined
+    const [state, objects] = got ?? (await this.#list(scope, metadataOnly, signal))
+    // The request itself may have revealed that storage was restored.
+    signal.throwIfAborted()
+    const fact = createFact(scope, state, { sentAt })
+    this.#options.onResult(scope, fact)
+    return { fact, objects }
+  }
+
+  /** Returns `undefined` if a GET is forbidden, or does not show whether the object is selected. */
+  async #get(subject: Subject, isMetadataEnough: boolean, signal: AbortSignal): Promise<[State, T[]] | undefined> {
+    const { resource, selection, judge } = this.#options
+    const metadataOnly = isMetadataEnough && !selection.fieldSelector
+    const staleUid = judge.store.find(subject)?.metadata?.uid
+    try {
+      const object = await resource.in(subject.namespace).get(subject.name, { ...CALL_OPTIONS, metadataOnly, signal })
+      const attributes = attributesOf(object, addressOfCollection(resource).resource)
+      const isSelected = judge.selector.matches(subject, attributes)
+      return isSelected === undefined ? undefined : [objectState(object, attributes), isSelected ? [object] : []]
+    } catch (error) {
+      if (!(error instanceof KubeError)) throw error
+      // An informer needs only the verbs list and watch.
+      if (error.code === 403 || error.code === 405) return undefined
+      // A 404 without a name means that the resource does not exist.
+      if (error.code !== 404 || !error.status?.details?.name) throw error
+      return [{ kind: 'gone', staleUid }, []]
     }
-    const decideOne = async (requirement: Requirement): Promise<void> => {
-      const options = { metadataOnly: true, needsVersion: requirement.isLookedUp }
-      const { required } = await this.#lookUp(requirement.ref!, options, { tracker, sentAfter: requirement.sequence })
-      requirement.state = required
-      requirement.isLookedUp = true
+  }
+
+  async #list(scope: ReadScope, metadataOnly: boolean, signal: AbortSignal): Promise<[State, T[]]> {
+    const { resource, selection, judge } = this.#options
+    const byName = scope.name && scope.name !== judge.subject.name && matchFields({ 'metadata.name': scope.name })
+    const selectors = {
+      labelSelector: [selection.labelSelector, scope.labelSelector].filter(Boolean).join(),
+      fieldSelector: [byName, selection.fieldSelector].filter(Boolean).join(),
     }
-    await Promise.all(requirements.map(decideOne))
+    const query = Object.fromEntries(Object.entries(selectors).filter(([, selector]) => selector))
+    const options = { ...CALL_OPTIONS, ...query, metadataOnly, signal }
+    const { items, metadata } = await listAll(resource.in(scope.namespace), options, scope.name ? undefined : PAGE_SIZE)
+    // Some aggregated APIs ignore field selectors.
+    const objects = scope.name ? items.filter((item) => storeKey(item) === keyOf(scope)) : items
+    const key = addressOfCollection(resource).resource
+    // The fact's own name stands for the term that selects it.
+    const listed = scope.name ? selection : selectors
+    return [stateOfListing(metadata.resourceVersion ?? '', listed, objects, (item) => attributesOf(item, key)), objects]
   }
+}
 
-  #listMetadata(sentAfter: number): Promise<void> {
-    const { listWatch, feed, onCheckpoint } = this.#options
-    return this.#checkpoints.run('', sentAfter, async (signal, sentAt) => {
-      const checkpoint = new Checkpoint(await listWatch.listMetadata(signal), sentAt)
-      // It may show that an object the session knew is gone, and other views must not bring that object back. A list
-      // that only follows such an announcement makes none, or two views would list in turn forever.
-      const isNews = feed
-        .requirementsOf()
-        .unmet()
-        .some(({ origin }) => origin !== 'lookup')
-      if (isNews) feed.announce(feed.address(), stateAtVersion(checkpoint.version), 'lookup')
-      onCheckpoint(checkpoint)
-    })
-  }
-
-  /** Reads an object in the form in which the store would keep it. */
-  async get(ref: ObjectRef, reader: Reader, signal: AbortSignal | undefined): Promise<T | undefined> {
-    const { listWatch } = this.#options
-    const { object } = await this.#lookUp(ref, { metadataOnly: listWatch.metadataOnly }, reader, signal)
-    // A transform may change its argument, which other callers share.
-    return object && listWatch.prepare(copyJson(object))
-  }
-
-  /** Reads the collection or a part of it, in the form in which the store would keep it. */
-  async list(part: Narrowing, { tracker, sentAfter }: Reader, signal: AbortSignal | undefined): Promise<T[]> {
-    const { listWatch, feed, onCheckpoint } = this.#options
-    const send = async (shared: AbortSignal, sentAt: number): Promise<KubeList<T>> => {
-      const list = await listWatch.listLive(part, shared)
-      if (!part.namespace && !part.labelSelector) onCheckpoint(new Checkpoint(list, sentAt))
-      return list
-    }
-    const { items, metadata } = await this.#lists.run(JSON.stringify(part), sentAfter, send, signal)
-    feed.report(tracker, feed.address(), stateAtVersion(metadata.resourceVersion))
-    return items
-  }
-
-  async #lookUp(
-    ref: ObjectRef,
-    options: Omit<LookupOptions, 'signal'>,
-    { tracker, sentAfter }: Reader,
-    signal?: AbortSignal,
-  ): Promise<LookupResult<T>> {
-    const { lookup, feed, store } = this.#options
-    const addRequirement = (by: VersionTracker, { required: state }: LookupResult<T>, sentAt: number): void =>
-      feed.requirementsOf(by).add({ ref, state, origin: 'read', sequence: nextSequence(), isLookedUp: true }, sentAt)
-    const send = async (shared: AbortSignal, sentAt: number): Promise<LookupResult<T> & { sentAt: number }> => {
-      const staleUid = store.byKey(ref.key)?.metadata?.uid
-      const found = await lookup.read(ref, { ...options, signal: shared })
-      const result = found.required.kind === 'gone' ? { ...found, required: { ...found.required, staleUid } } : found
-      addRequirement(feed.tracker, result, sentAt)
-      feed.announce(feed.address(ref), result.observed, 'read', result.object)
-      return { ...result, sentAt }
-    }
-    const result = await this.#objects.run(JSON.stringify([ref.key, options]), sentAfter, send, signal)
-    if (tracker !== feed.tracker) addRequirement(tracker, result, result.sentAt)
-    feed.report(tracker, feed.address(ref), result.observed)
-    return result
-  }
+function satisfies(sent: RequestNeeds, needs: RequestNeeds): boolean {
+  const hasEnough = (needs.metadataOnly || !sent.metadataOnly) && (!needs.needsVersion || Boolean(sent.needsVersion))
+  return hasEnough && sent.sentAfter > needs.sentAfter
 }

@@ -1,6 +1,9 @@
+import { digest } from '../lib/digest.ts'
 import { LruMap } from '../lib/lru-map.ts'
+import { isEqualJson } from '../protocol/json.ts'
 import type { KubeList, KubeObject, WatchEvent } from '../protocol/kube-types.ts'
 import { isComparable, isNewer, isOlder } from '../protocol/resource-version.ts'
+import { type Subject, hashedKeyOf, keyOf } from '../session/facts.ts'
 import { Exclusions } from './exclusions.ts'
 
 /** Returns the values under which an object is indexed. */
@@ -28,15 +31,8 @@ export function storeKey(object: KubeObject): string {
   return `${object.metadata?.namespace ?? ''}/${object.metadata?.name ?? ''}`
 }
 
-/** The name of an object, with its {@link storeKey}. */
-export interface ObjectRef {
-  readonly name: string
-  readonly namespace: string
-  readonly key: string
-}
-
-export function objectRef(name: string, namespace = ''): ObjectRef {
-  return { name, namespace, key: `${namespace}/${name}` }
+export function subjectOf({ metadata }: KubeObject): Subject {
+  return { namespace: metadata?.namespace ?? '', name: metadata?.name ?? '' }
 }
 
 /** Sorts objects as the server lists them: by their key in etcd. */
@@ -67,12 +63,16 @@ interface Index<T> {
 /** Indexed objects by namespace and name. Applies lists and events, and reports each change once. */
 export class Store<T extends KubeObject> implements ReadonlyStore<T> {
   readonly exclusions: Exclusions = new Exclusions()
+  /** Increases whenever an object is added, changed or removed. */
+  revision = 0
   #resourceVersion = ''
   /** Events up to this version are already reflected. */
   #skippedTo: string | undefined
   #sorted: readonly T[] | undefined
+  /** Finds the objects that tokens refer to. It is built when the first token needs it. */
+  #keysByHash: Map<string, string> | undefined
   readonly #namespace: string
-  /** The last versions of recently removed objects, by uid. */
+  /** The last versions of recently removed objects, by the hash of their uid. */
   readonly #removed = new LruMap<string>(REMEMBERED_REMOVALS)
   readonly #listener: StoreListener<T>
   readonly #objects = new Map<string, T>()
@@ -103,8 +103,14 @@ export class Store<T extends KubeObject> implements ReadonlyStore<T> {
     return this.#objects.get(`${namespace}/${name}`)
   }
 
-  byKey(key: string): T | undefined {
-    return this.#objects.get(key)
+  find(subject: Subject): T | undefined {
+    if (!subject.isHashed) return this.#objects.get(keyOf(subject))
+    this.#keysByHash ??= new Map([...this.#objects].map(([key, object]) => [hashedKeyOf(subjectOf(object)), key]))
+    return this.#objects.get(this.#keysByHash.get(keyOf(subject)) ?? '')
+  }
+
+  entries(): Iterable<[key: string, object: T]> {
+    return this.#objects
   }
 
   hasReached(resourceVersion: string | undefined): boolean {
@@ -112,8 +118,8 @@ export class Store<T extends KubeObject> implements ReadonlyStore<T> {
   }
 
   /** The last version of an object that was recently removed. */
-  removedVersion(uid: unknown): string | undefined {
-    return typeof uid === 'string' ? this.#removed.get(uid) : undefined
+  removedVersion(uidHash: string): string | undefined {
+    return this.#removed.get(uidHash)
   }
 
   /** The objects in the server's order. It is the same array until they change. */
@@ -145,7 +151,7 @@ export class Store<T extends KubeObject> implements ReadonlyStore<T> {
       // A replayed event.
       if (isOlder(resourceVersion, this.#objects.get(key)?.metadata?.resourceVersion)) return
       if (event.type === 'DELETED') this.#delete(key, event.object)
-      else this.#set(key, event.object, signal)
+      else this.#set(key, event.object, signal, isSameVersion)
     }
     if (resourceVersion && !isOlder(resourceVersion, this.#resourceVersion)) this.#resourceVersion = resourceVersion
   }
@@ -153,43 +159,52 @@ export class Store<T extends KubeObject> implements ReadonlyStore<T> {
   /** Makes the store equal to a list. Throws the signal's reason as soon as a listener aborts it. */
   replace({ metadata, items }: KubeList<T>, signal: AbortSignal): void {
     const objects = new Map(items.map((object) => [storeKey(object), object]))
+    this.exclusions.recordReload()
     for (const [key, object] of this.#objects) {
       signal.throwIfAborted()
       if (!objects.has(key)) this.#delete(key, object)
     }
-    for (const [key, object] of objects) this.#set(key, object, signal)
+    // A changed CRD can add a default to an object without changing its version.
+    for (const [key, object] of objects) this.#set(key, object, signal, isSameContent)
     signal.throwIfAborted()
     this.#resourceVersion = metadata.resourceVersion ?? ''
     this.#skippedTo = undefined
   }
 
-  #set(key: string, object: T, signal: AbortSignal): void {
+  #set(key: string, object: T, signal: AbortSignal, isUnchanged: (before: T, after: T) => boolean): void {
     signal.throwIfAborted()
-    if (!this.exclusions.admits(key, object)) return
+    if (!this.exclusions.admits(subjectOf(object), object)) return
     const before = this.#objects.get(key)
     if (before && before.metadata?.uid !== object.metadata?.uid) {
       // Deleted and recreated between two observations.
       this.#delete(key, before)
-      return this.#set(key, object, signal)
+      return this.#set(key, object, signal, isUnchanged)
     }
     if (before && isUnchanged(before, object)) return
     // Index functions run first, so that one that throws leaves the store intact.
     const entries = [...this.#indexes.values()].map((index) => ({ index, values: indexValues(index.valuesOf, object) }))
     for (const { index, values } of entries) reindex(index, key, values)
     this.#objects.set(key, object)
-    this.#sorted = undefined
+    if (!before) this.#keysByHash?.set(hashedKeyOf(subjectOf(object)), key)
+    this.#onChange()
     if (before) this.#listener.onUpdate(object, before)
     else this.#listener.onAdd(object)
   }
 
   #delete(key: string, lastState: T): void {
     const { uid, resourceVersion } = lastState.metadata ?? {}
-    if (uid && resourceVersion) this.#removed.set(uid, resourceVersion)
+    if (uid && resourceVersion) this.#removed.set(digest(uid), resourceVersion)
     this.exclusions.recordRemoval(key)
     if (!this.#objects.delete(key)) return
-    this.#sorted = undefined
+    this.#keysByHash?.delete(hashedKeyOf(subjectOf(lastState)))
+    this.#onChange()
     for (const index of this.#indexes.values()) reindex(index, key, [])
     this.#listener.onDelete(lastState)
+  }
+
+  #onChange(): void {
+    this.#sorted = undefined
+    this.revision++
   }
 }
 
@@ -210,10 +225,13 @@ function reindex<T>({ keysByValue, valuesByKey }: Index<T>, key: string, values:
 }
 
 /** Aggregated APIs may have no resourceVersion, or a placeholder. Their objects are compared by content. */
-function isUnchanged(before: KubeObject, after: KubeObject): boolean {
+function isSameVersion(before: KubeObject, after: KubeObject): boolean {
   const version = before.metadata?.resourceVersion
-  if (version !== after.metadata?.resourceVersion) return false
-  // Lists and watches order the type fields differently.
-  const content = (object: KubeObject): string => JSON.stringify({ ...object, apiVersion: undefined, kind: undefined })
-  return isComparable(version) || content(before) === content(after)
+  return isComparable(version) ? version === after.metadata?.resourceVersion : isSameContent(before, after)
+}
+
+function isSameContent(before: KubeObject, after: KubeObject): boolean {
+  // A list may omit the type fields that a watch includes.
+  const untyped = { apiVersion: undefined, kind: undefined }
+  return isEqualJson({ ...before, ...untyped }, { ...after, ...untyped })
 }

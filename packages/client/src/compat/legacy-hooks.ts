@@ -8,7 +8,7 @@ import { type Plan, planRead } from '../session/read-planner.ts'
 import { addressOf } from '../session/scope-tree.ts'
 import { SessionCore } from '../session/session-core.ts'
 import type { SessionEmitter } from '../session/session-events.ts'
-import { CONSISTENT, type Freshness } from '../session/version-tracker.ts'
+import { CONSISTENT, type ReadRequirement } from '../session/version-tracker.ts'
 import { type Lag, LegacyKnowledge, type Moment } from './legacy-knowledge.ts'
 import { publicOptions } from './options.ts'
 import { findOverrides } from './override-detection.ts'
@@ -130,7 +130,7 @@ export class HookedCore extends SessionCore {
   /** Implements `super.plan()`. */
   inheritedPlan({ exchange, request, options, unpinned }: LegacyCall, needed?: string): LegacyPlan {
     const calledAt = instantNow(options.clock)
-    let required: Freshness = CONSISTENT
+    let required: ReadRequirement = CONSISTENT
     if (needed) required = { kind: 'at-least', version: needed, writtenAt: calledAt }
     else if (needed === undefined && !unpinned) required = this.context.tracker.requiredFreshness(addressOf(request))
     const { resourceVersion = '', ...plan } = planRead(

@@ -1,5 +1,6 @@
 import { type Clock, monotonicNow } from '../lib/clock.ts'
 import { instantNow } from '../lib/instant.ts'
+import { nextSequence } from '../lib/sequence.ts'
 import type { RequestInfo } from '../protocol/request-path.ts'
 import type { Metadata } from '../session/observe-stream.ts'
 import { type ResourceScope, type Scope, addressOf } from '../session/scope-tree.ts'
@@ -42,7 +43,7 @@ export class LegacyKnowledge {
   }
 
   get time(): number {
-    return this.#tracker.scopes.tick
+    return nextSequence()
   }
 
   get servers(): Map<string, Known> {
@@ -131,6 +132,8 @@ export class LegacyKnowledge {
 }
 
 function copyScope({ children, version, uid, pin, newestObjectVersion }: Scope & Partial<ResourceScope>): Known {
-  const parts = new Map([...children].map(([key, child]) => [key, copyScope(child)]))
+  // A key with a slash only holds facts for cached reads.
+  const named = [...children].filter(([key]) => !key.includes('/'))
+  const parts = new Map(named.map(([key, child]) => [key, copyScope(child)]))
   return { parts, version, uid, pin, written: newestObjectVersion }
 }

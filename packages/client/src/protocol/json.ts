@@ -51,6 +51,19 @@ export function copyJson<V>(value: V): V {
   return copy as V
 }
 
+/** Compares in depth, whatever the order of keys. Only the enumerable members of a Date or a Map are compared. */
+export function isEqualJson(a: unknown, b: unknown, ancestors: unknown[] = []): boolean {
+  if (!isContainer(a) || !isContainer(b)) return Object.is(a, b) || (typeof a === 'function' && typeof b === 'function')
+  // An informer's transform may have added a cycle.
+  if (ancestors.includes(a)) return true
+  const keys = Object.keys(a)
+  if (keys.length !== Object.keys(b).length || Array.isArray(a) !== Array.isArray(b)) return false
+  ancestors.push(a)
+  const isEqual = keys.every((key) => Object.hasOwn(b, key) && isEqualJson(a[key], b[key], ancestors))
+  ancestors.pop()
+  return isEqual
+}
+
 /** Replaces bigints in place with numbers that {@link stringifyJson} writes exactly. */
 export function bigintsToNumbers(value: unknown): void {
   const pending = [value]

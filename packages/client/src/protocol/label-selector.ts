@@ -3,6 +3,13 @@ import { describeValue } from '../lib/validate.ts'
 export type Labels = Readonly<Record<string, string>>
 export type LabelMatcher = (labels: Labels | undefined) => boolean
 
+/** One term of a selector. `operator` is empty if the key only has to exist. */
+export interface LabelRequirement {
+  readonly key: string
+  readonly operator: string
+  readonly values: readonly string[]
+}
+
 export const LABEL_VALUE: RegExp = /^([a-z\d]([\w.-]{0,61}[a-z\d])?)?$/i
 export const LABEL_KEY: RegExp = /^([a-z\d.-]{1,253}\/)?[a-z\d]([\w.-]{0,61}[a-z\d])?$/i
 
@@ -20,12 +27,16 @@ const TERM_FORMS = [
  * @throws TypeError for an invalid selector
  */
 export function parseLabelSelector(selector: string): LabelMatcher {
-  const terms = selector.trim() ? selector.split(COMMA_OUTSIDE_PARENTHESES) : []
-  const matchers = terms.map((term) => parseTerm(term.trim(), selector))
-  return (labels) => matchers.every((matches) => matches(labels))
+  const requirements = labelTerms(selector).map((term) => parseLabelTerm(term, selector))
+  return (labels) => requirements.every((requirement) => meetsRequirement(labels, requirement))
 }
 
-function parseTerm(term: string, selector: string): LabelMatcher {
+export function labelTerms(selector: string): string[] {
+  return selector.trim() ? selector.split(COMMA_OUTSIDE_PARENTHESES).map((term) => term.trim()) : []
+}
+
+/** @throws TypeError for an invalid term */
+export function parseLabelTerm(term: string, selector: string = term): LabelRequirement {
   const parts = TERM_FORMS.map((form) => form.exec(term)?.groups).find(Boolean)
   const { key = '', operator = '', values: list = '' } = parts ?? {}
   const values = list.split(',').map((value) => value.trim())
@@ -34,10 +45,11 @@ function parseTerm(term: string, selector: string): LabelMatcher {
       `Invalid label selector ${describeValue(selector)}: expected a term such as "app=web" or "tier in (a,b)", got ${describeValue(term)}`,
     )
   }
-  return (labels) => satisfies(labels && Object.hasOwn(labels, key) ? labels[key] : undefined, operator, values)
+  return { key, operator, values }
 }
 
-function satisfies(value: string | undefined, operator: string, values: readonly string[]): boolean {
+export function meetsRequirement(labels: Labels | undefined, { key, operator, values }: LabelRequirement): boolean {
+  const value = labels && Object.hasOwn(labels, key) ? labels[key] : undefined
   if (value === undefined) return operator === '!' || operator === '!=' || operator === 'notin'
   switch (operator) {
     case '':

@@ -1,11 +1,12 @@
 import { hasFiniteBody } from '../protocol/headers.ts'
 import { isPassedOn, isTrue } from '../protocol/request-path.ts'
+import { isComparable } from '../protocol/resource-version.ts'
 import type { Attempt } from './attempt.ts'
 import type { Call } from './call.ts'
 import type { Answered } from './exchange.ts'
-import { type ObservedState, UNKNOWN } from './observations.ts'
+import { CHANGED, type State } from './facts.ts'
 import { type Listener, type Metadata, metadataOf, observeList, observeWatch } from './observe-stream.ts'
-import { listedAddress, stateAtVersion, stateOfNotFound, stateOfObject } from './observed-state.ts'
+import { listedName, stateAtVersion, stateOfNotFound, stateOfObject } from './response-state.ts'
 import { type Address, addressOf } from './scope-tree.ts'
 import { type Baseline, type VersionTracker, addressIn } from './version-tracker.ts'
 
@@ -40,16 +41,16 @@ class ReadObserver {
     this.#address = addressOf(call.request)
   }
 
-  recordUnversioned(state: ObservedState): void {
+  recordUnversioned(state: State): void {
     this.#tracker.recordChange(this.#address)
     this.#publish(this.#address, state)
   }
 
   recordObject(object: unknown): void {
     const metadata = metadataOf(object)
-    if (!metadata) return this.recordUnversioned(UNKNOWN)
+    if (!metadata) return this.recordUnversioned(CHANGED)
     this.#tracker.recordRead(this.#call.request, metadata, this.#baseline)
-    this.#publish(this.#address, stateOfObject(object), object)
+    this.#publish(this.#address, stateOfObject(object, this.#address.resource), object)
   }
 
   listListener(): Listener {
@@ -68,20 +69,23 @@ class ReadObserver {
     let isListing = isTrue(request.query.get('sendInitialEvents'))
     const onEvent = (metadata: Metadata): void => {
       this.#tracker.recordRead(request, metadata)
-      if (metadata.name) return this.#publish(addressIn(request, metadata), stateAtVersion(metadata.resourceVersion))
-      if (isListing) this.#publishList(metadata.resourceVersion)
+      const version = metadata.resourceVersion
+      // An event is parsed only up to its version, so its labels are unknown.
+      const state = isComparable(version) ? ({ kind: 'object', version } as const) : CHANGED
+      if (metadata.name) return this.#publish(addressIn(request, metadata), state)
+      if (isListing) this.#publishList(version)
       isListing = false
     }
-    return observeWatch(onEvent, () => this.recordUnversioned(UNKNOWN))
+    return observeWatch(onEvent, () => this.recordUnversioned(CHANGED))
   }
 
   #publishList(version: unknown): void {
-    this.#publish(listedAddress(this.#address, this.#call.request.query.get('fieldSelector')), stateAtVersion(version))
+    const name = listedName(this.#address.namespace, this.#call.request.query.get('fieldSelector'))
+    this.#publish({ ...this.#address, name }, stateAtVersion(version))
   }
 
-  #publish(subject: Address, state: ObservedState, object?: unknown): void {
+  #publish(subject: Address, state: State, object?: unknown): void {
     if (this.#call.settings.background) return
-    const { sequence: sentAt, isConsistent } = this.#baseline
-    this.#tracker.observations.record({ subject, state, origin: 'read', sentAt, isConsistent }, { object })
+    this.#tracker.recordResponse(subject, state, { baseline: this.#baseline, objects: object ? [object] : [] })
   }
 }

@@ -1,14 +1,15 @@
 import { monotonicNow } from '../lib/clock.ts'
 import { jsonOf } from '../lib/platform.ts'
+import { resourceKey } from '../protocol/cluster.ts'
 import type { Status } from '../protocol/kube-types.ts'
 import { type RequestInfo, isPassedOn } from '../protocol/request-path.ts'
 import { isComparable, isOlder } from '../protocol/resource-version.ts'
 import type { Attempt } from './attempt.ts'
 import type { Call, CallContext } from './call.ts'
 import type { Answered } from './exchange.ts'
-import { type ObservedState, type Origin, UNKNOWN } from './observations.ts'
+import { CHANGED, type State } from './facts.ts'
 import { type Metadata, metadataOf } from './observe-stream.ts'
-import { stateOfNotFound, stateOfObject } from './observed-state.ts'
+import { stateOfNotFound, stateOfObject } from './response-state.ts'
 import { type Address, addressOf } from './scope-tree.ts'
 import { addressIn } from './version-tracker.ts'
 
@@ -16,11 +17,6 @@ import { addressIn } from './version-tracker.ts'
 export function observeWrite({ tracker, events }: CallContext, call: Call<Answered>, attempt: Attempt<unknown>): void {
   const { request, settings } = call
   const { status, body, baseline, outcome } = attempt
-  const publish = (subject: Address, state: ObservedState, origin: Origin): void =>
-    tracker.observations.record(
-      { subject, state, origin, sentAt: baseline.sequence, isConsistent: true },
-      { object: body },
-    )
   if (isPassedOn(request)) return
   if (isRefused(request, status)) {
     // These two reveal the object's current state, even in a dry run, and later reads must not contradict it.
@@ -28,7 +24,7 @@ export function observeWrite({ tracker, events }: CallContext, call: Call<Answer
     const address = writtenAddress(call)
     tracker.recordChange(address)
     if (status === 409) tracker.scopes.resolve(address).resource.lag.recordConflict(monotonicNow(settings.clock))
-    return publish(address, status === 404 ? stateOfNotFound(request, body) : UNKNOWN, 'read')
+    return tracker.recordResponse(address, status === 404 ? stateOfNotFound(request, body) : CHANGED, { baseline })
   }
   if (isDryRun(call)) return
 
@@ -38,12 +34,12 @@ export function observeWrite({ tracker, events }: CallContext, call: Call<Answer
   // The kind is not stored (a TokenReview), or its versions cannot be ordered.
   if (hasResult && !version && body && request.verb !== 'delete' && !isFinalized(body)) return
   const address = version ? addressIn(request, metadata) : writtenAddress(call)
-  const state = hasResult ? stateAfter(request, attempt) : UNKNOWN
+  const state = hasResult ? stateAfter(request, attempt) : CHANGED
   if (version) tracker.recordWrite(request, metadata, baseline, isEffective(call, status, metadata))
   // Before 1.38, removing the last finalizer returns the version from before the deletion.
   const resourceVersion = version && (request.verb === 'delete' || !isFinalized(body)) ? version : ''
   if (!resourceVersion) tracker.recordChange(address)
-  publish(address, state, 'write')
+  tracker.recordResponse(address, state, { baseline, isWrite: true, objects: [body] })
   events.emit('write', { request, resourceVersion })
 }
 
@@ -68,14 +64,15 @@ interface DryRunOptions {
 }
 
 /** The object's state after a successful write. */
-function stateAfter({ verb }: RequestInfo, { status, body, baseline }: Attempt<unknown>): ObservedState {
+function stateAfter(request: RequestInfo, { status, body, baseline }: Attempt<unknown>): State {
   const { uid = (Object(body) as Status).details?.uid, resourceVersion, deletionTimestamp } = metadataOf(body) ?? {}
   // A Table has no uid, and a 202 only promises the deletion.
-  const isDeleted = verb === 'delete' && !deletionTimestamp
-  if (isDeleted && (uid === undefined || status === 202)) return UNKNOWN
-  if (!isDeleted && !isFinalized(body)) return stateOfObject(body)
+  const isDeleted = request.verb === 'delete' && !deletionTimestamp
+  if (isDeleted && (typeof uid !== 'string' || status === 202)) return CHANGED
+  if (!isDeleted && !isFinalized(body)) return stateOfObject(body, resourceKey(request))
   const lastSeen = uid === baseline.uid ? baseline.version : undefined
-  return { kind: 'gone', uid, version: isComparable(resourceVersion) ? resourceVersion : lastSeen }
+  const lastVersion = isComparable(resourceVersion) ? resourceVersion : lastSeen
+  return { kind: 'gone', uid: typeof uid === 'string' ? uid : undefined, lastVersion }
 }
 
 /** Evictions, bindings and collection deletes do not return the version of their effect. */

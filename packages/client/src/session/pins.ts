@@ -1,6 +1,7 @@
+import { digest } from '../lib/digest.ts'
 import { type Instant, instantAt } from '../lib/instant.ts'
 import { describeValue } from '../lib/validate.ts'
-import { type Observation, type ObservedState, UNKNOWN } from './observations.ts'
+import { CHANGED, type Fact, createFact } from './facts.ts'
 import { hasUnconfirmedChange } from './scope-tree.ts'
 import type { VersionTracker } from './version-tracker.ts'
 
@@ -39,12 +40,14 @@ export interface Pin {
   readonly version?: string | undefined
   readonly needsConsistentRead: boolean
   readonly writtenAt?: number | undefined
+  /** What cached reads must reflect. Without them, the whole resource may have changed. Only tokens carry them. */
+  readonly facts?: readonly Fact[] | undefined
 }
 
 /** Replaces pins that were dropped for lack of space. */
 export const EVERYTHING_CHANGED: Pin = { cluster: '*', resource: '*', needsConsistentRead: true }
 
-/** The first release listed namespaces after the `!`. As in that release, the mark applies to the whole resource. */
+/** Whatever follows the `!`, it marks a change to the whole resource, unless the token's reader understands it. */
 const PIN_SYNTAX = /^(?<version>[1-9]\d*)?(?<mark>![\w.,-]*)?(?:@(?<time>-?\d{1,16}))?$/
 
 export function collectPins({ scopes }: VersionTracker): Pin[] {
@@ -52,7 +55,8 @@ export function collectPins({ scopes }: VersionTracker): Pin[] {
     const path = scopes.resolve(address)
     const { pin: version, ownWrite } = path.resource
     const writtenAt = ownWrite && ownWrite.version === version ? Math.floor(ownWrite.at.wall) : undefined
-    return { ...address, version, needsConsistentRead: hasUnconfirmedChange(path), writtenAt }
+    const facts = scopes.factsAbout(address)
+    return { ...address, version, needsConsistentRead: hasUnconfirmedChange(path), writtenAt, facts }
   })
   if (scopes.isIncomplete) pins.push(EVERYTHING_CHANGED)
   return pins.filter((pin) => pin.version || pin.needsConsistentRead)
@@ -60,22 +64,27 @@ export function collectPins({ scopes }: VersionTracker): Pin[] {
 
 /** Merges pins into a tracker, keeping the newer version of each. */
 export function mergePins(tracker: VersionTracker, pins: readonly Pin[], now: Instant, options?: ImportOptions): void {
-  const publish = (subject: Observation['subject'], state: ObservedState): void =>
-    tracker.observations.record({ subject, state, origin: 'write' })
-  // The other session may know a cluster by a different URL, so a cluster that it does not name may have changed too.
+  if (pins.length === 0) return
   const named = new Set(pins.map((pin) => pin.cluster))
-  tracker.scopes.markClustersChanged(named)
-  publish({ exceptClusters: named.has(EVERYTHING_CHANGED.cluster) ? new Set() : named }, UNKNOWN)
+  const isIncomplete = named.has(EVERYTHING_CHANGED.cluster)
+  tracker.scopes.isIncomplete ||= isIncomplete
+  // The other session may know a cluster by a different URL, so a cluster that it does not name may have changed too.
+  const anyChange = { ...createFact({}, CHANGED, { isWrite: true }), id: combinedId(pins) }
+  tracker.recordClustersChanged(isIncomplete ? new Set() : named, anyChange)
   for (const pin of pins) {
-    if (pin.cluster === EVERYTHING_CHANGED.cluster) {
-      tracker.scopes.markIncomplete()
-      continue
-    }
+    if (pin.cluster === EVERYTHING_CHANGED.cluster) continue
     const writtenAt = pin.writtenAt === undefined ? undefined : instantAt(pin.writtenAt, now)
     if (pin.version) tracker.recordImport(pin, pin.version, writtenAt, options?.mayBeOutdated)
     if (pin.needsConsistentRead) tracker.recordChange(pin)
-    publish(pin, pin.version && !pin.needsConsistentRead ? { kind: 'version', version: pin.version } : UNKNOWN)
+    const state = pin.needsConsistentRead ? CHANGED : { ...CHANGED, version: pin.version }
+    for (const fact of pin.facts ?? [createFact({}, state, { isWrite: true })]) tracker.recordFact(pin, fact)
   }
+}
+
+/** Pins without facts have no id, because they can be the same after a further delete. */
+function combinedId(pins: readonly Pin[]): string | undefined {
+  const ids = pins.flatMap(({ facts }) => facts?.map((fact) => fact.id) ?? [undefined])
+  return ids.length > 0 && ids.every(Boolean) ? digest(ids.join()) : undefined
 }
 
 export function pinsToJson(pins: readonly Pin[]): ExportedPins {
@@ -107,7 +116,8 @@ export function toTable<Value>(pins: readonly Pin[], valueOf: (pin: Pin) => Valu
   return table
 }
 
-export function parsePinTable(table: unknown): Pin[] {
+/** @param readMark returns the members that the text after a `!` replaces */
+export function parsePinTable(table: unknown, readMark?: (mark: string) => Partial<Pin> | undefined): Pin[] {
   return entriesOf(table).flatMap(([cluster, resources]) =>
     entriesOf(resources).map(([resource, value]) => {
       const parts = typeof value === 'string' && PIN_SYNTAX.exec(value)?.groups
@@ -119,6 +129,7 @@ export function parsePinTable(table: unknown): Pin[] {
         version,
         needsConsistentRead: Boolean(mark),
         writtenAt: time ? Number(time) : undefined,
+        ...(mark && readMark?.(mark)),
       }
     }),
   )

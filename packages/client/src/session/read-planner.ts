@@ -3,7 +3,7 @@ import { resourceKey } from '../protocol/cluster.ts'
 import { type RequestInfo, isObjectRead, isTrue, withResourceVersion } from '../protocol/request-path.ts'
 import { ANY_VERSION } from '../protocol/resource-version.ts'
 import type { Settings } from './options.ts'
-import type { Freshness } from './version-tracker.ts'
+import type { ReadRequirement } from './version-tracker.ts'
 
 /** How one attempt is sent. */
 export interface Plan {
@@ -24,7 +24,7 @@ export interface PlanInput {
 }
 
 /** Adds, raises or removes a read's resource version so that it is as fresh as required. */
-export function planRead(input: PlanInput, required: Freshness): Plan {
+export function planRead(input: PlanInput, required: ReadRequirement): Plan {
   const { url, request } = input
   const given = request.query.get('resourceVersion') || undefined
   const chosen = canChangeVersion(request, given) ? chooseVersion(input, given, required) : given
@@ -57,7 +57,7 @@ function canChangeVersion(request: RequestInfo, given: string | undefined): bool
   return request.verb === 'watch' ? isTrue(request.query.get('sendInitialEvents')) : isObjectRead(request)
 }
 
-function chooseVersion(input: PlanInput, given: string | undefined, required: Freshness): string | undefined {
+function chooseVersion(input: PlanInput, given: string | undefined, required: ReadRequirement): string | undefined {
   const { consistent, pin, plainReads, rv0, unpinned } = input.settings
   if (consistent) return undefined
   const isPlainRead = given === undefined

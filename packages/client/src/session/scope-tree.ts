@@ -1,7 +1,9 @@
 import type { Instant } from '../lib/instant.ts'
+import { nextSequence } from '../lib/sequence.ts'
 import { clusterKey, resourceKey } from '../protocol/cluster.ts'
 import type { RequestInfo } from '../protocol/request-path.ts'
 import { CacheLag } from './cache-lag.ts'
+import { CHANGED, type Fact, createFact, foldFacts, mergeFact, slotOf, versionOf } from './facts.ts'
 
 /** A resource in a cluster, optionally narrowed to a namespace or an object. */
 export interface Address {
@@ -23,9 +25,13 @@ export interface OwnWrite {
   readonly at: Instant
 }
 
-/** A node in the tree of cluster, API group, resource, namespace and object. Ticks are the tree's logical time. */
+const NO_FACTS: readonly Fact[] = []
+
+/** A node in the tree of cluster, API group, resource, namespace and object. Ticks are sequence numbers. */
 export class Scope {
   readonly children: Map<string, Scope> = new Map()
+  /** What cached reads must reflect. The other members choose the pins of live reads. */
+  facts: readonly Fact[] = NO_FACTS
   /** The newest version seen of this object, or of a list of this scope without a selector. */
   version: string | undefined
   /** The newest version of a list with a selector, which may or may not have included a given object. */
@@ -52,6 +58,10 @@ export class ResourceScope extends Scope {
   /** The server rejected a pinned read and accepted the same read without the pin. */
   rejectsPins = false
   readonly lag: CacheLag = new CacheLag()
+  /** When the last fact was added. */
+  factTick = 0
+  /** Some fact below may have no version. */
+  hasUnversionedFact = false
 }
 
 /** The scopes that lead to an address. */
@@ -68,28 +78,23 @@ export interface ScopePath {
 /** The cluster, group, resource and namespace of the first object do not count towards the limit. */
 const FREE_SCOPES = 4
 
-/** Stores scopes in bounded memory. When full it starts over with everything marked as changed, which is always safe. */
+/** Everything that a session knows, in bounded memory. When full it replaces details with coarser knowledge. */
 export class ScopeTree {
-  /** Advances with every event that later reads must reflect. */
-  tick = 1
-  /** Versions have been discarded for lack of space, here or in an imported session. */
+  /** Whole resources have been discarded for lack of space, here or in an imported session. */
   isIncomplete = false
   readonly #root = new Scope()
-  readonly #maxSize: number
+  /** Stands for the clusters that are not in the tree yet. */
+  readonly #unseen = new Scope()
+  readonly #maxObjects: number
   #size = 0
-  /** The `changedTick` of clusters that are not in the tree yet. */
-  #unseenChangedTick = 0
 
   constructor(maxObjects: number) {
-    this.#maxSize = maxObjects + FREE_SCOPES
+    this.#maxObjects = maxObjects
   }
 
   /** Finds or creates the scopes of an address. */
   resolve(address: Address): ScopePath {
-    if (this.#size > this.#maxSize) {
-      this.clear()
-      this.markIncomplete()
-    }
+    if (this.#size > this.#maxObjects + FREE_SCOPES) this.#compact()
     const cluster = this.#cluster(address.cluster)
     const group = this.#child(cluster, storageGroup(address.resource), Scope)
     const resource = this.#child(group, address.resource, ResourceScope)
@@ -109,27 +114,49 @@ export class ScopeTree {
     )
   }
 
-  markChanged(scope: Scope): void {
-    scope.changedTick = ++this.tick
+  /** The facts that may concern an address. They can include others of the same resource. */
+  factsAbout(address: Address): Fact[] {
+    const { all, resource, target } = this.resolve(address)
+    const below = address.name ? [] : descendants(target)
+    return [...new Set([...all, ...resource.children.values(), ...below])].flatMap((scope) => scope.facts)
+  }
+
+  /** Returns false if the fact adds nothing. */
+  addFact({ cluster, resource: key }: Address, fact: Fact): boolean {
+    const { resource } = this.resolve({ cluster, resource: key })
+    const isNew = this.#insert(resource, fact)
+    if (isNew) resource.factTick = nextSequence()
+    return isNew
+  }
+
+  /** Gives `version` to the facts without one that were learned before `sentAt`, when its write was sent. */
+  boundFacts(resource: ResourceScope, version: string, sentAt: number): void {
+    if (!resource.hasUnversionedFact) return
+    resource.hasUnversionedFact = false
+    for (const fact of [resource, ...descendants(resource)].flatMap((scope) => scope.facts)) {
+      if (versionOf(fact)) continue
+      if (fact.sequence < sentAt) fact.precedes = version
+      else resource.hasUnversionedFact = true
+    }
+  }
+
+  /** @param fact makes cached reads of the whole scope check with the server too */
+  markChanged(scope: Scope, fact?: Fact): void {
+    scope.changedTick = nextSequence()
+    if (fact) scope.facts = mergeFact(scope.facts, fact)
   }
 
   /** Marks every cluster as changed, including those not seen yet, except the given ones. */
-  markClustersChanged(except: ReadonlySet<string>): void {
+  markClustersChanged(except: ReadonlySet<string>, fact: Fact): void {
     for (const key of except) this.#cluster(key)
-    this.#unseenChangedTick = ++this.tick
-    for (const [key, cluster] of this.#root.children) if (!except.has(key)) this.markChanged(cluster)
-  }
-
-  markIncomplete(): void {
-    this.isIncomplete = true
-    this.markClustersChanged(new Set())
+    this.markChanged(this.#unseen, fact)
+    for (const [key, cluster] of this.#root.children) if (!except.has(key)) this.markChanged(cluster, fact)
   }
 
   /** Drops everything below `scope`. */
   reset(scope: Scope): void {
-    this.#size -= countDescendants(scope)
-    scope.children.clear()
-    scope.resetTick = ++this.tick
+    this.#dropChildren(scope)
+    scope.resetTick = nextSequence()
   }
 
   /** Drops the clusters behind one server, or everything. */
@@ -143,10 +170,50 @@ export class ScopeTree {
     }
   }
 
+  /** Keeps the resources and the newest facts. Live reads become consistent, and the older facts are folded. */
+  #compact(): void {
+    const clusters = [...this.#root.children.values()]
+    const resources = clusters.flatMap(childrenOf).flatMap(childrenOf) as ResourceScope[]
+    const facts = resources.map((resource) => descendants(resource).flatMap((scope) => scope.facts))
+    for (const resource of resources) {
+      if (resource.children.size > 0) this.markChanged(resource)
+      this.#dropChildren(resource)
+    }
+    if (this.#size > this.#maxObjects / 2 + FREE_SCOPES) return this.#startOver()
+    // A fact needs up to two scopes, so a quarter of the tree stays free.
+    const newest = new Set(facts.flat().toSorted(newestFirst).slice(0, this.#maxObjects / 8))
+    for (const [index, resource] of resources.entries()) {
+      const older = facts[index]!.filter((fact) => !newest.has(fact))
+      resource.facts = foldFacts([...resource.facts, ...older])
+      for (const fact of facts[index]!) if (newest.has(fact)) this.#insert(resource, fact)
+    }
+  }
+
+  #startOver(): void {
+    this.clear()
+    this.isIncomplete = true
+    this.markClustersChanged(new Set(), createFact({}, CHANGED, { isWrite: true }))
+  }
+
+  /** An object's facts are in its own scope. Any other slot is a child of the resource. */
+  #insert(resource: ResourceScope, fact: Fact): boolean {
+    const keys = fact.name && !fact.isHashed ? keysBelowResource(fact) : [slotOf(fact)]
+    const scope = keys.reduce<Scope>((parent, key) => this.#child(parent, key, Scope), resource)
+    const before = scope.facts
+    scope.facts = mergeFact(before, fact)
+    resource.hasUnversionedFact ||= !versionOf(fact)
+    return scope.facts !== before
+  }
+
+  #dropChildren(scope: Scope): void {
+    this.#size -= descendants(scope).length
+    scope.children.clear()
+  }
+
   #cluster(key: string): Scope {
     const isNew = !this.#root.children.has(key)
     const cluster = this.#child(this.#root, key, Scope)
-    if (isNew) cluster.changedTick = this.#unseenChangedTick
+    if (isNew) Object.assign(cluster, { changedTick: this.#unseen.changedTick, facts: this.#unseen.facts })
     return cluster
   }
 
@@ -184,13 +251,23 @@ function hasChangedDescendant(scope: Scope, inheritedTick: number): boolean {
   return false
 }
 
-function keysBelowResource({ namespace = '', name }: Address): string[] {
+function keysBelowResource({ namespace = '', name }: Pick<Address, 'namespace' | 'name'>): string[] {
   if (name) return [namespace, name]
   return namespace ? [namespace] : []
 }
 
-function countDescendants(scope: Scope): number {
-  let count = scope.children.size
-  for (const child of scope.children.values()) count += countDescendants(child)
-  return count
+function childrenOf(scope: Scope): Scope[] {
+  return [...scope.children.values()]
+}
+
+function descendants(scope: Scope, found: Scope[] = []): Scope[] {
+  for (const child of scope.children.values()) {
+    found.push(child)
+    descendants(child, found)
+  }
+  return found
+}
+
+function newestFirst(a: Fact, b: Fact): number {
+  return b.sequence - a.sequence
 }

@@ -1,3 +1,4 @@
+import { onAbort } from '../lib/signal.ts'
 import { selectCluster } from '../protocol/cluster.ts'
 import { type RequestInfo, isRead, parseRequest } from '../protocol/request-path.ts'
 import { Call, type CallContext, type CallResult } from './call.ts'
@@ -8,7 +9,7 @@ import { observeWrite } from './observe-write.ts'
 import { type RequestOptions, type Settings, overrideSettings } from './options.ts'
 import { probeForRewind } from './rewind.ts'
 import { type SessionEmitter, createCounters } from './session-events.ts'
-import { SingleFlight } from './single-flight.ts'
+import { SharedReads } from './shared-reads.ts'
 import { VersionTracker } from './version-tracker.ts'
 import { WarningReporter } from './warnings.ts'
 
@@ -28,7 +29,7 @@ export interface Route {
 export class SessionCore {
   readonly settings: Settings
   readonly context: CallContext
-  readonly #singleFlight = new SingleFlight(() => this.context.counters.shared++)
+  readonly #sharedReads = new SharedReads(() => this.context.counters.shared++)
 
   /** @param session the public object, which emits the events and identifies the session */
   constructor(session: SessionEmitter, settings: Settings) {
@@ -71,7 +72,7 @@ export class SessionCore {
   }
 
   async #sendRead<A extends Answered>(call: Call<A>): Promise<CallResult<A>> {
-    const result = await this.#singleFlight.run(call)
+    const result = await this.#sharedReads.run(call)
     if (result.reply && call.request.verb === 'get' && call.pinning.hasTimedOut && !call.giveUpReason) {
       void probeForRewind(this.context.tracker, call)
     }
@@ -79,11 +80,21 @@ export class SessionCore {
   }
 
   async #sendWrite<A extends Answered>(call: Call<A>): Promise<CallResult<A>> {
+    let recordedStatus: number | undefined
+    const record = (): void => {
+      const attempt = call.lastAttempt
+      if (!attempt || attempt.status === recordedStatus) return
+      recordedStatus = attempt.status
+      observeWrite(this.context, call, attempt)
+    }
+    // The caller may see an abort before the transport reports it, and read at once.
+    const removeAbortListener = onAbort(call.signal, record)
     try {
       return await call.run()
     } finally {
+      removeAbortListener()
       // The caller's clock, budget or adapter may have thrown after the server applied the write.
-      if (call.lastAttempt) observeWrite(this.context, call, call.lastAttempt)
+      record()
     }
   }
 

@@ -1,8 +1,10 @@
 import { type Instant, laterOf } from '../lib/instant.ts'
 import { LruMap } from '../lib/lru-map.ts'
+import { nextSequence } from '../lib/sequence.ts'
+import { sharedState } from '../lib/shared-state.ts'
 import type { RequestInfo } from '../protocol/request-path.ts'
 import { isComparable, isNewer, isOlder, newerOf } from '../protocol/resource-version.ts'
-import { ObservationLog, type ObservedState, nextSequence } from './observations.ts'
+import { CHANGED, type Fact, type State, createFact } from './facts.ts'
 import type { Metadata } from './observe-stream.ts'
 import {
   type Address,
@@ -17,7 +19,7 @@ import {
 import type { SessionEmitter } from './session-events.ts'
 
 /** How fresh a read must be to keep the session's guarantees. */
-export type Freshness =
+export type ReadRequirement =
   /** The session has seen nothing that the response could contradict. */
   | { readonly kind: 'any' }
   /** `writtenAt` is set if the version is that of the session's own write. If it `mayBeOutdated`, it must not pin a plain read. */
@@ -30,13 +32,11 @@ export type Freshness =
   /** No usable version is known to be new enough, so the read must be sent without one. */
   | { readonly kind: 'consistent' }
 
-export const CONSISTENT: Freshness = { kind: 'consistent' }
+export const CONSISTENT: ReadRequirement = { kind: 'consistent' }
 
 /** The tracker's state when a request was sent. Its response is compared with this, not with later state. */
 export interface Baseline {
   readonly tick: number
-  /** The position among the observations of all sessions. */
-  readonly sequence: number
   readonly sentAt: Instant
   /** The response will show the server's current state. */
   readonly isConsistent: boolean
@@ -48,33 +48,56 @@ export interface Baseline {
 }
 
 const MAX_CLUSTERS = 1000
-const MAX_OBSERVATIONS = 1000
+/** A larger listing is kept without its items. The session's own informers have received them. */
+export const MAX_KEPT_ITEMS = 100
 
-const trackers = new WeakMap<object, VersionTracker>()
+/** The response that a fact comes from. */
+export interface ResponseSource {
+  readonly baseline: Pick<Baseline, 'tick' | 'isConsistent'>
+  readonly isWrite?: boolean
+  /** The objects in the response. Followers receive them, but the tracker does not keep them. */
+  readonly objects?: readonly unknown[]
+}
+
+/** An informer of the session's own client. It receives each fact, and so is not affected by the tracker's limit. */
+export interface Follower {
+  readonly address: Address
+  onFact(fact: Fact, objects?: readonly unknown[]): void
+}
+
+let trackers: WeakMap<object, VersionTracker> | undefined
+
+function trackersBySession(): WeakMap<object, VersionTracker> {
+  return (trackers ??= sharedState('trackers', () => new WeakMap<object, VersionTracker>()))
+}
+
+export function findTracker(session: object): VersionTracker | undefined {
+  return trackersBySession().get(session)
+}
 
 /** Gives caches access to a session's tracker, which is not public. */
 export function trackerOf(session: object): VersionTracker {
-  const tracker = trackers.get(session)
+  const tracker = findTracker(session)
   if (tracker) return tracker
-  throw new TypeError('Expected a FreshReadSession from this copy of @freshread/client; load the package only once')
+  throw new TypeError('Expected a FreshReadSession from this version of @freshread/client; install only one version')
 }
 
 /** Records the versions that a session wrote and saw, and derives how fresh each read must be. */
 export class VersionTracker {
   readonly scopes: ScopeTree
-  readonly observations: ObservationLog
+  /** By resource. */
+  readonly followers: Map<string, Set<Follower>> = new Map()
   /** Clusters that failed to serve a list's version. Before Kubernetes 1.31, an idle cache never reaches it. */
   clustersWithIdleCaches: LruMap<true> = new LruMap(MAX_CLUSTERS)
   readonly #events: SessionEmitter
 
   constructor(maxObjects: number, session: SessionEmitter) {
     this.scopes = new ScopeTree(maxObjects)
-    this.observations = new ObservationLog(Math.min(maxObjects, MAX_OBSERVATIONS))
     this.#events = session
-    trackers.set(session, this)
+    trackersBySession().set(session, this)
   }
 
-  requiredFreshness(address: Address): Freshness {
+  requiredFreshness(address: Address): ReadRequirement {
     const path = this.scopes.resolve(address)
     const { all, resource, target } = path
     if (hasUnconfirmedChange(path)) return CONSISTENT
@@ -101,8 +124,7 @@ export class VersionTracker {
     const { resource, target } = this.scopes.resolve(address)
     const version = address.name ? target.version : resource.pin
     return {
-      tick: this.scopes.tick,
-      sequence: nextSequence(),
+      tick: nextSequence(),
       sentAt,
       isConsistent,
       version,
@@ -111,7 +133,30 @@ export class VersionTracker {
     }
   }
 
-  /** Records a change whose version is unknown. Reads that cover it are consistent until one supplies a version. */
+  /** Records what a response showed, for cached reads. */
+  recordResponse(address: Address, state: State, { baseline, isWrite, objects }: ResponseSource): void {
+    const sentAt = baseline.isConsistent ? baseline.tick : undefined
+    const isUsable = !wasReset(this.scopes.resolve(address), baseline.tick)
+    this.recordFact(address, createFact(address, isUsable ? state : CHANGED, { sentAt, isWrite }), objects)
+  }
+
+  recordFact(address: Address, fact: Fact, objects?: readonly unknown[]): void {
+    const kept = withFewItems(fact)
+    if (!this.scopes.addFact(address, kept) && kept === fact) return
+    for (const follower of this.followers.get(address.resource) ?? []) {
+      if (follower.address.cluster === address.cluster) follower.onFact(fact, objects)
+    }
+  }
+
+  /** Records that anything may have changed in every cluster but the given ones. */
+  recordClustersChanged(except: ReadonlySet<string>, fact: Fact): void {
+    this.scopes.markClustersChanged(except, fact)
+    for (const follower of [...this.followers.values()].flatMap((followers) => [...followers])) {
+      if (!except.has(follower.address.cluster)) follower.onFact(fact)
+    }
+  }
+
+  /** Records a change whose version is unknown. Live reads that cover it are consistent until one supplies a version. */
   recordChange(address: Address): void {
     this.scopes.markChanged(this.scopes.resolve(address).target)
   }
@@ -160,18 +205,17 @@ export class VersionTracker {
     if (isEffective) resource.currentAt = laterOf(resource.currentAt, baseline.sentAt)
     else if (isNewer(version, baseline.version)) resource.currentAt = laterOf(resource.currentAt, baseline.currentAt)
     if (!isOlder(version, resource.pin)) recordOwnWrite(resource, version, resource.currentAt)
+    if (isEffective) this.scopes.boundFacts(resource, version, baseline.tick)
     this.#raisePin(address, path, version)
   }
 
-  /** Records what the cache of another session's client returned for this one. */
-  recordCachedRead(address: Address, state: ObservedState): void {
-    this.observations.record({ subject: address, state, origin: 'read' })
-    if (state.kind !== 'version') return this.recordChange(address)
+  /** Pins later live reads at what the cache of another session's client returned for this one. */
+  recordCachedRead(address: Address, state: State): void {
+    if (!isComparable(state.version)) return this.recordChange(address)
     const path = this.scopes.resolve(address)
-    // For an absent object it is the watch's version, which belongs to no uid.
     if (isNewer(state.version, path.target.version)) {
       path.target.version = state.version
-      path.target.uid = state.uid
+      path.target.uid = state.kind === 'object' ? state.uid : undefined
     }
     this.#raisePin(address, path, state.version)
   }
@@ -188,7 +232,10 @@ export class VersionTracker {
     this.#raisePin(address, path, version)
   }
 
-  /** Drops pins and returns true if a consistent read `found` an older version than the session had already seen. */
+  /**
+   * Drops pins and returns true if a consistent read `found` an older version than the session had already seen. This
+   * is the only place that decides that storage was restored. Code that suspects a restore sends a consistent list.
+   */
   detectRewind(request: RequestInfo, { version: expected }: Baseline, found: string): boolean {
     if (expected === undefined || !isOlder(found, expected)) return false
     const address = addressOf(request)
@@ -197,7 +244,7 @@ export class VersionTracker {
     const rewound = this.scopes.resolve(address)[scope]
     this.scopes.reset(rewound)
     // Caches may still hold the abandoned history.
-    this.scopes.markChanged(rewound)
+    this.scopes.markChanged(rewound, createFact({}, CHANGED))
     this.#events.emit('rewind', { request, expected, found, scope })
     return true
   }
@@ -205,7 +252,7 @@ export class VersionTracker {
   /** If the scope was reset while the request was in flight, its version is unusable and counts as a change. */
   #resolveUnlessReset(address: Address, baseline: Baseline | undefined): ScopePath | undefined {
     const path = this.scopes.resolve(address)
-    if (!baseline || path.all.every((scope) => scope.resetTick <= baseline.tick)) return path
+    if (!baseline || !wasReset(path, baseline.tick)) return path
     this.scopes.markChanged(path.target)
     return undefined
   }
@@ -215,6 +262,16 @@ export class VersionTracker {
     resource.pin = version
     this.#events.emit('pin', { server: address.cluster, name: address.resource, resourceVersion: version })
   }
+}
+
+function wasReset({ all }: ScopePath, tick: number): boolean {
+  return all.some((scope) => scope.resetTick > tick)
+}
+
+function withFewItems(fact: Fact): Fact {
+  const { state } = fact
+  if (state.kind !== 'listing' || !state.items || state.items.size <= MAX_KEPT_ITEMS) return fact
+  return { ...fact, state: { ...state, items: undefined } }
 }
 
 function recordObject({ resource, target }: ScopePath, version: string, uid: unknown, baseline?: Baseline): void {

@@ -1,5 +1,5 @@
-import { abortable } from '../lib/deadline.ts'
 import { laterOf } from '../lib/instant.ts'
+import { type Flight, SingleFlight } from '../lib/single-flight.ts'
 import { hasFiniteBody } from '../protocol/headers.ts'
 import { ANY_VERSION, isNewer } from '../protocol/resource-version.ts'
 import type { Call, CallResult } from './call.ts'
@@ -7,18 +7,17 @@ import type { Answered } from './exchange.ts'
 import { identityKey } from './identity-key.ts'
 
 /** A read that others may join. */
-interface Flight<A extends Answered> {
-  readonly leader: Call<A>
+interface Leader<A extends Answered> {
+  readonly call: Call<A>
   /** Most reads overlap with no other of their URL, so a fixed identity is not encoded until one does. */
-  key: string | undefined
-  readonly result: Promise<CallResult<A>>
+  identity: string | undefined
   hasFollowers: boolean
+  hasResult: boolean
 }
 
 /** Serves identical concurrent reads with one request. */
-export class SingleFlight {
-  /** By URL, then by key. */
-  readonly #flights = new Map<string, Map<string | undefined, Flight<Answered>>>()
+export class SharedReads {
+  readonly #flights = new SingleFlight<Leader<Answered>, CallResult<Answered>>()
   readonly #onJoin: () => void
 
   constructor(onJoin: () => void) {
@@ -28,53 +27,36 @@ export class SingleFlight {
   /** Runs a call, or joins an identical one. */
   run<A extends Answered>(call: Call<A>): Promise<CallResult<A>> {
     if (!call.isShareable) return call.run()
-    const flights = this.#flights.get(call.url)
-    if (!flights) return this.#lead(call.exchange.hasFixedIdentity ? undefined : keyOf(call), call)
-    const first = flights.get(undefined)
-    if (first) {
-      flights.delete(undefined)
-      first.key = keyOf(first.leader)
-      flights.set(first.key, first)
-    }
-    const key = keyOf(call)
-    const flight = flights.get(key) as Flight<A> | undefined
-    return flight && canJoin(flight.leader, call) ? this.#follow(flight, call) : this.#lead(key, call)
+    let identity = call.exchange.hasFixedIdentity ? undefined : identityOf(call)
+    const flight = this.#flights.find(
+      call.url,
+      (leader) => !leader.hasResult && (leader.identity ??= identityOf(leader.call)) === (identity ??= identityOf(call)),
+    ) as Flight<Leader<A>, CallResult<A>> | undefined
+    if (flight && canJoin(flight.leader.call, call)) return this.#follow(flight, call)
+    return this.#lead({ call, identity, hasFollowers: false, hasResult: false })
   }
 
-  #remove(flight: Flight<Answered>): void {
-    const flights = this.#flights.get(flight.leader.url)
-    // A newer flight may have replaced this one.
-    if (flights?.get(flight.key) !== flight) return
-    flights.delete(flight.key)
-    if (flights.size === 0) this.#flights.delete(flight.leader.url)
-  }
-
-  async #lead<A extends Answered>(key: string | undefined, leader: Call<A>): Promise<CallResult<A>> {
+  async #lead<A extends Answered>(leader: Leader<A>): Promise<CallResult<A>> {
+    const { call } = leader
     const runAndBuffer = async (): Promise<CallResult<A>> => {
-      let result: CallResult<A>
-      try {
-        result = await leader.run()
-      } finally {
-        this.#remove(flight)
-      }
+      const result = await call.run()
+      leader.hasResult = true
       // Once the body is buffered, one caller's abort cannot break it for the others.
-      if (flight.hasFollowers && result.reply && !isEndless(result)) await leader.exchange.read(result.reply)
+      if (leader.hasFollowers && result.reply && !isEndless(result)) await call.exchange.read(result.reply)
       return result
     }
-    const flight: Flight<A> = { leader, key, hasFollowers: false, result: runAndBuffer() }
-    this.#flights.set(leader.url, (this.#flights.get(leader.url) ?? new Map()).set(key, flight))
-    const result = await flight.result
-    return flight.hasFollowers && !isEndless(result) ? copyFor(leader, result) : result
+    const result = (await this.#flights.start(call.url, leader, runAndBuffer).result) as CallResult<A>
+    return leader.hasFollowers && !isEndless(result) ? copyFor(call, result) : result
   }
 
-  async #follow<A extends Answered>(flight: Flight<A>, call: Call<A>): Promise<CallResult<A>> {
-    const { leader } = flight
+  async #follow<A extends Answered>(flight: Flight<Leader<A>, CallResult<A>>, call: Call<A>): Promise<CallResult<A>> {
+    const leader = flight.leader.call
     const joinedLate = leader.tries.length > 0
-    flight.hasFollowers = true
+    flight.leader.hasFollowers = true
     // Further attempts must also respect this caller's pin window.
     leader.calledAt = laterOf(leader.calledAt, call.calledAt)!
     this.#onJoin()
-    await abortable(Promise.allSettled([flight.result]), call.signal)
+    await flight.ended(call.signal)
     // The leader's signal and deadline do not apply to this caller.
     if (leader.exchange.signal?.aborted || (joinedLate && leader.giveUpReason === 'deadline')) return this.run(call)
     const result = await flight.result
@@ -82,7 +64,7 @@ export class SingleFlight {
   }
 }
 
-function keyOf({ exchange: { method, identity, options }, request }: Call<Answered>): string {
+function identityOf({ exchange: { method, identity, options }, request }: Call<Answered>): string {
   return identityKey([method.toUpperCase(), request.cluster, identity, options])
 }
 

@@ -1,0 +1,110 @@
+/*
+ * The facts of one resource in a token. Facts are separated by `,` and their fields by `.`:
+ *
+ *   o.ID.NAMESPACE.NAME.VERSION.ATTRIBUTES              an object; `_` and pairs of hashes, if they are known
+ *   g.ID.NAMESPACE.NAME.PRECEDES.UID.LAST_VERSION       a deletion or a 404
+ *   c.ID.NAMESPACE.NAME.PRECEDES.VERSION                a change
+ *   l.ID.NAMESPACE.NAME.VERSION.SELECTORS.NEWEST.COUNT  a listing
+ *
+ * Names, uids, labels and selectors appear only as hashes.
+ */
+import { digest } from '../lib/digest.ts'
+import { isComparable } from '../protocol/resource-version.ts'
+import { ATTRIBUTE_HASH_LENGTH, type Attributes, hashAttribute } from './attributes.ts'
+import { type Fact, type State, createFact, foldFacts, idOf, mergeFact, slotOf, versionOf } from './facts.ts'
+
+const PAIR = new RegExp(`(.{${ATTRIBUTE_HASH_LENGTH}})(.{${ATTRIBUTE_HASH_LENGTH}})`, 'g')
+
+/** Hashes and merges facts, and sorts them so that those that lose the least by being folded come first. */
+export function factsForToken(facts: readonly Fact[]): Fact[] {
+  const slots = new Map<string, readonly Fact[]>()
+  for (const fact of facts.toSorted((a, b) => a.sequence - b.sequence).map(hashFact)) {
+    slots.set(slotOf(fact), mergeFact(slots.get(slotOf(fact)) ?? [], fact))
+  }
+  const rank = (fact: Fact): number => (versionOf(fact) ? 0 : 1)
+  return [...slots.values()].flat().sort((a, b) => rank(a) - rank(b) || a.sequence - b.sequence)
+}
+
+/** Encodes the last `kept` facts, and folds the others. */
+export function encodeFacts(facts: readonly Fact[], kept: number): string {
+  const cut = Math.max(0, facts.length - kept)
+  const encoded = [...foldFacts(facts.slice(0, cut)), ...facts.slice(cut)]
+  return encoded.map((fact) => fieldsOf(fact).join('.').replace(/\.+$/, '')).join()
+}
+
+/** Returns `undefined` if any fact is malformed or of an unknown kind. */
+export function decodeFacts(text: string): Fact[] | undefined {
+  const facts = (text ? text.split(',') : []).map(decodeFact)
+  return facts.every((fact) => fact !== undefined) ? facts : undefined
+}
+
+function hashFact(fact: Fact): Fact {
+  const id = idOf(fact)
+  if (fact.isHashed) return fact
+  const subject = { namespace: digest(fact.namespace), name: digest(fact.name), isHashed: true }
+  return { ...fact, ...subject, id, state: hashState(fact.state, fact.name) }
+}
+
+function hashState(state: State, name: string): State {
+  switch (state.kind) {
+    case 'object':
+      return { kind: 'object', version: state.version, attributes: state.attributes && hashAttributes(state.attributes) }
+    case 'gone':
+      return { kind: 'gone', uid: digest(state.uid ?? ''), lastVersion: state.lastVersion }
+    case 'listing': {
+      const { version, selectorId, newest, count, page, items = [] } = state
+      const [item] = items.values()
+      if (name && item) return hashState(item, name)
+      return page ? { kind: 'changed', version } : { kind: 'listing', version, selectorId, newest, count }
+    }
+    case 'changed':
+      return state
+  }
+}
+
+function hashAttributes(attributes: Attributes): Attributes {
+  return Object.fromEntries(Object.entries(attributes).map((pair) => pair.map((text) => hashAttribute(String(text)))))
+}
+
+function fieldsOf({ state, id, namespace, name, precedes }: Fact): unknown[] {
+  const subject = [state.kind[0], id, namespace, name]
+  switch (state.kind) {
+    case 'object':
+      return [...subject, state.version, state.attributes && `_${Object.entries(state.attributes).flat().join('')}`]
+    case 'gone':
+      return [...subject, precedes, state.uid, state.lastVersion]
+    case 'changed':
+      return [...subject, precedes, state.version]
+    case 'listing':
+      return [...subject, state.version, state.selectorId, state.newest, state.count]
+  }
+}
+
+function decodeFact(text: string): Fact | undefined {
+  const [kind, id, namespace, name, first, ...rest] = text.split('.')
+  const state = decodeState(kind, Boolean(name), versionIn(first), rest)
+  if (!state) return undefined
+  const fact = createFact({ namespace, name, isHashed: true }, state, { isWrite: true })
+  return { ...fact, id: id || undefined, precedes: state.version ? undefined : versionIn(first) }
+}
+
+function decodeState(
+  kind: string | undefined,
+  isNamed: boolean,
+  version: string | undefined,
+  [first = '', second, third]: readonly string[],
+): State | undefined {
+  if (kind === 'c') return { kind: 'changed', version: versionIn(first) }
+  if (kind === 'g' && isNamed) return { kind: 'gone', uid: first || undefined, lastVersion: versionIn(second) }
+  if (kind === 'o' && isNamed && version) {
+    const pairs = [...first.slice(1).matchAll(PAIR)].map(([, key, value]) => [key!, value!] as const)
+    return { kind: 'object', version, attributes: first ? Object.fromEntries(pairs) : undefined }
+  }
+  if (kind !== 'l' || !version) return undefined
+  const count = third && /^\d+$/.test(third) ? Number(third) : undefined
+  return { kind: 'listing', version, selectorId: first, newest: versionIn(second), count }
+}
+
+function versionIn(field: string | undefined): string | undefined {
+  return isComparable(field) ? field : undefined
+}
