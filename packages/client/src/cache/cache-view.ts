@@ -1,7 +1,7 @@
 import type { ResourceClient } from '../api/resource-client.ts'
 import type { CallLimits } from '../lib/deadline.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
-import type { ConnectionState } from './connection.ts'
+import type { ConnectionState } from './watch-status.ts'
 import type { ViewSnapshot } from './snapshot.ts'
 import type { CachedListOptions, CachedReadOptions, ViewOptions } from './view-options.ts'
 

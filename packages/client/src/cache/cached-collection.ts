@@ -1,17 +1,20 @@
 import { Discovery } from '../api/discovery.ts'
 import type { ResourceClient } from '../api/resource-client.ts'
-import { type Clock, startTimer } from '../lib/clock.ts'
+import { type Clock, monotonicNow, startTimer } from '../lib/clock.ts'
 import { onAbort } from '../lib/signal.ts'
+import { copyJson } from '../protocol/json.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
 import { isComparable } from '../protocol/resource-version.ts'
-import { stateAtVersion } from '../session/observed-state.ts'
 import type { VersionTracker } from '../session/version-tracker.ts'
-import { isPermanent } from './connection.ts'
-import type { Goal } from './freshness.ts'
+import type { Goal } from './goal.ts'
+import { KEEP_LABELS } from './informer-options.ts'
 import { Informer, type InformerInternals, type InformerOptions, internalsOf } from './informer.ts'
-import { type Narrowing, keepingLabels } from './list-watch.ts'
+import type { FallbackReason, ReadTrace } from './read-monitor.ts'
 import { RewindError } from './reflector.ts'
-import type { ObjectRef, Store } from './store.ts'
+import type { ReadScope } from './server-reads.ts'
+import type { Store } from './store.ts'
+import { isFresh } from './verdict.ts'
+import { isPermanent } from './watch-status.ts'
 
 export interface ReadPolicy {
   readonly waitMs: number
@@ -21,7 +24,17 @@ export interface ReadPolicy {
 export interface ReadContext {
   readonly tracker: VersionTracker | undefined
   readonly signal: AbortSignal | undefined
+  readonly trace: ReadTrace
 }
+
+interface Read extends ReadContext {
+  readonly goal: Goal
+  /** The time spent waiting for the watch. */
+  waitedMs: number
+}
+
+const TIMED_OUT = new Error('The watch is behind')
+const WARN_AT_FALLBACKS = 10
 
 /** Discovery only explains a mistake, so a read does not wait long for it. */
 const DISCOVERY_LIMITS = { maxWaitMs: 0, timeoutMs: 1000 }
@@ -34,21 +47,26 @@ export class CachedCollection<T extends KubeObject> {
   readonly #internals: InformerInternals<T>
   readonly #policy: ReadPolicy
   readonly #clock: Clock
-  /** Aborting one sends a waiting read to the server. */
+  readonly #hasTransform: boolean
+  /** Aborting one makes a waiting read look at the state of the watch again. */
   readonly #waits = new Set<AbortController>()
-  /** The store's version when a read last timed out waiting for an event. */
-  #stalledAt: string | undefined
+  /** Consecutive fallbacks. */
+  #fallbacks = 0
+  #isCountingFallback = false
+  #hasWarned = false
   #isNamespaced: boolean | undefined
 
   /** @param onChange called after each batch of events, error and change of the connection state */
   constructor(resource: ResourceClient<T>, options: InformerOptions<T>, policy: ReadPolicy, onChange: () => void) {
-    const { transform } = options
-    this.informer = new Informer(resource, { ...options, ...(transform && { transform: keepingLabels(transform) }) })
+    this.informer = new Informer(resource, { ...options, ...{ [KEEP_LABELS]: true } })
     this.#internals = internalsOf(this.informer)
+    // Nobody sees this informer's events without subscribing.
+    this.#internals.freshness.observers = 0
+    this.#hasTransform = options.transform !== undefined
     this.#policy = policy
     this.#clock = resource.client.session.options.clock
     this.#internals.observers.add(() => {
-      if (!this.#isUsable()) this.#endWaits()
+      if (this.#obstacle()) for (const wait of this.#waits) wait.abort()
       onChange()
     })
   }
@@ -73,118 +91,153 @@ export class CachedCollection<T extends KubeObject> {
     return this.#isNamespaced ?? false
   }
 
-  get(ref: ObjectRef, { tracker, signal }: ReadContext): Promise<T | undefined> {
-    const { freshness, store } = this.#internals
-    const goal = freshness.readGoal(ref, tracker)
-    return this.#read(
-      goal,
-      signal,
-      () => store.byKey(ref.key),
-      () => freshness.server.get(ref, goal, signal),
-    )
-  }
-
-  /** @param select returns the store's candidates. The server's are those in `part` */
-  list(
-    part: Narrowing,
-    select: (store: Store<T>) => readonly T[],
-    { tracker, signal }: ReadContext,
-  ): Promise<readonly T[]> {
-    const { freshness, store } = this.#internals
-    const goal = freshness.readGoal(undefined, tracker)
-    return this.#read(
-      goal,
-      signal,
-      () => select(store),
-      () => freshness.server.list(part, goal, signal),
-    )
-  }
-
-  async #read<R>(
-    goal: Goal,
-    signal: AbortSignal | undefined,
-    fromStore: () => R,
-    fromServer: () => Promise<R>,
-  ): Promise<R> {
+  /** Until the returned function is called, each change counts as returned by the session. */
+  observe(): () => void {
     const { freshness } = this.#internals
-    let wait: Wait | undefined
-    this.hasBeenRead = true
-    try {
-      while (this.#isUsable()) {
-        if (freshness.tryFinish(goal)) {
-          this.#reportToSession(goal)
-          return fromStore()
-        }
-        if (this.#isStalled() && freshness.isDue(goal)) break
-        wait ??= this.#startWait(goal, signal)
-        // After a timeout, a failed lookup or a rewind, the server's response is the result, including its error.
-        if (!(await freshness.approach(goal, wait.signal).catch(() => false))) break
-      }
-    } finally {
-      wait?.end()
-    }
-    return this.#readFromServer(fromServer)
+    freshness.observers++
+    freshness.reportObserved()
+    return () => void freshness.observers--
   }
 
-  async #readFromServer<R>(fromServer: () => Promise<R>): Promise<R> {
+  async get(scope: ReadScope, context: ReadContext): Promise<T | undefined> {
+    const fromStore = (store: Store<T>): T[] => [store.find(scope) ?? []].flat() as T[]
+    return (await this.list(scope, fromStore, context))[0]
+  }
+
+  /** @param select returns the store's candidates. The server's are those in `scope` */
+  async list(scope: ReadScope, select: (store: Store<T>) => readonly T[], context: ReadContext): Promise<readonly T[]> {
+    const { freshness, repair } = this.#internals
+    const read = { ...context, goal: freshness.readGoal(scope, context.tracker), waitedMs: 0 }
+    this.hasBeenRead = true
     for (;;) {
       if (!this.informer.running) throw closedError()
-      try {
-        return await fromServer()
-      } catch (error) {
-        if (!(error instanceof RewindError)) throw error
+      let reason = this.#obstacle()
+      if (!reason) {
+        const verdict = freshness.judge(read.goal)
+        if (isFresh(verdict)) {
+          if (!repair.isStalled) this.#fallbacks = 0
+          freshness.reportRead(read.goal)
+          return select(this.store)
+        }
+        reason = await (verdict === 'due' ? this.#waitForWatch(read) : this.#decide(read))
       }
+      const objects = reason && this.informer.running ? await this.#readFromServer(read, reason) : undefined
+      if (objects) return objects
     }
   }
 
-  #reportToSession({ tracker, ref }: Goal): void {
-    const { feed, evidence } = this.#internals.freshness
-    if (tracker === feed.tracker) return
-    const stored = ref && this.store.byKey(ref.key)
-    feed.report(tracker, feed.address(ref), stateAtVersion(stored?.metadata?.resourceVersion ?? evidence.upperBound))
-  }
-
-  #isStalled(): boolean {
-    return this.#stalledAt === this.store.resourceVersion || this.informer.connection === 'reconnecting'
-  }
-
-  /** Whether the store is complete and followed, or about to be. */
-  #isUsable(): boolean {
+  /** Why the store cannot serve any read, unless it is complete and followed, or about to be. */
+  #obstacle(): FallbackReason | undefined {
     const { connection, freshness } = this.#internals
-    if (!this.informer.running || connection.isRefused) return false
-    if (!freshness.evidence.isLoaded) return connection.lastError === undefined
-    // Some aggregated APIs have versions that cannot be ordered.
-    return isComparable(this.store.resourceVersion) && !connection.isDownFor(this.#policy.maxDisconnectedMs)
+    if (!this.informer.running) return 'disconnected'
+    if (connection.isRefused) return 'refused'
+    if (!freshness.isLoaded) return connection.lastError === undefined ? undefined : 'loading'
+    if (!isComparable(this.store.resourceVersion)) return 'unversioned'
+    return connection.isDownFor(this.#policy.maxDisconnectedMs) ? 'disconnected' : undefined
   }
 
-  #startWait(goal: Goal, signal: AbortSignal | undefined): Wait {
-    const controller = new AbortController()
-    const abort = (): void => controller.abort()
-    const onTimeout = (): void => {
-      if (!this.#internals.freshness.isDue(goal)) return abort()
-      this.#stalledAt = this.store.resourceVersion
-      // Together, so that they share their requests.
-      this.#endWaits()
-    }
-    const cancelTimer = startTimer(this.#clock, onTimeout, this.#policy.waitMs)
-    const removeAbortListener = onAbort(signal, abort)
-    this.#waits.add(controller)
-    const end = (): void => {
-      cancelTimer()
+  /** Waits for a due event with the rest of the read's time. Returns a reason if the read must go to the server. */
+  async #waitForWatch(read: Read): Promise<FallbackReason | undefined> {
+    const { freshness, repair } = this.#internals
+    const { goal, signal } = read
+    const { waitMs } = this.#policy
+    if (this.informer.connection === 'reconnecting') return 'disconnected'
+    if (repair.isStalled) return 'stalled'
+    if (read.waitedMs < waitMs) {
+      const wait = new AbortController()
+      const cancelTimer = startTimer(this.#clock, () => wait.abort(TIMED_OUT), waitMs - read.waitedMs)
+      const removeAbortListener = onAbort(signal, () => wait.abort())
+      this.#waits.add(wait)
+      // The next round deals with a rewind or a broken watch.
+      await this.#timed(read, freshness.whileDue(goal, wait.signal)).catch(() => {})
+      this.#waits.delete(wait)
       removeAbortListener()
-      this.#waits.delete(controller)
+      cancelTimer()
+      signal?.throwIfAborted()
+      if (wait.signal.reason !== TIMED_OUT) return undefined
+      read.waitedMs = Math.max(read.waitedMs, waitMs)
     }
-    return { signal: controller.signal, end }
+    if (!freshness.isLoaded) return 'loading'
+    // A token may be forged, so only the session's own responses show that the watch is behind.
+    const trusted = goal.facts.filter((fact) => !fact.isHashed)
+    if (freshness.isDue(trusted, goal.scope)) repair.expectEvent(waitMs, read.waitedMs)
+    return 'timeout'
   }
 
-  #endWaits(): void {
-    for (const wait of this.#waits) wait.abort()
+  /** Settles what no event may confirm. Returns a reason if the server's response is to be the result. */
+  async #decide(read: Read): Promise<FallbackReason | undefined> {
+    const { freshness } = this.#internals
+    const { goal, signal, trace } = read
+    try {
+      const startedAt = monotonicNow(this.#clock)
+      const isDecided = await freshness.waitBriefly(goal, signal)
+      if (isDecided || monotonicNow(this.#clock) > startedAt) trace.recordWait(monotonicNow(this.#clock) - startedAt)
+      if (isDecided) return undefined
+      if (goal.scope.name && !freshness.isWorthListing(goal)) {
+        freshness.countGet(goal)
+        return 'lookup'
+      }
+      // After a lookup, the read would wait for a watch that is known to be behind.
+      if (!goal.scope.name && this.#isBehind()) return 'lookup'
+      trace.recordFallback('lookup')
+      await freshness.lookUp(goal, signal)
+      return undefined
+    } catch {
+      signal?.throwIfAborted()
+      // The read itself reports the server's error, if that lasts.
+      return 'lookup'
+    }
   }
-}
 
-interface Wait {
-  readonly signal: AbortSignal
-  end(): void
+  #isBehind(): boolean {
+    return this.#internals.repair.isStalled || this.informer.connection === 'reconnecting'
+  }
+
+  /** Returns `undefined` if the read must be judged again, because another request or a rewind came first. */
+  async #readFromServer({ goal, signal, trace }: Read, reason: FallbackReason): Promise<readonly T[] | undefined> {
+    const { freshness, listWatch, repair } = this.#internals
+    const needs = { sentAfter: goal.sentAfter, metadataOnly: listWatch.metadataOnly }
+    trace.recordFallback(reason)
+    const endFallback = this.#countFallback(reason)
+    try {
+      const result = await freshness.server.read(goal.scope, needs, signal)
+      if (!result) return undefined
+      freshness.feed.report(goal.tracker, result.fact, result.objects)
+      repair.onServerReached()
+      if (freshness.isDue([result.fact], goal.scope)) repair.expectEvent(this.#policy.waitMs, 0)
+      // A transform may change its argument, which other callers share.
+      return result.objects.map((object) => listWatch.prepare(this.#hasTransform ? copyJson(object) : object))
+    } catch (error) {
+      if (error instanceof RewindError) return undefined
+      throw error
+    } finally {
+      endFallback?.()
+    }
+  }
+
+  /** Warns once if fallbacks persist. Overlapping ones count as one, because a single delay causes many. */
+  #countFallback(reason: FallbackReason): (() => void) | undefined {
+    if (reason === 'lookup' || this.#isCountingFallback) return undefined
+    this.#isCountingFallback = true
+    if (++this.#fallbacks >= WARN_AT_FALLBACKS && !this.#hasWarned) {
+      this.#hasWarned = true
+      const { client, apiVersion, name } = this.informer.resource
+      client.session.options.warn(
+        `FreshRead: cached reads of ${name} (${apiVersion}) keep going to the server (reason: ${reason}); see cache.stats(), the cache's "fallback" event and the view's getSnapshot().error`,
+      )
+    }
+    return () => (this.#isCountingFallback = false)
+  }
+
+  async #timed(read: Read, wait: Promise<void>): Promise<void> {
+    const startedAt = monotonicNow(this.#clock)
+    try {
+      await wait
+    } finally {
+      read.waitedMs += monotonicNow(this.#clock) - startedAt
+      read.trace.recordWait(read.waitedMs)
+    }
+  }
 }
 
 export function closedError(): DOMException {

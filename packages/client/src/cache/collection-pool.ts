@@ -8,6 +8,8 @@ import { IdleTimer } from './watch-liveness.ts'
 /** One namespace of a view. Equal ids mean equal clients, resources and options. */
 export interface CollectionSpec<T extends KubeObject> {
   readonly id: string
+  /** Equal if only the identity of the functions in the options differs. Missing if there are none. */
+  readonly sourceId: string | undefined
   readonly resource: ResourceClient<T>
   readonly options: InformerOptions<T>
 }
@@ -21,6 +23,7 @@ export interface PooledCollection<T extends KubeObject> {
 }
 
 interface Entry<T extends KubeObject> extends PooledCollection<T> {
+  readonly sourceId: string | undefined
   users: number
   idleTimer?: IdleTimer | undefined
 }
@@ -32,11 +35,15 @@ interface PoolOptions extends ReadPolicy {
 /** Long enough for a component to mount again. A browser has few connections, so a UI must not hold them for longer. */
 const UNSUBSCRIBED_IDLE_MS = 1000
 
+/** This many informers that differ only in the identity of a function are a mistake. */
+const WARN_AT_COPIES = 5
+
 /** Starts each collection on first use, shares it, and stops it after it has been unused for `idleMs`. */
 export class CollectionPool {
   isClosed = false
   readonly #options: PoolOptions
   readonly #entries = new Map<string, unknown>()
+  #hasWarnedOfCopies = false
 
   constructor(options: PoolOptions) {
     this.#options = options
@@ -63,7 +70,9 @@ export class CollectionPool {
     return this.#entries.get(id) as Entry<T> | undefined
   }
 
-  #start<T extends KubeObject>({ id, resource, options }: CollectionSpec<T>): Entry<T> {
+  #start<T extends KubeObject>(spec: CollectionSpec<T>): Entry<T> {
+    const { id, sourceId, resource, options } = spec
+    this.#warnOfCopies(spec)
     const events: Entry<T>['events'] = new Emitter()
     const collection = new CachedCollection(resource, options, this.#options, () => events.emit('change'))
     const onIdle = (): void => {
@@ -82,10 +91,20 @@ export class CollectionPool {
       entry.idleTimer?.stop()
       entry.idleTimer = new IdleTimer(resource.client.session.options.clock, timeoutMs, onIdle)
     }
-    const entry: Entry<T> = { collection, events, release, users: 0 }
+    const entry: Entry<T> = { collection, events, release, sourceId, users: 0 }
     this.#entries.set(id, entry)
     collection.informer.start()
     return entry
+  }
+
+  #warnOfCopies<T extends KubeObject>({ sourceId, resource }: CollectionSpec<T>): void {
+    if (sourceId === undefined || this.#hasWarnedOfCopies) return
+    const copies = [...this.#entries.keys()].filter((id) => this.#entry(id)!.sourceId === sourceId)
+    if (copies.length + 1 < WARN_AT_COPIES) return
+    this.#hasWarnedOfCopies = true
+    resource.client.session.options.warn(
+      `FreshRead: each cache.of() for ${resource.name} opens another watch, because its "transform" or "indexes" is a new function each time; define the function once, or keep the view`,
+    )
   }
 
   #stop(id: string): void {

@@ -1,16 +1,24 @@
+// Decides when an informer's store is fresh enough, and asks the server about what its watch cannot decide.
+// docs/internals/freshness.md describes the flow, each rule and why it is safe.
 import type { ResourceClient, Selection } from '../api/resource-client.ts'
-import type { KubeObject } from '../protocol/kube-types.ts'
-import { UNKNOWN, nextSequence } from '../session/observations.ts'
-import { listedAddress, stateAtVersion, stateOfObject } from '../session/observed-state.ts'
+import { nextSequence } from '../lib/sequence.ts'
+import { copyJson } from '../protocol/json.ts'
+import type { KubeList, KubeObject } from '../protocol/kube-types.ts'
+import { isComparable, isOlder } from '../protocol/resource-version.ts'
+import { type Attributes, attributesOf, keepFields } from '../session/attributes.ts'
+import { CHANGED, type Fact, type ListingState, createFact, keyOf, versionOf } from '../session/facts.ts'
+import { objectState, stateOfAbsence, stateOfListing } from '../session/response-state.ts'
 import type { VersionTracker } from '../session/version-tracker.ts'
-import { type Access, Evidence, type Verdict } from './evidence.ts'
-import { type ListWatch, PAGE_SIZE } from './list-watch.ts'
-import { ObjectLookup } from './object-lookup.ts'
-import { MAX_REQUIREMENTS, type Requirement } from './requirements.ts'
-import { Selector } from './selector.ts'
-import { type Reader, ServerReads } from './server-reads.ts'
+import { type Goal, GoalJudge } from './goal.ts'
+import { Judge } from './judge.ts'
+import type { ListWatch } from './list-watch.ts'
+import { MissedObjects } from './missed-objects.ts'
+import { MAX_PENDING_OBJECTS } from './pending-facts.ts'
+import { selectedFields } from './selector.ts'
+import { type ReadScope, ServerReads } from './server-reads.ts'
 import { SessionFeed } from './session-feed.ts'
-import { type ObjectRef, type Store, type StoreEvent, objectRef } from './store.ts'
+import { type Store, type StoreEvent, subjectOf } from './store.ts'
+import { type Verdict, isFresh, worstOf } from './verdict.ts'
 import { Waiters } from './waiters.ts'
 
 interface FreshnessOptions<T extends KubeObject> {
@@ -18,188 +26,338 @@ interface FreshnessOptions<T extends KubeObject> {
   readonly selection: Selection
   readonly listWatch: ListWatch<T>
   readonly store: Store<T>
+  /** The parts of an object that the store keeps as the server sent them. */
+  readonly keeps: { readonly labels: boolean; readonly fields: boolean }
   onRewind(): void
-}
-
-/** What one read waits for. It is fixed when the read begins, so later writes do not delay it. */
-export interface Goal extends Access, Reader {
-  readonly requirements: readonly Requirement[]
-  /** The requirements that come from the informer's own session. They are the first of `requirements`. */
-  readonly own: readonly Requirement[]
 }
 
 /** How long to wait for an event that is likely but not certain, before asking the server. */
 const GRACE_MS = 100
-/** No event confirms a 404, so each read checks all of them again until the next checkpoint. */
+/** No event confirms a 404, so each wait checks all of them again until the next list. */
 const MAX_RECHECKED = 1000
+/** Up to this many objects are looked up one by one, however small the store is. */
+const FEW_LOOKUPS = 8
+const MAX_CONCURRENT_LOOKUPS = 32
+/** A list of this many objects takes about as long as a GET. */
+const SMALL_STORE = 500
 
 /** Waits until an informer's store reflects what a session knows. Cached reads, controllers and UIs all use it. */
 export class Freshness<T extends KubeObject> {
-  readonly feed: SessionFeed
-  readonly evidence: Evidence
+  readonly feed: SessionFeed<T>
   readonly server: ServerReads<T>
-  /** Notified whenever the store may have advanced, and rejected by {@link reset}. */
+  readonly missed: MissedObjects
+  /** Notified whenever the store may have advanced, and rejected when it stops or rewinds. */
   readonly waiters: Waiters
+  /** While callers receive the store's changes as they happen, each counts as returned by the session. */
+  observers = 1
+  readonly #options: FreshnessOptions<T>
   readonly #store: Store<T>
-  readonly #selection: Selection
-  readonly #selector: Selector
+  readonly #judge: Judge
+  readonly #goals: GoalJudge
+  /** Present while the collection is being loaded: the sequence number at which the store will be current. */
+  #loadingAt: number | undefined
+  /** The oldest and the newest lists of the whole collection that the store has not reached. */
+  #checkpoints: Fact[] = []
+  /** The last description of the store that the informer's own session has received. */
+  #reported: Fact | undefined
 
-  constructor({ resource, selection, listWatch, store, onRewind }: FreshnessOptions<T>) {
-    const selector = new Selector(resource.apiVersion, selection)
-    const isMet = (requirement: Requirement): boolean => this.evidence.judge(requirement) === 'met'
-    this.#store = store
-    this.#selection = selection
-    this.#selector = selector
-    this.waiters = new Waiters(resource.client.session.options.clock)
-    this.evidence = new Evidence(store, !selector.isEmpty)
-    this.feed = new SessionFeed({ resource, selector, store, isMet, onRewind })
-    this.server = new ServerReads({
-      listWatch,
-      lookup: new ObjectLookup(resource, selection, selector),
-      feed: this.feed,
+  constructor(options: FreshnessOptions<T>) {
+    const { resource, selection, listWatch, store, onRewind } = options
+    const judge = new Judge({
+      apiVersion: resource.apiVersion,
+      namespace: resource.namespace,
+      selectors: selection,
       store,
-      onCheckpoint: (checkpoint) => {
-        this.evidence.addCheckpoint(checkpoint)
-        this.onProgress()
-      },
+      describe: this.#describe,
+      siblings: () => this.feed.siblings().map((sibling) => sibling.judge),
+    })
+    const whole = { scope: judge.subject, isLasting: false }
+    const isMet = (fact: Fact): boolean => this.#goals.find(fact, whole).verdict === 'met'
+    this.#options = options
+    this.#store = store
+    this.#judge = judge
+    this.#goals = new GoalJudge(judge, () => this.feed.results)
+    this.waiters = new Waiters(resource.client.session.options.clock)
+    this.missed = new MissedObjects(store, (object) => listWatch.prepare(copyJson(object) as T))
+    this.feed = new SessionFeed({ resource, judge, waiters: this.waiters, missed: this.missed, isMet, onRewind })
+    this.server = new ServerReads({
+      resource,
+      selection,
+      judge,
+      onResult: (scope, fact) => this.#onResult(scope, fact),
     })
   }
 
+  get isLoaded(): boolean {
+    return this.#goals.currentAt > 0
+  }
+
+  start(): void {
+    keepFields(this.feed.address.resource, selectedFields(this.#options.selection))
+    this.feed.start()
+  }
+
+  stop(reason: Error): void {
+    this.feed.stop()
+    this.#reset(reason)
+  }
+
+  onRewind(reason: Error): void {
+    this.#reset(reason)
+    this.missed.reportAll()
+  }
+
+  onLoading(isMostRecent: boolean): void {
+    this.#loadingAt = isMostRecent ? nextSequence() : this.#goals.currentAt
+    this.#store.exclusions.dropBefore(this.#loadingAt)
+  }
+
+  /** Receives a list before the store does. */
+  onList({ metadata: { resourceVersion }, items }: KubeList<T>): void {
+    if (!isComparable(resourceVersion)) return
+    // Only another informer needs the attributes.
+    const describe = this.feed.siblings().length > 0 ? this.#describe : (): undefined => undefined
+    const listing = stateOfListing(resourceVersion, this.#options.selection, items, describe)
+    this.#judge.history.recordList(listing, this.isLoaded ? this.#store.resourceVersion : '')
+    this.reportObserved()
+  }
+
+  onLoaded(): void {
+    this.#goals.currentAt = this.#loadingAt ?? this.#goals.currentAt
+    this.#loadingAt = undefined
+  }
+
+  /** Receives each change before `transform` and the store do. */
+  onEvent({ type, object }: StoreEvent<T>): void {
+    const version = object.metadata?.resourceVersion
+    if (!isComparable(version) || this.#store.hasReached(version)) return
+    // A deleted object may only have stopped matching the selectors.
+    const state =
+      type === 'DELETED'
+        ? stateOfAbsence(version, this.#options.selection)
+        : objectState(object, attributesOf(object, this.feed.address.resource))
+    this.#judge.history.recordEvent(createFact(subjectOf(object), state), version)
+    this.reportObserved()
+  }
+
+  onProgress(): void {
+    const siblings = this.feed.siblings()
+    this.feed.progressAt = nextSequence()
+    this.#passCheckpoints()
+    this.feed.results.releasePassed()
+    this.#judge.history.trim((version) =>
+      siblings.every(({ judge }) => judge.history.latest && judge.store.hasReached(version)),
+    )
+    if (this.isLoaded) this.missed.check()
+    // A token's read of this view makes a read of another wait for both.
+    for (const { waiters } of [this, ...siblings]) waiters.notify()
+  }
+
+  /** The storage's version. The session compares it with the store's, and emits `rewind` if it is older. */
+  currentVersion(signal: AbortSignal): Promise<string | undefined> {
+    // The session may have been cleared since it saw the store's version.
+    const { tracker, address } = this.feed
+    if (isComparable(this.#store.resourceVersion)) tracker.recordPosition(address, this.#store.resourceVersion)
+    return this.#options.listWatch.currentVersion(signal)
+  }
+
+  /** The goal of a cached read: everything that the informer's session and `tracker` know. */
+  readGoal(scope: ReadScope, tracker: VersionTracker = this.feed.tracker): Goal {
+    const facts = this.feed.pending.select(scope)
+    const { address } = this.feed
+    let sentAfter = this.feed.tracker.lastFactAt(address)
+    if (tracker !== this.feed.tracker) {
+      for (const fact of tracker.scopes.factsAbout({ ...address, ...scope })) facts.push(fact)
+      sentAfter = Math.max(sentAfter, tracker.lastFactAt(address))
+    }
+    sentAfter = facts.reduce((latest, fact) => Math.max(latest, fact.sequence), sentAfter)
+    return { scope, facts, tracker, isLasting: false, sentAfter }
+  }
+
+  /** The goal of `waitForSession()`. It omits lists and watches, which a reconciler may run without writing. */
+  sessionGoal(): Goal {
+    const isIncluded = ({ state, name, isWrite }: Fact): boolean =>
+      Boolean(isWrite || (name && (state.kind === 'object' ? state.attributes : state.version === undefined)))
+    const { pending, newestSelected } = this.feed
+    const facts = pending.select(this.#judge.subject).filter(isIncluded)
+    return this.#lastingGoal(newestSelected ? [...facts, newestSelected] : facts)
+  }
+
+  /** The goal of reflecting the server's current state, whoever wrote it. */
+  serverGoal(): Goal {
+    return this.#lastingGoal([createFact({}, CHANGED)])
+  }
+
+  /** Lists the metadata, so that the store can reach a version that no event carries. */
+  async compareWithServer(version: string): Promise<void> {
+    if (this.#checkpoints.some(({ state }) => !isOlder(state.version, version))) return
+    await this.lookUp(this.serverGoal(), undefined)
+  }
+
+  /** If the result is fresh and the goal is not lasting, the store must be read synchronously. */
+  judge(goal: Goal): Verdict {
+    if (!this.isLoaded || (!goal.isLasting && this.#store.exclusions.isHiding(goal.scope))) return 'due'
+    let verdict: Verdict = 'met'
+    // The latest fact is usually the last to be met.
+    for (let index = goal.facts.length - 1; index >= 0 && verdict !== 'due'; index--) {
+      verdict = worstOf(verdict, this.#goals.find(goal.facts[index]!, goal).verdict)
+    }
+    return verdict
+  }
+
+  /** Whether the watch is certain to deliver an event for one of these facts. */
+  isDue(facts: readonly Fact[], scope: ReadScope): boolean {
+    return this.isLoaded && facts.some((fact) => this.#judge.judge(fact, scope) === 'due')
+  }
+
+  /** @param onSlow called at growing intervals while an event is overdue */
+  whileDue(goal: Goal, signal: AbortSignal | undefined, onSlow?: (waitedMs: number) => void): Promise<void> {
+    // The first load is slow for other reasons, and the wait for an event starts after it.
+    if (!this.isLoaded) return this.waiters.until(() => this.isLoaded, signal)
+    return this.waiters.until(() => this.judge(goal) !== 'due', signal, onSlow)
+  }
+
+  /** Gives the watch a moment if it is likely to decide the goal. Returns whether it did. */
+  async waitBriefly(goal: Goal, signal: AbortSignal | undefined): Promise<boolean> {
+    const isLikely = (fact: Fact): boolean =>
+      Boolean(fact.isWrite && (versionOf(fact) ?? fact.state.kind === 'gone')) &&
+      !this.#goals.find(fact, goal).needsVersion
+    const isDecided = (): boolean => this.judge(goal) !== 'undecided'
+    if (this.#undecided(goal).every(isLikely)) await this.waiters.untilTimeout(isDecided, GRACE_MS, signal)
+    return isDecided()
+  }
+
+  /** For a `get`: whether to list the whole collection, because GETs for the same fact have already cost as much. */
+  isWorthListing(goal: Goal): boolean {
+    const sightings = this.#undecided(goal).flatMap((fact) => (fact.name ? [] : this.feed.results.sighting(fact)))
+    if (sightings.length === 0) return false
+    if (sightings.some(({ gets }) => gets >= Math.max(FEW_LOOKUPS, this.#store.size))) return true
+    const needs = { sentAfter: Math.max(...sightings.map(({ seenAt }) => seenAt)), metadataOnly: true }
+    return this.#store.size <= SMALL_STORE && this.server.canJoin(this.#judge.subject, needs)
+  }
+
+  countGet(goal: Goal): void {
+    for (const fact of this.#undecided(goal)) this.feed.results.sighting(fact).gets++
+  }
+
+  /** Reads the metadata that the goal's undecided facts need. The watch alone then decides them. */
+  async lookUp(goal: Goal, signal: AbortSignal | undefined): Promise<void> {
+    const undecided = this.#undecided(goal)
+    const sentAfter = undecided.reduce((latest, fact) => Math.max(latest, this.feed.results.sighting(fact).seenAt), 0)
+    const needs = { sentAfter, metadataOnly: true }
+    const objects = new Map<string, { scope: ReadScope; needsVersion: boolean }>()
+    let needsList = Boolean(goal.scope.name && goal.scope.name !== this.#judge.subject.name)
+    for (const fact of undecided) {
+      const scope = fact.name ? this.#goals.objectOf(fact, goal.scope) : undefined
+      if (scope) objects.set(keyOf(scope), { scope, needsVersion: !!this.#goals.find(fact, goal).needsVersion })
+      else needsList = true
+    }
+    needsList ||= objects.size > FEW_LOOKUPS && objects.size >= this.#store.size
+    const listScope = goal.scope.name ? this.#judge.subject : goal.scope
+    const requests = needsList
+      ? [this.server.read(listScope, { ...needs, needsVersion: Boolean(listScope.name) }, signal)]
+      : [...objects.values()]
+          .slice(0, MAX_CONCURRENT_LOOKUPS)
+          .map(({ scope, needsVersion }) => this.server.read(scope, { ...needs, needsVersion }, signal))
+    const finished = Promise.all(requests).then(() => {})
+    await this.waiters.untilSettled(() => isFresh(this.judge(goal)), finished, signal)
+  }
+
+  /** After a lasting goal is reached: keeps late events from undoing it. */
+  makeLasting(goal: Goal): void {
+    const { exclusions } = this.#store
+    const hadRoom = exclusions.size < MAX_PENDING_OBJECTS
+    let rechecked = 0
+    for (const fact of goal.facts) {
+      const { verdict, basis } = this.#goals.find(fact, goal)
+      if (verdict === 'met-for-now' && !this.#goals.exclude(fact, basis)) rechecked++
+    }
+    if (exclusions.size >= MAX_PENDING_OBJECTS) exclusions.dropPassed(this.#store.resourceVersion)
+    // The list that this requires will clear both.
+    if (rechecked > MAX_RECHECKED || (hadRoom && exclusions.size >= MAX_PENDING_OBJECTS)) {
+      this.feed.pending.add(createFact({}, CHANGED, { isWrite: true }))
+    }
+  }
+
+  /** Records in the reader's session what a read of the store is about to return. */
+  reportRead(goal: Goal): void {
+    const { scope, tracker, facts } = goal
+    for (const fact of facts) {
+      const { verdict, basis } = this.#goals.find(fact, goal)
+      // The store's own version does not show that it has been compared with this result.
+      if (basis !== fact && verdict === 'met-for-now') this.feed.report(tracker, basis)
+    }
+    const { latest } = this.#judge.history
+    const isOwn = tracker === this.feed.tracker
+    if (!latest || (isOwn && latest === this.#reported)) return
+    if (!scope.name) {
+      if (isOwn) this.#reported = latest
+      return this.feed.report(tracker, latest)
+    }
+    const stored = this.#store.find(scope)
+    const state = stored
+      ? objectState(stored, this.#describe(stored))
+      : stateOfAbsence(latest.state.version!, this.#options.selection)
+    this.feed.report(tracker, createFact(scope, state))
+  }
+
+  /** Reports the store's contents to the informer's own session, if a caller can see them without a read. */
+  reportObserved(): void {
+    const { latest } = this.#judge.history
+    if (this.observers === 0 || !latest || latest === this.#reported) return
+    this.#reported = latest
+    this.feed.report(this.feed.tracker, latest)
+  }
+
+  #undecided(goal: Goal): Fact[] {
+    return goal.facts.filter((fact) => this.#goals.find(fact, goal).verdict === 'undecided')
+  }
+
+  #lastingGoal(facts: readonly Fact[]): Goal {
+    return { scope: this.#judge.subject, facts, tracker: this.feed.tracker, isLasting: true, sentAfter: 0 }
+  }
+
+  #onResult(scope: ReadScope, fact: Fact): void {
+    const { subject } = this.#judge
+    this.feed.results.add(scope, fact)
+    const isWhole = keyOf(scope) === keyOf(subject) && !scope.labelSelector && fact.state.kind === 'listing'
+    // Keeping the oldest prevents starvation under lag.
+    if (isWhole) this.#checkpoints = [...this.#checkpoints.slice(0, 1), fact]
+    this.#passCheckpoints()
+    if (this.isLoaded) this.missed.check()
+    this.waiters.notify()
+  }
+
+  /** Moves the store to each list that it agrees with. No event may ever carry the list's own version. */
+  #passCheckpoints(): void {
+    // The result of a load in flight could be older than a checkpoint.
+    if (!this.isLoaded || this.#loadingAt !== undefined || this.#checkpoints.length === 0) return
+    for (const checkpoint of this.#checkpoints) {
+      const listing = checkpoint.state as ListingState
+      if (this.#store.exclusions.isHiding() || !isFresh(this.#judge.judge(checkpoint, this.#judge.subject))) continue
+      if (!this.#store.hasReached(listing.version)) {
+        this.#judge.history.recordList(listing, this.#store.resourceVersion)
+        this.#store.skipTo(listing.version)
+      }
+      this.#store.exclusions.dropBefore(checkpoint.sentAt!)
+      this.#goals.currentAt = Math.max(this.#goals.currentAt, checkpoint.sentAt!)
+    }
+    this.#checkpoints = this.#checkpoints.filter(({ sentAt }) => sentAt! > this.#goals.currentAt)
+  }
+
   /** Ends all waits and requests. Nothing is fresh until the collection has been loaded again. */
-  reset(reason: Error): void {
-    this.evidence.reset()
+  #reset(reason: Error): void {
+    this.#goals.currentAt = 0
+    this.#checkpoints = []
+    this.#judge.reset()
     this.feed.reset()
     this.server.abortAll(reason)
     this.waiters.rejectAll(reason)
   }
 
-  onLoaded(): void {
-    const subject = listedAddress(this.feed.address(), this.#selection.fieldSelector)
-    this.evidence.endLoad()
-    this.feed.announce(subject, stateAtVersion(this.#store.resourceVersion), 'read')
+  readonly #describe = (stored: KubeObject): Attributes | undefined => {
+    const { labels, fields } = this.#options.keeps
+    if (fields) return attributesOf(stored, this.feed.address.resource)
+    return labels ? { ...stored.metadata?.labels } : undefined
   }
-
-  /** Receives each change before `transform` does. */
-  onEvent({ type, object }: StoreEvent<T>): void {
-    const { name = '', namespace, uid, resourceVersion: version = '' } = object.metadata ?? {}
-    // With a selector, a deleted object may only have stopped matching, and the event has its previous labels.
-    const removal = { kind: this.#selector.isEmpty ? 'gone' : 'version', uid, version } as const
-    const state = type === 'DELETED' ? removal : stateOfObject(object)
-    this.feed.announce(this.feed.address(objectRef(name, namespace)), state, 'read', object)
-  }
-
-  onProgress(): void {
-    this.evidence.passCheckpoints()
-    this.waiters.notify()
-  }
-
-  /** The goal of a cached read: everything that the informer's session and `tracker` know. */
-  readGoal(ref: ObjectRef | undefined, tracker: VersionTracker = this.feed.tracker): Goal {
-    const own = this.feed.requirementsOf().unmet(ref)
-    const others = tracker === this.feed.tracker ? [] : this.feed.requirementsOf(tracker).unmet(ref)
-    return { ref, tracker, own, requirements: [...own, ...others], sentAfter: this.feed.lastSequence }
-  }
-
-  /** The goal of `waitForSession()`. It omits lists, or a reconciler's every live list would cost a second one. */
-  sessionGoal(): Goal {
-    const isIncluded = ({ origin, ref, state }: Requirement): boolean =>
-      origin === 'write' || (ref !== undefined && (state.kind !== 'version' || state.isSelected !== undefined))
-    return this.#lastingGoal(this.feed.requirementsOf().unmet().filter(isIncluded))
-  }
-
-  /** The goal of reflecting the server's current state, whoever wrote it. */
-  serverGoal(): Goal {
-    return this.#lastingGoal([{ ref: undefined, state: UNKNOWN, origin: 'lookup', sequence: nextSequence() }])
-  }
-
-  /** Lists the metadata, so that the store can reach a version that no event carries. */
-  async compareWithServer(version: string): Promise<void> {
-    const requirement = {
-      ref: undefined,
-      state: stateAtVersion(version),
-      origin: 'lookup',
-      sequence: nextSequence(),
-    } as const
-    if (this.evidence.judge(requirement) === 'undecided') await this.server.decide([requirement], this.feed.tracker)
-  }
-
-  /** Whether the goal is waiting for the watch, rather than for a request. */
-  isDue(goal: Goal): boolean {
-    return !this.evidence.isLoaded || this.#has('due', goal)
-  }
-
-  /** Returns whether the store may be read now. Unless the goal is lasting, it must be read synchronously. */
-  tryFinish(goal: Goal): boolean {
-    const provisional = this.#provisionalRequirements(goal)
-    if (!provisional) return false
-    const { exclusions } = this.#store
-    const hadRoom = exclusions.size < MAX_REQUIREMENTS
-    let rechecked = 0
-    for (const requirement of provisional) if (!this.evidence.exclude(requirement)) rechecked++
-    // The checkpoint that this requires will clear both.
-    if (rechecked > MAX_RECHECKED || (hadRoom && exclusions.size >= MAX_REQUIREMENTS)) {
-      this.feed.requirementsOf().add({ ref: undefined, state: UNKNOWN, origin: 'write', sequence: nextSequence() })
-    }
-    return true
-  }
-
-  /**
-   * Waits for the watch, and asks the server about what the watch cannot decide. Call {@link tryFinish} afterwards.
-   *
-   * @param onSlow called at growing intervals while an event is overdue
-   * @returns false if the goal is one object that would need a request, which the caller can use as its result
-   */
-  async approach(goal: Goal, signal: AbortSignal | undefined, onSlow?: (waitedMs: number) => void): Promise<boolean> {
-    if (!this.evidence.isLoaded) await this.waiters.until(() => this.evidence.isLoaded, signal)
-    else if (this.isDue(goal)) await this.waiters.until(() => !this.isDue(goal), signal, onSlow)
-    else return this.#decide(goal, signal)
-    return true
-  }
-
-  async #decide(goal: Goal, signal: AbortSignal | undefined): Promise<boolean> {
-    const findUndecided = (): Requirement[] =>
-      goal.requirements.filter((requirement) => this.evidence.judge(requirement, goal) === 'undecided')
-    const isDecided = (): boolean => !this.#has('undecided', goal)
-    if (findUndecided().every(isLikelyDelivered)) await this.waiters.untilTimeout(isDecided, GRACE_MS, signal)
-    const undecided = findUndecided()
-    if (undecided.length === 0) return true
-    // For a `get`, a list pays off once the GETs that it would have saved are as many as its pages.
-    if (goal.ref && !countGet(undecided, goal).some((getCount) => getCount * PAGE_SIZE >= this.#store.size))
-      return false
-    await this.waiters.untilSettled(isDecided, this.server.decide(undecided, goal.tracker), signal)
-    return true
-  }
-
-  #lastingGoal(own: readonly Requirement[]): Goal {
-    return { isLasting: true, tracker: this.feed.tracker, own, requirements: own, sentAfter: this.feed.lastSequence }
-  }
-
-  /** The goal's own requirements that are met only for now, or `undefined` if the goal is not reached. */
-  #provisionalRequirements(goal: Goal): Requirement[] | undefined {
-    if (!this.evidence.isLoaded) return undefined
-    const provisional: Requirement[] = []
-    for (let index = goal.requirements.length - 1; index >= 0; index--) {
-      const requirement = goal.requirements[index]!
-      const verdict = this.evidence.judge(requirement, goal)
-      if (verdict === 'due' || verdict === 'undecided') return undefined
-      if (verdict === 'met-for-now' && index < goal.own.length) provisional.push(requirement)
-    }
-    return provisional.toReversed()
-  }
-
-  /** Searches from the end, because the latest requirement is usually the last to be met. */
-  #has(verdict: Verdict, goal: Goal): boolean {
-    return goal.requirements.findLastIndex((requirement) => this.evidence.judge(requirement, goal) === verdict) !== -1
-  }
-}
-
-/** Charges one GET to each requirement that a list would settle for later reads, and returns their totals. */
-function countGet(undecided: readonly Requirement[], { own }: Goal): number[] {
-  // A token without a version is new on each import.
-  const lasting = undecided.filter((each) => !each.ref && (each.state.kind === 'version' || own.includes(each)))
-  return lasting.map((requirement) => (requirement.getCount = (requirement.getCount ?? 0) + 1))
-}
-
-function isLikelyDelivered({ origin, state, isLookedUp }: Requirement): boolean {
-  return origin === 'write' && state.kind !== 'unknown' && !isLookedUp
 }

@@ -28,6 +28,9 @@ export interface InformerOptions<T> extends Selection {
   readonly signal?: AbortSignal
 }
 
+/** An internal option of views: a transform cannot remove the labels. */
+export const KEEP_LABELS: unique symbol = Symbol('keepLabels')
+
 export const COLLECTION_RULES: Rules<Omit<InformerOptions<KubeObject>, 'signal'>> = {
   labelSelector: ofType('string'),
   fieldSelector: ofType('string'),

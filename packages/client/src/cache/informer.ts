@@ -4,16 +4,20 @@ import { type Clock, startTimer } from '../lib/clock.ts'
 import { type CallLimits, withDeadline } from '../lib/deadline.ts'
 import { Emitter } from '../lib/emitter.ts'
 import { isBrowserFetch, messageOf } from '../lib/platform.ts'
+import { sharedState } from '../lib/shared-state.ts'
 import { describeValue, validateOptions } from '../lib/validate.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
 import { isComparable } from '../protocol/resource-version.ts'
-import { Connection, type ConnectionState, isPermanent } from './connection.ts'
-import { Freshness, type Goal } from './freshness.ts'
-import { INFORMER_RULES, type InformerOptions, checkResource } from './informer-options.ts'
+import { Freshness } from './freshness.ts'
+import type { Goal } from './goal.ts'
+import { INFORMER_RULES, KEEP_LABELS, type InformerOptions, checkResource } from './informer-options.ts'
 import { ListWatch } from './list-watch.ts'
 import { Reflector } from './reflector.ts'
 import { type ReadonlyStore, Store } from './store.ts'
+import { isFresh } from './verdict.ts'
 import { Waiters } from './waiters.ts'
+import { WatchRepair } from './watch-repair.ts'
+import { type ConnectionState, WatchStatus, isPermanent } from './watch-status.ts'
 
 export type { InformerOptions }
 
@@ -36,15 +40,29 @@ export interface InformerEvents<T> {
 export interface InformerInternals<T extends KubeObject> {
   readonly store: Store<T>
   readonly freshness: Freshness<T>
-  readonly connection: Connection
+  readonly listWatch: ListWatch<T>
+  readonly connection: WatchStatus
+  readonly repair: WatchRepair
   /** Called after each batch of events, error and change of the connection state. */
   readonly observers: Set<() => void>
 }
 
-const internals = new WeakMap<object, unknown>()
+function internals(): WeakMap<object, unknown> {
+  return sharedState('informers', () => new WeakMap<object, unknown>())
+}
 
 export function internalsOf<T extends KubeObject>(informer: Informer<T>): InformerInternals<T> {
-  return internals.get(informer) as InformerInternals<T>
+  return internals().get(informer) as InformerInternals<T>
+}
+
+/** Reports each object that the session saw, and that disappeared without entering the store. Returns a disposer. */
+export function onMissed<T extends KubeObject>(
+  informer: Informer<T>,
+  listener: (object: KubeObject) => void,
+): () => void {
+  const listeners = (internals().get(informer) as InformerInternals<T> | undefined)?.freshness.missed.listeners
+  listeners?.add(listener)
+  return () => void listeners?.delete(listener)
 }
 
 const WARN_AFTER_FAILURES = 3
@@ -74,7 +92,8 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
   readonly #store: Store<T>
   readonly #listWatch: ListWatch<T>
   readonly #freshness: Freshness<T>
-  readonly #connection: Connection
+  readonly #connection: WatchStatus
+  readonly #repair: WatchRepair
   readonly #observers = new Set<() => void>()
   readonly #syncWaiters: Waiters
   /** Present while running. */
@@ -103,9 +122,11 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
       onUpdate: (object, before) => this.emit('update', object, before),
       onDelete: (object) => this.emit('delete', object),
     })
+    const keepsLabels = !transform || KEEP_LABELS in Object(options)
     this.#listWatch = new ListWatch(resource, {
       selection: this.selection,
       metadataOnly,
+      keepsLabels,
       ...(transform && { transform }),
       onChange: (event) => this.#freshness.onEvent(event),
     })
@@ -114,9 +135,11 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
       selection: this.selection,
       listWatch: this.#listWatch,
       store: this.#store,
+      keeps: { labels: keepsLabels, fields: !transform && !metadataOnly },
       onRewind: () => this.#reflector?.rewind(),
     })
-    this.#connection = new Connection(this.#clock, {
+    this.#repair = new WatchRepair(this.#clock, this.#store, () => this.#reflector)
+    this.#connection = new WatchStatus(this.#clock, {
       onChange: (state) => {
         this.emit('connection', state)
         this.#notifyObservers()
@@ -124,10 +147,12 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
       onNetworkChange: () => this.#reflector?.reconnect(),
     })
     this.#syncWaiters = new Waiters(this.#clock)
-    internals.set(this, {
+    internals().set(this, {
       store: this.#store,
       freshness: this.#freshness,
+      listWatch: this.#listWatch,
       connection: this.#connection,
+      repair: this.#repair,
       observers: this.#observers,
     } satisfies InformerInternals<T>)
     if (options.signal?.aborted) this.stop()
@@ -177,7 +202,7 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
     this.#synced = false
     this.#stopReason = undefined
     signal?.addEventListener('abort', this.#onAbort)
-    this.#freshness.feed.start()
+    this.#freshness.start()
     this.#scheduleResync()
     this.#reflector = this.#createReflector()
     this.#connection.start()
@@ -191,11 +216,11 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
     this.#reflector?.stop()
     this.#reflector = undefined
     this.#options.signal?.removeEventListener('abort', this.#onAbort)
-    this.#freshness.feed.stop()
+    this.#repair.stop()
     this.#cancelResync?.()
     this.#stopReason = new DOMException(`The Informer of ${this.resource.name} is stopped`, 'AbortError')
     this.#syncWaiters.rejectAll(this.#stopReason)
-    this.#freshness.reset(this.#stopReason)
+    this.#freshness.stop(this.#stopReason)
     this.#connection.stop()
   }
 
@@ -255,10 +280,13 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
 
   async #reach(goal: Goal, signal: AbortSignal | undefined): Promise<void> {
     signal?.throwIfAborted()
-    while (!this.#freshness.tryFinish(goal)) {
+    const freshness = this.#freshness
+    for (let verdict = freshness.judge(goal); !isFresh(verdict); verdict = freshness.judge(goal)) {
       if (this.#stopReason) throw this.#stopReason
-      await this.#freshness.approach(goal, signal, (waitedMs) => this.#reflector?.reloadIfStalled(waitedMs))
+      if (verdict === 'due') await freshness.whileDue(goal, signal, (ms) => this.#reflector?.reloadIfStalled(ms))
+      else if (!(await freshness.waitBriefly(goal, signal))) await freshness.lookUp(goal, signal)
     }
+    freshness.makeLasting(goal)
   }
 
   #wait(goal: string, limits: CallLimits, wait: (signal: AbortSignal | undefined) => Promise<void>): Promise<void> {
@@ -289,7 +317,9 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
       clock: this.#clock,
       random: this.resource.client.session.options.random,
       onConnect: () => this.emit('connect'),
-      onLoading: (isMostRecent) => this.#freshness.evidence.beginLoad(isMostRecent),
+      onLoading: (isMostRecent) => this.#freshness.onLoading(isMostRecent),
+      onList: (list) => this.#freshness.onList(list),
+      currentVersion: (signal) => this.#freshness.currentVersion(signal),
       onLoaded: () => this.#freshness.onLoaded(),
       onOpen: () => this.#connection.recordOpen(),
       onClose: (isRoutine) => this.#connection.recordClose(isRoutine),
@@ -301,6 +331,7 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
       },
       onProgress: () => {
         this.#freshness.onProgress()
+        this.#repair.onProgress()
         this.#notifyObservers()
       },
       onError: (error, failures) => {
@@ -308,7 +339,7 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
         if (!this.emit('error', error)) this.#warn(error, failures)
         this.#notifyObservers()
       },
-      onRewind: (reason) => this.#freshness.reset(reason),
+      onRewind: (reason) => this.#freshness.onRewind(reason),
     })
   }
 

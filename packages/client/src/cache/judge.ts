@@ -146,7 +146,8 @@ export class Judge {
     for (const [key, object] of this.store.entries()) {
       if (state.items!.has(key)) continue
       const subject = subjectOf(object)
-      if (overlaps(subject, listed) && overlaps(subject, scope)) verdict = worstOf(verdict, this.#judgeUnlisted(object, state))
+      if (overlaps(subject, listed) && overlaps(subject, scope))
+        verdict = worstOf(verdict, this.#judgeUnlisted(object, state))
       if (verdict === 'due') return verdict
     }
     return verdict
@@ -224,7 +225,8 @@ export class Judge {
 
   #scans(): { listings: WeakMap<ListingState, Verdict>; histories: WeakMap<object, string> } {
     const { revision } = this.store
-    if (this.#scanned.revision !== revision) this.#scanned = { revision, listings: new WeakMap(), histories: new WeakMap() }
+    if (this.#scanned.revision !== revision)
+      this.#scanned = { revision, listings: new WeakMap(), histories: new WeakMap() }
     return this.#scanned
   }
 
@@ -236,7 +238,10 @@ export class Judge {
         state.selectorId === this.selectorId
           ? this.selector
           : selectors && Selector.parse(this.#options.apiVersion, selectors)
-      difference = { ours: listed ? this.selector.without(listed) : this.selector, theirs: listed?.without(this.selector) }
+      difference = {
+        ours: listed ? this.selector.without(listed) : this.selector,
+        theirs: listed?.without(this.selector),
+      }
       this.#differences.set(state, difference)
     }
     return difference

@@ -1,10 +1,12 @@
 import type { ResourceClient } from '../api/resource-client.ts'
+import { Emitter } from '../lib/emitter.ts'
 import { type Rules, duration, validateOptions } from '../lib/validate.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
 import type { CacheView } from './cache-view.ts'
 import { CollectionPool } from './collection-pool.ts'
 import { checkResource } from './informer-options.ts'
 import { PooledView } from './pooled-view.ts'
+import { type KubeCacheEvents, type KubeCacheStats, ReadMonitor } from './read-monitor.ts'
 import { VIEW_RULES, type ViewOptions } from './view-options.ts'
 
 /** Options of a {@link KubeCache}. */
@@ -34,8 +36,8 @@ const RULES: Rules<KubeCacheOptions> = { waitMs: duration, maxDisconnectedMs: du
  * Reads Kubernetes objects from memory without missing your own writes. A read waits briefly if the watch is behind the
  * session, and then goes to the server.
  *
- * Each informer tracks 10,000 objects whose changes its watch has not delivered yet, or 1,000 names that returned 404.
- * Beyond either limit, it lists the collection's metadata once instead.
+ * Each informer tracks 10,000 objects and 1,000 lists that its watch has not passed yet. Beyond either limit, it may list
+ * the collection's metadata once instead.
  *
  * @example
  * ```ts
@@ -47,11 +49,13 @@ const RULES: Rules<KubeCacheOptions> = { waitMs: duration, maxDisconnectedMs: du
  * await cache.close()
  * ```
  */
-export class KubeCache {
+export class KubeCache extends Emitter<KubeCacheEvents> {
   readonly #pool: CollectionPool
+  readonly #monitor = new ReadMonitor(this)
 
   /** @throws TypeError for an unknown or invalid option */
   constructor(options?: KubeCacheOptions) {
+    super()
     this.#pool = new CollectionPool({ ...DEFAULTS, ...validateOptions('KubeCache', options, RULES) })
   }
 
@@ -63,7 +67,17 @@ export class KubeCache {
    */
   of<T extends KubeObject>(resource: ResourceClient<T>, options?: ViewOptions<T>): CacheView<T> {
     checkResource('KubeCache.of', resource)
-    return new PooledView(this.#pool, resource, validateOptions<ViewOptions<T>>('KubeCache.of', options, VIEW_RULES))
+    return new PooledView(
+      this.#pool,
+      this.#monitor,
+      resource,
+      validateOptions<ViewOptions<T>>('KubeCache.of', options, VIEW_RULES),
+    )
+  }
+
+  /** Counts the reads since the cache was created, each under one outcome. */
+  stats(): KubeCacheStats {
+    return { ...this.#monitor.stats }
   }
 
   /** Closes every watch, so that the process can exit. Unfinished and later reads reject. Idempotent. */

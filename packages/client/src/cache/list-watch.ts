@@ -1,11 +1,12 @@
-import { isGone, watchError } from '../api/kube-error.ts'
+import { KubeError, isGone, watchError } from '../api/kube-error.ts'
 import { collectPages } from '../api/pager.ts'
 import type { ListOptions, ResourceClient, Selection } from '../api/resource-client.ts'
 import type { KubeList, KubeObject, ObjectMeta, WatchEvent } from '../protocol/kube-types.ts'
+import { isVersionTooLarge } from '../retry/classify.ts'
 import type { StoreEvent } from './store.ts'
 
 /** client-go's page size. */
-export const PAGE_SIZE = 500
+const PAGE_SIZE = 500
 /** Per page. kube-apiserver ends a request after a minute, and the session may have waited before sending it. */
 export const REQUEST_TIMEOUT_MS = 120_000
 
@@ -14,19 +15,16 @@ const EVENT_TYPES: ReadonlySet<string> = new Set(['ADDED', 'MODIFIED', 'DELETED'
 type MetadataFields = readonly (keyof ObjectMeta)[]
 
 const IDENTITY_FIELDS: MetadataFields = ['name', 'namespace', 'uid', 'resourceVersion']
+const VIEW_FIELDS: MetadataFields = [...IDENTITY_FIELDS, 'labels']
 
 interface ListWatchOptions<T> {
   readonly selection: Selection
   readonly metadataOnly: boolean
   transform?(object: T): T | void
+  /** Protects the labels from the transform, so that selectors can be applied in memory. */
+  readonly keepsLabels: boolean
   /** Receives each change after the initial objects, as the server sent it. */
   onChange(event: StoreEvent<T>): void
-}
-
-/** A part of an informer's collection. */
-export interface Narrowing {
-  readonly namespace?: string | undefined
-  readonly labelSelector?: string | undefined
 }
 
 interface WatchRequest {
@@ -55,29 +53,18 @@ export class ListWatch<T extends KubeObject> {
   }
 
   prepare(received: T): T {
-    const { metadataOnly, transform } = this.#options
+    const { metadataOnly, transform, keepsLabels } = this.#options
     const object = metadataOnly ? toPartialMetadata(received) : received
-    return transform ? applyTransform(object, transform, IDENTITY_FIELDS) : object
+    return transform ? applyTransform(object, transform, keepsLabels ? VIEW_FIELDS : IDENTITY_FIELDS) : object
   }
 
   /** Lists at `resourceVersion` or later; `''` for the most recent state. */
   list(resourceVersion: string, signal: AbortSignal): Promise<KubeList<T>> {
     const position = resourceVersion ? ({ resourceVersion, resourceVersionMatch: 'NotOlderThan' } as const) : {}
-    return listAll(this.#resource, { ...this.#query, ...position, background: true, signal }, (object) =>
-      this.prepare(object),
-    )
-  }
-
-  /** Lists the most recent state for a caller instead of the store. */
-  listLive({ namespace, labelSelector: extra }: Narrowing, signal: AbortSignal): Promise<KubeList<T>> {
-    const labelSelector = [this.#query.labelSelector, extra].filter(Boolean).join()
-    const resource = namespace ? this.#resource.in(namespace) : this.#resource
-    return listAll(resource, { ...this.#query, labelSelector, signal }, (object) => this.prepare(object))
-  }
-
-  /** Lists the most recent names and versions. */
-  listMetadata(signal: AbortSignal): Promise<KubeList<T>> {
-    return listAll(this.#resource, { ...this.#query, metadataOnly: true, background: true, signal }, toPartialMetadata)
+    // Not paged at a version, as in client-go: older servers would send every relisting client to etcd.
+    const limit = resourceVersion ? undefined : PAGE_SIZE
+    const options = { ...this.#query, ...position, background: true, signal }
+    return listAll(this.#resource, options, limit, (object) => this.prepare(object))
   }
 
   /** Yields batches of events. Iterating over a batch throws on reaching an ERROR or a malformed event. */
@@ -128,33 +115,29 @@ export class ListWatch<T extends KubeObject> {
   }
 }
 
-async function listAll<T extends KubeObject>(
+export async function listAll<T extends KubeObject>(
   resource: ResourceClient<T>,
   options: ListOptions,
-  convert: (object: T) => T,
+  limit: number | undefined,
+  convert?: (object: T) => T,
 ): Promise<KubeList<T>> {
   const list = (paging?: ListOptions): Promise<KubeList<T>> =>
     collectPages(resource.list({ ...options, ...paging, pin: false, timeoutMs: REQUEST_TIMEOUT_MS }), convert)
-  // Not paged, as in client-go: older servers would send every relisting client to etcd.
-  if (options.resourceVersion) return list()
+  if (!limit) return list()
   try {
-    return await list({ limit: PAGE_SIZE })
+    return await list({ limit })
   } catch (error) {
-    if (!isGone(error)) throw error
-    // The server compacts faster than the pages can be read.
+    // The server compacts faster than the pages can be read, or its cache is too far behind to serve the second one.
+    if (!isGone(error) && !(error instanceof KubeError && error.code === 504 && isVersionTooLarge(error.status)))
+      throw error
     return list()
   }
 }
 
 /** Also covers servers and transports that ignore the Accept header. `managedFields` is most of a typical metadata. */
-function toPartialMetadata<T extends KubeObject>(object: T): T {
+export function toPartialMetadata<T extends KubeObject>(object: T): T {
   const { managedFields: _, ...metadata } = (object.metadata ?? {}) as { managedFields?: unknown }
   return { apiVersion: 'meta.k8s.io/v1', kind: 'PartialObjectMetadata', metadata } as T
-}
-
-/** Also protects the labels from a transform, so that selectors can be applied in memory. */
-export function keepingLabels<T extends KubeObject>(transform: (object: T) => T | void): (object: T) => T {
-  return (object) => applyTransform(object, transform, ['labels'])
 }
 
 /** Restores the fields that the store depends on, if the transform dropped or changed them. */

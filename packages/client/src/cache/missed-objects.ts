@@ -8,22 +8,22 @@ import { type Store, storeKey, subjectOf } from './store.ts'
  * Finds the objects that the session wrote or read but that never entered the store. A reload, a skip or an exclusion
  * drops both events of a short-lived object, and the controller that created it must still learn that it is gone.
  */
-export class MissedObjects<T extends KubeObject> {
+export class MissedObjects {
   /** Each receives the object as the session saw it. Nothing is tracked without one. */
-  readonly listeners: Set<(object: T) => void> = new Set()
-  readonly #store: Store<T>
-  readonly #prepare: (object: T) => T
+  readonly listeners: Set<(object: KubeObject) => void> = new Set()
+  readonly #store: Store<KubeObject>
+  readonly #prepare: (object: KubeObject) => KubeObject
   /** In the order in which they were seen, which is nearly that of their versions. */
-  readonly #expected = new Map<string, T>()
+  readonly #expected = new Map<string, KubeObject>()
 
   /** @param prepare returns a copy in the form in which the store would have kept it */
-  constructor(store: Store<T>, prepare: (object: T) => T) {
+  constructor(store: Store<KubeObject>, prepare: (object: KubeObject) => KubeObject) {
     this.#store = store
     this.#prepare = prepare
   }
 
   /** @param object a selected version, which the watch should deliver */
-  expect(object: T): void {
+  expect(object: KubeObject): void {
     this.#expected.delete(storeKey(object))
     this.#expected.set(storeKey(object), object)
   }
@@ -40,14 +40,13 @@ export class MissedObjects<T extends KubeObject> {
     }
   }
 
-  /** After a restore, the expected versions may never come. */
-  expireAll(): T[] {
-    const objects = [...this.#expected.values()]
+  /** Reports every expected object at once, because its version may never come after a restore. */
+  reportAll(): void {
+    for (const object of this.#expected.values()) for (const listener of this.listeners) listener(this.#prepare(object))
     this.#expected.clear()
-    return objects
   }
 
-  #wasDelivered(object: T): boolean {
+  #wasDelivered(object: KubeObject): boolean {
     const { uid = '', resourceVersion } = object.metadata ?? {}
     if (this.#store.find(subjectOf(object))?.metadata?.uid === uid) return true
     const removed = this.#store.removedVersion(digest(uid))

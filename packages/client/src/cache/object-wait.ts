@@ -10,7 +10,7 @@ import type { ResponseEvent } from '../session/session-events.ts'
 import { Informer } from './informer.ts'
 import { describeState } from './object-state.ts'
 
-interface Goal<T> {
+interface WaitTarget<T> {
   isMet(object: T | undefined): boolean
   /** Completes "waiting for Pod default/a …". */
   readonly description?: string
@@ -25,7 +25,7 @@ interface Goal<T> {
 export class ObjectWait<T extends KubeObject> {
   readonly #resource: ResourceClient<T>
   readonly #name: string
-  readonly #goal: Goal<T>
+  readonly #goal: WaitTarget<T>
   readonly #informer: Informer<T>
   #lastSeen: { readonly object: T | undefined } | undefined
   #kind: string | undefined
@@ -35,7 +35,7 @@ export class ObjectWait<T extends KubeObject> {
   /** The latest attempt's failure. The informer only receives it once the session has stopped retrying. */
   #attemptError: unknown
 
-  constructor(resource: ResourceClient<T>, name: string, goal: Goal<T>) {
+  constructor(resource: ResourceClient<T>, name: string, goal: WaitTarget<T>) {
     pathSegment('name', name)
     this.#resource = resource
     this.#name = name
@@ -121,7 +121,7 @@ export class ObjectWait<T extends KubeObject> {
     return named.find(({ metadata }) => metadata?.namespace === this.#namespace)
   }
 
-  /** Like `get()`, a wait needs a namespace. Earlier releases did not, so a name that leaves no doubt only warns. */
+  /** Without a namespace, a wait continues with a warning if the name leaves no doubt. */
   #assumeNamespace(found: readonly string[]): string {
     const { client, name: plural } = this.#resource
     const namespace = found.length === 1 ? found[0] : found.find((each) => each === client.namespace)

@@ -1,7 +1,8 @@
+import { type ReadAttributes, authorize } from '../api/access-review.ts'
 import { pathSegment } from '../api/paths.ts'
 import type { ResourceClient } from '../api/resource-client.ts'
 import { type CallLimits, withDeadline } from '../lib/deadline.ts'
-import { describeValue, validateOptions } from '../lib/validate.ts'
+import { describeValue } from '../lib/validate.ts'
 import { copyJson } from '../protocol/json.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
 import { parseLabelSelector } from '../protocol/label-selector.ts'
@@ -10,9 +11,12 @@ import { trackerOf } from '../session/version-tracker.ts'
 import type { CacheView } from './cache-view.ts'
 import type { CachedCollection, ReadContext } from './cached-collection.ts'
 import type { CollectionPool, CollectionSpec, PooledCollection } from './collection-pool.ts'
-import type { ConnectionState } from './connection.ts'
+import type { ConnectionState } from './watch-status.ts'
+import { onMissed } from './informer.ts'
+import type { ReadMonitor } from './read-monitor.ts'
+import type { ReadScope } from './server-reads.ts'
 import { Snapshots, type ViewSnapshot, connectionOf, deepFreeze } from './snapshot.ts'
-import { type Store, inServerOrder, indexValues, objectRef } from './store.ts'
+import { type Store, inServerOrder, indexValues } from './store.ts'
 import {
   type CachedListOptions,
   type CachedReadOptions,
@@ -20,7 +24,11 @@ import {
   READ_RULES,
   type ViewOptions,
   checkNamespace,
+  validateRead,
 } from './view-options.ts'
+
+/** One collection of a view, and the scope that a read covers in it. */
+type Part<T extends KubeObject> = readonly [CollectionSpec<T>, ReadScope]
 
 /** A view that borrows one collection per namespace from the pool for each use. */
 export class PooledView<T extends KubeObject> implements CacheView<T> {
@@ -28,20 +36,24 @@ export class PooledView<T extends KubeObject> implements CacheView<T> {
   readonly resource: ResourceClient<T, KubeObject>
   readonly options: ViewOptions<T>
   readonly #pool: CollectionPool
+  readonly #monitor: ReadMonitor
   /** One for each namespace, in the server's order. */
   readonly #specs: readonly CollectionSpec<T>[]
   readonly #snapshots = new Snapshots<T>()
 
-  constructor(pool: CollectionPool, resource: ResourceClient<T>, options: ViewOptions<T>) {
+  constructor(pool: CollectionPool, monitor: ReadMonitor, resource: ResourceClient<T>, options: ViewOptions<T>) {
     const { namespaces = [resource.namespace], ...shared } = options
-    const id = collectionId(pool, resource, shared)
+    const id = collectionId(pool, resource, shared, (func) => func)
+    const sourceId = (shared.transform ?? shared.indexes) && collectionId(pool, resource, shared, String)
     const ordered = [...new Set(namespaces)].sort((a, b) => (`${a}/` < `${b}/` ? -1 : 1))
     this.id = id + identityKey(ordered)
     this.resource = resource
     this.options = options
     this.#pool = pool
+    this.#monitor = monitor
     this.#specs = ordered.map((namespace) => ({
       id: id + namespace,
+      sourceId: sourceId && sourceId + namespace,
       resource: resource.in(namespace),
       options: shared,
     }))
@@ -52,25 +64,26 @@ export class PooledView<T extends KubeObject> implements CacheView<T> {
   }
 
   async get(name: string, options?: CachedReadOptions): Promise<T | undefined> {
-    const checked = validateOptions('CacheView.get', options, READ_RULES)
+    const checked = validateRead('CacheView.get', options, READ_RULES)
     pathSegment('name', name)
     const [spec, ...others] = this.#specsIn(checked.namespace)
     if (!spec || others.length > 0) throw this.#namespaceRequired(name)
-    const ref = objectRef(name, checked.namespace || spec.resource.namespace)
-    return this.#use(spec, checked, async (collection, context) => {
-      const object = await collection.get(ref, context)
-      if (!ref.namespace && (await collection.isNamespaced(context.signal))) throw this.#namespaceRequired(name)
-      return copyJson(object)
+    const subject = { name, namespace: checked.namespace || spec.resource.namespace }
+    const [found] = await this.#read([[spec, subject]], checked, async (collection, _, context) => {
+      const object = await collection.get(subject, context)
+      if (!subject.namespace && (await collection.isNamespaced(context.signal))) throw this.#namespaceRequired(name)
+      return object
     })
+    return copyJson(found)
   }
 
   async list(options?: CachedListOptions): Promise<T[]> {
-    const checked = validateOptions('CacheView.list', options, LIST_RULES)
+    const checked = validateRead('CacheView.list', options, LIST_RULES)
     return (await this.#select(checked, (store) => store.sorted())).map(copyJson)
   }
 
   async byIndex(index: string, value: string, options?: CachedListOptions): Promise<T[]> {
-    const checked = validateOptions('CacheView.byIndex', options, LIST_RULES)
+    const checked = validateRead('CacheView.byIndex', options, LIST_RULES)
     const { indexes = {} } = this.options
     if (!Object.hasOwn(indexes, index)) {
       throw new TypeError(`Unknown index ${describeValue(index)}; add it to the "indexes" option of cache.of()`)
@@ -81,11 +94,11 @@ export class PooledView<T extends KubeObject> implements CacheView<T> {
   }
 
   async waitForSession(limits: CallLimits = {}): Promise<void> {
-    await Promise.all(this.#specs.map((spec) => this.#use(spec, {}, ({ informer }) => informer.waitForSession(limits))))
+    await Promise.all(this.#specs.map((spec) => this.#use(spec, ({ informer }) => informer.waitForSession(limits))))
   }
 
   async waitForServer(limits: CallLimits = {}): Promise<void> {
-    await Promise.all(this.#specs.map((spec) => this.#use(spec, {}, ({ informer }) => informer.waitForServer(limits))))
+    await Promise.all(this.#specs.map((spec) => this.#use(spec, ({ informer }) => informer.waitForServer(limits))))
   }
 
   readonly getSnapshot = (): ViewSnapshot<T> =>
@@ -111,31 +124,61 @@ export class PooledView<T extends KubeObject> implements CacheView<T> {
     })
   }
 
+  /** For controllers. See `MissedObjects`. */
+  onMissed(listener: (object: KubeObject) => void): () => void {
+    return this.#hold(({ collection }) => onMissed(collection.informer, listener))
+  }
+
   async #select(options: CachedListOptions, candidates: (store: Store<T>) => readonly T[]): Promise<T[]> {
     const { namespace, labelSelector } = options
     const matches = parseLabelSelector(labelSelector ?? '')
     const isSelected = ({ metadata }: T): boolean =>
       (!namespace || metadata?.namespace === namespace) && matches(metadata?.labels)
-    const read = (spec: CollectionSpec<T>): Promise<readonly T[]> => {
-      const part = { labelSelector: labelSelector?.trim(), namespace: spec.resource.namespace ? undefined : namespace }
-      return this.#use(spec, options, (collection, context) => collection.list(part, candidates, context))
-    }
-    const parts = await Promise.all(this.#specsIn(namespace).map(read))
-    return parts.flatMap((objects) => objects.filter(isSelected))
+    const parts = this.#specsIn(namespace).map((spec): Part<T> => {
+      const scope = { name: '', namespace: namespace || spec.resource.namespace, labelSelector: labelSelector?.trim() }
+      return [spec, scope]
+    })
+    const lists = await this.#read(parts, options, (collection, scope, context) =>
+      collection.list(scope, candidates, context),
+    )
+    return lists.flatMap((objects) => objects.filter(isSelected))
   }
 
-  async #use<R>(
-    spec: CollectionSpec<T>,
+  async #read<R>(
+    parts: readonly Part<T>[],
     options: CachedReadOptions,
-    read: (collection: CachedCollection<T>, context: ReadContext) => Promise<R>,
-  ): Promise<R> {
+    read: (collection: CachedCollection<T>, scope: ReadScope, context: ReadContext) => Promise<R>,
+  ): Promise<R[]> {
     const { client, name } = this.resource
+    const { as: user, session = user?.session } = options
     if (options.signal?.aborted) throw options.signal.reason
-    const tracker = options.session && trackerOf(options.session)
+    const tracker = session && trackerOf(session)
+    const trace = this.#monitor.trace(this)
+    const run = async (signal: AbortSignal | undefined): Promise<R[]> => {
+      if (user) await Promise.all(parts.map(([, scope]) => authorize(user, client, this.#attributesOf(scope), signal)))
+      const context = { tracker, signal, trace }
+      return Promise.all(
+        parts.map(([spec, scope]) => this.#use(spec, (collection) => read(collection, scope, context))),
+      )
+    }
+    const results = await withDeadline(client.session.options.clock, options, run, () => `a cached read of ${name}`)
+    trace.finish()
+    return results
+  }
+
+  /** The live read that would return the same objects. */
+  #attributesOf({ namespace, name, labelSelector: narrower }: ReadScope): ReadAttributes {
+    const [version = '', group = ''] = this.resource.apiVersion.split('/').toReversed()
+    const target = { group, version, resource: this.resource.name, namespace }
+    if (name) return { ...target, verb: 'get', name }
+    const labelSelector = [this.options.labelSelector, narrower].filter(Boolean).join()
+    return { ...target, verb: 'list', labelSelector, fieldSelector: this.options.fieldSelector }
+  }
+
+  async #use<R>(spec: CollectionSpec<T>, use: (collection: CachedCollection<T>) => Promise<R>): Promise<R> {
     const { collection, release } = this.#pool.acquire(spec)
     try {
-      const run = (signal: AbortSignal | undefined): Promise<R> => read(collection, { tracker, signal })
-      return await withDeadline(client.session.options.clock, options, run, () => `a cached read of ${name}`)
+      return await use(collection)
     } finally {
       release()
     }
@@ -144,7 +187,7 @@ export class PooledView<T extends KubeObject> implements CacheView<T> {
   #hold(attach: (pooled: PooledCollection<T>) => () => unknown): () => void {
     const cleanups = this.#specs.flatMap((spec) => {
       const pooled = this.#pool.acquire(spec)
-      return [attach(pooled), () => pooled.release(true)]
+      return [attach(pooled), pooled.collection.observe(), () => pooled.release(true)]
     })
     return () => {
       for (const cleanup of cleanups.splice(0)) cleanup()
@@ -173,6 +216,7 @@ function collectionId<T extends KubeObject>(
   pool: CollectionPool,
   resource: ResourceClient<T>,
   options: ViewOptions<T>,
+  identify: (func: unknown) => unknown,
 ): string {
   const { labelSelector = '', fieldSelector = '', metadataOnly = false, watchList = 'auto', resyncMs = 0 } = options
   const indexes = Object.entries(options.indexes ?? {}).sort(([a], [b]) => (a < b ? -1 : 1))
@@ -184,7 +228,7 @@ function collectionId<T extends KubeObject>(
     metadataOnly,
     watchList,
     resyncMs,
-    indexes,
-    options.transform,
+    indexes.map(([name, index]) => [name, identify(index)]),
+    identify(options.transform),
   ])
 }

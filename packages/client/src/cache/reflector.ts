@@ -2,12 +2,13 @@ import { isNetworkFailure } from '../adapters/network-error.ts'
 import { KubeError } from '../api/kube-error.ts'
 import { type Clock, delay, monotonicNow, startTimer } from '../lib/clock.ts'
 import type { KubeList, KubeObject } from '../protocol/kube-types.ts'
-import { isOlder, newerOf } from '../protocol/resource-version.ts'
+import { isNewer, isOlder, newerOf } from '../protocol/resource-version.ts'
 import { type Outcome, classify } from '../retry/classify.ts'
 import { withJitter } from '../retry/policy.ts'
 import type { ListWatch } from './list-watch.ts'
 import { type Store, type StoreEvent, storeKey } from './store.ts'
 import { IdleTimer } from './watch-liveness.ts'
+import { isPermanent } from './watch-status.ts'
 
 /**
  * | State | Request | On success | On failure |
@@ -31,14 +32,16 @@ const HEALTHY_MS = 30_000
 const MAX_RESUME_ATTEMPTS = 3
 /** Bookmarks arrive once a minute, so a longer silence is suspicious. */
 const IDLE_MS = 180_000
-/** A server that supports WatchList sends something within seconds. */
+/** A server that supports WatchList ends the initial events within seconds of the last one. */
 const WATCH_LIST_IDLE_MS = 60_000
 /** A resumed watch is checked early, because the server may have been restored from a backup in between. */
 const RESUME_CHECK_MS = 5000
 /** How long a watch may outlast its `timeoutSeconds`. */
 const WATCH_GRACE_MS = 30_000
 /** A watch that withholds a change for as long as the server waits for its own cache is stalled. */
-const STALLED_MS = 3000
+export const STALLED_MS = 3000
+/** Reads that reach the server cause at most one connection attempt in this time. */
+const MIN_RETRY_INTERVAL_MS = 1000
 /** The annotation on the bookmark that ends the initial events. */
 const INITIAL_EVENTS_END = 'k8s.io/initial-events-end'
 
@@ -61,7 +64,11 @@ interface ReflectorOptions<T extends KubeObject> {
   onConnect(): void
   /** The whole collection is about to be requested, in its most recent state or one not older than the store. */
   onLoading(isMostRecent: boolean): void
+  /** The list is about to replace the store's contents. */
+  onList(list: KubeList<T>): void
   onLoaded(): void
+  /** Sends a consistent list through the session, which calls `rewind` if storage is older than the store. */
+  currentVersion(signal: AbortSignal): Promise<string | undefined>
   /** The store is complete, and a watch is open. */
   onOpen(): void
   /** A connection ended without an error. It is routine if it had lasted, or the reflector ended it. */
@@ -93,6 +100,8 @@ export class Reflector<T extends KubeObject> {
   #connection: AbortController | undefined
   /** Present between two connections. */
   #backoff: AbortController | undefined
+  /** When the backoff began, if an outage caused it. A refusal or a Retry-After must run its course. */
+  #outageAt: number | undefined
   #isCatchingUp = false
 
   constructor(options: ReflectorOptions<T>) {
@@ -122,6 +131,17 @@ export class Reflector<T extends KubeObject> {
 
   skipBackoff(): void {
     this.#backoff?.abort()
+  }
+
+  /** Another request has just succeeded, so an outage that caused the backoff may be over. */
+  onServerReached(): void {
+    const now = monotonicNow(this.#options.clock)
+    if (now - (this.#outageAt ?? now) >= MIN_RETRY_INTERVAL_MS) this.skipBackoff()
+  }
+
+  /** Resumes from the store's version on a new watch, which may reach a healthier server. */
+  replaceWatch(): void {
+    if (this.#state.name === 'watch') this.#connection?.abort(new Reconnect())
   }
 
   /** Connects again at once, because the network has changed and an open connection may be dead. */
@@ -192,6 +212,7 @@ export class Reflector<T extends KubeObject> {
     const startedAt = monotonicNow(clock)
     const state = this.#state
     let retryAfterMs = 0
+    this.#outageAt = undefined
     try {
       this.#options.onConnect()
       if (state.name === 'watch-list') this.#options.onLoading(true)
@@ -212,6 +233,7 @@ export class Reflector<T extends KubeObject> {
         this.#fallBackToList(error)
         return retryAfterMs
       }
+      if (!isPermanent(error) && outcome.kind !== 'throttled' && !retryAfterMs) this.#outageAt = monotonicNow(clock)
       this.#recover(outcome)
       this.#options.onError(error, this.#failures + 1)
     } finally {
@@ -274,6 +296,7 @@ export class Reflector<T extends KubeObject> {
       if (!sendInitialEvents && !signal.aborted) this.#options.onOpen()
     }
     let hadEvents = false
+    let newest: string | undefined
     try {
       for await (const events of listWatch.watch({
         resourceVersion,
@@ -285,9 +308,16 @@ export class Reflector<T extends KubeObject> {
         hadEvents = true
         cancelResumeCheck?.()
         idle.touch()
-        for (const event of events) this.#onEvent(event, signal)
-        if (this.#state.name === 'watch-list') initialIdle?.touch()
-        else initialIdle?.stop()
+        for (const event of events) {
+          this.#onEvent(event, signal)
+          if (this.#state.name !== 'watch-list') continue
+          // Only initial events come out of order. Later changes must not prolong the wait for a dropped bookmark.
+          const version = event.object.metadata?.resourceVersion
+          if (newest && isNewer(version, newest)) newest = version
+          else initialIdle?.touch()
+          newest ??= version
+        }
+        if (this.#state.name !== 'watch-list') initialIdle?.stop()
         this.#options.onProgress()
       }
       return hadEvents
@@ -321,6 +351,7 @@ export class Reflector<T extends KubeObject> {
   }
 
   #replace(list: KubeList<T>, signal: AbortSignal): void {
+    this.#options.onList(list)
     this.#store.replace(list, signal)
     this.#state = { name: 'watch' }
     this.#options.onLoaded()
@@ -343,9 +374,7 @@ export class Reflector<T extends KubeObject> {
 
   /** Returns the storage's version, or `undefined` if the connection has ended or the storage has been rewound. */
   async #probe({ signal }: AbortController): Promise<string | undefined> {
-    const known = this.#store.resourceVersion
-    const current = await this.#options.listWatch.currentVersion(signal)
-    if (!signal.aborted && isOlder(current, known)) this.rewind()
+    const current = await this.#options.currentVersion(signal)
     return signal.aborted ? undefined : current
   }
 }

@@ -9,7 +9,7 @@ import { attributesOf } from '../session/attributes.ts'
 import { type Fact, type State, type Subject, createFact, keyOf } from '../session/facts.ts'
 import { objectState, stateOfListing } from '../session/response-state.ts'
 import type { Judge } from './judge.ts'
-import { REQUEST_TIMEOUT_MS, listAll } from './list-watch.ts'
+import { REQUEST_TIMEOUT_MS, listAll, toPartialMetadata } from './list-watch.ts'
 import { storeKey } from './store.ts'
 
 /** The part of a view that one read covers. */
@@ -127,7 +127,9 @@ export class ServerReads<T extends KubeObject> {
     }
     const query = Object.fromEntries(Object.entries(selectors).filter(([, selector]) => selector))
     const options = { ...CALL_OPTIONS, ...query, metadataOnly, signal }
-    const { items, metadata } = await listAll(resource.in(scope.namespace), options, scope.name ? undefined : PAGE_SIZE)
+    const limit = scope.name ? undefined : PAGE_SIZE
+    const convert = metadataOnly ? toPartialMetadata : undefined
+    const { items, metadata } = await listAll<T>(resource.in(scope.namespace), options, limit, convert)
     // Some aggregated APIs ignore field selectors.
     const objects = scope.name ? items.filter((item) => storeKey(item) === keyOf(scope)) : items
     const key = addressOfCollection(resource).resource

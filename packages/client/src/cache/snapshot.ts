@@ -1,6 +1,6 @@
 import type { KubeObject } from '../protocol/kube-types.ts'
 import type { CachedCollection } from './cached-collection.ts'
-import type { ConnectionState } from './connection.ts'
+import type { ConnectionState } from './watch-status.ts'
 
 /** The state of a view at one moment. It and its objects are frozen, and keep their identity until they change. */
 export interface ViewSnapshot<T> {

@@ -1,5 +1,12 @@
 import { isOlder } from '../protocol/resource-version.ts'
-import { type Fact, type ListingState, type Selectors, type Subject, createFact, selectorIdOf } from '../session/facts.ts'
+import {
+  type Fact,
+  type ListingState,
+  type Selectors,
+  type Subject,
+  createFact,
+  selectorIdOf,
+} from '../session/facts.ts'
 
 /** An event, or a list that took the store from `from` to its own version without events. */
 interface Entry {

@@ -1,5 +1,6 @@
+import type { KubeSender } from '../api/kube-request.ts'
 import type { CallLimits } from '../lib/deadline.ts'
-import { type Rules, atLeast, describeValue, ofType, withMethods } from '../lib/validate.ts'
+import { type Rules, atLeast, describeValue, ofType, validateOptions, withMethods } from '../lib/validate.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
 import type { FreshReadSession } from '../session/fresh-read-session.ts'
 import { COLLECTION_RULES, type InformerOptions } from './informer-options.ts'
@@ -17,10 +18,17 @@ export interface CachedReadOptions extends CallLimits {
   /**
    * The read is also as fresh as this session. It still uses the credentials of the view's client.
    *
-   * The session remembers its last 500 to 1,000 responses and events, or fewer with a lower `maxObjects`. Beyond that,
-   * the read lists the collection's metadata once.
+   * When the session exceeds its `maxObjects`, it keeps the details of only the newest eighth. The others may then cost
+   * one request.
    */
   readonly session?: FreshReadSession | undefined
+  /**
+   * Reads on behalf of a client from `kube.with()`. The read is as fresh as that client's session, and rejects with 403
+   * unless an access review allows its user the same read. A revoked permission lasts up to five seconds.
+   *
+   * An explicit `undefined` is an error, so that a missing user never reads with the view's own permissions.
+   */
+  readonly as?: KubeSender
 }
 
 /** Options of a cached list. */
@@ -40,11 +48,26 @@ export const VIEW_RULES: Rules<ViewOptions<KubeObject>> = {
 export const READ_RULES: Rules<CachedReadOptions> = {
   namespace: ofType('string'),
   session: { ...withMethods('toToken'), expected: 'a FreshReadSession' },
+  as: { ...withMethods('request', 'stream'), expected: 'a KubeClient' },
   signal: withMethods('addEventListener'),
   timeoutMs: { ...atLeast(-Infinity), expected: 'a number of milliseconds' },
 }
 
 export const LIST_RULES: Rules<CachedListOptions> = { ...READ_RULES, labelSelector: ofType('string') }
+
+/** Like `validateOptions`, but also refuses options that leave the reader in doubt. */
+export function validateRead<O extends CachedReadOptions>(owner: string, options: O | undefined, rules: Rules<O>): O {
+  const checked = validateOptions(owner, options, rules)
+  if (options && 'as' in options && !checked.as) {
+    throw new TypeError(
+      `${owner}: option "as" is undefined; pass the user's client, or omit the option to read as the view's own`,
+    )
+  }
+  if (checked.as && checked.session && checked.session !== checked.as.session) {
+    throw new TypeError(`${owner}: options "as" and "session" name different sessions; pass the session to kube.with()`)
+  }
+  return checked
+}
 
 /** The parts of a view that select its namespaces. */
 interface ViewScope {

@@ -19,24 +19,24 @@ export function isPermanent(error: unknown): boolean {
 
 const NETWORK_EVENTS = ['online', 'offline']
 
-interface ConnectionListener {
+interface StatusListener {
   onChange(state: ConnectionState): void
   /** The browser went online or offline. */
   onNetworkChange(): void
 }
 
 /** Tracks the state of an informer's watch, and for how long it has been down. */
-export class Connection {
+export class WatchStatus {
   state: ConnectionState = 'stopped'
   lastError: unknown
   /** The server has rejected a request since the watch was last open. */
   isRefused = false
   readonly #clock: Clock
-  readonly #listener: ConnectionListener
+  readonly #listener: StatusListener
   /** When the store was last known to be current. `undefined` while the watch is open. */
   #downSince: number | undefined = -Infinity
 
-  constructor(clock: Clock, listener: ConnectionListener) {
+  constructor(clock: Clock, listener: StatusListener) {
     this.#clock = clock
     this.#listener = listener
   }

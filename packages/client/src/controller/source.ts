@@ -1,6 +1,7 @@
 // The controller's only contact with cache/.
 import type { CacheView } from '../cache/cache-view.ts'
-import type { Informer } from '../cache/informer.ts'
+import { type Informer, onMissed } from '../cache/informer.ts'
+import type { PooledView } from '../cache/pooled-view.ts'
 import { includesNamespace } from '../cache/view-options.ts'
 import { copyJson } from '../protocol/json.ts'
 import type { Rule } from '../lib/validate.ts'
@@ -28,6 +29,8 @@ export interface Source {
   whenSynced?(signal: AbortSignal): Promise<void>
   /** Reports the existing objects and each later change. Returns a function that unsubscribes. */
   onChange(listener: ChangeListener): () => void
+  /** Reports each object that the session saw, and that disappeared before the watch delivered it. */
+  onMissed(listener: (object: KubeObject) => void): () => void
   /** Returns a copy of the object `namespace/name`. */
   get(key: string, signal: AbortSignal): Promise<KubeObject | undefined>
   waitForSession(signal: AbortSignal): Promise<void>
@@ -72,6 +75,7 @@ function informerSource(informer: Informer): Source {
       informer.on('add', onAdd).on('update', listener).on('delete', onDelete)
       return () => void informer.off('add', onAdd).off('update', listener).off('delete', onDelete)
     },
+    onMissed: (listener) => onMissed(informer, listener),
     async get(key) {
       const { name, namespace } = parseKey(key)
       return copyJson(informer.store.get(name, namespace))
@@ -87,6 +91,8 @@ function viewSource(view: CacheView): Source {
     resource: view.resource,
     isStopped: () => view.connection === 'stopped',
     onChange: (listener) => view.onChange(listener),
+    // A test may pass its own implementation of a view.
+    onMissed: (listener) => (view as Partial<PooledView<KubeObject>>).onMissed?.(listener) ?? (() => {}),
     async get(key, signal) {
       const { name, namespace } = parseKey(key)
       // Another source may yield keys in namespaces that the view would reject.

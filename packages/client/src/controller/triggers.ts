@@ -9,6 +9,7 @@ type KeysOf = (object: KubeObject) => readonly string[]
 interface Trigger {
   readonly source: Source
   readonly listener: ChangeListener
+  readonly onMissed?: (object: KubeObject) => void
 }
 
 /** Turns changes in a controller's sources into keys. */
@@ -40,7 +41,11 @@ export class Triggers {
       if (object) for (const key of keysOf(object)) this.#enqueue(key)
     }
     const known = [this.#primary, ...this.sources()].find((source) => source.original === original)
-    this.#triggers.push({ source: known ?? toSource(original), listener })
+    this.#triggers.push({
+      source: known ?? toSource(original),
+      listener,
+      onMissed: (object) => listener(undefined, object),
+    })
   }
 
   /** Returns a function that maps an object to the primary object that controls it. */
@@ -57,7 +62,10 @@ export class Triggers {
 
   /** Enqueues the keys of existing objects, and of each change until {@link stop}. */
   start(): void {
-    for (const { source, listener } of this.#triggers) this.#subscriptions.push(source.onChange(listener))
+    for (const { source, listener, onMissed } of this.#triggers) {
+      this.#subscriptions.push(source.onChange(listener))
+      if (onMissed) this.#subscriptions.push(source.onMissed(onMissed))
+    }
   }
 
   stop(): void {

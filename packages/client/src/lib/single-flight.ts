@@ -50,7 +50,11 @@ export class SingleFlight<Leader, Result> {
     return this.#flights.get(key)?.findLast((flight) => !flight.isAborted && test(flight.leader))
   }
 
-  start(key: string, leader: Leader, send: (flight: Flight<Leader, Result>) => Promise<Result>): Flight<Leader, Result> {
+  start(
+    key: string,
+    leader: Leader,
+    send: (flight: Flight<Leader, Result>) => Promise<Result>,
+  ): Flight<Leader, Result> {
     const flight = new Flight(leader, (started: Flight<Leader, Result>) =>
       send(started).finally(() => this.#remove(key, started)),
     )

@@ -153,7 +153,10 @@ function foldGroup(facts: readonly Fact[]): Fact {
   const isOneObject = isOneNamespace && facts.every((fact) => fact.name === name)
   const version = facts.map(versionOf).reduce(newerOf, undefined)
   return {
-    ...createFact(isOneNamespace ? { namespace, name: isOneObject ? name : '', isHashed } : {}, { ...CHANGED, version }),
+    ...createFact(isOneNamespace ? { namespace, name: isOneObject ? name : '', isHashed } : {}, {
+      ...CHANGED,
+      version,
+    }),
     sequence: facts.reduce((latest, fact) => Math.max(latest, fact.sequence), 0),
     isWrite: facts.some((fact) => fact.isWrite),
     // The same facts always fold into the same id, so that an unchanged session returns an unchanged token.
@@ -191,8 +194,13 @@ function isLaterListing(a: ListingState, b: ListingState): boolean {
 
 /** One fact that covers two of which neither implies the other, if there is one. */
 function combine(a: Fact, b: Fact): Fact | undefined {
-  if (a.state.kind === 'changed' && b.state.kind === 'changed' && !versionOf(a) && !versionOf(b)) return foldGroup([a, b])
+  if (a.state.kind === 'changed' && b.state.kind === 'changed' && !versionOf(a) && !versionOf(b))
+    return foldGroup([a, b])
   if (a.state.kind !== 'listing' || b.state.kind !== 'listing' || a.state.items || b.state.items) return undefined
   if (!isLaterListing(a.state, b.state)) return undefined
-  return { ...a, isWrite: a.isWrite || b.isWrite, state: { ...a.state, newest: newerOf(a.state.newest, b.state.newest) } }
+  return {
+    ...a,
+    isWrite: a.isWrite || b.isWrite,
+    state: { ...a.state, newest: newerOf(a.state.newest, b.state.newest) },
+  }
 }

@@ -181,7 +181,12 @@ export class ScopeTree {
     }
     if (this.#size > this.#maxObjects / 2 + FREE_SCOPES) return this.#startOver()
     // A fact needs up to two scopes, so a quarter of the tree stays free.
-    const newest = new Set(facts.flat().toSorted(newestFirst).slice(0, this.#maxObjects / 8))
+    const newest = new Set(
+      facts
+        .flat()
+        .toSorted(newestFirst)
+        .slice(0, this.#maxObjects / 8),
+    )
     for (const [index, resource] of resources.entries()) {
       const older = facts[index]!.filter((fact) => !newest.has(fact))
       resource.facts = foldFacts([...resource.facts, ...older])

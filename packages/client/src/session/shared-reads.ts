@@ -30,7 +30,8 @@ export class SharedReads {
     let identity = call.exchange.hasFixedIdentity ? undefined : identityOf(call)
     const flight = this.#flights.find(
       call.url,
-      (leader) => !leader.hasResult && (leader.identity ??= identityOf(leader.call)) === (identity ??= identityOf(call)),
+      (leader) =>
+        !leader.hasResult && (leader.identity ??= identityOf(leader.call)) === (identity ??= identityOf(call)),
     ) as Flight<Leader<A>, CallResult<A>> | undefined
     if (flight && canJoin(flight.leader.call, call)) return this.#follow(flight, call)
     return this.#lead({ call, identity, hasFollowers: false, hasResult: false })

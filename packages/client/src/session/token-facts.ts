@@ -48,7 +48,11 @@ function hashFact(fact: Fact): Fact {
 function hashState(state: State, name: string): State {
   switch (state.kind) {
     case 'object':
-      return { kind: 'object', version: state.version, attributes: state.attributes && hashAttributes(state.attributes) }
+      return {
+        kind: 'object',
+        version: state.version,
+        attributes: state.attributes && hashAttributes(state.attributes),
+      }
     case 'gone':
       return { kind: 'gone', uid: digest(state.uid ?? ''), lastVersion: state.lastVersion }
     case 'listing': {

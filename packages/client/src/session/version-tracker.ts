@@ -148,6 +148,16 @@ export class VersionTracker {
     }
   }
 
+  /** When the session last learned anything that cached reads of the resource must reflect. */
+  lastFactAt(address: Address): number {
+    return this.scopes.resolve(address).resource.factTick
+  }
+
+  /** Records a version that a watch has reached, so that an older consistent list counts as a rewind. */
+  recordPosition(address: Address, version: string): void {
+    this.#raisePin(address, this.scopes.resolve(address), version)
+  }
+
   /** Records that anything may have changed in every cluster but the given ones. */
   recordClustersChanged(except: ReadonlySet<string>, fact: Fact): void {
     this.scopes.markClustersChanged(except, fact)

@@ -1,19 +1,23 @@
-import { describe, expect, it } from 'vitest'
+import { expect, it } from 'vitest'
 import { DELETED, type Scripted, configMap, configMapList } from '../../test/scripted.ts'
-import { BASE, LIST, OBJECT, setup } from '../../test/scripted-session.ts'
-import type { FreshReadSession } from './fresh-read-session.ts'
-import { ObservationLog, UNKNOWN, nextSequence } from './observations.ts'
-import { listedAddress, stateOfObject } from './observed-state.ts'
+import { BASE, LIST, OBJECT, setup as setUpSession } from '../../test/scripted-session.ts'
+import type { Fact } from './facts.ts'
+import { listedName, stateOfObject } from './response-state.ts'
 import { trackerOf } from './version-tracker.ts'
 
-/** What caches learn from a session, each as `origin name state version`. */
-function observed(session: FreshReadSession): string[] {
-  return trackerOf(session)
-    .observations.since(0)
-    .map(({ origin, subject, state }) => {
-      const name = 'exceptClusters' in subject ? `except [${[...subject.exceptClusters].join()}]` : subject.name || '*'
-      return [origin, name, state.kind, 'version' in state && state.version].filter(Boolean).join(' ')
-    })
+/** A session, and the facts that its informers receive, each as `origin name state version`. */
+function setup(script: Scripted[]) {
+  const scripted = setUpSession(script)
+  const facts: string[] = []
+  for (const resource of ['configmaps', 'pods', 'bindings.example.com']) {
+    const onFact = ({ isWrite, name, state }: Fact) => {
+      const version = state.kind === 'gone' ? state.lastVersion : state.version
+      const kind = state.kind === 'gone' ? 'gone' : version ? 'version' : 'unknown'
+      facts.push([isWrite ? 'write' : 'read', name || '*', kind, version].filter(Boolean).join(' '))
+    }
+    trackerOf(scripted.session).followers.set(resource, new Set([{ address: { cluster: BASE, resource }, onFact }]))
+  }
+  return { ...scripted, facts }
 }
 
 const notFound = (details?: object): Scripted => ({ status: 404, body: { kind: 'Status', code: 404, details } })
@@ -43,9 +47,9 @@ it.each<[string, Scripted, string[]]>([
   [`${LIST}?watch=true&sendInitialEvents=true`, bookmarks, ['read a version 7', 'read * version 8']],
   [`${LIST}?watch=true`, { body: ' \nnot JSON\n' }, ['read * unknown']],
 ])('GET %s with %j shows %j', async (url, response, expected) => {
-  const { fetch, session } = setup([response])
+  const { fetch, facts } = setup([response])
   await fetch(url)
-  expect(observed(session)).toEqual(expected)
+  expect(facts).toEqual(expected)
 })
 
 it.each<[string, string, Scripted, string[], object?]>([
@@ -74,25 +78,25 @@ it.each<[string, string, Scripted, string[], object?]>([
   ['POST', `${POD}/binding`, DELETED, ['write a unknown']],
   ['POST', `${BASE}/apis/example.com/v1/bindings`, configMap('a', '7'), ['write a version 7']],
 ])('%s %s with %j shows %j', async (method, url, response, expected, body) => {
-  const { fetch, session } = setup([response])
+  const { fetch, facts } = setup([response])
   await fetch(url, { method, ...(body && { body: JSON.stringify(body) }) })
-  expect(observed(session)).toEqual(expected)
+  expect(facts).toEqual(expected)
 })
 
 it.each([
   ['uid-a', 'write a gone 5'],
   ['earlier', 'write a gone'],
 ])('gives a deletion the last version seen of %s only if that was deleted', async (uid, expected) => {
-  const { fetch, session } = setup([configMap('a', '5', { uid }), DELETED])
+  const { fetch, facts } = setup([configMap('a', '5', { uid }), DELETED])
   await fetch(OBJECT)
   await fetch(OBJECT, { method: 'DELETE' })
-  expect(observed(session).at(-1)).toBe(expected)
+  expect(facts.at(-1)).toBe(expected)
 })
 
 it('pins a background read without showing it to caches', async () => {
-  const { fetch, session } = setup([configMap('a', '7')])
+  const { fetch, session, facts } = setup([configMap('a', '7')])
   await fetch(OBJECT, { freshRead: { background: true } })
-  expect([observed(session), session.stats().pin]).toEqual([[], 1])
+  expect([facts, session.stats().pin]).toEqual([[], 1])
 })
 
 it('pins at the events of a watch, and reads consistently after a 404', async () => {
@@ -103,13 +107,15 @@ it('pins at the events of a watch, and reads consistently after a 404', async ()
 })
 
 it.each([
-  [{ c: { pods: '7' } }, ['write except [c] unknown', 'write * version 7']],
-  [{ c: { pods: '7!', secrets: '!' } }, ['write except [c] unknown', 'write * unknown', 'write * unknown']],
-  [{ '*': { '*': '!' } }, ['write except [] unknown']],
+  [{}, []],
+  [{ [BASE]: { pods: '7' } }, ['write * version 7']],
+  [{ [BASE]: { pods: '7!', secrets: '!' } }, ['write * unknown']],
+  [{ alias: { secrets: '7' } }, Array(3).fill('write * unknown')],
+  [{ '*': { '*': '!' } }, Array(3).fill('write * unknown')],
 ])('importing %j shows %j, and exports the same', (servers, expected) => {
-  const { session } = setup([])
+  const { session, facts } = setup([])
   session.importPins({ version: 1, servers })
-  expect([observed(session), session.exportPins().servers]).toEqual([expected, servers])
+  expect([facts, session.exportPins().servers]).toEqual([expected, servers])
 })
 
 it.each([
@@ -119,7 +125,12 @@ it.each([
   ['Status', undefined],
 ])('takes the labels of a %s as %j', (kind, labels) => {
   const metadata = { resourceVersion: '7', uid: 'u', labels: { app: 'web' } }
-  expect(stateOfObject({ kind, metadata })).toEqual({ kind: 'version', version: '7', uid: 'u', labels })
+  expect(stateOfObject({ kind, metadata }, 'widgets')).toEqual({
+    kind: 'object',
+    version: '7',
+    uid: 'u',
+    attributes: labels,
+  })
 })
 
 it.each([
@@ -128,22 +139,5 @@ it.each([
   ['default', 'metadata.name=a\\,b', undefined],
   ['', 'metadata.name=ab', undefined],
 ])('a list in "%s" with %s shows only the object %s', (inNamespace, selector, name) => {
-  const collection = { cluster: 'c', resource: 'pods', namespace: inNamespace }
-  expect(listedAddress(collection, selector)).toEqual({ ...collection, name })
-})
-
-describe('ObservationLog', () => {
-  const subject = { cluster: 'c', resource: 'pods' }
-
-  it('returns what follows a sequence number, and summarizes its older half as an unknown write', () => {
-    const log = new ObservationLog(4)
-    const start = nextSequence()
-    const record = () => log.record({ subject, state: { kind: 'gone' }, origin: 'read' })
-    const since = (offset: number) => log.since(start + offset).map(({ sequence }) => sequence - start)
-    for (const _ of [1, 2, 3, 4]) record()
-    expect([since(0), since(2), since(4)]).toEqual([[1, 2, 3, 4], [3, 4], []])
-    record()
-    expect(since(0)).toEqual([3, 4, 5])
-    expect(log.since(0)[0]).toMatchObject({ subject: { exceptClusters: new Set() }, state: UNKNOWN, origin: 'write' })
-  })
+  expect(listedName(inNamespace, selector)).toBe(name ?? '')
 })
