@@ -11,6 +11,8 @@ import { isRunning, lastOutput, runningPid, start, stop, type Started } from './
 export interface RealServerOptions {
   /** The first of six ports on loopback: `ports` says which is what. Default: `$ORACLE_PORT` or 18080. */
   readonly port?: number
+  /** Uses that server's etcd, through a lag proxy of its own. Start that server first. Default: a new etcd. */
+  readonly etcdOf?: RealServer
   readonly gates?: Readonly<Record<string, boolean>>
   /** Admission plugins against the recordings' defaults: a real server's, without ServiceAccount. */
   readonly admissionPlugins?: Readonly<Record<string, boolean>>
@@ -65,6 +67,9 @@ export class RealServer {
   readonly secureBase: string
   /** Where a POST to `/freeze` and `/thaw` holds back what its caches hear. */
   readonly controlBase: string
+  /** Its etcd, without the lag proxy. */
+  readonly etcdBase: string
+  readonly #hasOwnEtcd: boolean
   readonly #ports: Ports
   readonly #folder: string
   readonly #gates: Readonly<Record<string, boolean>>
@@ -81,6 +86,8 @@ export class RealServer {
     this.base = url(this.#ports.http)
     this.secureBase = `https://127.0.0.1:${this.#ports.tls}`
     this.controlBase = url(this.#ports.lagControl)
+    this.etcdBase = options.etcdOf?.etcdBase ?? url(this.#ports.etcd)
+    this.#hasOwnEtcd = !options.etcdOf
     this.#folder = runFolder(port)
     this.#gates = gates
     this.#plugins = { ServiceAccount: false, ...admissionPlugins }
@@ -110,18 +117,20 @@ export class RealServer {
     writeFileSync(join(this.#folder, 'tokens.csv'), tokenFile())
     writeSigningKey(join(this.#folder, 'sa.key'))
     const { http, tls, etcd: etcdPort, etcdPeers, lagproxy: lagPort, lagControl } = this.#ports
-    start(this.#process('etcd'), etcdProgram, [
-      `--data-dir=${join(this.#folder, 'data')}`,
-      `--listen-client-urls=${url(etcdPort)}`,
-      `--advertise-client-urls=${url(etcdPort)}`,
-      `--listen-peer-urls=${url(etcdPeers)}`,
-      `--initial-advertise-peer-urls=${url(etcdPeers)}`,
-      `--initial-cluster=default=${url(etcdPeers)}`,
-      '--unsafe-no-fsync',
-    ])
+    if (this.#hasOwnEtcd) {
+      start(this.#process('etcd'), etcdProgram, [
+        `--data-dir=${join(this.#folder, 'data')}`,
+        `--listen-client-urls=${url(etcdPort)}`,
+        `--advertise-client-urls=${url(etcdPort)}`,
+        `--listen-peer-urls=${url(etcdPeers)}`,
+        `--initial-advertise-peer-urls=${url(etcdPeers)}`,
+        `--initial-cluster=default=${url(etcdPeers)}`,
+        '--unsafe-no-fsync',
+      ])
+    }
     start(this.#process('lagproxy'), lagproxy, [
       `-listen=127.0.0.1:${lagPort}`,
-      `-target=127.0.0.1:${etcdPort}`,
+      `-target=${new URL(this.etcdBase).host}`,
       `-control=127.0.0.1:${lagControl}`,
     ])
     this.#startApiServer()
@@ -155,7 +164,7 @@ export class RealServer {
     if (name === 'restart') return this.restart()
     if (name === 'compact') {
       const body = JSON.stringify({ revision: args['revision'], physical: true })
-      return post(`${url(this.#ports.etcd)}/v3/kv/compaction`, body)
+      return post(`${this.etcdBase}/v3/kv/compaction`, body)
     }
     return post(`${this.controlBase}/${name}?${new URLSearchParams(args)}`)
   }

@@ -1,14 +1,16 @@
 import { expect, it } from 'vitest'
-import { serverVersions } from '../../../packages/client/test/server-versions.ts'
 import { playCache } from './play.ts'
+import { describeViolations } from './report.ts'
 import { cacheScriptOf } from './script.ts'
 
-// `pnpm sessions --only cache --seed N` prints the history of a seed.
-it.each(serverVersions.map((version, seed) => ({ ...version, seed })))(
-  'cached reads keep their guarantees on $emulatedVersion (429 gate: $skipFallback) with seed $seed',
-  async ({ seed }) => {
-    const { violations, counts } = await playCache(cacheScriptOf(seed, 400))
-    expect(violations).toEqual([])
-    expect(counts.reads).toBeGreaterThan(100)
+const scripts = Array.from({ length: 12 }, (_, seed) => cacheScriptOf(seed, 400))
+
+// `pnpm cached-reads --seed N` prints the history of a seed.
+it.each(scripts)(
+  'cached reads keep their guarantees and cost rules with seed $seed: $profile, on $emulatedVersion',
+  async (script) => {
+    const { story } = await playCache(script)
+    expect(describeViolations(script.seed, story).join('\n\n')).toBe('')
+    expect(story.counts.reads).toBeGreaterThan(100)
   },
 )

@@ -49,3 +49,11 @@ export function keyOf({ namespace, name }: Partial<Target> = {}): string {
 export function keysIn({ namespace }: Pick<Part, 'namespace'>): string[] {
   return (namespace ? [namespace] : NAMESPACES).flatMap((each) => NAMES.map((name) => `${each}/${name}`))
 }
+
+export function hasSelector({ options }: Part): boolean {
+  return Boolean(options.labelSelector || options.fieldSelector)
+}
+
+export function describePart({ namespace, options }: Part): string {
+  return `[${[namespace || 'all', options.labelSelector, options.fieldSelector].filter(Boolean).join(' ')}]`
+}

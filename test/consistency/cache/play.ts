@@ -1,143 +1,225 @@
-import { FreshReadSession, KubeClient } from '@freshread/client'
-import { MemoryKV } from '@freshread/core'
-import { FakeClock } from '@freshread/core/testing'
-import { type KubeServer, createKubeServer } from '@freshread/mock-server'
-import { StorageHistory } from '../history/storage-history.ts'
 import { withoutChance } from '../sessions/chance.ts'
-import { connect } from '../sessions/connection.ts'
-import { BASE, Network } from '../sessions/network.ts'
+import { Network } from '../sessions/network.ts'
 import { Story } from '../sessions/story.ts'
-import { Actor, LIVE_LIST_LIMIT } from './actor.ts'
+import { type Caller, INTERRUPT_MS, describeItems } from './caller.ts'
+import { type Cluster, mockCluster } from './cluster.ts'
+import { type CostRule, checkCosts } from './costs.ts'
+import { forge } from './forgeries.ts'
+import { checkResults, checkWaits, checkWakeUps } from './guarantees.ts'
+import { Journal } from './journal.ts'
+import { Meter, type MeteredRequest } from './meter.ts'
 import { Model } from './model.ts'
-import { type Part, SELECTIONS, type Subject } from './objects.ts'
-import type { CacheScript, Step } from './script.ts'
+import { EVERYTHING, type Part, SELECTIONS, describePart, keyOf, keysIn } from './objects.ts'
+import { Replica, type Ticket } from './replica.ts'
+import type { CacheScript, CallerName, ReadStep, Step, WriteStep } from './script.ts'
+import { succeeding } from './writes.ts'
 
-/** Once the faults have ended, every call must finish within this time. */
+/** Once the faults have ended, every call must finish and every view must converge within this time. */
 const RECOVERY_MS = 120_000
+/** How long controllers get to reconcile the last changes. */
+const RECONCILE_MS = 3000
+const NO_TICKET: Ticket = { token: '', known: [] }
 
-/** Runs a history of writes, cached reads, informers and a controller, and checks every result. */
-export function playCache(script: CacheScript): Promise<Story> {
+export interface Outcome {
+  readonly story: Story
+  /** What the caches sent after they had loaded. */
+  readonly requests: readonly MeteredRequest[]
+  readonly breaches: readonly (readonly [CostRule, MeteredRequest])[]
+}
+
+/** Runs a history of a service with two replicas, and checks it. The default cluster is two mock servers. */
+export function playCache(script: CacheScript, open?: () => Promise<Cluster>): Promise<Outcome> {
   return withoutChance(async () => {
-    await using run = new Run(script)
+    await using cluster = await (open?.() ?? mockCluster(script.resource, script))
+    await using run = new Run(script, cluster)
     await run.play()
-    return run.story
+    return run.judge()
   })
 }
 
 class Run implements AsyncDisposable {
-  readonly story: Story
+  readonly #story: Story
   readonly #script: CacheScript
-  readonly #clock = new FakeClock()
-  readonly #storage = new MemoryKV({ clock: this.#clock })
+  readonly #cluster: Cluster
   readonly #stopped = new AbortController()
-  readonly #servers: readonly KubeServer[]
   readonly #network: Network
-  readonly #actors: readonly Actor[]
+  readonly #meter: Meter
+  readonly #journal: Journal
+  readonly #model: Model
+  /** The second one runs the controllers. */
+  readonly #replicas: readonly [Replica, Replica]
   readonly #parts: readonly Part[]
-  /** The lines of the calls that have not finished. */
-  readonly #unfinished = new Set<number>()
-  #isLoaded = false
+  /** Like a cookie, each is replaced by the response that arrives last. */
+  readonly #tickets = new Map<CallerName, Ticket>()
+  /** The descriptions of the calls that have not finished. */
+  readonly #unfinished = new Set<{ readonly line: number; readonly description: string }>()
+  readonly #keysBeingWritten = new Set<string>()
+  #loadingRequests = 0
 
-  constructor(script: CacheScript) {
-    const { emulatedVersion, skipFallback, resource, maxObjects, selections } = script
-    const clock = this.#clock
-    const featureGates = skipFallback ? { ConsistentListFromCacheSkipTimeoutFallback: true } : {}
+  constructor(script: CacheScript, cluster: Cluster) {
+    const { clock, history, servers } = cluster
     this.#script = script
-    this.#parts = selections.map((index) => SELECTIONS[index]!(resource))
-    this.story = new Story(clock)
-    this.story.tell(JSON.stringify({ ...script, steps: undefined, selections: this.#parts }))
-    this.#servers = [0, 1].map(() => {
-      const storage = connect(this.#storage, (key) => key.startsWith(`/registry/${resource}/`))
-      return createKubeServer({ clock, storage, emulatedVersion, featureGates, journalLimit: 1 })
-    })
-    const history = new StorageHistory()
-    history.follow(this.#storage)
-    this.#network = new Network(clock, this.#storage, this.#servers, history, this.story)
-    const model = new Model(history, resource, this.story)
-    this.#actors = ['0', '1', '2'].map((name) => {
-      const session = new FreshReadSession({ clock, maxObjects, random: () => 0.5, warn: () => {} })
-      const kube = new KubeClient({ baseURL: BASE, session, fetch: (url, init) => this.#fetch(url, init) })
-      return new Actor(`actor ${name}`, kube.resource<Subject>('v1', resource), model, this.story)
-    })
+    this.#cluster = cluster
+    this.#parts = script.selections.map((index) => SELECTIONS[index]!(script.resource))
+    this.#story = new Story(clock)
+    this.#story.tell(JSON.stringify({ ...script, steps: undefined, selections: this.#parts.map(describePart) }))
+    this.#network = new Network(clock, history, servers, history, this.#story)
+    this.#meter = new Meter(clock)
+    this.#model = new Model(history, script.resource, cluster.hasFakeTime)
+    this.#journal = new Journal(this.#story, this.#meter, this.#model)
+    const { fetch } = this.#network
+    const context = { script, cluster, fetch, meter: this.#meter, journal: this.#journal, model: this.#model }
+    this.#replicas = [new Replica('service 0', context), new Replica('service 1', context)]
   }
 
   async play(): Promise<void> {
-    const { steps } = this.#script
-    const { signal } = this.#stopped
-    const [first, second] = this.#actors as [Actor, Actor]
-    for (const server of this.#servers) await server.ready()
-    for (const part of this.#parts) {
-      this.#start('load', () =>
-        Promise.all([first.startView(part), second.startView(part), first.startInformer(part, signal)]),
-      )
+    await this.#load()
+    for (const step of this.#script.steps) await this.#step(step)
+    this.#network.ways.length = 0
+    for (const server of [0, 1]) {
+      await this.#cluster.inject({ do: 'thaw', server })
+      await this.#cluster.inject({ do: 'lag', server, ms: 0 })
     }
-    this.#start('load', () => second.startInformer(this.#parts[0]!, signal))
     await this.#finishCalls()
-    this.#isLoaded = true
-    const writes = steps.filter((step) => step.do === 'write').slice(0, steps.length / 20)
-    void second.runController(this.#parts[0]!, writes, signal)
-    for (const step of steps) await this.#step(step)
-    for (const { control } of this.#servers) control.thaw()
-    await this.#finishCalls()
+    await this.#until(() => this.#differences().length === 0)
+    await this.#cluster.pass(RECONCILE_MS)
+    await this.#until(() => this.#differences().length === 0)
+  }
+
+  judge(): Outcome {
+    const [story, journal, script] = [this.#story, this.#journal, this.#script]
+    const requests = this.#meter.requests.slice(this.#loadingRequests).filter(({ kind }) => kind !== 'other')
+    checkResults(journal, this.#model, story)
+    if (this.#cluster.hasFakeTime && ['calm', 'forged'].includes(script.profile)) checkWaits(journal, story)
+    checkWakeUps(journal, this.#parts[0]!, this.#replicas[1].caller.calls, this.#model, story)
+    for (const difference of this.#differences()) story.fail('guarantee 6', story.lines.length, difference)
+    if (script.profile === 'faults') return { story, requests, breaches: [] }
+    // Informers wait at times that the journal does not show, like controllers.
+    const breaches = ['service 0', 'service 1', 'informer'].flatMap((replica) => {
+      const own = requests.filter(({ sender }) => sender === replica)
+      return checkCosts({ script, journal, story, replica, requests: own, hasController: replica !== 'service 0' })
+    })
+    return { story, requests, breaches }
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
     this.#stopped.abort()
-    for (const { cache } of this.#actors) await cache.close()
-    for (const server of this.#servers) await server.close()
-    await this.#storage.close()
+    for (const { cache } of this.#replicas) await cache.close()
+  }
+
+  async #load(): Promise<void> {
+    const { signal } = this.#stopped
+    const { steps } = this.#script
+    const [first, second] = this.#replicas
+    const watched = this.#parts[0]!
+    for (const part of this.#parts) {
+      this.#start('load', () =>
+        Promise.all([first.view(part).list(), second.view(part).list(), first.startInformer(part, signal)]),
+      )
+    }
+    this.#start('load', () => second.startInformer(watched, signal))
+    await this.#finishCalls()
+    const writes = steps.filter((step) => step.do === 'write').slice(0, steps.length / 20)
+    const writeNext = async (): Promise<void> => {
+      const step = writes.pop()
+      if (step) await this.#write({ ...step, interruption: undefined }, second.caller, second)
+    }
+    void second.runWritingController(watched, writeNext, signal)
+    void second.runWatchingController(watched, signal)
+    await this.#cluster.pass(200)
+    this.#loadingRequests = this.#meter.requests.length
   }
 
   async #step(step: Step): Promise<void> {
-    if (step.do === 'wait') return this.#clock.step(step.ms)
+    if (step.do === 'wait') return this.#cluster.pass(step.ms)
     if (step.do === 'next request') return void this.#network.ways.push(step.way)
-    this.#start(JSON.stringify(step), () => this.#perform(step))
-    await this.#clock.step(0)
-  }
-
-  async #perform(step: Exclude<Step, { do: 'wait' | 'next request' }>): Promise<unknown> {
-    if ('replica' in step) {
-      const { control } = this.#servers[step.replica]!
-      this.story.counts.faults++
-      return step.do === 'lag' ? control.lag(step.ms, { resource: this.#script.resource }) : control[step.do]()
+    if ('server' in step) {
+      this.#story.counts.faults++
+      this.#story.tell(`API server ${step.server + 1}: ${step.do} ${'ms' in step ? `${step.ms} ms` : ''}`)
+      this.#start(step.do, () => this.#cluster.inject(step))
+    } else if (step.do === 'import token') this.#importToken(step.replica)
+    else {
+      const copies = step.do === 'write' ? 1 : step.copies
+      const mayFail = step.interruption !== undefined
+      for (let copy = 0; copy < copies; copy++) this.#start(step.do, () => this.#call(step), mayFail)
     }
-    const actor = this.#actors[step.actor]!
-    if (step.do === 'write') return actor.write(step)
-    const other = this.#actors[1 - step.actor]!
-    if (step.do === 'import token') return actor.importToken(other)
-    return actor.read(step, this.#parts[step.selection % this.#parts.length]!, other)
+    await this.#cluster.pass(0)
   }
 
-  #start(description: string, call: () => Promise<unknown>): void {
-    const line = this.story.tell(description)
-    this.#unfinished.add(line)
-    void call()
+  #importToken(index: number): void {
+    const { caller, name } = this.#replicas[index]!
+    const other = this.#replicas[1 - index]!.caller
+    this.#story.tell(`${name}: imports the token of the other replica`)
+    caller.session.fromToken(other.session.toToken())
+    caller.known = [...new Set([...caller.known, ...other.known])]
+  }
+
+  /** Runs a step with the session of a replica, or as a user's request to a replica. */
+  async #call(step: ReadStep | WriteStep): Promise<void> {
+    const replica = this.#replicas[step.replica]!
+    const perform = (caller: Caller): Promise<void> =>
+      step.do === 'write' ? this.#write(step, caller, replica) : this.#read(step, caller, replica)
+    const owner = this.#replicas.find(({ name }) => name === step.caller)
+    if (owner) return perform(owner.caller)
+    if ('forgery' in step) {
+      const ticket = { token: forge(step.forgery, this.#script.resource), known: [], isForged: true }
+      return void (await replica.serve(`forger (${step.forgery})`, ticket, perform))
+    }
+    const next = await replica.serve(step.caller, this.#tickets.get(step.caller) ?? NO_TICKET, perform)
+    if (step.caller !== 'outsider') this.#tickets.set(step.caller, next)
+  }
+
+  async #write(step: WriteStep, caller: Caller, replica: Replica): Promise<void> {
+    const key = keyOf(step.target)
+    if (!step.mustSucceed) return caller.write(step)
+    if (this.#keysBeingWritten.has(key)) return
+    const readBack = (): Promise<void> =>
+      this.#read({ ...step, do: 'cached get', selection: 0, copies: 1, interruption: undefined }, caller, replica)
+    if (step.interruption) this.#network.ways.unshift({ backMs: 4 * INTERRUPT_MS })
+    this.#keysBeingWritten.add(key)
+    try {
+      await caller.write(succeeding(step, this.#model.exists(key)), step.interruption && readBack)
+    } finally {
+      this.#keysBeingWritten.delete(key)
+    }
+  }
+
+  async #read(step: ReadStep, caller: Caller, replica: Replica): Promise<void> {
+    const part = this.#parts[step.selection % this.#parts.length]!
+    if (step.do === 'wait for session') return replica.waitForSession(part)
+    return step.do.startsWith('live') ? caller.readLive(step, part) : caller.readCached(step, part, replica)
+  }
+
+  #start(description: string, run: () => Promise<unknown>, mayFail = false): void {
+    const call = { line: this.#story.lines.length + 1, description }
+    this.#unfinished.add(call)
+    void run()
       .catch((error: unknown) => {
-        this.story.tell(`line ${line} failed: ${String(error)}`)
-        if (this.#script.isHealthy) this.story.fail('availability', line, String(error))
+        if (mayFail || this.#script.profile === 'faults') return
+        this.#story.fail('availability', this.#story.lines.length, `${description}: ${String(error)}`, call.line)
       })
-      .finally(() => this.#unfinished.delete(line))
+      .finally(() => this.#unfinished.delete(call))
   }
 
   async #finishCalls(): Promise<void> {
-    for (let ms = 0; this.#unfinished.size > 0 && ms < RECOVERY_MS; ms += 500) await this.#clock.step(500)
-    for (const line of this.#unfinished) this.story.fail('availability', line, 'the call never finished')
-  }
-
-  #fetch(url: string, init: RequestInit): Promise<Response> {
-    if (this.#isLoaded && this.#script.isHealthy && isReload(new Request(url, init), this.#script.resource)) {
-      this.story.fail('cost', this.story.lines.length, `reloaded from a healthy server: ${url}`)
+    await this.#until(() => this.#unfinished.size === 0)
+    for (const { line, description } of this.#unfinished) {
+      this.#story.fail('availability', line, `${description} never finished`)
     }
-    return this.#network.fetch(url, init)
   }
-}
 
-/** A new watch, or a list of whole objects that the application did not send. */
-function isReload({ method, url, headers }: Request, resource: string): boolean {
-  const { pathname, searchParams } = new URL(url)
-  if (method !== 'GET' || !pathname.endsWith(`/${resource}`)) return false
-  if (searchParams.has('watch')) return true
-  const isOneObject = searchParams.get('fieldSelector')?.includes('metadata.name')
-  const isMetadata = headers.get('accept')?.includes('PartialObjectMetadata')
-  return !isOneObject && !isMetadata && searchParams.get('limit') !== String(LIVE_LIST_LIMIT)
+  async #until(isDone: () => boolean): Promise<void> {
+    for (let ms = 0; !isDone() && ms < RECOVERY_MS; ms += 500) await this.#cluster.pass(500)
+  }
+
+  /** Guarantee 6: describes each view and informer that differs from the storage. */
+  #differences(): string[] {
+    return this.#replicas
+      .flatMap((replica) => replica.stores(this.#parts))
+      .flatMap(([description, part, items]) => {
+        const versions = new Map(items.map(({ metadata }) => [keyOf(metadata), Number(metadata?.resourceVersion)]))
+        const wrong = keysIn(EVERYTHING).filter((key) => versions.get(key) !== this.#model.versionIn(part, key))
+        return wrong.map((key) => `${description} never converged on ${key}; it holds ${describeItems(items)}`)
+      })
+  }
 }

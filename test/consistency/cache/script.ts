@@ -1,93 +1,147 @@
-import { type Arbitrary, array, constant, constantFrom, integer, oneof, record, sample } from 'fast-check'
+import { type Arbitrary, array, constant, constantFrom, integer, oneof, record, sample, uniqueArray } from 'fast-check'
 import { type ServerVersion, serverVersions } from '../../../packages/client/test/server-versions.ts'
 import type { Way } from '../sessions/network.ts'
 import { NAMES, NAMESPACES, SELECTIONS, type Target } from './objects.ts'
 
-const WRITES = [
+/**
+ * What may happen in a history. Each profile makes other rules decidable:
+ *
+ * - `calm`: short lag, late responses, and writes that succeed. Reads must send no request.
+ * - `forged`: the same, and reads with forged tokens. Only those may cost anything.
+ * - `doubts`: the watches work, but there are conflicts, aborts, live reads and writes without a version.
+ * - `faults`: also long lag, frozen and restarted servers, and lost responses. Only the guarantees apply.
+ */
+export const PROFILES = ['calm', 'forged', 'doubts', 'faults'] as const
+export type Profile = (typeof PROFILES)[number]
+
+/** The longest lag of a server's cache, except in `faults`. */
+export const SHORT_LAG_MS = 150
+
+/** The response to these has the object's version or uid. */
+const PLAIN_WRITES = [
   'create',
   'create with finalizer',
   'relabel',
   'set phase',
   'patch nothing',
   'remove finalizers',
-  'conflict',
-  'dry-run conflict',
   'delete',
-  'evict',
-  'delete collection',
 ] as const
+const DOUBTFUL_WRITES = ['conflict', 'dry-run conflict', 'evict', 'delete collection'] as const
+
+export const FORGERIES = ['future version', 'mark', 'marked future version', 'everything', 'other cluster'] as const
+export type Forgery = (typeof FORGERIES)[number]
+
+/** The replicas of the service use their own long-lived session. Users get a session per request from their token. */
+export type CallerName = 'service 0' | 'service 1' | 'alice' | 'bob' | 'outsider'
 
 export interface WriteStep {
   readonly do: 'write'
-  readonly how: (typeof WRITES)[number]
-  readonly actor: number
+  readonly how: (typeof PLAIN_WRITES)[number] | (typeof DOUBTFUL_WRITES)[number]
+  readonly caller: CallerName
+  readonly replica: number
   readonly target: Target
   /** Whether a new label or phase is the one that the selections match. */
   readonly selected: boolean
+  /** Changes `how` to a write that the object's state allows. */
+  readonly mustSucceed: boolean
+  /** The caller gives up before the response arrives, and reads the object at once. */
+  readonly interruption?: 'timeout' | 'abort' | undefined
 }
 
 export interface ReadStep {
   readonly do: 'cached get' | 'cached list' | 'live get' | 'live list' | 'wait for session'
-  readonly actor: number
+  readonly caller: CallerName
+  /** Whose cache is read. */
+  readonly replica: number
   readonly target: Target
   readonly selection: number
-  /** A cached read may use the other actor's cache, passing its own session or one made from its token. */
-  readonly through: 'own cache' | 'session' | 'token'
+  /** How many equal reads start together. */
+  readonly copies: number
+  readonly interruption?: 'timeout' | 'abort' | undefined
+  /** Replaces the caller's token for this request. */
+  readonly forgery?: Forgery
 }
+
+export type ServerFault =
+  | { readonly do: 'lag'; readonly server: number; readonly ms: number }
+  | { readonly do: 'freeze' | 'thaw' | 'restart' | 'dropWatches' | 'compact'; readonly server: number }
 
 export type Step =
   | WriteStep
   | ReadStep
-  | { readonly do: 'import token'; readonly actor: number }
+  | ServerFault
+  | { readonly do: 'import token'; readonly replica: number }
   | { readonly do: 'wait'; readonly ms: number }
   | { readonly do: 'next request'; readonly way: Way }
-  | { readonly do: 'lag'; readonly replica: number; readonly ms: number }
-  | { readonly do: 'freeze' | 'thaw' | 'restart' | 'dropWatches' | 'compact'; readonly replica: number }
 
 export interface CacheScript extends ServerVersion {
-  /** Only short lag and late responses occur, so no collection may be loaded twice. */
-  readonly isHealthy: boolean
+  readonly seed: number
+  readonly profile: Profile
   /** Deleting a pod returns the object, and deleting a ConfigMap returns a Status. */
   readonly resource: 'pods' | 'configmaps'
   readonly maxObjects: number
-  /** The indexes in `SELECTIONS` that this history uses. */
+  /** The indexes in `SELECTIONS` of the views that each replica has. */
   readonly selections: readonly number[]
   readonly steps: readonly Step[]
 }
 
-const actor = constantFrom(0, 0, 1)
-const replica = constantFrom(0, 1)
+const zeroOrOne = constantFrom(0, 1)
 const target = record({ namespace: constantFrom(NAMESPACES[0]!, ...NAMESPACES), name: constantFrom(...NAMES) })
+const READERS = ['service 0', 'service 1', 'alice', 'alice', 'bob'] as const
+const interruption = constantFrom('timeout', 'abort')
 
-const write: Arbitrary<Step> = record({
-  do: constant('write'),
-  how: constantFrom('create', 'create', 'create', 'relabel', 'delete', ...WRITES),
-  // The third actor only writes.
-  actor: constantFrom(0, 0, 1, 2, 2),
+const writeFields = {
+  do: constant('write' as const),
+  how: constantFrom('relabel', 'delete', ...PLAIN_WRITES),
+  caller: constantFrom(...READERS, 'service 1', 'outsider', 'outsider'),
+  replica: zeroOrOne,
   target,
   selected: constantFrom(true, false),
-})
+  mustSucceed: constant(true),
+}
+const plainWrite: Arbitrary<Step> = record(writeFields)
+const doubtfulWrite: Arbitrary<Step> = oneof(
+  record({ ...writeFields, mustSucceed: constant(false) }),
+  record({ ...writeFields, how: constantFrom(...DOUBTFUL_WRITES), mustSucceed: constant(false) }),
+  record({ ...writeFields, interruption }),
+)
 
-const read: Arbitrary<Step> = record({
-  do: oneof(
-    { weight: 6, arbitrary: constantFrom('cached get', 'cached list', 'wait for session') },
-    { weight: 1, arbitrary: constantFrom('live get', 'live get', 'live list') },
-  ),
-  actor,
+const readFields = {
+  do: constantFrom('cached get', 'cached get', 'cached list', 'cached list', 'wait for session'),
+  caller: constantFrom(...READERS),
+  replica: zeroOrOne,
   target,
-  selection: constantFrom(0, 1),
-  through: constantFrom('own cache', 'own cache', 'own cache', 'own cache', 'session', 'token'),
+  selection: integer({ min: 0, max: 5 }),
+  copies: constantFrom(1, 1, 1, 1, 3),
+}
+/** A session that moves between views or caches may know versions that the next watch never delivers. */
+const plainRead: Arbitrary<Step> = record(readFields).map((step) =>
+  step.caller.startsWith('service')
+    ? { ...step, replica: Number(step.caller.at(-1)) }
+    : { ...step, selection: step.caller === 'alice' ? 0 : 1 },
+)
+const doubtfulRead: Arbitrary<Step> = oneof(
+  record(readFields),
+  record({ ...readFields, interruption }),
+  record({ ...readFields, do: constantFrom('live get', 'live get', 'live list'), copies: constant(1) }),
+)
+const forgedRead: Arbitrary<Step> = record({
+  ...readFields,
+  do: constantFrom('cached get', 'cached list'),
+  caller: constant('outsider'),
+  forgery: constantFrom(...FORGERIES),
 })
 
 const delay: Arbitrary<Step> = oneof(
-  record({ do: constant('lag'), replica, ms: constantFrom(0, 30, 150) }),
+  record({ do: constant('lag'), server: zeroOrOne, ms: constantFrom(0, 30, SHORT_LAG_MS) }),
   record({ do: constant('next request'), way: record({ thereMs: constantFrom(0, 40), backMs: constantFrom(10, 90) }) }),
 )
 
 const fault: Arbitrary<Step> = oneof(
-  record({ do: constant('lag'), replica, ms: constantFrom(400, 2000) }),
+  record({ do: constant('lag'), server: zeroOrOne, ms: constantFrom(400, 1500, 2000) }),
   record({ do: constant('wait'), ms: constantFrom(1000, 4000) }),
-  record({ do: constantFrom('freeze', 'thaw', 'thaw', 'restart', 'dropWatches', 'compact'), replica }),
+  record({ do: constantFrom('freeze', 'thaw', 'thaw', 'restart', 'dropWatches', 'compact'), server: zeroOrOne }),
   record({
     do: constant('next request'),
     way: record({
@@ -97,28 +151,37 @@ const fault: Arbitrary<Step> = oneof(
   }),
 )
 
-function steps(isHealthy: boolean): Arbitrary<Step> {
+function steps(profile: Profile): Arbitrary<Step> {
+  const weights = {
+    calm: { doubts: 0, forgeries: 0, faults: 0 },
+    forged: { doubts: 0, forgeries: 4, faults: 0 },
+    doubts: { doubts: 5, forgeries: 0, faults: 0 },
+    faults: { doubts: 15, forgeries: 1, faults: 10 },
+  }[profile]
   return oneof(
-    { weight: 40, arbitrary: write },
-    { weight: 35, arbitrary: read },
-    { weight: 1, arbitrary: record({ do: constant('import token'), actor }) },
-    { weight: 14, arbitrary: record({ do: constant('wait'), ms: constantFrom(10, 10, 40, 200) }) },
+    { weight: 30 - weights.doubts, arbitrary: plainWrite },
+    { weight: 35 - weights.doubts, arbitrary: plainRead },
+    { weight: weights.doubts, arbitrary: doubtfulWrite },
+    { weight: weights.doubts, arbitrary: doubtfulRead },
+    { weight: weights.forgeries, arbitrary: forgedRead },
+    { weight: 16, arbitrary: record({ do: constant('wait'), ms: constantFrom(10, 10, 40, 200) }) },
     { weight: 10, arbitrary: delay },
-    { weight: isHealthy ? 0 : 10, arbitrary: fault },
+    { weight: weights.faults, arbitrary: fault },
+    { weight: weights.faults && 1, arbitrary: record({ do: constant('import token'), replica: zeroOrOne }) },
   )
 }
 
-/** The history of a seed. Consecutive seeds cycle through the server versions. */
+/** The history of a seed. Consecutive seeds cycle through the profiles, and through the server versions. */
 export function cacheScriptOf(seed: number, length: number): CacheScript {
-  const scripts = constantFrom(true, false).chain((isHealthy) =>
-    record({
-      isHealthy: constant(isHealthy),
-      resource: constantFrom('pods', 'configmaps'),
-      maxObjects: constantFrom(3, 1000, 1000),
-      selections: array(integer({ min: 0, max: SELECTIONS.length - 1 }), { minLength: 1, maxLength: 2 }),
-      steps: array(steps(isHealthy), { minLength: length, maxLength: length, size: 'max' }),
-    }),
-  )
+  const profile = PROFILES[seed % PROFILES.length]!
+  const scripts = record({
+    resource: constantFrom('pods', 'configmaps'),
+    maxObjects: profile === 'faults' ? constantFrom(3, 1000) : constant(1000),
+    selections: uniqueArray(integer({ min: 0, max: SELECTIONS.length - 1 }), { minLength: 1, maxLength: 3 }),
+    steps: array(steps(profile), { minLength: length, maxLength: length, size: 'max' }),
+  })
   const [script] = sample(scripts, { seed, numRuns: 1, unbiased: true })
-  return { ...script!, ...serverVersions.at(seed % serverVersions.length)! }
+  // The offset gives each version every profile, even if their counts have a common divisor.
+  const offset = Math.floor(seed / (serverVersions.length * PROFILES.length))
+  return { seed, profile, ...script!, ...serverVersions[(seed + offset) % serverVersions.length]! }
 }

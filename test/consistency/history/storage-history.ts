@@ -58,10 +58,15 @@ export class StorageHistory {
 
   /** Writes down one change. Changes come in the order of their revisions. */
   add({ type, kv }: Pick<KVEvent, 'type' | 'kv'>): void {
-    const versions = this.#versions.get(kv.key) ?? []
-    if (versions.length === 0) this.#versions.set(kv.key, versions)
-    versions.push({ revision: kv.modRevision, object: type === 'put' ? kv.value.object : undefined })
-    this.#revision = Math.max(this.#revision, kv.modRevision)
+    this.record(kv.key, { revision: kv.modRevision, object: type === 'put' ? kv.value.object : undefined })
+  }
+
+  /** Like {@link add}, for a storage that is not a `KV`. */
+  record(key: string, version: Version): void {
+    const versions = this.#versions.get(key) ?? []
+    if (versions.length === 0) this.#versions.set(key, versions)
+    versions.push(version)
+    this.#revision = Math.max(this.#revision, version.revision)
   }
 
   /** The history of a storage that was taken back to `revision` by a restored backup. */

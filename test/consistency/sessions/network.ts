@@ -1,5 +1,4 @@
-import { delay, type MemoryKV } from '@freshread/core'
-import type { FakeClock } from '@freshread/core/testing'
+import { type Clock, delay, type MemoryKV } from '@freshread/core'
 import type { KubeServer } from '@freshread/mock-server'
 import type { StorageHistory } from '../history/storage-history.ts'
 import type { Story } from './story.ts'
@@ -57,15 +56,19 @@ export interface Try {
   open: boolean
 }
 
+interface Server {
+  fetch(request: Request): Promise<Response>
+}
+
 /** Replicas behind one URL, and all that can happen between them and their clients. */
 export class Network {
   readonly tries: Try[] = []
   /** Ways of the next requests, in order. */
   readonly ways: Way[] = []
   history: StorageHistory
-  readonly #clock: FakeClock
-  readonly #storage: MemoryKV
-  readonly #servers: readonly KubeServer[]
+  readonly #clock: Clock
+  readonly #storage: Pick<MemoryKV, 'revision'>
+  readonly #servers: readonly Server[]
   readonly #story: Story
   /** A Request that nobody holds stops following its caller's signal. */
   readonly #held: unknown[] = []
@@ -76,9 +79,9 @@ export class Network {
   #down = false
 
   constructor(
-    clock: FakeClock,
-    storage: MemoryKV,
-    servers: readonly KubeServer[],
+    clock: Clock,
+    storage: Pick<MemoryKV, 'revision'>,
+    servers: readonly Server[],
     history: StorageHistory,
     story: Story,
   ) {
@@ -126,13 +129,17 @@ export class Network {
   }
 
   /** Takes the storage back to a snapshot while all servers are down, as the handbook of etcd asks. */
-  async restore(snapshot: ReturnType<MemoryKV['snapshot']>): Promise<void> {
+  async restore(
+    storage: MemoryKV,
+    servers: readonly KubeServer[],
+    snapshot: ReturnType<MemoryKV['snapshot']>,
+  ): Promise<void> {
     this.#down = true
     this.#checkpoints = []
-    this.#storage.restore(snapshot)
+    storage.restore(snapshot)
     this.history = this.history.restoredTo(snapshot.revision)
-    this.history.follow(this.#storage)
-    for (const server of this.#servers) await server.control.restart()
+    this.history.follow(storage)
+    for (const server of servers) await server.control.restart()
     this.#down = false
   }
 

@@ -134,7 +134,7 @@ class Stage implements AsyncDisposable {
         if (this.#backup === undefined) return
         story.counts.faults++
         story.tell(`the storage is restored to ${this.#backup.revision}`)
-        await this.#network.restore(this.#backup)
+        await this.#network.restore(this.#storage, this.#servers, this.#backup)
         for (const person of this.#people) person.forget()
         return
       default:

@@ -3,10 +3,12 @@ import type { Guarantee } from './promise.ts'
 
 /** A promise that was not kept, or an answer of a server that cannot be. */
 export interface Violation {
-  readonly rule: Guarantee | 'server' | 'cached reads' | 'availability' | 'cost'
+  readonly rule: Guarantee | 'server' | 'availability' | `guarantee ${number}` | `cost rule ${number}`
   /** The line of the story that shows it. */
   readonly line: number
   readonly text: string
+  /** The line of its cause, if that is known. */
+  readonly since?: number | undefined
 }
 
 /** What happened in a run, line by line, and what was wrong with it. */
@@ -28,7 +30,7 @@ export class Story {
     return this.lines.push(`${String(this.lines.length + 1).padStart(4)} ${seconds.padStart(6)} s  ${text}`)
   }
 
-  fail(rule: Violation['rule'], line: number, text: string): void {
-    this.violations.push({ rule, line, text })
+  fail(rule: Violation['rule'], line: number, text: string, since?: number): void {
+    this.violations.push({ rule, line, text, since })
   }
 }

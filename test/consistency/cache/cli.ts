@@ -1,0 +1,62 @@
+// Checks random histories of cached reads against the cache's guarantees and cost rules.
+//   pnpm cached-reads [--seconds 60] [--from SEED] [--steps 400] [--profile calm]
+//   pnpm cached-reads --seed 17     prints that whole history
+//   pnpm cached-reads --real 2      uses that many kube-apiservers on one etcd, from $ORACLE_PORT on
+import { readOptions } from '../../../scripts/options.ts'
+import { costOf } from './meter.ts'
+import { playCache } from './play.ts'
+import { RealServers } from './real-cluster.ts'
+import { describeViolations } from './report.ts'
+import { PROFILES, cacheScriptOf } from './script.ts'
+
+const { values } = readOptions({
+  options: {
+    seconds: { type: 'string', default: '60' },
+    seed: { type: 'string' },
+    from: { type: 'string', default: String(Date.now() % 1e9) },
+    steps: { type: 'string', default: '400' },
+    profile: { type: 'string' },
+    real: { type: 'string' },
+  },
+})
+if (values.profile !== undefined && !PROFILES.some((profile) => profile === values.profile)) {
+  throw new TypeError(`--profile must be one of: ${PROFILES.join(', ')}; got ${values.profile}`)
+}
+if (values.real !== undefined && !['1', '2'].includes(values.real)) {
+  throw new TypeError(`--real must be 1 or 2; got ${values.real}`)
+}
+
+type Table = Record<string, Record<string, number>>
+
+function count(table: Table, row: string, amounts: object): void {
+  const totals = (table[row] ??= {})
+  for (const [name, amount] of Object.entries(amounts)) totals[name] = (totals[name] ?? 0) + amount
+}
+
+await using real = values.real === undefined ? undefined : new RealServers(Number(values.real))
+await real?.start()
+const byProfile: Table = {}
+const byRule: Table = {}
+const end = Date.now() + Number(values.seconds) * 1000
+for (let seed = Number(values.seed ?? values.from); ; seed++) {
+  const script = cacheScriptOf(seed, Number(values.steps))
+  if (values.seed === undefined && script.profile !== (values.profile ?? script.profile)) continue
+  const { story, requests, breaches } = await playCache(script, real && (() => real.cluster(script.resource)))
+  const { reads, writes, faults } = story.counts
+  count(byProfile, script.profile, { histories: 1, reads, writes, faults, ...costOf(requests) })
+  if (values.seed !== undefined) console.log(story.lines.join('\n'))
+  // A timing on real servers cannot be replayed, so they always print the lines.
+  for (const description of describeViolations(seed, story)) {
+    const isNew = !Object.keys(byRule).some((rule) => description.startsWith(rule))
+    console.log(isNew || real ? `${description}\n` : description.split('\n')[0])
+  }
+  for (const { rule } of story.violations) count(byRule, rule, { violations: 1 })
+  for (const [rule, request] of breaches) count(byRule, rule, costOf([request]))
+  if (values.seed !== undefined || Date.now() >= end) break
+}
+console.table(byProfile)
+if (Object.keys(byRule).length === 0) console.log('No violations')
+else {
+  console.table(Object.fromEntries(Object.entries(byRule).sort(([a], [b]) => a.localeCompare(b))))
+  process.exitCode = 1
+}

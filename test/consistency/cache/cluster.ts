@@ -1,0 +1,55 @@
+import type { Clock } from '@freshread/client'
+import { MemoryKV } from '@freshread/core'
+import { FakeClock } from '@freshread/core/testing'
+import { createKubeServer } from '@freshread/mock-server'
+import type { ServerVersion } from '../../../packages/client/test/server-versions.ts'
+import { StorageHistory } from '../history/storage-history.ts'
+import { connect } from '../sessions/connection.ts'
+import type { ServerFault } from './script.ts'
+
+/** API servers that share one storage. */
+export interface Cluster extends AsyncDisposable {
+  readonly clock: Clock
+  /** On a fake clock, the duration of a read shows what it waited for. */
+  readonly hasFakeTime: boolean
+  readonly servers: readonly { fetch(request: Request): Promise<Response> }[]
+  /** It may be a few milliseconds behind the storage. */
+  readonly history: StorageHistory
+  /** A revision that is not older than any that a server has shown. */
+  currentRevision(): Promise<number>
+  pass(ms: number): Promise<void>
+  inject(fault: ServerFault): Promise<void>
+}
+
+/** Two mock servers on a fake clock. */
+export async function mockCluster(
+  resource: string,
+  { emulatedVersion, skipFallback }: ServerVersion,
+): Promise<Cluster> {
+  const clock = new FakeClock()
+  const shared = new MemoryKV({ clock })
+  const featureGates = skipFallback ? { ConsistentListFromCacheSkipTimeoutFallback: true } : {}
+  const servers = [0, 1].map(() => {
+    const storage = connect(shared, (key) => key.startsWith(`/registry/${resource}/`))
+    return createKubeServer({ clock, storage, emulatedVersion, featureGates, journalLimit: 1 })
+  })
+  const history = new StorageHistory()
+  history.follow(shared)
+  for (const server of servers) await server.ready()
+  return {
+    clock,
+    hasFakeTime: true,
+    servers,
+    history,
+    currentRevision: async () => shared.revision,
+    pass: (ms) => clock.step(ms),
+    async inject(fault) {
+      const { control } = servers[fault.server]!
+      await (fault.do === 'lag' ? control.lag(fault.ms, { resource }) : control[fault.do]())
+    },
+    async [Symbol.asyncDispose]() {
+      for (const server of servers) await server.close()
+      await shared.close()
+    },
+  }
+}

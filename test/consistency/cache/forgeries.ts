@@ -1,0 +1,16 @@
+import { BASE } from '../sessions/network.ts'
+import type { Forgery } from './script.ts'
+
+const FUTURE = '999999999999'
+
+/** A token in the released format, which every later release must read. */
+export function forge(forgery: Forgery, resource: string): string {
+  const pins = {
+    'future version': { [BASE]: { [resource]: FUTURE } },
+    mark: { [BASE]: { [resource]: '!' } },
+    'marked future version': { [BASE]: { [resource]: `${FUTURE}!a.b,c-d` } },
+    everything: { '*': { '*': '!' } },
+    'other cluster': { 'http://other.test': { [resource]: FUTURE } },
+  }[forgery]
+  return `v2_${btoa(JSON.stringify(pins))}`
+}

@@ -1,0 +1,132 @@
+import type { Status } from '@freshread/client'
+import type { Story } from '../sessions/story.ts'
+import type { Journal, Operation, Read, Write } from './journal.ts'
+import type { Model } from './model.ts'
+import { type Part, type Subject, hasSelector, keyOf } from './objects.ts'
+import { SHORT_LAG_MS } from './script.ts'
+
+/** The oldest storage revision whose state a read may show for one object. */
+interface Bound {
+  readonly key: string
+  readonly revision: number
+  /** Absence from a read with a selector forbids older versions, but does not show where the object went. */
+  readonly allowsAbsence: boolean
+  readonly source: Operation
+}
+
+/** Guarantees 1 to 3: each operation sets bounds, which the later reads of its session must respect. */
+export function checkResults({ operations }: Journal, model: Model, story: Story): void {
+  const bounds = new Map<Operation, Bound[]>()
+  for (const operation of operations) {
+    if (operation.kind === 'write') bounds.set(operation, boundsOfWrite(operation, model))
+    else {
+      const required = operation.known.flatMap((earlier) => bounds.get(earlier)!)
+      bounds.set(operation, checkRead(operation, required, model, story))
+    }
+  }
+}
+
+function checkRead(read: Read, required: readonly Bound[], model: Model, story: Story): Bound[] {
+  const { part, items, keys, endLine } = read
+  if (!items) return []
+  return keys.flatMap((key): Bound[] => {
+    const item = items.find(({ metadata }) => keyOf(metadata) === key)
+    const shown = item && Number(item.metadata?.resourceVersion)
+    let bound: Bound | undefined
+    for (const each of required) {
+      if (each.key === key && (item || !each.allowsAbsence) && each.revision > (bound?.revision ?? 0)) bound = each
+    }
+    const isShown = (object: Subject | undefined, version: number): boolean =>
+      shown === (object && part.matches(object) ? version : undefined)
+    const revision = model.firstRevision(key, bound?.revision ?? 0, isShown)
+    if (revision !== undefined && (revision <= read.revisionAfter || !model.isCurrent)) {
+      return [{ key, revision, allowsAbsence: !item && hasSelector(part), source: read }]
+    }
+    const state = `${key} is ${item ? `at version ${shown}` : 'absent'}`
+    if (!bound) story.fail('guarantee 6', endLine, `${state}, which the server never had in this view`)
+    else {
+      const text = `${state}, but line ${bound.source.endLine} requires revision ${bound.revision} or later`
+      story.fail(guaranteeOf(bound.source), endLine, text, bound.source.line)
+    }
+    return []
+  })
+}
+
+function guaranteeOf(source: Operation): `guarantee ${number}` {
+  if (source.kind !== 'write') return 'guarantee 2'
+  return source.outcome === 'ok' ? 'guarantee 1' : 'guarantee 3'
+}
+
+function boundsOfWrite(write: Write, model: Model): Bound[] {
+  const { outcome, keys, results, revisionBefore, revisionAfter } = write
+  const bound = (key: string, revision: number): Bound => ({ key, revision, allowsAbsence: false, source: write })
+  if (outcome === 'harmless') return []
+  if (outcome !== 'ok') return keys.map((key) => bound(key, outcome === 'unknown' ? revisionAfter : revisionBefore))
+  return results.map((result) => {
+    const key = result.metadata?.name ? keyOf(result.metadata) : keys[0]!
+    return bound(key, revisionOfEffect(write, result, key, model))
+  })
+}
+
+function revisionOfEffect({ how, revisionBefore }: Write, result: Subject, key: string, model: Model): number {
+  const {
+    uid = (result as Status).details?.uid,
+    resourceVersion,
+    deletionTimestamp,
+    finalizers,
+  } = result.metadata ?? {}
+  const isFinalized = how !== 'delete collection' && deletionTimestamp && !finalizers?.length
+  if (!isFinalized && !/delete|evict/.test(how)) return Number(resourceVersion)
+  const isTarget = (object: Subject | undefined): boolean => !!object && (!uid || object.metadata?.uid === uid)
+  const isDeleted = (object: Subject | undefined): boolean =>
+    !object || Boolean(!isFinalized && object.metadata?.deletionTimestamp && object.metadata.finalizers?.length)
+  const existedAt = model.firstRevision(key, revisionBefore, isTarget)
+  return (existedAt && model.firstRevision(key, existedAt, isDeleted)) ?? revisionBefore
+}
+
+/**
+ * Guarantee 4, and the waits of cost rule 4, for histories in which a read needs no request. A read must end once the
+ * watch has had time to deliver the earlier writes to its objects, and whatever its session has returned.
+ */
+export function checkWaits({ operations }: Journal, story: Story): void {
+  const forged = operations.filter((each) => each.kind === 'cached' && each.cache?.session === 'forged')
+  for (const read of operations) {
+    if (read.kind !== 'cached' || read.cache?.session === 'forged') continue
+    const writes = operations.filter(
+      ({ kind, began, keys }) =>
+        kind === 'write' && began.order < read.began.order && keys.some((key) => read.keys.includes(key)),
+    )
+    const returned = [...read.known, ...read.cache!.knownToReplica].filter(({ kind }) => kind !== 'write')
+    const deadline = Math.max(read.began.ms, ...[...writes, ...returned].map(({ ended }) => ended.ms + SHORT_LAG_MS))
+    if (read.ended.ms <= deadline) continue
+    const meetsForgery = forged.some(({ began, ended }) => began.ms <= read.ended.ms && ended.ms >= read.began.ms)
+    const text = `took ${read.ended.ms - read.began.ms} ms, but needed at most ${deadline - read.began.ms} ms`
+    story.fail(meetsForgery ? 'cost rule 4' : 'guarantee 4', read.endLine, text, read.line)
+  }
+}
+
+/** Guarantee 5: each change of an object that the controller's session has written or read is followed by a reconcile. */
+export function checkWakeUps(
+  { wakeUps }: Journal,
+  watched: Part,
+  known: readonly Operation[],
+  model: Model,
+  story: Story,
+): void {
+  const reported = new Set<string>()
+  for (const operation of known) {
+    const objects = operation.kind === 'write' ? operation.results : (operation.items ?? [])
+    // The response to a delete may be an object that no longer exists.
+    if (operation.kind === 'write' && /delete|evict|remove/.test(operation.how)) continue
+    for (const { metadata } of objects) {
+      const key = keyOf(metadata)
+      const version = Number(metadata?.resourceVersion)
+      if (reported.has(key) || model.versionIn(watched, key, version) !== version) continue
+      const changedAt = model.firstRevision(key, version, (_, current) => current !== version)
+      if (changedAt === undefined || wakeUps.some((each) => each.key === key && each.revision >= changedAt)) continue
+      reported.add(key)
+      const text = `${key} changed at revision ${changedAt}, after version ${version}, and was not reconciled afterwards`
+      story.fail('guarantee 5', operation.endLine, text, operation.line)
+    }
+  }
+}

@@ -1,0 +1,94 @@
+import type { Clock } from '@freshread/client'
+
+export type Fetch = (url: string, init: RequestInit) => Promise<Response>
+
+/** A point in a run. Many things happen in one millisecond of a fake clock, so `order` breaks ties. */
+export interface Moment {
+  readonly order: number
+  readonly ms: number
+}
+
+/** The objects that a read request asks for. Empty strings do not narrow it. */
+export interface Scope {
+  readonly namespace: string
+  /** From the path or from a `metadata.name` selector. */
+  readonly name: string
+  readonly labelSelector: string
+  readonly fieldSelector: string
+}
+
+export interface MeteredRequest {
+  readonly sender: string
+  readonly kind: 'get' | 'list' | 'watch' | 'other'
+  readonly text: string
+  readonly scope: Scope
+  readonly sent: Moment
+  /** When the headers arrived or the request failed. */
+  ended?: Moment
+  /** The bytes of the body that the client has read. */
+  bytes: number
+}
+
+export interface Cost {
+  readonly requests: number
+  readonly bytes: number
+}
+
+const RESOURCE_PATH = /^\/(?:api|apis\/[^/]+)\/[^/]+(?:\/namespaces\/(?<namespace>[^/]+))?\/[^/]+(?:\/(?<name>[^/]+))?$/
+
+/** Records the requests that clients send, and the sizes of the responses. */
+export class Meter {
+  readonly requests: MeteredRequest[] = []
+  readonly #clock: Clock
+  #order = 0
+
+  constructor(clock: Clock) {
+    this.#clock = clock
+  }
+
+  now(): Moment {
+    return { order: ++this.#order, ms: this.#clock.now() }
+  }
+
+  wrap(sender: string, fetch: Fetch): Fetch {
+    return async (url, init) => {
+      const request: MeteredRequest = { sender, ...describe(url, init), sent: this.now(), bytes: 0 }
+      this.requests.push(request)
+      const response = await fetch(url, init).finally(() => (request.ended = this.now()))
+      const counter = new TransformStream<Uint8Array, Uint8Array>({
+        transform(chunk, controller) {
+          request.bytes += chunk.length
+          controller.enqueue(chunk)
+        },
+      })
+      return new Response(response.body?.pipeThrough(counter), response)
+    }
+  }
+
+  /** Returns the GETs, lists and watches that are sent while `work` runs. */
+  async readsDuring(work: () => Promise<unknown>): Promise<MeteredRequest[]> {
+    const start = this.requests.length
+    await work()
+    return this.requests.slice(start).filter(({ kind }) => kind !== 'other')
+  }
+}
+
+export function costOf(requests: readonly MeteredRequest[]): Cost {
+  return { requests: requests.length, bytes: requests.reduce((sum, { bytes }) => sum + bytes, 0) }
+}
+
+function describe(url: string, { method = 'GET' }: RequestInit): Pick<MeteredRequest, 'kind' | 'text' | 'scope'> {
+  const { pathname, search, searchParams } = new URL(url)
+  const path = RESOURCE_PATH.exec(pathname)?.groups
+  const fieldSelector = searchParams.get('fieldSelector') ?? ''
+  const scope = {
+    namespace: path?.['namespace'] ?? '',
+    name: path?.['name'] ?? /metadata\.name==?([^,]+)/.exec(fieldSelector)?.[1] ?? '',
+    labelSelector: searchParams.get('labelSelector') ?? '',
+    fieldSelector,
+  }
+  const text = `${method} ${decodeURIComponent(pathname + search)}`
+  if (method !== 'GET' || !path) return { kind: 'other', text, scope }
+  if (searchParams.has('watch')) return { kind: 'watch', text, scope }
+  return { kind: scope.name ? 'get' : 'list', text, scope }
+}

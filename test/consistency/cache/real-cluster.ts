@@ -1,0 +1,132 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import { type KubeObject, systemClock } from '@freshread/core'
+import { RealServer, defaultPort } from '../../conformance/oracle/real-server.ts'
+import { linesOf } from '../history/lines.ts'
+import { StorageHistory } from '../history/storage-history.ts'
+import type { Cluster } from './cluster.ts'
+import { NAMESPACES } from './objects.ts'
+
+interface EtcdEvent {
+  readonly type?: 'DELETE'
+  readonly kv: { readonly key: string; readonly value?: string; readonly mod_revision: string }
+}
+
+/** How many ports each `RealServer` takes. */
+const PORTS = 6
+/** Lets the history be read from etcd without decoding protobuf. */
+const JSON_STORAGE = ['--storage-media-type=application/json']
+
+/** Real kube-apiservers that share one etcd. */
+export class RealServers implements AsyncDisposable {
+  readonly #servers: readonly RealServer[]
+
+  constructor(count: number) {
+    const first = new RealServer({ flags: JSON_STORAGE })
+    const others = Array.from(
+      { length: count - 1 },
+      (_, index) => new RealServer({ port: defaultPort + PORTS * (index + 1), etcdOf: first, flags: JSON_STORAGE }),
+    )
+    this.#servers = [first, ...others]
+  }
+
+  async start(): Promise<void> {
+    for (const server of this.#servers) await server.start()
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    for (const server of this.#servers.toReversed()) await server.stop()
+  }
+
+  /** Removes the objects of earlier histories, and starts recording the storage. */
+  async cluster(resource: string): Promise<Cluster> {
+    const stopped = new AbortController()
+    const history = new StorageHistory()
+    for (const namespace of NAMESPACES) await this.#callEtcd('kv/deleterange', rangeOf(`${resource}/${namespace}`))
+    const request = { create_request: { ...rangeOf(resource), start_revision: (await this.#revision()) + 1 } }
+    const recording = record(await this.#postToEtcd('watch', request, stopped.signal), history, stopped.signal)
+    // The servers' caches must not show the removed objects, which the history lacks.
+    await sleep(1000)
+    const proxies = this.#servers.map(({ base }) => new ServerProxy(base))
+    return {
+      clock: systemClock,
+      hasFakeTime: false,
+      servers: proxies,
+      history,
+      currentRevision: () => this.#revision(),
+      pass: (ms) => sleep(ms),
+      inject: async (fault) => {
+        const index = fault.server % proxies.length
+        if (fault.do === 'lag') await this.#servers[index]!.control('lag', { ms: String(fault.ms) })
+        else if (fault.do === 'freeze' || fault.do === 'thaw') await this.#servers[index]!.control(fault.do, {})
+        // A real restart takes longer than a history, so it and compaction only end the watches.
+        else proxies[index]!.dropWatches()
+      },
+      async [Symbol.asyncDispose]() {
+        stopped.abort()
+        await recording
+      },
+    }
+  }
+
+  async #revision(): Promise<number> {
+    return Number((await this.#callEtcd('kv/range', { key: btoa('/') })).header.revision)
+  }
+
+  async #callEtcd(method: string, body: object): Promise<{ header: { revision: string } }> {
+    return (await this.#postToEtcd(method, body)).json() as Promise<{ header: { revision: string } }>
+  }
+
+  async #postToEtcd(method: string, body: object, signal: AbortSignal | null = null): Promise<Response> {
+    const url = `${this.#servers[0]!.etcdBase}/v3/${method}`
+    const response = await fetch(url, { method: 'POST', body: JSON.stringify(body), signal })
+    if (!response.ok) throw new Error(`${url}: ${response.status} ${await response.text()}`)
+    return response
+  }
+}
+
+/** Sends requests for any host to one server. */
+class ServerProxy {
+  readonly #base: string
+  #watches = new AbortController()
+
+  constructor(base: string) {
+    this.#base = base
+  }
+
+  async fetch(request: Request): Promise<Response> {
+    const { pathname, search, searchParams } = new URL(request.url)
+    const signal = searchParams.has('watch') ? AbortSignal.any([request.signal, this.#watches.signal]) : request.signal
+    const { method, headers } = request
+    const body = request.body && (await request.arrayBuffer())
+    const response = await fetch(this.#base + pathname + search, { method, headers, body, signal })
+    // The headers of a fetched response are immutable.
+    return new Response(response.body, response)
+  }
+
+  dropWatches(): void {
+    const cause = Object.assign(new Error('ECONNRESET'), { code: 'ECONNRESET' })
+    this.#watches.abort(new TypeError('terminated', { cause }))
+    this.#watches = new AbortController()
+  }
+}
+
+function rangeOf(directory: string): { key: string; range_end: string } {
+  // `0` is the character after `/`.
+  return { key: btoa(`/registry/${directory}/`), range_end: btoa(`/registry/${directory}0`) }
+}
+
+async function record(watch: Response, history: StorageHistory, signal: AbortSignal): Promise<void> {
+  try {
+    for await (const lines of linesOf(watch.body!)) {
+      const events = lines.flatMap(
+        (line) => (JSON.parse(line) as { result: { events?: EtcdEvent[] } }).result.events ?? [],
+      )
+      for (const { kv } of events) {
+        const object = kv.value ? (JSON.parse(Buffer.from(kv.value, 'base64').toString()) as KubeObject) : undefined
+        history.record(atob(kv.key), { revision: Number(kv.mod_revision), object })
+      }
+    }
+  } catch (error) {
+    if (!signal.aborted) throw error
+  }
+}

@@ -1,0 +1,223 @@
+import {
+  type Clock,
+  Controller,
+  FreshReadSession,
+  KubeCache,
+  KubeClient,
+  type KubeObject,
+  type ResourceClient,
+  freshReadToken,
+  isAlreadyExists,
+} from '@freshread/client'
+import { BASE } from '../sessions/network.ts'
+import { type Cost, type Fetch, Meter, type MeteredRequest, costOf } from './meter.ts'
+
+type ConfigMaps = ResourceClient<KubeObject & { data?: Record<string, string> }>
+
+export interface WorkloadOptions {
+  readonly clock: Clock
+  readonly fetch: Fetch
+  /** The workload creates it, and its objects. */
+  readonly namespace: string
+  /** Multiplies the numbers of objects and calls. */
+  readonly scale: number
+  readonly isCached: boolean
+}
+
+export interface WorkloadCost {
+  /** What was sent for the reads, after the views had loaded. It includes the workload's own live lists. */
+  readonly reads: readonly MeteredRequest[]
+  readonly loading: Cost
+  /** The bytes of the events that the watches delivered after loading. */
+  readonly eventBytes: number
+}
+
+/** The same reads, from a view or from the server. */
+interface Reader {
+  get(name: string, session?: FreshReadSession): Promise<unknown>
+  list(labelSelector?: string, session?: FreshReadSession): Promise<unknown>
+  /** Calls `reconcile` once for each of the first `count` objects, from a controller if there is a view. */
+  reconcile(count: number, concurrency: number, reconcile: (index: number) => Promise<unknown>): Promise<void>
+}
+
+const TEAMS = 200
+const PAYLOAD = 'x'.repeat(1000)
+const TOKEN_HEADER = 'freshread-token'
+
+const nameOf = (index: number): string => `map-${index}`
+const teamOf = (index: number): string => `team=${index % TEAMS}`
+
+function objectOf(index: number): KubeObject & { data: Record<string, string> } {
+  return {
+    metadata: { name: nameOf(index), labels: { team: String(index % TEAMS), id: String(index) } },
+    data: { PAYLOAD },
+  }
+}
+
+async function inParallel(count: number, concurrency: number, run: (index: number) => Promise<unknown>): Promise<void> {
+  let next = 0
+  const work = async (): Promise<void> => {
+    while (next < count) await run(next++)
+  }
+  await Promise.all(Array.from({ length: concurrency }, work))
+}
+
+/** The clients and caches of one run of a workload. */
+class Service {
+  readonly #options: WorkloadOptions
+  readonly #meter: Meter
+  readonly #caches = new Map<KubeClient, KubeCache>()
+
+  constructor(options: WorkloadOptions) {
+    this.#options = options
+    this.#meter = new Meter(options.clock)
+  }
+
+  scaled(count: number): number {
+    return Math.ceil(count * this.#options.scale)
+  }
+
+  session(): FreshReadSession {
+    return new FreshReadSession({ clock: this.#options.clock })
+  }
+
+  maps(session: FreshReadSession = this.session()): ConfigMaps {
+    const { fetch, namespace } = this.#options
+    const kube = new KubeClient({ baseURL: BASE, session, fetch: this.#meter.wrap('service', fetch) })
+    return kube.resource('v1', 'configmaps', { namespace })
+  }
+
+  async createObjects(count: number): Promise<void> {
+    const maps = this.maps()
+    await maps.client.resource('v1', 'namespaces').create({ metadata: { name: this.#options.namespace } })
+    await inParallel(count, 10, (index) => maps.create(objectOf(index)))
+    await this.writeElsewhere()
+  }
+
+  /** In a cluster, other resources keep changing, so a list's version is newer than the collection's last event. */
+  async writeElsewhere(): Promise<void> {
+    const secrets = this.maps().client.resource('v1', 'secrets', { namespace: this.#options.namespace })
+    await secrets.create({ metadata: { generateName: 'other-' } })
+  }
+
+  async reader(maps: ConfigMaps, selector?: string): Promise<Reader> {
+    if (!this.#options.isCached) {
+      return {
+        get: (name) => maps.get(name),
+        list: (labelSelector = selector) => maps.list({ labelSelector }).all(),
+        reconcile: inParallel,
+      }
+    }
+    const cache = this.#caches.get(maps.client) ?? new KubeCache()
+    this.#caches.set(maps.client, cache)
+    const view = cache.of(maps, { labelSelector: selector })
+    await view.waitForSession()
+    return {
+      get: (name, session) => view.get(name, { session }),
+      list: (labelSelector, session) => view.list({ labelSelector, session }),
+      async reconcile(count, concurrency, reconcile) {
+        const stopped = new AbortController()
+        let remaining = count
+        const controller = new Controller({
+          for: view,
+          concurrency,
+          filter: ({ metadata }) => Number(metadata?.labels?.['id']) < count,
+          async reconcile({ metadata }) {
+            await reconcile(Number(metadata?.labels?.['id']))
+            if (--remaining === 0) stopped.abort()
+          },
+        })
+        await controller.run({ signal: stopped.signal })
+      },
+    }
+  }
+
+  /** Measures `work`, and closes the caches. */
+  async measure(work: () => Promise<unknown>): Promise<WorkloadCost> {
+    const earlier = this.#meter.requests.filter(({ kind }) => kind !== 'other')
+    const loading = costOf(earlier)
+    try {
+      const reads = await this.#meter.readsDuring(work)
+      return { reads, loading, eventBytes: costOf(earlier).bytes - loading.bytes }
+    } finally {
+      for (const cache of this.#caches.values()) await cache.close()
+    }
+  }
+}
+
+/**
+ * Three replicas serve eight users, who carry tokens. Each write is followed by a `get` and a list of one team on the
+ * other two replicas. Every tenth write deletes an object.
+ */
+export async function replicasWithTokens(options: WorkloadOptions): Promise<WorkloadCost> {
+  const service = new Service(options)
+  const objects = service.scaled(1100)
+  await service.createObjects(objects)
+  const readers: Reader[] = []
+  for (let count = 0; count < 3; count++) readers.push(await service.reader(service.maps()))
+  const withSession = freshReadToken({ session: () => service.session() })
+  const tokens = Array.from({ length: 8 }, () => '')
+  const serve = async (user: number, handle: (session: FreshReadSession) => Promise<unknown>): Promise<void> => {
+    const request = new Request('http://service.test', { headers: { [TOKEN_HEADER]: tokens[user]! } })
+    const { headers } = await withSession(request, (session) => handle(session).then(() => new Response()))
+    tokens[user] = headers.get(TOKEN_HEADER) ?? tokens[user]!
+  }
+  return service.measure(async () => {
+    for (let index = 0; index < service.scaled(392); index++) {
+      const user = index % tokens.length
+      await serve(user, (session) => {
+        const maps = service.maps(session)
+        return index % 10 === 9 ? maps.delete(nameOf(index)) : maps.patch(nameOf(index), { data: { changed: 'yes' } })
+      })
+      await serve(user, (session) => readers[(index + 1) % 3]!.get(nameOf(objects - 1 - index), session))
+      await serve(user, (session) => readers[(index + 2) % 3]!.list(teamOf(index), session))
+    }
+  })
+}
+
+/** One client has a view for each team. It lists them all in turn 16 times, and patches one object before each turn. */
+export async function manyViews(options: WorkloadOptions): Promise<WorkloadCost> {
+  const service = new Service(options)
+  const teams = service.scaled(TEAMS)
+  await service.createObjects(teams)
+  const maps = service.maps()
+  const readers: Reader[] = []
+  for (let team = 0; team < teams; team++) readers.push(await service.reader(maps, teamOf(team)))
+  return service.measure(async () => {
+    for (let turn = 0; turn < 16; turn++) {
+      await maps.patch(nameOf(turn % teams), { data: { turn: String(turn) } })
+      for (const reader of readers) await reader.list()
+    }
+  })
+}
+
+/** A controller of 5,000 objects reconciles 50. Each time it lists one object live, and then reads that one again. */
+export async function liveLists(options: WorkloadOptions): Promise<WorkloadCost> {
+  const service = new Service(options)
+  await service.createObjects(service.scaled(5000))
+  const maps = service.maps()
+  const reader = await service.reader(maps)
+  return service.measure(() =>
+    reader.reconcile(service.scaled(50), 1, async (index) => {
+      await service.writeElsewhere()
+      await maps.list({ labelSelector: `id=${index}` }).all()
+      await reader.list(`id=${index}`)
+    }),
+  )
+}
+
+/** A controller of 5,000 objects reconciles 400, at concurrency 20. Each time a create gets 409, and it reads the object. */
+export async function conflicts(options: WorkloadOptions): Promise<WorkloadCost> {
+  const service = new Service(options)
+  await service.createObjects(Math.max(service.scaled(5000), 40))
+  const maps = service.maps()
+  const reader = await service.reader(maps)
+  return service.measure(() =>
+    reader.reconcile(Math.max(service.scaled(400), 40), 20, async (index) => {
+      await maps.create(objectOf(index)).catch((error: unknown) => {
+        if (!isAlreadyExists(error)) throw error
+      })
+      await reader.get(nameOf(index))
+    }),
+  )
+}
