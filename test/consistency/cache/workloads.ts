@@ -4,10 +4,10 @@ import {
   FreshReadSession,
   KubeCache,
   KubeClient,
+  KubeError,
   type KubeObject,
   type ResourceClient,
   freshReadToken,
-  isAlreadyExists,
 } from '@freshread/client'
 import { BASE } from '../sessions/network.ts'
 import { type Cost, type Fetch, Meter, type MeteredRequest, costOf } from './meter.ts'
@@ -215,7 +215,7 @@ export async function conflicts(options: WorkloadOptions): Promise<WorkloadCost>
   return service.measure(() =>
     reader.reconcile(Math.max(service.scaled(400), 40), 20, async (index) => {
       await maps.create(objectOf(index)).catch((error: unknown) => {
-        if (!isAlreadyExists(error)) throw error
+        if (!(error instanceof KubeError && error.code === 409)) throw error
       })
       await reader.get(nameOf(index))
     }),

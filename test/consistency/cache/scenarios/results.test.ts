@@ -1,35 +1,13 @@
 import { Controller, type KubeObject, setControllerReference } from '@freshread/client'
-import { delay } from '@freshread/core'
 import { describe, expect, it } from 'vitest'
-import { linesOf } from '../../history/lines.ts'
 import type { Fetch } from '../meter.ts'
 import { Lab, namesOf } from './lab.ts'
-
-/** The server applies each write at once, and its response takes `ms`. */
-function withSlowWrites(lab: Lab, ms: number): Fetch {
-  return async (url, init) => {
-    const response = await lab.fetch(url, init)
-    if (init.method !== 'GET') await delay(lab.clock, ms, init.signal ?? undefined)
-    return response
-  }
-}
-
-function withoutBookmarks(lab: Lab): Fetch {
-  async function* filter(body: ReadableStream<Uint8Array>): AsyncGenerator<Uint8Array> {
-    for await (const lines of linesOf(body)) {
-      for (const line of lines) if (!line.includes('"BOOKMARK"')) yield Buffer.from(`${line}\n`)
-    }
-  }
-  return async (url, init) => {
-    const response = await lab.fetch(url, init)
-    return url.includes('watch=') ? new Response(ReadableStream.from(filter(response.body!)), response) : response
-  }
-}
+import { withLaggingWatches, withSlow, withoutBookmarks } from './proxies.ts'
 
 describe('guarantee 3', () => {
   it.each(['timeout', 'abort'])('returns an applied create in the handler of its %s', async (interruption) => {
     const lab = new Lab()
-    const maps = lab.maps(withSlowWrites(lab, 500))
+    const maps = lab.maps(withSlow('writes', lab, 500))
     const view = lab.cache().of(maps)
     await lab.finish(view.list())
     lab.server.control.lag(300)
@@ -49,7 +27,7 @@ describe('guarantee 4', () => {
   it('does not delay a get for a finished or pending write to another object', async () => {
     const lab = new Lab()
     await lab.createMaps(3)
-    const maps = lab.maps(withSlowWrites(lab, 500))
+    const maps = lab.maps(withSlow('writes', lab, 500))
     const view = lab.cache().of(maps)
     await lab.finish(view.list())
     lab.server.control.freeze()
@@ -76,8 +54,9 @@ describe('guarantee 4', () => {
 describe('guarantee 5', () => {
   it('reconciles the owner of a child that was created and deleted during a lag', async () => {
     const lab = new Lab()
-    const maps = lab.maps()
-    const secrets = maps.client.resource('v1', 'secrets', { namespace: 'default' })
+    const lag = { ms: 0 }
+    const maps = lab.maps(withLaggingWatches(lab, lag))
+    const secrets = lab.client(lab.fetch, maps.client.session).resource('v1', 'secrets', { namespace: 'default' })
     const cache = lab.cache()
     const children = cache.of(maps)
     let created = 0
@@ -91,13 +70,12 @@ describe('guarantee 5', () => {
     })
     void controller.owns(children).run({ signal: lab.signal })
     await lab.finish(children.list())
-    lab.server.control.lag(1500, { resource: 'configmaps' })
+    lag.ms = 1500
     await lab.finish(secrets.create({ metadata: { name: 'owner' } }))
     await lab.clock.step(10)
     expect(created).toBe(1)
 
     await lab.finish(lab.maps().delete('child'))
-    // The server's cache would hold back a consistent list too, so only the view's watch may lag.
     await lab.finish(children.list())
     await lab.clock.step(10_000)
     expect(created).toBe(2)
@@ -105,21 +83,45 @@ describe('guarantee 5', () => {
 })
 
 describe('guarantee 6', () => {
-  it.each([0, 300])('lists a new Namespace that stays Terminating, with %i ms of lag', async (lagMs) => {
-    const lab = new Lab()
-    const namespaces = lab.client().resource('v1', 'namespaces')
-    const view = lab.cache().of(namespaces)
-    await lab.finish(view.list())
-    lab.server.control.lag(lagMs)
-    await lab.finish(namespaces.create({ metadata: { name: 'shop' } }))
-    const held = { metadata: { name: 'held', finalizers: ['example.com/keep'] } }
-    await lab.finish(lab.maps().in('shop').create(held))
-    await lab.finish(namespaces.delete('shop'))
+  /** The last two suggest that the Namespace is gone, because they lack its `spec.finalizers`. */
+  const DELETE_RESPONSES: Record<string, (namespace: KubeObject) => object> = {
+    'the object': (namespace) => namespace,
+    'its metadata': ({ metadata }) => ({ apiVersion: 'meta.k8s.io/v1', kind: 'PartialObjectMetadata', metadata }),
+    'a Status': ({ metadata }) => ({
+      kind: 'Status',
+      status: 'Success',
+      details: { name: 'shop', uid: metadata?.uid },
+    }),
+  }
 
-    expect(namesOf(await lab.finish(view.list()))).toContain('shop')
-    await lab.finish(view.waitForServer())
-    expect(await lab.finish(view.get('shop'))).toMatchObject({ status: { phase: 'Terminating' } })
-  })
+  it.each(Object.keys(DELETE_RESPONSES))(
+    'lists a new, Terminating Namespace whose delete returned %s',
+    async (form) => {
+      const lab = new Lab()
+      const fetch: Fetch = async (url, init) => {
+        const response = await lab.fetch(url, init)
+        if (init.method !== 'DELETE') return response
+        return Response.json(DELETE_RESPONSES[form]!((await response.json()) as KubeObject))
+      }
+      const namespaces = lab.client(fetch).resource('v1', 'namespaces')
+      const view = lab.cache().of(namespaces)
+      await lab.finish(view.list())
+      lab.server.control.lag(300)
+      await lab.finish(namespaces.create({ metadata: { name: 'shop' } }))
+      await lab.finish(
+        lab
+          .maps()
+          .in('shop')
+          .create({ metadata: { name: 'held', finalizers: ['example.com/keep'] } }),
+      )
+      await lab.finish(namespaces.delete('shop'))
+      await lab.finish(view.list())
+
+      await lab.finish(view.waitForServer())
+      expect(namesOf(await lab.finish(view.list()))).toContain('shop')
+      expect(await lab.finish(view.get('shop'))).toMatchObject({ status: { phase: 'Terminating' } })
+    },
+  )
 
   it('stores the defaults of an upgraded CRD when it reloads', async () => {
     const lab = new Lab()

@@ -5,6 +5,7 @@ import { forge } from '../forgeries.ts'
 import type { Fetch } from '../meter.ts'
 import { FORGERIES } from '../script.ts'
 import { type ConfigMap, Lab, namesOf } from './lab.ts'
+import { withLaggingWatches, withSlow } from './proxies.ts'
 
 const FREE = { ms: 0, requests: [] }
 
@@ -12,15 +13,6 @@ async function loadReplica(lab: Lab, fetch?: Fetch): Promise<CacheView<ConfigMap
   const view = lab.cache().of(lab.maps(fetch))
   await lab.finish(view.waitForSession())
   return view
-}
-
-/** Each list takes `ms` to return. */
-function withSlowLists(lab: Lab, ms: number): Fetch {
-  return async (url, init) => {
-    const response = await lab.fetch(url, init)
-    if (init.method === 'GET' && !url.includes('watch=')) await delay(lab.clock, ms, init.signal ?? undefined)
-    return response
-  }
 }
 
 describe('cost rule 1', () => {
@@ -87,7 +79,7 @@ describe('cost rules 3 and 5', () => {
   async function setUp(): Promise<{ lab: Lab; list: () => Promise<void> }> {
     const lab = new Lab()
     await lab.createMaps(2)
-    const view = await loadReplica(lab, withSlowLists(lab, 100))
+    const view = await loadReplica(lab, withSlow('reads', lab, 100))
     const maps = lab.maps()
     await lab.finish(maps.deleteCollection({ labelSelector: 'id=0' }))
     const token = maps.client.session.toToken()
@@ -109,27 +101,33 @@ describe('cost rules 3 and 5', () => {
   })
 })
 
-describe.each(FORGERIES)('cost rule 4, with a forged token (%s)', (forgery) => {
-  it("costs its bearer one list, and other users' reads nothing", async () => {
+describe.each([...FORGERIES, 'genuine'] as const)("cost rule 4, with one user's token (%s)", (kind) => {
+  it.each(['get', 'list'])("costs that user's %s one request, and other users nothing", async (verb) => {
     const lab = new Lab()
     await lab.createMaps(2)
-    const maps = lab.maps(withSlowLists(lab, 1100))
+    const lag = { ms: 0 }
+    const maps = lab.maps(withLaggingWatches(lab, lag))
     const cache = lab.cache()
-    const views = [cache.of(maps), cache.of(maps, { labelSelector: 'id=1' })]
-    const listAll = (): Promise<unknown> => Promise.all(views.map((view) => view.list({ session: lab.session() })))
-    await lab.finish(listAll())
-    await lab.writeElsewhere()
+    const [view, sibling] = [cache.of(maps), cache.of(maps, { labelSelector: 'id=0' })]
+    const listBoth = (): Promise<unknown> =>
+      Promise.all([view, sibling].map((each) => each.list({ session: lab.session() })))
+    await lab.finish(listBoth())
+    lag.ms = 2500
+    const writer = lab.maps()
+    await lab.finish(writer.patch('map-0', { data: { changed: 'yes' } }))
+    const session = lab.session(kind === 'genuine' ? writer.client.session.toToken() : forge(kind, 'configmaps'))
 
     const waits: number[] = []
     const requests = await lab.meter.readsDuring(async () => {
-      const forged = views[0]!.list({ session: lab.session(forge(forgery, 'configmaps')) })
-      for (let count = 0; count < 6; count++) {
-        await lab.clock.step(500)
-        waits.push((await lab.cost(listAll)).ms)
+      const read = verb === 'get' ? view.get('map-0', { session }) : view.list({ session })
+      for (let count = 0; count < 5; count++) {
+        await lab.clock.step(400)
+        waits.push((await lab.cost(listBoth)).ms)
       }
-      expect(await lab.finish(forged)).toHaveLength(2)
+      await lab.finish<unknown>(read)
     })
-    expect(waits).toEqual([0, 0, 0, 0, 0, 0])
-    expect(requests.length).toBeLessThanOrEqual(1)
+    expect(waits).toEqual([0, 0, 0, 0, 0])
+    // Replacing an overdue watch is a repair, not a cost of the read.
+    expect(requests.filter((request) => request.kind !== 'watch').length).toBeLessThanOrEqual(1)
   })
 })

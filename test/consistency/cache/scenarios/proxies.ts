@@ -1,0 +1,49 @@
+import { delay } from '@freshread/core'
+import { linesOf } from '../../history/lines.ts'
+import type { Fetch } from '../meter.ts'
+import type { Lab } from './lab.ts'
+
+const isWatch = (url: string): boolean => new URL(url).searchParams.has('watch')
+
+/** The server handles each write, or each GET and list, at once, and its response takes `ms`. */
+export function withSlow(kind: 'writes' | 'reads', lab: Lab, ms: number): Fetch {
+  return async (url, init) => {
+    const response = await lab.fetch(url, init)
+    const isSlow = init.method === 'GET' ? kind === 'reads' && !isWatch(url) : kind === 'writes'
+    if (isSlow) await delay(lab.clock, ms, init.signal ?? undefined)
+    return response
+  }
+}
+
+/** Delivers each watch event `lag.ms` late, while other requests see the current state. */
+export function withLaggingWatches(lab: Lab, lag: { ms: number }): Fetch {
+  return async (url, init) => {
+    const response = await lab.fetch(url, init)
+    if (!isWatch(url)) return response
+    let delivered = Promise.resolve()
+    const delayer = new TransformStream<Uint8Array, Uint8Array>({
+      transform(chunk, controller) {
+        const due = lag.ms > 0 && delay(lab.clock, lag.ms)
+        // It fails only if the client has closed the watch.
+        delivered = Promise.all([delivered, due])
+          .then(() => controller.enqueue(chunk))
+          .catch(() => {})
+      },
+      flush: () => delivered,
+    })
+    return new Response(response.body!.pipeThrough(delayer), response)
+  }
+}
+
+export function withoutBookmarks(lab: Lab): Fetch {
+  return async (url, init) => {
+    const response = await lab.fetch(url, init)
+    return isWatch(url) ? new Response(ReadableStream.from(dropBookmarks(response.body!)), response) : response
+  }
+}
+
+async function* dropBookmarks(body: ReadableStream<Uint8Array>): AsyncGenerator<Uint8Array> {
+  for await (const lines of linesOf(body)) {
+    for (const line of lines) if (!line.includes('"BOOKMARK"')) yield Buffer.from(`${line}\n`)
+  }
+}
