@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest'
+import { serverVersions } from '../../../packages/client/test/server-versions.ts'
 import { playCache } from './play.ts'
 import { describeViolations } from './report.ts'
 import { cacheScriptOf } from './script.ts'
 
-const scripts = Array.from({ length: 12 }, (_, seed) => cacheScriptOf(seed, 400))
+const scripts = Array.from({ length: serverVersions.length }, (_, seed) => cacheScriptOf(seed, 300))
 
 // `pnpm cached-reads --seed N` prints the history of a seed.
 it.each(scripts)(

@@ -1,7 +1,7 @@
 // Checks random histories of cached reads against the cache's guarantees and cost rules.
-//   pnpm cached-reads [--seconds 60] [--from SEED] [--steps 400] [--profile calm]
+//   pnpm cached-reads [--seconds 60] [--from SEED] [--steps 300] [--profile calm]
 //   pnpm cached-reads --seed 17     prints that whole history
-//   pnpm cached-reads --real 2      uses that many kube-apiservers on one etcd, from $ORACLE_PORT on
+//   pnpm cached-reads --real 2      uses that many kube-apiservers on one etcd; --apiserver PATH names the binary
 import { readOptions } from '../../../scripts/options.ts'
 import { costOf } from './meter.ts'
 import { playCache } from './play.ts'
@@ -14,9 +14,10 @@ const { values } = readOptions({
     seconds: { type: 'string', default: '60' },
     seed: { type: 'string' },
     from: { type: 'string', default: String(Date.now() % 1e9) },
-    steps: { type: 'string', default: '400' },
+    steps: { type: 'string', default: '300' },
     profile: { type: 'string' },
     real: { type: 'string' },
+    apiserver: { type: 'string' },
   },
 })
 if (values.profile !== undefined && !PROFILES.some((profile) => profile === values.profile)) {
@@ -33,7 +34,7 @@ function count(table: Table, row: string, amounts: object): void {
   for (const [name, amount] of Object.entries(amounts)) totals[name] = (totals[name] ?? 0) + amount
 }
 
-await using real = values.real === undefined ? undefined : new RealServers(Number(values.real))
+await using real = values.real === undefined ? undefined : new RealServers(Number(values.real), values.apiserver)
 await real?.start()
 const byProfile: Table = {}
 const byRule: Table = {}
@@ -45,7 +46,7 @@ for (let seed = Number(values.seed ?? values.from); ; seed++) {
   const { reads, writes, faults } = story.counts
   count(byProfile, script.profile, { histories: 1, reads, writes, faults, ...costOf(requests) })
   if (values.seed !== undefined) console.log(story.lines.join('\n'))
-  // A timing on real servers cannot be replayed, so they always print the lines.
+  // A history on real servers cannot be replayed exactly, so each of its violations is printed in full.
   for (const description of describeViolations(seed, story)) {
     const isNew = !Object.keys(byRule).some((rule) => description.startsWith(rule))
     console.log(isNew || real ? `${description}\n` : description.split('\n')[0])

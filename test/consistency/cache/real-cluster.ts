@@ -20,11 +20,13 @@ const JSON_STORAGE = ['--storage-media-type=application/json']
 export class RealServers implements AsyncDisposable {
   readonly #servers: readonly RealServer[]
 
-  constructor(count: number) {
-    const first = new RealServer({ flags: JSON_STORAGE })
+  /** @param apiServer the binary. Default: the oracle's */
+  constructor(count: number, apiServer?: string) {
+    const options = { flags: JSON_STORAGE, ...(apiServer && { apiServer }) }
+    const first = new RealServer(options)
     const others = Array.from(
       { length: count - 1 },
-      (_, index) => new RealServer({ port: defaultPort + PORTS * (index + 1), etcdOf: first, flags: JSON_STORAGE }),
+      (_, index) => new RealServer({ port: defaultPort + PORTS * (index + 1), etcdOf: first, ...options }),
     )
     this.#servers = [first, ...others]
   }

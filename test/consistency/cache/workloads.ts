@@ -66,7 +66,7 @@ async function inParallel(count: number, concurrency: number, run: (index: numbe
 class Service {
   readonly #options: WorkloadOptions
   readonly #meter: Meter
-  readonly #caches = new Map<KubeClient, KubeCache>()
+  readonly #caches = new Map<ConfigMaps, KubeCache>()
 
   constructor(options: WorkloadOptions) {
     this.#options = options
@@ -81,26 +81,30 @@ class Service {
     return new FreshReadSession({ clock: this.#options.clock })
   }
 
-  maps(session: FreshReadSession = this.session()): ConfigMaps {
-    const { fetch, namespace } = this.#options
-    const kube = new KubeClient({ baseURL: BASE, session, fetch: this.#meter.wrap('service', fetch) })
-    return kube.resource('v1', 'configmaps', { namespace })
+  client(session: FreshReadSession = this.session()): KubeClient {
+    return new KubeClient({ baseURL: BASE, session, fetch: this.#meter.wrap('service', this.#options.fetch) })
+  }
+
+  maps(session?: FreshReadSession): ConfigMaps {
+    return this.client(session).resource('v1', 'configmaps', { namespace: this.#options.namespace })
   }
 
   async createObjects(count: number): Promise<void> {
     const maps = this.maps()
-    await maps.client.resource('v1', 'namespaces').create({ metadata: { name: this.#options.namespace } })
+    await this.client()
+      .resource('v1', 'namespaces')
+      .create({ metadata: { name: this.#options.namespace } })
     await inParallel(count, 10, (index) => maps.create(objectOf(index)))
     await this.writeElsewhere()
   }
 
   /** In a cluster, other resources keep changing, so a list's version is newer than the collection's last event. */
   async writeElsewhere(): Promise<void> {
-    const secrets = this.maps().client.resource('v1', 'secrets', { namespace: this.#options.namespace })
+    const secrets = this.client().resource('v1', 'secrets', { namespace: this.#options.namespace })
     await secrets.create({ metadata: { generateName: 'other-' } })
   }
 
-  async reader(maps: ConfigMaps, selector?: string): Promise<Reader> {
+  async reader(maps: ConfigMaps, selector = ''): Promise<Reader> {
     if (!this.#options.isCached) {
       return {
         get: (name) => maps.get(name),
@@ -108,8 +112,8 @@ class Service {
         reconcile: inParallel,
       }
     }
-    const cache = this.#caches.get(maps.client) ?? new KubeCache()
-    this.#caches.set(maps.client, cache)
+    const cache = this.#caches.get(maps) ?? new KubeCache()
+    this.#caches.set(maps, cache)
     const view = cache.of(maps, { labelSelector: selector })
     await view.waitForSession()
     return {
@@ -182,10 +186,14 @@ export async function manyViews(options: WorkloadOptions): Promise<WorkloadCost>
   await service.createObjects(teams)
   const maps = service.maps()
   const readers: Reader[] = []
-  for (let team = 0; team < teams; team++) readers.push(await service.reader(maps, teamOf(team)))
+  for (let team = 0; team < teams; team++) {
+    readers.push(await service.reader(maps, teamOf(team)))
+    await service.writeElsewhere()
+  }
   return service.measure(async () => {
     for (let turn = 0; turn < 16; turn++) {
       await maps.patch(nameOf(turn % teams), { data: { turn: String(turn) } })
+      await service.writeElsewhere()
       for (const reader of readers) await reader.list()
     }
   })
@@ -206,7 +214,7 @@ export async function liveLists(options: WorkloadOptions): Promise<WorkloadCost>
   )
 }
 
-/** A controller of 5,000 objects reconciles 400, at concurrency 20. Each time a create gets 409, and it reads the object. */
+/** A controller of 5,000 objects reconciles 400, at concurrency 20. Each time it reads the object, and a create gets 409. */
 export async function conflicts(options: WorkloadOptions): Promise<WorkloadCost> {
   const service = new Service(options)
   await service.createObjects(Math.max(service.scaled(5000), 40))
@@ -214,10 +222,10 @@ export async function conflicts(options: WorkloadOptions): Promise<WorkloadCost>
   const reader = await service.reader(maps)
   return service.measure(() =>
     reader.reconcile(Math.max(service.scaled(400), 40), 20, async (index) => {
+      await reader.get(nameOf(index))
       await maps.create(objectOf(index)).catch((error: unknown) => {
         if (!(error instanceof KubeError && error.code === 409)) throw error
       })
-      await reader.get(nameOf(index))
     }),
   )
 }

@@ -1,5 +1,4 @@
 import { delay } from '@freshread/core'
-import { linesOf } from '../../history/lines.ts'
 import type { Fetch } from '../meter.ts'
 import type { Lab } from './lab.ts'
 
@@ -38,12 +37,14 @@ export function withLaggingWatches(lab: Lab, lag: { ms: number }): Fetch {
 export function withoutBookmarks(lab: Lab): Fetch {
   return async (url, init) => {
     const response = await lab.fetch(url, init)
-    return isWatch(url) ? new Response(ReadableStream.from(dropBookmarks(response.body!)), response) : response
-  }
-}
-
-async function* dropBookmarks(body: ReadableStream<Uint8Array>): AsyncGenerator<Uint8Array> {
-  for await (const lines of linesOf(body)) {
-    for (const line of lines) if (!line.includes('"BOOKMARK"')) yield Buffer.from(`${line}\n`)
+    if (!isWatch(url)) return response
+    // The mock server never splits an event between chunks.
+    const filter = new TransformStream<Uint8Array, Uint8Array>({
+      transform(chunk, controller) {
+        const events = Buffer.from(chunk).toString()
+        controller.enqueue(Buffer.from(events.replaceAll(/^.*"BOOKMARK".*\n/gm, '')))
+      },
+    })
+    return new Response(response.body!.pipeThrough(filter), response)
   }
 }

@@ -104,10 +104,15 @@ describe('guarantee 6', () => {
         return Response.json(DELETE_RESPONSES[form]!((await response.json()) as KubeObject))
       }
       const namespaces = lab.client(fetch).resource('v1', 'namespaces')
-      const view = lab.cache().of(namespaces)
+      const view = lab.cache().of(namespaces, { labelSelector: 'team=shop' })
       await lab.finish(view.list())
       lab.server.control.lag(300)
-      await lab.finish(namespaces.create({ metadata: { name: 'shop' } }))
+      await lab.finish(
+        lab
+          .client()
+          .resource('v1', 'namespaces')
+          .create({ metadata: { name: 'shop', labels: { team: 'shop' } } }),
+      )
       await lab.finish(
         lab
           .maps()

@@ -47,7 +47,7 @@ describe('cost rule 1', () => {
     await lab.createMaps(1010)
     const watch = async (): Promise<void> => {
       let count = 0
-      for await (const _ of maps.watch({ resourceVersion: metadata.resourceVersion })) if (++count === 1010) break
+      for await (const _ of maps.watch({ resourceVersion: metadata.resourceVersion! })) if (++count === 1010) break
     }
     await lab.finish(watch())
     await lab.clock.step(100)
