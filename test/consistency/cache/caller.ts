@@ -134,6 +134,9 @@ export class Caller {
 }
 
 export function describeItems(items: readonly Subject[]): string {
-  const names = items.map(({ metadata }) => (metadata?.name ? `${keyOf(metadata)}@${metadata.resourceVersion}` : 'ok'))
+  // A cluster has ConfigMaps of its own there.
+  const names = items
+    .filter(({ metadata }) => metadata?.namespace !== 'kube-system')
+    .map(({ metadata }) => (metadata?.name ? `${keyOf(metadata)}@${metadata.resourceVersion}` : 'ok'))
   return names.join(', ') || 'nothing'
 }

@@ -95,7 +95,7 @@ class Run implements AsyncDisposable {
     for (const difference of this.#differences()) story.fail('guarantee 6', story.lines.length, difference)
     if (script.profile === 'faults') return { story, requests, breaches: [] }
     // Informers wait at times that the journal does not show, like controllers.
-    const breaches = ['service 0', 'service 1', 'informer'].flatMap((replica) => {
+    const breaches = [...new Set(requests.map(({ sender }) => sender))].flatMap((replica) => {
       const own = requests.filter(({ sender }) => sender === replica)
       return checkCosts({ script, journal, story, replica, requests: own, hasController: replica !== 'service 0' })
     })

@@ -94,10 +94,16 @@ export class Replica {
   }
 
   async startInformer(part: Part, signal: AbortSignal): Promise<void> {
-    const resource = this.#resource(this.caller.session, 'informer').in(part.namespace)
+    const resource = this.#resource(this.caller.session, `informers of ${this.name}`).in(part.namespace)
     const checked: CheckedInformer = { informer: new Informer(resource, { ...part.options, signal }), promised: [] }
     const onEvent = (object: Subject): void =>
-      this.#recordStore('event', part, [object], checked.promised, [keyOf(object.metadata)])
+      this.#recordStore(
+        'event',
+        part,
+        [object],
+        checked.promised,
+        keysIn(part).filter((key) => key === keyOf(object.metadata)),
+      )
     this.#informers.set(part, checked)
     await checked.informer.on('add', onEvent).on('update', onEvent).start().whenSynced()
   }

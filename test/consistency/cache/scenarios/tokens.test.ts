@@ -127,7 +127,7 @@ describe.each([...FORGERIES, 'genuine'] as const)("cost rule 4, with one user's 
       await lab.finish<unknown>(read)
     })
     expect(waits).toEqual([0, 0, 0, 0, 0])
-    // Replacing an overdue watch is a repair, not a cost of the read.
-    expect(requests.filter((request) => request.kind !== 'watch').length).toBeLessThanOrEqual(1)
+    // A genuine write that is overdue may replace the watch. That is a repair, not a cost of the read.
+    expect(requests.filter((request) => kind !== 'genuine' || request.kind !== 'watch').length).toBeLessThanOrEqual(1)
   })
 })
