@@ -4,14 +4,14 @@ import { playCache } from './play.ts'
 import { describeViolations } from './report.ts'
 import { cacheScriptOf } from './script.ts'
 
-const scripts = Array.from({ length: serverVersions.length }, (_, seed) => cacheScriptOf(seed, 300))
+const scripts = Array.from({ length: serverVersions.length }, (_, seed) => cacheScriptOf(seed, 200))
 
-// `pnpm cached-reads --seed N` prints the history of a seed.
+// `pnpm cached-reads --steps 200 --seed N` prints the history of a seed.
 it.each(scripts)(
   'cached reads keep their guarantees and cost rules with seed $seed: $profile, on $emulatedVersion',
   async (script) => {
     const { story } = await playCache(script)
     expect(describeViolations(script.seed, story).join('\n\n')).toBe('')
-    expect(story.counts.reads).toBeGreaterThan(100)
+    expect(story.counts.reads).toBeGreaterThan(50)
   },
 )

@@ -179,7 +179,7 @@ export async function replicasWithTokens(options: WorkloadOptions): Promise<Work
   })
 }
 
-/** One client has a view for each team. It lists them all in turn 16 times, and patches one object before each turn. */
+/** One client has a view for each team. It lists them all in turn 16 times, and moves one object out of its team before each turn. */
 export async function manyViews(options: WorkloadOptions): Promise<WorkloadCost> {
   const service = new Service(options)
   const teams = service.scaled(TEAMS)
@@ -192,7 +192,7 @@ export async function manyViews(options: WorkloadOptions): Promise<WorkloadCost>
   }
   return service.measure(async () => {
     for (let turn = 0; turn < 16; turn++) {
-      await maps.patch(nameOf(turn % teams), { data: { turn: String(turn) } })
+      await maps.patch(nameOf(turn % teams), { metadata: { labels: { team: 'none' } } })
       await service.writeElsewhere()
       for (const reader of readers) await reader.list()
     }
