@@ -58,6 +58,7 @@ export const groups: Readonly<Record<string, Group>> = {
       differential: task('Generated objects against a real server', `${SOURCE} test/conformance/differential/cli.ts`),
       'real-client': task('The client against a real server', `${SOURCE} test/conformance/oracle/client-suite.ts`),
       sessions: task("The client's guarantees under random faults", `${SOURCE} test/consistency/sessions/cli.ts`),
+      'cached-reads': task("The cache's guarantees and cost rules", `${SOURCE} test/consistency/cache/cli.ts`),
       stress: task("The server's consistency under load", `${SOURCE} test/consistency/stress/cli.ts`),
       'operator-bugs': task('The seeded bugs that explore() finds', `${SOURCE} benchmarks/operator-bugs/main.ts`),
       mutation: task(

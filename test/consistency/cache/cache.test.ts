@@ -6,7 +6,7 @@ import { cacheScriptOf } from './script.ts'
 
 const scripts = Array.from({ length: serverVersions.length }, (_, seed) => cacheScriptOf(seed, 200))
 
-// `pnpm cached-reads --steps 200 --seed N` prints the history of a seed.
+// `pnpm suite cached-reads --steps 200 --seed N` prints the history of a seed.
 it.each(scripts)(
   'cached reads keep their guarantees and cost rules with seed $seed: $profile, on $emulatedVersion',
   async (script) => {

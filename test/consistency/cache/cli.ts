@@ -1,7 +1,7 @@
 // Checks random histories of cached reads against the cache's guarantees and cost rules.
-//   pnpm cached-reads [--seconds 60] [--from SEED] [--steps 300] [--profile calm]
-//   pnpm cached-reads --seed 17     prints that whole history
-//   pnpm cached-reads --real 2      uses that many kube-apiservers on one etcd; --apiserver PATH names the binary
+//   pnpm suite cached-reads [--seconds 60] [--from SEED] [--steps 300] [--profile calm]
+//   pnpm suite cached-reads --seed 17     prints that whole history
+//   pnpm suite cached-reads --real 2      uses that many kube-apiservers on one etcd; --apiserver PATH names the binary
 import { readOptions } from '../../../scripts/options.ts'
 import { costOf } from './meter.ts'
 import { playCache } from './play.ts'
