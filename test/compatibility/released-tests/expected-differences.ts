@@ -4,7 +4,7 @@ interface ExpectedDifference {
   /** The path in the release. */
   readonly file: string
   /** Any other change breaks the promise in docs/reference/compatibility.md. */
-  readonly kind: 'corrected result' | 'message wording'
+  readonly kind: 'corrected result' | 'message wording' | 'request cost'
   readonly reason: string
   readonly before: string
   readonly after: string
@@ -45,5 +45,63 @@ export const expectedDifferences: readonly ExpectedDifference[] = [
     reason: 'The error for a missing source no longer recommends the deprecated option.',
     before: 'option "informer" is required to reconcile keys, or "for"',
     after: 'option "for" is required',
+  },
+  {
+    release: '51fb0dd',
+    file: 'packages/client/src/cache/freshness.test.ts',
+    kind: 'request cost',
+    reason: "A second view waits for the deletion that the first one's GET found, instead of repeating the GET.",
+    before:
+      "    expect([await view.get('a'), await lagging.get('a'), takeRequests()]).toEqual([\n      undefined,\n      undefined,\n      ['get', 'get'],\n    ])",
+    after:
+      "    expect([await view.get('a'), track(lagging.get('a')).state, takeRequests()]).toEqual([undefined, 'pending', ['get']])",
+  },
+  {
+    release: '51fb0dd',
+    file: 'packages/client/src/cache/freshness.test.ts',
+    kind: 'request cost',
+    reason: 'A list that one view sent settles the same change for the other.',
+    before: "    await lagging.list()\n    expect(takeRequests()).toEqual(['metadata list'])",
+    after: '    await lagging.list()\n    expect(takeRequests()).toEqual([])',
+  },
+  {
+    release: '51fb0dd',
+    file: 'packages/client/src/cache/freshness.test.ts',
+    kind: 'request cost',
+    reason: 'A scope has one request in flight, and the next is queued.',
+    before: "    expect(takeRequests()).toEqual(['get'])\n  }\n  overrides.delete('write')",
+    after: "    expect(takeRequests()).toEqual(_ === 1 ? ['get'] : [])\n  }\n  overrides.delete('write')",
+  },
+  {
+    release: '51fb0dd',
+    file: 'packages/client/src/cache/freshness.test.ts',
+    kind: 'request cost',
+    reason: 'A scope has one request in flight, and the next is queued.',
+    before: "    expect(takeRequests()).toEqual(['write', 'metadata list'])\n  }",
+    after: "    expect(takeRequests()).toEqual(_ === 1 ? ['write', 'metadata list'] : ['write'])\n  }",
+  },
+  {
+    release: '51fb0dd',
+    file: 'packages/client/src/cache/freshness.test.ts',
+    kind: 'request cost',
+    reason: 'A slow lookup is not followed by a second list of the same scope, so the read is still waiting for it.',
+    before: "[takeRequests(), getEventListeners(signal, 'abort')]).toEqual([['write', 'metadata list', 'list'], []])",
+    after: "[takeRequests(), getEventListeners(signal, 'abort').length]).toEqual([['write', 'metadata list'], 2])",
+  },
+  {
+    release: '51fb0dd',
+    file: 'packages/client/src/cache/kube-cache.test.ts',
+    kind: 'request cost',
+    reason: "A live list's items decide a later read without a request.",
+    before: "toEqual(['get', 'metadata list', 'metadata list'])",
+    after: 'toEqual([])',
+  },
+  {
+    release: '51fb0dd',
+    file: 'packages/client/src/cache/kube-cache.test.ts',
+    kind: 'request cost',
+    reason: 'A forged token costs its bearer one uncached read.',
+    before: "[[], [], ['watch', 'metadata list']]",
+    after: "[[], [], ['watch', 'list']]",
   },
 ]

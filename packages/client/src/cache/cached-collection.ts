@@ -66,7 +66,7 @@ export class CachedCollection<T extends KubeObject> {
     this.#policy = policy
     this.#clock = resource.client.session.options.clock
     this.#internals.observers.add(() => {
-      if (this.#obstacle()) for (const wait of this.#waits) wait.abort()
+      if (this.#obstacle()) this.#endWaits()
       onChange()
     })
   }
@@ -160,7 +160,11 @@ export class CachedCollection<T extends KubeObject> {
     if (!freshness.isLoaded) return 'loading'
     // A token may be forged, so only the session's own responses show that the watch is behind.
     const trusted = goal.facts.filter((fact) => !fact.isHashed)
-    if (freshness.isDue(trusted, goal.scope)) repair.expectEvent(waitMs, read.waitedMs)
+    if (freshness.isDue(trusted, goal.scope)) {
+      repair.expectEvent(waitMs, read.waitedMs)
+      // Together, so that they share their requests.
+      this.#endWaits()
+    }
     return 'timeout'
   }
 
@@ -177,8 +181,8 @@ export class CachedCollection<T extends KubeObject> {
         freshness.countGet(goal)
         return 'lookup'
       }
-      // After a lookup, the read would wait for a watch that is known to be behind.
-      if (!goal.scope.name && this.#isBehind()) return 'lookup'
+      // A lookup may be followed by a wait and a second request, which only the view's own session should risk.
+      if (!goal.scope.name && (this.#isBehind() || freshness.needsListOfItsOwn(goal))) return 'lookup'
       trace.recordFallback('lookup')
       await freshness.lookUp(goal, signal)
       return undefined
@@ -187,6 +191,10 @@ export class CachedCollection<T extends KubeObject> {
       // The read itself reports the server's error, if that lasts.
       return 'lookup'
     }
+  }
+
+  #endWaits(): void {
+    for (const wait of this.#waits) wait.abort()
   }
 
   #isBehind(): boolean {

@@ -391,17 +391,16 @@ describe('a view whose watch lags behind another of its session', () => {
   })
 
   it('does not return an object that the other has found deleted with a GET', async () => {
-    const { view, lagging, storage, loseWrite, takeRequests } = await setUpPair([item('a', 5)])
+    const { view, lagging, storage, loseWrite, clock, takeRequests } = await setUpPair([item('a', 5)])
     await loseWrite('a')
     storage.items = []
-    expect([await view.get('a'), await lagging.get('a'), takeRequests()]).toEqual([
-      undefined,
-      undefined,
-      ['get', 'get'],
-    ])
+    expect(await view.get('a')).toBeUndefined()
+    const read = track(lagging.get('a'))
+    await clock.step(999)
+    expect([read.state, takeRequests()]).toEqual(['pending', ['get']])
   })
 
-  it('lists after the other has listed for a write, without making it list again', async () => {
+  it('does not list again for a write that both have listed for', async () => {
     const { view, lagging, maps, storage, takeRequests } = await setUpPair([])
     await maps.deleteCollection()
     storage.version = 11
@@ -413,25 +412,25 @@ describe('a view whose watch lags behind another of its session', () => {
     storage.version = 13
     await view.list()
     await lagging.list()
-    expect(takeRequests()).toEqual(['metadata list'])
+    expect(takeRequests()).toEqual([])
   })
 })
 
-it('does not share a request that was sent before a later write', async () => {
+it('queues behind a request that was sent before a later write', async () => {
   const { view, maps, overrides, loseWrite, clock, takeRequests } = await setUp()
   for (const kind of ['get', 'metadata list']) overrides.set(kind, () => new Promise(() => {}))
-  for (const _ of [1, 2]) {
+  for (const round of [1, 2]) {
     await loseWrite('a')
     track(view.get('a'))
     await clock.step(0)
-    expect(takeRequests()).toEqual(['get'])
+    expect(takeRequests()).toEqual(round === 1 ? ['get'] : [])
   }
   overrides.delete('write')
-  for (const _ of [1, 2]) {
+  for (const round of [1, 2]) {
     await maps.deleteCollection()
     track(view.waitForSession())
     await clock.step(0)
-    expect(takeRequests()).toEqual(['write', 'metadata list'])
+    expect(takeRequests()).toEqual(round === 1 ? ['write', 'metadata list'] : ['write'])
   }
 })
 
@@ -495,7 +494,7 @@ it('sends one slow lookup to the server without treating the watch as stalled', 
   await write(item('a', 11))
   track(view.get('a'))
   await clock.step(999)
-  expect([takeRequests(), getEventListeners(signal, 'abort')]).toEqual([['write', 'metadata list', 'list'], []])
+  expect([takeRequests(), getEventListeners(signal, 'abort').length]).toEqual([['write', 'metadata list'], 2])
 })
 
 it('names the method that received a wrong option', async () => {

@@ -240,25 +240,23 @@ export class Freshness<T extends KubeObject> {
     for (const fact of this.#undecided(goal)) this.feed.results.sighting(fact).gets++
   }
 
+  /** Whether a list needs a request for its whole scope, and is narrower than the view or made for another session. */
+  needsListOfItsOwn(goal: Goal): boolean {
+    const isOwnWhole = goal.tracker === this.feed.tracker && this.#isWhole(goal.scope)
+    return !isOwnWhole && !this.#objectsToLookUp(goal)
+  }
+
   /** Reads the metadata that the goal's undecided facts need. The watch alone then decides them. */
   async lookUp(goal: Goal, signal: AbortSignal | undefined): Promise<void> {
-    const undecided = this.#undecided(goal)
-    const sentAfter = undecided.reduce((latest, fact) => Math.max(latest, this.feed.results.sighting(fact).seenAt), 0)
-    const needs = { sentAfter, metadataOnly: true }
-    const objects = new Map<string, { scope: ReadScope; needsVersion: boolean }>()
-    let needsList = Boolean(goal.scope.name && goal.scope.name !== this.#judge.subject.name)
-    for (const fact of undecided) {
-      const scope = fact.name ? this.#goals.objectOf(fact, goal.scope) : undefined
-      if (scope) objects.set(keyOf(scope), { scope, needsVersion: !!this.#goals.find(fact, goal).needsVersion })
-      else needsList = true
-    }
-    needsList ||= objects.size > FEW_LOOKUPS && objects.size >= this.#store.size
-    const listScope = goal.scope.name ? this.#judge.subject : goal.scope
-    const requests = needsList
-      ? [this.server.read(listScope, { ...needs, needsVersion: Boolean(listScope.name) }, signal)]
-      : [...objects.values()]
-          .slice(0, MAX_CONCURRENT_LOOKUPS)
-          .map(({ scope, needsVersion }) => this.server.read(scope, { ...needs, needsVersion }, signal))
+    const { results } = this.feed
+    const { subject } = this.#judge
+    const sentAfter = this.#undecided(goal).reduce((latest, fact) => Math.max(latest, results.sighting(fact).seenAt), 0)
+    const lookups = this.#objectsToLookUp(goal) ?? [{ scope: subject, needsVersion: true }]
+    const requests = lookups
+      .slice(0, MAX_CONCURRENT_LOOKUPS)
+      .map(({ scope, needsVersion }) =>
+        this.server.read(scope, { sentAfter, metadataOnly: true, needsVersion: needsVersion && !!scope.name }, signal),
+      )
     const finished = Promise.all(requests).then(() => {})
     await this.waiters.untilSettled(() => isFresh(this.judge(goal)), finished, signal)
   }
@@ -313,14 +311,28 @@ export class Freshness<T extends KubeObject> {
     return goal.facts.filter((fact) => this.#goals.find(fact, goal).verdict === 'undecided')
   }
 
+  /** Returns `undefined` if a list is needed, or costs less. */
+  #objectsToLookUp(goal: Goal): { scope: ReadScope; needsVersion: boolean }[] | undefined {
+    const objects = new Map<string, { scope: ReadScope; needsVersion: boolean }>()
+    for (const fact of this.#undecided(goal)) {
+      const scope = fact.name ? this.#goals.objectOf(fact, goal.scope) : undefined
+      if (!scope) return undefined
+      objects.set(keyOf(scope), { scope, needsVersion: Boolean(this.#goals.find(fact, goal).needsVersion) })
+    }
+    return objects.size > FEW_LOOKUPS && objects.size >= this.#store.size ? undefined : [...objects.values()]
+  }
+
+  #isWhole(scope: ReadScope): boolean {
+    return keyOf(scope) === keyOf(this.#judge.subject) && !scope.labelSelector
+  }
+
   #lastingGoal(facts: readonly Fact[]): Goal {
     return { scope: this.#judge.subject, facts, tracker: this.feed.tracker, isLasting: true, sentAfter: 0 }
   }
 
   #onResult(scope: ReadScope, fact: Fact): void {
-    const { subject } = this.#judge
     this.feed.results.add(scope, fact)
-    const isWhole = keyOf(scope) === keyOf(subject) && !scope.labelSelector && fact.state.kind === 'listing'
+    const isWhole = this.#isWhole(scope) && fact.state.kind === 'listing'
     // Keeping the oldest prevents starvation under lag.
     if (isWhole) this.#checkpoints = [...this.#checkpoints.slice(0, 1), fact]
     this.#passCheckpoints()

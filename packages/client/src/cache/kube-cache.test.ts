@@ -282,10 +282,10 @@ it('lets a token with a version from the future delay only its own read', async 
   await run(view.list())
   const session = new FreshReadSession().importPins({ version: 1, servers: { [BASE]: { configmaps: '999999' } } })
   const delayed = view.list({ session })
-  expect([await view.list(), await run(delayed), reads]).toEqual([[], [], ['watch', 'metadata list']])
+  expect([await view.list(), await run(delayed), reads]).toEqual([[], [], ['watch', 'list']])
 })
 
-it('does not list a large view for one get after a live list', async () => {
+it('sends no request for a get after a live list', async () => {
   const { cache, maps, run, reads, cluster } = await setUpCache()
   await run(
     cluster.kube.load(
@@ -298,7 +298,7 @@ it('does not list a large view for one get after a live list', async () => {
   await run(maps.list({ labelSelector: 'app=db' }).all())
   reads.length = 0
   for (const name of ['m1', 'm2', 'm3']) await run(view.get(name))
-  expect(reads).toEqual(['get', 'metadata list', 'metadata list'])
+  expect(reads).toEqual([])
 })
 
 it('replaces more than 1,000 unconfirmed 404s with one list', async () => {

@@ -2,7 +2,7 @@ import { isNetworkFailure } from '../adapters/network-error.ts'
 import { KubeError } from '../api/kube-error.ts'
 import { type Clock, delay, monotonicNow, startTimer } from '../lib/clock.ts'
 import type { KubeList, KubeObject } from '../protocol/kube-types.ts'
-import { isNewer, isOlder, newerOf } from '../protocol/resource-version.ts'
+import { isOlder, newerOf } from '../protocol/resource-version.ts'
 import { type Outcome, classify } from '../retry/classify.ts'
 import { withJitter } from '../retry/policy.ts'
 import type { ListWatch } from './list-watch.ts'
@@ -296,7 +296,9 @@ export class Reflector<T extends KubeObject> {
       if (!sendInitialEvents && !signal.aborted) this.#options.onOpen()
     }
     let hadEvents = false
-    let newest: string | undefined
+    let hasChanges = false
+    // An object created since then may be a change rather than an initial event. The margin allows for clock skew.
+    const recent = clock.now() - WATCH_LIST_IDLE_MS
     try {
       for await (const events of listWatch.watch({
         resourceVersion,
@@ -311,11 +313,10 @@ export class Reflector<T extends KubeObject> {
         for (const event of events) {
           this.#onEvent(event, signal)
           if (this.#state.name !== 'watch-list') continue
-          // Only initial events come out of order. Later changes must not prolong the wait for a dropped bookmark.
-          const version = event.object.metadata?.resourceVersion
-          if (newest && isNewer(version, newest)) newest = version
-          else initialIdle?.touch()
-          newest ??= version
+          // Later changes must not prolong the wait for a bookmark that a proxy has dropped.
+          hasChanges ||= event.type !== 'ADDED'
+          if (!hasChanges && !(Date.parse(String(event.object.metadata?.creationTimestamp)) > recent))
+            initialIdle?.touch()
         }
         if (this.#state.name !== 'watch-list') initialIdle?.stop()
         this.#options.onProgress()

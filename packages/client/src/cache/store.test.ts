@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { bookmark, item } from '../../test/manual-server.ts'
+import { digest } from '../lib/digest.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
+import { CHANGED, createFact } from '../session/facts.ts'
 import { Store, type StoreEvent, storeKey } from './store.ts'
 
 function setUp(items: KubeObject[], stopAt?: string) {
@@ -49,7 +51,7 @@ it('reports a recreated object as a deletion and an addition, and remembers the 
   const { store, log, replace } = setUp([item('a', 5)])
   replace(12, [item('a', 12, { uid: 'new' })])
   expect(log).toEqual(['delete a 5', 'add a 12'])
-  expect(['uid-a', 'new', undefined].map((uid) => store.removedVersion(uid))).toEqual(['5', undefined, undefined])
+  expect(['uid-a', 'new'].map((uid) => store.removedVersion(digest(uid)))).toEqual(['5', undefined])
 })
 
 it.each(['delete a 1', 'delete b 2', 'add c 11', 'add d 12'])(
@@ -80,12 +82,14 @@ it('compares objects without metadata by content, and accepts a list without a v
 })
 
 describe('an exclusion', () => {
+  const factAt = (sequence: number) => ({ ...createFact({ namespace: 'default', name: 'a' }, CHANGED), sequence })
+
   it('hides versions up to its own, until the watch removes the object or delivers a newer one', () => {
     const { store, log, apply } = setUp([])
     const { exclusions } = store
-    exclusions.add('default/a', 1, '14', undefined)
-    exclusions.add('default/a', 2, '12', undefined)
-    const states = () => [exclusions.size, exclusions.isHiding]
+    exclusions.add(factAt(1), '14')
+    exclusions.add(factAt(2), '12')
+    const states = () => [exclusions.size, exclusions.isHiding()]
     expect(states()).toEqual([1, false])
     apply('ADDED', item('a', 11))
     expect(states()).toEqual([1, true])
@@ -98,9 +102,9 @@ describe('an exclusion', () => {
 
   it('hides every version of the latest deleted object of its name', () => {
     const { store, log, apply } = setUp([])
-    store.exclusions.add('default/a', 1, '12', 'second')
-    store.exclusions.add('default/a', 2, '11', 'first')
-    store.exclusions.add('default/a', 3, '13', undefined)
+    store.exclusions.add(factAt(1), '12', digest('second'))
+    store.exclusions.add(factAt(2), '11', digest('first'))
+    store.exclusions.add(factAt(3), '13')
     apply('ADDED', item('a', 20, { uid: 'second' }))
     apply('ADDED', item('a', 21, { uid: 'third' }))
     expect(log).toEqual(['add a 21'])
@@ -108,7 +112,7 @@ describe('an exclusion', () => {
 
   it('lasts until a load that began after its latest use', () => {
     const { exclusions } = setUp([]).store
-    for (const sequence of [5, 3]) exclusions.add('default/a', sequence, '12', undefined)
+    for (const sequence of [5, 3]) exclusions.add(factAt(sequence), '12')
     exclusions.dropBefore(5)
     expect(exclusions.size).toBe(1)
     exclusions.dropBefore(6)

@@ -5,6 +5,9 @@ import type { Store } from './store.ts'
 
 type Repairable = Pick<Reflector<KubeObject>, 'replaceWatch' | 'relist' | 'onServerReached'>
 
+/** Longer than the server waits for its own cache, so that ordinary lag does not cost a connection. */
+const REPLACE_MS = 5000
+
 /** Repairs a watch from what reads find out. It acts on the server's responses, so a forged token cannot trigger it. */
 export class WatchRepair {
   readonly #clock: Clock
@@ -28,7 +31,7 @@ export class WatchRepair {
 
   /**
    * The server has a change that the watch must deliver. Unless the watch advances, it counts as stalled after `waitMs`,
-   * and is replaced after three seconds.
+   * and is replaced after five seconds.
    */
   expectEvent(waitMs: number, waitedMs: number): void {
     const position = this.#store.resourceVersion
@@ -39,7 +42,7 @@ export class WatchRepair {
       this.#endOverdue()
       this.#reflector()?.replaceWatch()
     }
-    const cancelReplace = startTimer(this.#clock, replace, Math.max(waitMs, STALLED_MS) - waitedMs)
+    const cancelReplace = startTimer(this.#clock, replace, Math.max(waitMs, REPLACE_MS) - waitedMs)
     this.#overdue = { position, cancel: () => [cancelStall, cancelReplace].forEach((cancel) => cancel()) }
   }
 

@@ -1,6 +1,6 @@
 import { type Clock, monotonicNow } from '../lib/clock.ts'
 import { instantNow } from '../lib/instant.ts'
-import { nextSequence } from '../lib/sequence.ts'
+import { lastSequence } from '../lib/sequence.ts'
 import type { RequestInfo } from '../protocol/request-path.ts'
 import type { Metadata } from '../session/observe-stream.ts'
 import { type ResourceScope, type Scope, addressOf } from '../session/scope-tree.ts'
@@ -43,7 +43,7 @@ export class LegacyKnowledge {
   }
 
   get time(): number {
-    return nextSequence()
+    return lastSequence()
   }
 
   get servers(): Map<string, Known> {

@@ -4,6 +4,13 @@ let counter: { last: number } | undefined
 
 /** Logical time. All sessions share it, so that one request can confirm what several have learned. */
 export function nextSequence(): number {
-  counter ??= sharedState('sequence', () => ({ last: 0 }))
-  return ++counter.last
+  return ++sharedCounter().last
+}
+
+export function lastSequence(): number {
+  return sharedCounter().last
+}
+
+function sharedCounter(): { last: number } {
+  return (counter ??= sharedState('sequence', () => ({ last: 0 })))
 }

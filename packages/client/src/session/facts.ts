@@ -79,6 +79,8 @@ export interface Fact<S extends State = State> extends Subject, Provenance {
   readonly sequence: number
   /** For a state without a version: the version of a later write, which therefore covers it. */
   precedes?: string | undefined
+  /** It only repeats an imported pin, so a token need not spell it out. */
+  readonly isPin?: boolean | undefined
   /** Identifies the fact across tokens. See {@link idOf}. */
   id?: string | undefined
 }

@@ -49,7 +49,7 @@ class ReadObserver {
   recordObject(object: unknown): void {
     const metadata = metadataOf(object)
     if (!metadata) return this.recordUnversioned(CHANGED)
-    this.#tracker.recordRead(this.#call.request, metadata, this.#baseline)
+    if (this.#tracker.recordRead(this.#call.request, metadata, this.#baseline) === 'rewound') return
     this.#publish(this.#address, stateOfObject(object, this.#address.resource), object)
   }
 
@@ -57,7 +57,7 @@ class ReadObserver {
     const endPending = this.#tracker.recordPendingList(this.#address)
     const onMetadata = (metadata: Metadata): void => {
       endPending()
-      this.#tracker.recordRead(this.#call.request, metadata, this.#baseline)
+      if (this.#tracker.recordRead(this.#call.request, metadata, this.#baseline) === 'rewound') return
       this.#publishList(metadata.resourceVersion)
     }
     return observeList(onMetadata, () => this.#publishList(undefined))

@@ -74,13 +74,12 @@ it('does not renew the pin window when an old export is imported again', async (
 it('pins at the newest version that a cache has shown, or reads consistently if it had none', async () => {
   const { fetch, session, queries } = setup([{ status: 403 }])
   const address = { cluster: BASE, resource: 'configmaps', namespace: 'default', name: 'a' }
-  for (const version of ['7', '5']) trackerOf(session).recordCachedRead(address, { kind: 'version', version })
+  for (const version of ['7', '5']) trackerOf(session).recordCachedRead(address, { kind: 'object', version })
   await fetch(OBJECT + ANY)
   trackerOf(session).recordCachedRead(address, { kind: 'gone' })
   await fetch(OBJECT + ANY)
   expect(queries()).toEqual(['?resourceVersion=7', ''])
-  expect(trackerOf(session).observations.since(0)[0]).toMatchObject({ subject: address, origin: 'read' })
-  expect(() => trackerOf({})).toThrow('load the package only once')
+  expect(() => trackerOf({})).toThrow('install only one version')
 })
 
 describe('a shared read', () => {

@@ -55,7 +55,8 @@ export function collectPins({ scopes }: VersionTracker): Pin[] {
     const path = scopes.resolve(address)
     const { pin: version, ownWrite } = path.resource
     const writtenAt = ownWrite && ownWrite.version === version ? Math.floor(ownWrite.at.wall) : undefined
-    const facts = scopes.factsAbout(address)
+    const known = scopes.factsAbout(address)
+    const facts = known.length > 0 && known.every((fact) => fact.isPin) ? undefined : known
     return { ...address, version, needsConsistentRead: hasUnconfirmedChange(path), writtenAt, facts }
   })
   if (scopes.isIncomplete) pins.push(EVERYTHING_CHANGED)
@@ -64,7 +65,8 @@ export function collectPins({ scopes }: VersionTracker): Pin[] {
 
 /** Merges pins into a tracker, keeping the newer version of each. */
 export function mergePins(tracker: VersionTracker, pins: readonly Pin[], now: Instant, options?: ImportOptions): void {
-  if (pins.length === 0) return
+  // An unused session has seen nothing that a cached read could contradict.
+  if (pins.length === 0) return tracker.scopes.markClustersChanged(new Set())
   const named = new Set(pins.map((pin) => pin.cluster))
   const isIncomplete = named.has(EVERYTHING_CHANGED.cluster)
   tracker.scopes.isIncomplete ||= isIncomplete
@@ -77,7 +79,8 @@ export function mergePins(tracker: VersionTracker, pins: readonly Pin[], now: In
     if (pin.version) tracker.recordImport(pin, pin.version, writtenAt, options?.mayBeOutdated)
     if (pin.needsConsistentRead) tracker.recordChange(pin)
     const state = pin.needsConsistentRead ? CHANGED : { ...CHANGED, version: pin.version }
-    for (const fact of pin.facts ?? [createFact({}, state, { isWrite: true })]) tracker.recordFact(pin, fact)
+    for (const fact of pin.facts ?? [{ ...createFact({}, state, { isWrite: true }), isPin: true }])
+      tracker.recordFact(pin, fact)
   }
 }
 

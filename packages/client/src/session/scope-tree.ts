@@ -147,7 +147,7 @@ export class ScopeTree {
   }
 
   /** Marks every cluster as changed, including those not seen yet, except the given ones. */
-  markClustersChanged(except: ReadonlySet<string>, fact: Fact): void {
+  markClustersChanged(except: ReadonlySet<string>, fact?: Fact): void {
     for (const key of except) this.#cluster(key)
     this.markChanged(this.#unseen, fact)
     for (const [key, cluster] of this.#root.children) if (!except.has(key)) this.markChanged(cluster, fact)

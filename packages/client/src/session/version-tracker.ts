@@ -183,14 +183,14 @@ export class VersionTracker {
   }
 
   /** Records an object, list or bookmark that the caller received. Watch events have no baseline. */
-  recordRead(request: RequestInfo, metadata: Metadata, baseline?: Baseline): void {
+  recordRead(request: RequestInfo, metadata: Metadata, baseline?: Baseline): 'rewound' | void {
     const version = metadata.resourceVersion
     if (!isComparable(version)) return
     const address = addressIn(request, metadata)
     const path = this.#resolveUnlessReset(address, baseline)
     if (!path) return
     const isSameSubject = !address.name || (metadata.uid !== undefined && metadata.uid === baseline?.uid)
-    if (baseline?.isConsistent && isSameSubject && this.detectRewind(request, baseline, version)) return
+    if (baseline?.isConsistent && isSameSubject && this.detectRewind(request, baseline, version)) return 'rewound'
     if (address.name) recordObject(path, version, metadata.uid, baseline)
     else recordList(path, version, hasSelector(request), baseline)
     this.#raisePin(address, path, version)
