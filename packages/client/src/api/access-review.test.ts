@@ -129,6 +129,17 @@ it.each(['headers', 'fetch'])('keeps apart the users that a %s function selects'
   expect(await Promise.allSettled(results)).toMatchObject([{ status: 'fulfilled' }, { reason: FORBIDDEN }])
 })
 
+it.each([{ authorization: 'Bearer service' }, { 'impersonate-user': 'service' }])(
+  'keeps apart the users that a fetch function selects in addition to %o',
+  async (headers) => {
+    const current = new AsyncLocalStorage<string>()
+    const { kube, server } = setup({ headers })
+    server.respond = () => decision(current.getStore() === 'alice')
+    await current.run('alice', () => authorize(kube, kube, READ))
+    await expect(current.run('bob', () => authorize(kube, kube, READ))).rejects.toMatchObject(FORBIDDEN)
+  },
+)
+
 it('forgets the oldest decisions when the cache is full', async () => {
   const { check, requests } = setup()
   const tokens = [...'abcde'].map((letter) => letter.repeat(MAX_SIZE / 5))

@@ -92,8 +92,8 @@ function decide(transport: Transport, headers: Record<string, string>, read: Rea
   const { link, identity } = transport
   const { session, decisions } = reviewsOf(link)
   const review = (): Promise<Decision> => sendReview(transport, session, headers, read)
-  // If the transport selects the user, two users would have the same key.
-  if (link.hasHiddenCredentials && !headers['authorization'] && !headers['impersonate-user']) return review()
+  // The transport may select the user, even by adding an impersonation to a token. Two users would then have one key.
+  if (link.hasHiddenCredentials && !identity) return review()
   const { verb, group, version, resource, namespace, name, labelSelector, fieldSelector } = read
   const key = [verb, group, version, resource, namespace, name, labelSelector, fieldSelector]
   for (const header in headers) if (!identity?.headers[header]) key.push(header, headers[header])
