@@ -21,6 +21,8 @@ export interface ConnectOptions extends ClientOptions {
  * A reused HTTP/1.1 connection is dropped after 25 s without response headers (40 s for a write, 65 s for a collection
  * delete), and TCP keep-alive covers idle watches.
  *
+ * Over HTTP/2, a request's URL and headers are limited to 1 MiB, or to the server's limit if that is lower.
+ *
  * A credential plugin's output is limited to 16 MiB. Over HTTP/1.1, Deno garbles non-ASCII `as` values in requests with
  * a body.
  *

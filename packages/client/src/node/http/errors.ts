@@ -11,6 +11,7 @@ const REMEDIES: readonly (readonly [code: RegExp, remedy: string])[] = [
   [/WRONG_VERSION|PACKET_LENGTH|EPROTO/, 'check the port, and use http:// if it does not serve TLS'],
   [/OSSL|BORINGSSL/, 'check that the client certificate and key are in PEM format and belong together'],
   [/INVALID_CHAR|HEADER_VALUE/, 'remove line breaks from the token and the "as" fields in the kubeconfig'],
+  [/HEADERS_TOO_LARGE/, 'send fewer groups, or a shorter token or selector'],
 ]
 
 /** The retry policy recognizes a transient failure by its code. */

@@ -94,6 +94,29 @@ it('gives up on a server that refuses every stream', async () => {
   await expect(send()).rejects.toThrow('keeps refusing')
 })
 
+it('sends headers beyond the 64 KiB that Node allows by default', async () => {
+  const { send } = await start((stream, headers) => reply(stream, String(headers['x-a']!.length)), {
+    maxHeaderListSize: 2 ** 20,
+  })
+  await text((await send({ headers: { 'x-a': 'a' } })).body!)
+  const headers = { 'x-a': 'a'.repeat(40_000), 'x-b': 'b'.repeat(40_000) }
+  expect(await (await send({ headers })).text()).toBe('40000')
+})
+
+it.each([
+  ['the limit of the server', 20_000, { maxHeaderListSize: 20_000 }],
+  ['1 MiB', 2 ** 20, { maxHeaderListSize: 2 ** 24 }],
+])('refuses headers beyond %s, and keeps the connection for other requests', async (_, size, settings) => {
+  const { send, sessions } = await start((stream) => reply(stream, 'ok'), settings)
+  await (await send()).text()
+  const error = await send({ headers: { 'x-a': ['a'.repeat(size / 2), 'a'.repeat(size / 2)] } }).catch(
+    (e: unknown) => e,
+  )
+  expect(error).toHaveProperty('message', expect.stringContaining(`limit of ${size} bytes; send fewer groups`))
+  expect(isNetworkFailure(error)).toBe(false)
+  expect([await (await send()).text(), sessions.length]).toEqual(['ok', 1])
+})
+
 it('does not resend a write whose connection was lost', async () => {
   const { send, sockets } = await start(() => sockets[0]!.destroy())
   await expect(send()).rejects.toSatisfy(isNetworkFailure)

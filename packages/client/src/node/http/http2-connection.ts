@@ -3,7 +3,7 @@ import type { Socket } from 'node:net'
 import { PassThrough, type Readable } from 'node:stream'
 import { codedError } from './errors.ts'
 import { announceHttp2Request } from './interception.ts'
-import type { HttpRequest, HttpResponse } from './types.ts'
+import type { HeaderRecord, HttpRequest, HttpResponse } from './types.ts'
 
 const { NGHTTP2_CANCEL, NGHTTP2_REFUSED_STREAM } = http2.constants
 
@@ -18,6 +18,9 @@ const INITIAL_MAX_STREAMS = 100
 /** Node resets new streams while more than this is queued, and its default is only three large objects. */
 const MAX_SESSION_MEMORY_MB = 4096
 
+/** kube-apiserver's limit. Node's default of 64 KiB is too little for a user with a thousand groups. */
+const MAX_HEADER_BYTES = 2 ** 20
+
 const HTTP1_HEADERS = new Set(['connection', 'host', 'keep-alive', 'proxy-connection', 'transfer-encoding', 'upgrade'])
 
 /** One HTTP/2 connection. It keeps the process alive only while it has requests. */
@@ -26,6 +29,7 @@ export class Http2Connection {
   readonly #session: ClientHttp2Session
   #streams = 0
   #maxStreams = INITIAL_MAX_STREAMS
+  #maxHeaderBytes = MAX_HEADER_BYTES
   #goaway: { readonly code: number; readonly lastStreamId: number } | undefined
   #isClosing = false
   #wasUsedSinceCheck = false
@@ -37,6 +41,7 @@ export class Http2Connection {
     const session = http2.connect(origin, {
       createConnection: () => socket,
       maxSessionMemory: MAX_SESSION_MEMORY_MB,
+      maxSendHeaderBlockLength: MAX_HEADER_BYTES,
       settings: { enablePush: false, initialWindowSize: STREAM_WINDOW_BYTES },
     })
     this.#session = session
@@ -45,7 +50,10 @@ export class Http2Connection {
     healthCheck.unref?.()
     session.unref()
     session.on('connect', () => session.destroyed || session.setLocalWindowSize(CONNECTION_WINDOW_BYTES))
-    session.on('remoteSettings', ({ maxConcurrentStreams = Infinity }) => (this.#maxStreams = maxConcurrentStreams))
+    session.on('remoteSettings', ({ maxConcurrentStreams = Infinity, maxHeaderListSize }) => {
+      this.#maxStreams = maxConcurrentStreams
+      this.#maxHeaderBytes = Math.min(maxHeaderListSize || Infinity, MAX_HEADER_BYTES)
+    })
     session.on('goaway', (code, lastStreamId) => (this.#goaway = { code, lastStreamId }))
     // Each stream receives the error too.
     session.on('error', () => {})
@@ -94,10 +102,12 @@ export class Http2Connection {
     const path = url.pathname + url.search
     announceHttp2Request({ origin: url.origin, method, path }, this.#socket)
     const fields = Object.fromEntries(Object.entries(headers).filter(([name]) => !HTTP1_HEADERS.has(name)))
-    const stream = this.#session.request(
-      { ':method': method, ':authority': headers['host'] ?? url.host, ':path': path, ...fields },
-      { endStream: body === undefined },
-    )
+    const block = { ':method': method, ':authority': headers['host'] ?? url.host, ':path': path, ...fields }
+    // Node or the server would close the connection, which other users share.
+    if (sizeOf(block) > this.#maxHeaderBytes) {
+      throw codedError('HEADERS_TOO_LARGE', `the URL and headers exceed the limit of ${this.#maxHeaderBytes} bytes`)
+    }
+    const stream = this.#session.request(block, { endStream: body === undefined })
     if (body !== undefined) stream.end(body)
     this.#wasUsedSinceCheck = true
     if (this.#streams++ === 0) this.#session.ref()
@@ -131,6 +141,15 @@ export class Http2Connection {
     if (this.#session.closed) this.#session.settings({}, onReply)
     else this.#session.ping(onReply)
   }
+}
+
+/** RFC 9113, section 6.5.2. */
+function sizeOf(headers: HeaderRecord): number {
+  let size = 0
+  for (const [name, values] of Object.entries(headers)) {
+    for (const value of [values].flat()) size += name.length + String(value).length + 32
+  }
+  return size
 }
 
 /** Node ends a stream normally when its connection is lost, which would make a truncated body look complete. */
