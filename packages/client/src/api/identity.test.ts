@@ -162,3 +162,8 @@ describe('through axios', () => {
     },
   )
 })
+
+it('refuses a client in place of the options, which would select the identity of the parent', () => {
+  const kube = new KubeClient({ baseURL: 'http://kube.test' })
+  expect(() => kube.with(kube.with({ token: 'jane' }))).toThrow('expected options such as { token }')
+})

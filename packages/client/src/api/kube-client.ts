@@ -166,8 +166,8 @@ export class KubeClient implements KubeSender {
       readonly extra?: Readonly<Record<string, readonly string[]>> | undefined
     }
   }): KubeClient {
-    // A promise or a missing object has no "token" either, and would select this client's identity.
-    if (Object.prototype.toString.call(options) !== '[object Object]') {
+    // A promise, a client or a missing object has no "token" either, and would select this client's identity.
+    if (Object.prototype.toString.call(options) !== '[object Object]' || TRANSPORT in options) {
       throw new TypeError(`KubeClient.with: expected options such as { token }, got ${describeValue(options)}`)
     }
     const { session = this.session, namespace = this.namespace } = validateOptions(
