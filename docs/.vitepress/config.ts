@@ -150,6 +150,7 @@ export default defineConfig({
           { text: 'The inspector', link: '/decisions/inspector' },
           { text: 'The default for plain reads', link: '/decisions/plain-reads' },
           { text: 'Our own YAML and CEL', link: '/decisions/yaml-and-cel' },
+          { text: 'How cached reads stay fresh', link: '/internals/freshness' },
         ],
       },
     ],

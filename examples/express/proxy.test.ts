@@ -4,6 +4,7 @@ import { type IncomingMessage, type RequestListener, createServer, request as ht
 import { registerHooks } from 'node:module'
 import type { AddressInfo } from 'node:net'
 import { text } from 'node:stream/consumers'
+import { Readable } from 'node:stream'
 import { FreshReadSession, KubeCache, KubeClient, createKubeProxy } from '@freshread/client'
 import { createKubeServer } from '@freshread/mock-server'
 import type { ErrorRequestHandler, Request as ExpressRequest, RequestHandler } from 'express'
@@ -42,7 +43,7 @@ async function listen(listener: RequestListener): Promise<Send> {
     const options = { host: '127.0.0.1', port, path, headers: { host: 'app.test', ...framing, ...headers }, ...init }
     const [response] = (await once(httpRequest(options).end(body), 'response')) as [IncomingMessage]
     const head = { status: response.statusCode!, headers: response.headers as Record<string, string> }
-    return new Response(ReadableStream.from(response) as never, head)
+    return new Response(Readable.toWeb(response) as never, head)
   }
 }
 

@@ -58,7 +58,8 @@ export class CachedCollection<T extends KubeObject> {
 
   /** @param onChange called after each batch of events, error and change of the connection state */
   constructor(resource: ResourceClient<T>, options: InformerOptions<T>, policy: ReadPolicy, onChange: () => void) {
-    this.informer = new Informer(resource, { ...options, ...{ [KEEP_LABELS]: true } })
+    const viewOptions = { ...options, [KEEP_LABELS]: true }
+    this.informer = new Informer(resource, viewOptions)
     this.#internals = internalsOf(this.informer)
     // Nobody sees this informer's events without subscribing.
     this.#internals.freshness.observers = 0
