@@ -498,7 +498,7 @@ it('sends one slow lookup to the server without treating the watch as stalled', 
 })
 
 it('names the method that received a wrong option', async () => {
-  const { view, cache, maps } = await setUp()
+  const { view, cache, maps, kube } = await setUp()
   const typo = { typo: 1 } as never
   const calls: [() => unknown, string][] = [
     [() => new KubeCache(typo), 'KubeCache: unknown option'],
@@ -506,6 +506,7 @@ it('names the method that received a wrong option', async () => {
     [() => cache.of(maps, typo), 'KubeCache.of: unknown option'],
     [() => cache.of(maps, { namespaces: ['a', 1 as never] }), 'must be an array of namespace names'],
     [() => view.get('a', typo), 'CacheView.get: unknown option'],
+    [() => view.list(kube.with({ token: 'alice' })), 'pass it as { as: client }'],
     [() => view.list(typo), 'CacheView.list: unknown option'],
     [() => view.list({ namespace: 'a/b' }), 'Invalid namespace'],
     [() => view.byIndex('app', 'a', typo), 'CacheView.byIndex: unknown option'],

@@ -1,4 +1,5 @@
 import type { KubeSender } from '../api/kube-request.ts'
+import { findTransport } from '../api/transport.ts'
 import type { CallLimits } from '../lib/deadline.ts'
 import { type Rules, atLeast, describeValue, ofType, validateOptions, withMethods } from '../lib/validate.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
@@ -57,6 +58,10 @@ export const LIST_RULES: Rules<CachedListOptions> = { ...READ_RULES, labelSelect
 
 /** Like `validateOptions`, but also refuses options that leave the reader in doubt. */
 export function validateRead<O extends CachedReadOptions>(owner: string, options: O | undefined, rules: Rules<O>): O {
+  // A client has a `namespace` and a `session`, so it would pass as options and read without its user's review.
+  if (options && findTransport(options as unknown as KubeSender)?.identity) {
+    throw new TypeError(`${owner}: expected options, got a user's client; pass it as { as: client }`)
+  }
   const checked = validateOptions(owner, options, rules)
   if (options && 'as' in options && !checked.as) {
     throw new TypeError(

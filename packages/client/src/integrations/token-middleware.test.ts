@@ -137,3 +137,15 @@ it('lets only the first request wait for a list version that the cache never rea
   }
   expect(server.sent.filter(({ url }) => url !== MAPS)).toHaveLength(1)
 })
+
+it.each([
+  ['PUT', 409, true],
+  ['DELETE', 404, true],
+  ['GET', 404, false],
+])('after a %s that returned %i, sets the cookie: %s', async (method, status, isSet) => {
+  const refuse = async () => Response.json({ kind: 'Status', code: status }, { status })
+  const response = await freshReadToken()(new Request('http://app.test/'), (session) =>
+    wrapFetch(refuse, session)('https://kube.test/api/v1/namespaces/default/configmaps/a', { method }),
+  )
+  expect(response.headers.has('set-cookie')).toBe(isSet)
+})

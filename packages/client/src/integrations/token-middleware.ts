@@ -1,6 +1,8 @@
 import { messageOf } from '../lib/platform.ts'
 import { type Rule, type Rules, ofType, validateOptions } from '../lib/validate.ts'
+import { isRead } from '../protocol/request-path.ts'
 import { FreshReadSession } from '../session/fresh-read-session.ts'
+import type { ResponseEvent } from '../session/session-events.ts'
 import { type NodeResponse, appendHeader, beforeHeaders } from './node-response.ts'
 
 export type { NodeResponse }
@@ -102,6 +104,7 @@ export function freshReadToken(options?: TokenOptions): TokenMiddleware {
         hasWarned = true
       }
     }
+    if (!session.listeners('response').includes(noteRefusal)) session.on('response', noteRefusal, session)
     return { session, known }
   }
 
@@ -111,7 +114,9 @@ export function freshReadToken(options?: TokenOptions): TokenMiddleware {
     if (token === known) return {}
     // The response to a read may arrive after the response to a write, and must not replace its cookie.
     const { write, rewind } = session.stats()
-    return write || rewind ? { token, setCookie: `${cookie}=${token}; ${COOKIE_ATTRIBUTES}` } : { token }
+    return write || rewind || refusedSessions.has(session)
+      ? { token, setCookie: `${cookie}=${token}; ${COOKIE_ATTRIBUTES}` }
+      : { token }
   }
 
   async function handleFetch(request: Request, handler: FetchHandler): Promise<Response> {
@@ -142,6 +147,13 @@ export function freshReadToken(options?: TokenOptions): TokenMiddleware {
 
   return ((request: Request & NodeRequest, second: FetchHandler | NodeResponse, next: () => void) =>
     typeof second === 'function' ? handleFetch(request, second) : handleNode(request, second, next)) as TokenMiddleware
+}
+
+/** Sessions in which a write returned 404 or 409, which the caller's next read must reflect. */
+const refusedSessions = new WeakSet<FreshReadSession>()
+
+function noteRefusal(this: FreshReadSession, { request, status }: ResponseEvent): void {
+  if (!isRead(request) && (status === 404 || status === 409)) refusedSessions.add(this)
 }
 
 /** A browser sends one value for each matching domain and path, and values may be quoted (RFC 6265). */
