@@ -68,7 +68,8 @@ class CostJudge {
     const reads = this.readsDuring(request)
     const forged = reads.filter(({ cache }) => cache.session === 'forged')
     // The read that ends first has the fewest other requests to pay for.
-    const bearer = forged.find((read) => !this.#spent.has(read) && (request.kind === 'get' || !read.cache.isGet))
+    const payers = forged.filter((read) => !this.#spent.has(read) && (request.kind === 'get' || !read.cache.isGet))
+    const bearer = payers.find(({ cache }) => cache.isGet) ?? payers[0]
     if (bearer) return void this.#spent.add(bearer)
     if (script.profile === 'forged' && forged.length > 0) {
       return ['cost rule 4', 'which is more than an uncached read for each forged token']

@@ -517,3 +517,37 @@ it('names the method that received a wrong option', async () => {
     await expect((async () => call())()).rejects.toHaveProperty('message', expect.stringContaining(message))
   }
 })
+
+describe('after many changes', () => {
+  const many = (count: number) => Array.from({ length: count }, (_, index) => item(`m${index}`, 5))
+
+  it.each([
+    [32, Array(32).fill('metadata get')],
+    [33, ['metadata list']],
+  ])('a list looks up %i conflicts among 100 objects with %j', async (count, expected) => {
+    const { view, maps, overrides, takeRequests } = await setUp(many(100))
+    overrides.set('write', () => statusResponse(409))
+    await Promise.allSettled(many(count).map((object) => maps.create(object)))
+    takeRequests()
+    await view.list()
+    expect(takeRequests()).toEqual(expected)
+  })
+
+  it('waitForSession sends no request for 1,100 deletions that the watch has delivered', async () => {
+    const { view, remove, send, takeRequests } = await setUp(many(1100))
+    for (let index = 0; index < 1100; index++) {
+      await remove(`m${index}`)
+      await send('DELETED', item(`m${index}`, 11 + index))
+    }
+    await view.waitForSession()
+    expect(takeRequests()).toEqual([])
+  })
+
+  it('reads replace more than 1,000 unconfirmed 404s with one list', async () => {
+    const { view, maps, takeRequests } = await setUp()
+    await Promise.allSettled(many(1001).map(({ metadata }) => maps.get(metadata!.name!)))
+    takeRequests()
+    for (const _ of [1, 2, 3]) await view.list()
+    expect(takeRequests()).toEqual(['metadata list'])
+  })
+})

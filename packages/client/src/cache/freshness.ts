@@ -33,11 +33,12 @@ interface FreshnessOptions<T extends KubeObject> {
 
 /** How long to wait for an event that is likely but not certain, before asking the server. */
 const GRACE_MS = 100
-/** No event confirms a 404, so each wait checks all of them again until the next list. */
+/** No event confirms a 404, so each read checks all of them again until the next list. */
 const MAX_RECHECKED = 1000
 /** Up to this many objects are looked up one by one, however small the store is. */
 const FEW_LOOKUPS = 8
 const MAX_CONCURRENT_LOOKUPS = 32
+const MAX_LOOKUPS = 500
 /** A list of this many objects takes about as long as a GET. */
 const SMALL_STORE = 500
 
@@ -134,7 +135,7 @@ export class Freshness<T extends KubeObject> {
     // A deleted object may only have stopped matching the selectors.
     const state =
       type === 'DELETED'
-        ? stateOfAbsence(version, this.#options.selection)
+        ? { ...stateOfAbsence(version, this.#options.selection), newest: version }
         : objectState(object, attributesOf(object, this.feed.address.resource))
     this.#judge.history.recordEvent(createFact(subjectOf(object), state), version)
     this.reportObserved()
@@ -271,20 +272,20 @@ export class Freshness<T extends KubeObject> {
       if (verdict === 'met-for-now' && !this.#goals.exclude(fact, basis)) rechecked++
     }
     if (exclusions.size >= MAX_PENDING_OBJECTS) exclusions.dropPassed(this.#store.resourceVersion)
-    // The list that this requires will clear both.
-    if (rechecked > MAX_RECHECKED || (hadRoom && exclusions.size >= MAX_PENDING_OBJECTS)) {
-      this.feed.pending.add(createFact({}, CHANGED, { isWrite: true }))
-    }
+    if (rechecked > MAX_RECHECKED || (hadRoom && exclusions.size >= MAX_PENDING_OBJECTS)) this.#requireList()
   }
 
   /** Records in the reader's session what a read of the store is about to return. */
   reportRead(goal: Goal): void {
     const { scope, tracker, facts } = goal
+    let rechecked = 0
     for (const fact of facts) {
       const { verdict, basis } = this.#goals.find(fact, goal)
       // The store's own version does not show that it has been compared with this result.
       if (basis !== fact && verdict === 'met-for-now') this.feed.report(tracker, basis)
+      if (verdict === 'met-for-now' && fact.state.kind === 'gone' && !fact.state.uid) rechecked++
     }
+    if (rechecked > MAX_RECHECKED) this.#requireList()
     const { latest } = this.#judge.history
     const isOwn = tracker === this.feed.tracker
     if (!latest || (isOwn && latest === this.#reported)) return
@@ -307,6 +308,11 @@ export class Freshness<T extends KubeObject> {
     this.feed.report(this.feed.tracker, latest)
   }
 
+  /** Makes the next read or wait list the collection, which clears its facts and exclusions. */
+  #requireList(): void {
+    this.feed.pending.add(createFact({}, CHANGED, { isWrite: true }))
+  }
+
   #undecided(goal: Goal): Fact[] {
     return goal.facts.filter((fact) => this.#goals.find(fact, goal).verdict === 'undecided')
   }
@@ -319,7 +325,10 @@ export class Freshness<T extends KubeObject> {
       if (!scope) return undefined
       objects.set(keyOf(scope), { scope, needsVersion: Boolean(this.#goals.find(fact, goal).needsVersion) })
     }
-    return objects.size > FEW_LOOKUPS && objects.size >= this.#store.size ? undefined : [...objects.values()]
+    const { size } = this.#store
+    // One round of GETs costs their bytes. Beyond that, the time of each request counts too.
+    const limit = Math.max(FEW_LOOKUPS, Math.min(MAX_CONCURRENT_LOOKUPS, size - 1), Math.min(MAX_LOOKUPS, size / 10))
+    return objects.size > limit ? undefined : [...objects.values()]
   }
 
   #isWhole(scope: ReadScope): boolean {

@@ -157,6 +157,8 @@ export class Judge {
     const stored = this.store.find(subject)
     const item = state.items?.get(keyOf(stored ? subjectOf(stored) : subject))
     if (item) return this.#judgeObject(subject, item, this.#differenceFrom(state).ours)
+    // A DELETED event shows that the object changed, so every watch that holds it delivers an event.
+    if (stored && state.items?.size === 0 && state.newest) return 'due'
     return stored ? this.#judgeUnlisted(stored, state) : 'met-for-now'
   }
 
@@ -173,7 +175,13 @@ export class Judge {
   #judgeSummary(fact: Fact, state: ListingState, scope: Subject): Verdict {
     if (state.source === this.history) return 'met'
     if (state.page) return 'undecided'
-    if (this.hasSameSelection(fact, state)) return this.#judgeByCount(state)
+    if (this.hasSameSelection(fact, state)) {
+      const verdict = this.#judgeByCount(state)
+      // A `get` need not wait for the changes of other objects.
+      const isUnaffected = (): boolean =>
+        this.#judgeByHistory(state.source as ViewHistory, state.version, scope) === 'met-for-now'
+      return verdict === 'due' && scope.name && state.source && isUnaffected() ? 'met-for-now' : verdict
+    }
     if (state.source) return this.#judgeByHistory(state.source as ViewHistory, state.version, scope)
     const sibling = this.#options.siblings().find((each) => each.history.latest && each.hasSameSelection(fact, state))
     if (!sibling) return 'undecided'

@@ -36,8 +36,8 @@ const RULES: Rules<KubeCacheOptions> = { waitMs: duration, maxDisconnectedMs: du
  * Reads Kubernetes objects from memory without missing your own writes. A read waits briefly if the watch is behind the
  * session, and then goes to the server.
  *
- * Each informer tracks 10,000 objects and 1,000 lists that its watch has not passed yet. Beyond either limit, it may list
- * the collection's metadata once instead.
+ * Each informer tracks 10,000 objects and 1,000 lists that its watch has not passed yet, and 1,000 names that returned
+ * 404. Beyond any of these limits, it may list the collection's metadata once instead.
  *
  * @example
  * ```ts

@@ -47,7 +47,10 @@ export class LookupResults {
       0,
       earlier.findLastIndex((each) => isFresh(this.#judge.judge(each, each))),
     )
-    results.set(key, [...earlier.slice(start, start + 2), kept])
+    const retained = earlier.slice(start, start + 2)
+    const dropped = new Set<object>(earlier.filter((each) => !retained.includes(each)))
+    this.#unpassed = this.#unpassed.filter((each) => !dropped.has(each)).slice(-MAX_LISTED_SCOPES)
+    results.set(key, [...retained, kept])
   }
 
   /** The results that cover an object or, without one, the whole of a read's scope. */

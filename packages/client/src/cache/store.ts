@@ -44,8 +44,8 @@ function sortedByKey<T>(objects: ReadonlyMap<string, T>): T[] {
   return [...objects.keys()].sort().map((key) => objects.get(key)!)
 }
 
-/** Enough for the deletions whose events arrive before their responses. */
-const REMEMBERED_REMOVALS = 1000
+/** As many as there can be pending deletions, which are only judged when a read needs them. */
+const REMEMBERED_REMOVALS = 10_000
 
 interface StoreListener<T> {
   onAdd(object: T): void

@@ -21,7 +21,7 @@ export function factsForToken(facts: readonly Fact[]): Fact[] {
   for (const fact of facts.toSorted((a, b) => a.sequence - b.sequence).map(hashFact)) {
     slots.set(slotOf(fact), mergeFact(slots.get(slotOf(fact)) ?? [], fact))
   }
-  const rank = (fact: Fact): number => (versionOf(fact) ? 0 : 1)
+  const rank = (fact: Fact): number => (versionOf(fact) && fact.state.kind !== 'listing' ? 0 : 1)
   return [...slots.values()].flat().sort((a, b) => rank(a) - rank(b) || a.sequence - b.sequence)
 }
 
