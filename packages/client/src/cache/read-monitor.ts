@@ -1,6 +1,7 @@
 import type { Emitter } from '../lib/emitter.ts'
 import { sharedState } from '../lib/shared-state.ts'
 import type { CacheView } from './cache-view.ts'
+import type { FallbackReason, ReadTrace } from './read-trace.ts'
 
 /** The reads of a `KubeCache`, by outcome. A read of several namespaces counts once. */
 export interface KubeCacheStats {
@@ -17,28 +18,10 @@ export interface KubeCacheEvents {
   /** A read is about to use the server. */
   fallback: (event: {
     readonly view: CacheView
-    /**
-     * - `lookup`: the session knows of a change that no event may confirm, such as a conflict.
-     * - `timeout`: the watch did not deliver a change within `waitMs`.
-     * - `stalled`: an earlier read timed out, and the watch has not advanced since.
-     * - `loading`: the first load has failed or is slow.
-     * - `disconnected`: the watch is down.
-     * - `refused`: the server refuses the watch.
-     * - `unversioned`: the API has no numeric resource versions.
-     */
-    readonly reason: 'lookup' | 'timeout' | 'stalled' | 'loading' | 'disconnected' | 'refused' | 'unversioned'
+    readonly reason: FallbackReason
     /** How long the read had waited for the watch. */
     readonly waitedMs: number
   }) => void
-}
-
-export type FallbackReason = Parameters<KubeCacheEvents['fallback']>[0]['reason']
-
-/** Receives the course of one read. */
-export interface ReadTrace {
-  recordWait(waitedMs: number): void
-  recordFallback(reason: FallbackReason): void
-  finish(): void
 }
 
 export interface ReadOutcome {
