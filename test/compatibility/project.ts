@@ -43,7 +43,8 @@ export function install(project: string, packages: Versions): void {
   writeFiles(project, {
     'package.json': JSON.stringify({ private: true, type: 'module', dependencies }),
     // pnpm links the files from its store, which is much faster than npm. As with npm, every package is importable.
-    'pnpm-workspace.yaml': 'shamefullyHoist: true\nignoreScripts: true\n',
+    // Paths stay short, because a released test expects a whole stack trace within a 2,048-byte termination message.
+    'pnpm-workspace.yaml': 'shamefullyHoist: true\nignoreScripts: true\nvirtualStoreDirMaxLength: 34\n',
   })
   mustRun(project, ['pnpm', 'install', '--no-frozen-lockfile', '--prefer-offline', '--loglevel=error'])
 }

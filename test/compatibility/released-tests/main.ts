@@ -8,7 +8,7 @@ import { run } from '../project.ts'
 import { CONFIG_FILE, createProject } from './project.ts'
 import { selections } from './selection.ts'
 
-const folder = mkdtempSync(join(tmpdir(), 'freshread-released-tests-'))
+const folder = mkdtempSync(join(tmpdir(), 'released-'))
 const tarballs = packTarballs(folder)
 
 // The tests must not find a real cluster. The compile cache shortens the start of each file.
