@@ -62,6 +62,10 @@ export const groups: Readonly<Record<string, Group>> = {
       stress: task("The server's consistency under load", `${SOURCE} test/consistency/stress/cli.ts`),
       operator: afterBuild('Real operator processes under faults', `${SOURCE} test/consistency/operator/cli.ts`),
       'operator-bugs': task('The seeded bugs that explore() finds', `${SOURCE} benchmarks/operator-bugs/main.ts`),
+      'correct-programs': task(
+        'explore() passes correct programs',
+        `${SOURCE} test/consistency/correct-programs/cli.ts`,
+      ),
       mutation: task(
         'Stryker on a sample of mutants',
         install('test/mutation'),

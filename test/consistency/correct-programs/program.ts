@@ -1,0 +1,31 @@
+import type { KubeObject } from '@freshread/client'
+import type { RunContext } from '@freshread/mock-server/explore'
+
+/** The resources that checks can read. */
+export type Resource = 'configmaps' | 'secrets' | 'widgets'
+
+/** The part of the mock server that a real server can provide too. */
+export interface Cluster {
+  fetch(path: string, init?: RequestInit): Promise<Response>
+  load(objects: readonly Manifest[]): Promise<unknown>
+  dump(resource: Resource): Promise<readonly KubeObject[]>
+}
+
+export interface Manifest extends KubeObject {
+  apiVersion: string
+  kind: string
+}
+
+export type Context = Pick<RunContext, 'fetch' | 'signal'>
+
+/** A correct program and its checks. It cannot set the options that tune `explore()`. */
+export interface Program {
+  readonly name: string
+  readonly setup: (cluster: Cluster) => Promise<unknown>
+  readonly run: (context: Context) => Promise<unknown>
+  readonly always?: (cluster: Cluster) => Promise<void>
+  readonly eventually: (cluster: Cluster) => Promise<void>
+  readonly others?: Readonly<Record<string, (cluster: Cluster) => Promise<unknown>>>
+  /** A warning that `explore()` may print for this program. */
+  readonly allowedWarning?: RegExp
+}
