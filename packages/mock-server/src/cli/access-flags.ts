@@ -4,6 +4,7 @@ import type { AuditLog } from '../apiserver/filters/audit/audit-log.ts'
 import type { AuditPolicy } from '../apiserver/filters/audit/policy.ts'
 import type { KubeServerOptions } from '../server/options.ts'
 import type { UserInfo } from '../apiserver/resources/strategy.ts'
+import { escapeControls, printError, printWarning } from '../lib/terminal.ts'
 import { readFlagFile } from './flag-values.ts'
 
 /** The flags about who may do what; they are kube-apiserver's. */
@@ -57,8 +58,8 @@ export async function readClientCa({ clientCaFile }: AccessFlags): Promise<strin
  */
 export function writeAuditLog(log: AuditLog, path: string): () => Promise<void> {
   const out = path === '-' ? process.stdout : createWriteStream(path, { flags: 'a' })
-  out.on('error', (error) => console.error(`freshread: --audit-log-path: ${messageOf(error)}`))
-  const forget = log.onEvent((event) => out.write(`${stringifyJSON(event)}\n`))
+  out.on('error', (error) => printError(`freshread: --audit-log-path: ${messageOf(error)}`))
+  const forget = log.onEvent((event) => out.write(`${escapeControls(stringifyJSON(event))}\n`))
   return async () => {
     forget()
     if (out !== process.stdout) await new Promise<void>((resolve) => out.end(resolve))
@@ -104,7 +105,7 @@ function tokenProblem(token: string, { username, groups }: UserInfo): string | u
 }
 
 function warn(problem: string): void {
-  console.warn(`freshread: warning: --token-auth-file: ${problem}`)
+  printWarning(`freshread: warning: --token-auth-file: ${problem}`)
 }
 
 /** The fields of a line of CSV; a quote within quotes is doubled. */

@@ -1,5 +1,6 @@
 import { messageOf } from '@freshread/core/apiserver'
 import { CommanderError } from 'commander'
+import { printError } from '../lib/terminal.ts'
 import { createProgram } from './program.ts'
 import { serveCommand } from './serve-command.ts'
 
@@ -24,7 +25,7 @@ export async function main(entry: URL): Promise<void> {
     }).parseAsync()
   } catch (error) {
     const isSaid = error instanceof CommanderError
-    if (!isSaid) console.error(`freshread: ${messageOf(error)}`)
+    if (!isSaid) printError(`freshread: ${messageOf(error)}`)
     // What was begun, an open port or a connection to etcd, would keep the process alive.
     process.exit(isSaid && error.exitCode === 0 ? 0 : 2)
   }

@@ -2,6 +2,7 @@ import type { StdioOptions } from 'node:child_process'
 import { constants } from 'node:os'
 // On Windows it finds npm's .cmd shims and quotes arguments, which `shell: true` does not.
 import spawn from 'cross-spawn'
+import { printError } from '../lib/terminal.ts'
 
 /** How a program is run. */
 export interface Execution {
@@ -39,7 +40,7 @@ export function execute(program: string, args: readonly string[], execution: Exe
       resolve(code)
     }
     child.once('error', (error: NodeJS.ErrnoException) => {
-      console.error(`freshread: ${program}: ${error.code === 'ENOENT' ? 'command not found' : error.message}`)
+      printError(`freshread: ${program}: ${error.code === 'ENOENT' ? 'command not found' : error.message}`)
       end(error.code === 'ENOENT' ? NOT_FOUND : NOT_EXECUTABLE)
     })
     child.once('exit', (code, killedBy) => end(code ?? 128 + constants.signals[killedBy!]))

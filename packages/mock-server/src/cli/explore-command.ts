@@ -6,6 +6,7 @@ import { withFormatVersion } from '../control/schedule.ts'
 import { explore, type Fault, type RunContext } from '../explore/explore.ts'
 import { describeFailure } from '../explore/failure.ts'
 import { serve, type ServedKubeServer } from '../hosts/http.ts'
+import { printError, printOutput } from '../lib/terminal.ts'
 import type { KubeServer } from '../server/kube-server.ts'
 import { execute, type Execution } from './execute.ts'
 import { OUT_OF_CLUSTER } from './in-cluster.ts'
@@ -91,14 +92,14 @@ export async function exploreCommand([program, ...args]: readonly string[], flag
       },
     })
     const { schedules, equivalent, complete, unexplored, unmet } = explored
-    console.log(
+    printOutput(
       `${schedules} schedules passed and ${equivalent} were equivalent; the search is ${complete ? 'complete' : 'incomplete'}`,
     )
-    if (unexplored.length > 0) console.log(`Not explored (raise or omit --up-to): ${unexplored.join(', ')}`)
-    if (unmet.length > 0) console.log(`Faults never injected: ${unmet.join(', ')}`)
+    if (unexplored.length > 0) printOutput(`Not explored (raise or omit --up-to): ${unexplored.join(', ')}`)
+    if (unmet.length > 0) printOutput(`Faults never injected: ${unmet.join(', ')}`)
     return 0
   } catch (error) {
-    console.error(`freshread: ${told ?? messageOf(error)}`)
+    printError(`freshread: ${told ?? messageOf(error)}`)
     return 1
   } finally {
     await Promise.all(ports.map((port) => port.close()))

@@ -1,4 +1,5 @@
 import { messageOf } from '@freshread/core/apiserver'
+import { printError } from '../lib/terminal.ts'
 import { writeServiceAccount, type ServiceAccount } from './service-account.ts'
 
 /** Kubernetes clients have this path built in. */
@@ -27,7 +28,7 @@ export async function setUpInCluster(
   const env = { KUBERNETES_SERVICE_HOST: hostname.replace(/^\[|\]$/g, ''), KUBERNETES_SERVICE_PORT: port || '443' }
   try {
     const remove = await writeServiceAccount(account, folder)
-    console.error(
+    printError(
       `freshread: wrote service account files to ${folder}. Every process on this machine can read them until the ` +
         'command ends. Pass --no-in-cluster to use only KUBECONFIG.',
     )
@@ -38,7 +39,7 @@ export async function setUpInCluster(
       code === 'EEXIST'
         ? `${path} belongs to a pod or another run (delete it if that run was killed)`
         : messageOf(error)
-    console.error(`freshread: in-cluster configuration is unavailable, so clients must use KUBECONFIG: ${reason}`)
+    printError(`freshread: in-cluster configuration is unavailable, so clients must use KUBECONFIG: ${reason}`)
     // Clients would combine this server's address with the other server's CA and token.
     return { env: code === 'EEXIST' ? OUT_OF_CLUSTER : env }
   }

@@ -1,5 +1,6 @@
 import { Command, Option } from 'commander'
 import packageJson from '../../package.json' with { type: 'json' }
+import { escapeLines } from '../lib/terminal.ts'
 import { addDeprecatedFlags } from './deprecated-flags.ts'
 import type { ExploreFlags } from './explore-command.ts'
 import { objectKey, several, wholeNumber } from './flag-values.ts'
@@ -23,7 +24,7 @@ export function createProgram(commands: Commands): Command {
   const description = 'A Kubernetes API server for tests, with a watch cache that can lag'
   const program = new Command('freshread').description(description).version(version).enablePositionalOptions()
   program.exitOverride().configureOutput({
-    outputError: (text, write) => write(text.replace(/^error: /, 'freshread: ')),
+    outputError: (text, write) => write(escapeLines(text.replace(/^error: /, 'freshread: '))),
   })
   const serve = program
     .command('serve')

@@ -1,5 +1,6 @@
 import { resolve } from 'node:path'
 import { isLoopbackAddress } from '../hosts/node/loopback.ts'
+import { printError, printOutput } from '../lib/terminal.ts'
 import { writeKubeconfig } from './kubeconfig-file.ts'
 import type { ServerFlags } from './server-flags.ts'
 import { startServerThread } from './server-thread.ts'
@@ -30,14 +31,14 @@ export async function serveCommand(flags: ServeFlags, entry: URL): Promise<void>
   }
   // The last is what a terminal sends that is closed.
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, stop)
-  if (flags.json === true) console.log(JSON.stringify({ url, port, pid: process.pid, kubeconfig, ca }))
+  if (flags.json === true) printOutput(JSON.stringify({ url, port, pid: process.pid, kubeconfig, ca }))
   else {
     const how = kubeconfig === undefined ? `--server ${url}` : `--kubeconfig ${kubeconfig}`
-    console.log(`Kubernetes API at ${url}  (kubectl ${how} get namespaces)`)
-    if (flags.control) console.log(`Dashboard at ${url}/_freshread/`)
+    printOutput(`Kubernetes API at ${url}  (kubectl ${how} get namespaces)`)
+    if (flags.control) printOutput(`Dashboard at ${url}/_freshread/`)
   }
   const warning = openTo(flags)
-  if (warning !== undefined) console.error(warning)
+  if (warning !== undefined) printError(warning)
 }
 
 /** Who else gets in; `undefined` when it is nobody but this machine. */

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs'
 import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
+import { escapeControls, escapeLines, printError, printOutput } from '../lib/terminal.ts'
 import { sourceOf } from './load-flags.ts'
 import { BANNER, printDeclarations } from './types/declarations.ts'
 import { readCrds } from './types/read-crds.ts'
@@ -21,10 +22,11 @@ export async function typesCommand(paths: readonly string[], flags: TypesFlags):
   }
   if (output !== undefined) await checkOutput(output)
   const sources = await Promise.all([...new Set(paths)].map((path) => sourceOf(path, 'types')))
-  const crds = await readCrds(sources, (message) => console.error(`freshread: warning: ${message}`))
-  const text = await printDeclarations(crds, module)
+  const crds = await readCrds(sources, (message) => printError(`freshread: warning: ${escapeControls(message)}`))
+  // The file gets the same escapes as stdout. They are valid in TypeScript strings and comments.
+  const text = escapeLines(await printDeclarations(crds, module))
   if (output === undefined) {
-    console.log(text.trimEnd())
+    printOutput(text.trimEnd())
     return
   }
   await mkdir(dirname(output), { recursive: true })

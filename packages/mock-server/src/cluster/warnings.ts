@@ -1,3 +1,5 @@
+import { printWarning } from '../lib/terminal.ts'
+
 /** Prints each of the cluster's warnings once, however many replicas and restarts repeat it. */
 export class Warnings {
   readonly #printed = new Set<string>()
@@ -7,6 +9,6 @@ export class Warnings {
     const id = JSON.stringify(key)
     if (this.#printed.has(id)) return
     this.#printed.add(id)
-    console.warn(`FreshRead cluster: ${message}`)
+    printWarning(`FreshRead cluster: ${message}`)
   }
 }

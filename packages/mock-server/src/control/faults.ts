@@ -3,6 +3,7 @@ import type { ColdCaches } from './cold-caches.ts'
 import type { KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
 import type { RequestInfo } from '../apiserver/endpoints/wire/request-info.ts'
 import type { Resource } from '../apiserver/resources/resource.ts'
+import { printWarning } from '../lib/terminal.ts'
 import { filterProblems, suggestion, VERBS, type FieldTypes } from './filter-check.ts'
 
 /** Selects the requests that a fault affects: fields that must be equal, or a predicate. */
@@ -210,7 +211,7 @@ export class Faults {
       new TypeError(`${method}: no such ${field}: ${match[field]}.${suggestion(field, match, resources)}`)
     if (verb !== undefined && !VERBS.includes(verb)) throw unknown('verb')
     if (resource && !resources.some((served) => served.resource === resource)) throw unknown('resource')
-    for (const problem of filterProblems(match, FIELD_TYPES, resources)) console.warn(`${method}: ${problem}`)
+    for (const problem of filterProblems(match, FIELD_TYPES, resources)) printWarning(`${method}: ${problem}`)
   }
 }
 

@@ -1,3 +1,5 @@
+import { escapeControls, printError } from '../lib/terminal.ts'
+
 /** The fields of a journal entry that are printed. */
 interface PrintedEntry {
   readonly id: number
@@ -21,7 +23,7 @@ function formatEntry(entry: PrintedEntry): string {
     waitedMs && `waited ${Math.round(waitedMs)} ms`,
     stale && 'STALE',
   ].filter(Boolean)
-  return `#${id} ${method} ${url} -> ${outcome}${details.length > 0 ? ` (${details.join(', ')})` : ''}`
+  return escapeControls(`#${id} ${method} ${url} -> ${outcome}${details.length > 0 ? ` (${details.join(', ')})` : ''}`)
 }
 
 /** The last `count` entries, one per line. */
@@ -34,5 +36,5 @@ export function formatEntries(entries: readonly PrintedEntry[], count: number = 
 /** The logger for the `debug` option, which defaults to the environment variable `FRESHREAD_DEBUG`. */
 export function requestLogger(debug: boolean | undefined): ((entry: PrintedEntry) => void) | undefined {
   const isOn = debug ?? !['', '0', 'false'].includes(globalThis.process?.env?.['FRESHREAD_DEBUG'] ?? '')
-  return isOn ? (entry) => console.error(`[freshread] ${formatEntry(entry)}`) : undefined
+  return isOn ? (entry) => printError(`[freshread] ${formatEntry(entry)}`) : undefined
 }

@@ -1,6 +1,7 @@
 import type { RequestAttributes } from '../apiserver/endpoints/wire/request-info.ts'
 import type { Exchanges, KeptExchange } from './exchanges.ts'
 import type { Resource } from '../apiserver/resources/resource.ts'
+import { printWarning } from '../lib/terminal.ts'
 import { filterProblems, VERBS, type FieldTypes } from './filter-check.ts'
 import { formatEntries } from './journal-format.ts'
 
@@ -154,7 +155,7 @@ export class Journal {
   }
 
   #warn(problem: string): void {
-    if (!this.#warned.has(problem)) console.warn(`journal filter: ${problem}`)
+    if (!this.#warned.has(problem)) printWarning(`journal filter: ${problem}`)
     this.#warned.add(problem)
   }
 

@@ -5,6 +5,7 @@ import type { ClusterHandles } from '../cluster/components.ts'
 import type { ComponentManager } from '../cluster/framework/manager.ts'
 import type { ContainerFunction, ImageDefinition } from '../cluster/kubelet/container-api.ts'
 import type { ClusterOptions } from '../cluster/options.ts'
+import { printWarning } from '../lib/terminal.ts'
 import { loopbackConnection } from './cluster-connection.ts'
 import type { Components } from './components.ts'
 import type { KubeServerOptions } from './options.ts'
@@ -138,7 +139,7 @@ export class ClusterHost {
     }))
     this.#starting = ready
       // A program that never calls ready() would otherwise only see pods that stay Pending.
-      .catch((error: unknown) => console.warn(messageOf(error)))
+      .catch((error: unknown) => printWarning(messageOf(error)))
       .then(() => {
         if (this.#ready === ready) this.#starting = undefined
       })

@@ -43,6 +43,7 @@ import { createControllers, type BuiltInControllers } from './built-in-controlle
 import { requestLogger } from '../control/journal-format.ts'
 import { ServiceClaims } from '../apiserver/resources/service-claims.ts'
 import { DEFAULT_SERVICE_RANGE, parseClusterRanges } from '../apiserver/resources/service-ranges.ts'
+import { printWarning } from '../lib/terminal.ts'
 
 const DEFAULT_JOURNAL_LIMIT = 1000
 const DEFAULT_MIN_REQUEST_TIMEOUT_SECONDS = 1800
@@ -83,7 +84,7 @@ export class Components {
     const registry = (this.registry = new MutableRegistry([...builtInResources(kinds), ...metrics]))
     this.#gates = new FeatureGates({ emulatedVersion: options.emulatedVersion, overrides: options.featureGates })
     for (const gate of this.#gates.withoutEffect)
-      console.warn(`feature gate ${gate} is recognized but has no effect in FreshRead`)
+      printWarning(`feature gate ${gate} is recognized but has no effect in FreshRead`)
 
     const exchanges = options.journalBodies === true ? new Exchanges(journalLimit) : undefined
     this.journal = new Journal(journalLimit, exchanges, () => registry.all())

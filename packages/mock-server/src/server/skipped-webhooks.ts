@@ -1,6 +1,7 @@
 import type { KubeObject } from '@freshread/core'
 import { fieldsAt, listAt, stringAt } from '../apiserver/resources/fields.ts'
 import type { Resource } from '../apiserver/resources/resource.ts'
+import { printWarning } from '../lib/terminal.ts'
 
 /** For a server that calls no webhooks: warns about the first one that is configured, so that no test passes by mistake. */
 export class SkippedWebhooks {
@@ -9,7 +10,7 @@ export class SkippedWebhooks {
   afterWrite(resource: Resource, object: KubeObject): void {
     if (this.#warned || !resource.builtIn || !configuresWebhook(resource, object)) return
     this.#warned = true
-    console.warn(
+    printWarning(
       `freshread: ${resource.kind} ${object.metadata.name} configures a webhook, but webhooks are disabled and it ` +
         'will not be called. Enable them with the webhooks option, --call-webhooks or --webhook-service.',
     )

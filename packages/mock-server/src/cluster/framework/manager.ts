@@ -1,6 +1,7 @@
 import { Controller, EventRecorder, KubeError, type ControllerSource, type KubeClient } from '@freshread/client'
 import type { Clock } from '@freshread/core'
 import { toError, yieldMacrotask } from '@freshread/core/apiserver'
+import { printLongWarning } from '../../lib/terminal.ts'
 import type { ClusterOptions } from '../options.ts'
 import { clientFactory } from './clients.ts'
 import type { ClusterContext, Component } from './component.ts'
@@ -153,6 +154,6 @@ export class ComponentManager {
   /** API errors are routine, such as an exceeded quota. Anything else is a bug. */
   #report(description: string, error: unknown): void {
     if (this.#stopped.signal.aborted || error instanceof KubeError) return
-    console.warn(`FreshRead cluster: ${description}: ${toError(error).stack}`)
+    printLongWarning(`FreshRead cluster: ${description}: ${toError(error).stack}`)
   }
 }

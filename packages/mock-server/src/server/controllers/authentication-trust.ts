@@ -4,6 +4,7 @@ import { newObjects } from '../../apiserver/resources/bootstrap.ts'
 import { mapAt } from '../../apiserver/resources/fields.ts'
 import type { MutableRegistry } from '../../apiserver/resources/mutable-registry.ts'
 import { storedObjectDecoder } from '../../apiserver/storage/stored-decoder.ts'
+import { printWarning } from '../../lib/terminal.ts'
 import { KeyFollower } from './key-follower.ts'
 
 const PREFIX = '/registry/configmaps/kube-system/'
@@ -40,7 +41,7 @@ export class AuthenticationTrustController {
       if (!changes.some(({ name }) => name === NAME)) return
       this.#publish(kv).catch((error: unknown) => {
         if (this.#follower !== undefined)
-          console.warn(`freshread: cannot update ConfigMap ${NAME}: ${messageOf(error)}`)
+          printWarning(`freshread: cannot update ConfigMap ${NAME}: ${messageOf(error)}`)
       })
     })
     await this.#publish(kv)

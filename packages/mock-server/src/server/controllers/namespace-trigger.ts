@@ -5,6 +5,7 @@ import { serviceAccount } from '../../apiserver/resources/users.ts'
 import type { Resource } from '../../apiserver/resources/resource.ts'
 import type { ApiObject } from '../../cluster/framework/objects.ts'
 import { terminateNamespace, type NamespaceAccess } from '../../cluster/lifecycle/terminate-namespace.ts'
+import { printWarning } from '../../lib/terminal.ts'
 
 const USER_AGENT = 'namespace-controller'
 const CONTROLLER = serviceAccount('kube-system', 'namespace-controller')
@@ -60,7 +61,7 @@ export class NamespaceTrigger {
       } while (this.#busy.get(name) === 'again')
     } catch (error) {
       // The namespace stays Terminating, as it does when the real controller fails.
-      console.warn(`namespace controller: ${name}: ${messageOf(error)}`)
+      printWarning(`namespace controller: ${name}: ${messageOf(error)}`)
     } finally {
       this.#busy.delete(name)
     }

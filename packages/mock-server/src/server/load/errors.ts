@@ -1,4 +1,5 @@
 import { StatusError, type KubeObject } from '@freshread/core'
+import { escapeLines } from '../../lib/terminal.ts'
 
 /** An object that could not be loaded. */
 export interface LoadFailure {
@@ -36,10 +37,11 @@ export function newLoadError(
 ): LoadError {
   const names = loaded.slice(0, MAX_LISTED).map((object) => describeObject(object))
   if (loaded.length > MAX_LISTED) names.push(`and ${loaded.length - MAX_LISTED} more`)
-  const message = [
+  const lines = [
     ...failures.map(({ object, file, error }) => `load ${describeObject(object, file)}: ${error.message}`),
     loaded.length === 0 ? 'Nothing was loaded.' : `Loaded ${loaded.length} of ${total} objects: ${names.join(', ')}.`,
-  ].join('\n')
+  ]
+  const message = escapeLines(lines.join('\n'))
   const cause = failures[0]!.error
   const error =
     cause instanceof StatusError ? new StatusError({ ...cause.status, message }) : new TypeError(message, { cause })

@@ -3,6 +3,7 @@ import { copyJSON, newBadRequest, toError, yieldMacrotask } from '@freshread/cor
 import { fieldsAt } from '../../apiserver/resources/fields.ts'
 import type { VerbHost } from '../../apiserver/scope.ts'
 import { pendingStallChecks } from '../../hosts/readable-body.ts'
+import { printWarning } from '../../lib/terminal.ts'
 import type { LoopbackClient } from '../loopback-client.ts'
 import { describeObject, newLoadError, type LoadFailure } from './errors.ts'
 import { isComputed, resourceOf } from './resource-of.ts'
@@ -112,7 +113,7 @@ class Loader {
   }
 
   #warn(subject: string, problem: string): void {
-    const { onWarning = console.warn } = this.#options
+    const { onWarning = printWarning } = this.#options
     const message = `load ${subject}: ${problem}`
     if (!this.#warned.has(message)) onWarning(message)
     this.#warned.add(message)

@@ -1,5 +1,6 @@
 import type { KubeObject } from '@freshread/core'
 import { messageOf, stringifyJSON } from '@freshread/core/apiserver'
+import { escapeLines, printWarning } from '../../lib/terminal.ts'
 import { parseDocuments } from './documents.ts'
 import { readFiles, RENDER_KUSTOMIZATION } from './files.ts'
 
@@ -31,14 +32,14 @@ export interface Entry {
 export interface WarningOptions {
   /** Turns warnings, such as those about unknown or duplicate fields, into errors. Default false. */
   readonly strict?: boolean
-  /** Receives each warning. Default: `console.warn`. */
+  /** Receives each warning. Default: `console.warn`, with control characters escaped. */
   readonly onWarning?: (message: string) => void
 }
 
 /** Reads all objects of the input. Throws one TypeError that lists everything that is unreadable. */
 export async function readEntries(
   input: unknown,
-  { strict, onWarning = console.warn }: WarningOptions = {},
+  { strict, onWarning = printWarning }: WarningOptions = {},
 ): Promise<Entry[]> {
   const reader = new SourceReader()
   for (const source of [input].flat()) await reader.read(source)
@@ -47,7 +48,8 @@ export async function readEntries(
     else onWarning(`load: ${file} is empty`)
   }
   if (reader.problems.length === 0) return reader.entries
-  throw new TypeError([...reader.problems.map((problem) => `load: ${problem}`), 'Nothing was loaded.'].join('\n'))
+  const lines = [...reader.problems.map((problem) => `load: ${problem}`), 'Nothing was loaded.']
+  throw new TypeError(escapeLines(lines.join('\n')))
 }
 
 // Not `instanceof`: jsdom has its own URL and Blob classes.
