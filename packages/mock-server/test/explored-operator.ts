@@ -21,18 +21,18 @@ export interface OperatorOptions {
   readonly ignoresMaps?: boolean
 }
 
-export async function setup(kube: KubeServer): Promise<void> {
-  const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } }
-  const versions = [{ name: 'v1', served: true, storage: true, subresources: { status: {} }, schema }]
-  await kube.load([
-    {
-      apiVersion: 'apiextensions.k8s.io/v1',
-      kind: 'CustomResourceDefinition',
-      metadata: { name: 'widgets.example.com' },
-      spec: { group: 'example.com', scope: 'Namespaced', names: { plural: 'widgets', kind: 'Widget' }, versions },
-    },
-    { apiVersion: 'example.com/v1', kind: 'Widget', metadata: { name: 'a' } },
-  ])
+const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } }
+const versions = [{ name: 'v1', served: true, storage: true, subresources: { status: {} }, schema }]
+
+export const widgetCrd: Record<string, unknown> = {
+  apiVersion: 'apiextensions.k8s.io/v1',
+  kind: 'CustomResourceDefinition',
+  metadata: { name: 'widgets.example.com' },
+  spec: { group: 'example.com', scope: 'Namespaced', names: { plural: 'widgets', kind: 'Widget' }, versions },
+}
+
+export async function setup(server: KubeServer): Promise<void> {
+  await server.load([widgetCrd, { apiVersion: 'example.com/v1', kind: 'Widget', metadata: { name: 'a' } }])
 }
 
 export const userDeletes: Record<string, OtherActor> = {

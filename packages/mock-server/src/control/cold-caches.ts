@@ -3,7 +3,7 @@ import type { ResourceStorages } from '../apiserver/resources/resource-storages.
 import type { Resource } from '../apiserver/resources/resource.ts'
 
 /** Long enough for a client's next request to arrive, and over before the `Retry-After: 1` that it receives. */
-const COLD_MS = 500
+export const COLD_MS: number = 500
 
 /** Reproduces two delays of a real server: establishing a new CRD, and starting its watch cache on first use. */
 export class ColdCaches {

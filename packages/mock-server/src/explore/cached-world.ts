@@ -13,6 +13,7 @@ interface ClusterState {
   readonly revision: number
   readonly frozen: boolean
   readonly behind: boolean
+  readonly hasLastingFault: boolean
   readonly openWatches: number
   readonly state: string
   readonly next: Map<string | number, Step>
@@ -177,7 +178,7 @@ export class CachedWorld implements ObservableStage {
       this.#current = undefined
       return pending
     }
-    await this.#time.rest()
+    await this.#finishTransition()
     const written = this.#world.revision === current.revision ? current.written : writtenBy(current, name, response)
     this.#current = this.#remember(current, name, this.#currentState(written), pending, response.body?.length)
     return pending
@@ -214,12 +215,20 @@ export class CachedWorld implements ObservableStage {
     const restoreRandom = this.#time.useSeed(seed)
     try {
       const done = await this.#time.until(Promise.resolve(act()))
-      // Wait for the caches to update.
-      await this.#time.rest()
+      await this.#finishTransition()
       return done
     } finally {
       restoreRandom()
     }
+  }
+
+  /**
+   * Waits for the caches to update. A read that is replayed from memory starts no cache, and one that started after a
+   * later write would refuse to watch from the version of that read. The caches are therefore started here.
+   */
+  async #finishTransition(): Promise<void> {
+    await this.#time.rest()
+    await this.#world.startCustomCaches()
   }
 
   #remember(
@@ -236,12 +245,12 @@ export class CachedWorld implements ObservableStage {
 
   /** The servers' state. Equal states share one object. */
   #currentState(written: number): ClusterState {
-    const { revision, frozen, behind, openWatches } = this.#world
+    const { revision, frozen, behind, hasLastingFault, openWatches } = this.#world
     const state = this.#world.state()
     const key = new Hash().count(written, revision, Number(behind)).add(state).value
     let current = this.#states.get(key)
     if (current === undefined) {
-      current = { written, revision, frozen, behind, openWatches, state, next: new Map() }
+      current = { written, revision, frozen, behind, hasLastingFault, openWatches, state, next: new Map() }
       this.#states.set(key, current)
     }
     return current
@@ -266,6 +275,10 @@ export class CachedWorld implements ObservableStage {
 
   get behind(): boolean {
     return this.#seen.behind
+  }
+
+  get hasLastingFault(): boolean {
+    return this.#seen.hasLastingFault
   }
 
   get openWatches(): number {
@@ -307,6 +320,10 @@ export class CachedWorld implements ObservableStage {
 
   refuse(request: KubeRequest, error: Error): KubeResponse {
     return this.#world.refuse(request, error)
+  }
+
+  endFaults(): Promise<void> {
+    return this.#world.endFaults()
   }
 
   freezeReplica(): Promise<void> {

@@ -5,9 +5,10 @@ import { CachedWorld } from './cached-world.ts'
 import { withCancellation } from './cancellation.ts'
 import { CandidateQueue } from './candidate-queue.ts'
 import { Coverage } from './coverage.ts'
-import { explainNondeterminism, report } from './failure.ts'
+import { report } from './failure.ts'
 import { findPacedLoop, findTimestampLoop, isBurst, type Probe } from './hot-loop-probes.ts'
 import { defaultHotLoopLimit, HotLoopError } from './hot-loop.ts'
+import { explainNondeterminism } from './nondeterminism.ts'
 import { checkOptions, type ExploreOptions, type SearchSettings } from './options.ts'
 import { randomFrom } from '../lib/random.ts'
 import { Run } from './run.ts'
@@ -86,7 +87,9 @@ class Explorer {
   constructor(options: ExploreOptions, settings: SearchSettings, world: CachedWorld, time: VirtualTime) {
     const { run, always, eventually, others = {}, patience = 60_000, hotLoopLimit = defaultHotLoopLimit } = options
     const coverage = new Coverage(settings.upTo)
-    this.#scenario = { run, always, eventually, others, patience, hotLoopLimit, coverage, possible: settings.possible }
+    const { possible } = settings
+    const isRepeatable = !time.isOutside
+    this.#scenario = { run, always, eventually, others, patience, hotLoopLimit, isRepeatable, coverage, possible }
     this.#options = options
     this.#settings = settings
     this.#world = world
@@ -136,8 +139,12 @@ class Explorer {
   }
 
   async #runCandidate(candidate: Candidate, search: Search): Promise<RunResult> {
+    const { schedule } = candidate
     const result = await this.#run(candidate, search).catch(async (error: unknown) => {
-      throw error instanceof NondeterminismError ? await explainNondeterminism(error, this.#replay) : error
+      if (!(error instanceof NondeterminismError)) throw error
+      console.warn(explainNondeterminism(error, await this.#replay(schedule), await this.#replay(schedule)))
+      this.#scenario = { ...this.#scenario, isRepeatable: false }
+      return this.#run(candidate, search)
     })
     if (result.failure === undefined) return result
     const shortest = await shrink(candidate, result, this.#run)
@@ -150,43 +157,61 @@ class Explorer {
     return schedule.every((event) => splitEvent(event).kind === 'idle')
   }
 
-  async #checkTimestampLoop(schedule: Schedule, result: RunResult): Promise<void> {
+  async #checkTimestampLoop(schedule: Schedule, { clockSteps = [], requests }: RunResult): Promise<void> {
     if (!this.#shouldProbe(schedule)) return
-    const loop = await findTimestampLoop(schedule, result, this.#probe)
-    if (loop === undefined || (await isBurst(loop.schedule, loop.result, this.#probe))) return
-    throw await report(this.#options, loop.schedule, loop.result)
+    for (const stepMs of clockSteps) {
+      // A timestamp in whole seconds loops only if each round takes a second, so by default it only causes a warning.
+      const isFailure = stepMs < 1_000 || this.#options.hotLoopLimit !== undefined
+      if (!isFailure && this.#hasWarnedOfLoop) return
+      // For a warning, it suffices that there are more changes than the run with a still clock made requests.
+      const loop = await findTimestampLoop(schedule, stepMs, this.#probe(isFailure ? undefined : requests.length))
+      if (loop === undefined) continue
+      if (isFailure) throw await report(this.#options, loop.schedule, loop.result)
+      this.#warnOfLoop(
+        loop.result,
+        'writes the time in whole seconds, which loops if a reconcile takes a second',
+        'none does',
+      )
+    }
   }
 
   /** A heartbeat that its own watch event arms makes the same requests, so by default this only warns. */
   async #checkPacedLoop(schedule: Schedule, result: RunResult): Promise<void> {
     if (this.#hasWarnedOfLoop || !this.#shouldProbe(schedule)) return
-    const loop = await findPacedLoop(schedule, result, this.#probe)
+    const loop = await findPacedLoop(schedule, result, this.#probe())
     if (loop === undefined) return
     if (this.#options.hotLoopLimit !== undefined) throw await report(this.#options, loop.schedule, loop.result)
+    this.#warnOfLoop(loop.result, 'triggers itself through a watch more than once per second', 'this is a heartbeat')
+  }
+
+  /** @param harmlessIf the condition under which the user should turn the check off */
+  #warnOfLoop(result: RunResult, finding: string, harmlessIf: string): void {
     this.#hasWarnedOfLoop = true
-    const { label } = loop.result.failure!.error as HotLoopError
     console.warn(
-      `explore: possible hot loop: ${label} triggers itself through a watch more than once per second. ` +
-        'Set hotLoopLimit to a number to fail with a trace, or to Infinity if this is a heartbeat.',
+      `explore: possible hot loop: ${(result.failure!.error as HotLoopError).label} ${finding}. ` +
+        `Set hotLoopLimit to a number to fail with a trace, or to Infinity if ${harmlessIf}.`,
     )
   }
 
-  readonly #probe: Probe = (schedule, isMuted) => {
-    const unchecked = { always: undefined, eventually: undefined, coverage: new Coverage(undefined) }
-    return new Run({ ...this.#scenario, ...unchecked, isMuted }, this.#world, this.#time, unqueued(schedule)).run()
+  #probe(hotLoopLimit: number = this.#scenario.hotLoopLimit): Probe {
+    return (schedule, isMuted) => {
+      const unchecked = { always: undefined, eventually: undefined, coverage: new Coverage(undefined) }
+      const scenario = { ...this.#scenario, ...unchecked, hotLoopLimit, isMuted }
+      return new Run(scenario, this.#world, this.#time, unqueued(schedule)).run()
+    }
   }
 
   readonly #run = async (candidate: Candidate, search?: Search, printsLogs?: boolean): Promise<RunResult> => {
     const result = await new Run(this.#scenario, this.#world, this.#time, candidate, search).run(printsLogs)
-    const error = result.failure?.error
-    if (!(error instanceof HotLoopError)) return result
-    if (!(await isBurst(candidate.schedule, result, this.#probe))) {
+    if (!(result.failure?.error instanceof HotLoopError)) return result
+    if (!(await isBurst(candidate.schedule, result, this.#probe()))) {
       // A long chain cannot be told from an endless one, unless only a moving clock keeps it going.
       const isTicking = candidate.schedule.some((event) => splitEvent(event).kind === 'tick')
       if (isTicking || this.#options.hotLoopLimit !== undefined) return result
-      console.warn(
-        `explore: possible hot loop: ${error.label} keeps triggering itself through a watch, so this run may never end. ` +
-          'Set hotLoopLimit to a number to fail with a trace, or to Infinity if the chain does end.',
+      this.#warnOfLoop(
+        result,
+        'keeps triggering itself through a watch, so this run may never end',
+        'the chain does end',
       )
     }
     // Counting changes cannot find a loop in a program that exceeds the limit by design.

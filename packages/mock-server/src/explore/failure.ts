@@ -3,21 +3,8 @@ import { printSchedule, withFormatVersion, type Schedule } from '../control/sche
 import { drawTrace } from './drawing.ts'
 import { HotLoopError } from './hot-loop.ts'
 import type { ExploreOptions } from './options.ts'
-import { NondeterminismError, type RunResult } from './scenario.ts'
+import type { RunResult } from './scenario.ts'
 import type { Check } from './trace.ts'
-
-/** Finds the first request that differs between two fault-free runs. */
-export async function explainNondeterminism(
-  error: NondeterminismError,
-  replay: (schedule: Schedule) => Promise<RunResult>,
-): Promise<NondeterminismError> {
-  const [once, again] = [await replay([]), await replay([])].map(({ requests }) =>
-    requests.map(({ method, path, query, body }) => `${method} ${path}?${query} ${new TextDecoder().decode(body)}`),
-  )
-  const index = once!.findIndex((request, index) => request !== again![index])
-  if (index < 0) return error
-  return new NondeterminismError(`Request ${index + 1} was\n\n${once![index]}\n\nand then\n\n${again![index]}\n\n`)
-}
 
 /** Appends the schedule and the trace to the failed check's error. */
 export async function report(

@@ -28,15 +28,13 @@ export async function isBurst(schedule: Schedule, { failure }: RunResult, probe:
 /** Requests take no time, so a rewritten timestamp changes nothing and its loop ends. This lets the clock move. */
 export async function findTimestampLoop(
   schedule: Schedule,
-  { clockSteps = [] }: RunResult,
+  stepMs: number,
   probe: Probe,
 ): Promise<FailingRun | undefined> {
-  for (const ms of clockSteps) {
-    const ticking = [...schedule, { request: schedule.at(-1)?.request ?? 1, name: `tick ${ms} ms` }]
-    const result = await probe(ticking)
-    if (result.failure?.error instanceof HotLoopError) return { schedule: ticking, result }
-  }
-  return undefined
+  const ticking = [...schedule, { request: schedule.at(-1)?.request ?? 1, name: `tick ${stepMs} ms` }]
+  const result = await probe(ticking)
+  const isLoop = result.failure?.error instanceof HotLoopError && !(await isBurst(ticking, result, probe))
+  return isLoop ? { schedule: ticking, result } : undefined
 }
 
 /**

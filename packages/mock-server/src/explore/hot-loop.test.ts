@@ -1,5 +1,6 @@
 import { generationChanged } from '@freshread/client'
 import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
+import { expectWarning } from '../../../../test/setup/warnings.ts'
 import { operator, setup, userDeletes, type OperatorOptions } from '../../test/explored-operator.ts'
 import { explore, type ExploreOptions } from './explore.ts'
 import * as hotLoop from './hot-loop.ts'
@@ -154,6 +155,14 @@ describe('without hotLoopLimit', () => {
     }
     await expect(defaults(reconcile, { signal: stop.signal })).rejects.toThrow('stopped')
     expect(warn.mock.calls).toEqual([[expect.stringContaining('Set hotLoopLimit to a number to fail with a trace')]])
+  })
+
+  test('a timestamp in whole seconds only causes a warning', async () => {
+    expectWarning('possible hot loop: PATCH widgets/a/status writes the time in whole seconds')
+    const explored = await defaults((_, { setStatus }) => setStatus({ time: wholeSeconds() }), {
+      schedules: { faults: [], limit: 9 },
+    })
+    expect(explored).toMatchObject({ complete: true })
   })
 
   test('a rewritten timestamp still fails, also in a replay', async () => {

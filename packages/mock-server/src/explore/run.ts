@@ -22,16 +22,16 @@ import { isLeaseRequest, isWriteRequest } from './request-labels.ts'
 /** The prefix of replica events. */
 const replica = 'replica '
 
-/** The most calls of `run` in one run. */
+/** The most calls of `run` while faults last, and again afterwards. */
 const maxCalls = 20
 
-/** The most requests in one run. */
+/** The most requests before `eventually` is checked. */
 const maxRequests = 1_000
 
 /** How many timers can be late between two requests. */
 const maxLate = 3
 
-/** The longest wait for a periodic requeue to notice an action on an idle program. */
+/** The longest wait for a timer, such as a periodic requeue, before `eventually` is checked again. */
 const maxResyncMs = 3_600_000
 
 interface Served extends IncomingRequest {
@@ -69,7 +69,6 @@ export class Run {
   readonly #hotLoop: HotLoopDetector
   /** The `idle` events that have not happened yet. */
   readonly #idleEvents: Set<Event>
-  #hasActedWhileIdle = false
   readonly #others: Map<string, () => unknown>
   /** Hash of all changes to the cluster. */
   readonly #hash = new Hash()
@@ -78,6 +77,7 @@ export class Run {
   #open = 0
   #hasConcurrentRequests = false
   readonly #requests: KubeRequest[] = []
+  #requestLimit = maxRequests
   #eventCount = 0
   /** Requests before or by which something was written. */
   readonly #writes: number[] = []
@@ -102,7 +102,7 @@ export class Run {
     this.#progress = new Progress(time)
     this.#schedule = schedule
     this.#coverage = scenario.coverage.beginRun(schedule)
-    this.#cursor = new SearchCursor(candidate, search, time.isOutside)
+    this.#cursor = new SearchCursor(candidate, search, scenario.isRepeatable)
     this.#branching = new Branching(scenario, {
       cursor: this.#cursor,
       coverage: this.#coverage,
@@ -129,24 +129,14 @@ export class Run {
     this.#time.reseed()
     this.#time.timers.isLate = () => this.#isLate()
     try {
-      let call = 0
-      for (; call < maxCalls; call++) {
-        const before = this.#writes.length
-        const end = await this.#follow(this.#process)
-        if (end === 'returned') this.#coverage.recordReturn()
-        if (end === 'killed') {
-          await this.#kill()
-          this.#process = new Process()
-        } else if (end === 'failed' || (end === 'returned' && this.#writes.length > before)) continue
-        else if (end === 'idle' && (await this.#actWhileIdle())) continue
-        else if (this.#faultsEnded || !this.#world.frozen) break
-        else await this.#endFaults()
+      let isCutOff = await this.#runUntilIdle()
+      while (this.#world.hasLastingFault) {
+        await this.#endFaults()
+        isCutOff = await this.#runUntilIdle()
       }
-      if (this.#world.frozen) await this.#endFaults()
-      const isCutOff = call === maxCalls || this.#requests.length >= maxRequests
       if (isCutOff) this.#coverage.recordCutOff()
       const isCutOffWhileWatching = isCutOff && this.#world.openWatches > 0
-      await this.#checkEventually()
+      await this.#checkEventually(isCutOff || this.#process.call !== undefined)
       const clockSteps = this.#hotLoop.clockSteps(!isCutOff)
       return { trace: this.#trace, requests: this.#requests, clockSteps, isCutOffWhileWatching }
     } catch (ended) {
@@ -158,18 +148,42 @@ export class Run {
     }
   }
 
-  async #checkEventually(): Promise<void> {
-    if (this.#hasActedWhileIdle && this.#process.call !== undefined) {
-      try {
-        return await this.#check('eventually')
-      } catch {
-        // The program may repair the change at its next periodic requeue instead of watching for it.
-        this.#cursor.close()
-        await this.#follow(this.#process, Math.min(this.#time.timers.last, maxResyncMs))
-      }
+  /** Calls the code, also after errors and crashes, until it has nothing to do. Returns whether a limit cut it off. */
+  async #runUntilIdle(atLeastMs = 0): Promise<boolean> {
+    const notBefore = this.#time.elapsed + atLeastMs
+    for (let call = 0; call < maxCalls; call++) {
+      const before = this.#writes.length
+      const end = await this.#follow(this.#process, notBefore)
+      if (end === 'returned') this.#coverage.recordReturn()
+      if (end === 'killed') {
+        await this.#kill()
+        this.#process = new Process()
+      } else if (end === 'failed' || (end === 'returned' && this.#writes.length > before)) continue
+      else if (end === 'idle' && (await this.#actWhileIdle())) continue
+      else return this.#requests.length >= this.#requestLimit
     }
+    return true
+  }
+
+  /**
+   * A program that has not finished may still reach its goal, at a retry after a long backoff or at a periodic requeue.
+   * It therefore gets a second check, after its pending timers and with new limits.
+   */
+  async #checkEventually(isUnfinished: boolean): Promise<void> {
+    if (!isUnfinished) this.#process.end()
+    const failure = await this.#failureOf('eventually')
+    if (failure === undefined) return
+    if (!isUnfinished) throw new Ended(failure)
+    const traceLength = this.#trace.lines.length
+    // The program could not recover from a fault during this wait.
+    this.#cursor.close()
+    if (this.#eventCount === 0) this.#coverage.recordCutOff()
+    this.#requestLimit = this.#requests.length + maxRequests
+    await this.#runUntilIdle(Math.min(this.#time.timers.last, maxResyncMs) + 1)
     this.#process.end()
-    await this.#check('eventually')
+    if ((await this.#failureOf('eventually')) === undefined) return
+    this.#trace.lines.length = traceLength
+    throw new Ended(failure)
   }
 
   /** Runs the actor that is scheduled for now, and returns whether there was one. Otherwise offers the remaining ones. */
@@ -183,7 +197,6 @@ export class Run {
     }
     this.#idleEvents.delete(event)
     this.#cursor.passIdleEvent(event)
-    this.#hasActedWhileIdle = true
     const { variant } = this.#beginEvent(event)
     await this.#change(event, event.name, this.#others.get(variant)!).catch((error: unknown) => {
       // An actor may need an object that the finished program has removed.
@@ -200,18 +213,17 @@ export class Run {
     this.#time.timers.clear()
   }
 
-  /** Thaws the caches and injects no more faults, so that the code can converge. */
+  /** Ends the faults and injects no more, so that the code can converge. */
   async #endFaults(): Promise<void> {
     this.#faultsEnded = true
     this.#note(undefined, 'the caches catch up')
-    await this.#world.apply('calm', () => this.#world.thaw())
+    await this.#world.apply('calm', () => this.#world.endFaults())
   }
 
-  /** Calls the code, or lets it go on, until it has nothing to do and `atLeastMs` have passed. */
-  async #follow(process: Process, atLeastMs = 0): Promise<'returned' | 'failed' | 'idle' | 'killed'> {
+  /** Calls the code, or lets it go on, until it has nothing to do and the time `notBefore` has come. */
+  async #follow(process: Process, notBefore: number): Promise<'returned' | 'failed' | 'idle' | 'killed'> {
     process.call ??= this.#call(process)
     this.#progress.note()
-    const notBefore = this.#time.elapsed + atLeastMs
     for (;;) {
       if (this.#isKnown) throw new Ended()
       await this.#time.settle(() => this.#served.length > 0 || this.#queue.length > 0 || process.call!.over)
@@ -238,7 +250,7 @@ export class Run {
   }
 
   #isIdle(notBefore: number): boolean {
-    if (this.#requests.length >= maxRequests) return !this.#hotLoop.isUndecided
+    if (this.#requests.length >= this.#requestLimit) return !this.#hotLoop.isUndecided
     if (this.#time.elapsed < notBefore) return false
     const isAsking = this.#open + this.#slow > 0
     return this.#progress.idleMs >= this.#scenario.patience + (isAsking ? requestTimeoutMs : 0)
@@ -380,7 +392,7 @@ export class Run {
     if (!hasChanged) return
     this.#hash.add(`${event.request} ${event.name}`)
     this.#noteWrite(event.request)
-    await this.#check('always')
+    await this.#checkAlways()
   }
 
   async #serve(
@@ -428,7 +440,7 @@ export class Run {
     if (hasWritten) {
       this.#noteWrite(number)
       this.#hash.count(requestKey)
-      await this.#check('always')
+      await this.#checkAlways()
     }
     if (isLost) return reject(brokenConnection())
     if (laterMs === 0) return deliver(served, response)
@@ -446,13 +458,18 @@ export class Run {
     if (this.#writes.at(-1) !== number) this.#writes.push(number)
   }
 
-  async #check(check: 'always' | 'eventually'): Promise<void> {
+  async #checkAlways(): Promise<void> {
+    const failure = await this.#failureOf('always')
+    if (failure !== undefined) throw new Ended(failure)
+  }
+
+  async #failureOf(check: 'always' | 'eventually'): Promise<RunResult['failure']> {
     const judge = this.#scenario[check]
-    if (judge === undefined) return
     try {
-      await this.#world.show(judge)
+      if (judge !== undefined) await this.#world.show(judge)
+      return undefined
     } catch (error) {
-      throw new Ended({ error, check })
+      return { error, check }
     }
   }
 

@@ -32,6 +32,8 @@ export interface Scenario {
   /** Idle milliseconds after which a program that does not return is considered finished. */
   readonly patience: number
   readonly hotLoopLimit: number
+  /** False if two runs may differ, because the code does real I/O or generates values that cannot be seeded. */
+  readonly isRepeatable: boolean
   /** Selects the writes to serve as dry runs, which cause no watch events. */
   readonly isMuted?: ((request: KubeRequest, number: number) => boolean) | undefined
   /** The enabled events. */
@@ -56,7 +58,8 @@ export class NondeterminismError extends Error {
   constructor(difference: string) {
     super(
       `explore: the code under test does not do the same thing every time. ${difference} ` +
-        'Create its state inside `run`, and read external input such as files before calling explore().',
+        'Create its state inside `run`, and take random names from generateName or crypto.randomUUID(). Read external ' +
+        'input such as files before calling explore(), or set outsideMs.',
     )
   }
 }

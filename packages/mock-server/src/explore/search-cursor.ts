@@ -7,19 +7,19 @@ import type { Candidate, Point, Search, State } from './search.ts'
 export class SearchCursor {
   readonly #candidate: Candidate
   readonly #search: Search | undefined
-  readonly #isOutside: boolean
+  readonly #isRepeatable: boolean
   /** New events may be added only at later requests than this. */
   #last: number
   #point: Point
 
   /**
    * @param search undefined for a replay
-   * @param isOutside whether the code runs in another process, where determinism cannot be checked
+   * @param isRepeatable whether to check that the code is deterministic
    */
-  constructor(candidate: Candidate, search: Search | undefined, isOutside: boolean) {
+  constructor(candidate: Candidate, search: Search | undefined, isRepeatable: boolean) {
     this.#candidate = this.#point = candidate
     this.#search = search
-    this.#isOutside = isOutside
+    this.#isRepeatable = isRepeatable
     this.#last = candidate.schedule.at(-1)?.request ?? 0
   }
 
@@ -49,7 +49,7 @@ export class SearchCursor {
    */
   compare(request: number, timer: string, seen: number, what: () => string): void {
     const last = this.#candidate.schedule.at(-1)
-    const expected = this.#isOutside ? 0 : this.#candidate.seen
+    const expected = this.#isRepeatable ? this.#candidate.seen : 0
     if (last?.request !== request || (isBetweenRequests(last) ? last.name : '') !== timer) return
     if (expected === 0 || seen === expected) return
     throw new NondeterminismError(

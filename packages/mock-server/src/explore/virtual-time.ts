@@ -3,6 +3,8 @@ import type { Clock } from '@freshread/core'
 import { yieldMacrotask } from '@freshread/core/apiserver'
 import { isBackgroundWork } from './async-context.ts'
 import { CodeTimers } from './code-timers.ts'
+import { observeCryptoWork } from './crypto-work.ts'
+import { seedCrypto } from './seeded-crypto.ts'
 import { randomFrom } from '../lib/random.ts'
 
 /** Where every run begins. */
@@ -22,7 +24,7 @@ const realTimeout = globalThis.setTimeout
 const realRandom = Math.random
 const realMillisecond = (): Promise<void> => new Promise((resolve) => void realTimeout(resolve, 1))
 
-/** Replaces timers, `Date`, `Math.random` and random UUIDs process-wide, so that runs are repeatable. */
+/** Replaces timers, `Date` and random numbers process-wide, so that runs are repeatable. */
 export class VirtualTime {
   /** The same time, for the server. Its timers outlive a run. */
   readonly clock: Clock
@@ -46,6 +48,7 @@ export class VirtualTime {
   #waited = 0
   /** How far `Date` is ahead of the timers and the server. */
   #skew = 0
+  readonly #cryptoWork = new Set<Promise<unknown>>()
   readonly #undo: (() => void)[] = []
 
   /** @param outsideMs how long code outside this process may take between two requests */
@@ -76,8 +79,6 @@ export class VirtualTime {
       clearTimeout: (handle) => clearTimeout(handle as TimerId),
     }
     this.timers = new CodeTimers(clock)
-    // Timers that are imported by name.
-    syncImports()
     this.#replace(AbortSignal, 'timeout', (ms: number) => {
       const controller = new AbortController()
       const error = new DOMException('The operation was aborted due to timeout', 'TimeoutError')
@@ -86,18 +87,15 @@ export class VirtualTime {
     })
     this.#replace(performance, 'now', () => this.elapsed)
     this.#replace(Math, 'random', () => this.#draw())
-    this.#replace(crypto, 'getRandomValues', (array: Uint8Array) => {
-      const bytes = new Uint8Array(array.buffer, array.byteOffset, array.byteLength)
-      for (let i = 0; i < bytes.length; i++) bytes[i] = this.#draw() * 256
-      return array
+    const replace = this.#replace.bind(this)
+    seedCrypto(replace, () => this.#draw())
+    observeCryptoWork(replace, (work) => {
+      const forget = (): void => void this.#cryptoWork.delete(work)
+      this.#cryptoWork.add(work)
+      work.then(forget, forget)
     })
-    this.#replace(crypto, 'randomUUID', () => {
-      const hex = (digits: number): string =>
-        Math.floor(this.#draw() * 16 ** digits)
-          .toString(16)
-          .padStart(digits, '0')
-      return `${hex(8)}-${hex(4)}-4${hex(3)}-8${hex(3)}-${hex(12)}`
-    })
+    // For functions that are imported by name.
+    syncImports()
   }
 
   /** Milliseconds since the run began. */
@@ -146,12 +144,20 @@ export class VirtualTime {
 
   /** Waits for background work that needs no timer. */
   async rest(): Promise<void> {
-    for (let turn = 0; turn < quietTurns; turn++) await yieldMacrotask()
+    await this.#runTasks(() => false)
+  }
+
+  async #runTasks(done: () => boolean): Promise<void> {
+    for (;;) {
+      for (let turn = 0; turn < quietTurns && !done(); turn++) await yieldMacrotask()
+      if (done() || this.#cryptoWork.size === 0) return
+      await Promise.allSettled(this.#cryptoWork)
+    }
   }
 
   /** Runs work that needs no timer, until `done`. Throws once the exploration is aborted. */
   async settle(done: () => boolean): Promise<void> {
-    for (let turn = 0; turn < quietTurns && !done(); turn++) await yieldMacrotask()
+    await this.#runTasks(done)
     // Code that stays idle this long is waiting for a timer.
     const patience = Math.max(this.patient ? patienceMs : 0, this.#outsideMs)
     for (; !done() && this.#waited < patience; this.#waited++) await realMillisecond()

@@ -1,4 +1,5 @@
-import { MemoryKV, type Clock, type MemoryKVSnapshot } from '@freshread/core'
+import { delay, MemoryKV, type Clock, type MemoryKVSnapshot } from '@freshread/core'
+import { COLD_MS } from '../control/cold-caches.ts'
 import type { ObservableStage } from '../control/fault-points.ts'
 import { kubeServerOver, type KubeServer } from '../server/kube-server.ts'
 import type { JournalEntry } from '../control/journal.ts'
@@ -33,6 +34,7 @@ export class World implements ObservableStage {
   #caches: ReadonlySet<string> = new Set()
   #replica: Server | undefined
   #replicaRests = true
+  #isReplicaFrozen = false
   /** Frozen resources; an empty string means all. */
   readonly #frozen = new Set<string>()
   #needsRestart = true
@@ -59,13 +61,10 @@ export class World implements ObservableStage {
    * @param needsRestart the last run changed more than storage and cache contents
    */
   async rewind(withReplica: boolean, needsRestart: boolean): Promise<void> {
-    if (this.frozen) this.thaw()
-    this.server.coldCaches.clear()
-    this.#coldStarts = 0
+    this.#clearFaults()
     // Caches that are cold by option must be so in every run.
     this.#needsRestart ||= this.#options.coldCaches === true
     const replica = (this.#replica ??= withReplica ? new Server(this.#options, role) : undefined)
-    replica?.control.thaw()
     const isKept = withReplica && !this.#replicaRests
     if (!isKept && !this.#replicaRests) await replica!.rest()
     this.#replicaRests = !withReplica
@@ -80,7 +79,33 @@ export class World implements ObservableStage {
   }
 
   freezeReplica(): Promise<void> {
+    this.#isReplicaFrozen = true
     return this.#replica!.freezeAsReplica()
+  }
+
+  /** Whether a fault is under way that lasts until {@link endFaults}. */
+  get hasLastingFault(): boolean {
+    return this.frozen || this.#isReplicaFrozen || this.#coldStarts > 0
+  }
+
+  /** Resolves when the caches of both servers have caught up, and every CRD is established. */
+  async endFaults(): Promise<void> {
+    const wasCold = this.#coldStarts > 0
+    this.#clearFaults()
+    if (wasCold) await delay(this.server.clock, COLD_MS)
+  }
+
+  #clearFaults(): void {
+    if (this.frozen) this.thaw()
+    if (this.#isReplicaFrozen) this.#replica!.control.thaw()
+    this.#isReplicaFrozen = false
+    this.server.coldCaches.clear()
+    this.#coldStarts = 0
+  }
+
+  /** Starts the caches of the custom resources that the code uses, as far as their CRDs exist. */
+  startCustomCaches(): Promise<void> {
+    return this.server.startCustomCaches(this.#caches)
   }
 
   /** Restarts the server, optionally from a snapshot. */
@@ -118,7 +143,10 @@ export class World implements ObservableStage {
 
   freeze(resource?: string): void {
     this.#frozen.add(resource ?? '')
-    this.server.control.freeze(resource === undefined ? undefined : { resource })
+    if (resource === undefined) return this.server.control.freeze()
+    // The code may create this CRD only later in the run. Any other unknown name is a mistake, and throws.
+    if (this.server.hasResource(resource) || !this.resources.includes(resource))
+      this.server.control.freeze({ resource })
   }
 
   thaw(): void {
@@ -127,7 +155,7 @@ export class World implements ObservableStage {
   }
 
   get openWatches(): number {
-    return this.server.openWatches
+    return this.server.openWatches + (this.#replica?.openWatches ?? 0)
   }
 
   /** Whether a cache is missing a change. */
@@ -137,7 +165,7 @@ export class World implements ObservableStage {
 
   /** The state, other than stored objects, that affects responses. */
   state(): string {
-    const state = `${this.openWatches} ${this.#coldStarts}`
+    const state = `${this.openWatches} ${this.#coldStarts} ${this.#isReplicaFrozen}`
     if (!this.frozen) return state
     return `${state} ${[...this.#frozen].join()} ${Object.entries(this.server.caches()).join(' ')}`
   }
@@ -153,7 +181,7 @@ export class World implements ObservableStage {
   }
 
   endWatches(): void {
-    this.server.control.dropWatches({ clean: true })
+    for (const server of [this.server, this.#replica]) server?.control.dropWatches({ clean: true })
   }
 
   handle(request: KubeRequest): Promise<KubeResponse> {

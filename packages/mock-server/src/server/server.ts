@@ -2,6 +2,7 @@ import type { Clock, KubeObject, MemoryKVSnapshot } from '@freshread/core'
 import type { MemoryAuditLog } from '../apiserver/filters/audit/audit-log.ts'
 import type { RestartOptions } from './backend.ts'
 import { createControl, type Control } from '../control/control.ts'
+import { qualifiedName } from '../control/cache-status.ts'
 import type { ColdCaches } from '../control/cold-caches.ts'
 import type { Journal } from '../control/journal.ts'
 import type { AccessControl } from '../control/access.ts'
@@ -133,10 +134,21 @@ export class Server {
   /** Freezes all caches. Those of custom resources are started first, or they would later start with fresh data. */
   async freezeAsReplica(): Promise<void> {
     await this.ready()
-    const { storages } = this.#parts.backend
-    for (const resource of this.#parts.registry.all()) if (!resource.builtIn) storages.of(resource)
-    await storages.started()
+    await this.startCustomCaches()
     this.control.freeze()
+  }
+
+  /** Starts the caches of custom resources, which otherwise start on first use. Default: all of them. */
+  startCustomCaches(storageKeys?: ReadonlySet<string>): Promise<void> {
+    const { storages } = this.#parts.backend
+    for (const resource of this.#parts.registry.all())
+      if (!resource.builtIn && (storageKeys?.has(resource.storageKey) ?? true)) storages.of(resource)
+    return storages.started()
+  }
+
+  /** Whether a resource such as `widgets.example.com` exists at this moment. */
+  hasResource(name: string): boolean {
+    return this.#parts.registry.all().some((resource) => qualifiedName(resource) === name)
   }
 
   /** The resourceVersion that each cache in use has reached, by storage key. */

@@ -1,0 +1,38 @@
+import type { KubeRequest } from '../apiserver/endpoints/wire/message.ts'
+import { nameInBody } from '../control/fault-points.ts'
+import { NondeterminismError, type RunResult } from './scenario.ts'
+
+const decoder = new TextDecoder()
+
+const targetOf = (request: KubeRequest): string =>
+  `${request.method} ${request.path}?${request.query} ${nameInBody(request)}`
+
+const textOf = ({ method, path, query, body }: KubeRequest): string =>
+  `${method} ${path}?${query} ${decoder.decode(body)}`
+
+/**
+ * Compares two runs of one schedule. If only the contents of their writes differ, as with a generated key, schedules
+ * still number the same requests and the search can continue. This then returns a warning.
+ *
+ * @throws NondeterminismError that shows the first request that differs, or else `error`
+ */
+export function explainNondeterminism(error: NondeterminismError, once: RunResult, again: RunResult): string {
+  const firstDifference = (describe: (request: KubeRequest) => string): number =>
+    once.requests.findIndex((request, index) => {
+      const other = again.requests[index]
+      return other === undefined || describe(request) !== describe(other)
+    })
+  const index = firstDifference(textOf)
+  const request = once.requests[index]
+  if (request === undefined) throw error
+  if (once.requests.length !== again.requests.length || firstDifference(targetOf) >= 0) {
+    const other = again.requests[index]
+    const second = other === undefined ? 'not sent' : textOf(other)
+    throw new NondeterminismError(`Request ${index + 1} was\n\n${textOf(request)}\n\nand then\n\n${second}\n\n`)
+  }
+  return (
+    `explore: the body of request ${index + 1}, ${request.method} ${request.path}, differs between runs, so a replay ` +
+    'may differ too, and the search covers fewer schedules. Generate keys before calling explore(), and create state ' +
+    'inside `run`.'
+  )
+}

@@ -1,0 +1,146 @@
+import { setTimeout as wait } from 'node:timers/promises'
+import { describe, expect, test } from 'vitest'
+import { setup as setupWidget, widgetCrd } from '../../test/explored-operator.ts'
+import type { KubeServer } from '../server/kube-server.ts'
+import { explore, type Failure, type RunContext } from './explore.ts'
+
+const MAPS = '/api/v1/namespaces/default/configmaps'
+const WIDGETS = '/apis/example.com/v1/namespaces/default/widgets'
+
+type Fetch = RunContext['fetch']
+
+const write = (fetch: Fetch, method: string, path: string, body: object) =>
+  fetch(path, { method, headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) })
+
+async function read(fetch: Fetch, path: string) {
+  const response = await fetch(path)
+  if (!response.ok) throw new Error(`GET ${path}: ${response.status}`)
+  return response.json()
+}
+
+async function ensure(fetch: Fetch, path: string, object: object): Promise<void> {
+  const { ok, status } = await write(fetch, 'POST', path, object)
+  if (!ok && status !== 409) throw new Error(`POST ${path}: ${status}`)
+}
+
+const ensureMap = (fetch: Fetch, name: string) => ensure(fetch, MAPS, { metadata: { name } })
+
+const hasMap = (name: string) => async (server: KubeServer) =>
+  expect((await server.dump('configmaps')).map(({ metadata }) => metadata.name)).toContain(name)
+
+describe('a fault ends before `eventually`', () => {
+  const listThenWatch = async ({ fetch }: RunContext): Promise<void> => {
+    const { metadata } = await read(fetch, MAPS)
+    await ensureMap(fetch, 'request')
+    const watch = await fetch(`${MAPS}?watch=1&resourceVersion=${metadata.resourceVersion}`)
+    for await (const chunk of watch.body!) if (chunk.length > 0) await ensureMap(fetch, 'done')
+  }
+
+  test('a replica that serves a watch catches up', async () => {
+    await explore({ run: listThenWatch, eventually: hasMap('done'), schedules: { only: '3 replica 2' } })
+  })
+
+  test('a watch on the replica ends with the other watches', async () => {
+    let hasEnded = false
+    const run = async ({ fetch, call }: RunContext): Promise<void> => {
+      if (call > 0) return
+      hasEnded = false
+      await ensureMap(fetch, 'a')
+      const watch = await fetch(`${MAPS}?watch=1&resourceVersion=0`)
+      await fetch('/version')
+      hasEnded = await Promise.race([watch.text().then(() => true), wait(1000, false)])
+    }
+    await explore({ run, schedules: { only: '2 replica 1, 3 watchEnd' } })
+    expect(hasEnded).toBe(true)
+  })
+
+  test('a function whose last read came from the replica is called again', async () => {
+    const run = async ({ fetch, call }: RunContext): Promise<void> => {
+      if (call === 0) return ensureMap(fetch, 'request')
+      const { items } = await read(fetch, `${MAPS}?resourceVersion=0`)
+      if (items.length === 1) await ensureMap(fetch, 'done')
+    }
+    await explore({ run, eventually: hasMap('done'), schedules: { only: '2 replica 1' } })
+  })
+
+  test('a function that fails for as long as the cache is stale is called again', async () => {
+    const run = async ({ fetch }: RunContext): Promise<void> => {
+      await ensureMap(fetch, 'request')
+      await read(fetch, `${MAPS}/request?resourceVersion=0`)
+      await ensureMap(fetch, 'done')
+    }
+    await explore({ run, eventually: hasMap('done'), schedules: { only: '1 stale' } })
+  })
+
+  test('a function that fails until its CRD is established is called again', async () => {
+    const run = async ({ fetch }: RunContext): Promise<void> => {
+      await ensure(fetch, '/apis/apiextensions.k8s.io/v1/customresourcedefinitions', widgetCrd)
+      await read(fetch, WIDGETS)
+      await ensureMap(fetch, 'done')
+    }
+    await explore({ run, eventually: hasMap('done'), schedules: { only: '1 cold' } })
+  })
+})
+
+describe('a program gets time to recover', () => {
+  const poll =
+    (intervalMs: number) =>
+    async ({ fetch }: RunContext): Promise<void> => {
+      await ensureMap(fetch, 'request')
+      for (;;) {
+        if ((await fetch(`${MAPS}/request?resourceVersion=0`)).ok) break
+        await wait(intervalMs)
+      }
+      await ensureMap(fetch, 'done')
+    }
+
+  test.each([
+    ['its next attempt is due after the patience', 300_000],
+    ['it has used up its requests during the fault', 10],
+  ])('if %s', async (_, intervalMs) => {
+    await explore({ run: poll(intervalMs), eventually: hasMap('done'), schedules: { only: '1 stale' } })
+  })
+
+  test('if it sleeps for longer than the patience, but the exploration is then incomplete', async () => {
+    const run = async ({ fetch, call }: RunContext): Promise<void> => {
+      if (call > 0) return
+      await fetch(MAPS)
+      await wait(300_000)
+      await ensureMap(fetch, 'done')
+    }
+    const explored = await explore({ run, eventually: hasMap('done'), schedules: { faults: [] } })
+    expect(explored).toMatchObject({ complete: false, unexplored: ['requests after the run was cut off'] })
+  })
+
+  test('and the trace of one that does not recover leaves that time out', async () => {
+    const run = async ({ fetch }: RunContext): Promise<void> => {
+      for (;;) await fetch(MAPS).then(() => wait(50_000))
+    }
+    const traces: string[] = []
+    const onFailure = ({ trace }: Failure) => traces.push(trace)
+    await expect(explore({ run, eventually: hasMap('done'), onFailure })).rejects.toThrow('no faults injected')
+    expect(traces[0]!.match(/LIST/g)!.length).toBeLessThanOrEqual(3)
+  })
+})
+
+describe('a watch from the version of a list does not expire', () => {
+  const listWriteWatch = async ({ fetch }: RunContext): Promise<void> => {
+    const { metadata } = await read(fetch, WIDGETS)
+    await ensureMap(fetch, 'started')
+    const watch = await fetch(`${WIDGETS}?watch=1&timeoutSeconds=1&resourceVersion=${metadata.resourceVersion}`)
+    if (watch.ok) expect(await watch.text()).not.toContain('Expired')
+  }
+  const schedules = { faults: ['stale', 'unavailable'], limit: 20 } as const
+
+  test('for a CRD from `setup`', async () => {
+    await explore({ setup: setupWidget, run: listWriteWatch, schedules })
+  })
+
+  test('for a CRD that the program creates', async () => {
+    const run = async (context: RunContext): Promise<void> => {
+      await ensure(context.fetch, '/apis/apiextensions.k8s.io/v1/customresourcedefinitions', widgetCrd)
+      await listWriteWatch(context)
+    }
+    await explore({ run, schedules })
+  })
+})
