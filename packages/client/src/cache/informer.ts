@@ -272,8 +272,8 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
   }
 
   /**
-   * Resolves once the store reflects the session's writes, deletes and imported tokens so far. No later event takes the
-   * store back before them. Rejects like {@link waitForFresh}.
+   * Resolves once the store reflects the session's writes, deletes and imported tokens so far. After that, the store
+   * never shows an older state. Rejects like {@link waitForFresh}.
    *
    * Deleting an object that neither the session nor the informer has seen may cost a lookup.
    */

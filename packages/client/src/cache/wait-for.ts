@@ -24,8 +24,8 @@ const LIMIT_RULES: Rules<CallLimits> = {
  * Waits until `condition` accepts the object, which is `undefined` while it does not exist, and returns it. Failed
  * requests are retried. Rejects with a TimeoutError, the signal's reason, or the error that `condition` throws.
  *
- * On a resource for all namespaces, it warns and continues if the object is in the client's default namespace, or if
- * there is no default and only one namespace has that name. Otherwise it rejects. An unknown option causes a warning.
+ * On a resource for all namespaces, it warns and follows the only object of that name. If there are several, it follows
+ * the one in the client's default namespace, or rejects if there is none. An unknown option causes a warning.
  *
  * @example
  * await waitFor(pods, 'web', (pod) => pod?.status?.phase === 'Running', { timeoutMs: 60_000 })

@@ -38,7 +38,7 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    * or a consistent read within the window shows that the version is recent.
    */
   readonly pinWindowMs?: number
-  /** Whether a caller's `resourceVersion=0` is raised to the pin or left alone. Default `pin`. */
+  /** Whether a caller's `resourceVersion=0` is replaced by the pin or left alone. Default `pin`. */
   readonly rv0?: 'pin' | 'leave'
   /** `any` adds `resourceVersion=0` to reads of data that the session has not seen. Default `consistent`. */
   readonly unpinned?: 'consistent' | 'any'

@@ -26,8 +26,8 @@ export interface ExportedPins {
 /** Options of `fromToken`. */
 export interface ImportOptions {
   /**
-   * The pins may lack their holder's latest write, as when overlapping responses overwrite one cookie. They then raise
-   * cached reads, but never pin a plain read, which would make it older than without them.
+   * The pins may lack their holder's latest write, as when overlapping responses overwrite one cookie. Cached reads
+   * still wait for these pins. Reads without a resourceVersion stay consistent, because a pin could make them older.
    * @default false
    */
   readonly mayBeOutdated?: boolean
