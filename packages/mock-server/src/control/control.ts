@@ -117,7 +117,7 @@ export interface Control {
    * Fails every matching request, until you call the returned function or `clearFaults()`. Open watches continue.
    *
    * @example
-   * const allow = kube.control.fail({ status: 403, reason: 'Forbidden', match: { resource: 'secrets' } })
+   * const allow = server.control.fail({ status: 403, reason: 'Forbidden', match: { resource: 'secrets' } })
    * allow()
    */
   fail(fault: Omit<StatusFault, 'times'>): () => void
