@@ -43,7 +43,7 @@ function kubeConfig(server: string): KubeConfig {
 /** Runs the demo and prints it to a timeline. */
 export async function runDemo(clock: Clock, timeline: Timeline): Promise<void> {
   const strict = createKubeServer({ clock, featureGates: { ConsistentListFromCacheSkipTimeoutFallback: true } })
-  const kube = await setupKubeServer({
+  const server = await setupKubeServer({
     clock,
     baseUrl: CLUSTER,
     clusters: [{ server: strict, baseUrl: STRICT_CLUSTER }],
@@ -72,7 +72,7 @@ export async function runDemo(clock: Clock, timeline: Timeline): Promise<void> {
   }
 
   timeline.heading('The watch cache stalls. A new image is rolled out.')
-  kube.control.freeze()
+  server.control.freeze()
   timeline.event('control', 'freeze: the watch caches stop receiving events')
   const session = new FreshReadSession({ clock })
   session.on('wait', ({ reason, delayMs, attempt }) =>
@@ -106,7 +106,7 @@ export async function runDemo(clock: Clock, timeline: Timeline): Promise<void> {
     ({ data }) => `image ${image(data)}, resourceVersion ${version(data)}: stale`,
   )
   const thaw = delay(clock, 4300).then(() => {
-    kube.control.thaw()
+    server.control.thaw()
     timeline.event('control', 'thaw: the cache catches up')
   })
   await Promise.all([
@@ -171,7 +171,7 @@ export async function runDemo(clock: Clock, timeline: Timeline): Promise<void> {
       `  ${name.padEnd(7)} session: ${sent} requests, ${pinned} pinned, ${Math.round(waitedMs)} ms of backoff`,
     )
   }
-  await showCachedRead(kube, CLUSTER, clock, timeline)
-  await kube.close()
+  await showCachedRead(server, CLUSTER, clock, timeline)
+  await server.close()
   await strict.close()
 }

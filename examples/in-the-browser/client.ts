@@ -31,7 +31,7 @@ const MAPS = `${BASE}/api/v1/namespaces/default/configmaps`
 /** Runs it all on a clock that is stepped. */
 export async function run(): Promise<ClientOutcome> {
   const clock = new FakeClock()
-  const kube = await setupKubeBrowser({ baseUrl: BASE, clock })
+  const server = await setupKubeBrowser({ baseUrl: BASE, clock })
   const session = new FreshReadSession({ clock })
   const http = axios.create({ adapter: 'xhr' })
   attachFreshRead(http, session)
@@ -44,11 +44,11 @@ export async function run(): Promise<ClientOutcome> {
   }
   try {
     // Whatever is held back is there, and has its timers.
-    kube.control.freeze()
-    kube.control.thaw()
+    server.control.freeze()
+    server.control.thaw()
     const idle = clock.pendingTimers
     const { data: made } = await http.post<ConfigMap>(MAPS, { metadata: { name: 'a' }, data: { n: '1' } })
-    kube.control.freeze()
+    server.control.freeze()
     await http.put(`${MAPS}/a`, { ...made, data: { n: '2' } })
 
     const controller = new AbortController()
@@ -65,10 +65,10 @@ export async function run(): Promise<ClientOutcome> {
     await http.delete(`${MAPS}/a`)
     const gone = http.get(`${MAPS}/a`, { validateStatus: () => true, params: { resourceVersion: '0' } })
     const deleted = (await settle(gone)).status
-    kube.control.thaw()
+    server.control.thaw()
 
-    const client = new KubeClient({ baseURL: BASE, session })
-    const maps = client.resource<ConfigMap>('v1', 'configmaps', { namespace: 'default' })
+    const kube = new KubeClient({ baseURL: BASE, session })
+    const maps = kube.resource<ConfigMap>('v1', 'configmaps', { namespace: 'default' })
     const informer = new Informer(maps, { labelSelector: 'show=yes' })
     const told: string[] = []
     const tell =
@@ -82,9 +82,9 @@ export async function run(): Promise<ClientOutcome> {
     }
     const labels = { show: 'yes' }
     await fresher(maps.create({ metadata: { name: 'b', labels }, data: { n: '1' } }))
-    kube.control.dropWatches()
+    server.control.dropWatches()
     await fresher(maps.patch('b', { data: { n: '2' } }))
-    await settle(kube.control.restart())
+    await settle(server.control.restart())
     await fresher(maps.create({ metadata: { name: 'c', labels }, data: { n: '1' } }))
     informer.stop()
 
@@ -94,7 +94,7 @@ export async function run(): Promise<ClientOutcome> {
     })()
     await settle(watching)
     await clock.step(2000)
-    const { watches } = await settle(kube.control.state())
+    const { watches } = await settle(server.control.state())
     return {
       fresh,
       aborted,
@@ -106,7 +106,7 @@ export async function run(): Promise<ClientOutcome> {
       timersLeft: clock.pendingTimers - idle,
     }
   } finally {
-    await kube.close()
+    await server.close()
   }
 }
 

@@ -11,14 +11,14 @@ const web: ContainerFunction = ({ stdout, listen }) => {
 }
 
 async function run(): Promise<object> {
-  const kube = await setupKubeBrowser({ baseUrl, cluster: { images: { web } } })
+  const server = await setupKubeBrowser({ baseUrl, cluster: { images: { web } } })
   const pods = await new KubeClient({ baseURL: baseUrl, namespace: 'default' }).kind('v1', 'Pod')
   await pods.create({ metadata: { name: 'web' }, spec: { containers: [{ name: 'main', image: 'web' }] } })
-  await kube.cluster.settled()
+  await server.cluster.settled()
   const log = await podLogs(pods, 'web')
   const { stdout } = await execInPod(pods, 'web', ['cat'], { stdin: 'input' })
   const proxied = await (await fetch(`${baseUrl}/api/v1/namespaces/default/pods/web/proxy/`)).text()
-  await kube.close()
+  await server.close()
   return { log, stdout, proxied }
 }
 

@@ -28,7 +28,7 @@ const SETTINGS = `${URL_OF_CLUSTER}/api/v1/namespaces/default/configmaps`
 /** Creates and updates an object while the watch cache is frozen, reads it back, and watches it arrive. Time is stepped. */
 export async function run(): Promise<Outcome> {
   const clock = new FakeClock()
-  const kube = await setupKubeBrowser({ baseUrl: URL_OF_CLUSTER, clock })
+  const server = await setupKubeBrowser({ baseUrl: URL_OF_CLUSTER, clock })
   const session = new FreshReadSession({ clock })
   const http = axios.create()
   const detach = attachFreshRead(http, session)
@@ -42,14 +42,14 @@ export async function run(): Promise<Outcome> {
       watched.push(`${type} ${object.metadata.name} ${object.data['level']}`)
     })
 
-    kube.control.freeze()
+    server.control.freeze()
     await http.put(`${SETTINGS}/settings`, { ...created.data, data: { level: 'debug' } })
     const anyState = await axios.get<ConfigMap>(`${SETTINGS}/settings`, { params: { resourceVersion: '0' } })
 
     const began = clock.now()
     const reading = http.get<ConfigMap>(`${SETTINGS}/settings`)
-    await clock.step(3500) // three seconds of waiting, "not yet", and half of the second that the server asks for
-    kube.control.thaw()
+    await clock.step(3500) // a wait of three seconds, a 504, and half of its Retry-After
+    server.control.thaw()
     let settled = false
     void reading.finally(() => (settled = true))
     while (!settled) await clock.step(100)
@@ -61,7 +61,7 @@ export async function run(): Promise<Outcome> {
     return { stale: anyState.data.data['level']!, fresh: fresh.data.data['level']!, waitedMs, waits, watched }
   } finally {
     detach()
-    await kube.close()
+    await server.close()
   }
 }
 
