@@ -37,6 +37,7 @@ const vite = [
   'packages/core/src/clock.test.ts',
   'packages/mock-server/src/explore/hot-loop.test.ts',
   'packages/mock-server/src/hosts/{vitest,msw/handlers-msw2}.test.ts',
+  'examples/replace-mocks/*.test.ts',
 ]
 const all = ['{packages,examples,test,scripts}/**/*.test.ts']
 const except = (patterns: readonly string[]): string[] => [...configDefaults.exclude, ...patterns]

@@ -11,6 +11,7 @@ describe.each([
   ['docs/guides/live-page.md', 'examples/react-query'],
   ['docs/guides/next.md', 'examples/next-console'],
   ['docs/guides/operator.md', 'examples/controller'],
+  ['docs/guides/replace-mocks.md', 'examples/replace-mocks'],
 ])('%s', (page, example) => {
   const markdown = readFileSync(join(root, page), 'utf8')
 

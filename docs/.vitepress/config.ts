@@ -73,6 +73,7 @@ export default defineConfig({
           { text: 'Build a live page', link: '/guides/live-page' },
           { text: 'Build a Next.js console', link: '/guides/next' },
           { text: 'Build an operator', link: '/guides/operator' },
+          { text: 'Replace client-node mocks', link: '/guides/replace-mocks' },
           { text: 'More examples', link: '/examples' },
         ],
       },
