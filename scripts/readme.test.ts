@@ -130,7 +130,7 @@ describe('the samples in the READMEs and docs/', () => {
       ]),
     )
     expect(suites.map(({ page }) => page)).toEqual(
-      expect.arrayContaining(['README.md', 'docs/testing/setup.md', 'docs/testing/explore.md']),
+      expect.arrayContaining(['docs/testing/writing-tests.md', 'docs/testing/setup.md', 'docs/testing/explore.md']),
     )
   })
 
@@ -144,8 +144,8 @@ describe('the samples in the READMEs and docs/', () => {
 
   describeSuites(suites.filter((sample) => !explores(sample)))
 
-  describe('README.md, without the session', async () => {
-    const sample = suites.find(({ page }) => page === 'README.md')!
+  describe('the lag test, without the session', async () => {
+    const sample = suites.find(({ code }) => code.includes('without this line'))!
     // The longer lag keeps the read stale on a slow machine.
     const code = sample.code.replace(/^.*without this line.*$/m, '').replace(/lag\(\d+\)/, 'lag(60_000)')
     await declareFailingSuite({ ...sample, code }, 'expected [] to match object')
