@@ -10,7 +10,7 @@ export default async function Home() {
   const user = (await userClient()) ?? redirect('/sign-in')
   const [name, rows] = await Promise.all([
     nameOf(user).catch((error) => (isKubeError(error) && error.code === 401 ? redirect('/sign-in') : undefined)),
-    // From the shared view, if this user may list it, and with this user's writes.
+    // Checks this user's permission, and waits until the shared view has this user's writes.
     service().deployments.list({ as: user }).catch(explain),
   ])
   return (

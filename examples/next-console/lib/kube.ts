@@ -14,7 +14,7 @@ export const service = () => (shared.service ??= createService())
 
 export const COOKIE = { httpOnly: true, sameSite: 'lax', secure: process.env.NODE_ENV === 'production' } as const
 
-/** The signed-in user's client. Its session knows of that user's recent writes through any replica. */
+/** The signed-in user's client. Its session has that user's recent writes, whichever replica handled them. */
 export async function userClient(): Promise<KubeClient | undefined> {
   const jar = await cookies()
   const [token, writes] = [jar.get('token')?.value, jar.get('writes')?.value]

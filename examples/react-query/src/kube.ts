@@ -1,7 +1,7 @@
 import { KubeCache, KubeClient } from '@freshread/client'
 
 const kube = new KubeClient({
-  // Tests store the address of their own server.
+  // A test stores the address of its mock server here.
   baseURL: sessionStorage.getItem('cluster') ?? location.origin,
   // Over HTTP/1.1, six watches or logs would block every other request.
   watchTransport: 'websocket',

@@ -33,8 +33,8 @@ export async function createApp(kube: KubeClient, cache: KubeCache): Promise<Exp
   return app.use(reportError)
 }
 
-// Callers learn only of their own mistakes. Express's default handler would send a stack trace, and a KubeError's own
-// message can name the API server.
+// Express's default handler would send a stack trace, and a KubeError's own message can name the API server. Callers
+// therefore get details only about their own mistakes.
 const reportError: ErrorRequestHandler = (error, _request, response, _next) => {
   if (isKubeError(error) && error.status && [400, 409, 422].includes(error.code)) {
     response.status(error.code).json({ reason: error.reason, message: error.status.message })
