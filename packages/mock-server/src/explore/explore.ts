@@ -48,9 +48,9 @@ export interface Exploration {
  * @example
  * ```ts
  * await explore({
- *   setup: (kube) => kube.load(manifests),
- *   run: ({ fetch, signal }) => runOperator(new KubeClient({ baseURL: 'https://cluster', fetch }), signal),
- *   always: async (kube) => expect((await kube.dump('pods')).length).toBeLessThanOrEqual(1),
+ *   setup: (server) => server.load(manifests),
+ *   run: ({ fetch, signal }) => myOperator(new KubeClient({ baseURL: 'https://cluster', fetch }), signal),
+ *   always: async (server) => expect((await server.dump('pods')).length).toBeLessThanOrEqual(1),
  * })
  * ```
  * @throws the error of a failed check, with the shortest schedule and its trace; TypeError for an invalid option
@@ -110,6 +110,7 @@ class Explorer {
 
   async runOnly(schedule: Schedule): Promise<Exploration> {
     const result = await this.#expectToPass(schedule)
+    await this.#followHeartbeat(schedule, result)
     await this.#checkPacedLoop(schedule, result)
     const { requests } = result
     return { schedules: 1, equivalent: 0, complete: false, unexplored: [], requests: requests.length, unmet: [] }
@@ -127,6 +128,7 @@ class Explorer {
       candidate.played = true
       const result = await this.#runCandidate(candidate, search)
       for (const event of candidate.schedule) injected.add(faultPoints[splitEvent(event).kind]!.fault)
+      if (candidate.schedule.length === 0) await this.#followHeartbeat(candidate.schedule, result)
       await this.#checkPacedLoop(candidate.schedule, result)
       await this.#checkTimestampLoop(candidate.schedule, result)
       if (!result.known) schedules++
@@ -149,6 +151,14 @@ class Explorer {
     if (result.failure === undefined) return result
     const shortest = await shrink(candidate, result, this.#run)
     throw await report(this.#options, shortest.schedule, shortest.result)
+  }
+
+  /** Repeats a run at full length, because a check may fail only after many beats. */
+  async #followHeartbeat(schedule: Schedule, { isCutOffAtHeartbeat }: RunResult): Promise<void> {
+    if (!isCutOffAtHeartbeat) return
+    const scenario = { ...this.#scenario, followsHeartbeats: true }
+    const result = await new Run(scenario, this.#world, this.#time, unqueued(schedule)).run()
+    if (result.failure !== undefined) throw await report(this.#options, schedule, result)
   }
 
   /** Probes cost extra runs, so they follow only the fault-free run and those with actors on an idle program. */

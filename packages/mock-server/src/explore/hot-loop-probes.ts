@@ -1,6 +1,7 @@
 import type { KubeRequest } from '../apiserver/endpoints/wire/message.ts'
 import type { Schedule } from '../control/schedule.ts'
 import { HotLoopError, SHOWN_ROUNDS } from './hot-loop.ts'
+import { HEARTBEAT_MS } from './progress.ts'
 import type { RunResult, Scenario } from './scenario.ts'
 import type { FailingRun } from './shrink.ts'
 import type { Line } from './trace.ts'
@@ -10,9 +11,6 @@ export type Probe = (schedule: Schedule, isMuted?: Scenario['isMuted']) => Promi
 
 /** A run that is cut off is taken to be in its steady state after this many requests. */
 const STEADY_AFTER = 500
-
-/** Updates of one object that are at least this far apart count as a heartbeat, whatever triggers them. */
-const HEARTBEAT_MS = 1_000
 
 /** Updates depend on their own watch events if they become this many times rarer without them. */
 const SLOWDOWN = 10

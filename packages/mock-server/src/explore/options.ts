@@ -51,27 +51,31 @@ export interface Failure {
 /** Options of `explore`. */
 export interface ExploreOptions {
   /** Creates the objects that every run starts with. */
-  readonly setup?: (kube: KubeServer) => unknown
+  readonly setup?: (server: KubeServer) => unknown
   /**
    * The code under test: a reconcile function, which is called again while it writes or throws, or a program that
    * runs until its signal aborts. Create all its state in here, so that a crash discards it.
    */
   readonly run: (context: RunContext) => unknown
   /** An invariant, checked after each write. Throw to fail. */
-  readonly always?: (kube: KubeServer) => unknown
-  /** Checked at the end, when the caches have caught up and the code is idle. Throw to fail. */
-  readonly eventually?: (kube: KubeServer) => unknown
+  readonly always?: (server: KubeServer) => unknown
+  /**
+   * Checked at the end, when every fault has ended and the code is idle. Throw to fail.
+   *
+   * If it throws while the program is still running, it is checked again after the program's pending timers, up to an
+   * hour later. A long backoff or a periodic requeue can therefore still reach the goal.
+   */
+  readonly eventually?: (server: KubeServer) => unknown
   /**
    * Other clients' actions by name. Each runs at most once per run: before a request, or when the program is idle.
    *
-   * If `eventually` fails after an action on an idle program, it is checked again after the program's pending timers,
-   * up to an hour later, so that a periodic requeue can repair the change. An action that throws at this point is
-   * skipped.
+   * An action on an idle program is skipped if it throws, because it may need an object that the program has removed.
    */
   readonly others?: Readonly<Record<string, OtherActor>>
   readonly schedules?: ScheduleOptions
   /**
-   * Virtual milliseconds without progress after which a program that does not return is stopped. Default 60,000.
+   * Virtual milliseconds without progress after which a program that does not return counts as idle. Default 60,000.
+   * Repeated reads, Lease renewals and heartbeats are not progress.
    */
   readonly patience?: number
   /**
@@ -86,7 +90,8 @@ export interface ExploreOptions {
    * - It still updates an object more than once per second after 1,000 requests, and stops when those updates cause no
    *   watch events. A debounced loop does that, but so does a heartbeat that its own watch event arms.
    *
-   * If it is unset, only the second kind fails, at 3,000 changes. The others cause a warning, and the run continues.
+   * If it is unset, only a timestamp in milliseconds fails, after 3,000 changes. Anything else causes a warning, and the
+   * run continues.
    * With `outsideMs`, only the first kind is found.
    */
   readonly hotLoopLimit?: number

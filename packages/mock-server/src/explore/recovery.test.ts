@@ -144,3 +144,31 @@ describe('a watch from the version of a list does not expire', () => {
     await explore({ run, schedules })
   })
 })
+
+describe('a heartbeat', () => {
+  const beat = async ({ fetch }: RunContext): Promise<void> => {
+    await ensureMap(fetch, 'beat')
+    for (let count = 1; ; count++) {
+      await write(fetch, 'PUT', `${MAPS}/beat`, { metadata: { name: 'beat' }, data: { count: String(count) } })
+      if (count === 30) return ensureMap(fetch, 'done').then(() => wait(1e9))
+      await wait(10_000)
+    }
+  }
+  const schedules = { faults: ['unavailable'], limit: 3 } as const
+
+  test('ends the runs of a search early, which leaves it incomplete', async () => {
+    const { requests, complete } = await explore({ run: beat, schedules: { faults: [] } })
+    expect(requests).toBeLessThan(15)
+    expect(complete).toBe(false)
+  })
+
+  test('continues if `eventually` needs more beats', async () => {
+    await explore({ run: beat, eventually: hasMap('done'), schedules })
+  })
+
+  test.each([schedules, { only: '25 unavailable' }])('is followed to the end once, for %j', async (schedules) => {
+    const always = async (server: KubeServer) =>
+      expect(JSON.stringify(await server.dump('configmaps'))).not.toContain('"done"')
+    await expect(explore({ run: beat, always, schedules })).rejects.toThrow('The `always` check failed')
+  })
+})

@@ -99,7 +99,7 @@ export class Run {
     this.#scenario = scenario
     this.#world = world
     this.#time = time
-    this.#progress = new Progress(time)
+    this.#progress = new Progress(time, scenario.followsHeartbeats ?? false)
     this.#schedule = schedule
     this.#coverage = scenario.coverage.beginRun(schedule)
     this.#cursor = new SearchCursor(candidate, search, scenario.isRepeatable)
@@ -136,9 +136,10 @@ export class Run {
       }
       if (isCutOff) this.#coverage.recordCutOff()
       const isCutOffWhileWatching = isCutOff && this.#world.openWatches > 0
+      const isCutOffAtHeartbeat = this.#progress.hasIgnoredBeat
       await this.#checkEventually(isCutOff || this.#process.call !== undefined)
       const clockSteps = this.#hotLoop.clockSteps(!isCutOff)
-      return { trace: this.#trace, requests: this.#requests, clockSteps, isCutOffWhileWatching }
+      return { trace: this.#trace, requests: this.#requests, clockSteps, isCutOffWhileWatching, isCutOffAtHeartbeat }
     } catch (ended) {
       if (!(ended instanceof Ended)) throw ended
       const result = { trace: this.#trace, requests: this.#requests }
@@ -160,7 +161,7 @@ export class Run {
         this.#process = new Process()
       } else if (end === 'failed' || (end === 'returned' && this.#writes.length > before)) continue
       else if (end === 'idle' && (await this.#actWhileIdle())) continue
-      else return this.#requests.length >= this.#requestLimit
+      else return this.#requests.length >= this.#requestLimit || this.#progress.hasIgnoredBeat
     }
     return true
   }
@@ -179,6 +180,7 @@ export class Run {
     this.#cursor.close()
     if (this.#eventCount === 0) this.#coverage.recordCutOff()
     this.#requestLimit = this.#requests.length + maxRequests
+    this.#progress.followsHeartbeats = true
     await this.#runUntilIdle(Math.min(this.#time.timers.last, maxResyncMs) + 1)
     this.#process.end()
     if ((await this.#failureOf('eventually')) === undefined) return

@@ -19,13 +19,13 @@ export interface RunContext {
 }
 
 /** Another client's action, which runs at most once per run: before a request, or when the program is idle. */
-export type OtherActor = (kube: KubeServer) => unknown
+export type OtherActor = (server: KubeServer) => unknown
 
 /** The code under test and its checks. */
 export interface Scenario {
   readonly run: (context: RunContext) => unknown
-  readonly always: ((kube: KubeServer) => unknown) | undefined
-  readonly eventually: ((kube: KubeServer) => unknown) | undefined
+  readonly always: ((server: KubeServer) => unknown) | undefined
+  readonly eventually: ((server: KubeServer) => unknown) | undefined
   readonly others: Readonly<Record<string, OtherActor>>
   /** Which requests can get a fault. */
   readonly coverage: Coverage
@@ -34,6 +34,8 @@ export interface Scenario {
   readonly hotLoopLimit: number
   /** False if two runs may differ, because the code does real I/O or generates values that cannot be seeded. */
   readonly isRepeatable: boolean
+  /** Keeps a run going while the program only sends heartbeats. That is too slow for a search. */
+  readonly followsHeartbeats?: boolean
   /** Selects the writes to serve as dry runs, which cause no watch events. */
   readonly isMuted?: ((request: KubeRequest, number: number) => boolean) | undefined
   /** The enabled events. */
@@ -47,6 +49,7 @@ export interface RunResult {
   /** The clock steps, in milliseconds, under which this run's writes might become a hot loop. */
   readonly clockSteps?: readonly number[]
   readonly isCutOffWhileWatching?: boolean
+  readonly isCutOffAtHeartbeat?: boolean
   readonly known?: true
   readonly failure?: { readonly error: unknown; readonly check: Check }
 }
