@@ -11,8 +11,8 @@ import {
   type Variant,
 } from './operators.ts'
 
-async function things(kube: KubeServer): Promise<readonly Thing[]> {
-  return (await kube.dump('configmaps')) as readonly Thing[]
+async function things(server: KubeServer): Promise<readonly Thing[]> {
+  return (await server.dump('configmaps')) as readonly Thing[]
 }
 
 const thing = (name: string, data: Thing['data']): Thing => ({
@@ -22,17 +22,17 @@ const thing = (name: string, data: Thing['data']): Thing => ({
   ...(data && { data }),
 })
 
-async function dataOf(kube: KubeServer, name: string): Promise<Thing['data']> {
-  return (await things(kube)).find(({ metadata }) => metadata.name === name)?.data
+async function dataOf(server: KubeServer, name: string): Promise<Thing['data']> {
+  return (await things(server)).find(({ metadata }) => metadata.name === name)?.data
 }
 
 describe('an operator that removes the volumes of deleted clusters', () => {
   const play = (variant: Variant): Promise<unknown> =>
     explore({
-      setup: (kube) => kube.load(cluster),
+      setup: (server) => server.load(cluster),
       run: (context) => reconcileVolume(context, variant),
-      always: async (kube) => {
-        const all = await things(kube)
+      always: async (server) => {
+        const all = await things(server)
         const living = all.filter(
           ({ metadata, data }) => metadata.deletionTimestamp === undefined && data?.['provisioned'],
         )
@@ -58,14 +58,14 @@ describe('an operator that removes the volumes of deleted clusters', () => {
 describe('an operator that lets volumes grow', () => {
   const play = (variant: Variant): Promise<unknown> =>
     explore({
-      setup: (kube) =>
-        kube.load(
+      setup: (server) =>
+        server.load(
           Object.entries({ db: '15Gi', 'db-set': '10Gi', 'db-volume': '10Gi' }).map(([name, size]) =>
             thing(name, { size }),
           ),
         ),
       run: (context) => reconcileSize(context, variant),
-      eventually: async (kube) => expect(await dataOf(kube, 'db-volume')).toEqual({ size: '15Gi' }),
+      eventually: async (server) => expect(await dataOf(server, 'db-volume')).toEqual({ size: '15Gi' }),
       schedules: { faults: ['crash'] },
     })
 
@@ -81,14 +81,14 @@ describe('an operator that lets volumes grow', () => {
 describe('an operator that restarts a program for a new setting', () => {
   const play = (variant: Variant): Promise<unknown> =>
     explore({
-      setup: (kube) =>
-        kube.load(
+      setup: (server) =>
+        server.load(
           Object.entries({ db: 'new', 'db-file': 'old', 'db-program': 'old' }).map(([name, setting]) =>
             thing(name, { setting }),
           ),
         ),
       run: (context) => reconcileSetting(context, variant),
-      eventually: async (kube) => expect(await dataOf(kube, 'db-program')).toEqual({ setting: 'new' }),
+      eventually: async (server) => expect(await dataOf(server, 'db-program')).toEqual({ setting: 'new' }),
       schedules: { faults: ['crash'], upTo: 8 },
     })
 

@@ -64,8 +64,8 @@ export const cluster: Thing = {
 
 /** What its user does meanwhile. */
 export const user: Readonly<Record<string, OtherActor>> = {
-  'the user deletes the cluster': (kube) => send(kube.fetch, 'DELETE', db),
-  'the user makes it again': (kube) => send(kube.fetch, 'POST', configMaps, cluster),
+  'the user deletes the cluster': (server) => send(server.fetch, 'DELETE', db),
+  'the user makes it again': (server) => send(server.fetch, 'POST', configMaps, cluster),
 }
 
 /**

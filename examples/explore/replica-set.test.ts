@@ -7,9 +7,9 @@ const only = '1 stale pods, 4 other a user annotates it'
 
 const play = (isConsistent: boolean): Promise<unknown> =>
   explore({
-    setup: (kube) => kube.load(replicaSet),
+    setup: (server) => server.load(replicaSet),
     run: (context) => runReplicaSetController(context, isConsistent),
-    always: async (kube) => expect((await kube.dump('pods')).length).toBeLessThanOrEqual(1),
+    always: async (server) => expect((await server.dump('pods')).length).toBeLessThanOrEqual(1),
     others: annotator,
     schedules: { faults: ['stale'], upTo: 4, only },
     // The fourth request is that of the first watch which ends at its timeout, after five minutes.

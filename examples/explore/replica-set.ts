@@ -27,8 +27,8 @@ export const replicaSet: ReplicaSet = {
 
 /** A change that has the controller look at the ReplicaSet again. */
 export const annotator: Readonly<Record<string, OtherActor>> = {
-  'a user annotates it': (kube) =>
-    kube.fetch(`${replicaSets}/web`, {
+  'a user annotates it': (server) =>
+    server.fetch(`${replicaSets}/web`, {
       method: 'PATCH',
       headers: { 'content-type': 'application/merge-patch+json' },
       body: '{"metadata":{"annotations":{"note":"seen"}}}',

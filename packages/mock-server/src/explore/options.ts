@@ -9,7 +9,7 @@ import type { WorldOptions } from './world.ts'
 export interface ScheduleOptions {
   /**
    * Injects faults only before the first `upTo` requests of a run. By default: as many as the fault-free run makes
-   * (at least 6), and any other kind of request that faults or actors lead to.
+   * (at least 6), and any other kind of request that faults or `others` lead to.
    */
   readonly upTo?: number
   /** Default: all faults. */
@@ -17,7 +17,7 @@ export interface ScheduleOptions {
   /**
    * The most runs. If there are more schedules, up to half of the runs are sampled at random. Default 500.
    *
-   * Actors come first, for up to half of the runs: each alone, and then with one fault at each request that it caused.
+   * Up to half of the runs try `others` first: each action alone, and then with one fault at each request that it caused.
    * Single faults follow, starting with the writes if the run is longer than six requests. Longer schedules and faults
    * at Lease renewals share the rest.
    */
