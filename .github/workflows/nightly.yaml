@@ -22,3 +22,10 @@ jobs:
           exit $failed
       - run: FUZZ_MS=600000 node_modules/.bin/vitest run packages/mock-server/test/fuzz.test.ts
         env: { FRESHREAD_SEED: '${{ github.run_number }}' }
+  correct-programs:
+    runs-on: ubuntu-latest
+    timeout-minutes: 180
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+      - run: npx -y pnpm@12.21.0 install --frozen-lockfile
+      - run: npx -y pnpm@12.21.0 suite correct-programs --seeds 4 --from $((GITHUB_RUN_NUMBER * 4))

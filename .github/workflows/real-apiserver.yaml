@@ -1,4 +1,4 @@
-# Builds a real kube-apiserver, and checks the client, the table tests and the generated data against it.
+# Builds a real kube-apiserver, and checks the client, the correct programs, the table tests and the generated data against it.
 name: real-apiserver
 on:
   schedule: [{ cron: '0 4 * * 3' }]
@@ -16,6 +16,7 @@ jobs:
       - run: npx -y pnpm@12.21.0 oracle build
       - run: npx -y pnpm@12.21.0 oracle verify
       - run: npx -y pnpm@12.21.0 suite real-client
+      - run: npx -y pnpm@12.21.0 suite correct-programs --real
       - run: npx -y pnpm@12.21.0 oracle start
       - run: npx -y pnpm@12.21.0 test verbs.test subresources.test definition.test
         env: { KUBE_API: 'http://127.0.0.1:18080' }
