@@ -155,6 +155,89 @@ describe('the server of a test', () => {
   })
 })
 
+describe('after a test that ends with', () => {
+  const fail = () => Promise.reject(new Error('on purpose'))
+  const hang = () => new Promise<void>(() => undefined)
+  const useServer = ({ kube }: KubeFixture) => expect(kube.journal.entries()).toEqual([])
+  const failing = test.extend<{ inSetup: unknown; inTeardown: unknown }>({
+    inSetup: ({ kube }, use) => kube.ready().then(fail).then(use),
+    inTeardown: ({ kube }, use) => use(kube).then(fail),
+  })
+  const endings: Record<string, () => void> = {
+    'a failing beforeEach'() {
+      beforeEach<KubeFixture>(({ kube }) => kube.ready().then(fail))
+      test.fails('fails', useServer)
+    },
+    'a failing cleanup of beforeEach'() {
+      beforeEach(() => fail)
+      test.fails('fails', useServer)
+    },
+    'a failing afterEach'() {
+      afterEach(fail)
+      test.fails('fails', useServer)
+    },
+    'a timeout in afterEach'() {
+      afterEach(hang, 1)
+      test.fails('fails', useServer)
+    },
+    'a failing onTestFinished': () => test.fails('fails', ({ kube }) => onTestFinished(() => kube.ready().then(fail))),
+    'a failing set-up of a fixture': () => failing.fails('fails', ({ inSetup }) => expect(inSetup).toBeUndefined()),
+    'a failing teardown of a fixture': () =>
+      failing.fails('fails', ({ inTeardown }) => expect(inTeardown).toBeTruthy()),
+    'a timeout': () => test.fails('fails', ({ kube }) => kube.ready().then(hang), 1),
+    'skip()': () => test('skips', ({ kube, skip }) => kube.ready().then(() => skip('on purpose'))),
+  }
+
+  for (const [ending, declare] of Object.entries(endings)) {
+    for (const retry of [0, 1]) {
+      describe(`${ending} and ${retry} retries`, () => {
+        describe('the test', { retry }, () => {
+          declare()
+        })
+        it('a plain test is blocked', async () => expect(await remove()).toEqual(BLOCKED))
+        test('the next test has its own server', async ({ kube }) => {
+          expect(await remove()).toBe(404)
+          expect(kube).toHaveReceivedRequest({ verb: 'delete' }, { times: 1 })
+        })
+      })
+    }
+  }
+
+  describe('an afterEach that fails once', { retry: 1 }, () => {
+    const servers: unknown[] = []
+    afterEach(() => (servers.length === 1 ? fail() : undefined))
+    test('the retry has an open server, which is new from vitest 4.1', async ({ kube }) => {
+      if (servers.push(kube) === 1) return
+      expect(await remove()).toBe(404)
+      expect(kube).toHaveReceivedRequest({ verb: 'delete' })
+      expect(kube !== servers[0]).toBe('override' in test)
+    })
+  })
+})
+
+describe('concurrent tests', () => {
+  const results: string[] = []
+  let finish: () => void
+  const finished = new Promise<void>((resolve) => (finish = resolve))
+  const record = (result: string) => void (results.push(result) === 2 && finish())
+
+  describe.concurrent('that share an address', () => {
+    beforeEach(({ task, onTestFailed }) => onTestFailed(() => record(task.result!.errors![0]!.message)))
+    // The test that gets the address keeps it until the other has failed.
+    for (const name of ['a', 'b']) {
+      test.fails(name, async ({ kube }) => {
+        await kube.ready()
+        record('ran')
+        await finished
+        throw new Error('on purpose')
+      })
+    }
+  })
+  it('cannot both run', () => {
+    expect(results.toSorted()).toEqual([expect.stringContaining('Concurrent tests cannot share'), 'on purpose', 'ran'])
+  })
+})
+
 describe('kubeOptions', () => {
   const minorOf = async (kube: KubeFixture['kube']) => (await (await kube.fetch('/version')).json()).emulationMinor
   const withMinor = test.extend<{ minor: string; wanted: string }>({

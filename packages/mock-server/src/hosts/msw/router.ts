@@ -6,8 +6,9 @@ import { isAllowedCluster } from './allowed-clusters.ts'
  * - `explicit`: a server that the test asked for.
  * - `implicit`: the server of a vitest test that does not use `kube`. It comes after the explicit ones.
  * - `guard`: receives the requests that no server has handled.
+ * - `abandoned`: the server of a finished test that vitest did not tear down. It receives no requests.
  */
-export type RouteRank = 'explicit' | 'implicit' | 'guard'
+export type RouteRank = 'explicit' | 'implicit' | 'guard' | 'abandoned'
 
 /** One consumer of intercepted requests. */
 export interface Route {
@@ -45,7 +46,7 @@ export class RequestRouter {
   }
 
   get hasServer(): boolean {
-    return this.#routes.some((route) => route.rank() !== 'guard')
+    return this.#routes.some((route) => ['explicit', 'implicit'].includes(route.rank()))
   }
 
   matches(url: URL): boolean {

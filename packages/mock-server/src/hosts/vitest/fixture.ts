@@ -6,7 +6,7 @@ import { urlMatcher } from '../msw/match.ts'
 import type { RequestRouter, Route } from '../msw/router.ts'
 import { setUp, type SetupOptions } from '../msw/setup.ts'
 import { extendTest } from './extend.ts'
-import { TestServers, type TestServer } from './test-servers.ts'
+import { hasFinished, TestServers, type TestServer } from './test-servers.ts'
 
 const OLD_VITEST = 'The kube fixture needs a newer vitest: npm install --save-dev vitest@latest'
 
@@ -38,7 +38,10 @@ export function createTest(
       async ({ kubeOptions, task, onTestFailed, onTestFinished }: Context, use: Use<TestServer>) => {
         await servers.closeAbandoned(task)
         const usage = { isUsed: false }
-        const rank: Route['rank'] = () => (usage.isUsed ? 'explicit' : 'implicit')
+        const rank: Route['rank'] = () => {
+          if (hasFinished(task)) return 'abandoned'
+          return usage.isUsed ? 'explicit' : 'implicit'
+        }
         const server = await setUp('setupKubeServer', kubeOptions, () => prepare(rank))
         const own = Object.assign(usage, { server, baseUrl: kubeOptions.baseUrl })
         lastOptions = kubeOptions
@@ -48,10 +51,10 @@ export function createTest(
       },
       { auto: true },
     ],
-    kube: async ({ kubeTestServer: own }: Context, use: Use<InterceptedServer>) => {
+    kube: async ({ task, kubeTestServer: own }: Context, use: Use<InterceptedServer>) => {
       // A vitest without automatic fixtures passes on their declaration as the value.
       if (Array.isArray(own)) throw new Error(OLD_VITEST)
-      servers.markUsed(own)
+      servers.markUsed(task, own)
       await use(own.server)
     },
   }) as unknown as TestAPI<KubeFixture>

@@ -39,16 +39,21 @@ export class TestServers {
     return release
   }
 
-  /** Older versions of vitest run no `onTestFinished` hooks after `skip()`, or before they retry `current`. */
+  /**
+   * vitest can skip a fixture's teardown if an `afterEach` hook or another teardown fails. Older versions also run no
+   * `onTestFinished` hooks after `skip()`, or before they retry `current`.
+   */
   async closeAbandoned(current: Task): Promise<void> {
     for (const task of this.#byTask.keys()) {
-      if (task === current || task.result?.state === 'skip') await this.#close(task)
+      if (task === current || hasFinished(task)) await this.#close(task)
     }
   }
 
   /** @throws Error if a concurrent test uses the same address */
-  markUsed(own: TestServer): void {
-    if ([...this.#byTask.values()].some((other) => other.isUsed && overlaps(own, other))) {
+  markUsed(current: Task, own: TestServer): void {
+    // The set-up of a test that has timed out can add its server after `closeAbandoned`.
+    const concurrent = [...this.#byTask].filter(([task]) => task !== current && !hasFinished(task))
+    if (concurrent.some(([, other]) => other.isUsed && overlaps(own, other))) {
       throw new Error(
         'Concurrent tests cannot share a cluster address, because interception is process-wide. ' +
           'Give each test its own kubeOptions.baseUrl, or use createKubeServer().fetch.',
@@ -64,6 +69,11 @@ export class TestServers {
     // vitest keeps each test's context until the file ends. A failed test's hooks may still need the server.
     if (task.result?.state !== 'fail') Object.assign(task.context, { kube: undefined, kubeTestServer: undefined })
   }
+}
+
+/** Whether a test's last attempt and all its hooks have run. Its `state` is set earlier, while hooks still need the server. */
+export function hasFinished({ result }: Task): boolean {
+  return result?.duration !== undefined || result?.state === 'skip'
 }
 
 function overlaps({ baseUrl: a }: TestServer, { baseUrl: b }: TestServer): boolean {
