@@ -45,7 +45,8 @@ export function responseForCaller({ response, bytes, listener }: FetchResult): R
   if (bytes) {
     listener?.transform(bytes)
     listener?.flush()
-    return withBody(response, bytes)
+    // In Jest, happy-dom's Response does not recognize the test's ArrayBuffer.
+    return withBody(response, new Uint8Array(bytes))
   }
   const body: unknown = response.body
   if (listener && isWebStream(body)) return withBody(response, observeWebStream(body, listener))

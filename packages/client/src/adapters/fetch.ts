@@ -2,6 +2,7 @@ import { sharedState } from '../lib/shared-state.ts'
 import type { Requester } from '../session/exchange.ts'
 import { sendOutgoing } from '../session/nested-requests.ts'
 import type { RequestOptions } from '../session/options.ts'
+import { callFetch } from './call-fetch.ts'
 import { checkSession } from './check-session.ts'
 import { FetchRequest, type FreshRequestInit } from './fetch-request.ts'
 import { type FetchResult, readBytes, responseForCaller } from './fetch-response.ts'
@@ -28,7 +29,10 @@ export function describeTransport<F extends object>(fetch: F, traits: TransportT
 }
 
 /** The global `fetch`, looked up on each call so that mocks installed later take effect. */
-export const globalFetch: Fetch = (input, init) => globalThis.fetch(input, init)
+export const globalFetch: Fetch = (input, init) => {
+  if (globalThis.fetch) return globalThis.fetch(input, init)
+  throw new TypeError("There is no global fetch. In Jest, use the test environment 'jest-fixed-jsdom' or 'node'")
+}
 
 /**
  * Returns a `fetch` that sends Kubernetes requests through a session. Other requests pass through unchanged.
@@ -67,7 +71,7 @@ export function wrapFetch(fetch: Fetch, session: Requester): Fetch {
     if (options === false) {
       const { url = String(input), method = 'GET' } = input as Partial<Request>
       const outgoing = { session, url, method: given?.method ?? method, customTransport: !shareable, isBypass: true }
-      return sendOutgoing(outgoing, () => fetch(input, given))
+      return sendOutgoing(outgoing, async () => (await callFetch(fetch, input, given)).response)
     }
     const request = new FetchRequest(input, given)
     const { url, headers, init, identity } = request
@@ -84,7 +88,7 @@ export function wrapFetch(fetch: Fetch, session: Requester): Fetch {
       hasFixedIdentity: shareable && !options,
       customTransport: !shareable || !!(init.dispatcher ?? init.agent),
       sendImmediately: !!init.dispatcher,
-      send: async (target) => ({ response: await fetch(request.inputFor(target), init) }),
+      send: (target) => callFetch(fetch, request.inputFor(target), init),
       read: readBytes,
       heard: (result, listener) => ({ ...result, listener }),
       isBroken: isNetworkFailure,

@@ -24,7 +24,7 @@ export function guardRoute(router: RequestRouter, alsoBlocks: (url: URL) => bool
       if (applicationRequests.has(event.request)) return
       const { method, url, headers } = event.request
       // msw's bypass() marks a request that is meant for the network.
-      if (method === 'CONNECT' || headers.get('accept')?.includes('msw/passthrough') || !matches(new URL(url))) return
+      if (headers.get('accept')?.includes('msw/passthrough') || !matches(new URL(url))) return
       const reason = router.hasServer ? OTHER_ADDRESS : NO_SERVER
       beforePassthrough(event, () => {
         throw new TypeError(

@@ -3,6 +3,7 @@ import { applicationRequests, connections } from '../connection.ts'
 import { RequestRouter } from '../router.ts'
 import { captureEarlierConnections } from './earlier-connections.ts'
 import { runFakedTicks } from './faked-ticks.ts'
+import { acceptForeignSignals } from './foreign-signals.ts'
 import { markFetchConnections } from './globals.ts'
 import { HttpClients } from './http-clients.ts'
 import { onRequestFirst } from './interceptors-internals.ts'
@@ -21,15 +22,18 @@ export const processRouter: RequestRouter = new RequestRouter((router) => {
   }
   try {
     disposers.push(
-      onRequestFirst((event) => {
+      onRequestFirst(async (event) => {
+        // Its target is `host:port`, which is not a URL. MSW reports each request inside the tunnel separately.
+        if (event.request.method === 'CONNECT') return
         recordConnection(event.request)
-        return router.dispatch(event)
+        await router.dispatch(event)
       }),
     )
     disposers.push(
       trackSockets(clients),
       clients.start(),
       markFetchConnections(),
+      acceptForeignSignals(),
       captureEarlierConnections((url) => router.matches(url)),
       runFakedTicks(),
       closeIdleSocketsUnderFakeTimers(),

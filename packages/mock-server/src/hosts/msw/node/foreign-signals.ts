@@ -1,0 +1,34 @@
+import { transferableAbortController } from 'node:util'
+import { FetchRequest } from '@mswjs/interceptors'
+
+/**
+ * The jsdom environment of vitest 3 and older replaces `AbortController` but not `Request`, which from Node 24 rejects
+ * jsdom's signals. MSW creates every intercepted request with such a signal, so its request class gets a base class that
+ * converts them. Returns the function that restores it.
+ */
+export function acceptForeignSignals(): () => void {
+  const Base = Object.getPrototypeOf(FetchRequest) as typeof Request
+  if (acceptsGlobalSignal(Base)) return () => undefined
+  const Converting = new Proxy(Base, {
+    construct: (_, [input, init]: ConstructorParameters<typeof Request>, newTarget) =>
+      Reflect.construct(Base, [input, init?.signal ? { ...init, signal: follow(init.signal) } : init], newTarget),
+  })
+  Object.setPrototypeOf(FetchRequest, Converting)
+  return () => void Object.setPrototypeOf(FetchRequest, Base)
+}
+
+function acceptsGlobalSignal(Class: typeof Request): boolean {
+  try {
+    return !new Class('http://localhost', { signal: new AbortController().signal }).signal.aborted
+  } catch {
+    return false
+  }
+}
+
+/** Returns one of Node's own signals. */
+function follow(signal: AbortSignal): AbortSignal {
+  const controller = transferableAbortController()
+  if (signal.aborted) controller.abort(signal.reason)
+  else signal.addEventListener('abort', () => controller.abort(signal.reason), { once: true })
+  return controller.signal
+}
