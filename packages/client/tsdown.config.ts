@@ -2,6 +2,7 @@ import { isBuiltin } from 'node:module'
 import { type Rolldown, defineConfig } from 'tsdown'
 import { commonJsBuild, inlinedLicenses, isInlinedPackage, packageName } from '../../scripts/packaging/commonjs.ts'
 import { buildEntries } from '../../scripts/packaging/manifests.ts'
+import { checkWebGlobals } from '../../scripts/packaging/web-globals.ts'
 import { readManifest } from '../../scripts/packaging/workspace.ts'
 
 const manifest = readManifest(import.meta.dirname)
@@ -43,7 +44,7 @@ const esm = defineConfig({
   },
   // ws would otherwise require() an optional native add-on.
   define: { 'process.env.WS_NO_BUFFER_UTIL': 'true', 'process.env.WS_NO_UTF_8_VALIDATE': 'true' },
-  plugins: [importBuiltins, inlinedLicenses],
+  plugins: [importBuiltins, inlinedLicenses, checkWebGlobals],
   inputOptions: {
     resolve: { conditionNames: ['@freshread/source', 'import', 'default'], mainFields: ['module', 'main'] },
   },

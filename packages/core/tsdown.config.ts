@@ -1,6 +1,7 @@
 import { defineConfig } from 'tsdown'
 import { commonJsBuild } from '../../scripts/packaging/commonjs.ts'
 import { buildEntries } from '../../scripts/packaging/manifests.ts'
+import { checkWebGlobals } from '../../scripts/packaging/web-globals.ts'
 import { readManifest } from '../../scripts/packaging/workspace.ts'
 
 const esm = defineConfig({
@@ -11,6 +12,7 @@ const esm = defineConfig({
   dts: true,
   sourcemap: true,
   deps: { neverBundle: [/^[a-z@]/] },
+  plugins: [checkWebGlobals],
 })
 
 // `contract` needs vitest, which is an ES module.

@@ -3,6 +3,7 @@ import { defineConfig } from 'tsdown'
 import { dataAsText } from '../../scripts/data-as-text.ts'
 import { commonJsBuild } from '../../scripts/packaging/commonjs.ts'
 import { buildEntries } from '../../scripts/packaging/manifests.ts'
+import { checkWebGlobals } from '../../scripts/packaging/web-globals.ts'
 import { readManifest } from '../../scripts/packaging/workspace.ts'
 
 const node20 = join(import.meta.dirname, '../../scripts/packaging/node-20.ts')
@@ -22,7 +23,7 @@ const esm = defineConfig({
   inputOptions: {
     transform: { inject: { 'Map.groupBy': [node20, 'groupBy'], 'Promise.withResolvers': [node20, 'withResolvers'] } },
   },
-  plugins: [dataAsText],
+  plugins: [dataAsText, checkWebGlobals],
 })
 
 // The other entry points need msw, vitest or Playwright, and run where ES modules load.

@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import type { Rolldown, UserConfig } from 'tsdown'
 import { dataAsText } from '../data-as-text.ts'
 import { buildEntries } from './manifests.ts'
+import { checkWebGlobals } from './web-globals.ts'
 import { readManifest } from './workspace.ts'
 
 /**
@@ -38,7 +39,7 @@ export function commonJsBuild(directory: string, esm: UserConfig, entries?: read
     },
     // Jest supports import() only behind a flag.
     outputOptions: { dynamicImportInCjs: false, esModule: true, strict: true, comments: { jsdoc: false } },
-    plugins: [jsonAsText, inlinedLicenses],
+    plugins: [jsonAsText, inlinedLicenses, checkWebGlobals],
   }
 }
 

@@ -1,6 +1,7 @@
 import type { IncomingMessage } from 'node:http'
 import type { Duplex } from 'node:stream'
-import { WebSocketServer } from 'ws'
+// Jest's jsdom environment loads the browser stub of ws. A named import would fail before the error that names the remedy.
+import * as ws from 'ws'
 import type { WebSocketSession } from '../websocket.ts'
 
 /** Unsent bytes above which a session is asked to wait. */
@@ -19,7 +20,7 @@ export function upgradeSocket(
 ): void {
   if (socket.destroyed) return session.onClose()
   socket.once('close', () => session.onClose())
-  const server = new WebSocketServer({
+  const server = new ws.WebSocketServer({
     noServer: true,
     clientTracking: false,
     maxPayload: session.onMessage === undefined ? MAX_IGNORED_BYTES : MAX_MESSAGE_BYTES,
