@@ -15,7 +15,7 @@ const currentNode = dirname(process.execPath)
 /** Returns the directory of the executable. */
 function installNode20(parent: string): string {
   const project = new Project(parent, currentNode)
-  project.run('npm', 'install', 'node@20')
+  project.run('npm', 'install', 'node@20.19')
   return join(project.directory, 'node_modules/.bin')
 }
 

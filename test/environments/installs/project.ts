@@ -1,8 +1,11 @@
-import { execFileSync } from 'node:child_process'
+import { spawnSync } from 'node:child_process'
 import { cpSync, mkdtempSync, writeFileSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 
 const COMMAND_TIMEOUT_MS = 15 * 60_000
+
+/** docs/guides/install.md explains this warning. As an optional dependency, it would break browser bundles with msw 2. */
+const NEEDS_NODE_22 = '@mswjs/interceptors'
 
 /** Variables that a package manager sets for its scripts, and that a user's shell does not have. */
 const SCRIPT_VARIABLE =
@@ -32,6 +35,17 @@ export class Project {
 
   /** Runs a command in the project and returns its output. Throws with the output if it fails. */
   run(command: string, ...args: readonly string[]): string {
+    return this.#spawn(command, args).stdout.trim()
+  }
+
+  /** Runs `npm install`. Throws if it warns that a package does not support this Node, except a documented one. */
+  installWithNpm(...args: readonly string[]): void {
+    const { stderr } = this.#spawn('npm', ['install', '--loglevel=warn', ...args])
+    const unsupported = [...stderr.matchAll(/EBADENGINE\s+package: '(.+)@/g)].map(([, name]) => name)
+    if (unsupported.some((name) => name !== NEEDS_NODE_22)) throw new Error(`Unexpected engine warning:\n${stderr}`)
+  }
+
+  #spawn(command: string, args: readonly string[]): { stdout: string; stderr: string } {
     const line = [command, ...args].join(' ')
     console.log(`  $ ${line}`)
     const inherited = Object.entries(process.env).filter(([name]) => !SCRIPT_VARIABLE.test(name))
@@ -42,13 +56,8 @@ export class Project {
       npm_config_prefer_online: 'true',
       ...this.#isolation,
     }
-    try {
-      return execFileSync(command, args, { cwd: this.directory, env, stdio: 'pipe', timeout: COMMAND_TIMEOUT_MS })
-        .toString()
-        .trim()
-    } catch (cause) {
-      const { message, stdout } = cause as Error & { stdout?: Buffer }
-      throw new Error(`${message}\n${stdout ?? ''}`, { cause })
-    }
+    const result = spawnSync(command, args, { cwd: this.directory, env, encoding: 'utf8', timeout: COMMAND_TIMEOUT_MS })
+    if (result.status === 0) return result
+    throw new Error(`Command failed: ${line}\n${result.error ?? ''}${result.stderr ?? ''}\n${result.stdout ?? ''}`)
   }
 }

@@ -13,7 +13,7 @@ export interface Sources {
 
 interface Route {
   readonly name: string
-  /** Runs on Node 20 instead of the repository's Node. */
+  /** Runs on Node 20.19 instead of the repository's Node. */
   readonly oldestNode?: boolean
   readonly verify: (project: Project, sources: Sources) => void | Promise<void>
 }
@@ -124,7 +124,7 @@ export const routes: readonly Route[] = [
     name: 'tarballs with npm',
     oldestNode: true,
     async verify(project, { tarballs }) {
-      project.run('npm', 'install', ...tarballs)
+      project.installWithNpm(...tarballs)
       project.run('freshread', ...staleRead('@freshread'))
       verifyInference(project, '@freshread')
       verifyConnect(project, 'node')
@@ -185,7 +185,7 @@ export const routes: readonly Route[] = [
     name: 'git with npm',
     oldestNode: true,
     verify(project, { gitUrl }) {
-      project.run('npm', 'install', gitUrl)
+      project.installWithNpm(gitUrl)
       verifyRootPackage(project)
     },
   },
@@ -201,7 +201,7 @@ export const routes: readonly Route[] = [
     oldestNode: true,
     verify(project, { gitUrl, tarballs }) {
       // Only the client is installed, so the server can only come from the git URL.
-      project.run('npm', 'install', ...tarballs.filter((file) => file.endsWith('client.tgz')))
+      project.installWithNpm(...tarballs.filter((file) => file.endsWith('client.tgz')))
       project.run('npx', '-y', gitUrl, ...staleRead('@freshread'))
     },
   },
