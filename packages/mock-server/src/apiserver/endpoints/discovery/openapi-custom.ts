@@ -1,3 +1,4 @@
+import { deepEqual } from '@freshread/core/apiserver'
 import { sortedByKey, sortedThroughout } from '../../../lib/go/order.ts'
 import type { Resource } from '../../resources/resource.ts'
 import type { RawSchema } from '../../../lib/schema/schema-node.ts'
@@ -113,11 +114,14 @@ function join(
     const { group, version, kind, listKind } = resource
     const { paths: own, list, schema } = partsOf(resource)
     Object.assign(paths, own)
+    const fieldPaths = Object.keys(resource.strategy.fieldLabels ?? {}).map((fieldPath) => ({ fieldPath }))
+    const selectable = fieldPaths.length > 0 && { 'x-kubernetes-selectable-fields': fieldPaths }
     schemas[definitionName(resource, kind)] = inOrder({
       ...schema,
+      ...selectable,
       'x-kubernetes-group-version-kind': [{ group, kind, version }],
     })
-    schemas[definitionName(resource, listKind)] = list
+    schemas[definitionName(resource, listKind)] = { ...list, ...selectable }
   }
   return { paths, schemas }
 }
@@ -131,6 +135,9 @@ const withFields = (schema: Json, fields: Json): Json => ({
 /** Applies `change` to the schemas within a schema. */
 function mapInner(schema: RawSchema, change: (inner: RawSchema) => Json): Record<string, unknown> {
   const out: Record<string, unknown> = { ...schema }
+  // Go holds these values in maps, which it prints in the order of their keys.
+  for (const keyword of ['default', 'enum', 'example'])
+    if (keyword in out) out[keyword] = sortedThroughout(out[keyword])
   const { properties, items, additionalProperties } = schema
   if (properties !== undefined) {
     out['properties'] = sortedByKey(
@@ -148,9 +155,18 @@ function embeddedFields(out: Record<string, unknown>, embedded: Json): void {
   out['required'] = [...new Set([...((out['required'] as string[] | undefined) ?? []), 'kind', 'apiVersion'])]
 }
 
+/** Adds the two types, unless the schema already lists them (`apiextensions: pkg/apiserver/schema/unfold.go`). */
+function unfoldIntOrString(out: Record<string, unknown>): void {
+  const anyOf = [{ type: 'integer' }, { type: 'string' }]
+  const allOf = (out['allOf'] ?? []) as readonly Json[]
+  if ([out, allOf[0]].some((schema) => deepEqual(schema?.['anyOf'], anyOf))) return
+  if (out['anyOf'] === undefined) out['anyOf'] = anyOf
+  else out['allOf'] = [{ anyOf }, ...allOf]
+}
+
 function publishedV3(schema: RawSchema, embedded: Json): Json {
   const out = mapInner(schema, (inner) => publishedV3(inner, embedded))
-  if (schema['x-kubernetes-int-or-string'] === true) out['anyOf'] ??= [{ type: 'integer' }, { type: 'string' }]
+  if (schema['x-kubernetes-int-or-string'] === true) unfoldIntOrString(out)
   embeddedFields(out, embedded)
   return inOrder(out)
 }
@@ -197,8 +213,8 @@ function toV2References(fields: Json): Json {
 const KEYWORDS = `
   description type nullable format title default maximum exclusiveMaximum minimum exclusiveMinimum
   maxLength minLength pattern maxItems minItems uniqueItems multipleOf enum maxProperties
-  minProperties required items allOf oneOf anyOf not properties additionalProperties example
-  externalDocs
+  minProperties required items allOf oneOf anyOf not properties additionalProperties externalDocs
+  example
 `
   .trim()
   .split(/\s+/)

@@ -1,6 +1,6 @@
 import { BinaryReader, BinaryWriter, WireType } from '@bufbuild/protobuf/wire'
 import { yieldMacrotask } from '@freshread/core/apiserver'
-import { toYAML, type YAMLStyle } from '../wire/yaml.ts'
+import { toYAML } from '../wire/yaml.ts'
 import type { Json } from './json.ts'
 
 /*
@@ -49,10 +49,8 @@ const within =
     writer.join()
   }
 
-/** `Any`: the value as YAML, which the two versions write with different libraries of Go. */
-const anyOf = (style: YAMLStyle): Write => converted(within(2, text), (value) => toYAML(value, style))
-const anyV2 = anyOf({ keepOrder: true })
-const anyV3 = anyOf({ keepOrder: true, doubleQuotes: true })
+/** `Any`: the value as YAML. */
+const any = converted(within(2, text), (value) => toYAML(value, { keepOrder: true }))
 
 const one = (number: number, write: Write): Field => ({ number, write, how: 'plain' })
 const chosen = (number: number, write: Write): Field => ({ number, write, how: 'chosen' })
@@ -61,10 +59,7 @@ const many = (number: number, write: Write): Field => ({ number, write, how: 're
 const isZero = (value: unknown): boolean => value === undefined || value === '' || value === false || value === 0
 
 /** Writes an object as a message; its `x-` keywords under the number of extensions, if it has them. */
-function message(
-  fields: Message | (() => Message),
-  extensions?: { readonly number: number; readonly any: Write },
-): Write {
+function message(fields: Message | (() => Message), { extensions }: { readonly extensions?: number } = {}): Write {
   let entries: [string, Field][] | undefined
   return (writer, outer, object: Json) => {
     entries ??= Object.entries(typeof fields === 'function' ? fields() : fields)
@@ -76,7 +71,7 @@ function message(
     }
     if (extensions !== undefined) {
       for (const entry of Object.entries(object)) {
-        if (entry[0].startsWith('x-')) named(extensions.any)(writer, extensions.number, entry as never)
+        if (entry[0].startsWith('x-')) named(any)(writer, extensions, entry as never)
       }
     }
     writer.join()
@@ -130,22 +125,26 @@ const METHODS = ['get', 'put', 'post', 'delete', 'options', 'head', 'patch']
 const methods = (first: number, operation: Write): Message =>
   Object.fromEntries(METHODS.map((method, index) => [method, one(first + index, operation)]))
 
+const externalDocs = message({ description: one(1, text), url: one(2, text) })
+
 const schemaV2: Write = message(
   () => ({
     $ref: one(1, text),
     format: one(2, text),
     title: one(3, text),
     description: one(4, text),
-    default: chosen(5, anyV2),
+    default: chosen(5, any),
     ...limits(6),
     required: strings(19),
-    enum: many(20, anyV2),
+    enum: many(20, any),
     additionalProperties: chosen(21, additional(schemaV2)),
     type: one(22, within(1, text)),
     items: one(23, within(1, schemaV2)),
     properties: one(25, map(schemaV2)),
+    externalDocs: one(29, externalDocs),
+    example: chosen(30, any),
   }),
-  { number: 31, any: anyV2 },
+  { extensions: 31 },
 )
 
 const bodyV2 = message({
@@ -187,7 +186,7 @@ const operationV2 = message(
     responses: one(9, map(within(1, responseV2))),
     schemes: strings(10),
   },
-  { number: 13, any: anyV2 },
+  { extensions: 13 },
 )
 const pathItemV2 = message({
   ...methods(2, operationV2),
@@ -207,10 +206,12 @@ const documentV2 = message({
 const schemaV3: Write = message(
   () => ({
     nullable: one(1, int),
+    externalDocs: one(6, externalDocs),
+    example: chosen(7, any),
     title: one(9, text),
     ...limits(10),
     required: strings(23),
-    enum: many(24, anyV3),
+    enum: many(24, any),
     type: one(25, text),
     allOf: many(26, orReference(schemaV3)),
     oneOf: many(27, orReference(schemaV3)),
@@ -223,7 +224,7 @@ const schemaV3: Write = message(
     description: one(34, text),
     format: one(35, text),
   }),
-  { number: 36, any: anyV3 },
+  { extensions: 36 },
 )
 /** Defaults of other types are not told. */
 const defaultV3 = oneOf((value: unknown) => {
@@ -251,7 +252,7 @@ const operationV3 = message(
     ),
     responses: one(8, map(orReference(message({ description: one(1, text), content: one(3, mediaV3) })), 2)),
   },
-  { number: 13, any: anyV3 },
+  { extensions: 13 },
 )
 const pathItemV3 = message({
   ...methods(4, operationV3),

@@ -24,8 +24,6 @@ const PIECE = 64 * 1024
 export interface YAMLStyle {
   /** Keys stand as they are given. */
   readonly keepOrder?: boolean
-  /** Quotes are double where single ones would do. */
-  readonly doubleQuotes?: boolean
 }
 
 const BEST_WIDTH = 80
@@ -139,7 +137,7 @@ class Emitter {
     let style = value.includes('\n') ? 'literal' : resolvesToString(value) ? 'plain' : 'double'
     if (isKey && value.includes('\n')) style = 'double'
     if (style === 'plain' && !analysis.plain) style = 'single'
-    if (style === 'single' && (!analysis.single || this.#style.doubleQuotes === true)) style = 'double'
+    if (style === 'single' && !analysis.single) style = 'double'
     if (style === 'literal' && (!analysis.block || isKey)) style = 'double'
     if (style === 'literal') this.#literal(value, indent)
     else if (style === 'double') this.#double(value, indent, !isKey)
