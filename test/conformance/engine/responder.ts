@@ -69,9 +69,18 @@ function converted(object: Fields, desiredAPIVersion: string): Fields {
   return { ...object, apiVersion: desiredAPIVersion, spec: { ...spec, ...(name !== undefined && place) } }
 }
 
+/** Like {@link converted}, and renames the label `tier` of `v1` to `layer` in `v2`. */
+function relabelled(object: Fields, desiredAPIVersion: string): Fields {
+  const metadata = object['metadata'] as Fields
+  const { tier, layer, ...others } = (metadata['labels'] ?? {}) as Spec
+  const labels = { ...others, [desiredAPIVersion.endsWith('/v1') ? 'tier' : 'layer']: tier ?? layer }
+  return { ...converted(object, desiredAPIVersion), metadata: { ...metadata, labels } }
+}
+
 /** Answers of conversion webhooks, and what is wrong with most of them. */
 const CONVERSION: Readonly<Record<string, (objects: readonly Fields[], to: string) => Fields>> = {
   convert: (objects, to) => success(objects.map((object) => converted(object, to))),
+  relabel: (objects, to) => success(objects.map((object) => relabelled(object, to))),
   'convert-fails': () => ({ result: { status: 'Failure', message: 'not so' } }),
   'convert-silently': () => ({ result: { status: 'Failure' } }),
   'convert-none': () => success([]),

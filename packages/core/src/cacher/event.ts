@@ -64,7 +64,7 @@ export class WatchCacheEvent<T extends KubeObject = KubeObject> {
       case 'ADDED':
         return (this.#added ??= { type, object: this.current.object })
       case 'MODIFIED':
-        return (this.#modified ??= { type, object: this.current.object })
+        return (this.#modified ??= { type, object: this.current.object, previous: this.previous!.object })
       case 'DELETED':
         return (this.#deleted ??= { type, object: this.#deletedObject() })
     }

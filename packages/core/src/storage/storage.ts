@@ -73,7 +73,12 @@ export interface ListResult<T extends KubeObject = KubeObject> {
 
 /** A watch event. */
 export type WatchEvent<T extends KubeObject = KubeObject> =
-  | { readonly type: 'ADDED' | 'MODIFIED' | 'DELETED'; readonly object: StoredObject<T> }
+  | {
+      readonly type: 'ADDED' | 'MODIFIED' | 'DELETED'
+      readonly object: StoredObject<T>
+      /** The state before a `MODIFIED` event. A watch without a selector may omit it. */
+      readonly previous?: StoredObject<T>
+    }
   | { readonly type: 'BOOKMARK'; readonly resourceVersion: number; readonly initialEventsEnd: boolean }
   | { readonly type: 'ERROR'; readonly status: Status }
 

@@ -169,8 +169,10 @@ function toEvent<T extends KubeObject>(
   }
   const object = context.decode(kv)
   if (predicate.empty) return { type: 'MODIFIED', object }
-  const matched = predicate.matches(context.decode(previous).object)
-  if (predicate.matches(object.object)) return { type: matched ? 'MODIFIED' : 'ADDED', object }
+  const before = context.decode(previous)
+  const matched = predicate.matches(before.object)
+  if (predicate.matches(object.object))
+    return matched ? { type: 'MODIFIED', object, previous: before } : { type: 'ADDED', object }
   return matched ? { type: 'DELETED', object: context.decodeAt(previous, kv.modRevision) } : undefined
 }
 

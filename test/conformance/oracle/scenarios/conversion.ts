@@ -38,7 +38,7 @@ const by = (path: string): object => ({
 })
 
 /** The CronTab of the documentation, converted by a webhook. */
-const definition = (plural: string, path: string, stored = 'v1'): RequestStep =>
+const definition = (plural: string, path: string, spec: object = {}): RequestStep =>
   post(`definition-${plural}`, CRDS, {
     metadata: { name: `${plural}.${GROUP}` },
     spec: {
@@ -46,7 +46,8 @@ const definition = (plural: string, path: string, stored = 'v1'): RequestStep =>
       names: { plural, kind: `${plural[0]!.toUpperCase()}${plural.slice(1)}` },
       scope: 'Namespaced',
       conversion: by(path),
-      versions: versions(stored),
+      versions: versions('v1'),
+      ...spec,
     },
   })
 
@@ -75,6 +76,39 @@ const broken = [
 ]
 
 const pluralOf = (path: string): string => path.replaceAll('-', '')
+
+const selectable = (version: object, ...names: string[]): object => ({
+  ...version,
+  selectableFields: names.map((name) => ({ jsonPath: `.spec.${name}` })),
+})
+
+const [V1, V2] = versions('v1') as [object, object]
+const [CRONTABS_V1, CRONTABS_V2] = [at('crontabs', 'v1'), at('crontabs', 'v2')]
+
+/** A CronTab whose label and selectable field have other names in `v2`. */
+const relabelling = [
+  definition('crontabs', 'relabel', { versions: [selectable(V1, 'hostPort'), selectable(V2, 'host')] }),
+  { sleep: 3000 },
+]
+
+const create = (name: string, tier: string, host: string): RequestStep =>
+  post(`create-${name}`, CRONTABS_V1, body('crontabs', 'v1', name, { hostPort: `${host}:80` }, { labels: { tier } }))
+
+const change = (id: string, name: string, changes: object): RequestStep =>
+  patch(id, `${CRONTABS_V1}/${name}`, 'merge', changes)
+
+const withDefault = (version: object, cron: string): object => ({
+  ...version,
+  schema: {
+    openAPIV3Schema: {
+      type: 'object',
+      properties: {
+        spec: { type: 'object', properties: { host: { type: 'string' }, cron: { type: 'string', default: cron } } },
+      },
+    },
+  },
+  additionalPrinterColumns: [],
+})
 
 export default [
   {
@@ -114,6 +148,117 @@ export default [
       patch('patch', `${at('crontabs', 'v2')}/b`, 'merge', { spec: { port: '81' } }),
       del('delete', `${at('crontabs', 'v1')}/a`),
       collect('watch', { count: 4 }),
+    ],
+  },
+  {
+    name: 'conversion-selectors',
+    about: 'selectors of lists apply to the converted objects',
+    steps: [
+      ...relabelling,
+      create('a', 'db', 'x'),
+      create('b', 'web', 'x'),
+      create('c', 'db', 'y'),
+      create('d', 'db', 'y'),
+      create('e', 'web', 'y'),
+      create('f', 'web', 'x'),
+      create('g', 'db', 'x'),
+      { sleep: 1500 },
+      get('label', `${CRONTABS_V2}?labelSelector=layer%3Dweb`),
+      get('label-of-v1', `${CRONTABS_V2}?labelSelector=tier`),
+      get('label-in-v1', `${CRONTABS_V1}?labelSelector=tier%3Dweb,!layer`),
+      get('field', `${CRONTABS_V2}?fieldSelector=spec.host%3Dy`),
+      get('field-of-v1', `${CRONTABS_V2}?fieldSelector=spec.hostPort%3Dy:80`),
+      get('field-in-v1', `${CRONTABS_V1}?fieldSelector=spec.hostPort%3Dy:80`),
+      get('both', `${CRONTABS_V2}?labelSelector=layer%3Dweb&fieldSelector=spec.host!%3Dy`),
+      get('name', `${CRONTABS_V2}?labelSelector=layer%3Dweb&fieldSelector=metadata.name%3Db`),
+      get('other-name', `${CRONTABS_V2}?labelSelector=layer%3Dweb&fieldSelector=metadata.name%3Da&limit=1`),
+      get('cached', `${CRONTABS_V2}?labelSelector=layer%3Dweb&resourceVersion=0&limit=1`),
+      get('page-1', `${CRONTABS_V2}?labelSelector=layer%3Dweb&limit=2`),
+      change('after-page-1', 'f', { metadata: { labels: { tier: 'db' } } }),
+      get('page-2', `${CRONTABS_V2}?labelSelector=layer%3Dweb&limit=1&continue=\${page-1:metadata.continue|uri}`),
+      get('page-3', `${CRONTABS_V2}?labelSelector=layer%3Dweb&limit=1&continue=\${page-2:metadata.continue|uri}`),
+      get('full-page', `${CRONTABS_V2}?labelSelector=layer%3Ddb&limit=1`),
+      get('last-page', `${CRONTABS_V2}?labelSelector=layer%3Ddb&limit=5`),
+      get(
+        'exact',
+        `${CRONTABS_V2}?labelSelector=layer%3Dweb&limit=1&resourceVersionMatch=Exact&resourceVersion=\${page-1:metadata.resourceVersion}`,
+      ),
+      // A new cache has no snapshots, so the storage serves the next two lists.
+      { control: 'restart' },
+      get('start-caches', `${CRONTABS_V2}/a`),
+      { sleep: 1500 },
+      get(
+        'uncached',
+        `${CRONTABS_V2}?labelSelector=layer%3Dweb&limit=2&resourceVersionMatch=Exact&resourceVersion=\${page-1:metadata.resourceVersion}`,
+      ),
+      get('uncached-2', `${CRONTABS_V2}?labelSelector=layer%3Dweb&limit=2&continue=\${uncached:metadata.continue|uri}`),
+      del('delete-by-label-of-v1', `${CRONTABS_V2}?labelSelector=tier`),
+      del('delete-by-label', `${CRONTABS_V2}?labelSelector=layer%3Dweb`),
+      del('delete-by-field', `${CRONTABS_V2}?fieldSelector=spec.host%3Dy`),
+      get('rest', CRONTABS_V2),
+    ],
+  },
+  {
+    name: 'conversion-selected-watches',
+    about: 'converted objects enter and leave the selectors of watches',
+    steps: [
+      ...relabelling,
+      create('a', 'web', 'x'),
+      create('b', 'db', 'y'),
+      { sleep: 1500 },
+      get('list', CRONTABS_V2),
+      watch('label', `${CRONTABS_V2}?watch=true&labelSelector=layer%3Dweb`),
+      watch('field', `${CRONTABS_V2}?watch=true&fieldSelector=spec.host%3Dx&resourceVersion=0`),
+      watch('label-of-v1', `${CRONTABS_V2}?watch=true&labelSelector=tier`),
+      change('leave', 'a', { metadata: { labels: { tier: 'db' } }, spec: { hostPort: 'y:80' } }),
+      change('enter', 'b', { metadata: { labels: { tier: 'web' } }, spec: { hostPort: 'x:80' } }),
+      change('stay-outside', 'a', { spec: { cron: '1' } }),
+      change('stay-inside', 'b', { spec: { cron: '1' } }),
+      create('c', 'web', 'y'),
+      del('delete-outside', `${CRONTABS_V1}/a`),
+      del('delete-inside', `${CRONTABS_V1}/b`),
+      collect('label', { count: 6 }),
+      collect('field', { count: 5 }),
+      collect('label-of-v1'),
+      watch(
+        'resumed',
+        `${CRONTABS_V2}?watch=true&labelSelector=layer%3Dweb&resourceVersion=\${list:metadata.resourceVersion}`,
+      ),
+      collect('resumed', { count: 5 }),
+      watch(
+        'streamed',
+        `${CRONTABS_V2}?watch=true&labelSelector=layer%3Dweb&sendInitialEvents=true&resourceVersionMatch=NotOlderThan&allowWatchBookmarks=true`,
+      ),
+      collect('streamed', { count: 2 }),
+    ],
+  },
+  {
+    name: 'conversion-none-selectors',
+    about: 'without a webhook, each version has its own selectable fields, which include defaults',
+    steps: [
+      definition('crontabs', '', {
+        conversion: { strategy: 'None' },
+        versions: [selectable({ ...V1, schema: schema(['host', 'cron']) }, 'cron'), selectable(V2, 'host')],
+      }),
+      { sleep: 3000 },
+      post('create-a', CRONTABS_V1, body('crontabs', 'v1', 'a', { host: 'x', cron: '1' })),
+      post('create-b', CRONTABS_V1, body('crontabs', 'v1', 'b', { host: 'y' })),
+      { sleep: 1500 },
+      get('v1', `${CRONTABS_V1}?fieldSelector=spec.cron%3D1`),
+      get('v2', `${CRONTABS_V2}?fieldSelector=spec.host%3Dx`),
+      watch('watch', `${CRONTABS_V2}?watch=true&fieldSelector=spec.host%3Dx`),
+      change('leave', 'a', { spec: { host: 'z' } }),
+      collect('watch', { count: 2 }),
+      patch('add-defaults', `${CRDS}/crontabs.${GROUP}`, 'merge', {
+        spec: {
+          versions: [selectable(withDefault(V1, 'one'), 'cron'), selectable(withDefault(V2, 'two'), 'cron', 'host')],
+        },
+      }),
+      { sleep: 3000 },
+      get('start-caches', `${CRONTABS_V2}/a`),
+      { sleep: 1500 },
+      get('default-v1', `${CRONTABS_V1}?fieldSelector=spec.cron%3Done`),
+      get('default-v2', `${CRONTABS_V2}?fieldSelector=spec.cron%3Done`),
     ],
   },
   {

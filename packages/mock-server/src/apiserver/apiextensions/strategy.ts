@@ -57,6 +57,7 @@ export function customResourceStrategy(
   const apiVersion = `${group}/${version}`
   const terminating = isTerminating(crd)
   const { selectableFields = [] } = made.version
+  const readFields = selectableFieldReader(selectableFields)
   const view = (object: KubeObject): KubeObject => ({ ...object, apiVersion })
   return {
     coerce: (object) => coerceObject(object, made, crd.spec?.preserveUnknownFields === true),
@@ -88,7 +89,8 @@ export function customResourceStrategy(
     warnings: finalizerWarnings,
     allowUnconditionalUpdate: false,
     ...(selectableFields.length > 0 && {
-      fields: selectableFieldReader(selectableFields),
+      // Selectors see the fields that the response shows, with defaults and without pruned values.
+      fields: (object) => readFields(stored.read(object)),
     }),
     fieldLabels: Object.fromEntries(
       selectableFields.map(({ jsonPath = '' }) => [fieldName(jsonPath), fieldName(jsonPath)]),

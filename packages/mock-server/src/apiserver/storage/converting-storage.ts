@@ -1,17 +1,9 @@
-import {
-  StoredObject,
-  type GroupResource,
-  type KubeObject,
-  type Storage,
-  type Watch,
-  type WatchEvent,
-} from '@freshread/core'
+import { StoredObject, type GroupResource, type KubeObject, type Storage, type Watch } from '@freshread/core'
 import {
   CorruptObjectCollector,
   CorruptObjectError,
   messageOf,
   newCorruptObjectError,
-  newInternalError,
   toError,
 } from '@freshread/core/apiserver'
 import { ConversionNeeded } from '../patch/field-owners.ts'
@@ -19,6 +11,7 @@ import type { Resource } from '../resources/resource.ts'
 import type { VerbHost } from '../scope.ts'
 import { groupVersion } from '../endpoints/wire/object-bytes.ts'
 import { convertObject } from './convert-object.ts'
+import { MappedWatch } from './mapped-watch.ts'
 
 /** How the objects of a storage become those of a version, and the reverse. */
 export interface Converter extends GroupResource {
@@ -84,9 +77,13 @@ export class ConvertingStorage implements Storage {
     return { ...list, items }
   }
 
-  async watch(...args: Parameters<Storage['watch']>): Promise<Watch> {
-    const watch = await this.#inner.watch(...args)
-    return new ConvertingWatch(watch, (object) => this.#read(object))
+  async watch(...[key, options]: Parameters<Storage['watch']>): Promise<Watch> {
+    return new MappedWatch(await this.#inner.watch(key, options), async ({ type, object, previous }) => ({
+      type,
+      object: await this.#read(object),
+      // Only selectors need the previous state, whose conversion can cost another call of the webhook.
+      ...(previous && !options.predicate.empty && { previous: await this.#read(previous) }),
+    }))
   }
 
   async delete(key: string, options: NonNullable<Parameters<Storage['delete']>[1]> = {}): Promise<StoredObject> {
@@ -147,69 +144,4 @@ export class ConvertingStorage implements Storage {
 
 function undecodable({ resourceVersion }: StoredObject, error: unknown): CorruptObjectError {
   return CorruptObjectError.undecodable(resourceVersion, toError(error))
-}
-
-/** Converts events one after the other, so that they keep their order. */
-class ConvertingWatch implements Watch {
-  readonly #inner: Watch
-  readonly #convert: (object: StoredObject) => Promise<StoredObject>
-  #next: WatchEvent | undefined
-  #busy = false
-  #failed = false
-  onReadable: (() => void) | undefined
-
-  constructor(inner: Watch, convert: (object: StoredObject) => Promise<StoredObject>) {
-    this.#inner = inner
-    this.#convert = convert
-    inner.onReadable = () => {
-      if (this.#inner.ended) this.onReadable?.()
-      this.#pull()
-    }
-  }
-
-  get ended(): boolean {
-    return this.#next === undefined && !this.#busy && (this.#failed || this.#inner.ended)
-  }
-
-  poll(): WatchEvent | undefined {
-    const event = this.#next
-    this.#next = undefined
-    this.#pull()
-    return event
-  }
-
-  stop(): void {
-    this.#inner.stop()
-  }
-
-  async *[Symbol.asyncIterator](): AsyncGenerator<WatchEvent> {
-    while (!this.ended) {
-      const event = this.poll()
-      if (event !== undefined) yield event
-      else await new Promise<void>((resolve) => (this.onReadable = resolve))
-    }
-  }
-
-  #pull(): void {
-    if (this.#busy || this.#failed || this.#next !== undefined) return
-    const event = this.#inner.poll()
-    if (event === undefined) return
-    this.#busy = true
-    void this.#converted(event).then((converted) => {
-      this.#next = converted
-      this.#busy = false
-      this.onReadable?.()
-    })
-  }
-
-  async #converted(event: WatchEvent): Promise<WatchEvent> {
-    if (event.type === 'BOOKMARK' || event.type === 'ERROR') return event
-    try {
-      return { ...event, object: await this.#convert(event.object) }
-    } catch (error) {
-      this.#failed = true
-      this.#inner.stop()
-      return { type: 'ERROR', status: newInternalError(messageOf(error)).status }
-    }
-  }
 }

@@ -2,6 +2,7 @@ import { interpretListError } from '@freshread/core'
 import { newMethodNotSupported, type RequestListOptions } from '@freshread/core/apiserver'
 import { requestListOptions } from './list-options.ts'
 import { predicateOf, rangeOf } from './predicate.ts'
+import { selectingStorage } from '../../storage/version-selection.ts'
 import type { RequestScope, VerbResult } from '../../scope.ts'
 import { storageVersion, watch } from './watch.ts'
 import { beginStaleCheck } from './stale-read.ts'
@@ -27,10 +28,16 @@ export async function listObjects(
   const resourceVersion = storageVersion(scope, options)
   const { resourceVersionMatch } = options
   const checkStale = acceptsAnyNewer(options) ? beginStaleCheck(scope, { key, recursive, predicate }) : undefined
+  const storage = selectingStorage(scope.host.storageOf(resource), resource, predicate)
   try {
-    const result = await scope.host
-      .storageOf(resource)
-      .getList(key, { resourceVersion, resourceVersionMatch, predicate, recursive, trace, signal })
+    const result = await storage.getList(key, {
+      resourceVersion,
+      resourceVersionMatch,
+      predicate,
+      recursive,
+      trace,
+      signal,
+    })
     checkStale?.()
     return result
   } catch (error) {

@@ -18,9 +18,11 @@ export function beginStaleCheck({ host, resource, trace }: RequestScope, range: 
   if (backlog === undefined) return undefined
   const key = `/registry${range.key}`
   const isInRange = (other: string): boolean => (range.recursive ? other.startsWith(`${key}/`) : other === key)
+  // The backlog has stored objects, and only the webhook knows whether their converted versions match.
+  const predicate = resource.conversion === undefined ? range.predicate : undefined
   const isSelected = (version: KeyValue | undefined): boolean => {
     try {
-      return version !== undefined && (range.predicate?.matches(backlog.decode(version.value)) ?? true)
+      return version !== undefined && (predicate?.matches(backlog.decode(version.value)) ?? true)
     } catch {
       // An object that cannot be decoded would have failed the read, which also alters its result.
       return true

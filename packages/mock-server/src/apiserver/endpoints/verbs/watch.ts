@@ -1,5 +1,6 @@
 import { isListWatchRequest, type RequestListOptions } from '@freshread/core/apiserver'
 import { predicateOf, rangeOf } from './predicate.ts'
+import { selectingStorage } from '../../storage/version-selection.ts'
 import type { RequestScope, VerbResult } from '../../scope.ts'
 
 /** Watches a collection (`pkg/endpoints/handlers/get.go: handleWatch`). Errors before the stream pass through as they are. */
@@ -15,7 +16,7 @@ export async function watch(scope: RequestScope, options: RequestListOptions): P
   const abort = (): void => waiting.abort(signal.reason)
   if (signal.aborted) abort()
   signal.addEventListener('abort', abort)
-  const starting = host.storageOf(resource).watch(key, {
+  const starting = selectingStorage(host.storageOf(resource), resource, predicate).watch(key, {
     resourceVersion: storageVersion(scope, options),
     resourceVersionMatch: options.resourceVersionMatch,
     predicate,

@@ -1,0 +1,82 @@
+/*
+ * kube-apiserver has a watch cache for each version of a custom resource, so its selectors see converted objects. Here
+ * the versions share one cache, which holds the stored objects. A selector whose result depends on the version is
+ * therefore kept from the cache, and applied to the objects that the cache returns.
+ */
+import {
+  FieldSelector,
+  LabelSelector,
+  type FieldRequirement,
+  type ListOptions,
+  type ListResult,
+  type SelectionPredicate,
+  type Storage,
+  type StoredObject,
+} from '@freshread/core'
+import type { Resource } from '../resources/resource.ts'
+import { MappedWatch, type ObjectEvent } from './mapped-watch.ts'
+
+type Matches = (stored: StoredObject) => boolean
+
+/** Matches every object. It tells the storage that the request has a selector, which affects routing and list metadata. */
+const HAS_NAME: FieldRequirement = { field: 'metadata.name', operator: '!=', value: '' }
+
+const isSameInAllVersions = ({ field }: FieldRequirement): boolean =>
+  field === 'metadata.name' || field === 'metadata.namespace'
+
+/** Lists and watches that apply `predicate`, in place of their own, to the version of `resource`. */
+export function selectingStorage(
+  storage: Storage,
+  resource: Resource,
+  predicate: SelectionPredicate,
+): Pick<Storage, 'getList' | 'watch'> {
+  const { label, field } = predicate
+  const labelsCanDiffer = resource.conversion !== undefined && !label.empty
+  if (resource.builtIn || (!labelsCanDiffer && field.requirements.every(isSameInAllVersions))) return storage
+  const wider = predicate.with({
+    label: labelsCanDiffer ? LabelSelector.everything : label,
+    field: new FieldSelector([...field.requirements.filter(isSameInAllVersions), HAS_NAME]),
+  })
+  const matches: Matches = ({ object }) => predicate.matches(object)
+  return {
+    getList: (key, options) => listMatching(storage, key, { ...options, predicate: wider }, matches),
+    async watch(key, options) {
+      const watch = await storage.watch(key, { ...options, predicate: wider })
+      return new MappedWatch(watch, async (event) => selectEvent(event, matches))
+    },
+  }
+}
+
+/** Reads pages until the limit is reached. The last page ends at the last match, so its continue token is the list's. */
+async function listMatching(
+  storage: Storage,
+  key: string,
+  options: ListOptions,
+  matches: Matches,
+): Promise<ListResult> {
+  const { predicate, recursive, signal } = options
+  let page = await storage.getList(key, options)
+  const items = page.items.filter(matches)
+  while (page.continue !== '' && items.length < predicate.limit) {
+    const next = predicate.with({ continue: page.continue, limit: predicate.limit - items.length })
+    page = await storage.getList(key, {
+      resourceVersion: '',
+      resourceVersionMatch: '',
+      predicate: next,
+      recursive,
+      signal,
+    })
+    for (const item of page.items) if (matches(item)) items.push(item)
+  }
+  return { ...page, items }
+}
+
+/** An object that starts to match is ADDED. One that stops matching is DELETED, in its last matching state. */
+function selectEvent(event: ObjectEvent, matches: Matches): ObjectEvent | undefined {
+  const { object, previous } = event
+  if (previous === undefined) return matches(object) ? event : undefined
+  if (matches(object)) return matches(previous) ? event : { type: 'ADDED', object }
+  return matches(previous)
+    ? { type: 'DELETED', object: previous.withResourceVersion(object.resourceVersion) }
+    : undefined
+}
