@@ -54,6 +54,8 @@ describe.each(['guess', 'strict'] as const)('mode %s', (mode) => {
       'set -o pipefial': 'option pipefial',
       'test "$(stat -c %u /tmp)" != 0': 'format %u',
       'date +%j': 'format %j',
+      'x=$(echo $((2#1))); true': 'arithmetic syntax error: 2#1',
+      'echo $LINENO': '$LINENO is not supported',
     })
     for (const [index, [script, problem]] of problems.entries()) {
       const name = `j${index}`

@@ -17,6 +17,16 @@ export type ShellGap = { readonly unsupported: string } | { readonly missingScri
 
 const MAX_COMMAND_LENGTH = 120
 
+const SHELL_BUILTINS = new Set(
+  `alias bg bind builtin caller cd compgen complete compopt declare dirs enable fc fg getopts help history jobs kill let
+  logout mapfile popd pushd readarray shopt suspend times type typeset`.split(/\s+/),
+)
+
+/** Whether a real shell would have handled an unknown command itself: a builtin, or an option of one (`exec -a`). */
+export function isShellFeature(name: string): boolean {
+  return SHELL_BUILTINS.has(name) || name.startsWith('-')
+}
+
 /** Warns about a guess. Returns false in strict mode, where the caller must fail instead. */
 export function mayGuess({ context, pod, warnings }: Sandbox, guess: Guess, container?: Container): boolean {
   const { problem, assumption, remedy, topic = problem } = guess

@@ -2,6 +2,7 @@ import { messageOf, onAbort } from '@freshread/core/apiserver'
 import type { ProcessStreams } from '../../../apiserver/node-runtime.ts'
 import type { Container } from '../../framework/objects.ts'
 import type { ContainerOutput } from '../container-api.ts'
+import { commandGuess, isShellFeature, type ShellGap } from '../guesses.ts'
 import { toBytes, toText } from './bytes.ts'
 import { CpuQuota } from './cpu-quota.ts'
 import type { FileSystem } from './file-system.ts'
@@ -188,7 +189,10 @@ async function forwardInput({ stdin }: ProcessStreams, target: ContainerOutput):
   }
 }
 
-async function notFound({ command, stderr }: Process): Promise<number> {
-  stderr.write(`sh: ${command[0]}: not found\n`)
+async function notFound({ host, command: [name = ''], stderr }: Process, gap?: ShellGap): Promise<number> {
+  // A real image may lack a program too, but its shell would have run this.
+  if (gap ? 'unsupported' in gap : isShellFeature(name))
+    host.mayGuess(commandGuess(host.identity, name, 'it exits with 127', gap))
+  stderr.write(`sh: ${name}: not found\n`)
   return EXIT_NOT_FOUND
 }

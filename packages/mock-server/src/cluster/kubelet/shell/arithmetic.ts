@@ -5,8 +5,9 @@ import type {
   ArithmeticUnary,
   ArithmeticWord,
 } from 'unbash'
-import { UnsupportedError } from './command.ts'
-import { getParameter, setVariable, type Shell } from './shell-state.ts'
+import { ScriptError, UnsupportedError, unknownSyntax } from './command.ts'
+import type { Shell } from './shell-state.ts'
+import { getParameter, isVariableName, setVariable } from './variables.ts'
 
 type Operand = ArithmeticWord | ArithmeticCommandExpansion
 
@@ -36,7 +37,16 @@ const OPERATORS = new Map(
 export function applyOperator(operator: string, left: bigint, right: bigint): bigint {
   const apply = OPERATORS.get(operator)
   if (!apply) throw new UnsupportedError(`operator ${operator}`)
+  if (right === 0n && (operator === '/' || operator === '%')) throw new ScriptError('Division by zero')
   return BigInt.asIntN(64, BigInt(apply(left, right)))
+}
+
+/** Parses a decimal, octal (`010`) or hexadecimal (`0x10`) constant, or a decimal one in bash's form `10#08`. */
+export function parseConstant(text: string): bigint {
+  const [, sign, digits] = /^([-+]?)([1-9]\d{0,19}|0[0-7]{0,22}|0x[\da-f]{1,16}|10#\d{1,20})$/i.exec(text) ?? []
+  if (digits === undefined) throw new Error(`arithmetic syntax error: ${text}`)
+  const value = BigInt(digits.replace(/^0(?=\d)/, '0o').replace('10#', ''))
+  return BigInt.asIntN(64, sign === '-' ? -value : value)
 }
 
 /** Evaluates `$((...))`. */
@@ -60,15 +70,20 @@ export class Arithmetic {
         return this.#binary(node)
       case 'ArithmeticUnary':
         return this.#unary(node)
-      default:
+      case 'ArithmeticWord':
+      case 'ArithmeticCommandExpansion':
+        // The parser fills in a missing operand with an empty word.
+        if (node.type === 'ArithmeticWord' && node.value === '')
+          throw new Error('arithmetic syntax error: missing operand')
         return this.#number(await this.#expand(node))
+      default:
+        throw unknownSyntax(node)
     }
   }
 
   #number(word: string): bigint {
-    const text = (/^[a-z_]\w*$/i.test(word) ? (getParameter(this.#shell, word) ?? '') : word).trim()
-    if (!/^(?:[-+]?\d{1,20}|0x[\da-f]{1,16})?$/i.test(text)) throw new Error(`arithmetic syntax error: ${text}`)
-    return BigInt(text.replace(/^0(?=[0-7]+$)/, '0o'))
+    const text = (isVariableName(word) ? (getParameter(this.#shell, word) ?? '') : word).trim()
+    return parseConstant(text || '0')
   }
 
   async #binary({ operator, left, right }: ArithmeticBinary): Promise<bigint> {

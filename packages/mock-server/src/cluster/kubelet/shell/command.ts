@@ -19,6 +19,17 @@ export class UnsupportedError extends Error {
   }
 }
 
+/** For the `default` of a switch over syntax nodes. It stops compiling when the parser gains a kind of node. */
+export function unknownSyntax(node: never): UnsupportedError {
+  return new UnsupportedError((node as { readonly type: string }).type)
+}
+
+/**
+ * An error that a real shell reports too, such as an unset variable under `set -u`. Any other error that ends a script
+ * may be a gap in the simulation, and causes a warning.
+ */
+export class ScriptError extends Error {}
+
 /** Warns that a command continues without `feature`. In strict mode, it throws {@link UnsupportedError}. */
 export function ignoreUnsupported({ host, command: [name = ''] }: Process, feature: string): void {
   const guess = commandGuess(host.identity, name, 'it can be ignored', { unsupported: feature })
@@ -72,7 +83,9 @@ export function parseInteger(text: string | undefined): number {
 }
 
 export function openInput({ fs, stdin }: Process, path = '-'): Pipe {
-  return path === '-' || path === '/dev/stdin' ? stdin : Pipe.of(fs.readFile(path))
+  if (path === '-' || descriptorOf(path) === 0) return stdin
+  rejectSpecialFile(fs, path)
+  return Pipe.of(fs.readFile(path))
 }
 
 export function openOutput(
@@ -80,12 +93,25 @@ export function openOutput(
   path: string,
   append: boolean,
 ): ContainerOutput {
-  if (path === '/dev/stdout') return stdout
-  if (path === '/dev/stderr') return stderr
+  if (descriptorOf(path) === 1) return stdout
+  if (descriptorOf(path) === 2) return stderr
   if (/^\/proc\/1\/fd\/[12]$/.test(path)) return containerLog
+  rejectSpecialFile(fs, path)
   if (append) fs.appendFile(path, '')
   else fs.writeFile(path, '')
   return { write: (data) => fs.appendFile(path, data) }
+}
+
+/** The file descriptor that a path such as `/dev/stdout` or `/dev/fd/1` stands for, or -1. */
+function descriptorOf(path: string): number {
+  const [, number] = /^\/(?:dev|proc\/self)\/fd\/(\d)$/.exec(path) ?? []
+  return number === undefined ? ['/dev/stdin', '/dev/stdout', '/dev/stderr'].indexOf(path) : Number(number)
+}
+
+/** The kernel or bash provides these files, so "No such file or directory" would be wrong. */
+function rejectSpecialFile(fs: Process['fs'], path: string): void {
+  const isSpecial = /^\/(?:proc\/|sys\/|dev\/(?:tcp\/|udp\/|fd\/|(?:console|full|tty|u?random|zero)$))/.test(path)
+  if (isSpecial && !fs.exists(path)) throw new UnsupportedError(`the file ${path}`)
 }
 
 /** Reports a failing path and continues with the next. Returns the exit code. */

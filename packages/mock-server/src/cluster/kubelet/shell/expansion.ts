@@ -1,17 +1,20 @@
-import type {
-  ArithmeticExpression,
-  BraceExpansionPart,
-  ParameterDefaultOperation,
-  ParameterExpansionPart,
-  ParsedScript,
-  Word,
-  WordPart,
+import {
+  parse,
+  type ArithmeticExpression,
+  type BraceExpansionPart,
+  type ParameterDefaultOperation,
+  type ParameterExpansionPart,
+  type ParameterSliceOperation,
+  type ParsedScript,
+  type Word,
+  type WordPart,
 } from 'unbash'
 import { Pipe } from '../runtime/pipe.ts'
 import { Arithmetic } from './arithmetic.ts'
-import { UnsupportedError, parseInteger } from './command.ts'
+import { ScriptError, UnsupportedError, ignoreUnsupported, spawn, unknownSyntax } from './command.ts'
 import { checkWordCount, compile, escapeGlob, expandGlob, globToRegexp } from './patterns.ts'
-import { getParameter, runSubshell, setVariable, type Shell } from './shell-state.ts'
+import { currentProcess, isBash, runSubshell, type Shell } from './shell-state.ts'
+import { getParameter, requireParameter, separatorsOf, setVariable } from './variables.ts'
 
 type Expandable = Pick<Word, 'value' | 'parts'> & { readonly text?: string }
 
@@ -21,14 +24,18 @@ interface Fragment {
   readonly text: string
 }
 
+/** Where text stands. Plain text is split into fields only when it is `nested` in an unquoted `${a:-...}` or `[...]`. */
+type Position = 'word' | 'quoted' | 'nested'
+
 const MAX_WORD_LENGTH = 16 * 2 ** 20
 const BOUNDARY: Fragment = { kind: 'boundary', text: ' ' }
 
 /** Expands a command argument into zero or more words. */
 export async function expandFields(shell: Shell, word: Word): Promise<string[]> {
+  if (/^\w+=~/.test(word.text)) ignoreUnsupported(shell.process, `the tilde in ${word.text}`)
   const fields: Fragment[][] = []
   for (const variant of expandBraces(word)) {
-    for (const field of splitFields(await expand(shell, variant), shell.variables.get('IFS') ?? ' \t\n'))
+    for (const field of splitFields(await expand(shell, variant), separatorsOf(shell)))
       checkWordCount(fields.push(field))
   }
   return fields.flatMap((field) => {
@@ -44,6 +51,11 @@ export async function expandText(shell: Shell, word: Expandable): Promise<string
   return join(await expand(shell, word))
 }
 
+/** Expands text as if it were in double quotes. */
+export async function expandQuoted(shell: Shell, word: Expandable): Promise<string> {
+  return join(await expand(shell, word, 'quoted'))
+}
+
 /** Expands a word into a glob in which quoted characters are escaped. */
 export async function expandPattern(shell: Shell, word: Word): Promise<string> {
   return toGlob(await expand(shell, word))
@@ -55,6 +67,17 @@ export function evaluateArithmetic(shell: Shell, expression: ArithmeticExpressio
     if (operand.parts) return expandText(shell, operand)
     return operand.value.replaceAll(/\$\{?(\w+|[?#])\}?/g, (_, name: string) => requireParameter(shell, name))
   }).evaluate(expression)
+}
+
+/** Evaluates a word as an arithmetic expression, as in `${a:i+1}` and `[[ a -eq 1 ]]`. */
+export async function expandNumber(shell: Shell, word: Word): Promise<bigint> {
+  const text = await expandText(shell, word)
+  const { commands, errors } = parse(`((${text}))`)
+  const node = commands[0]?.command
+  // The text is already expanded, and must not be expanded again.
+  if (/[$`]/.test(text) || errors?.length || node?.type !== 'ArithmeticCommand' || node.body !== text)
+    throw new Error(`arithmetic syntax error: ${text}`)
+  return evaluateArithmetic(shell, node.expression)
 }
 
 function join(fragments: readonly Fragment[]): string {
@@ -70,16 +93,22 @@ function toGlob(fragments: readonly Fragment[]): string {
 function* splitFields(fragments: readonly Fragment[], separators: string): Generator<Fragment[]> {
   const separator = new RegExp(`([${separators.replaceAll(/[\\\]^-]/g, '\\$&')}])`)
   let field: Fragment[] = []
+  let followsSpace = false
   for (const fragment of [...fragments, BOUNDARY]) {
     if (fragment.kind === 'literal') {
       field.push(fragment)
       continue
     }
-    // Text and separators alternate. Only a separator other than white space ends an empty field.
+    // Text and separators alternate.
     for (const [index, text] of (fragment === BOUNDARY ? ['', ' '] : fragment.text.split(separator)).entries()) {
-      if (index % 2 === 0 && text) field.push({ kind: 'unquoted', text })
-      if (index % 2 === 0 || (field.length === 0 && !text.trim())) continue
-      yield field
+      if (index % 2 === 0) {
+        if (text) field.push({ kind: 'unquoted', text })
+        continue
+      }
+      // White space never ends an empty field, and forms one delimiter with another separator that follows it.
+      const isSpace = !text.trim()
+      if (field.length > 0 || (!isSpace && !followsSpace)) yield field
+      followsSpace = isSpace && (followsSpace || field.length > 0)
       field = []
     }
   }
@@ -89,17 +118,20 @@ function expandBraces(word: Word): Expandable[] {
   let variants = [word.parts]
   for (const [index, part] of word.parts?.entries() ?? []) {
     if (part.type !== 'BraceExpansion') continue
+    // In `$a{b,c}`, bash would expand the variables `ab` and `ac`.
+    if (word.parts![index - 1]?.type === 'SimpleExpansion' && /[{,]\w/.test(part.text))
+      throw new UnsupportedError(word.text)
     const values = braceValues(part)
     checkWordCount(variants.length * values.length)
     variants = variants.flatMap((parts) =>
-      values.map((value) => parts!.with(index, { ...part, type: 'Literal', value })),
+      values.map((value) => parts!.with(index, value ? { ...part, type: 'Literal', value } : { ...part, text: '' })),
     )
   }
   return variants.map((parts) => ({ text: word.text, value: word.value, parts }))
 }
 
 function braceValues({ text }: BraceExpansionPart): string[] {
-  const [, from, to] = /^\{(-?\d+)\.\.(-?\d+)\}$/.exec(text)?.map(Number) ?? []
+  const [, from, to] = /^\{(0|-?[1-9]\d*)\.\.(0|-?[1-9]\d*)\}$/.exec(text)?.map(Number) ?? []
   if (from !== undefined && to !== undefined) {
     checkWordCount(Math.abs(to - from))
     return Array.from({ length: Math.abs(to - from) + 1 }, (_, step) => String(from + step * Math.sign(to - from)))
@@ -108,10 +140,16 @@ function braceValues({ text }: BraceExpansionPart): string[] {
   return text.slice(1, -1).split(',')
 }
 
-async function expand(shell: Shell, { value, parts, text = '' }: Expandable, isQuoted = false): Promise<Fragment[]> {
-  const fragments: Fragment[] = parts ? [] : [{ kind: 'literal', text: value }]
+async function expand(shell: Shell, word: Expandable, position: Position = 'word'): Promise<Fragment[]> {
+  const { parts, text = '' } = word
+  const fragments: Fragment[] = parts ? [] : plainText(word, position)
   for (const part of parts ?? [])
-    for (const fragment of await expandPart(shell, part, isQuoted)) fragments.push(fragment)
+    for (const fragment of await expandPart(shell, part, position)) fragments.push(fragment)
+  // Values are strings, so decoding has replaced such bytes.
+  if (fragments.some((fragment) => fragment.text.includes('\uFFFD')))
+    ignoreUnsupported(shell.process, 'a value that is not UTF-8')
+  if (position === 'quoted' || !text.startsWith('~')) return fragments
+  if (/^~[\w+-]/.test(text)) ignoreUnsupported(shell.process, `the tilde in ${text}`)
   if (!/^~(?:\/|$)/.test(text)) return fragments
   return fragments.with(0, {
     kind: 'literal',
@@ -119,88 +157,137 @@ async function expand(shell: Shell, { value, parts, text = '' }: Expandable, isQ
   })
 }
 
-async function expandPart(shell: Shell, part: WordPart, isQuoted: boolean): Promise<Fragment[]> {
-  const kind = isQuoted ? 'literal' : 'unquoted'
+function plainText({ value, text = value }: Expandable, position: Position): Fragment[] {
+  if (position !== 'nested') return [{ kind: 'literal', text: value }]
+  // Plain text and escaped characters alternate.
+  return text.split(/\\(?:\n|(.))/s).map((piece: string | undefined, index) => ({
+    kind: index % 2 && piece ? 'literal' : 'unquoted',
+    text: piece ?? '',
+  }))
+}
+
+async function expandPart(shell: Shell, part: WordPart, position: Position): Promise<Fragment[]> {
+  const kind = position === 'quoted' ? 'literal' : 'unquoted'
   switch (part.type) {
     case 'Literal':
+      return plainText(part, position)
     case 'SingleQuoted':
     case 'AnsiCQuoted':
       return [{ kind: 'literal', text: part.value }]
     case 'Glob':
+      if (part.kind !== 'bracket') return [{ kind, text: part.text }]
+      return [
+        { kind, text: '[' },
+        ...(await expand(shell, { value: '', parts: part.parts }, 'nested')),
+        { kind, text: ']' },
+      ]
     case 'BraceExpansion':
+      // Outside a command's arguments, braces are ordinary characters.
+      if (/[$`'"\\]/.test(part.text)) throw new UnsupportedError(part.text)
       return [{ kind, text: part.text }]
     case 'DoubleQuoted':
     case 'LocaleString':
-      return expand(shell, { value: '', parts: part.parts }, true)
+      return expand(shell, { value: '', parts: part.parts }, 'quoted')
     case 'CommandExpansion':
+      if (part.text.startsWith('${')) throw new UnsupportedError(part.text)
       return [{ kind, text: await substitute(shell, part.script) }]
     case 'ArithmeticExpansion':
       return [{ kind, text: String(await evaluateArithmetic(shell, part.expression)) }]
     case 'SimpleExpansion':
+      return toFragments(shell, part.text.slice(1), valuesOf(shell, part.text.slice(1)), position)
     case 'ParameterExpansion':
-      if (part.text === '$@' || part.text === '${@}')
-        return shell.args
-          .slice(1)
-          .flatMap((text): Fragment[] => [BOUNDARY, { kind, text }])
-          .slice(1)
-      return [
-        {
-          kind,
-          text:
-            part.type === 'SimpleExpansion'
-              ? requireParameter(shell, part.text.slice(1))
-              : await expandParameter(shell, part),
-        },
-      ]
-    default:
+      return expandParameter(shell, part, position)
+    case 'ExtendedGlob':
+    case 'ProcessSubstitution':
       throw new UnsupportedError(part.text)
+    default:
+      throw unknownSyntax(part)
   }
 }
 
 async function substitute(shell: Shell, script: ParsedScript | undefined): Promise<string> {
-  if (script?.errors?.[0]) throw new Error(`syntax error: ${script.errors[0].message}`)
+  if (!script || script.errors?.[0]) throw new Error(`syntax error: ${script?.errors?.[0]?.message ?? 'in $(...)'}`)
+  const file = fileToRead(script)
   const stdout = new Pipe()
-  shell.substitutionStatus = await runSubshell(shell, { stdout }, (child) =>
-    child.execute(child, script?.commands ?? []),
-  )
+  shell.substitutionStatus = await runSubshell(shell, { stdout }, async (child) => {
+    if (isBash(child) && !child.options.has('posix')) child.options.delete('errexit')
+    if (!file) return child.execute(child, script.commands)
+    return spawn(currentProcess(child), ['cat', '--', ...(await expandFields(child, file))])
+  })
   stdout.end()
-  return (await stdout.text()).replace(/(?<!\n)\n+$/, '')
+  return (await stdout.text()).replaceAll('\0', '').replace(/(?<!\n)\n+$/, '')
 }
 
-function requireParameter(shell: Shell, name: string): string {
-  const value = getParameter(shell, name)
-  if (value === undefined && shell.options.has('nounset')) throw new Error(`${name}: parameter not set`)
-  return value ?? ''
+/** The file in `$(<file)`, which is short for `$(cat file)`. */
+function fileToRead({ commands }: ParsedScript): Word | undefined {
+  const command = commands.length === 1 ? commands[0]!.command : undefined
+  if (command?.type !== 'Command' || command.name || command.prefix.length !== 1) return undefined
+  const [redirect] = command.redirects
+  return redirect?.operator === '<' &&
+    redirect.descriptor?.type !== 'FileDescriptorVariable' &&
+    !redirect.descriptor?.value
+    ? redirect.target
+    : undefined
 }
 
-async function expandParameter(
+function isList(parameter: string): boolean {
+  return parameter === '@' || parameter === '*'
+}
+
+/** The positional parameters for `$@` and `$*`, and one value otherwise. */
+function valuesOf(shell: Shell, parameter: string): string[] {
+  return isList(parameter) ? shell.args.slice(1) : [requireParameter(shell, parameter)]
+}
+
+function toFragments(shell: Shell, parameter: string, values: readonly string[], position: Position): Fragment[] {
+  const kind = position === 'quoted' ? 'literal' : 'unquoted'
+  if (parameter === '*' && position === 'quoted') return [{ kind, text: values.join(separatorsOf(shell).charAt(0)) }]
+  return values.flatMap((text): Fragment[] => [BOUNDARY, { kind, text }]).slice(1)
+}
+
+async function expandParameter(shell: Shell, part: ParameterExpansionPart, position: Position): Promise<Fragment[]> {
+  const { parameter, prefix, index, operation, text } = part
+  if (!parameter || index || prefix === '!' || (prefix && operation)) throw new UnsupportedError(text)
+  if (operation?.type === 'Default') return applyDefault(shell, parameter, operation, position)
+  let values = valuesOf(shell, parameter)
+  if (prefix === '#') values = [String(isList(parameter) ? values.length : Array.from(values[0]!).length)]
+  else if (operation?.type === 'Remove') {
+    const glob = await expandPattern(shell, operation.operand)
+    values = values.map((value) => removeAffix(value, operation.operator, glob))
+  } else if (operation?.type === 'Slice') {
+    values = isList(parameter)
+      ? await slice(shell, shell.args, operation)
+      : [(await slice(shell, Array.from(values[0]!), operation)).join('')]
+  } else if (operation) throw new UnsupportedError(text)
+  return toFragments(shell, parameter, values, position)
+}
+
+async function slice(
   shell: Shell,
-  { parameter, prefix, index, operation, text }: ParameterExpansionPart,
-): Promise<string> {
-  if (index || prefix === '!') throw new UnsupportedError(text)
-  if (operation?.type === 'Default') return applyDefault(shell, parameter, operation)
-  const value = requireParameter(shell, parameter)
-  if (!operation) return prefix === '#' ? String(value.length) : value
-  if (operation.type === 'Remove')
-    return removeAffix(value, operation.operator, await expandPattern(shell, operation.operand))
-  if (operation.type !== 'Slice') throw new UnsupportedError(text)
-  const rest = value.slice(parseInteger(await expandText(shell, operation.offset)))
-  return operation.length ? rest.slice(0, parseInteger(await expandText(shell, operation.length))) : rest
+  items: readonly string[],
+  { offset, length }: ParameterSliceOperation,
+): Promise<string[]> {
+  const start = Number(await expandNumber(shell, offset))
+  const rest = start < -items.length ? [] : items.slice(start)
+  return length ? rest.slice(0, Number(await expandNumber(shell, length))) : rest
 }
 
 async function applyDefault(
   shell: Shell,
   name: string,
   { operator, operand }: ParameterDefaultOperation,
-): Promise<string> {
+  position: Position,
+): Promise<Fragment[]> {
   const value = getParameter(shell, name)
   const isSet = value !== undefined && (value !== '' || !operator.startsWith(':'))
-  if (operator.endsWith('+')) return isSet ? expandText(shell, operand) : ''
-  if (isSet) return value
-  const fallback = await expandText(shell, operand)
-  if (operator.endsWith('?')) throw new Error(`${name}: ${fallback || 'parameter not set'}`)
-  if (operator.endsWith('=')) setVariable(shell, name, fallback)
-  return fallback
+  const expandOperand = (): Promise<Fragment[]> => expand(shell, operand, position === 'quoted' ? position : 'nested')
+  if (operator.endsWith('+')) return isSet ? expandOperand() : toFragments(shell, name, [''], position)
+  if (isSet) return toFragments(shell, name, isList(name) ? valuesOf(shell, name) : [value], position)
+  if (operator.endsWith('-')) return expandOperand()
+  const text = join(await expandOperand())
+  if (operator.endsWith('?')) throw new ScriptError(`${name}: ${text || 'parameter not set'}`)
+  setVariable(shell, name, text)
+  return toFragments(shell, name, [text], position)
 }
 
 function removeAffix(value: string, operator: '#' | '##' | '%' | '%%', glob: string): string {

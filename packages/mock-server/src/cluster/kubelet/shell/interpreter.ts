@@ -5,12 +5,13 @@ import type * as ast from 'unbash'
 import { Pipe } from '../runtime/pipe.ts'
 import { EXIT_BROKEN_PIPE, EXIT_TERMINATED } from '../runtime/signals.ts'
 import { BUILTINS, catchReturn } from './builtins.ts'
-import { DISCARD, UnsupportedError, spawn } from './command.ts'
-import { binaryTest, unaryTest } from './commands/conditions.ts'
-import { evaluateArithmetic, expandFields, expandPattern, expandText } from './expansion.ts'
+import { DISCARD, UnsupportedError, ignoreUnsupported, spawn, unknownSyntax } from './command.ts'
+import { binaryTest, isIntegerComparison, unaryTest } from './commands/conditions.ts'
+import { evaluateArithmetic, expandFields, expandNumber, expandPattern, expandText } from './expansion.ts'
 import { matchesGlob } from './patterns.ts'
 import { applyRedirections, withRedirections } from './redirections.ts'
-import { Jump, currentProcess, nested, runSubshell, setVariable, type Shell } from './shell-state.ts'
+import { Jump, currentProcess, nested, runSubshell, type Shell } from './shell-state.ts'
+import { setVariable } from './variables.ts'
 
 type Node = ast.Statement['command'] | ast.CompoundList
 
@@ -50,8 +51,9 @@ async function executeNode(shell: Shell, node: Node): Promise<number> {
     case 'Subshell':
       return runSubshell(shell, {}, (child) => execute(child, node.body))
     case 'Redirected':
-      return withRedirections(shell, node.redirects, () => execute(shell, node.command))
+      return executeRedirected(shell, node)
     case 'Pipeline':
+      if (node.prefixes.some(({ type }) => type === 'Time')) ignoreUnsupported(shell.process, 'time')
       return isNegated(node) ? Number(await succeeds(shell, { ...node, prefixes: [] })) : executePipeline(shell, node)
     case 'AndOr':
       return executeAndOr(shell, node)
@@ -75,9 +77,19 @@ async function executeNode(shell: Shell, node: Node): Promise<number> {
     case 'Function':
       shell.functions.set(node.name.value, node.body)
       return 0
-    default:
+    case 'Coproc':
+    case 'Select':
       throw new UnsupportedError(node.type.toLowerCase())
+    default:
+      throw unknownSyntax(node)
   }
+}
+
+async function executeRedirected(shell: Shell, { command, redirects }: ast.Redirected): Promise<number> {
+  let exitCode: number | undefined
+  await withRedirections(shell, redirects, async () => (exitCode = await execute(shell, command)))
+  if (exitCode === undefined && shell.options.has('errexit') && !shell.isInCondition) throw new Jump('exit', 1)
+  return exitCode ?? 1
 }
 
 async function succeeds(shell: Shell, condition: Node): Promise<boolean> {
@@ -87,7 +99,7 @@ async function succeeds(shell: Shell, condition: Node): Promise<boolean> {
 }
 
 function isNegated({ prefixes }: ast.Pipeline): boolean {
-  return prefixes.some(({ type }) => type === 'Negation')
+  return prefixes.filter(({ type }) => type === 'Negation').length % 2 === 1
 }
 
 function startJob(shell: Shell, node: Node): number {
@@ -161,14 +173,18 @@ async function executeFor(shell: Shell, { name, wordlist, body }: ast.For): Prom
 
 async function loop(shell: Shell, body: Node, advance: (iteration: number) => Promise<boolean>): Promise<number> {
   let exitCode = 0
-  for (let iteration = 0; await advance(iteration); iteration++) {
+  for (let iteration = 0; ; iteration++) {
+    shell.loops++
     try {
+      if (!(await advance(iteration))) break
       exitCode = await execute(shell, body)
     } catch (error) {
       if (!(error instanceof Jump) || error.kind === 'exit' || error.kind === 'return') throw error
       if (error.value > 1) throw new Jump(error.kind, error.value - 1)
       exitCode = 0
       if (error.kind === 'break') break
+    } finally {
+      shell.loops--
     }
   }
   return exitCode
@@ -188,33 +204,59 @@ async function evaluateTest(shell: Shell, node: ast.TestExpression): Promise<boo
       for (const operand of node.operands) if ((await evaluateTest(shell, operand)) === decisive) return decisive
       return !decisive
     }
-    default: {
-      const left = await expandText(shell, node.left)
-      if (!node.operator.endsWith('=')) return binaryTest(left, node.operator, await expandText(shell, node.right))
-      return matchesGlob(await expandPattern(shell, node.right), left) === (node.operator !== '!=')
-    }
+    case 'TestBinary':
+      return evaluateComparison(shell, node)
+    default:
+      throw unknownSyntax(node)
   }
+}
+
+async function evaluateComparison(shell: Shell, { left, operator, right }: ast.TestBinaryExpression): Promise<boolean> {
+  if (isIntegerComparison(operator))
+    return binaryTest(String(await expandNumber(shell, left)), operator, String(await expandNumber(shell, right)))
+  if (!['=', '==', '!='].includes(operator)) throw new UnsupportedError(`operator ${operator}`)
+  const [text, glob] = [await expandText(shell, left), await expandPattern(shell, right)]
+  if (/[?*+@!]\(/.test(glob)) throw new UnsupportedError(glob)
+  return matchesGlob(glob, text) === (operator !== '!=')
 }
 
 async function executeCommand(shell: Shell, { name, args, prefix, redirects }: ast.Command): Promise<number> {
   shell.substitutionStatus = 0
   const command = await expandArguments(shell, name ? [name, ...args] : [])
   const assignments = prefix.filter((item) => item.type === 'Assignment')
-  const saved = assignments.map(({ name: variable }) => ({
-    variable,
-    value: shell.variables.get(variable),
-    wasExported: shell.exported.has(variable),
-  }))
-  for (const assignment of assignments) setVariable(shell, assignment.name, await assignedValue(shell, assignment))
-  if (command.length === 0) return withRedirections(shell, redirects, async () => shell.substitutionStatus)
+  if (command.length === 0) {
+    await assign(shell, assignments)
+    return withRedirections(shell, redirects, async () => shell.substitutionStatus)
+  }
   if (shell.options.has('xtrace')) shell.stdio.stderr.write(`+ ${command.join(' ')}\n`)
-  if (command.length === 1 && command[0] === 'exec') return (await applyRedirections(shell, redirects)) ? 0 : 1
-  // Assignments before a command apply to that command only.
-  for (const { variable } of saved) shell.exported.add(variable)
-  return withRedirections(shell, redirects, () => invoke(shell, command)).finally(() => {
-    for (const { variable, value, wasExported } of saved) {
-      setVariable(shell, variable, value)
-      if (!wasExported) shell.exported.delete(variable)
+  if (command.length === 1 && command[0] === 'exec') {
+    await assign(shell, assignments)
+    return (await applyRedirections(shell, redirects)) ? 0 : 1
+  }
+  return withRedirections(shell, redirects, () => invokeWith(shell, assignments, command))
+}
+
+async function assign(shell: Shell, assignments: readonly ast.Assignment[]): Promise<void> {
+  for (const assignment of assignments) setVariable(shell, assignment.name, await assignedValue(shell, assignment))
+}
+
+/** Assignments before a command apply to that command only. */
+async function invokeWith(
+  shell: Shell,
+  assignments: readonly ast.Assignment[],
+  command: readonly string[],
+): Promise<number> {
+  const saved = assignments.map(({ name }) => ({
+    name,
+    value: shell.variables.get(name),
+    wasExported: shell.exported.has(name),
+  }))
+  await assign(shell, assignments)
+  for (const { name } of saved) shell.exported.add(name)
+  return invoke(shell, command).finally(() => {
+    for (const { name, value, wasExported } of saved) {
+      setVariable(shell, name, value)
+      if (!wasExported) shell.exported.delete(name)
     }
   })
 }
@@ -231,6 +273,7 @@ async function expandArguments(shell: Shell, words: readonly ast.CommandArgument
 
 async function assignedValue(shell: Shell, { name, value, index, append }: ast.Assignment): Promise<string> {
   if (index || value.type !== 'Word') throw new UnsupportedError('an array')
+  if (/^[^'"]*:~/.test(value.text)) ignoreUnsupported(shell.process, `the tilde in ${value.text}`)
   return (append ? (shell.variables.get(name) ?? '') : '') + (await expandText(shell, value))
 }
 
@@ -247,13 +290,16 @@ async function invoke(shell: Shell, command: readonly string[]): Promise<number>
 }
 
 async function callFunction(shell: Shell, body: Node, parameters: readonly string[]): Promise<number> {
-  const { args, shadowed } = shell
-  shell.args = [args[0]!, ...parameters]
-  shell.shadowed = new Map()
+  const { args, shadowed, loops } = shell
+  const locals = new Map<string, string | undefined>()
+  Object.assign(shell, { args: [args[0]!, ...parameters], shadowed: locals, loops: 0 })
   try {
     return await nested(shell, () => execute(shell, body)).catch(catchReturn)
   } finally {
-    for (const [name, value] of shell.shadowed) setVariable(shell, name, value)
-    Object.assign(shell, { args, shadowed })
+    for (const [name, value] of locals) {
+      shell.readOnly.delete(name)
+      setVariable(shell, name, value)
+    }
+    Object.assign(shell, { args, shadowed, loops })
   }
 }

@@ -1,6 +1,7 @@
 import { RE2JS } from 're2js'
 import { compileRegexp } from '../../../lib/go/regexp.ts'
 import type { FileSystem } from '../runtime/file-system.ts'
+import { UnsupportedError } from './command.ts'
 
 /** RE2 matches in linear time, so no pattern from a manifest can block the server. */
 export function compile(source: string): RE2JS {
@@ -18,13 +19,14 @@ export function fromBasicRegexp(source: string): string {
 }
 
 export function escapeGlob(text: string): string {
-  return text.replaceAll(/[*?[\\]/g, '\\$&')
+  return text.replaceAll(/[*?[(\\]/g, '\\$&')
 }
 
 /** @param star `.*?` for the shortest match */
 export function globToRegexp(glob: string, star = '.*'): string {
+  if (/\[[^\]]{0,99}\[[=.]/.test(glob)) throw new UnsupportedError('a collating element')
   const source = glob.replaceAll(
-    /\\(.)|\[((?:\[:\w+:\]|[^[\]])+)\]|./gsu,
+    /\\(.)|\[([!^]?(?:\]|(?!\]))(?:\[:\w+:\]|\\.|\[(?=\])|[^[\]\\])*)\]|./gsu,
     (match: string, escaped?: string, set?: string) => {
       if (set) return `[${set.replace(/^!/, '^')}]`
       if (match === '*') return star

@@ -1,9 +1,9 @@
-import type { HereDoc, Redirection } from 'unbash'
+import type { HereDoc, Redirection, Word } from 'unbash'
 import { Pipe } from '../runtime/pipe.ts'
 import type { Stdio } from '../runtime/process.ts'
 import { SystemError } from '../runtime/system-error.ts'
-import { DISCARD, UnsupportedError, openInput, openOutput } from './command.ts'
-import { expandText } from './expansion.ts'
+import { DISCARD, UnsupportedError, ignoreUnsupported, openInput, openOutput } from './command.ts'
+import { expandFields, expandQuoted, expandText } from './expansion.ts'
 import type { Shell } from './shell-state.ts'
 
 /** Runs `body` with redirected stdio. If a file cannot be opened, the exit code is 1. */
@@ -37,12 +37,15 @@ async function open(shell: Shell, redirection: Redirection): Promise<Partial<Std
   const { descriptor, operator } = redirection
   if (descriptor && (descriptor.type !== 'FileDescriptor' || descriptor.value > 2))
     throw new UnsupportedError('a file descriptor above 2')
+  if (descriptor && operator.startsWith('<') !== (descriptor.value === 0))
+    throw new UnsupportedError(`${descriptor.value}${operator}`)
   if (redirection.type === 'HereDoc') return { stdin: Pipe.of(await hereDocumentText(shell, redirection)) }
-  const target = await expandText(shell, redirection.target!)
+  if (operator === '<<<') return { stdin: Pipe.of(`${await expandText(shell, redirection.target!)}\n`) }
+  const target = await expandTarget(shell, redirection.target!)
   const files = { ...shell.process, ...shell.stdio, fs: shell.fs }
   const stream = descriptor?.value === 2 ? 'stderr' : 'stdout'
-  if (operator === '<<<') return { stdin: Pipe.of(`${target}\n`) }
-  if (operator === '<') return { stdin: openInput(files, target) }
+  if (operator === '<') return { stdin: openInput(files, target === '-' ? './-' : target) }
+  if (operator === '>&' && target === '-' && stream === 'stdout') ignoreUnsupported(files, 'closing stdout')
   if (operator === '>&' && (target === '1' || target === '2' || target === '-')) {
     return { [stream]: { 1: files.stdout, 2: files.stderr, '-': DISCARD }[target] }
   }
@@ -51,8 +54,28 @@ async function open(shell: Shell, redirection: Redirection): Promise<Partial<Std
   return operator.startsWith('&') ? { stdout: output, stderr: output } : { [stream]: output }
 }
 
-async function hereDocumentText(shell: Shell, { body, delimiter, operator }: HereDoc): Promise<string> {
+/** If the word expands to several fields, bash fails, while other shells do not split it. */
+async function expandTarget(shell: Shell, word: Word): Promise<string> {
+  const fields = await expandFields(shell, word)
+  if (fields.length > 1) ignoreUnsupported(shell.process, `the ambiguous redirection to ${word.text}`)
+  return fields.join(' ')
+}
+
+async function hereDocumentText(shell: Shell, { body, delimiter, operator, closing }: HereDoc): Promise<string> {
+  if (!closing) ignoreUnsupported(shell.process, 'a here-document without its closing delimiter')
+  // The parser reads such an operand as if it were outside the here-document.
+  if (
+    body.parts?.some(
+      (part) => part.type === 'ParameterExpansion' && part.operation?.type === 'Default' && /['\\]/.test(part.text),
+    )
+  )
+    ignoreUnsupported(shell.process, 'quoting in a default value in a here-document')
+  // `<<-` removes tabs from the script's lines, but not from expanded values.
+  const unindent = (text: string, isFirst: boolean): string =>
+    operator === '<<-' ? text.replaceAll(isFirst ? /(^|\n)\t+/g : /(\n)\t+/g, '$1') : text
   const value = delimiter?.quoted ? body.text : body.text.replaceAll(/\\([$`\\])|\\\n/g, '$1')
-  const text = await expandText(shell, { value, parts: body.parts })
-  return operator === '<<-' ? text.replaceAll(/^\t+/gm, '') : text
+  const parts = body.parts?.map((part, index) =>
+    part.type === 'Literal' ? { ...part, value: unindent(part.value, index === 0) } : part,
+  )
+  return expandQuoted(shell, { value: unindent(value, true), parts })
 }

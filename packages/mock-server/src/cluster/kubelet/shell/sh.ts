@@ -39,6 +39,7 @@ async function runScript(shell: Shell, args: readonly string[]): Promise<number>
     return runSource(shell, first)
   }
   if (first === undefined) return runInteractive(shell)
+  if (shell.options.has('s')) return runInteractive(Object.assign(shell, { args: [...shell.args, first, ...rest] }))
   shell.args = [first, ...rest]
   return runFile(shell, first)
 }

@@ -1,12 +1,16 @@
 import { messageOf } from '@freshread/core/apiserver'
 import { parse, type Function as FunctionNode, type Statement } from 'unbash'
+import { commandGuess } from '../guesses.ts'
 import type { FileSystem } from '../runtime/file-system.ts'
 import type { Process, Stdio } from '../runtime/process.ts'
 import { SystemError } from '../runtime/system-error.ts'
-import { UnsupportedError } from './command.ts'
+import { ScriptError, UnsupportedError } from './command.ts'
 
 /** The limit for nested processes, subshells and function calls. */
 export const MAX_DEPTH = 64
+
+/** The initial value of `IFS`. */
+export const DEFAULT_SEPARATORS = ' \t\n'
 
 /** The state of one shell or subshell. */
 export interface Shell {
@@ -15,6 +19,7 @@ export interface Shell {
   readonly sigterm: AbortSignal
   readonly variables: Map<string, string>
   readonly exported: Set<string>
+  readonly readOnly: Set<string>
   readonly functions: Map<string, FunctionNode['body']>
   /** Scripts by signal name, such as `TERM` or `EXIT`. */
   readonly traps: Map<string, string>
@@ -33,12 +38,14 @@ export interface Shell {
   /** `$!` */
   lastJob: number
   depth: number
+  /** The number of loops that `break` can leave. */
+  loops: number
   /** Whether the exit code is being tested, which suspends `set -e`. */
   isInCondition: boolean
   /** The exit code of the current command's last `$(...)`. */
   substitutionStatus: number
-  /** The values that `local` has hidden in the current function. */
-  shadowed: Map<string, string | undefined>
+  /** The values that `local` has hidden in the current function. Undefined outside a function. */
+  shadowed: Map<string, string | undefined> | undefined
   /** Ends a running `wait`, as a trapped signal does. */
   interruptWait?: () => void
 }
@@ -63,13 +70,15 @@ export function createShell(process: Process, sigterm: AbortSignal, execute: She
     execute,
     fs,
     depth,
-    variables: new Map([...Object.entries(env), ['PWD', fs.cwd]]),
+    variables: new Map([...Object.entries(env), ['PWD', fs.cwd], ['IFS', DEFAULT_SEPARATORS]]),
     exported: new Set(Object.keys(env)),
+    readOnly: new Set(),
     functions: new Map(),
     traps: new Map(),
     options: new Set(),
     jobs: new Map(),
-    shadowed: new Map(),
+    shadowed: undefined,
+    loops: 0,
     args: process.command.slice(0, 1),
     stdio: { stdin, stdout, stderr },
     status: 0,
@@ -89,11 +98,12 @@ export function runSubshell(
     ...parent,
     variables: new Map(parent.variables),
     exported: new Set(parent.exported),
+    readOnly: new Set(parent.readOnly),
     functions: new Map(parent.functions),
     options: new Set(parent.options),
     traps: new Map(),
     jobs: new Map(),
-    shadowed: new Map(),
+    shadowed: parent.shadowed && new Map(parent.shadowed),
     stdio: { ...parent.stdio, ...stdio },
   }
   return runUntilExit(shell, () => nested(shell, () => body(shell)))
@@ -104,6 +114,7 @@ export async function runUntilExit(shell: Shell, body: () => Promise<number>): P
   const exitCode = await body().catch((error: unknown) => {
     if (error instanceof Jump) return error.kind === 'exit' || error.kind === 'return' ? error.value : 0
     if (error instanceof UnsupportedError) throw error
+    if (!(error instanceof ScriptError || error instanceof SystemError)) reportPossibleGap(shell, messageOf(error))
     if (!(error instanceof SystemError && error.code === 'EPIPE')) shell.stdio.stderr.write(`sh: ${messageOf(error)}\n`)
     return 2
   })
@@ -112,6 +123,17 @@ export async function runUntilExit(shell: Shell, body: () => Promise<number>): P
   shell.traps.delete('EXIT')
   shell.status = exitCode
   return runUntilExit(shell, () => runSource(shell, trap).then(() => exitCode))
+}
+
+/** Warns about an error that a real shell might not have, such as a syntax error or an exceeded limit. */
+function reportPossibleGap({ process: { host, command, depth }, depth: shellDepth }: Shell, message: string): void {
+  const [name = ''] = command
+  const feature = `a script that ends with "${message}"`
+  const guess = commandGuess(host.identity, name, 'a real shell fails too', { unsupported: feature })
+  const problem = `the simulated ${name} stopped with "${message}"`
+  const mayContinue = host.mayGuess({ ...guess, problem, topic: guess.problem })
+  // Strict mode must fail the container, and the script could ignore the exit code of a subshell.
+  if (!mayContinue && shellDepth > depth) throw new UnsupportedError(feature)
 }
 
 export async function runSource(shell: Shell, source: string): Promise<number> {
@@ -132,29 +154,7 @@ export function currentProcess({ process, variables, exported, fs, stdio, depth 
   return { ...process, ...stdio, env, fs, depth }
 }
 
-export function setVariable(shell: Shell, name: string, value: string | undefined): void {
-  if (value === undefined) shell.variables.delete(name)
-  else shell.variables.set(name, value)
-  if (shell.options.has('allexport')) shell.exported.add(name)
-}
-
-/** A variable, or a special or positional parameter. */
-export function getParameter({ args, status, lastJob, variables }: Shell, name: string): string | undefined {
-  switch (name) {
-    case '?':
-      return String(status)
-    case '#':
-      return String(args.length - 1)
-    case '$':
-      return '1'
-    case '!':
-      return String(lastJob)
-    case '@':
-    case '*':
-      return args.slice(1).join(' ')
-    case 'RANDOM':
-      return String(Math.floor(Math.random() * 32_768))
-    default:
-      return /^\d+$/.test(name) ? args[Number(name)] : variables.get(name)
-  }
+/** Whether the shell was started as `bash`. It decides the few results in which bash differs from a POSIX shell. */
+export function isBash({ process }: Shell): boolean {
+  return process.command[0]!.endsWith('bash')
 }

@@ -1,56 +1,8 @@
-import { FakeClock } from '@freshread/core/testing'
 import { describe, expect, it } from 'vitest'
-import type { ImageDefinition } from '../container-api.ts'
-import { concatBytes, toText } from '../runtime/bytes.ts'
-import { ContainerInstance } from '../runtime/container-instance.ts'
+import { createContainer } from '../../../../test/container.ts'
+import { toText } from '../runtime/bytes.ts'
 import { Pipe } from '../runtime/pipe.ts'
-import { Ports } from '../runtime/ports.ts'
-import type { ProcessHost } from '../runtime/process.ts'
-import { createFileSystem } from '../runtime/root-file-system.ts'
 import { runCommand } from './run-command.ts'
-
-function createContainer(image: ImageDefinition = {}) {
-  const clock = new FakeClock()
-  const spec = { name: 'app', workingDir: '/work' }
-  const fs = createFileSystem(spec, image, 'web', [])
-  const host: ProcessHost = {
-    identity: {
-      pod: { name: 'web', namespace: 'default', uid: '1', nodeName: 'node-1' },
-      name: 'app',
-      image: 'app',
-      restartCount: 0,
-    },
-    image,
-    clock,
-    userId: 0,
-    groupIds: [0],
-    mayGuess: () => true,
-    startedAt: clock.now(),
-    ports: new Ports(),
-    setReady: () => {},
-    track: (work) => work,
-    spawn: runCommand,
-  }
-  const instance = new ContainerInstance({ spec, host, fs, env: { HOME: '/root' } })
-  const exec = (script: string, stdin?: Pipe, tty = false) => {
-    const [out, err] = [[] as Uint8Array[], [] as Uint8Array[]]
-    const client = new AbortController()
-    return {
-      exitCode: instance.exec(['sh', '-c', script], {
-        stdin,
-        stdout: (data) => out.push(data),
-        stderr: (data) => err.push(data),
-        tty,
-        signal: client.signal,
-      }),
-      bytes: () => concatBytes(out),
-      stdout: () => toText(concatBytes(out)),
-      stderr: () => toText(concatBytes(err)),
-      disconnect: () => client.abort(),
-    }
-  }
-  return { clock, fs, instance, exec }
-}
 
 /** Bash with GNU coreutils prints the same for each of these. */
 const SCRIPTS: [script: string, stdout: string, exitCode?: number][] = [

@@ -12,13 +12,14 @@ export const conditionCommands: Commands = {
   false: () => 1,
   test,
   '['(process, args) {
-    if (args.at(-1) !== ']') throw new Error('missing ]')
-    return test(process, args.slice(0, -1))
+    if (args.at(-1) === ']') return test(process, args.slice(0, -1))
+    process.stderr.write('[: missing ]\n')
+    return 2
   },
   expr({ stdout }, [left, operator = '', right, ...rest]) {
     if (rest.length > 0 || !/^[-+*/%]$/.test(operator))
       throw new UnsupportedError('anything but one arithmetic operation')
-    const result = applyOperator(operator, BigInt(parseInteger(left)), BigInt(parseInteger(right)))
+    const result = applyOperator(operator, parseBigInteger(left), parseBigInteger(right))
     stdout.write(`${result}\n`)
     return result === 0n ? 1 : 0
   },
@@ -39,12 +40,21 @@ export function unaryTest({ fs, tty }: Process, operator: string, operand: strin
     : new Error(`${operator}: unexpected operator`)
 }
 
+export function isIntegerComparison(operator: string): boolean {
+  return COMPARISONS.has(operator)
+}
+
 export function binaryTest(left: string, operator: string, right: string): boolean {
   if (operator === '=' || operator === '==') return left === right
   if (operator === '!=') return left !== right
   const comparison = COMPARISONS.get(operator)
   if (!comparison) throw new UnsupportedError(`operator ${operator}`)
-  return applyOperator(comparison, BigInt(parseInteger(left)), BigInt(parseInteger(right))) === 1n
+  return applyOperator(comparison, parseBigInteger(left), parseBigInteger(right)) === 1n
+}
+
+function parseBigInteger(text: string | undefined): bigint {
+  const value = parseInteger(text)
+  return Number.isSafeInteger(value) ? BigInt(value) : BigInt(text!)
 }
 
 function test(process: Process, args: readonly string[]): number {
@@ -60,6 +70,11 @@ function test(process: Process, args: readonly string[]): number {
 function evaluate(process: Process, args: readonly string[]): boolean {
   const [first = '', second = '', third = ''] = args
   if (args.length <= 1) return first !== ''
+  // With up to four arguments, POSIX decides by their number. Operands may then look like operators.
+  if (args.length === 3 && (/^(?:==?|!=)$/.test(second) || isIntegerComparison(second)))
+    return binaryTest(first, second, third)
+  if (args.length === 4 && first === '!') return !evaluate(process, args.slice(1))
+  if (args.length > 2 && (first === '(' || args.at(-1) === ')')) throw new UnsupportedError('a parenthesis')
   for (const operator of ['-o', '-a']) {
     const index = args.slice(0, -1).indexOf(operator, 1)
     if (index < 0) continue

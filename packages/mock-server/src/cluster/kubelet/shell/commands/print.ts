@@ -1,9 +1,21 @@
 import { concatBytes, toBytes } from '../../runtime/bytes.ts'
 import type { Process } from '../../runtime/process.ts'
 import { splitPath } from '../../runtime/volume.ts'
+import { parseConstant } from '../arithmetic.ts'
 import { UnsupportedError, parseInteger, type Commands } from '../command.ts'
 
-const ESCAPES: Readonly<Record<string, number>> = { a: 7, b: 8, t: 9, n: 10, v: 11, f: 12, r: 13, e: 27, '\\': 92 }
+const ESCAPES: Readonly<Record<string, number>> = {
+  a: 7,
+  b: 8,
+  t: 9,
+  n: 10,
+  v: 11,
+  f: 12,
+  r: 13,
+  e: 27,
+  E: 27,
+  '\\': 92,
+}
 const RADIXES: Readonly<Record<string, number>> = { d: 10, i: 10, u: 10, o: 8, x: 16 }
 /** `seq` and `yes` write this many lines per step of their CPU quota. */
 const LINES_PER_STEP = 10
@@ -13,11 +25,12 @@ export const printCommands: Commands = {
     const firstWord = [...args, ''].findIndex((arg) => !/^-[neE]+$/.test(arg))
     const flags = args.slice(0, firstWord).join('')
     const text = args.slice(firstWord).join(' ') + (flags.includes('n') ? '' : '\n')
-    stdout.write(flags.includes('e') ? decodeEscapes(text) : text)
+    stdout.write(flags.includes('e') ? decodeEchoEscapes(text) : text)
   },
   printf({ stdout }, args) {
+    if (args[0] === '-v') throw new UnsupportedError('option -v')
     const [format = '', ...values] = args.slice(args[0] === '--' ? 1 : 0)
-    const pieces = format.split(/(%[-\d.]*.)/s)
+    const pieces = format.split(/(%[-\d.]*.?)/s)
     let used = 0
     const next = (): string => values[used++] ?? ''
     // The format repeats until it has consumed all values.
@@ -43,22 +56,41 @@ export const printCommands: Commands = {
 
 /** Returns bytes, because an escape such as `\xff` need not be valid UTF-8. */
 export function decodeEscapes(text: string): Uint8Array {
-  const decode = (code: string): number =>
-    ESCAPES[code] ?? (code[0] === 'x' ? parseInt(code.slice(1), 16) : parseInt(code, 8))
-  const pieces = text.split(/\\([abtnvfre\\]|[0-7]{1,3}|x[\da-fA-F]{1,2})/)
-  return concatBytes(pieces.map((piece, index) => (index % 2 ? Uint8Array.of(decode(piece)) : toBytes(piece))))
+  const pieces = text.split(/\\([abtnvfreEc\\]|[0-7]{1,3}|x[\da-fA-F]{1,2}|u[\da-fA-F]{1,4}|U[\da-fA-F]{1,8})/)
+  return concatBytes(pieces.map((piece, index) => (index % 2 ? decodeEscape(piece) : toBytes(piece))))
+}
+
+/** In `echo -e` and `%b`, an octal escape has up to three digits after a leading zero. */
+function decodeEchoEscapes(text: string): Uint8Array {
+  return decodeEscapes(text.replaceAll(/(\\\\)|(\\)0(?=[0-7]{3})/g, '$1$2'))
+}
+
+function decodeEscape(code: string): Uint8Array {
+  if (code === 'c') throw new UnsupportedError('the escape \\c')
+  const number = ESCAPES[code] ?? (/^\d/.test(code) ? parseInt(code, 8) : parseInt(code.slice(1), 16))
+  return /^u/i.test(code) ? toBytes(String.fromCodePoint(number)) : Uint8Array.of(number)
 }
 
 function convert(specifier: string, next: () => string): Uint8Array {
   if (specifier === '%%') return toBytes('%')
-  if (specifier === '%b') return decodeEscapes(next())
-  const [, flag, width, precision, type] = /^%([-0]?)(\d{0,7})(?:\.(\d+))?([sfdiuox])$/.exec(specifier) ?? []
+  if (specifier === '%b') return decodeEchoEscapes(next())
+  const [, flag, width, precision, type] = /^%([-0]?)(\d{0,7})(?:\.(\d{1,7}))?([sfdiuox])$/.exec(specifier) ?? []
   if (!type) throw new UnsupportedError(`format ${specifier}`)
   let text = next()
   if (type === 's') text = text.slice(0, Number(precision ?? Infinity))
   else if (type === 'f') text = Number(text).toFixed(Number(precision ?? 6))
-  else text = parseInteger(text || '0').toString(RADIXES[type])
-  return toBytes(flag === '-' ? text.padEnd(Number(width)) : text.padStart(Number(width), flag || ' '))
+  else text = formatInteger(text.trim() || '0', type, Number(precision ?? 0))
+  if (flag === '-') return toBytes(text.padEnd(Number(width)))
+  if (flag === '' || type === 's') return toBytes(text.padStart(Number(width)))
+  return toBytes(
+    text.startsWith('-') ? `-${text.slice(1).padStart(Number(width) - 1, '0')}` : text.padStart(Number(width), '0'),
+  )
+}
+
+function formatInteger(text: string, type: string, minDigits: number): string {
+  if (/^['"]/.test(text)) throw new UnsupportedError('the code of a character')
+  const value = 'di'.includes(type) ? parseConstant(text) : BigInt.asUintN(64, parseConstant(text))
+  return value.toString(RADIXES[type]).replace(/\w+/, (digits) => digits.padStart(minDigits, '0'))
 }
 
 async function generateLines(

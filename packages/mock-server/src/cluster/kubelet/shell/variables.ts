@@ -1,0 +1,65 @@
+import { ScriptError, UnsupportedError, ignoreUnsupported } from './command.ts'
+import { DEFAULT_SEPARATORS, type Shell } from './shell-state.ts'
+
+/** A real shell sets these itself. */
+const SET_BY_SHELL =
+  /^(?:[-_]|BASH(?:_\w+|OPTS|PID)?|DIRSTACK|EPOCH(?:REALTIME|SECONDS)|FUNCNAME|GROUPS|HISTCMD|(?:HOST|MACH|OS)TYPE|LINENO|OPT(?:ERR|IND)|PIPESTATUS|PPID|PS4|SECONDS|SHELL(?:OPTS)?|SHLVL|SRANDOM)$/
+/** Setting one of these changes how a real shell behaves. */
+const READ_BY_SHELL =
+  /^(?:BASH_(?:COMPAT|ENV|XTRACEFD)|CDPATH|FUNCNEST|GLOBIGNORE|POSIXLY_CORRECT|RANDOM|SECONDS|TMOUT)$/
+
+export function isVariableName(text: string): boolean {
+  return /^[a-z_]\w*$/i.test(text)
+}
+
+/** Assigns a variable, or removes it if `value` is undefined. */
+export function setVariable(shell: Shell, name: string, value: string | undefined): void {
+  if (name.includes('[')) throw new UnsupportedError('an array')
+  if (!isVariableName(name)) throw new Error(`${name}: bad variable name`)
+  if (shell.readOnly.has(name)) throw new ScriptError(`${name}: is read only`)
+  if (value !== undefined && READ_BY_SHELL.test(name)) ignoreUnsupported(shell.process, `setting ${name}`)
+  if (value === undefined) shell.variables.delete(name)
+  else shell.variables.set(name, value)
+  if (shell.options.has('allexport')) shell.exported.add(name)
+}
+
+/** A variable, or a special or positional parameter. */
+export function getParameter(shell: Shell, name: string): string | undefined {
+  const { args, status, lastJob, variables, process } = shell
+  switch (name) {
+    case '?':
+      return String(status)
+    case '#':
+      return String(args.length - 1)
+    case '$':
+      return '1'
+    case '!':
+      return lastJob > 1 ? String(lastJob) : undefined
+    case '@':
+    case '*':
+      return args.length > 1 ? args.slice(1).join(' ') : undefined
+    case 'RANDOM':
+      return String(Math.floor(Math.random() * 32_768))
+    case 'UID':
+    case 'EUID':
+      return variables.get(name) ?? String(process.host.userId)
+    default:
+      if (/^\d+$/.test(name)) return args[Number(name)]
+      if (SET_BY_SHELL.test(name) && !variables.has(name)) ignoreUnsupported(process, `$${name}`)
+      return variables.get(name)
+  }
+}
+
+/** Like {@link getParameter}, but an unset parameter is empty, or an error under `set -u`. */
+export function requireParameter(shell: Shell, name: string): string {
+  const value = getParameter(shell, name)
+  if (value === undefined && shell.options.has('nounset')) {
+    throw SET_BY_SHELL.test(name) ? new UnsupportedError(`$${name}`) : new ScriptError(`${name}: parameter not set`)
+  }
+  return value ?? ''
+}
+
+/** The characters that separate fields. */
+export function separatorsOf({ variables }: Shell): string {
+  return variables.get('IFS') ?? DEFAULT_SEPARATORS
+}
