@@ -31,7 +31,9 @@ function Header(): JSX.Element {
   const state = live.state.value
   const caches = live.caches.value
   const [how, words] = live.isConnected.value ? conditionOf(caches) : ['is-lost', 'no connection to the server']
-  const waiting = caches.reduce((sum, cache) => sum + cache.waiting, 0)
+  // Sums of the table's columns. `state.watches` would omit the watches of the simulated cluster.
+  const total = (column: 'pending' | 'waiting' | 'watchers'): number =>
+    caches.reduce((sum, cache) => sum + cache[column], 0)
   const isFrozen = caches.some((cache) => cache.frozen)
   return (
     <header class="head">
@@ -42,9 +44,9 @@ function Header(): JSX.Element {
       {state !== undefined && (
         <dl class="facts">
           <Fact name="resourceVersion" value={state.revision} />
-          <Fact name="changes held" value={state.pending} />
-          <Fact name="waiting reads" value={waiting} />
-          <Fact name="watches" value={state.watches} />
+          <Fact name="changes held" value={total('pending')} />
+          <Fact name="waiting reads" value={total('waiting')} />
+          <Fact name="watches" value={total('watchers')} />
         </dl>
       )}
       <div class="tools" role="group" aria-label="All caches">

@@ -73,6 +73,34 @@ describe.skipIf(!launchOptions)('the page of a server', { timeout: 60_000 }, () 
     await button('Sample requests').click()
   })
 
+  it("shows the caches' totals in the header, including the simulated cluster's watches", async () => {
+    const cluster = await serve({ cluster: true })
+    onTestFinished(async () => {
+      await page.goto(`${served.url}/_freshread/`)
+      await cluster.close()
+    })
+    const { server } = cluster
+    await server.cluster.settled()
+    server.control.freeze()
+    // Both a cache and a controller of the API server follow each of these in the storage.
+    const post = (path: string, body: object): Promise<Response> =>
+      server.fetch(path, {
+        method: 'POST',
+        headers: { 'content-type': 'application/json' },
+        body: JSON.stringify(body),
+      })
+    await post('/api/v1/namespaces', { metadata: { name: 'shop' } })
+    await post('/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations', { metadata: { name: 'a' } })
+    await page.goto(`${cluster.url}/_freshread/`)
+    await page.getByText('all caches frozen').waitFor()
+    const total = (name: string): Promise<string | null> =>
+      page.locator(`header dt:text-is("${name}") + dd`).textContent()
+    const watches = server.control.caches().reduce((sum, { watchers }) => sum + watchers, 0)
+    expect(watches).toBeGreaterThan(0)
+    expect(await server.control.state()).toMatchObject({ pending: 2 })
+    expect([await total('watches'), await total('changes held')]).toEqual([String(watches), '2'])
+  })
+
   it('fits a phone, with the button that freezes a cache in sight', async () => {
     await page.setViewportSize({ width: 390, height: 844 })
     const { x, width } = (await button('Freeze configmaps').boundingBox())!

@@ -46,7 +46,8 @@ export function cacheStatusOf(resource: Resource, state: CacherState, lagged: La
     ready: state.ready,
     frozen,
     lagMs: ms,
-    pending: lagged.pendingBelow(prefix),
+    // `pendingBelow` would count a change again for each of the server's controllers that follows it.
+    pending: lagged.backlog(prefix)?.().length ?? 0,
     resourceVersion: state.resourceVersion,
     objects: state.objects,
     watchers: state.watchers,

@@ -226,7 +226,7 @@ export function createControl(target: ControlTarget): Control {
         frozen,
         lagMs: ms,
         resources,
-        pending: lagged.pending,
+        pending: control.caches().reduce((sum, { pending }) => sum + pending, 0),
         revision: await revisionOf(kv, target.clock),
         watches: target.openWatches(),
         caches: Object.fromEntries(

@@ -49,7 +49,7 @@ export function Caches(): JSX.Element {
               <th scope="col" class="number">
                 Waiting reads
               </th>
-              <th scope="col" class="number">
+              <th scope="col" class="number" title="Watches of clients and of the simulated cluster">
                 Watches
               </th>
               <th scope="col" class="number">
