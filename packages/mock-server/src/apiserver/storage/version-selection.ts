@@ -47,7 +47,7 @@ export function selectingStorage(
   }
 }
 
-/** Reads pages until the limit is reached. The last page ends at the last match, so its continue token is the list's. */
+/** Reads pages of growing size until the limit is reached. The continue token of the last page is the list's. */
 async function listMatching(
   storage: Storage,
   key: string,
@@ -55,18 +55,23 @@ async function listMatching(
   matches: Matches,
 ): Promise<ListResult> {
   const { predicate, recursive, signal } = options
-  let page = await storage.getList(key, options)
-  const items = page.items.filter(matches)
-  while (page.continue !== '' && items.length < predicate.limit) {
-    const next = predicate.with({ continue: page.continue, limit: predicate.limit - items.length })
-    page = await storage.getList(key, {
+  const readPage = (token: string, limit: number): Promise<ListResult> =>
+    storage.getList(key, {
       resourceVersion: '',
       resourceVersionMatch: '',
-      predicate: next,
+      predicate: predicate.with({ continue: token, limit }),
       recursive,
       signal,
     })
-    for (const item of page.items) if (matches(item)) items.push(item)
+  let page = await storage.getList(key, options)
+  const items = page.items.filter(matches)
+  for (let size = 2 * predicate.limit; page.continue !== '' && items.length < predicate.limit; size *= 2) {
+    const token = page.continue
+    page = await readPage(token, size)
+    const found = page.items.filter(matches).slice(0, predicate.limit - items.length)
+    for (const item of found) items.push(item)
+    // The token of a full list must point just after its last item.
+    if (items.length === predicate.limit) page = await readPage(token, page.items.indexOf(found.at(-1)!) + 1)
   }
   return { ...page, items }
 }
