@@ -82,6 +82,20 @@ describe('a fault ends before `eventually`', () => {
   })
 })
 
+test('the replica does not establish a CRD, so it changes nothing before it serves a read', async () => {
+  const crds = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions'
+  const conditions = new Map<string, unknown>()
+  const run = async ({ fetch, call, schedule }: RunContext): Promise<void> => {
+    if (call > 0) return
+    await ensure(fetch, crds, widgetCrd)
+    await wait(100)
+    conditions.set(schedule, (await read(fetch, `${crds}/widgets.example.com`)).status.conditions)
+    await fetch(MAPS)
+  }
+  for (const only of ['1 cold', '1 cold, 3 replica 3']) await explore({ run, schedules: { only } })
+  expect(conditions.get('1 cold, 3 replica 3')).toEqual(conditions.get('1 cold'))
+})
+
 describe('a program gets time to recover', () => {
   const poll =
     (intervalMs: number) =>

@@ -16,6 +16,9 @@ export type WorldOptions = Omit<
 /** Caches that begin earlier or later must not change the random numbers that others draw. */
 const role = { jitter: () => 0.5 }
 
+/** A run with a replica must equal one without it, until the replica serves a read. */
+const replicaRole = { ...role, isPassive: true }
+
 /** A request that is being served. */
 export interface PendingResponse {
   readonly result: Promise<KubeResponse>
@@ -64,7 +67,7 @@ export class World implements ObservableStage {
     this.#clearFaults()
     // Caches that are cold by option must be so in every run.
     this.#needsRestart ||= this.#options.coldCaches === true
-    const replica = (this.#replica ??= withReplica ? new Server(this.#options, role) : undefined)
+    const replica = (this.#replica ??= withReplica ? new Server(this.#options, replicaRole) : undefined)
     const isKept = withReplica && !this.#replicaRests
     if (!isKept && !this.#replicaRests) await replica!.rest()
     this.#replicaRests = !withReplica

@@ -24,6 +24,7 @@ interface ControllerDependencies {
   readonly roles: RbacFollower
   /** See {@link Aggregator}. */
   readonly assumesBackends: boolean
+  readonly isPassive: boolean
   readonly establishDelayMs: () => number
   readonly retireStorage: (storageKey: string) => (() => Promise<void>) | undefined
 }
@@ -31,11 +32,18 @@ interface ControllerDependencies {
 /** Creates the mandatory controllers and the enabled optional ones. */
 export function createControllers(
   enabled: readonly ControllerName[],
-  { verbs, loopback, roles, retireStorage, establishDelayMs, assumesBackends }: ControllerDependencies,
+  { verbs, loopback, roles, retireStorage, establishDelayMs, assumesBackends, isPassive }: ControllerDependencies,
 ): BuiltInControllers {
   const { clock } = verbs
   const { registry, listStored } = loopback
-  const definitions = new DefinitionController({ registry, verbs, listStored, retireStorage, establishDelayMs })
+  const definitions = new DefinitionController({
+    registry,
+    verbs,
+    listStored,
+    retireStorage,
+    establishDelayMs,
+    isPassive,
+  })
   const flowControl = new FlowControl(loopback, clock)
   const aggregator = new Aggregator(loopback, clock, assumesBackends)
   const running = [

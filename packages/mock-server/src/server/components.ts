@@ -58,6 +58,8 @@ export interface InternalOptions {
   readonly jitter?: (() => number) | undefined
   /** The highest resourceVersion that clients may remember from other servers. A new storage starts above it. */
   readonly versionFloor?: (() => number) | undefined
+  /** Serves the CRDs in storage, but leaves their status and clean-up to another server. */
+  readonly isPassive?: boolean
 }
 
 /** Builds and connects the parts of one API server. Parts that depend on each other do so through callbacks. */
@@ -75,7 +77,7 @@ export class Components {
   readonly #gates: FeatureGates
   readonly #controllers: BuiltInControllers
 
-  constructor(options: KubeServerOptions, { kinds, jitter, versionFloor, nodeRuntime }: InternalOptions) {
+  constructor(options: KubeServerOptions, { kinds, jitter, versionFloor, nodeRuntime, isPassive }: InternalOptions) {
     const usesRbac = options.authorize === 'rbac'
     const { journalLimit = DEFAULT_JOURNAL_LIMIT } = options
     const controllers = enabledControllers(options)
@@ -105,6 +107,7 @@ export class Components {
       loopback: this.loopback,
       roles,
       assumesBackends: typeof options.cluster === 'object' && options.cluster.mode === 'chart',
+      isPassive: isPassive ?? false,
       establishDelayMs: () => this.faults.coldCaches.establishDelayMs,
       retireStorage: (storageKey) => this.backend.storages.retire(storageKey),
     })

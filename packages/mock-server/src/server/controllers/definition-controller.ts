@@ -27,6 +27,8 @@ export interface DefinitionControllerHost {
   readonly registry: MutableRegistry
   /** What verbs run in: the controller writes as any client does, but for the request. */
   readonly verbs: VerbHost
+  /** Whether to serve CRDs without ever writing. */
+  readonly isPassive: boolean
   /** Objects straight from the storage. */
   listStored(resource: Resource, namespace: string): Promise<readonly KubeObject[]>
   /** How long a new CRD waits to be established. */
@@ -193,8 +195,9 @@ export class DefinitionController {
     this.#timers.add(timer)
   }
 
-  /** Deals with one definition; at most once at a time, and again as long as it changes. */
+  /** Reconciles one CRD until it stops changing. Concurrent calls share one pass. */
   #process(name: string): Promise<void> {
+    if (this.#host.isPassive) return Promise.resolve()
     const running = this.#running.get(name)
     if (running !== undefined) return running
     const epoch = this.#epoch
