@@ -93,6 +93,8 @@ export class CachedWorld implements ObservableStage {
     const rewind = async (): Promise<void> => {
       const needsRestart = this.#needsRestart
       this.#needsRestart = false
+      // A thaw lets the server's controllers write, and those writes must finish before the rollback.
+      if (this.#world.hasLastingFault) await this.#execute(0, () => this.#world.clearFaults())
       await this.#execute(0, () => this.#world.rewind(withReplica, needsRestart))
     }
     this.#deferred = [rewind]

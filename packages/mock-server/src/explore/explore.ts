@@ -144,7 +144,7 @@ class Explorer {
     const { schedule } = candidate
     const result = await this.#run(candidate, search).catch(async (error: unknown) => {
       if (!(error instanceof NondeterminismError)) throw error
-      console.warn(explainNondeterminism(error, await this.#replay(schedule), await this.#replay(schedule)))
+      console.warn(explainNondeterminism(await this.#replay(schedule), await this.#replay(schedule)))
       this.#scenario = { ...this.#scenario, isRepeatable: false }
       return this.#run(candidate, search)
     })

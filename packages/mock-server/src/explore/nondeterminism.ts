@@ -11,12 +11,13 @@ const textOf = ({ method, path, query, body }: KubeRequest): string =>
   `${method} ${path}?${query} ${decoder.decode(body)}`
 
 /**
- * Compares two runs of one schedule. If only the contents of their writes differ, as with a generated key, schedules
- * still number the same requests and the search can continue. This then returns a warning.
+ * Compares two replays of a schedule whose run differed from an earlier one. If at most the contents of their writes
+ * differ, as with a generated key, a schedule still selects the same requests. The search can then continue.
  *
- * @throws NondeterminismError that shows the first request that differs, or else `error`
+ * @returns a warning
+ * @throws NondeterminismError that shows the first request that differs
  */
-export function explainNondeterminism(error: NondeterminismError, once: RunResult, again: RunResult): string {
+export function explainNondeterminism(once: RunResult, again: RunResult): string {
   const firstDifference = (describe: (request: KubeRequest) => string): number =>
     once.requests.findIndex((request, index) => {
       const other = again.requests[index]
@@ -24,7 +25,12 @@ export function explainNondeterminism(error: NondeterminismError, once: RunResul
     })
   const index = firstDifference(textOf)
   const request = once.requests[index]
-  if (request === undefined) throw error
+  if (request === undefined) {
+    return (
+      'explore: one run differed from an earlier one, although its replays agree, so the search may miss schedules. ' +
+      'Check that your code keeps no state outside `run`.'
+    )
+  }
   if (once.requests.length !== again.requests.length || firstDifference(targetOf) >= 0) {
     const other = again.requests[index]
     const second = other === undefined ? 'not sent' : textOf(other)

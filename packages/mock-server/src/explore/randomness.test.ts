@@ -67,3 +67,10 @@ test.each<[string, () => string]>([
   expectWarning(/the body of request 1, POST \/api\/v1\/namespaces\/default\/secrets, differs between runs/)
   expect((await generated(generate)).length).toBeGreaterThan(4)
 })
+
+test('state that changes only once causes a warning', async () => {
+  expectWarning('one run differed from an earlier one, although its replays agree')
+  let calls = 0
+  // The two warm-up runs and the fault-free run call it twice each.
+  expect(await generated(() => (++calls <= 6 ? 'cold' : 'warm'))).toEqual(['cold', 'warm'])
+})

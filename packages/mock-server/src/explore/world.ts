@@ -59,12 +59,11 @@ export class World implements ObservableStage {
   }
 
   /**
-   * Rolls back to the initial state.
+   * Rolls back to the initial state. Call {@link clearFaults} first.
    *
    * @param needsRestart the last run changed more than storage and cache contents
    */
   async rewind(withReplica: boolean, needsRestart: boolean): Promise<void> {
-    this.#clearFaults()
     // Caches that are cold by option must be so in every run.
     this.#needsRestart ||= this.#options.coldCaches === true
     const replica = (this.#replica ??= withReplica ? new Server(this.#options, replicaRole) : undefined)
@@ -94,11 +93,12 @@ export class World implements ObservableStage {
   /** Resolves when the caches of both servers have caught up, and every CRD is established. */
   async endFaults(): Promise<void> {
     const wasCold = this.#coldStarts > 0
-    this.#clearFaults()
+    this.clearFaults()
     if (wasCold) await delay(this.server.clock, COLD_MS)
   }
 
-  #clearFaults(): void {
+  /** Ends the faults without waiting for their effects. */
+  clearFaults(): void {
     if (this.frozen) this.thaw()
     if (this.#isReplicaFrozen) this.#replica!.control.thaw()
     this.#isReplicaFrozen = false
@@ -106,9 +106,10 @@ export class World implements ObservableStage {
     this.#coldStarts = 0
   }
 
-  /** Starts the caches of the custom resources that the code uses, as far as their CRDs exist. */
-  startCustomCaches(): Promise<void> {
-    return this.server.startCustomCaches(this.#caches)
+  /** Starts the caches of custom resources, so that their versions do not depend on earlier runs or on replayed reads. */
+  async startCustomCaches(): Promise<void> {
+    await this.server.startCustomCaches(this.#caches)
+    if (!this.#replicaRests) await this.#replica!.startCustomCaches()
   }
 
   /** Restarts the server, optionally from a snapshot. */
