@@ -13,7 +13,7 @@ interface ClusterState {
   readonly revision: number
   readonly frozen: boolean
   readonly behind: boolean
-  readonly hasLastingFault: boolean
+  readonly isAnyFrozen: boolean
   readonly openWatches: number
   readonly state: string
   readonly next: Map<string | number, Step>
@@ -94,7 +94,7 @@ export class CachedWorld implements ObservableStage {
       const needsRestart = this.#needsRestart
       this.#needsRestart = false
       // A thaw lets the server's controllers write, and those writes must finish before the rollback.
-      if (this.#world.hasLastingFault) await this.#execute(0, () => this.#world.clearFaults())
+      if (this.#world.isAnyFrozen) await this.#execute(0, () => this.#world.thawAll())
       await this.#execute(0, () => this.#world.rewind(withReplica, needsRestart))
     }
     this.#deferred = [rewind]
@@ -247,12 +247,12 @@ export class CachedWorld implements ObservableStage {
 
   /** The servers' state. Equal states share one object. */
   #currentState(written: number): ClusterState {
-    const { revision, frozen, behind, hasLastingFault, openWatches } = this.#world
+    const { revision, frozen, behind, isAnyFrozen, openWatches } = this.#world
     const state = this.#world.state()
     const key = new Hash().count(written, revision, Number(behind)).add(state).value
     let current = this.#states.get(key)
     if (current === undefined) {
-      current = { written, revision, frozen, behind, hasLastingFault, openWatches, state, next: new Map() }
+      current = { written, revision, frozen, behind, isAnyFrozen, openWatches, state, next: new Map() }
       this.#states.set(key, current)
     }
     return current
@@ -279,8 +279,8 @@ export class CachedWorld implements ObservableStage {
     return this.#seen.behind
   }
 
-  get hasLastingFault(): boolean {
-    return this.#seen.hasLastingFault
+  get isAnyFrozen(): boolean {
+    return this.#seen.isAnyFrozen
   }
 
   get openWatches(): number {
@@ -324,8 +324,13 @@ export class CachedWorld implements ObservableStage {
     return this.#world.refuse(request, error)
   }
 
-  endFaults(): Promise<void> {
-    return this.#world.endFaults()
+  thawAll(): void {
+    this.#world.thawAll()
+  }
+
+  async warmUp(): Promise<void> {
+    // A run with a `cold` fault is never cached.
+    if (this.#current === undefined) await this.#time.until(this.#world.warmUp())
   }
 
   freezeReplica(): Promise<void> {

@@ -65,6 +65,14 @@ describe('explore', () => {
     expect(drawing).toMatch(/^<svg [^]*<\/svg>$/)
   })
 
+  test('escapes control characters in the trace', async () => {
+    const run = async ({ fetch }: RunContext): Promise<void> => {
+      await fetch(PODS)
+      throw new Error('\u001b[2J')
+    }
+    await expect(explore({ run })).rejects.toThrow('run throws: \\u001b[2J')
+  })
+
   test('plays the schedule of a failure again', async () => {
     const again = explore({ run: naive, always: atMostOnePod, schedules: { only: '2 stale' } })
     await expect(again).rejects.toThrow("under the schedule '2 stale'")

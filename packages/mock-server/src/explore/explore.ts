@@ -11,6 +11,7 @@ import { defaultHotLoopLimit, HotLoopError } from './hot-loop.ts'
 import { explainNondeterminism } from './nondeterminism.ts'
 import { checkOptions, type ExploreOptions, type SearchSettings } from './options.ts'
 import { randomFrom } from '../lib/random.ts'
+import { printWarning } from '../lib/terminal.ts'
 import { Run } from './run.ts'
 import { NondeterminismError, type RunResult, type Scenario } from './scenario.ts'
 import { Search, unqueued, type Candidate } from './search.ts'
@@ -144,7 +145,7 @@ class Explorer {
     const { schedule } = candidate
     const result = await this.#run(candidate, search).catch(async (error: unknown) => {
       if (!(error instanceof NondeterminismError)) throw error
-      console.warn(explainNondeterminism(await this.#replay(schedule), await this.#replay(schedule)))
+      printWarning(explainNondeterminism(await this.#replay(schedule), await this.#replay(schedule)))
       this.#scenario = { ...this.#scenario, isRepeatable: false }
       return this.#run(candidate, search)
     })
@@ -197,7 +198,7 @@ class Explorer {
   /** @param harmlessIf the condition under which the user should turn the check off */
   #warnOfLoop(result: RunResult, finding: string, harmlessIf: string): void {
     this.#hasWarnedOfLoop = true
-    console.warn(
+    printWarning(
       `explore: possible hot loop: ${(result.failure!.error as HotLoopError).label} ${finding}. ` +
         `Set hotLoopLimit to a number to fail with a trace, or to Infinity if ${harmlessIf}.`,
     )
@@ -243,7 +244,7 @@ class Explorer {
     const requested = this.#options.schedules?.faults
     const unmet = (requested ?? faults).filter((fault) => !injected.has(fault))
     if (unmet.length > 0 && (requested !== undefined || injected.size === 0)) {
-      console.warn(
+      printWarning(
         `explore: these faults were never injected, because no explored request allows them: ${unmet.join(', ')}`,
       )
     }

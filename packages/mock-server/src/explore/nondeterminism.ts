@@ -1,5 +1,6 @@
 import type { KubeRequest } from '../apiserver/endpoints/wire/message.ts'
 import { nameInBody } from '../control/fault-points.ts'
+import { escapeLines } from '../lib/terminal.ts'
 import { NondeterminismError, type RunResult } from './scenario.ts'
 
 const decoder = new TextDecoder()
@@ -8,7 +9,7 @@ const targetOf = (request: KubeRequest): string =>
   `${request.method} ${request.path}?${request.query} ${nameInBody(request)}`
 
 const textOf = ({ method, path, query, body }: KubeRequest): string =>
-  `${method} ${path}?${query} ${decoder.decode(body)}`
+  escapeLines(`${method} ${path}?${query} ${decoder.decode(body)}`)
 
 /**
  * Compares two replays of a schedule whose run differed from an earlier one. If at most the contents of their writes

@@ -130,7 +130,7 @@ export class Run {
     this.#time.timers.isLate = () => this.#isLate()
     try {
       let isCutOff = await this.#runUntilIdle()
-      while (this.#world.hasLastingFault) {
+      while (this.#world.isAnyFrozen) {
         await this.#endFaults()
         isCutOff = await this.#runUntilIdle()
       }
@@ -181,6 +181,8 @@ export class Run {
     if (this.#eventCount === 0) this.#coverage.recordCutOff()
     this.#requestLimit = this.#requests.length + maxRequests
     this.#progress.followsHeartbeats = true
+    // No time passes between the calls of a function that throws, so it cannot outlast a cold cache by itself.
+    await this.#world.warmUp()
     await this.#runUntilIdle(Math.min(this.#time.timers.last, maxResyncMs) + 1)
     this.#process.end()
     if ((await this.#failureOf('eventually')) === undefined) return
@@ -215,11 +217,11 @@ export class Run {
     this.#time.timers.clear()
   }
 
-  /** Ends the faults and injects no more, so that the code can converge. */
+  /** Thaws the caches of both servers and injects no more faults, so that the code can converge. */
   async #endFaults(): Promise<void> {
     this.#faultsEnded = true
     this.#note(undefined, 'the caches catch up')
-    await this.#world.apply('calm', () => this.#world.endFaults())
+    await this.#world.apply('calm', () => this.#world.thawAll())
   }
 
   /** Calls the code, or lets it go on, until it has nothing to do and the time `notBefore` has come. */

@@ -1,5 +1,6 @@
 import type { JournalEntry } from '../control/journal.ts'
 import { firstValue, parseQuery } from '../apiserver/endpoints/wire/query.ts'
+import { escapeControls } from '../lib/terminal.ts'
 import type { KubeRequest } from '../apiserver/endpoints/wire/message.ts'
 import type { RequestInfo } from '../apiserver/endpoints/wire/request-info.ts'
 
@@ -60,7 +61,7 @@ export class Trace {
     const rows = this.folded().map(({ request, time, text, response = '' }) => [
       request === undefined ? '' : String(request),
       `${(time / 1000).toFixed(1)} s`,
-      text,
+      escapeControls(text),
       response,
     ])
     // Long log messages must not push the responses to the right.

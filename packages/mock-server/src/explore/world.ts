@@ -59,11 +59,13 @@ export class World implements ObservableStage {
   }
 
   /**
-   * Rolls back to the initial state. Call {@link clearFaults} first.
+   * Rolls back to the initial state. Call {@link thawAll} first.
    *
    * @param needsRestart the last run changed more than storage and cache contents
    */
   async rewind(withReplica: boolean, needsRestart: boolean): Promise<void> {
+    this.server.coldCaches.clear()
+    this.#coldStarts = 0
     // Caches that are cold by option must be so in every run.
     this.#needsRestart ||= this.#options.coldCaches === true
     const replica = (this.#replica ??= withReplica ? new Server(this.#options, replicaRole) : undefined)
@@ -85,25 +87,22 @@ export class World implements ObservableStage {
     return this.#replica!.freezeAsReplica()
   }
 
-  /** Whether a fault is under way that lasts until {@link endFaults}. */
-  get hasLastingFault(): boolean {
-    return this.frozen || this.#isReplicaFrozen || this.#coldStarts > 0
+  /** Whether a cache of either server is frozen. */
+  get isAnyFrozen(): boolean {
+    return this.frozen || this.#isReplicaFrozen
   }
 
-  /** Resolves when the caches of both servers have caught up, and every CRD is established. */
-  async endFaults(): Promise<void> {
-    const wasCold = this.#coldStarts > 0
-    this.clearFaults()
-    if (wasCold) await delay(this.server.clock, COLD_MS)
-  }
-
-  /** Ends the faults without waiting for their effects. */
-  clearFaults(): void {
+  thawAll(): void {
     if (this.frozen) this.thaw()
     if (this.#isReplicaFrozen) this.#replica!.control.thaw()
     this.#isReplicaFrozen = false
+  }
+
+  /** Ends a `cold` fault, and waits for the delays that it has started. */
+  async warmUp(): Promise<void> {
+    if (this.#coldStarts === 0) return
     this.server.coldCaches.clear()
-    this.#coldStarts = 0
+    await delay(this.server.clock, COLD_MS)
   }
 
   /** Starts the caches of custom resources, so that their versions do not depend on earlier runs or on replayed reads. */
