@@ -181,7 +181,7 @@ describe('after a test that ends with', () => {
       test.fails('fails', useServer)
     },
     'a failing onTestFinished': () => test.fails('fails', ({ kube }) => onTestFinished(() => kube.ready().then(fail))),
-    'a failing set-up of a fixture': () => failing.fails('fails', ({ inSetup }) => expect(inSetup).toBeUndefined()),
+    'a failing set-up of a fixture': () => failing.fails('fails', ({ inSetup }) => expect(inSetup).toBeDefined()),
     'a failing teardown of a fixture': () =>
       failing.fails('fails', ({ inTeardown }) => expect(inTeardown).toBeTruthy()),
     'a timeout': () => test.fails('fails', ({ kube }) => kube.ready().then(hang), 1),
