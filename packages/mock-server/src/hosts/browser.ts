@@ -29,8 +29,8 @@ export interface SetupKubeBrowserOptions extends SetupOptions {
  * @throws Error if msw is older than version 3
  * @example
  * ```ts
- * const kube = await setupKubeBrowser()
- * await kube.load({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'settings' } })
+ * const server = await setupKubeBrowser()
+ * await server.load({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'settings' } })
  * const response = await fetch('/api/v1/namespaces/default/configmaps/settings')
  * ```
  */

@@ -19,11 +19,11 @@ export type { UnhandledRequest } from './msw/unhandled.ts'
  *
  * @example
  * ```ts
- * const kube = await setupKubeServer()
- * await kube.load(new URL('pods.yaml', import.meta.url))
- * kube.control.freeze()
+ * const server = await setupKubeServer()
+ * await server.load(new URL('pods.yaml', import.meta.url))
+ * server.control.freeze()
  * // … code under test runs against https://any.cluster
- * await kube.close()
+ * await server.close()
  * ```
  *
  * @throws TypeError if an option is invalid
