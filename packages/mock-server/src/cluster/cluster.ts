@@ -43,7 +43,7 @@ export interface SettledOptions {
    * @example
    * ```ts
    * await websites.create(website)
-   * await kube.cluster.settled({ controllers: [controller] })
+   * await server.cluster.settled({ controllers: [controller] })
    * ```
    */
   readonly controllers?: readonly SettledController[]
@@ -68,9 +68,9 @@ export interface Cluster {
    *
    * @example
    * ```ts
-   * await kube.cluster.holdPods({ labelSelector: 'app=web' })
+   * await server.cluster.holdPods({ labelSelector: 'app=web' })
    * // Create the Deployment, and check that the UI shows it as starting.
-   * await kube.cluster.releasePods()
+   * await server.cluster.releasePods()
    * ```
    */
   holdPods(filter?: PodFilter): Promise<void>

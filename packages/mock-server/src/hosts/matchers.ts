@@ -40,7 +40,7 @@ interface MatcherResult {
  * @example
  * ```ts
  * expect.extend(kubeMatchers)
- * expect(kube).toHaveReceivedRequest({ verb: 'list', resource: 'pods' }, { times: 1 })
+ * expect(server).toHaveReceivedRequest({ verb: 'list', resource: 'pods' }, { times: 1 })
  * ```
  */
 export const kubeMatchers: {

@@ -1,6 +1,7 @@
 import type { RequestHandler } from 'msw'
 // Named imports would fail to link with msw 1, before kubeHandlers can report the version.
 import * as msw from 'msw'
+import { printWarning } from '../../lib/terminal.ts'
 import type { KubeServer } from '../../server/kube-server.ts'
 import { checkHostOptions, checkServer } from '../check-server.ts'
 import { corsHeaders } from '../node/cors.ts'
@@ -92,7 +93,7 @@ async function answer(server: KubeServer, request: Request, url: URL, path: stri
   if (!isUpgrade) return fetchThrough(server, request, host)
   if (connection !== undefined) return fetchThrough(upgrading(server, connection), request, host)
   const message = 'kubeHandlers() serves only the global WebSocket class. For other clients use setupKubeServer().'
-  console.warn(`${request.url}: ${message}`)
+  printWarning(`${request.url}: ${message}`)
   return new Response(message, { status: 501 })
 }
 

@@ -1,4 +1,5 @@
 import type { TestContext } from 'vitest'
+import { printError } from '../../lib/terminal.ts'
 import type { InterceptedServer } from '../msw/interception.ts'
 import type { SetupOptions } from '../msw/setup.ts'
 
@@ -34,7 +35,7 @@ export class TestServers {
       return release()
     })
     onTestFailed(() => {
-      if (requests !== '') console.error(`Last Kubernetes requests of the failed test:\n${requests}`)
+      if (requests !== '') printError(`Last Kubernetes requests of the failed test:\n${requests}`)
     })
     return release
   }
