@@ -54,8 +54,6 @@ describe.each(['guess', 'strict'] as const)('mode %s', (mode) => {
       'set -o pipefial': 'option pipefial',
       'test "$(stat -c %u /tmp)" != 0': 'format %u',
       'date +%j': 'format %j',
-      'x=$(echo $((2#1))); true': 'arithmetic syntax error: 2#1',
-      'echo $LINENO': '$LINENO is not supported',
     })
     for (const [index, [script, problem]] of problems.entries()) {
       const name = `j${index}`
@@ -66,6 +64,25 @@ describe.each(['guess', 'strict'] as const)('mode %s', (mode) => {
       )
       expect(warnings).toHaveLength(index + 1)
       for (const part of [`Pod default/${name}-`, script, problem]) expect(warnings[index]).toContain(part)
+    }
+  })
+
+  it('only warns about shell features that a script may not depend on', async () => {
+    const { api, settled, warnings } = await setUp({ mode })
+    const problems = Object.entries({
+      'x=$(echo $((2#1))); true': 'arithmetic syntax error: 2#1',
+      'echo $LINENO': '$LINENO is not supported',
+      'time true': 'time is not supported',
+      'sleep 9 & kill -INT $!': 'kill -INT is not supported',
+      'test "$(cat /sys/fs/cgroup/cpu.max || echo max)" = max': 'the file /sys/fs/cgroup/cpu.max',
+    })
+    for (const [index, [script, problem]] of problems.entries()) {
+      const name = `j${index}`
+      await api('jobs').create({ metadata: { name }, spec: jobSpec(script, { backoffLimit: 0, completions: 1 }) })
+      await settled()
+      expect((await api('jobs').get(name)).status, `${script}`).toMatchObject({ succeeded: 1 })
+      expect(warnings).toHaveLength(index + 1)
+      for (const part of [problem, 'Assuming that']) expect(warnings[index]).toContain(part)
     }
   })
 

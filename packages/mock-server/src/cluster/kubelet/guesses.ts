@@ -10,6 +10,8 @@ export interface Guess {
   readonly remedy: string
   /** Guesses with the same topic share one warning. Default: the problem. */
   readonly topic?: string
+  /** Strict mode allows it too. */
+  readonly onlyWarns?: boolean
 }
 
 /** Why a built-in command cannot continue: syntax or an option that it lacks, or a script of the real image. */
@@ -30,7 +32,7 @@ export function isShellFeature(name: string): boolean {
 /** Warns about a guess. Returns false in strict mode, where the caller must fail instead. */
 export function mayGuess({ context, pod, warnings }: Sandbox, guess: Guess, container?: Container): boolean {
   const { problem, assumption, remedy, topic = problem } = guess
-  const isAllowed = context.options.mode !== 'strict'
+  const isAllowed = guess.onlyWarns === true || context.options.mode !== 'strict'
   const command = [...(container?.command ?? []), ...(container?.args ?? [])]
   const running = command.length > 0 ? ` (${formatCommand(command)})` : ''
   const subject = `Pod ${keyOf(pod)}${container ? `, container "${container.name}"${running}` : ''}`

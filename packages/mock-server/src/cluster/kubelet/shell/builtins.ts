@@ -1,6 +1,6 @@
 import { messageOf } from '@freshread/core/apiserver'
-import { EXIT_TERMINATED } from '../runtime/signals.ts'
-import { ignoreUnsupported, parseInteger, spawn } from './command.ts'
+import { UnsupportedError, ignoreUnsupported, parseInteger, spawn, warnUnsupported } from './command.ts'
+import { kill, wait } from './jobs.ts'
 import { read } from './read.ts'
 import { Jump, currentProcess, isBash, runSource, type Shell } from './shell-state.ts'
 import { setVariable } from './variables.ts'
@@ -17,10 +17,11 @@ const OPTION_NAMES: Readonly<Record<string, string>> = {
 const SIMULATED_OPTIONS = new Set([...Object.values(OPTION_NAMES), 'c', 'pipefail'])
 /** These only affect interactive use, diagnostics or features that are reported themselves. */
 const HARMLESS_OPTIONS = new Set([...'EThilmsv', 'errtrace', 'functrace', 'hashall', 'monitor', 'posix', 'verbose'])
-const HARMLESS_LONG_OPTIONS = new Set(['--login', '--noprofile', '--norc'])
+const HARMLESS_LONG_OPTIONS = new Set(['--login', '--noediting', '--noprofile', '--norc', '--posix', '--verbose'])
 /** Only EXIT and TERM ever occur. Nothing sends the other signals, so their traps are never needed. */
 const TRAP_CONDITIONS =
-  /^(?:\d\d?|EXIT|TERM|ABRT|ALRM|BUS|CONT|FPE|HUP|ILL|INT|KILL|PIPE|QUIT|SEGV|STOP|TRAP|TSTP|TTIN|TTOU|USR[12]|WINCH)$/
+  /^(?:\d\d?|EXIT|TERM|ABRT|ALRM|BUS|CONT|FPE|HUP|ILL|INT|KILL|PIPE|QUIT|SEGV|STOP|TRAP|TSTP|TTIN|TTOU|USR[12]|WINCH|IO|PROF|PWR|RTM(?:IN|AX)(?:[-+]\d\d?)?|STKFLT|SYS|URG|VTALRM|XCPU|XFSZ)$/
+const UNSUPPORTED_TRAPS = new Set(['DEBUG', 'ERR', 'RETURN'])
 const SIGNAL_NAMES = new Map([
   ['0', 'EXIT'],
   ['15', 'TERM'],
@@ -39,15 +40,17 @@ export const BUILTINS: ReadonlyMap<string, Builtin> = new Map(
     set,
     shift,
     trap: withOptions('', trap),
-    wait: withOptions('', wait),
+    wait: withOptions('n', wait),
     break: (shell, [count = '1']) => leaveLoops(shell, 'break', count),
     continue: (shell, [count = '1']) => leaveLoops(shell, 'continue', count),
-    exit: ({ status }, [code = String(status)]) => jump('exit', parseInteger(code) & 0xff),
+    exit: ({ status, statusBeforeTrap = status }, [code = String(statusBeforeTrap)]) =>
+      jump('exit', parseInteger(code) & 0xff),
     return: ({ status }, [code = String(status)]) => jump('return', parseInteger(code) & 0xff),
-    command: (shell, args) => spawn(currentProcess(shell), args[0] === '-v' ? args.with(0, 'which') : args),
+    command: withoutFunctions,
     eval: (shell, args) => runSource(shell, args.join(' ')),
-    export: withOptions('', (shell, args) => declare(shell, args, shell.exported)),
-    local: withOptions('r', local),
+    // An exported function or an array causes a warning where it is used.
+    export: withOptions('f', (shell, args) => declare(shell, args, shell.exported)),
+    local: withOptions('aAr', local),
     readonly: withOptions('', (shell, args) => declare(shell, args, shell.readOnly)),
     unset: withOptions('fv', unset),
   }),
@@ -61,7 +64,7 @@ function withOptions(
   return (shell, args) => {
     const count = [...args, ''].findIndex((arg) => !/^-[a-z]+$/i.test(arg))
     const options = args.slice(0, count).join('').replaceAll('-', '')
-    for (const letter of options) if (!letters.includes(letter)) ignoreUnsupported(shell.process, `option -${letter}`)
+    for (const letter of options) if (!letters.includes(letter)) warnUnsupported(shell.process, `option -${letter}`)
     return builtin(shell, args.slice(args[count] === '--' ? count + 1 : count), options)
   }
 }
@@ -73,13 +76,13 @@ export function applyOptions({ options, process }: Shell, args: readonly string[
     const [sign, ...letters] = rest.shift()!
     if (letters.join('') === '-') break
     const long = letters[0] === '-' ? `-${letters.join('')}` : undefined
-    if (long && !HARMLESS_LONG_OPTIONS.has(long)) ignoreUnsupported(process, `option ${long}`)
+    if (long && !HARMLESS_LONG_OPTIONS.has(long)) warnUnsupported(process, `option ${long}`)
     for (const letter of long ? [] : letters) {
       const name = (letter === 'o' ? rest.shift() : OPTION_NAMES[letter]) ?? letter
       const isKnown = SIMULATED_OPTIONS.has(name) || HARMLESS_OPTIONS.has(name)
+      if (sign === '-' && !isKnown) ignoreUnsupported(process, `option ${name}`)
       // Turning an option off changes nothing, unless it is on by default.
-      if (sign === '-' ? !isKnown : ['B', 'braceexpand', 'o'].includes(name))
-        ignoreUnsupported(process, `option ${name}`)
+      if (sign === '+' && ['B', 'braceexpand', 'o'].includes(name)) warnUnsupported(process, `option ${name}`)
       if (sign === '-') options.add(name)
       else options.delete(name)
     }
@@ -103,6 +106,12 @@ function jump(kind: Jump['kind'], value: number): never {
   throw new Jump(kind, value)
 }
 
+function withoutFunctions(shell: Shell, args: readonly string[]): ReturnType<Builtin> {
+  const builtin = BUILTINS.get(args[0] ?? '')
+  if (builtin) return builtin(shell, args.slice(1))
+  return spawn(currentProcess(shell), args[0] === '-v' ? args.with(0, 'which') : args)
+}
+
 function leaveLoops({ loops }: Shell, kind: 'break' | 'continue', count: string): void {
   if (parseInteger(count) < 1) throw new Error(`${kind}: invalid number '${count}'`)
   if (loops > 0) jump(kind, Math.min(Number(count), loops))
@@ -118,38 +127,57 @@ async function source(shell: Shell, [path = '', ...parameters]: readonly string[
   }
 }
 
-/** Assigns each `name=value`, and adds each name to `marked`. */
-function declare(shell: Shell, args: readonly string[], marked?: Set<string>): void {
-  if (args.length === 0) ignoreUnsupported(shell.process, 'listing variables')
+/** After an invalid or read-only name, bash continues with the next one and returns 1. Other shells exit. */
+function forEachName(shell: Shell, args: readonly string[], action: (name: string, value?: string) => void): number {
+  let exitCode = 0
   for (const arg of args) {
     const [name = '', value] = arg.split(/=(.*)/s)
+    try {
+      action(name, value)
+    } catch (error) {
+      if (!isBash(shell) || error instanceof UnsupportedError) throw error
+      shell.stdio.stderr.write(`sh: ${messageOf(error)}\n`)
+      exitCode = 1
+    }
+  }
+  return exitCode
+}
+
+/** Assigns each `name=value`, and adds each name to `marked`. */
+function declare(shell: Shell, args: readonly string[], marked: Set<string>): number {
+  if (args.length === 0) warnUnsupported(shell.process, 'listing variables')
+  return forEachName(shell, args, (name, value) => {
     if (value !== undefined) setVariable(shell, name, value)
-    marked?.add(name)
-  }
+    marked.add(name)
+  })
 }
 
-function local(shell: Shell, args: readonly string[], options: string): void {
-  const { shadowed, variables } = shell
-  if (!shadowed) ignoreUnsupported(shell.process, 'local outside a function')
-  for (const name of args.map((arg) => arg.split('=')[0]!)) {
-    if (!shadowed || shadowed.has(name)) continue
-    const value = variables.get(name)
-    // In other shells, the variable keeps its outer value.
-    setVariable(shell, name, isBash(shell) ? undefined : value)
-    shadowed.set(name, value)
-  }
-  declare(shell, args, options.includes('r') ? shell.readOnly : undefined)
+function local(shell: Shell, args: readonly string[], options: string): number {
+  const { shadowed, variables, process } = shell
+  if (!shadowed) warnUnsupported(process, 'local outside a function')
+  if (args.length === 0) warnUnsupported(process, 'listing variables')
+  return forEachName(shell, args, (name, value) => {
+    if (name === '-') return warnUnsupported(process, 'local -')
+    const outer = variables.get(name)
+    const isNew = shadowed !== undefined && !shadowed.has(name)
+    // In other shells, a new variable without a value keeps the outer one.
+    setVariable(shell, name, value ?? (isNew && isBash(shell) ? undefined : outer))
+    if (isNew) shadowed.set(name, outer)
+    if (options.includes('r')) shell.readOnly.add(name)
+  })
 }
 
-function unset(shell: Shell, names: readonly string[], options: string): void {
-  for (const name of names) {
-    if (options.includes('f') || (options === '' && !shell.variables.has(name) && shell.functions.has(name))) {
+function unset(shell: Shell, names: readonly string[], options: string): number {
+  return forEachName(shell, names, (name) => {
+    // bash accepts any other word as the name of a function.
+    const isFunction = !shell.variables.has(name) && (shell.functions.has(name) || /^[^[]*[-.:][^[]*$/.test(name))
+    if (options.includes('f') || (options === '' && isFunction)) {
       shell.functions.delete(name)
     } else {
       setVariable(shell, name, undefined)
       shell.exported.delete(name)
     }
-  }
+  })
 }
 
 function cd(shell: Shell, [path = shell.variables.get('HOME') ?? '/']: readonly string[]): number {
@@ -173,27 +201,8 @@ async function exec(shell: Shell, command: readonly string[]): Promise<void> {
   jump('exit', await spawn({ ...currentProcess(shell), signal: shell.sigterm }, command))
 }
 
-/** Only the shell's own background jobs have process IDs, and every signal acts as SIGTERM. */
-function kill(shell: Shell, args: readonly string[]): number {
-  const [first = '', second = ''] = args
-  const count = first === '-s' ? 2 : Number(first.startsWith('-'))
-  const signal = ['TERM', first.slice(1), second][count]!
-  if (!/^(?:-|0|15|(?:SIG)?TERM)$/i.test(signal)) ignoreUnsupported(shell.process, `kill -${signal}`)
-  const targets = jobIds(shell, args.slice(count)).map((id) => shell.jobs.get(id))
-  if (signal !== '0') for (const job of targets) job?.stop()
-  if (targets.every(Boolean)) return 0
-  shell.stdio.stderr.write('sh: kill: No such process\n')
-  return 1
-}
-
-/** Reports job specifications such as `%1`, process groups and the shell's own ID, none of which matches a job. */
-function jobIds({ process }: Shell, args: readonly string[]): number[] {
-  for (const arg of args) if (!(Number(arg) > 1)) ignoreUnsupported(process, `the process ID ${arg}`)
-  return args.map(Number)
-}
-
 function set(shell: Shell, args: readonly string[]): void {
-  if (args.length === 0) ignoreUnsupported(shell.process, 'listing variables')
+  if (args.length === 0) warnUnsupported(shell.process, 'listing variables')
   const operands = applyOptions(shell, args)
   if (operands.length > 0 || args.includes('--')) shell.args = [shell.args[0]!, ...operands]
 }
@@ -205,22 +214,14 @@ function shift(shell: Shell, [count = '1']: readonly string[]): number {
 }
 
 function trap({ traps, process }: Shell, args: readonly string[]): void {
-  if (args.length === 0) ignoreUnsupported(process, 'listing traps')
+  if (args.length === 0) warnUnsupported(process, 'listing traps')
   // Without a script, the conditions are reset.
   const [script = '-', ...signals] = args.length === 1 || /^\d+$/.test(args[0] ?? '') ? ['-', ...args] : args
   for (const signal of signals) {
     const name = SIGNAL_NAMES.get(signal) ?? signal.toUpperCase().replace(/^SIG/, '')
     if (script === '-') traps.delete(name)
-    else if (!TRAP_CONDITIONS.test(name)) ignoreUnsupported(process, `a trap on ${name}`)
+    else if (UNSUPPORTED_TRAPS.has(name)) ignoreUnsupported(process, `a trap on ${name}`)
+    else if (!TRAP_CONDITIONS.test(name)) warnUnsupported(process, `a trap on ${name}`)
     else traps.set(name, script)
   }
-}
-
-function wait(shell: Shell, ids: readonly string[]): Promise<number> {
-  const jobs = ids.length > 0 ? jobIds(shell, ids) : [...shell.jobs.keys()]
-  const exitCodes = jobs.map(async (id) => shell.jobs.get(id)?.exitCode.finally(() => shell.jobs.delete(id)) ?? 127)
-  return new Promise((resolve) => {
-    shell.interruptWait = () => resolve(EXIT_TERMINATED)
-    void Promise.all(exitCodes).then((codes) => resolve(ids.length > 0 ? codes.at(-1)! : 0))
-  })
 }

@@ -36,6 +36,14 @@ export function ignoreUnsupported({ host, command: [name = ''] }: Process, featu
   if (!host.mayGuess(guess)) throw new UnsupportedError(feature)
 }
 
+/** Warns that a command continues without `feature`, even in strict mode: many scripts have the right result without it. */
+export function warnUnsupported({ host, command: [name = ''] }: Process, feature: string): void {
+  host.mayGuess({
+    ...commandGuess(host.identity, name, 'it can be ignored', { unsupported: feature }),
+    onlyWarns: true,
+  })
+}
+
 export const DISCARD: ContainerOutput = { write: () => {} }
 
 interface ParsedArguments {
@@ -82,21 +90,19 @@ export function parseInteger(text: string | undefined): number {
   return Number(text)
 }
 
-export function openInput({ fs, stdin }: Process, path = '-'): Pipe {
+export function openInput(process: Process, path = '-'): Pipe {
+  const { fs, stdin } = process
   if (path === '-' || descriptorOf(path) === 0) return stdin
-  rejectSpecialFile(fs, path)
+  reportSpecialFile(process, path)
   return Pipe.of(fs.readFile(path))
 }
 
-export function openOutput(
-  { fs, stdout, stderr, containerLog }: Process,
-  path: string,
-  append: boolean,
-): ContainerOutput {
+export function openOutput(process: Process, path: string, append: boolean): ContainerOutput {
+  const { fs, stdout, stderr, containerLog } = process
   if (descriptorOf(path) === 1) return stdout
   if (descriptorOf(path) === 2) return stderr
   if (/^\/proc\/1\/fd\/[12]$/.test(path)) return containerLog
-  rejectSpecialFile(fs, path)
+  reportSpecialFile(process, path)
   if (append) fs.appendFile(path, '')
   else fs.writeFile(path, '')
   return { write: (data) => fs.appendFile(path, data) }
@@ -108,10 +114,11 @@ function descriptorOf(path: string): number {
   return number === undefined ? ['/dev/stdin', '/dev/stdout', '/dev/stderr'].indexOf(path) : Number(number)
 }
 
-/** The kernel or bash provides these files, so "No such file or directory" would be wrong. */
-function rejectSpecialFile(fs: Process['fs'], path: string): void {
-  const isSpecial = /^\/(?:proc\/|sys\/|dev\/(?:tcp\/|udp\/|fd\/|(?:console|full|tty|u?random|zero)$))/.test(path)
-  if (isSpecial && !fs.exists(path)) throw new UnsupportedError(`the file ${path}`)
+/** The kernel or bash provides these files. Scripts often have a fallback for the second group, which varies by host. */
+function reportSpecialFile(process: Process, path: string): void {
+  if (!/^\/(?:dev|proc|sys)\//.test(path) || process.fs.exists(path)) return
+  if (/^\/dev\/(?:tcp\/|udp\/|fd\/|u?random$)/.test(path)) throw new UnsupportedError(`the file ${path}`)
+  if (/^\/(?:proc\/|sys\/|dev\/(?:console|full|tty|zero)$)/.test(path)) warnUnsupported(process, `the file ${path}`)
 }
 
 /** Reports a failing path and continues with the next. Returns the exit code. */

@@ -11,7 +11,7 @@ import {
 } from 'unbash'
 import { Pipe } from '../runtime/pipe.ts'
 import { Arithmetic } from './arithmetic.ts'
-import { ScriptError, UnsupportedError, ignoreUnsupported, spawn, unknownSyntax } from './command.ts'
+import { ScriptError, UnsupportedError, spawn, unknownSyntax, warnUnsupported } from './command.ts'
 import { checkWordCount, compile, escapeGlob, expandGlob, globToRegexp } from './patterns.ts'
 import { currentProcess, isBash, runSubshell, type Shell } from './shell-state.ts'
 import { getParameter, requireParameter, separatorsOf, setVariable } from './variables.ts'
@@ -32,7 +32,7 @@ const BOUNDARY: Fragment = { kind: 'boundary', text: ' ' }
 
 /** Expands a command argument into zero or more words. */
 export async function expandFields(shell: Shell, word: Word): Promise<string[]> {
-  if (/^\w+=~/.test(word.text)) ignoreUnsupported(shell.process, `the tilde in ${word.text}`)
+  if (/^\w+=~(?:\/|$)/.test(word.text)) warnUnsupported(shell.process, `the tilde in ${word.text}`)
   const fields: Fragment[][] = []
   for (const variant of expandBraces(word)) {
     for (const field of splitFields(await expand(shell, variant), separatorsOf(shell)))
@@ -49,6 +49,15 @@ export async function expandFields(shell: Shell, word: Word): Promise<string[]> 
 /** Expands a word without splitting or globbing. */
 export async function expandText(shell: Shell, word: Expandable): Promise<string> {
   return join(await expand(shell, word))
+}
+
+/** Expands the value of an assignment, in which a tilde also follows a colon, as in `PATH=$PATH:~/bin`. */
+export async function expandAssigned(shell: Shell, word: Word): Promise<string> {
+  if (/^[^'"]*:~[a-z_+-]/.test(word.text)) warnUnsupported(shell.process, `the tilde in ${word.text}`)
+  const withHome = ({ text, value }: Pick<Word, 'text' | 'value'>): string =>
+    text.includes(':~') ? value.replaceAll(/(?<=:)~(?=[/:]|$)/g, () => shell.variables.get('HOME') ?? '/') : value
+  const parts = word.parts?.map((part) => (part.type === 'Literal' ? { ...part, value: withHome(part) } : part))
+  return expandText(shell, { text: word.text, value: withHome(word), parts })
 }
 
 /** Expands text as if it were in double quotes. */
@@ -131,10 +140,15 @@ function expandBraces(word: Word): Expandable[] {
 }
 
 function braceValues({ text }: BraceExpansionPart): string[] {
-  const [, from, to] = /^\{(0|-?[1-9]\d*)\.\.(0|-?[1-9]\d*)\}$/.exec(text)?.map(Number) ?? []
+  const [, from, to] = /^\{(\d{1,15}|-[1-9]\d*)\.\.(\d{1,15}|-[1-9]\d*)\}$/.exec(text)?.map(Number) ?? []
   if (from !== undefined && to !== undefined) {
     checkWordCount(Math.abs(to - from))
-    return Array.from({ length: Math.abs(to - from) + 1 }, (_, step) => String(from + step * Math.sign(to - from)))
+    // A leading zero pads all numbers to the same width.
+    const width = /[{.]0\d/.test(text) ? Math.max(...text.match(/\d+/g)!.map(({ length }) => length)) : 0
+    if (width > 0 && text.includes('-')) throw new UnsupportedError(text)
+    return Array.from({ length: Math.abs(to - from) + 1 }, (_, step) =>
+      String(from + step * Math.sign(to - from)).padStart(width, '0'),
+    )
   }
   if (!/^\{[\w,./:=-]*\}$/.test(text) || !text.includes(',')) throw new UnsupportedError(text)
   return text.slice(1, -1).split(',')
@@ -147,9 +161,9 @@ async function expand(shell: Shell, word: Expandable, position: Position = 'word
     for (const fragment of await expandPart(shell, part, position)) fragments.push(fragment)
   // Values are strings, so decoding has replaced such bytes.
   if (fragments.some((fragment) => fragment.text.includes('\uFFFD')))
-    ignoreUnsupported(shell.process, 'a value that is not UTF-8')
+    warnUnsupported(shell.process, 'a value that is not UTF-8')
   if (position === 'quoted' || !text.startsWith('~')) return fragments
-  if (/^~[\w+-]/.test(text)) ignoreUnsupported(shell.process, `the tilde in ${text}`)
+  if (/^~[a-z_+-]/.test(text)) warnUnsupported(shell.process, `the tilde in ${text}`)
   if (!/^~(?:\/|$)/.test(text)) return fragments
   return fragments.with(0, {
     kind: 'literal',

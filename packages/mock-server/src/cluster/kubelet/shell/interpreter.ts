@@ -1,13 +1,20 @@
-import { onAbort } from '@freshread/core/apiserver'
 // An interpreter of our own, because `logs -f` and interactive exec need output while a script runs. just-bash 3.6
 // returns it only at the end.
 import type * as ast from 'unbash'
 import { Pipe } from '../runtime/pipe.ts'
 import { EXIT_BROKEN_PIPE, EXIT_TERMINATED } from '../runtime/signals.ts'
 import { BUILTINS, catchReturn } from './builtins.ts'
-import { DISCARD, UnsupportedError, ignoreUnsupported, spawn, unknownSyntax } from './command.ts'
+import { UnsupportedError, spawn, unknownSyntax, warnUnsupported } from './command.ts'
 import { binaryTest, isIntegerComparison, unaryTest } from './commands/conditions.ts'
-import { evaluateArithmetic, expandFields, expandNumber, expandPattern, expandText } from './expansion.ts'
+import {
+  evaluateArithmetic,
+  expandAssigned,
+  expandFields,
+  expandNumber,
+  expandPattern,
+  expandText,
+} from './expansion.ts'
+import { startJob } from './jobs.ts'
 import { matchesGlob } from './patterns.ts'
 import { applyRedirections, withRedirections } from './redirections.ts'
 import { Jump, currentProcess, nested, runSubshell, type Shell } from './shell-state.ts'
@@ -19,7 +26,9 @@ type Node = ast.Statement['command'] | ast.CompoundList
 export async function executeList(shell: Shell, statements: readonly ast.Statement[]): Promise<number> {
   let exitCode = 0
   for (const { command, background } of statements) {
-    shell.status = exitCode = background ? startJob(shell, command) : await execute(shell, command)
+    shell.status = exitCode = background
+      ? startJob(shell, (child) => execute(child, command))
+      : await execute(shell, command)
   }
   return exitCode
 }
@@ -53,7 +62,7 @@ async function executeNode(shell: Shell, node: Node): Promise<number> {
     case 'Redirected':
       return executeRedirected(shell, node)
     case 'Pipeline':
-      if (node.prefixes.some(({ type }) => type === 'Time')) ignoreUnsupported(shell.process, 'time')
+      if (node.prefixes.some(({ type }) => type === 'Time')) warnUnsupported(shell.process, 'time')
       return isNegated(node) ? Number(await succeeds(shell, { ...node, prefixes: [] })) : executePipeline(shell, node)
     case 'AndOr':
       return executeAndOr(shell, node)
@@ -100,22 +109,6 @@ async function succeeds(shell: Shell, condition: Node): Promise<boolean> {
 
 function isNegated({ prefixes }: ast.Pipeline): boolean {
   return prefixes.filter(({ type }) => type === 'Negation').length % 2 === 1
-}
-
-function startJob(shell: Shell, node: Node): number {
-  const controller = new AbortController()
-  const { signal } = controller
-  const stop = (): void => controller.abort()
-  const parent = { ...shell, sigterm: signal, process: { ...shell.process, signal } }
-  const exitCode = runSubshell(parent, { stdin: Pipe.of() }, (child) => execute(child, node))
-    .catch((error: unknown) =>
-      error instanceof UnsupportedError
-        ? parent.process.onUnknownCommand({ ...parent.process, stderr: DISCARD }, { unsupported: error.feature })
-        : 2,
-    )
-    .finally(onAbort(shell.process.signal, stop))
-  shell.jobs.set(++shell.lastJob, { exitCode, stop })
-  return 0
 }
 
 async function executePipeline(shell: Shell, { commands, operators }: ast.Pipeline): Promise<number> {
@@ -273,8 +266,7 @@ async function expandArguments(shell: Shell, words: readonly ast.CommandArgument
 
 async function assignedValue(shell: Shell, { name, value, index, append }: ast.Assignment): Promise<string> {
   if (index || value.type !== 'Word') throw new UnsupportedError('an array')
-  if (/^[^'"]*:~/.test(value.text)) ignoreUnsupported(shell.process, `the tilde in ${value.text}`)
-  return (append ? (shell.variables.get(name) ?? '') : '') + (await expandText(shell, value))
+  return (append ? (shell.variables.get(name) ?? '') : '') + (await expandAssigned(shell, value))
 }
 
 async function invoke(shell: Shell, command: readonly string[]): Promise<number> {

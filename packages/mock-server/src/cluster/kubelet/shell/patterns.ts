@@ -19,7 +19,7 @@ export function fromBasicRegexp(source: string): string {
 }
 
 export function escapeGlob(text: string): string {
-  return text.replaceAll(/[*?[(\\]/g, '\\$&')
+  return text.replaceAll(/[-*?[(\\]/g, '\\$&')
 }
 
 /** @param star `.*?` for the shortest match */

@@ -4,6 +4,7 @@ import type { Process } from '../runtime/process.ts'
 import { EXIT_TERMINATED, raceAbort } from '../runtime/signals.ts'
 import { applyOptions, runFile } from './builtins.ts'
 import { executeList } from './interpreter.ts'
+import { SIGKILL } from './jobs.ts'
 import { Jump, createShell, runSource, runUntilExit, type Shell } from './shell-state.ts'
 
 /** `sh -c SCRIPT`, `sh FILE`, or a shell that runs each command from stdin as it arrives. */
@@ -24,6 +25,7 @@ export async function sh(process: Process, args: readonly string[]): Promise<num
 
 /** Rejects with a `Jump` to end the shell. A trap runs at once, beside the current command. */
 async function handleSigterm(shell: Shell): Promise<void> {
+  if (shell.sigterm.reason === SIGKILL) shell.traps.clear()
   const trap = shell.traps.get('TERM')
   if (trap === undefined) throw new Jump('exit', EXIT_TERMINATED)
   const { stdin, stdout, stderr } = shell.process

@@ -25,8 +25,10 @@ export interface Shell {
   readonly traps: Map<string, string>
   /** Long names, such as `errexit`. */
   readonly options: Set<string>
-  /** Background jobs by process ID. */
-  readonly jobs: Map<number, { readonly exitCode: Promise<number>; readonly stop: () => void }>
+  /** The exit codes of this shell's background jobs, by process ID. */
+  readonly jobs: Map<number, Promise<number>>
+  /** The jobs that `kill` can reach. Subshells share them. */
+  readonly processes: { lastId: number; readonly running: Map<number, AbortController> }
   /** The interpreter, which expansions and builtins call recursively. */
   readonly execute: (shell: Shell, statements: readonly Statement[]) => Promise<number>
   /** `$0`, `$1` and so on. */
@@ -35,6 +37,8 @@ export interface Shell {
   stdio: Stdio
   /** `$?` */
   status: number
+  /** In an EXIT trap, the default code of `exit`. */
+  statusBeforeTrap?: number | undefined
   /** `$!` */
   lastJob: number
   depth: number
@@ -77,6 +81,7 @@ export function createShell(process: Process, sigterm: AbortSignal, execute: She
     traps: new Map(),
     options: new Set(),
     jobs: new Map(),
+    processes: { lastId: 1, running: new Map() },
     shadowed: undefined,
     loops: 0,
     args: process.command.slice(0, 1),
@@ -103,6 +108,7 @@ export function runSubshell(
     options: new Set(parent.options),
     traps: new Map(),
     jobs: new Map(),
+    statusBeforeTrap: undefined,
     shadowed: parent.shadowed && new Map(parent.shadowed),
     stdio: { ...parent.stdio, ...stdio },
   }
@@ -122,18 +128,18 @@ export async function runUntilExit(shell: Shell, body: () => Promise<number>): P
   if (trap === undefined) return exitCode
   shell.traps.delete('EXIT')
   shell.status = exitCode
+  shell.statusBeforeTrap = exitCode
   return runUntilExit(shell, () => runSource(shell, trap).then(() => exitCode))
 }
 
 /** Warns about an error that a real shell might not have, such as a syntax error or an exceeded limit. */
-function reportPossibleGap({ process: { host, command, depth }, depth: shellDepth }: Shell, message: string): void {
+function reportPossibleGap({ process: { host, command } }: Shell, message: string): void {
   const [name = ''] = command
   const feature = `a script that ends with "${message}"`
   const guess = commandGuess(host.identity, name, 'a real shell fails too', { unsupported: feature })
   const problem = `the simulated ${name} stopped with "${message}"`
-  const mayContinue = host.mayGuess({ ...guess, problem, topic: guess.problem })
-  // Strict mode must fail the container, and the script could ignore the exit code of a subshell.
-  if (!mayContinue && shellDepth > depth) throw new UnsupportedError(feature)
+  // A script may expect the error, as in `(eval "$probe") || fallback`.
+  host.mayGuess({ ...guess, problem, topic: guess.problem, onlyWarns: true })
 }
 
 export async function runSource(shell: Shell, source: string): Promise<number> {

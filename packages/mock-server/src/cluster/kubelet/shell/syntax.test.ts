@@ -78,6 +78,25 @@ const SUPPORTED: [script: string, stdout: string, exitCode?: number][] = [
   ['a=abcdef; echo ${a:(-2)} "[${a: -9}]"', 'ef []\n'],
   ['f() { local -r a=1; (a=2) || echo $a; }; f; a=3; echo $a', '1\n3\n'],
   ["[ ! = ! ] && [ ! a -a '' ] && echo y", 'y\n'],
+  ['sleep 9 & kill -9 $!; wait $!; echo $?', '137\n'],
+  ['sh -c \'trap "echo a" TERM EXIT; sleep 9\' & sleep 1; kill -s KILL $!; wait $!; echo $?', '137\n'],
+  ['sleep 9 & kill -n 15 -- $!; wait $!; echo $?', '143\n'],
+  ['sleep 9 & p=$!; (sleep 1; kill $p) & wait $p; echo $?', '143\n'],
+  ['sleep 1 & while kill -0 $!; do sleep 1; done; wait $!; echo $?', '0\n'],
+  ['kill -0 $p || kill "$p" || wait "$p" || echo gone', 'gone\n'],
+  ['sleep 1 & p=$!; (exit 3) & wait -n; echo $?; wait $p; echo $?; wait -n; echo $?', '3\n0\n127\n'],
+  ["trap 'true; exit' EXIT; exit 4", '', 4],
+  ["trap '' XFSZ SIGRTMIN+3; echo a", 'a\n'],
+  ['command cd /tmp; pwd; command exit 3', '/tmp\n', 3],
+  ['readonly a=1; readonly a=2; unset a; echo $? $a', '1 1\n'],
+  ['export a.b=1 c=2; echo $? $c; unset a-b; echo $?', '1 2\n0\n'],
+  ['f() { local -a l; echo a; }; export -f f; f', 'a\n'],
+  ["a=x; a=$a:~/b:~:'~'; echo $a ~5 a=~b", 'x:/root/b:/root:~ ~5 a=~b\n'],
+  ['echo {08..10} {1..002}', '08 09 10 001 002\n'],
+  ["[ ! -z ')' ]; echo $?", '0\n'],
+  ["printf 'C:\\conf'", 'C:\\conf'],
+  ['case - in [a\\-z]) echo y;; esac', 'y\n'],
+  ['CDPATH= cd /tmp; bash --posix -c pwd', '/tmp\n'],
 ]
 
 const UNSUPPORTED = [
@@ -90,7 +109,7 @@ const UNSUPPORTED = [
   'f() { local -n a=b; b=1; echo $a; }; f',
   'export a=1; export -n a; printenv a',
   "export a=1; export -p | grep -c ' a='",
-  'export 1a=b; echo $?',
+  'f() { local -; set -f; }; f',
   'a=1; unset \'a[0]\'; echo "[$a]"',
   "a=1; set | grep -c '^a=1'",
   'set -e; echo $-',
@@ -101,10 +120,9 @@ const UNSUPPORTED = [
   "trap 'echo a' NOPE; echo $?",
   "trap 'echo a' USR1; kill -USR1 $$; echo b",
   "trap 'echo a' TERM; kill $$; echo b",
-  'sleep 1 & kill -9 $!; wait $!; echo $?',
+  'sleep 1 & kill -HUP $!; wait $!; echo $?',
   'sleep 1 & kill %1; wait $!; echo $?',
   'kill -l 15',
-  '(exit 3) & wait -n; echo $?',
   '(exit 3) & wait %1; echo $?',
   'cd -P /tmp; pwd',
   'exec -a x echo a',
@@ -136,12 +154,12 @@ const UNSUPPORTED = [
   'echo ${}',
   'echo ${ echo a; }',
   "echo $'\\xff' | base64",
-  'echo {01..03}',
+  'echo {-1..03}',
   'echo {a..c}',
   'a=1; ab=2; echo $a{b,c}',
   'echo ~root',
   'cd /tmp; echo ~+',
-  'a=~/x:~/y; echo $a',
+  'a=~/x:~root; echo $a',
   'echo a=~',
   'touch a b; echo @(a|b)',
   'touch a b; echo [ab] [!a] [^a] [[:alpha:]] [a-b] []a] [b-a]',
@@ -187,8 +205,9 @@ const UNSUPPORTED = [
 it.each(SUPPORTED.map(([script, stdout, exitCode = 0]) => [script, stdout, exitCode] as const))(
   'runs %j as bash does',
   async (script, stdout, exitCode) => {
-    const { exec, warnings } = createContainer({}, 'bash')
+    const { clock, exec, warnings } = createContainer({}, 'bash')
     const process = exec(script)
+    if (script.includes('sleep')) await clock.step(3000)
     expect([await process.exitCode, process.stdout(), warnings]).toEqual([exitCode, stdout, []])
   },
 )
@@ -214,6 +233,18 @@ it.each([
     await exec(context.replace('SCRIPT', () => script)).exitCode
     expect(warnings).toHaveLength(1)
   }
+})
+
+it('leaves BASH_VERSION unset in sh, without a warning', async () => {
+  const { exec, warnings } = createContainer()
+  expect([await exec('[ -z "$BASH_VERSION" ]').exitCode, warnings]).toEqual([0, []])
+})
+
+it('assumes that a job with an unknown command is running', async () => {
+  const { clock, exec } = createContainer()
+  const { exitCode } = exec('server & sleep 1; kill -0 $!')
+  await clock.step(1000)
+  expect(await exitCode).toBe(0)
 })
 
 it.each(['set -u; echo $a', 'echo ${a:?}', 'echo $((1 / 0))', 'readonly a=1; a=2'])(

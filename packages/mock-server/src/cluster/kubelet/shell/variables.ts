@@ -1,5 +1,5 @@
-import { ScriptError, UnsupportedError, ignoreUnsupported } from './command.ts'
-import { DEFAULT_SEPARATORS, type Shell } from './shell-state.ts'
+import { ScriptError, UnsupportedError, warnUnsupported } from './command.ts'
+import { DEFAULT_SEPARATORS, isBash, type Shell } from './shell-state.ts'
 
 /** A real shell sets these itself. */
 const SET_BY_SHELL =
@@ -7,6 +7,11 @@ const SET_BY_SHELL =
 /** Setting one of these changes how a real shell behaves. */
 const READ_BY_SHELL =
   /^(?:BASH_(?:COMPAT|ENV|XTRACEFD)|CDPATH|FUNCNEST|GLOBIGNORE|POSIXLY_CORRECT|RANDOM|SECONDS|TMOUT)$/
+
+/** Portable scripts test `BASH_VERSION` or `SHELL`, which only bash sets. */
+function isSetByShell(shell: Shell, name: string): boolean {
+  return SET_BY_SHELL.test(name) && (isBash(shell) || !/^(?:BASH_VERSION|BASH|SHELL)$/.test(name))
+}
 
 export function isVariableName(text: string): boolean {
   return /^[a-z_]\w*$/i.test(text)
@@ -17,7 +22,7 @@ export function setVariable(shell: Shell, name: string, value: string | undefine
   if (name.includes('[')) throw new UnsupportedError('an array')
   if (!isVariableName(name)) throw new Error(`${name}: bad variable name`)
   if (shell.readOnly.has(name)) throw new ScriptError(`${name}: is read only`)
-  if (value !== undefined && READ_BY_SHELL.test(name)) ignoreUnsupported(shell.process, `setting ${name}`)
+  if (value && READ_BY_SHELL.test(name)) warnUnsupported(shell.process, `setting ${name}`)
   if (value === undefined) shell.variables.delete(name)
   else shell.variables.set(name, value)
   if (shell.options.has('allexport')) shell.exported.add(name)
@@ -45,7 +50,7 @@ export function getParameter(shell: Shell, name: string): string | undefined {
       return variables.get(name) ?? String(process.host.userId)
     default:
       if (/^\d+$/.test(name)) return args[Number(name)]
-      if (SET_BY_SHELL.test(name) && !variables.has(name)) ignoreUnsupported(process, `$${name}`)
+      if (isSetByShell(shell, name) && !variables.has(name)) warnUnsupported(process, `$${name}`)
       return variables.get(name)
   }
 }
@@ -54,7 +59,7 @@ export function getParameter(shell: Shell, name: string): string | undefined {
 export function requireParameter(shell: Shell, name: string): string {
   const value = getParameter(shell, name)
   if (value === undefined && shell.options.has('nounset')) {
-    throw SET_BY_SHELL.test(name) ? new UnsupportedError(`$${name}`) : new ScriptError(`${name}: parameter not set`)
+    throw isSetByShell(shell, name) ? new UnsupportedError(`$${name}`) : new ScriptError(`${name}: parameter not set`)
   }
   return value ?? ''
 }

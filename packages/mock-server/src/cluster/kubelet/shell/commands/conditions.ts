@@ -74,7 +74,7 @@ function evaluate(process: Process, args: readonly string[]): boolean {
   if (args.length === 3 && (/^(?:==?|!=)$/.test(second) || isIntegerComparison(second)))
     return binaryTest(first, second, third)
   if (args.length === 4 && first === '!') return !evaluate(process, args.slice(1))
-  if (args.length > 2 && (first === '(' || args.at(-1) === ')')) throw new UnsupportedError('a parenthesis')
+  if (args.length > 2 && args.includes('(') && args.includes(')')) throw new UnsupportedError('a parenthesis')
   for (const operator of ['-o', '-a']) {
     const index = args.slice(0, -1).indexOf(operator, 1)
     if (index < 0) continue

@@ -56,17 +56,17 @@ export const printCommands: Commands = {
 
 /** Returns bytes, because an escape such as `\xff` need not be valid UTF-8. */
 export function decodeEscapes(text: string): Uint8Array {
-  const pieces = text.split(/\\([abtnvfreEc\\]|[0-7]{1,3}|x[\da-fA-F]{1,2}|u[\da-fA-F]{1,4}|U[\da-fA-F]{1,8})/)
+  const pieces = text.split(/\\([abtnvfreE\\]|[0-7]{1,3}|x[\da-fA-F]{1,2}|u[\da-fA-F]{1,4}|U[\da-fA-F]{1,8})/)
   return concatBytes(pieces.map((piece, index) => (index % 2 ? decodeEscape(piece) : toBytes(piece))))
 }
 
 /** In `echo -e` and `%b`, an octal escape has up to three digits after a leading zero. */
 function decodeEchoEscapes(text: string): Uint8Array {
+  if (text.replaceAll('\\\\', '').includes('\\c')) throw new UnsupportedError('the escape \\c')
   return decodeEscapes(text.replaceAll(/(\\\\)|(\\)0(?=[0-7]{3})/g, '$1$2'))
 }
 
 function decodeEscape(code: string): Uint8Array {
-  if (code === 'c') throw new UnsupportedError('the escape \\c')
   const number = ESCAPES[code] ?? (/^\d/.test(code) ? parseInt(code, 8) : parseInt(code.slice(1), 16))
   return /^u/i.test(code) ? toBytes(String.fromCodePoint(number)) : Uint8Array.of(number)
 }

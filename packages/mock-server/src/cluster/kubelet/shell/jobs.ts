@@ -1,0 +1,76 @@
+import { onAbort } from '@freshread/core/apiserver'
+import { Pipe } from '../runtime/pipe.ts'
+import type { Process } from '../runtime/process.ts'
+import { EXIT_KILLED, EXIT_TERMINATED } from '../runtime/signals.ts'
+import { DISCARD, UnsupportedError, warnUnsupported } from './command.ts'
+import { runSubshell, type Shell } from './shell-state.ts'
+
+/** The abort reason of a job that cannot run its traps. */
+export const SIGKILL = 'SIGKILL'
+
+/** Runs `body` in a background subshell, and sets `$!`. */
+export function startJob(shell: Shell, body: (child: Shell) => Promise<number>): number {
+  const { processes } = shell
+  const id = (shell.lastJob = ++processes.lastId)
+  const controller = new AbortController()
+  const { signal } = controller
+  // An unknown command may be a server, so `kill -0` finds its job until `wait` removes it.
+  let hasUnknownCommand = false
+  const onUnknownCommand: Process['onUnknownCommand'] = (process, gap) => {
+    hasUnknownCommand = true
+    return shell.process.onUnknownCommand(process, gap)
+  }
+  const parent = { ...shell, sigterm: signal, process: { ...shell.process, signal, onUnknownCommand } }
+  processes.running.set(id, controller)
+  const exitCode = runSubshell(parent, { stdin: Pipe.of() }, body)
+    .catch((error: unknown) =>
+      error instanceof UnsupportedError
+        ? onUnknownCommand({ ...parent.process, stderr: DISCARD }, { unsupported: error.feature })
+        : 2,
+    )
+    .then((code) => {
+      if (!hasUnknownCommand) processes.running.delete(id)
+      return signal.reason === SIGKILL ? EXIT_KILLED : code
+    })
+    .finally(onAbort(shell.process.signal, () => controller.abort()))
+  shell.jobs.set(id, exitCode)
+  return 0
+}
+
+/** Only background jobs have process IDs. Every signal except SIGKILL acts as SIGTERM. */
+export function kill(shell: Shell, args: readonly string[]): number {
+  const [first = '', second = ''] = args
+  const count = first === '-s' || first === '-n' ? 2 : Number(first.startsWith('-') && first !== '--')
+  const signal = ['TERM', first.slice(1), second][count]!
+  const isKill = /^(?:9|(?:SIG)?KILL)$/i.test(signal)
+  if (!isKill && !/^(?:0|15|(?:SIG)?TERM)$/i.test(signal)) warnUnsupported(shell.process, `kill -${signal}`)
+  const ids = jobIds(shell, args.slice(args[count] === '--' ? count + 1 : count))
+  const { running } = shell.processes
+  if (signal !== '0') for (const id of ids) running.get(id)?.abort(isKill ? SIGKILL : undefined)
+  // Commands take no time here, so a real job might still be running. Only `kill -0` reports its end before `wait`.
+  if (ids.length > 0 && ids.every((id) => running.has(id) || (signal !== '0' && shell.jobs.has(id)))) return 0
+  shell.stdio.stderr.write('sh: kill: No such process\n')
+  return 1
+}
+
+/** Waits for the given jobs or for all. With `-n`, it waits for the first of them. */
+export async function wait(shell: Shell, args: readonly string[], options: string): Promise<number> {
+  const { jobs, processes } = shell
+  const ids = args.length > 0 ? jobIds(shell, args) : [...jobs.keys()]
+  const endings = ids.map(async (id) => ({ id, exitCode: await (jobs.get(id) ?? 127) }))
+  const isAny = options.includes('n')
+  if (isAny && ids.length === 0) return 127
+  const ended = await new Promise<Awaited<(typeof endings)[number]>[] | void>((resolve) => {
+    shell.interruptWait = resolve
+    void Promise.all(isAny ? [Promise.race(endings)] : endings).then(resolve)
+  })
+  if (!ended) return EXIT_TERMINATED
+  for (const { id } of ended) if (jobs.delete(id)) processes.running.delete(id)
+  return isAny || args.length > 0 ? ended.at(-1)!.exitCode : 0
+}
+
+/** Reports job specifications such as `%1`, process groups and the shell's own ID, none of which matches a job. */
+function jobIds({ process }: Shell, args: readonly string[]): number[] {
+  for (const arg of args) if (arg !== '' && !(Number(arg) > 1)) warnUnsupported(process, `the process ID ${arg}`)
+  return args.map(Number)
+}
