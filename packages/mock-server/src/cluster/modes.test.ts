@@ -72,7 +72,6 @@ describe.each(['guess', 'strict'] as const)('mode %s', (mode) => {
     const problems = Object.entries({
       'x=$(echo $((2#1))); true': 'arithmetic syntax error: 2#1',
       'echo $LINENO': '$LINENO is not supported',
-      'time true': 'time is not supported',
       'sleep 9 & kill -INT $!': 'kill -INT is not supported',
       'test "$(cat /sys/fs/cgroup/cpu.max || echo max)" = max': 'the file /sys/fs/cgroup/cpu.max',
     })

@@ -107,7 +107,7 @@ function jump(kind: Jump['kind'], value: number): never {
 }
 
 function withoutFunctions(shell: Shell, args: readonly string[]): ReturnType<Builtin> {
-  const builtin = BUILTINS.get(args[0] ?? '')
+  const builtin = BUILTINS.get(args[0] ?? ':')
   if (builtin) return builtin(shell, args.slice(1))
   return spawn(currentProcess(shell), args[0] === '-v' ? args.with(0, 'which') : args)
 }

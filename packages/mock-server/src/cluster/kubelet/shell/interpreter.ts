@@ -4,7 +4,7 @@ import type * as ast from 'unbash'
 import { Pipe } from '../runtime/pipe.ts'
 import { EXIT_BROKEN_PIPE, EXIT_TERMINATED } from '../runtime/signals.ts'
 import { BUILTINS, catchReturn } from './builtins.ts'
-import { UnsupportedError, spawn, unknownSyntax, warnUnsupported } from './command.ts'
+import { UnsupportedError, spawn, unknownSyntax } from './command.ts'
 import { binaryTest, isIntegerComparison, unaryTest } from './commands/conditions.ts'
 import {
   evaluateArithmetic,
@@ -62,7 +62,7 @@ async function executeNode(shell: Shell, node: Node): Promise<number> {
     case 'Redirected':
       return executeRedirected(shell, node)
     case 'Pipeline':
-      if (node.prefixes.some(({ type }) => type === 'Time')) warnUnsupported(shell.process, 'time')
+      if (node.prefixes.some(({ type }) => type === 'Time')) return executeTimed(shell, node)
       return isNegated(node) ? Number(await succeeds(shell, { ...node, prefixes: [] })) : executePipeline(shell, node)
     case 'AndOr':
       return executeAndOr(shell, node)
@@ -109,6 +109,20 @@ async function succeeds(shell: Shell, condition: Node): Promise<boolean> {
 
 function isNegated({ prefixes }: ast.Pipeline): boolean {
   return prefixes.filter(({ type }) => type === 'Negation').length % 2 === 1
+}
+
+/** Reports the time on the server's clock. Commands use no CPU time. */
+async function executeTimed(shell: Shell, node: ast.Pipeline): Promise<number> {
+  const { clock } = shell.process.host
+  const start = clock.now()
+  const exitCode = await executeNode(shell, { ...node, prefixes: node.prefixes.filter(({ type }) => type !== 'Time') })
+  const seconds = (clock.now() - start) / 1000
+  shell.stdio.stderr.write(
+    node.prefixes.some((prefix) => prefix.type === 'Time' && prefix.posix)
+      ? `real ${seconds.toFixed(2)}\nuser 0.00\nsys 0.00\n`
+      : `\nreal\t${Math.floor(seconds / 60)}m${(seconds % 60).toFixed(3)}s\nuser\t0m0.000s\nsys\t0m0.000s\n`,
+  )
+  return exitCode
 }
 
 async function executePipeline(shell: Shell, { commands, operators }: ast.Pipeline): Promise<number> {

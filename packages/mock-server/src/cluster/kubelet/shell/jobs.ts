@@ -3,10 +3,7 @@ import { Pipe } from '../runtime/pipe.ts'
 import type { Process } from '../runtime/process.ts'
 import { EXIT_KILLED, EXIT_TERMINATED } from '../runtime/signals.ts'
 import { DISCARD, UnsupportedError, warnUnsupported } from './command.ts'
-import { runSubshell, type Shell } from './shell-state.ts'
-
-/** The abort reason of a job that cannot run its traps. */
-export const SIGKILL = 'SIGKILL'
+import { SIGKILL, SIGTERM, runSubshell, type Shell } from './shell-state.ts'
 
 /** Runs `body` in a background subshell, and sets `$!`. */
 export function startJob(shell: Shell, body: (child: Shell) => Promise<number>): number {
@@ -46,7 +43,7 @@ export function kill(shell: Shell, args: readonly string[]): number {
   if (!isKill && !/^(?:0|15|(?:SIG)?TERM)$/i.test(signal)) warnUnsupported(shell.process, `kill -${signal}`)
   const ids = jobIds(shell, args.slice(args[count] === '--' ? count + 1 : count))
   const { running } = shell.processes
-  if (signal !== '0') for (const id of ids) running.get(id)?.abort(isKill ? SIGKILL : undefined)
+  if (signal !== '0') for (const id of ids) running.get(id)?.abort(isKill ? SIGKILL : SIGTERM)
   // Commands take no time here, so a real job might still be running. Only `kill -0` reports its end before `wait`.
   if (ids.length > 0 && ids.every((id) => running.has(id) || (signal !== '0' && shell.jobs.has(id)))) return 0
   shell.stdio.stderr.write('sh: kill: No such process\n')

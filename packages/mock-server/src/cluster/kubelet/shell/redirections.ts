@@ -37,8 +37,10 @@ async function open(shell: Shell, redirection: Redirection): Promise<Partial<Std
   const { descriptor, operator } = redirection
   if (descriptor && (descriptor.type !== 'FileDescriptor' || descriptor.value > 2))
     throw new UnsupportedError('a file descriptor above 2')
-  if (descriptor && operator.startsWith('<') !== (descriptor.value === 0))
-    throw new UnsupportedError(`${descriptor.value}${operator}`)
+  if (descriptor && operator.startsWith('<') !== (descriptor.value === 0)) {
+    warnUnsupported(shell.process, `${descriptor.value}${operator}`)
+    return {}
+  }
   if (redirection.type === 'HereDoc') return { stdin: Pipe.of(await hereDocumentText(shell, redirection)) }
   if (operator === '<<<') return { stdin: Pipe.of(`${await expandText(shell, redirection.target!)}\n`) }
   const target = await expandTarget(shell, redirection.target!)

@@ -4,8 +4,7 @@ import type { Process } from '../runtime/process.ts'
 import { EXIT_TERMINATED, raceAbort } from '../runtime/signals.ts'
 import { applyOptions, runFile } from './builtins.ts'
 import { executeList } from './interpreter.ts'
-import { SIGKILL } from './jobs.ts'
-import { Jump, createShell, runSource, runUntilExit, type Shell } from './shell-state.ts'
+import { Jump, SIGKILL, createShell, runSource, runUntilExit, type Shell } from './shell-state.ts'
 
 /** `sh -c SCRIPT`, `sh FILE`, or a shell that runs each command from stdin as it arrives. */
 export async function sh(process: Process, args: readonly string[]): Promise<number> {

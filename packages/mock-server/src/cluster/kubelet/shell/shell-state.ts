@@ -4,13 +4,17 @@ import { commandGuess } from '../guesses.ts'
 import type { FileSystem } from '../runtime/file-system.ts'
 import type { Process, Stdio } from '../runtime/process.ts'
 import { SystemError } from '../runtime/system-error.ts'
-import { ScriptError, UnsupportedError } from './command.ts'
+import { ScriptError, UnsupportedError, warnUnsupported } from './command.ts'
 
 /** The limit for nested processes, subshells and function calls. */
 export const MAX_DEPTH = 64
 
 /** The initial value of `IFS`. */
 export const DEFAULT_SEPARATORS = ' \t\n'
+
+/** The abort reasons with which `kill` stops a job. */
+export const SIGKILL: Error = new DOMException('Killed', 'AbortError')
+export const SIGTERM: Error = new DOMException('Terminated', 'AbortError')
 
 /** The state of one shell or subshell. */
 export interface Shell {
@@ -112,7 +116,10 @@ export function runSubshell(
     shadowed: parent.shadowed && new Map(parent.shadowed),
     stdio: { ...parent.stdio, ...stdio },
   }
-  return runUntilExit(shell, () => nested(shell, () => body(shell)))
+  return runUntilExit(shell, () => nested(shell, () => body(shell))).finally(() => {
+    if (shell.sigterm.reason === SIGTERM && shell.traps.has('TERM'))
+      warnUnsupported(shell.process, 'a trap on TERM in a subshell')
+  })
 }
 
 /** Runs `body` and then the EXIT trap. A fatal error is printed, and is exit code 2. */

@@ -97,6 +97,9 @@ const SUPPORTED: [script: string, stdout: string, exitCode?: number][] = [
   ["printf 'C:\\conf'", 'C:\\conf'],
   ['case - in [a\\-z]) echo y;; esac', 'y\n'],
   ['CDPATH= cd /tmp; bash --posix -c pwd', '/tmp\n'],
+  ['{ time sleep 1; } 2>&1 | grep -c ^real; time ! echo a', '1\na\n', 1],
+  ['{ time -p sleep 2; } 2>&1 | cut -c 1-6', 'real 2\nuser 0\nsys 0.\n'],
+  ['command $u; echo $?', '0\n'],
 ]
 
 const UNSUPPORTED = [
@@ -179,7 +182,7 @@ const UNSUPPORTED = [
   'for i in 1; do break 0; done; echo $?',
   'select a in b; do break; done',
   'coproc cat',
-  'time echo a',
+  "(trap 'echo a' TERM; sleep 9 & wait) & sleep 0.5; kill $!; wait",
   'for 1 in a; do echo b; done',
   'echo $LINENO',
   'echo $SECONDS',
@@ -245,6 +248,19 @@ it('assumes that a job with an unknown command is running', async () => {
   const { exitCode } = exec('server & sleep 1; kill -0 $!')
   await clock.step(1000)
   expect(await exitCode).toBe(0)
+})
+
+it('kills a registered command without printing an error', async () => {
+  const { clock, exec } = createContainer({ commands: { server: ({ sleep }) => sleep(9000) } })
+  const process = exec('server & sleep 1; kill -9 $!; wait $!')
+  await clock.step(1000)
+  expect([await process.exitCode, process.stderr()]).toEqual([137, ''])
+})
+
+it('runs a command whose stdin is redirected to an output', async () => {
+  const { exec, warnings } = createContainer()
+  const process = exec('echo a 0>&1')
+  expect([await process.exitCode, process.stdout(), warnings.length]).toEqual([0, 'a\n', 1])
 })
 
 it.each(['set -u; echo $a', 'echo ${a:?}', 'echo $((1 / 0))', 'readonly a=1; a=2'])(
