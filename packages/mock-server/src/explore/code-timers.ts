@@ -76,11 +76,6 @@ export class CodeTimers {
     return Math.max(0, Math.min(...[...this.#timers.values()].map(({ due }) => due)) - this.#clock.now)
   }
 
-  /** Milliseconds until the last one is due; 0 when there is none. */
-  get last(): number {
-    return Math.max(0, ...[...this.#timers.values()].map(({ due }) => due - this.#clock.now))
-  }
-
   /** Keeps the remaining times when the clock is set forward or back. */
   shift(ms: number): void {
     for (const timer of this.#timers.values()) timer.due += ms

@@ -73,6 +73,12 @@ describe('explore', () => {
     await expect(explore({ run })).rejects.toThrow('run throws: \\u001b[2J')
   })
 
+  test('quotes the schedule to replay', async () => {
+    const others = { "a user's pod": (server: KubeServer) => server.load(pod({ name: 'x' }) as never) }
+    const explored = explore({ run: careful, others, always: atMostOnePod })
+    await expect(explored).rejects.toThrow(String.raw`only: 'v1: 1 other a user\'s pod'`)
+  })
+
   test('plays the schedule of a failure again', async () => {
     const again = explore({ run: naive, always: atMostOnePod, schedules: { only: '2 stale' } })
     await expect(again).rejects.toThrow("under the schedule '2 stale'")

@@ -6,6 +6,7 @@ import { withCancellation } from './cancellation.ts'
 import { CandidateQueue } from './candidate-queue.ts'
 import { Coverage } from './coverage.ts'
 import { report } from './failure.ts'
+import { findHeartbeats } from './heartbeats.ts'
 import { findPacedLoop, findTimestampLoop, isBurst, type Probe } from './hot-loop-probes.ts'
 import { defaultHotLoopLimit, HotLoopError } from './hot-loop.ts'
 import { explainNondeterminism } from './nondeterminism.ts'
@@ -64,7 +65,10 @@ export async function explore(options: ExploreOptions): Promise<Exploration> {
     try {
       world = new World(options.server ?? {}, time.clock)
       await time.until(world.kube.ready())
+      // Otherwise the code would draw the same UUIDs as the set-up.
+      const restoreRandom = time.useSeed(-1)
       await time.until(Promise.resolve(options.setup?.(world.kube)))
+      restoreRandom()
       await time.until(world.begin())
       const explorer = new Explorer(options, settings, new CachedWorld(world, time), time)
       await explorer.warmUp()
@@ -100,9 +104,10 @@ class Explorer {
   /** Runs without faults, to learn the code's caches and requests. */
   async warmUp(): Promise<void> {
     // A warning in a fault-free run is unexpected, so it is printed once.
-    let { requests } = await this.#expectToPass([], true)
+    const first = await this.#expectToPass([], true)
+    this.#scenario = { ...this.#scenario, heartbeats: findHeartbeats(first) }
     // In-process code may load modules in its first run, so only the second is typical.
-    if (this.#options.outsideMs === undefined) ({ requests } = await this.#expectToPass([]))
+    const { requests } = this.#options.outsideMs === undefined ? await this.#expectToPass([]) : first
     if (requests.length === 0)
       throw new TypeError('explore: the code made no request; it must use the fetch it is given')
     this.#scenario.coverage.setBaseline(requests.map((request) => this.#world.labels.of(request).info))
@@ -111,7 +116,11 @@ class Explorer {
 
   async runOnly(schedule: Schedule): Promise<Exploration> {
     const result = await this.#expectToPass(schedule)
-    await this.#followHeartbeat(schedule, result)
+    if (result.isCutOffAtHeartbeat) {
+      // The schedule may be from a longer run, with events or a failure at later beats.
+      this.#scenario = { ...this.#scenario, heartbeats: undefined }
+      await this.#expectToPass(schedule)
+    }
     await this.#checkPacedLoop(schedule, result)
     const { requests } = result
     return { schedules: 1, equivalent: 0, complete: false, unexplored: [], requests: requests.length, unmet: [] }
@@ -129,7 +138,6 @@ class Explorer {
       candidate.played = true
       const result = await this.#runCandidate(candidate, search)
       for (const event of candidate.schedule) injected.add(faultPoints[splitEvent(event).kind]!.fault)
-      if (candidate.schedule.length === 0) await this.#followHeartbeat(candidate.schedule, result)
       await this.#checkPacedLoop(candidate.schedule, result)
       await this.#checkTimestampLoop(candidate.schedule, result)
       if (!result.known) schedules++
@@ -150,16 +158,11 @@ class Explorer {
       return this.#run(candidate, search)
     })
     if (result.failure === undefined) return result
-    const shortest = await shrink(candidate, result, this.#run)
+    // The extra hour is slow, and few failures depend on it.
+    let shortest = await shrink(candidate, result, this.#runWithoutExtraTime)
+    if (shortest.result !== result && (await this.#recoversLater(shortest.schedule, shortest.result)))
+      shortest = await shrink(candidate, result, this.#run)
     throw await report(this.#options, shortest.schedule, shortest.result)
-  }
-
-  /** Repeats a run at full length, because a check may fail only after many beats. */
-  async #followHeartbeat(schedule: Schedule, { isCutOffAtHeartbeat }: RunResult): Promise<void> {
-    if (!isCutOffAtHeartbeat) return
-    const scenario = { ...this.#scenario, followsHeartbeats: true }
-    const result = await new Run(scenario, this.#world, this.#time, unqueued(schedule)).run()
-    if (result.failure !== undefined) throw await report(this.#options, schedule, result)
   }
 
   /** Probes cost extra runs, so they follow only the fault-free run and those with actors on an idle program. */
@@ -213,6 +216,15 @@ class Explorer {
   }
 
   readonly #run = async (candidate: Candidate, search?: Search, printsLogs?: boolean): Promise<RunResult> => {
+    const result = await this.#runWithoutExtraTime(candidate, search, printsLogs)
+    return (await this.#recoversLater(candidate.schedule, result)) ? { ...result, failure: undefined } : result
+  }
+
+  readonly #runWithoutExtraTime = async (
+    candidate: Candidate,
+    search?: Search,
+    printsLogs?: boolean,
+  ): Promise<RunResult> => {
     const result = await new Run(this.#scenario, this.#world, this.#time, candidate, search).run(printsLogs)
     if (!(result.failure?.error instanceof HotLoopError)) return result
     if (!(await isBurst(candidate.schedule, result, this.#probe()))) {
@@ -227,7 +239,16 @@ class Explorer {
     }
     // Counting changes cannot find a loop in a program that exceeds the limit by design.
     this.#scenario = { ...this.#scenario, hotLoopLimit: Infinity }
-    return this.#replay(candidate.schedule)
+    return this.#runWithoutExtraTime(unqueued(candidate.schedule))
+  }
+
+  /** A program that was stopped early may still reach its goal, after a long backoff or at a periodic requeue. */
+  async #recoversLater(schedule: Schedule, { failure, isUnfinished }: RunResult): Promise<boolean> {
+    if (failure?.check !== 'eventually' || !isUnfinished) return false
+    // With real I/O, an hour takes minutes. Only an action on an idle program is worth that.
+    if (this.#time.isOutside && !schedule.some((event) => splitEvent(event).kind === 'idle')) return false
+    const scenario = { ...this.#scenario, hasExtraTime: true }
+    return (await new Run(scenario, this.#world, this.#time, unqueued(schedule)).run()).failure === undefined
   }
 
   readonly #replay = (schedule: Schedule, printsLogs?: boolean): Promise<RunResult> =>

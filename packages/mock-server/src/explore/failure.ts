@@ -24,7 +24,7 @@ export async function report(
   })
   const added = [
     `\n\n${describeFailure(check, text, error)}:\n\n${String(trace)}`,
-    `\n\nTo replay: schedules: { only: '${withFormatVersion(text)}', seed: ${options.schedules?.seed ?? 1} }\n`,
+    `\n\nTo replay: schedules: { only: ${quote(withFormatVersion(text))}, seed: ${options.schedules?.seed ?? 1} }\n`,
   ].join('')
   if (!isError(error)) return new Error(`${String(error)}${added}`, { cause: error })
   const { message, stack } = error
@@ -32,6 +32,11 @@ export async function report(
   // Some test runners print the stack, which begins with the message as it was.
   if (stack !== undefined) error.stack = stack.replace(message, () => error.message)
   return error
+}
+
+/** A JavaScript string literal. The names of `others` can contain quotes. */
+function quote(text: string): string {
+  return `'${text.replaceAll(/['\\]/g, '\\$&')}'`
 }
 
 /** Names the failed check and its schedule. */

@@ -1,16 +1,13 @@
 import type { KubeRequest } from '../apiserver/endpoints/wire/message.ts'
 import type { Schedule } from '../control/schedule.ts'
+import { HEARTBEAT_MS, STEADY_AFTER } from './heartbeats.ts'
 import { HotLoopError, SHOWN_ROUNDS } from './hot-loop.ts'
-import { HEARTBEAT_MS } from './progress.ts'
 import type { RunResult, Scenario } from './scenario.ts'
 import type { FailingRun } from './shrink.ts'
 import type { Line } from './trace.ts'
 
 /** Repeats a run without the checks, which may expect exact times and real writes. */
 export type Probe = (schedule: Schedule, isMuted?: Scenario['isMuted']) => Promise<RunResult>
-
-/** A run that is cut off is taken to be in its steady state after this many requests. */
-const STEADY_AFTER = 500
 
 /** Updates depend on their own watch events if they become this many times rarer without them. */
 const SLOWDOWN = 10

@@ -62,8 +62,8 @@ export interface ExploreOptions {
   /**
    * Checked at the end, when every fault has ended and the code is idle. Throw to fail.
    *
-   * If it throws while the program is still running, it is checked again after the program's pending timers, up to an
-   * hour later. A long backoff or a periodic requeue can therefore still reach the goal.
+   * If it throws and the program had not finished, the run is repeated with another hour of virtual time. A long backoff
+   * or a periodic requeue can therefore still reach the goal.
    */
   readonly eventually?: (server: KubeServer) => unknown
   /**

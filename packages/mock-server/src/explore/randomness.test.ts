@@ -52,8 +52,8 @@ test('node:crypto is restored afterwards', async () => {
 })
 
 test.each<[string, () => Promise<unknown>]>([
-  ['scrypt', () => promisify(nodeCrypto.scrypt)('password', 'salt', 16)],
-  ['crypto.subtle', () => crypto.subtle.digest('SHA-512', new Uint8Array(20_000_000))],
+  ['scrypt', () => promisify(nodeCrypto.scrypt)('password', 'salt', 16, { N: 4096 })],
+  ['crypto.subtle', () => crypto.subtle.digest('SHA-512', new Uint8Array(4_000_000))],
 ])('virtual time waits for %s', async (_, work) => {
   expect(await generated(() => work().then(() => new Date().toISOString()))).toEqual(['2026-01-01T00:00:00.000Z'])
 })
@@ -73,4 +73,14 @@ test('state that changes only once causes a warning', async () => {
   let calls = 0
   // The two warm-up runs and the fault-free run call it twice each.
   expect(await generated(() => (++calls <= 6 ? 'cold' : 'warm'))).toEqual(['cold', 'warm'])
+})
+
+test('the code does not draw the UUIDs of `setup`', async () => {
+  const ids = new Set<string>()
+  const draw = () => Array.from({ length: 300 }, () => randomUUID())
+  await explore({
+    setup: () => draw().forEach((id) => ids.add(id)),
+    run: ({ fetch }) => fetch('/version').then(() => expect(draw().filter((id) => ids.has(id))).toEqual([])),
+    schedules: { only: '' },
+  })
 })

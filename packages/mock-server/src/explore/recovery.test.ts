@@ -120,6 +120,7 @@ describe('a program gets time to recover', () => {
       if (call > 0) return
       await fetch(MAPS)
       await wait(300_000)
+      await wait(300_000)
       await ensureMap(fetch, 'done')
     }
     const explored = await explore({ run, eventually: hasMap('done'), schedules: { faults: [] } })
@@ -160,29 +161,61 @@ describe('a watch from the version of a list does not expire', () => {
 })
 
 describe('a heartbeat', () => {
-  const beat = async ({ fetch }: RunContext): Promise<void> => {
-    await ensureMap(fetch, 'beat')
-    for (let count = 1; ; count++) {
-      await write(fetch, 'PUT', `${MAPS}/beat`, { metadata: { name: 'beat' }, data: { count: String(count) } })
-      if (count === 30) return ensureMap(fetch, 'done').then(() => wait(1e9))
-      await wait(10_000)
-    }
-  }
-  const schedules = { faults: ['unavailable'], limit: 3 } as const
+  const beat = (fetch: Fetch, count: number) =>
+    write(fetch, 'PUT', `${MAPS}/beat`, { metadata: { name: 'beat' }, data: { count: String(count) } })
 
-  test('ends the runs of a search early, which leaves it incomplete', async () => {
-    const { requests, complete } = await explore({ run: beat, schedules: { faults: [] } })
-    expect(requests).toBeLessThan(15)
+  /** Beats every two seconds, and does its other work at the 50th beat. Cheap requests shorten the fault-free run. */
+  const beating =
+    (work: (fetch: Fetch) => Promise<unknown>) =>
+    async ({ fetch }: RunContext): Promise<void> => {
+      await ensureMap(fetch, 'beat')
+      for (let count = 1; ; count++) {
+        await beat(fetch, count)
+        if (count === 50) await work(fetch)
+        for (let ping = 0; ping < 5; ping++) await fetch('/livez/ping')
+        await wait(2000)
+      }
+    }
+
+  test('ends the runs of a search after the other work, which leaves the search incomplete', async () => {
+    const run = beating((fetch) => ensureMap(fetch, 'done'))
+    const { requests, complete } = await explore({ run, patience: 5000, schedules: { faults: [] } })
+    expect(requests).toBeGreaterThan(300)
+    expect(requests).toBeLessThan(350)
     expect(complete).toBe(false)
   })
 
-  test('continues if `eventually` needs more beats', async () => {
-    await explore({ run: beat, eventually: hasMap('done'), schedules })
+  test('is followed to the events of a replayed schedule', async () => {
+    const run = beating(async () => {})
+    const others = { late: (server: KubeServer) => ensureMap(server.fetch, 'late') }
+    const always = async (server: KubeServer) => expect(hasMap('late')(server)).rejects.toThrow('late')
+    const explored = explore({ run, others, always, patience: 5000, schedules: { only: '100 other late' } })
+    await expect(explored).rejects.toThrow("under the schedule '100 other late'")
   })
 
-  test.each([schedules, { only: '25 unavailable' }])('is followed to the end once, for %j', async (schedules) => {
-    const always = async (server: KubeServer) =>
-      expect(JSON.stringify(await server.dump('configmaps'))).not.toContain('"done"')
-    await expect(explore({ run: beat, always, schedules })).rejects.toThrow('The `always` check failed')
+  test('that ends is ordinary progress, so faults reach its last step', async () => {
+    const run = async ({ fetch, call }: RunContext): Promise<void> => {
+      if (call > 0) return
+      await ensureMap(fetch, 'beat')
+      for (let count = 1; count <= 10; count++) await wait(30_000).then(() => beat(fetch, count))
+      expect((await fetch(MAPS)).status).toBe(200)
+    }
+    await expect(explore({ run, schedules: { faults: ['unavailable'] } })).rejects.toThrow("'12 unavailable'")
   })
+})
+
+test('`eventually` is checked after the signal has aborted', async () => {
+  let stopped: AbortSignal
+  const run = async ({ fetch, signal }: RunContext): Promise<void> => {
+    stopped = signal
+    for (;;) await fetch(MAPS).then(() => wait(50_000))
+  }
+  const seen = new Set<boolean>()
+  await explore({ run, eventually: () => seen.add(stopped.aborted), schedules: { only: '' } })
+  expect([...seen]).toEqual([true])
+})
+
+test('the trace suggests outsideMs if the program waits for something unknown', async () => {
+  const run = ({ fetch }: RunContext) => fetch(MAPS).then(() => new Promise(() => {}))
+  await expect(explore({ run, eventually: hasMap('done') })).rejects.toThrow('for real I/O, set outsideMs')
 })

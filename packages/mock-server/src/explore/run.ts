@@ -25,14 +25,14 @@ const replica = 'replica '
 /** The most calls of `run` while faults last, and again afterwards. */
 const maxCalls = 20
 
-/** The most requests before `eventually` is checked. */
+/** The most requests in one run, and again in its extra time. */
 const maxRequests = 1_000
 
 /** How many timers can be late between two requests. */
 const maxLate = 3
 
-/** The longest wait for a timer, such as a periodic requeue, before `eventually` is checked again. */
-const maxResyncMs = 3_600_000
+/** Long enough for a retry after a long backoff, and for most periodic requeues. */
+const extraTimeMs = 3_600_000
 
 interface Served extends IncomingRequest {
   readonly number: number
@@ -99,7 +99,7 @@ export class Run {
     this.#scenario = scenario
     this.#world = world
     this.#time = time
-    this.#progress = new Progress(time, scenario.followsHeartbeats ?? false)
+    this.#progress = new Progress(time, scenario.heartbeats)
     this.#schedule = schedule
     this.#coverage = scenario.coverage.beginRun(schedule)
     this.#cursor = new SearchCursor(candidate, search, scenario.isRepeatable)
@@ -135,11 +135,8 @@ export class Run {
         isCutOff = await this.#runUntilIdle()
       }
       if (isCutOff) this.#coverage.recordCutOff()
-      const isCutOffWhileWatching = isCutOff && this.#world.openWatches > 0
-      const isCutOffAtHeartbeat = this.#progress.hasIgnoredBeat
-      await this.#checkEventually(isCutOff || this.#process.call !== undefined)
-      const clockSteps = this.#hotLoop.clockSteps(!isCutOff)
-      return { trace: this.#trace, requests: this.#requests, clockSteps, isCutOffWhileWatching, isCutOffAtHeartbeat }
+      if (this.#scenario.hasExtraTime) await this.#runExtraTime()
+      return await this.#finish(isCutOff)
     } catch (ended) {
       if (!(ended instanceof Ended)) throw ended
       const result = { trace: this.#trace, requests: this.#requests }
@@ -166,28 +163,31 @@ export class Run {
     return true
   }
 
-  /**
-   * A program that has not finished may still reach its goal, at a retry after a long backoff or at a periodic requeue.
-   * It therefore gets a second check, after its pending timers and with new limits.
-   */
-  async #checkEventually(isUnfinished: boolean): Promise<void> {
-    if (!isUnfinished) this.#process.end()
-    const failure = await this.#failureOf('eventually')
-    if (failure === undefined) return
-    if (!isUnfinished) throw new Ended(failure)
-    const traceLength = this.#trace.lines.length
-    // The program could not recover from a fault during this wait.
-    this.#cursor.close()
+  async #runExtraTime(): Promise<void> {
     if (this.#eventCount === 0) this.#coverage.recordCutOff()
     this.#requestLimit = this.#requests.length + maxRequests
-    this.#progress.followsHeartbeats = true
     // No time passes between the calls of a function that throws, so it cannot outlast a cold cache by itself.
     await this.#world.warmUp()
-    await this.#runUntilIdle(Math.min(this.#time.timers.last, maxResyncMs) + 1)
+    await this.#runUntilIdle(extraTimeMs)
+  }
+
+  /** Stops the program and checks `eventually`. */
+  async #finish(isCutOff: boolean): Promise<RunResult> {
+    const isRunning = this.#process.call !== undefined
+    const isWaitingOutside = isRunning && this.#open + this.#time.timers.size + this.#world.openWatches === 0
+    const result: RunResult = {
+      trace: this.#trace,
+      requests: this.#requests,
+      clockSteps: this.#hotLoop.clockSteps(!isCutOff),
+      isCutOffWhileWatching: isCutOff && this.#world.openWatches > 0,
+      isCutOffAtHeartbeat: this.#progress.hasIgnoredBeat,
+      isAtRequestLimit: this.#requests.length >= maxRequests,
+      isUnfinished: isCutOff || isRunning,
+    }
+    if (isWaitingOutside && this.#eventCount === 0 && !this.#time.isOutside)
+      this.#note(undefined, 'the program waits for neither a timer nor the cluster; for real I/O, set outsideMs')
     this.#process.end()
-    if ((await this.#failureOf('eventually')) === undefined) return
-    this.#trace.lines.length = traceLength
-    throw new Ended(failure)
+    return { ...result, failure: await this.#failureOf('eventually') }
   }
 
   /** Runs the actor that is scheduled for now, and returns whether there was one. Otherwise offers the remaining ones. */

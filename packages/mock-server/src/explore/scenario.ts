@@ -2,6 +2,7 @@ import type { FaultPoint } from '../control/fault-points.ts'
 import type { KubeServer } from '../server/kube-server.ts'
 import type { KubeRequest } from '../apiserver/endpoints/wire/message.ts'
 import type { Check, Trace } from './trace.ts'
+import type { Heartbeats } from './heartbeats.ts'
 import type { Coverage } from './coverage.ts'
 
 /** The argument of `run`. */
@@ -34,8 +35,10 @@ export interface Scenario {
   readonly hotLoopLimit: number
   /** False if two runs may differ, because the code does real I/O or generates values that cannot be seeded. */
   readonly isRepeatable: boolean
-  /** Keeps a run going while the program only sends heartbeats. That is too slow for a search. */
-  readonly followsHeartbeats?: boolean
+  /** These writes do not count as progress. Following them to the request limit would be too slow for a search. */
+  readonly heartbeats?: Heartbeats | undefined
+  /** Lets the program run for another hour before `eventually` is checked. */
+  readonly hasExtraTime?: boolean
   /** Selects the writes to serve as dry runs, which cause no watch events. */
   readonly isMuted?: ((request: KubeRequest, number: number) => boolean) | undefined
   /** The enabled events. */
@@ -50,8 +53,11 @@ export interface RunResult {
   readonly clockSteps?: readonly number[]
   readonly isCutOffWhileWatching?: boolean
   readonly isCutOffAtHeartbeat?: boolean
+  readonly isAtRequestLimit?: boolean
+  /** Whether the program was still running or retrying when it was stopped. */
+  readonly isUnfinished?: boolean
   readonly known?: true
-  readonly failure?: { readonly error: unknown; readonly check: Check }
+  readonly failure?: { readonly error: unknown; readonly check: Check } | undefined
 }
 
 /** The code behaved differently in two runs of the same schedule. */

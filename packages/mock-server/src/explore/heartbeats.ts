@@ -1,0 +1,31 @@
+import type { RunResult } from './scenario.ts'
+
+/** A run that is cut off is taken to be in its steady state after this many requests. */
+export const STEADY_AFTER: number = 500
+
+/** Writes to one path that are at least this far apart are a heartbeat, whatever triggers them. */
+export const HEARTBEAT_MS: number = 1_000
+
+/** The periodic writes of a program that never stops making them. */
+export interface Heartbeats {
+  readonly paths: ReadonlySet<string>
+  /** How long the program took for its other writes. Until then, a beat may be a step towards one of them. */
+  readonly afterMs: number
+}
+
+/** Finds the heartbeats in a fault-free run. Only a run that reaches the request limit can have any. */
+export function findHeartbeats({ trace, requests, isAtRequestLimit }: RunResult): Heartbeats | undefined {
+  if (!isAtRequestLimit) return undefined
+  const writes = trace.lines.flatMap(({ request: number = 0, time, response }) => {
+    const { method = 'GET', path = '' } = requests[number - 1] ?? {}
+    const isWrite = response !== undefined && method !== 'GET' && !path.startsWith('/apis/coordination.k8s.io/')
+    return isWrite ? [{ number, time, path }] : []
+  })
+  const paths = new Set<string>()
+  const lastTimes = new Map<string, number>()
+  for (const { number, time, path } of writes) {
+    if (number > STEADY_AFTER && time - (lastTimes.get(path) ?? time) >= HEARTBEAT_MS) paths.add(path)
+    lastTimes.set(path, time)
+  }
+  return { paths, afterMs: writes.findLast(({ path }) => !paths.has(path))?.time ?? 0 }
+}
