@@ -2,6 +2,7 @@ import nodeCrypto, { generateKeyPairSync, randomBytes, randomFillSync, randomInt
 import { promisify } from 'node:util'
 import { describe, expect, test } from 'vitest'
 import { expectWarning } from '../../../../test/setup/warnings.ts'
+import { setup as setupWidget } from '../../test/explored-operator.ts'
 import { explore, type RunContext, type ScheduleOptions } from './explore.ts'
 
 /** Explores a program that stores a generated value, and returns the first value of each run. */
@@ -83,4 +84,14 @@ test('the code does not draw the UUIDs of `setup`', async () => {
     run: ({ fetch }) => fetch('/version').then(() => expect(draw().filter((id) => ids.has(id))).toEqual([])),
     schedules: { only: '' },
   })
+})
+
+test('the objects of another client get the same UIDs in every run', async () => {
+  const uids = new Set<string>()
+  const run = async ({ fetch }: RunContext): Promise<void> => {
+    const response = await fetch('/apis/example.com/v1/namespaces/default/widgets/a')
+    if (response.ok) uids.add((await response.json()).metadata.uid)
+  }
+  await explore({ run, others: { install: setupWidget }, schedules: { faults: ['stale', 'unavailable'], limit: 8 } })
+  expect(uids.size).toBe(1)
 })

@@ -68,10 +68,12 @@ export class MemoryKV implements KV {
   constructor(options: MemoryKVOptions = {}) {
     this.#clock = options.clock ?? systemClock
     this.supportsProgress = options.supportsProgress ?? true
-    this.#progressNotifyInterval = options.progressNotifyInterval ?? 600_000
-    if (!(this.#progressNotifyInterval >= 100)) {
-      throw new TypeError(`progressNotifyInterval must be at least 100 ms, not ${this.#progressNotifyInterval}`)
+    const progressNotifyInterval = options.progressNotifyInterval ?? 600_000
+    if (!(progressNotifyInterval >= 100)) {
+      throw new TypeError(`progressNotifyInterval must be at least 100 ms, not ${progressNotifyInterval}`)
     }
+    // Drawn once, so that starting a watch does not shift a seeded sequence of random numbers.
+    this.#progressNotifyInterval = progressNotifyInterval * (1 + Math.random() / 10)
     this.#maxRequestBytes = options.maxRequestBytes ?? defaultMaxRequestBytes
     if (!(this.#maxRequestBytes > 0)) {
       throw new TypeError(`maxRequestBytes must be above 0, not ${this.#maxRequestBytes}`)
@@ -200,8 +202,7 @@ export class MemoryKV implements KV {
 
   #armProgress(): void {
     if (this.#progressTimer !== undefined) return
-    const ms = this.#progressNotifyInterval * (1 + Math.random() / 10)
-    this.#progressTimer = setBackgroundTimer(this.#clock, () => this.#notifyProgress(), ms)
+    this.#progressTimer = setBackgroundTimer(this.#clock, () => this.#notifyProgress(), this.#progressNotifyInterval)
   }
 
   #notifyProgress(): void {
