@@ -7,8 +7,8 @@ import { CandidateQueue } from './candidate-queue.ts'
 import { Coverage } from './coverage.ts'
 import { report } from './failure.ts'
 import { findHeartbeats } from './heartbeats.ts'
-import { findPacedLoop, findTimestampLoop, isBurst, type Probe } from './hot-loop-probes.ts'
-import { defaultHotLoopLimit, HotLoopError } from './hot-loop.ts'
+import { HotLoopPolicy } from './hot-loop-policy.ts'
+import { HotLoopError } from './hot-loop.ts'
 import { explainNondeterminism } from './nondeterminism.ts'
 import { checkOptions, type ExploreOptions, type SearchSettings } from './options.ts'
 import { randomFrom } from '../lib/random.ts'
@@ -84,21 +84,22 @@ export async function explore(options: ExploreOptions): Promise<Exploration> {
 class Explorer {
   readonly #options: ExploreOptions
   readonly #settings: SearchSettings
-  #scenario: Scenario
+  #scenario: Omit<Scenario, 'hotLoopLimit'>
   readonly #world: CachedWorld
   readonly #time: VirtualTime
-  #hasWarnedOfLoop = false
+  readonly #hotLoops: HotLoopPolicy
 
   constructor(options: ExploreOptions, settings: SearchSettings, world: CachedWorld, time: VirtualTime) {
-    const { run, always, eventually, others = {}, patience = 60_000, hotLoopLimit = defaultHotLoopLimit } = options
+    const { run, always, eventually, others = {}, patience = 60_000 } = options
     const coverage = new Coverage(settings.upTo)
     const { possible } = settings
     const isRepeatable = !time.isOutside
-    this.#scenario = { run, always, eventually, others, patience, hotLoopLimit, isRepeatable, coverage, possible }
+    this.#scenario = { run, always, eventually, others, patience, isRepeatable, coverage, possible }
     this.#options = options
     this.#settings = settings
     this.#world = world
     this.#time = time
+    this.#hotLoops = new HotLoopPolicy(options, (schedule, changes) => this.#newRun(unqueued(schedule), changes).run())
   }
 
   /** Runs without faults, to learn the code's caches and requests. */
@@ -121,7 +122,7 @@ class Explorer {
       this.#scenario = { ...this.#scenario, heartbeats: undefined }
       await this.#expectToPass(schedule)
     }
-    await this.#checkPacedLoop(schedule, result)
+    await this.#hotLoops.checkPacedLoop(schedule, result)
     const { requests } = result
     return { schedules: 1, equivalent: 0, complete: false, unexplored: [], requests: requests.length, unmet: [] }
   }
@@ -138,8 +139,8 @@ class Explorer {
       candidate.played = true
       const result = await this.#runCandidate(candidate, search)
       for (const event of candidate.schedule) injected.add(faultPoints[splitEvent(event).kind]!.fault)
-      await this.#checkPacedLoop(candidate.schedule, result)
-      await this.#checkTimestampLoop(candidate.schedule, result)
+      await this.#hotLoops.checkPacedLoop(candidate.schedule, result)
+      await this.#hotLoops.checkTimestampLoop(candidate.schedule, result)
       if (!result.known) schedules++
       requests = Math.max(requests, result.requests.length)
     }
@@ -165,56 +166,6 @@ class Explorer {
     throw await report(this.#options, shortest.schedule, shortest.result)
   }
 
-  /** Probes cost extra runs, so they follow only the fault-free run and those with actors on an idle program. */
-  #shouldProbe(schedule: Schedule): boolean {
-    if (this.#time.isOutside || this.#scenario.hotLoopLimit === Infinity) return false
-    return schedule.every((event) => splitEvent(event).kind === 'idle')
-  }
-
-  async #checkTimestampLoop(schedule: Schedule, { clockSteps = [], requests }: RunResult): Promise<void> {
-    if (!this.#shouldProbe(schedule)) return
-    for (const stepMs of clockSteps) {
-      // A timestamp in whole seconds loops only if each round takes a second, so by default it only causes a warning.
-      const isFailure = stepMs < 1_000 || this.#options.hotLoopLimit !== undefined
-      if (!isFailure && this.#hasWarnedOfLoop) return
-      // For a warning, it suffices that there are more changes than the run with a still clock made requests.
-      const loop = await findTimestampLoop(schedule, stepMs, this.#probe(isFailure ? undefined : requests.length))
-      if (loop === undefined) continue
-      if (isFailure) throw await report(this.#options, loop.schedule, loop.result)
-      this.#warnOfLoop(
-        loop.result,
-        'writes the time in whole seconds, which loops if a reconcile takes a second',
-        'none does',
-      )
-    }
-  }
-
-  /** A heartbeat that its own watch event arms makes the same requests, so by default this only warns. */
-  async #checkPacedLoop(schedule: Schedule, result: RunResult): Promise<void> {
-    if (this.#hasWarnedOfLoop || !this.#shouldProbe(schedule)) return
-    const loop = await findPacedLoop(schedule, result, this.#probe())
-    if (loop === undefined) return
-    if (this.#options.hotLoopLimit !== undefined) throw await report(this.#options, loop.schedule, loop.result)
-    this.#warnOfLoop(loop.result, 'triggers itself through a watch more than once per second', 'this is a heartbeat')
-  }
-
-  /** @param harmlessIf the condition under which the user should turn the check off */
-  #warnOfLoop(result: RunResult, finding: string, harmlessIf: string): void {
-    this.#hasWarnedOfLoop = true
-    printWarning(
-      `explore: possible hot loop: ${(result.failure!.error as HotLoopError).label} ${finding}. ` +
-        `Set hotLoopLimit to a number to fail with a trace, or to Infinity if ${harmlessIf}.`,
-    )
-  }
-
-  #probe(hotLoopLimit: number = this.#scenario.hotLoopLimit): Probe {
-    return (schedule, isMuted) => {
-      const unchecked = { always: undefined, eventually: undefined, coverage: new Coverage(undefined) }
-      const scenario = { ...this.#scenario, ...unchecked, hotLoopLimit, isMuted }
-      return new Run(scenario, this.#world, this.#time, unqueued(schedule)).run()
-    }
-  }
-
   readonly #run = async (candidate: Candidate, search?: Search, printsLogs?: boolean): Promise<RunResult> => {
     const result = await this.#runWithoutExtraTime(candidate, search, printsLogs)
     return (await this.#recoversLater(candidate.schedule, result)) ? { ...result, failure: undefined } : result
@@ -225,21 +176,15 @@ class Explorer {
     search?: Search,
     printsLogs?: boolean,
   ): Promise<RunResult> => {
-    const result = await new Run(this.#scenario, this.#world, this.#time, candidate, search).run(printsLogs)
+    const result = await this.#newRun(candidate, {}, search).run(printsLogs)
     if (!(result.failure?.error instanceof HotLoopError)) return result
-    if (!(await isBurst(candidate.schedule, result, this.#probe()))) {
-      // A long chain cannot be told from an endless one, unless only a moving clock keeps it going.
-      const isTicking = candidate.schedule.some((event) => splitEvent(event).kind === 'tick')
-      if (isTicking || this.#options.hotLoopLimit !== undefined) return result
-      this.#warnOfLoop(
-        result,
-        'keeps triggering itself through a watch, so this run may never end',
-        'the chain does end',
-      )
-    }
-    // Counting changes cannot find a loop in a program that exceeds the limit by design.
-    this.#scenario = { ...this.#scenario, hotLoopLimit: Infinity }
-    return this.#runWithoutExtraTime(unqueued(candidate.schedule))
+    if (await this.#hotLoops.confirms(candidate.schedule, result)) return result
+    return this.#newRun(unqueued(candidate.schedule), {}).run()
+  }
+
+  #newRun(candidate: Candidate, changes: Partial<Scenario>, search?: Search): Run {
+    const scenario = { ...this.#scenario, hotLoopLimit: this.#hotLoops.limit, ...changes }
+    return new Run(scenario, this.#world, this.#time, candidate, search)
   }
 
   /** A program that was stopped early may still reach its goal, after a long backoff or at a periodic requeue. */
@@ -247,8 +192,8 @@ class Explorer {
     if (failure?.check !== 'eventually' || !isUnfinished) return false
     // With real I/O, an hour takes minutes. Only an action on an idle program is worth that.
     if (this.#time.isOutside && !schedule.some((event) => splitEvent(event).kind === 'idle')) return false
-    const scenario = { ...this.#scenario, hasExtraTime: true }
-    return (await new Run(scenario, this.#world, this.#time, unqueued(schedule)).run()).failure === undefined
+    const { failure: again } = await this.#newRun(unqueued(schedule), { hasExtraTime: true }).run()
+    return again === undefined
   }
 
   readonly #replay = (schedule: Schedule, printsLogs?: boolean): Promise<RunResult> =>

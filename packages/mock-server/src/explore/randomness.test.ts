@@ -53,7 +53,7 @@ test('node:crypto is restored afterwards', async () => {
 })
 
 test.each<[string, () => Promise<unknown>]>([
-  ['scrypt', () => promisify(nodeCrypto.scrypt)('password', 'salt', 16, { N: 4096 })],
+  ['pbkdf2', () => promisify(nodeCrypto.pbkdf2)('password', 'salt', 20_000, 16, 'sha256')],
   ['crypto.subtle', () => crypto.subtle.digest('SHA-512', new Uint8Array(4_000_000))],
 ])('virtual time waits for %s', async (_, work) => {
   expect(await generated(() => work().then(() => new Date().toISOString()))).toEqual(['2026-01-01T00:00:00.000Z'])

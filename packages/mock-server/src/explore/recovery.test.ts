@@ -7,6 +7,8 @@ import { explore, type Failure, type RunContext } from './explore.ts'
 const MAPS = '/api/v1/namespaces/default/configmaps'
 const WIDGETS = '/apis/example.com/v1/namespaces/default/widgets'
 
+const PING = { method: 'GET', path: '/livez/ping', query: '', headers: {}, body: undefined }
+
 type Fetch = RunContext['fetch']
 
 const write = (fetch: Fetch, method: string, path: string, body: object) =>
@@ -98,21 +100,23 @@ test('the replica does not establish a CRD, so it changes nothing before it serv
 
 describe('a program gets time to recover', () => {
   const poll =
-    (intervalMs: number) =>
-    async ({ fetch }: RunContext): Promise<void> => {
+    (intervalMs: number, pings: number) =>
+    async ({ fetch, server, signal }: RunContext): Promise<void> => {
       await ensureMap(fetch, 'request')
       for (;;) {
         if ((await fetch(`${MAPS}/request?resourceVersion=0`)).ok) break
+        // Cheap requests bring the run to its limit sooner.
+        for (let ping = 0; ping < pings; ping++) await server.handle({ ...PING, signal })
         await wait(intervalMs)
       }
       await ensureMap(fetch, 'done')
     }
 
   test.each([
-    ['its next attempt is due after the patience', 300_000],
-    ['it has used up its requests during the fault', 10],
-  ])('if %s', async (_, intervalMs) => {
-    await explore({ run: poll(intervalMs), eventually: hasMap('done'), schedules: { only: '1 stale' } })
+    ['its next attempt is due after the patience', 300_000, 0],
+    ['it has used up its requests during the fault', 10, 50],
+  ])('if %s', async (_, intervalMs, pings) => {
+    await explore({ run: poll(intervalMs, pings), eventually: hasMap('done'), schedules: { only: '1 stale' } })
   })
 
   test('if it sleeps for longer than the patience, but the exploration is then incomplete', async () => {
@@ -125,6 +129,17 @@ describe('a program gets time to recover', () => {
     }
     const explored = await explore({ run, eventually: hasMap('done'), schedules: { faults: [] } })
     expect(explored).toMatchObject({ complete: false, unexplored: ['requests after the run was cut off'] })
+  })
+
+  test('but not until the server ends its watch, which would hide a missing retry', async () => {
+    const run = async ({ fetch }: RunContext): Promise<void> => {
+      for (;;) {
+        await ensureMap(fetch, 'done').catch(() => {})
+        await (await fetch(`${MAPS}?watch=1`)).text()
+      }
+    }
+    const explored = explore({ run, eventually: hasMap('done'), schedules: { only: '1 unavailable' } })
+    await expect(explored).rejects.toThrow('The `eventually` check failed')
   })
 
   test('and the trace of one that does not recover leaves that time out', async () => {
@@ -164,15 +179,15 @@ describe('a heartbeat', () => {
   const beat = (fetch: Fetch, count: number) =>
     write(fetch, 'PUT', `${MAPS}/beat`, { metadata: { name: 'beat' }, data: { count: String(count) } })
 
-  /** Beats every two seconds, and does its other work at the 50th beat. Cheap requests shorten the fault-free run. */
+  /** Beats every two seconds, and does its other work at the tenth beat. Cheap requests shorten the fault-free run. */
   const beating =
     (work: (fetch: Fetch) => Promise<unknown>) =>
-    async ({ fetch }: RunContext): Promise<void> => {
+    async ({ fetch, server, signal }: RunContext): Promise<void> => {
       await ensureMap(fetch, 'beat')
       for (let count = 1; ; count++) {
         await beat(fetch, count)
-        if (count === 50) await work(fetch)
-        for (let ping = 0; ping < 5; ping++) await fetch('/livez/ping')
+        if (count === 10) await work(fetch)
+        for (let ping = 0; ping < 20; ping++) await server.handle({ ...PING, signal })
         await wait(2000)
       }
     }
@@ -180,8 +195,8 @@ describe('a heartbeat', () => {
   test('ends the runs of a search after the other work, which leaves the search incomplete', async () => {
     const run = beating((fetch) => ensureMap(fetch, 'done'))
     const { requests, complete } = await explore({ run, patience: 5000, schedules: { faults: [] } })
-    expect(requests).toBeGreaterThan(300)
-    expect(requests).toBeLessThan(350)
+    expect(requests).toBeGreaterThan(210)
+    expect(requests).toBeLessThan(300)
     expect(complete).toBe(false)
   })
 
@@ -189,8 +204,8 @@ describe('a heartbeat', () => {
     const run = beating(async () => {})
     const others = { late: (server: KubeServer) => ensureMap(server.fetch, 'late') }
     const always = async (server: KubeServer) => expect(hasMap('late')(server)).rejects.toThrow('late')
-    const explored = explore({ run, others, always, patience: 5000, schedules: { only: '100 other late' } })
-    await expect(explored).rejects.toThrow("under the schedule '100 other late'")
+    const explored = explore({ run, others, always, patience: 5000, schedules: { only: '200 other late' } })
+    await expect(explored).rejects.toThrow("under the schedule '200 other late'")
   })
 
   test('that ends is ordinary progress, so faults reach its last step', async () => {

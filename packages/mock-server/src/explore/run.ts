@@ -255,8 +255,9 @@ export class Run {
 
   #isIdle(notBefore: number): boolean {
     if (this.#requests.length >= this.#requestLimit) return !this.#hotLoop.isUndecided
-    if (this.#time.elapsed < notBefore) return false
     const isAsking = this.#open + this.#slow > 0
+    // Without a timer, only the server's watch timeout could wake the program, and that would hide a missing retry.
+    if (this.#time.elapsed < notBefore && (isAsking || this.#time.timers.size > 0)) return false
     return this.#progress.idleMs >= this.#scenario.patience + (isAsking ? requestTimeoutMs : 0)
   }
 

@@ -32,11 +32,6 @@ export class SearchCursor {
     if (event === this.#candidate.schedule.at(-1)) this.#last = event.request - 1
   }
 
-  /** Allows no new events for the rest of the run. */
-  close(): void {
-    this.#last = Infinity
-  }
-
   /** Whether new events may be added at a request: only after the schedule's last event. */
   isOpenAt(request: number): boolean {
     return this.#search !== undefined && request > this.#last

@@ -1,0 +1,90 @@
+import { splitEvent, type Schedule } from '../control/schedule.ts'
+import { printWarning } from '../lib/terminal.ts'
+import { Coverage } from './coverage.ts'
+import { report } from './failure.ts'
+import { findPacedLoop, findTimestampLoop, isBurst, type Probe } from './hot-loop-probes.ts'
+import { defaultHotLoopLimit, type HotLoopError } from './hot-loop.ts'
+import type { ExploreOptions } from './options.ts'
+import type { RunResult, Scenario } from './scenario.ts'
+
+/** Runs a schedule with some parts of the scenario replaced. */
+type Replay = (schedule: Schedule, changes: Partial<Scenario>) => Promise<RunResult>
+
+/** Decides which suspected hot loops fail an exploration, and which only cause a warning. */
+export class HotLoopPolicy {
+  /** The `hotLoopLimit` of the next runs. */
+  limit: number
+  readonly #options: ExploreOptions
+  readonly #replay: Replay
+  /** Whether the user has set a limit, and so wants a failure for every kind of loop. */
+  readonly #isStrict: boolean
+  #hasWarned = false
+
+  constructor(options: ExploreOptions, replay: Replay) {
+    this.limit = options.hotLoopLimit ?? defaultHotLoopLimit
+    this.#options = options
+    this.#replay = replay
+    this.#isStrict = options.hotLoopLimit !== undefined
+  }
+
+  /** Whether a run that has reached the limit fails. If it does not, later runs have no limit. */
+  async confirms(schedule: Schedule, result: RunResult): Promise<boolean> {
+    if (!(await isBurst(schedule, result, this.#probe()))) {
+      // A long chain looks like an endless one, unless only a moving clock keeps it going.
+      if (this.#isStrict || schedule.some((event) => splitEvent(event).kind === 'tick')) return true
+      this.#warn(result, 'keeps triggering itself through a watch, so this run may never end', 'the chain does end')
+    }
+    // Counting changes cannot find a loop in a program that exceeds the limit by design.
+    this.limit = Infinity
+    return false
+  }
+
+  async checkTimestampLoop(schedule: Schedule, { clockSteps = [], requests }: RunResult): Promise<void> {
+    if (!this.#shouldProbe(schedule)) return
+    for (const stepMs of clockSteps) {
+      // A timestamp in whole seconds loops only if each round takes a second, so by default it only causes a warning.
+      const isFailure = stepMs < 1_000 || this.#isStrict
+      if (!isFailure && this.#hasWarned) return
+      // For a warning, it suffices that there are more changes than the run with a still clock made requests.
+      const loop = await findTimestampLoop(schedule, stepMs, this.#probe(isFailure ? this.limit : requests.length))
+      if (loop === undefined) continue
+      if (isFailure) throw await report(this.#options, loop.schedule, loop.result)
+      this.#warn(
+        loop.result,
+        'writes the time in whole seconds, which loops if a reconcile takes a second',
+        'none does',
+      )
+    }
+  }
+
+  /** A heartbeat that its own watch event arms makes the same requests, so by default this only warns. */
+  async checkPacedLoop(schedule: Schedule, result: RunResult): Promise<void> {
+    if (this.#hasWarned || !this.#shouldProbe(schedule)) return
+    const loop = await findPacedLoop(schedule, result, this.#probe())
+    if (loop === undefined) return
+    if (this.#isStrict) throw await report(this.#options, loop.schedule, loop.result)
+    this.#warn(loop.result, 'triggers itself through a watch more than once per second', 'this is a heartbeat')
+  }
+
+  /** Probes cost extra runs, so they follow only the fault-free run and those with `others` on an idle program. */
+  #shouldProbe(schedule: Schedule): boolean {
+    if ((this.#options.outsideMs ?? 0) > 0 || this.limit === Infinity) return false
+    return schedule.every((event) => splitEvent(event).kind === 'idle')
+  }
+
+  #probe(hotLoopLimit: number = this.limit): Probe {
+    return (schedule, isMuted) => {
+      const unchecked = { always: undefined, eventually: undefined, coverage: new Coverage(undefined) }
+      return this.#replay(schedule, { ...unchecked, hotLoopLimit, isMuted })
+    }
+  }
+
+  /** @param harmlessIf the condition under which the user should turn the check off */
+  #warn({ failure }: RunResult, finding: string, harmlessIf: string): void {
+    this.#hasWarned = true
+    printWarning(
+      `explore: possible hot loop: ${(failure!.error as HotLoopError).label} ${finding}. ` +
+        `Set hotLoopLimit to a number to fail with a trace, or to Infinity if ${harmlessIf}.`,
+    )
+  }
+}
