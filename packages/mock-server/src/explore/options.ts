@@ -169,7 +169,7 @@ export function checkOptions(options: ExploreOptions): SearchSettings {
   for (const name of Object.keys(options.others ?? {})) {
     if (name.includes(',') || name !== name.trim() || name === '') {
       throw new TypeError(
-        `explore: the name of another actor must be a non-empty string without surrounding spaces or commas, got '${name}'`,
+        `explore: a name in others must be a non-empty string without surrounding spaces or commas, got '${name}'`,
       )
     }
   }
