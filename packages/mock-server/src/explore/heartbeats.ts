@@ -1,17 +1,10 @@
-import type { RunResult } from './scenario.ts'
+import type { Heartbeats, RunResult } from './scenario.ts'
 
 /** A run that is cut off is taken to be in its steady state after this many requests. */
 export const STEADY_AFTER: number = 500
 
 /** Writes to one path that are at least this far apart are a heartbeat, whatever triggers them. */
 export const HEARTBEAT_MS: number = 1_000
-
-/** The periodic writes of a program that never stops making them. */
-export interface Heartbeats {
-  readonly paths: ReadonlySet<string>
-  /** How long the program took for its other writes. Until then, a beat may be a step towards one of them. */
-  readonly afterMs: number
-}
 
 /** Finds the heartbeats in a fault-free run. Only a run that reaches the request limit can have any. */
 export function findHeartbeats({ trace, requests, isAtRequestLimit }: RunResult): Heartbeats | undefined {

@@ -1,5 +1,5 @@
 import type { KubeRequest } from '../apiserver/endpoints/wire/message.ts'
-import type { Heartbeats } from './heartbeats.ts'
+import type { Heartbeats } from './scenario.ts'
 import type { VirtualTime } from './virtual-time.ts'
 
 /** Distinguishes code that makes progress from code that only polls or sends heartbeats. */

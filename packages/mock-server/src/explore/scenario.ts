@@ -2,7 +2,6 @@ import type { FaultPoint } from '../control/fault-points.ts'
 import type { KubeServer } from '../server/kube-server.ts'
 import type { KubeRequest } from '../apiserver/endpoints/wire/message.ts'
 import type { Check, Trace } from './trace.ts'
-import type { Heartbeats } from './heartbeats.ts'
 import type { Coverage } from './coverage.ts'
 
 /** The argument of `run`. */
@@ -21,6 +20,13 @@ export interface RunContext {
 
 /** Another client's action, which runs at most once per run: before a request, or when the program is idle. */
 export type OtherActor = (server: KubeServer) => unknown
+
+/** The periodic writes of a program that never stops making them. */
+export interface Heartbeats {
+  readonly paths: ReadonlySet<string>
+  /** How long the program took for its other writes. Until then, a beat may be a step towards one of them. */
+  readonly afterMs: number
+}
 
 /** The code under test and its checks. */
 export interface Scenario {
