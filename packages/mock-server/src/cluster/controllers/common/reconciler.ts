@@ -1,8 +1,11 @@
-import type { Controller, Informer } from '@freshread/client'
+import { generationChanged, type Controller, type Informer } from '@freshread/client'
 import { yieldMacrotask } from '@freshread/core/apiserver'
 import type { ClusterContext } from '../../framework/component.ts'
-import type { ApiObject } from '../../framework/objects.ts'
+import { keyOf, type ApiObject } from '../../framework/objects.ts'
 import type { ResourceName, ResourceTypes } from '../../framework/resources.ts'
+
+/** The keys that each controller's {@link watchInBatches} calls have collected, but not queued yet. */
+const batchesOf = new WeakMap<AnyController, ReadonlySet<string>[]>()
 
 /** Creates a controller for the existing objects of a resource. `sync` may return the time at which to run again. */
 export function reconcileEach<R extends ResourceName>(
@@ -12,15 +15,19 @@ export function reconcileEach<R extends ResourceName>(
   sync: (object: ResourceTypes[R]) => Promise<number | void>,
   filter: (object: ResourceTypes[R]) => boolean = () => true,
 ): Controller<ResourceTypes[R]> {
-  return context.controller({
+  const isBatched = (key: string): boolean => batchesOf.get(controller)?.some((batch) => batch.has(key)) ?? false
+  const controller: Controller<ResourceTypes[R]> = context.controller({
     name,
     for: context.informer(resource),
     filter,
+    // Otherwise each status write would start a reconcile that sees more changes, and writes the status again.
+    predicate: (object, before) => generationChanged(object, before) || !isBatched(keyOf(object!)),
     async reconcile(object) {
       const dueAt = (await sync(object)) ?? Infinity
       return { requeueAfterMs: dueAt - context.clock.now() }
     },
   })
+  return controller
 }
 
 /** A pause longer than those between the steps of a rollout, for controllers that only report on pods. */
@@ -40,6 +47,7 @@ export function watchInBatches<T extends ApiObject>(
   quietTasks = 1,
 ): void {
   const batch = new Set<string>()
+  batchesOf.set(controller, [...(batchesOf.get(controller) ?? []), batch])
   let changes = 0
 
   async function flushWhenQuiet(): Promise<void> {
