@@ -18,7 +18,7 @@ import { MappedWatch, type ObjectEvent } from './mapped-watch.ts'
 
 type Matches = (stored: StoredObject) => boolean
 
-/** Matches every object. It tells the storage that the request has a selector, which affects routing and list metadata. */
+/** Matches every object. It marks the request as having a selector, which affects routing and list metadata. */
 const HAS_NAME: FieldRequirement = { field: 'metadata.name', operator: '!=', value: '' }
 
 const isSameInAllVersions = ({ field }: FieldRequirement): boolean =>
