@@ -1,4 +1,5 @@
 import type { KubeRequest } from '../apiserver/endpoints/wire/message.ts'
+import { kindOfWrite } from './heartbeats.ts'
 import type { Heartbeats } from './scenario.ts'
 import type { VirtualTime } from './virtual-time.ts'
 
@@ -42,7 +43,7 @@ export class Progress {
   /** Repeating a request with no write in between is not progress, and neither is renewing a lease. */
   noteResponse({ method, path }: KubeRequest, status: number, hasWritten: boolean): void {
     if (path.startsWith('/apis/coordination.k8s.io/')) return
-    if (hasWritten && this.#isBeat(path)) {
+    if (hasWritten && this.#isBeat(method, path)) {
       this.#hasIgnoredBeat = true
       return
     }
@@ -53,8 +54,8 @@ export class Progress {
     this.note()
   }
 
-  #isBeat(path: string): boolean {
-    const { paths, afterMs = 0 } = this.#heartbeats ?? {}
-    return paths?.has(path) === true && this.#time.elapsed - this.#lastEvent > afterMs
+  #isBeat(method: string, path: string): boolean {
+    const { kinds, afterMs = 0 } = this.#heartbeats ?? {}
+    return kinds?.has(kindOfWrite({ method, path })) === true && this.#time.elapsed - this.#lastEvent > afterMs
   }
 }

@@ -200,6 +200,21 @@ describe('a heartbeat', () => {
     expect(complete).toBe(false)
   })
 
+  test('of an object that another client adds ends the run too', async () => {
+    const run = async ({ fetch, server, signal }: RunContext): Promise<void> => {
+      await ensureMap(fetch, 'beat')
+      for (;;) {
+        for (const { metadata } of (await read(fetch, MAPS)).items)
+          await write(fetch, 'PUT', `${MAPS}/${metadata.name}`, { metadata, data: { at: String(Date.now()) } })
+        for (let ping = 0; ping < 20; ping++) await server.handle({ ...PING, signal })
+        await wait(2000)
+      }
+    }
+    const others = { add: (server: KubeServer) => ensureMap(server.fetch, 'added') }
+    const { requests } = await explore({ run, others, patience: 5000, schedules: { faults: [], limit: 2 } })
+    expect(requests).toBeLessThan(300)
+  })
+
   test('is followed to the events of a replayed schedule', async () => {
     const run = beating(async () => {})
     const others = { late: (server: KubeServer) => ensureMap(server.fetch, 'late') }

@@ -23,7 +23,8 @@ export type OtherActor = (server: KubeServer) => unknown
 
 /** The periodic writes of a program that never stops making them. */
 export interface Heartbeats {
-  readonly paths: ReadonlySet<string>
+  /** Results of `kindOfWrite`. */
+  readonly kinds: ReadonlySet<string>
   /** How long the program took for its other writes. Until then, a beat may be a step towards one of them. */
   readonly afterMs: number
 }
