@@ -7,7 +7,7 @@ export type {
   SessionStats,
 } from './session/session-events.ts'
 export type { RequestOptions, SessionOptions } from './session/options.ts'
-export type { ExportedPins, ImportOptions } from './session/pins.ts'
+export type { ExportedPins, ImportOptions } from './session/token/pins.ts'
 export { RetryBudget } from './retry/budget.ts'
 export type { RetryBudgetOptions } from './retry/budget.ts'
 export type { ClusterSelector } from './protocol/cluster.ts'

@@ -2,7 +2,7 @@ import type { AxiosError, AxiosResponse, InternalAxiosRequestConfig } from 'axio
 import { sharedState } from '../lib/shared-state.ts'
 import { onAbort } from '../lib/signal.ts'
 import { type Requester, rememberTries, triesOf } from '../session/exchange.ts'
-import { sendOutgoing } from '../session/nested-requests.ts'
+import { sendOutgoing } from '../session/request/nested-requests.ts'
 import type { RequestOptions } from '../session/options.ts'
 import { type AxiosResult, copyError, copyResult, observeBody, readBody } from './axios-response.ts'
 import { checkSession } from './check-session.ts'

@@ -1,6 +1,6 @@
 import { sharedState } from '../lib/shared-state.ts'
 import type { Requester } from '../session/exchange.ts'
-import { sendOutgoing } from '../session/nested-requests.ts'
+import { sendOutgoing } from '../session/request/nested-requests.ts'
 import type { RequestOptions } from '../session/options.ts'
 import { callFetch } from './call-fetch.ts'
 import { checkSession } from './check-session.ts'

@@ -1,6 +1,6 @@
 import { parseRequest } from '../protocol/request-path.ts'
 import type { Requester } from '../session/exchange.ts'
-import { expectNestedRequests, sendOutgoing } from '../session/nested-requests.ts'
+import { expectNestedRequests, sendOutgoing } from '../session/request/nested-requests.ts'
 import { checkSession } from './check-session.ts'
 import { isNetworkFailure } from './network-error.ts'
 import {

@@ -1,5 +1,5 @@
-import { type Fact, type Subject, keyOf } from '../session/facts.ts'
-import type { VersionTracker } from '../session/version-tracker.ts'
+import { type Fact, type Subject, keyOf } from '../session/tracker/facts.ts'
+import type { VersionTracker } from '../session/tracker/version-tracker.ts'
 import { type Judge, uidHash } from './judge.ts'
 import type { LookupResults } from './lookup-results.ts'
 import type { ReadScope } from './server-reads.ts'

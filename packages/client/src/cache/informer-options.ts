@@ -2,7 +2,7 @@ import type { Selection } from '../api/resource-client.ts'
 import { type Rule, type Rules, duration, ofType, withMethods } from '../lib/validate.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
 import { parseShardSelector } from '../protocol/shard-selector.ts'
-import type { Selectors } from '../session/facts.ts'
+import type { Selectors } from '../session/tracker/facts.ts'
 import type { IndexFunction } from './indexes.ts'
 
 /** Options of an {@link Informer}. */

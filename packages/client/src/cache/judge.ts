@@ -1,7 +1,7 @@
 import { digest } from '../lib/digest.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
 import { newerOf } from '../protocol/resource-version.ts'
-import type { Attributes } from '../session/attributes.ts'
+import type { Attributes } from '../session/tracker/attributes.ts'
 import {
   type Fact,
   type GoneState,
@@ -13,8 +13,8 @@ import {
   keyOf,
   selectorIdOf,
   versionOf,
-} from '../session/facts.ts'
-import { listedName, stateOfListing } from '../session/response-state.ts'
+} from '../session/tracker/facts.ts'
+import { listedName, stateOfListing } from '../session/request/response-state.ts'
 import { type Match, Selector } from './selector.ts'
 import { subjectOf } from './object-key.ts'
 import type { Store } from './store.ts'

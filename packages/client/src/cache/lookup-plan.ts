@@ -1,5 +1,5 @@
 import type { KubeObject } from '../protocol/kube-types.ts'
-import { type Fact, keyOf } from '../session/facts.ts'
+import { type Fact, keyOf } from '../session/tracker/facts.ts'
 import type { Finding, Goal, GoalJudge } from './goal.ts'
 import { type ReadScope, type ServerReads, scopeKey } from './server-reads.ts'
 import type { SessionFeed } from './session-feed.ts'

@@ -1,6 +1,6 @@
 import { LruMap } from '../lib/lru-map.ts'
-import { type Fact, type ListingState, type Subject, idOf, keyOf } from '../session/facts.ts'
-import type { Follower } from '../session/version-tracker.ts'
+import { type Fact, type ListingState, type Subject, idOf, keyOf } from '../session/tracker/facts.ts'
+import type { Follower } from '../session/tracker/version-tracker.ts'
 import type { Judge } from './judge.ts'
 import { type ReadScope, scopeKey } from './server-reads.ts'
 import { isFresh } from './verdict.ts'

@@ -1,4 +1,4 @@
-import { type Fact, type Subject, foldFacts, mergeFact, slotOf } from '../session/facts.ts'
+import { type Fact, type Subject, foldFacts, mergeFact, slotOf } from '../session/tracker/facts.ts'
 
 export const MAX_PENDING_OBJECTS = 10_000
 /** Every read looks at all of these. */

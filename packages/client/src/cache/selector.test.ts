@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { attributesOf, keepFields } from '../session/attributes.ts'
-import { type Selectors, createFact } from '../session/facts.ts'
-import { factsForToken } from '../session/token-facts.ts'
+import { attributesOf, keepFields } from '../session/tracker/attributes.ts'
+import { type Selectors, createFact } from '../session/tracker/facts.ts'
+import { factsForToken } from '../session/token/token-facts.ts'
 import { Selector, selectedFields } from './selector.ts'
 
 const subject = { namespace: 'n', name: 'a' }

@@ -1,8 +1,8 @@
 import { digest } from '../lib/digest.ts'
 import { type LabelRequirement, labelTerms, meetsRequirement, parseLabelTerm } from '../protocol/label-selector.ts'
 import { type Shard, parseShardSelector } from '../protocol/shard-selector.ts'
-import { type Attributes, fieldKey, hashAttribute } from '../session/attributes.ts'
-import type { Selectors, Subject } from '../session/facts.ts'
+import { type Attributes, fieldKey, hashAttribute } from '../session/tracker/attributes.ts'
+import type { Selectors, Subject } from '../session/tracker/facts.ts'
 
 /** `undefined` means that only the server can decide. */
 export type Match = boolean | undefined

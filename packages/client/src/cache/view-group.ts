@@ -1,7 +1,7 @@
 import { LruMap } from '../lib/lru-map.ts'
 import { sharedState } from '../lib/shared-state.ts'
-import type { Fact } from '../session/facts.ts'
-import type { Follower, VersionTracker } from '../session/version-tracker.ts'
+import type { Fact } from '../session/tracker/facts.ts'
+import type { Follower, VersionTracker } from '../session/tracker/version-tracker.ts'
 
 /** What a process knows about a fact with an id, whichever token brings it. */
 export interface Sighting {

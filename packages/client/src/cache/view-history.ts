@@ -6,7 +6,7 @@ import {
   type Subject,
   createFact,
   selectorIdOf,
-} from '../session/facts.ts'
+} from '../session/tracker/facts.ts'
 
 /** An event, or a list that took the store from `from` to its own version without events. */
 interface Entry {

@@ -5,7 +5,7 @@ import type { CallLimits } from '../lib/deadline.ts'
 import { type Rules, atLeast, describeValue, ofType, validateOptions, withMethods } from '../lib/validate.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
 import { parseLabelSelector } from '../protocol/label-selector.ts'
-import type { Selectors, Subject } from '../session/facts.ts'
+import type { Selectors, Subject } from '../session/tracker/facts.ts'
 import type { FreshReadSession } from '../session/fresh-read-session.ts'
 import { COLLECTION_RULES, type InformerOptions, selectorRule } from './informer-options.ts'
 

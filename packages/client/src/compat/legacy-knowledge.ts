@@ -3,8 +3,8 @@ import { instantNow } from '../lib/instant.ts'
 import { lastSequence } from '../lib/sequence.ts'
 import type { RequestInfo } from '../protocol/request-path.ts'
 import type { Metadata } from '../session/observe-stream.ts'
-import { type ResourceScope, type Scope, addressOf } from '../session/scope-tree.ts'
-import type { Baseline, VersionTracker } from '../session/version-tracker.ts'
+import { type ResourceScope, type Scope, addressOf } from '../session/tracker/scope-tree.ts'
+import type { Baseline, VersionTracker } from '../session/tracker/version-tracker.ts'
 
 /** The tracker's state when a request was sent. */
 export interface Moment {

@@ -9,8 +9,8 @@ import type { ActiveReconcile, KeyFilter, Problem, SupervisedRun } from '../cont
 import { type Clock, delay } from '../lib/clock.ts'
 import { abortable, withDeadline } from '../lib/deadline.ts'
 import { onAbort } from '../lib/signal.ts'
-import { CHANGED, createFact } from '../session/facts.ts'
-import { trackerOf } from '../session/version-tracker.ts'
+import { CHANGED, createFact } from '../session/tracker/facts.ts'
+import { trackerOf } from '../session/tracker/version-tracker.ts'
 import type { Term } from './elections.ts'
 import { shardOf } from './shard-assignment.ts'
 

@@ -8,11 +8,18 @@ import { Emitter } from '../lib/emitter.ts'
 import { instantNow } from '../lib/instant.ts'
 import type { Answered, Exchange, Requester } from './exchange.ts'
 import { type ResolvedOptions, type SessionOptions, resolveSettings } from './options.ts'
-import { type ExportedPins, type ImportOptions, collectPins, mergePins, pinsFromJson, pinsToJson } from './pins.ts'
+import {
+  type ExportedPins,
+  type ImportOptions,
+  collectPins,
+  mergePins,
+  pinsFromJson,
+  pinsToJson,
+} from './token/pins.ts'
 import { SessionCore } from './session-core.ts'
 import type { SessionEvents, SessionStats } from './session-events.ts'
-import { decodeToken, encodeToken } from './token.ts'
-import { type VersionTracker, trackerOf } from './version-tracker.ts'
+import { decodeToken, encodeToken } from './token/token.ts'
+import { type VersionTracker, trackerOf } from './tracker/version-tracker.ts'
 
 /** How long kube-apiserver waits for its cache before it reports ResourceVersionTooLarge. */
 const SERVER_WAIT_MS = 3000

@@ -1,11 +1,11 @@
-import { instantNow } from '../lib/instant.ts'
-import { isComparable } from '../protocol/resource-version.ts'
+import { instantNow } from '../../lib/instant.ts'
+import { isComparable } from '../../protocol/resource-version.ts'
 import { sendAttempt } from './attempt.ts'
 import type { Call } from './call.ts'
-import type { Answered } from './exchange.ts'
-import { metadataOf } from './observe-stream.ts'
-import { addressOf } from './scope-tree.ts'
-import type { VersionTracker } from './version-tracker.ts'
+import type { Answered } from '../exchange.ts'
+import { metadataOf } from '../observe-stream.ts'
+import { addressOf } from '../tracker/scope-tree.ts'
+import type { VersionTracker } from '../tracker/version-tracker.ts'
 
 /**
  * Checks whether a GET's pin timed out because storage was restored from a backup. A list's version reveals that, and a

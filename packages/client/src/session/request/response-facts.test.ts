@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
-import { DELETED, type Scripted, configMap, configMapList } from '../../test/scripted.ts'
-import { BASE, LIST, OBJECT, setup as setUpSession } from '../../test/scripted-session.ts'
-import type { Fact } from './facts.ts'
+import { DELETED, type Scripted, configMap, configMapList } from '../../../test/scripted.ts'
+import { BASE, LIST, OBJECT, setup as setUpSession } from '../../../test/scripted-session.ts'
+import type { Fact } from '../tracker/facts.ts'
 import { listedName, stateOfObject } from './response-state.ts'
-import { trackerOf } from './version-tracker.ts'
+import { trackerOf } from '../tracker/version-tracker.ts'
 
 /** A session, and the facts that its informers receive, each as `origin name state version`. */
 function setup(script: Scripted[]) {

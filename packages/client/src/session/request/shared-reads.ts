@@ -1,9 +1,9 @@
-import { laterOf } from '../lib/instant.ts'
-import { type Flight, SingleFlight } from '../lib/single-flight.ts'
-import { hasFiniteBody } from '../protocol/headers.ts'
-import { ANY_VERSION, isNewer } from '../protocol/resource-version.ts'
+import { laterOf } from '../../lib/instant.ts'
+import { type Flight, SingleFlight } from '../../lib/single-flight.ts'
+import { hasFiniteBody } from '../../protocol/headers.ts'
+import { ANY_VERSION, isNewer } from '../../protocol/resource-version.ts'
 import type { Call, CallResult } from './call.ts'
-import type { Answered } from './exchange.ts'
+import type { Answered } from '../exchange.ts'
 import { identityKey } from './identity-key.ts'
 
 /** A read that others may join. */

@@ -1,14 +1,14 @@
-import { hasFiniteBody } from '../protocol/headers.ts'
-import { isPassedOn, isTrue } from '../protocol/request-path.ts'
-import { isComparable } from '../protocol/resource-version.ts'
+import { hasFiniteBody } from '../../protocol/headers.ts'
+import { isPassedOn, isTrue } from '../../protocol/request-path.ts'
+import { isComparable } from '../../protocol/resource-version.ts'
 import type { Attempt } from './attempt.ts'
 import type { Call } from './call.ts'
-import type { Answered } from './exchange.ts'
-import { CHANGED, type State } from './facts.ts'
-import { type Listener, type Metadata, metadataOf, observeList, observeWatch } from './observe-stream.ts'
+import type { Answered } from '../exchange.ts'
+import { CHANGED, type State } from '../tracker/facts.ts'
+import { type Listener, type Metadata, metadataOf, observeList, observeWatch } from '../observe-stream.ts'
 import { listedName, stateAtVersion, stateOfNotFound, stateOfObject } from './response-state.ts'
-import { type Address, addressOf } from './scope-tree.ts'
-import { type Baseline, type VersionTracker, addressIn } from './version-tracker.ts'
+import { type Address, addressOf } from '../tracker/scope-tree.ts'
+import { type Baseline, type VersionTracker, addressIn } from '../tracker/version-tracker.ts'
 
 /** Records what a read returned. Returns the caller's response: lists and watches are observed as they are consumed. */
 export function observeRead<A extends Answered>(

@@ -1,4 +1,4 @@
-import { isOlder } from '../protocol/resource-version.ts'
+import { isOlder } from '../../protocol/resource-version.ts'
 
 /** The time that a probe gets before another may start. The server responds within three seconds. */
 const PROBE_TIMEOUT_MS = 5000

@@ -1,7 +1,7 @@
 // A fact is something that a session has learned and that cached reads must reflect. See docs/internals/freshness.md.
-import { digest } from '../lib/digest.ts'
-import { nextSequence } from '../lib/sequence.ts'
-import { isNewer, isOlder, newerOf } from '../protocol/resource-version.ts'
+import { digest } from '../../lib/digest.ts'
+import { nextSequence } from '../../lib/sequence.ts'
+import { isNewer, isOlder, newerOf } from '../../protocol/resource-version.ts'
 import type { Attributes } from './attributes.ts'
 
 /** An object or, without a name, a collection. A collection without a namespace spans all namespaces. */

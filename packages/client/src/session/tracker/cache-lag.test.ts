@@ -1,8 +1,15 @@
 import { describe, expect, it, vi } from 'vitest'
-import { LIST_NOT_YET, NOT_YET, STORAGE_BEHIND, type Scripted, configMap, configMapList } from '../../test/scripted.ts'
-import { LIST, OBJECT, PINNED_GET, PINNED_LIST, setup, write, after } from '../../test/scripted-session.ts'
-import { triesOf } from './exchange.ts'
-import { FreshReadSession } from './fresh-read-session.ts'
+import {
+  LIST_NOT_YET,
+  NOT_YET,
+  STORAGE_BEHIND,
+  type Scripted,
+  configMap,
+  configMapList,
+} from '../../../test/scripted.ts'
+import { LIST, OBJECT, PINNED_GET, PINNED_LIST, setup, write, after } from '../../../test/scripted-session.ts'
+import { triesOf } from '../exchange.ts'
+import { FreshReadSession } from '../fresh-read-session.ts'
 import { CacheLag } from './cache-lag.ts'
 
 describe('ResourceVersionTooLarge', () => {

@@ -1,9 +1,9 @@
-import { digest } from '../lib/digest.ts'
-import { type Instant, instantAt } from '../lib/instant.ts'
-import { describeValue } from '../lib/validate.ts'
-import { CHANGED, type Fact, createFact } from './facts.ts'
-import { hasUnconfirmedChange } from './scope-tree.ts'
-import type { VersionTracker } from './version-tracker.ts'
+import { digest } from '../../lib/digest.ts'
+import { type Instant, instantAt } from '../../lib/instant.ts'
+import { describeValue } from '../../lib/validate.ts'
+import { CHANGED, type Fact, createFact } from '../tracker/facts.ts'
+import { hasUnconfirmedChange } from '../tracker/scope-tree.ts'
+import type { VersionTracker } from '../tracker/version-tracker.ts'
 
 /** Values by cluster, then by `resource.group`. */
 type Table<Value> = Readonly<Record<string, Readonly<Record<string, Value>>>>

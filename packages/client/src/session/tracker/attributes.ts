@@ -1,6 +1,6 @@
-import { digest } from '../lib/digest.ts'
-import { sharedState } from '../lib/shared-state.ts'
-import type { KubeObject } from '../protocol/kube-types.ts'
+import { digest } from '../../lib/digest.ts'
+import { sharedState } from '../../lib/shared-state.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
 
 /**
  * The parts of an object that selectors test: its labels, and some fields under the keys from {@link fieldKey}. A fact

@@ -1,7 +1,7 @@
-import type { Instant } from '../lib/instant.ts'
-import { nextSequence } from '../lib/sequence.ts'
-import { clusterKey, resourceKey } from '../protocol/cluster.ts'
-import type { RequestInfo } from '../protocol/request-path.ts'
+import type { Instant } from '../../lib/instant.ts'
+import { nextSequence } from '../../lib/sequence.ts'
+import { clusterKey, resourceKey } from '../../protocol/cluster.ts'
+import type { RequestInfo } from '../../protocol/request-path.ts'
 import { CacheLag } from './cache-lag.ts'
 import { CHANGED, type Fact, createFact, foldFacts, mergeFact, slotOf, versionOf } from './facts.ts'
 

@@ -8,10 +8,10 @@
  *
  * Names, uids, labels and selectors appear only as hashes.
  */
-import { digest } from '../lib/digest.ts'
-import { isComparable } from '../protocol/resource-version.ts'
-import { ATTRIBUTE_HASH_LENGTH, type Attributes, hashAttribute } from './attributes.ts'
-import { type Fact, type State, createFact, foldFacts, idOf, mergeFact, slotOf, versionOf } from './facts.ts'
+import { digest } from '../../lib/digest.ts'
+import { isComparable } from '../../protocol/resource-version.ts'
+import { ATTRIBUTE_HASH_LENGTH, type Attributes, hashAttribute } from '../tracker/attributes.ts'
+import { type Fact, type State, createFact, foldFacts, idOf, mergeFact, slotOf, versionOf } from '../tracker/facts.ts'
 
 const PAIR = new RegExp(`(.{${ATTRIBUTE_HASH_LENGTH}})(.{${ATTRIBUTE_HASH_LENGTH}})`, 'g')
 

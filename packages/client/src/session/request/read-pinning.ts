@@ -1,11 +1,11 @@
-import { monotonicNow } from '../lib/clock.ts'
-import { isRead } from '../protocol/request-path.ts'
-import { isComparable } from '../protocol/resource-version.ts'
-import type { Outcome } from '../retry/classify.ts'
+import { monotonicNow } from '../../lib/clock.ts'
+import { isRead } from '../../protocol/request-path.ts'
+import { isComparable } from '../../protocol/resource-version.ts'
+import type { Outcome } from '../../retry/classify.ts'
 import type { Attempt } from './attempt.ts'
 import { type Plan, type PlanInput, planRead } from './read-planner.ts'
-import type { Address, ResourceScope } from './scope-tree.ts'
-import { CONSISTENT, type VersionTracker } from './version-tracker.ts'
+import type { Address, ResourceScope } from '../tracker/scope-tree.ts'
+import { CONSISTENT, type VersionTracker } from '../tracker/version-tracker.ts'
 
 type State =
   /** Attempts carry whichever version the tracker requires. */

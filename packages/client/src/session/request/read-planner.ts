@@ -1,9 +1,9 @@
-import { type Instant, elapsedMs } from '../lib/instant.ts'
-import { resourceKey } from '../protocol/cluster.ts'
-import { type RequestInfo, isObjectRead, isTrue, withResourceVersion } from '../protocol/request-path.ts'
-import { ANY_VERSION } from '../protocol/resource-version.ts'
-import type { Settings } from './options.ts'
-import type { ReadRequirement } from './version-tracker.ts'
+import { type Instant, elapsedMs } from '../../lib/instant.ts'
+import { resourceKey } from '../../protocol/cluster.ts'
+import { type RequestInfo, isObjectRead, isTrue, withResourceVersion } from '../../protocol/request-path.ts'
+import { ANY_VERSION } from '../../protocol/resource-version.ts'
+import type { Settings } from '../options.ts'
+import type { ReadRequirement } from '../tracker/version-tracker.ts'
 
 /** How one attempt is sent. */
 export interface Plan {

@@ -1,10 +1,10 @@
 // Adapters can be stacked, as with a KubeClient over a global dispatcher that has the interceptor. Only the outermost
 // may pin and retry. No marker on a request survives every HTTP library, so the inner ones consult the call context.
-import { nodeModule } from '../lib/platform.ts'
-import { sharedState } from '../lib/shared-state.ts'
-import { clusterKey } from '../protocol/cluster.ts'
-import type { RequestInfo } from '../protocol/request-path.ts'
-import type { ExchangeRequest } from './exchange.ts'
+import { nodeModule } from '../../lib/platform.ts'
+import { sharedState } from '../../lib/shared-state.ts'
+import { clusterKey } from '../../protocol/cluster.ts'
+import type { RequestInfo } from '../../protocol/request-path.ts'
+import type { ExchangeRequest } from '../exchange.ts'
 
 type Message = Pick<ExchangeRequest<unknown>, 'method' | 'url' | 'headers' | 'body' | 'customTransport'>
 

@@ -1,11 +1,11 @@
-import { jsonOf } from '../lib/platform.ts'
-import { hasFiniteBody } from '../protocol/headers.ts'
-import { type RequestInfo, isPassedOn } from '../protocol/request-path.ts'
-import { type Outcome, classify } from '../retry/classify.ts'
-import type { Answered, Exchange } from './exchange.ts'
+import { jsonOf } from '../../lib/platform.ts'
+import { hasFiniteBody } from '../../protocol/headers.ts'
+import { type RequestInfo, isPassedOn } from '../../protocol/request-path.ts'
+import { type Outcome, classify } from '../../retry/classify.ts'
+import type { Answered, Exchange } from '../exchange.ts'
 import { sendOutgoing } from './nested-requests.ts'
 import type { Plan, PlanInput } from './read-planner.ts'
-import type { Baseline } from './version-tracker.ts'
+import type { Baseline } from '../tracker/version-tracker.ts'
 
 /** What the transport returned: a response or an error. */
 interface Received<A> {

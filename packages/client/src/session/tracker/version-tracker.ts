@@ -1,11 +1,11 @@
-import { type Instant, laterOf } from '../lib/instant.ts'
-import { LruMap } from '../lib/lru-map.ts'
-import { nextSequence } from '../lib/sequence.ts'
-import { sharedState } from '../lib/shared-state.ts'
-import type { RequestInfo } from '../protocol/request-path.ts'
-import { isComparable, isNewer, isOlder, newerOf } from '../protocol/resource-version.ts'
+import { type Instant, laterOf } from '../../lib/instant.ts'
+import { LruMap } from '../../lib/lru-map.ts'
+import { nextSequence } from '../../lib/sequence.ts'
+import { sharedState } from '../../lib/shared-state.ts'
+import type { RequestInfo } from '../../protocol/request-path.ts'
+import { isComparable, isNewer, isOlder, newerOf } from '../../protocol/resource-version.ts'
 import { CHANGED, type Fact, type State, createFact } from './facts.ts'
-import type { Metadata } from './observe-stream.ts'
+import type { Metadata } from '../observe-stream.ts'
 import {
   type Address,
   CORE_GROUP,
@@ -16,7 +16,7 @@ import {
   hasUnconfirmedChange,
   storageGroup,
 } from './scope-tree.ts'
-import type { SessionEmitter } from './session-events.ts'
+import type { SessionEmitter } from '../session-events.ts'
 
 /** How fresh a read must be to keep the session's guarantees. */
 export type ReadRequirement =

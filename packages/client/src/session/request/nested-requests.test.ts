@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { BASE, OBJECT } from '../../test/scripted-session.ts'
-import { parseRequest } from '../protocol/request-path.ts'
+import { BASE, OBJECT } from '../../../test/scripted-session.ts'
+import { parseRequest } from '../../protocol/request-path.ts'
 import { roleOf, sendOutgoing } from './nested-requests.ts'
 
 const [session, otherSession] = [{}, {}]

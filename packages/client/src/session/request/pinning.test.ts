@@ -1,9 +1,9 @@
 import { describe, expect, it, vi } from 'vitest'
-import { DELETED, NOT_YET, configMap, configMapList } from '../../test/scripted.ts'
-import { BASE, LIST, OBJECT, PINNED_LIST, after, setup, write } from '../../test/scripted-session.ts'
-import { wrapFetch } from '../adapters/fetch.ts'
-import { FreshReadSession } from './fresh-read-session.ts'
-import { trackerOf } from './version-tracker.ts'
+import { DELETED, NOT_YET, configMap, configMapList } from '../../../test/scripted.ts'
+import { BASE, LIST, OBJECT, PINNED_LIST, after, setup, write } from '../../../test/scripted-session.ts'
+import { wrapFetch } from '../../adapters/fetch.ts'
+import { FreshReadSession } from '../fresh-read-session.ts'
+import { trackerOf } from '../tracker/version-tracker.ts'
 
 const ANY = '?resourceVersion=0'
 

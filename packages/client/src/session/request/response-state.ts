@@ -1,8 +1,8 @@
 // Derives the state of a fact from a response.
-import type { KubeObject, Status } from '../protocol/kube-types.ts'
-import type { RequestInfo } from '../protocol/request-path.ts'
-import { isComparable, newerOf } from '../protocol/resource-version.ts'
-import { type Attributes, attributesOf } from './attributes.ts'
+import type { KubeObject, Status } from '../../protocol/kube-types.ts'
+import type { RequestInfo } from '../../protocol/request-path.ts'
+import { isComparable, newerOf } from '../../protocol/resource-version.ts'
+import { type Attributes, attributesOf } from '../tracker/attributes.ts'
 import {
   CHANGED,
   type ChangedState,
@@ -12,8 +12,8 @@ import {
   type State,
   keyOf,
   selectorIdOf,
-} from './facts.ts'
-import { metadataOf } from './observe-stream.ts'
+} from '../tracker/facts.ts'
+import { metadataOf } from '../observe-stream.ts'
 
 /** Responses of these kinds carry an object's version, but not its labels. */
 const KINDS_WITHOUT_LABELS: readonly unknown[] = ['Scale', 'Table', 'Status']

@@ -1,11 +1,11 @@
 import { array, assert, constantFrom, dictionary, property, record, string, tuple } from 'fast-check'
 import { expect, it } from 'vitest'
-import { digest } from '../lib/digest.ts'
-import { isOlder } from '../protocol/resource-version.ts'
-import { type State, createFact, versionOf } from './facts.ts'
-import { FreshReadSession } from './fresh-read-session.ts'
+import { digest } from '../../lib/digest.ts'
+import { isOlder } from '../../protocol/resource-version.ts'
+import { type State, createFact, versionOf } from '../tracker/facts.ts'
+import { FreshReadSession } from '../fresh-read-session.ts'
 import { decodeFacts } from './token-facts.ts'
-import { trackerOf } from './version-tracker.ts'
+import { trackerOf } from '../tracker/version-tracker.ts'
 
 const address = { cluster: 'https://kube.test', resource: 'configmaps' }
 const factsOf = (session: FreshReadSession) => trackerOf(session).scopes.factsAbout(address)
