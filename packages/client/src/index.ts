@@ -28,14 +28,14 @@ export { wrapFetch } from './adapters/fetch.ts'
 export type { Fetch, FreshRequestInit } from './adapters/fetch.ts'
 export { KubeClient } from './api/kube-client.ts'
 export type { KubeClientOptions } from './api/kube-client.ts'
-export type { CallOptions, KubeRequest, KubeSender } from './api/kube-request.ts'
-export type { HeaderValues, HeadersProvider } from './api/header-source.ts'
-export type { WebSocketConnection, WebSocketFactory, WebSocketLike } from './api/websocket.ts'
-export { matchFields, matchLabels } from './api/selectors.ts'
-export { ApplyError } from './api/apply-manifests.ts'
-export type { ApplyFailure, ApplyOptions } from './api/apply-manifests.ts'
+export type { CallOptions, KubeRequest, KubeSender } from './api/transport/kube-request.ts'
+export type { HeaderValues, HeadersProvider } from './api/transport/header-source.ts'
+export type { WebSocketConnection, WebSocketFactory, WebSocketLike } from './api/transport/websocket.ts'
+export { matchFields, matchLabels } from './api/resource/selectors.ts'
+export { ApplyError } from './api/apply/apply-manifests.ts'
+export type { ApplyFailure, ApplyOptions } from './api/apply/apply-manifests.ts'
 export type { AxiosLike } from './adapters/axios-fetch.ts'
-export { ResourceClient } from './api/resource-client.ts'
+export { ResourceClient } from './api/resource/resource-client.ts'
 export type {
   DeleteOptions,
   GetOptions,
@@ -49,7 +49,7 @@ export type {
   SubresourceClient,
   WatchOptions,
   WriteOptions,
-} from './api/resource-client.ts'
+} from './api/resource/resource-client.ts'
 export type { KubeList, KubeObject, ObjectMeta, Status, WatchEvent } from './protocol/kube-types.ts'
 export type {
   CustomInputs,
@@ -111,8 +111,8 @@ export { EventRecorder } from './controller/event-recorder.ts'
 export type { EventRecorderOptions } from './controller/event-recorder.ts'
 export { LeaderElector } from './controller/leader-election.ts'
 export type { LeaderElectionEvents, LeaderElectionOptions, Lease } from './controller/leader-election.ts'
-export { retryOnConflict } from './api/retry-on-conflict.ts'
-export type { RetryOnConflictOptions } from './api/retry-on-conflict.ts'
+export { retryOnConflict } from './api/resource/retry-on-conflict.ts'
+export type { RetryOnConflictOptions } from './api/resource/retry-on-conflict.ts'
 export {
   JobFailedError,
   waitFor,
@@ -122,12 +122,12 @@ export {
   waitForRollout,
 } from './cache/wait-for.ts'
 export type { WaitForConditionOptions } from './cache/wait-for.ts'
-export { evictPod } from './api/pod-eviction.ts'
-export { execInPod } from './api/pod-exec.ts'
-export type { ExecOptions, ExecResult } from './api/pod-exec.ts'
-export { followPodLogs, podLogs } from './api/pod-logs.ts'
-export type { LogOptions } from './api/pod-logs.ts'
-export type { PodResource } from './api/pod-request.ts'
+export { evictPod } from './api/pods/pod-eviction.ts'
+export { execInPod } from './api/pods/pod-exec.ts'
+export type { ExecOptions, ExecResult } from './api/pods/pod-exec.ts'
+export { followPodLogs, podLogs } from './api/pods/pod-logs.ts'
+export type { LogOptions } from './api/pods/pod-logs.ts'
+export type { PodResource } from './api/pods/pod-request.ts'
 export { createKubeProxy } from './integrations/proxy/kube-proxy.ts'
 export { freshReadToken } from './integrations/token-middleware.ts'
 export type { NodeRequest, NodeResponse, TokenMiddleware, TokenOptions } from './integrations/token-middleware.ts'

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it } from 'vitest'
 import { wrapFetch } from '../src/adapters/fetch.ts'
 import type { SessionOptions } from '../src/session/options.ts'
-import { retryOnConflict } from '../src/api/retry-on-conflict.ts'
+import { retryOnConflict } from '../src/api/resource/retry-on-conflict.ts'
 import { FreshReadSession } from '../src/session/fresh-read-session.ts'
 import { BASE, CONFIG_MAPS, type Cluster, settle, startCluster } from './cluster.ts'
 import type { ConfigMap } from './kube.ts'

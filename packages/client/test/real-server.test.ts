@@ -4,7 +4,7 @@ import { FreshReadSession } from '../src/session/fresh-read-session.ts'
 import { Informer } from '../src/cache/informer.ts'
 import { KubeClient } from '../src/api/kube-client.ts'
 import type { SessionOptions } from '../src/session/options.ts'
-import { retryOnConflict } from '../src/api/retry-on-conflict.ts'
+import { retryOnConflict } from '../src/api/resource/retry-on-conflict.ts'
 import type { ConfigMap } from './kube.ts'
 
 // What a session does on a kube-apiserver whose caches stand still, beside what is seen without one:

@@ -1,7 +1,7 @@
 // connect() at the limits of a real kube-apiserver, over both protocols. `pnpm suite real-client` runs it.
 import { randomBytes, randomUUID } from 'node:crypto'
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { sendRawRequest } from '../src/api/raw-request.ts'
+import { sendRawRequest } from '../src/api/transport/raw-request.ts'
 import { connect } from '../src/node/connect.ts'
 import type { ConfigMap } from './kube.ts'
 import { kubeconfigFile } from './kubeconfig-file.ts'

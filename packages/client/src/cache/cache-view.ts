@@ -1,4 +1,4 @@
-import type { ResourceClient } from '../api/resource-client.ts'
+import type { ResourceClient } from '../api/resource/resource-client.ts'
 import type { CallLimits } from '../lib/deadline.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
 import type { ConnectionState } from './watch-status.ts'

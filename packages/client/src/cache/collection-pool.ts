@@ -1,4 +1,4 @@
-import type { ResourceClient } from '../api/resource-client.ts'
+import type { ResourceClient } from '../api/resource/resource-client.ts'
 import { Emitter } from '../lib/emitter.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
 import { CachedCollection, type ReadPolicy, closedError } from './cached-collection.ts'

@@ -1,7 +1,7 @@
 // Decides when an informer's store is fresh enough, and asks the server about what its watch cannot decide.
 // docs/internals/freshness.md describes the flow, each rule and why it is safe.
-import { addressOfCollection } from '../api/observe-listing.ts'
-import type { ResourceClient, Selection } from '../api/resource-client.ts'
+import { addressOfCollection } from '../api/resource/observe-listing.ts'
+import type { ResourceClient, Selection } from '../api/resource/resource-client.ts'
 import { nextSequence } from '../lib/sequence.ts'
 import { copyJson } from '../protocol/json.ts'
 import type { KubeList, KubeObject } from '../protocol/kube-types.ts'

@@ -1,4 +1,4 @@
-import type { Selection } from '../api/resource-client.ts'
+import type { Selection } from '../api/resource/resource-client.ts'
 import { type Rule, type Rules, duration, ofType, withMethods } from '../lib/validate.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
 import { parseShardSelector } from '../protocol/shard-selector.ts'

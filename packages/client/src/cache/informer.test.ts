@@ -4,7 +4,7 @@ import { CONFIG_MAPS, type Cluster, breakConnection, settle, startCluster } from
 import { type ConfigMap, clientOf } from '../../test/kube.ts'
 import { Informer, type InformerOptions } from './informer.ts'
 import type { KubeClient } from '../api/kube-client.ts'
-import type { ResourceClient } from '../api/resource-client.ts'
+import type { ResourceClient } from '../api/resource/resource-client.ts'
 
 let cluster: Cluster
 let kube: KubeClient

@@ -1,5 +1,5 @@
 import type { EventEmitter } from 'eventemitter3'
-import type { ResourceClient, Selection } from '../api/resource-client.ts'
+import type { ResourceClient, Selection } from '../api/resource/resource-client.ts'
 import { type Clock, startTimer } from '../lib/clock.ts'
 import { type CallLimits, withDeadline } from '../lib/deadline.ts'
 import { Emitter } from '../lib/emitter.ts'

@@ -1,4 +1,4 @@
-import type { ResourceClient } from '../api/resource-client.ts'
+import type { ResourceClient } from '../api/resource/resource-client.ts'
 import { Emitter } from '../lib/emitter.ts'
 import { type Rules, duration, validateOptions } from '../lib/validate.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'

@@ -1,6 +1,6 @@
 import { KubeError, isGone, watchError } from '../api/kube-error.ts'
-import { collectPages } from '../api/pager.ts'
-import type { ListOptions, ResourceClient, Selection } from '../api/resource-client.ts'
+import { collectPages } from '../api/resource/pager.ts'
+import type { ListOptions, ResourceClient, Selection } from '../api/resource/resource-client.ts'
 import { messageOf } from '../lib/platform.ts'
 import type { KubeList, KubeObject, ObjectMeta, WatchEvent } from '../protocol/kube-types.ts'
 import { isVersionTooLarge } from '../retry/classify.ts'

@@ -1,9 +1,9 @@
 // A view with `namespaceSelector` is two views: one of the metadata of the matching Namespaces, and one with a watch
 // in each of them. Every read and wait uses the first and then the second, so the guarantees of both apply.
-import { authorize } from '../api/access-review.ts'
-import { Discovery } from '../api/discovery.ts'
-import { pathSegment } from '../api/paths.ts'
-import { ResourceClient } from '../api/resource-client.ts'
+import { authorize } from '../api/access/access-review.ts'
+import { Discovery } from '../api/resource/discovery.ts'
+import { pathSegment } from '../api/transport/paths.ts'
+import { ResourceClient } from '../api/resource/resource-client.ts'
 import { type CallLimits, withDeadline } from '../lib/deadline.ts'
 import { Emitter } from '../lib/emitter.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { labelled, namesOf, setUpCache } from '../../test/cache-setup.ts'
 import type { ConfigMap } from '../../test/kube.ts'
 import { statusResponse } from '../../test/stub-client.ts'
-import { ALLOW_TTL_MS } from '../api/decision-cache.ts'
+import { ALLOW_TTL_MS } from '../api/access/decision-cache.ts'
 import { type CachedReadOptions, FreshReadSession } from '../index.ts'
 
 const RBAC = 'rbac.authorization.k8s.io'

@@ -1,5 +1,5 @@
 import { KubeError } from '../api/kube-error.ts'
-import { classifyError } from '../api/transient-errors.ts'
+import { classifyError } from '../api/transport/transient-errors.ts'
 import { type Clock, delay, monotonicNow, startTimer } from '../lib/clock.ts'
 import type { KubeList, KubeObject } from '../protocol/kube-types.ts'
 import { isOlder, newerOf } from '../protocol/resource-version.ts'

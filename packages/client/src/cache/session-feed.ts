@@ -1,5 +1,5 @@
-import { addressOfCollection } from '../api/observe-listing.ts'
-import type { ResourceClient } from '../api/resource-client.ts'
+import { addressOfCollection } from '../api/resource/observe-listing.ts'
+import type { ResourceClient } from '../api/resource/resource-client.ts'
 import { clusterKey, resourceKey } from '../protocol/cluster.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
 import { isNewer } from '../protocol/resource-version.ts'

@@ -1,5 +1,5 @@
-import { warnOfUnknownOptions } from '../api/call-options.ts'
-import type { ResourceClient } from '../api/resource-client.ts'
+import { warnOfUnknownOptions } from '../api/transport/call-options.ts'
+import type { ResourceClient } from '../api/resource/resource-client.ts'
 import { recognizeAcrossCopies } from '../lib/across-copies.ts'
 import { codedError } from '../lib/coded-error.ts'
 import type { CallLimits } from '../lib/deadline.ts'

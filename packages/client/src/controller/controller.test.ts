@@ -7,7 +7,7 @@ import { Controller } from './controller.ts'
 import type { ControllerOptions } from '../compat/controller-options.ts'
 import { Informer } from '../cache/informer.ts'
 import type { KubeClient } from '../api/kube-client.ts'
-import type { ResourceClient } from '../api/resource-client.ts'
+import type { ResourceClient } from '../api/resource/resource-client.ts'
 
 let cluster: Cluster
 let kube: KubeClient

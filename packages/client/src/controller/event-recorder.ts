@@ -1,4 +1,4 @@
-import type { KubeSender } from '../api/kube-request.ts'
+import type { KubeSender } from '../api/transport/kube-request.ts'
 import { type CallLimits, abortable, withDeadline } from '../lib/deadline.ts'
 import { ofType, validateOptions } from '../lib/validate.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'

@@ -1,5 +1,5 @@
 import { KubeError, isConflict, isNotFound } from '../api/kube-error.ts'
-import type { ResourceClient } from '../api/resource-client.ts'
+import type { ResourceClient } from '../api/resource/resource-client.ts'
 import type { CallLimits } from '../lib/deadline.ts'
 import { describeValue, ofType, validateOptions } from '../lib/validate.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'

@@ -4,7 +4,7 @@ import { type Cluster, breakConnection, settle, startCluster } from '../../test/
 import { clientOf } from '../../test/kube.ts'
 import { delay } from '../lib/clock.ts'
 import { type LeaderElectionOptions, type Lease, LeaderElector } from './leader-election.ts'
-import type { ResourceClient } from '../api/resource-client.ts'
+import type { ResourceClient } from '../api/resource/resource-client.ts'
 
 let cluster: Cluster
 beforeEach(async () => {

@@ -1,6 +1,6 @@
 import { isNotFound } from '../api/kube-error.ts'
-import type { CallOptions } from '../api/kube-request.ts'
-import type { ResourceClient } from '../api/resource-client.ts'
+import type { CallOptions } from '../api/transport/kube-request.ts'
+import type { ResourceClient } from '../api/resource/resource-client.ts'
 import { type Clock, monotonicNow } from '../lib/clock.ts'
 import { withDeadline } from '../lib/deadline.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'

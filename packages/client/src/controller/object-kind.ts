@@ -1,4 +1,4 @@
-import type { ResourceClient } from '../api/resource-client.ts'
+import type { ResourceClient } from '../api/resource/resource-client.ts'
 import type { CallLimits } from '../lib/deadline.ts'
 import { sharedState } from '../lib/shared-state.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'

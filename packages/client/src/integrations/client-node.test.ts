@@ -11,7 +11,7 @@ import { type Cluster, settle, startCluster } from '../../test/cluster.ts'
 import { listen } from '../../test/http-front.ts'
 import type { ConfigMap } from '../../test/kube.ts'
 import { triesOf } from '../session/exchange.ts'
-import { retryOnConflict } from '../api/retry-on-conflict.ts'
+import { retryOnConflict } from '../api/resource/retry-on-conflict.ts'
 import { FreshReadSession } from '../session/fresh-read-session.ts'
 import { freshReadHttpLibrary, makeApi, makeKubeClient } from '../client-node.ts'
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { ApplyError } from '../api/apply-manifests.ts'
+import { ApplyError } from '../api/apply/apply-manifests.ts'
 import { isApplyError, isJobFailedError, isKubeError } from './error-guards.ts'
 import { KubeError } from '../api/kube-error.ts'
 import { JobFailedError } from '../cache/wait-for.ts'

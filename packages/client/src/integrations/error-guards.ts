@@ -1,5 +1,5 @@
 // These look at shape, because a process can hold two copies of the classes: the ES module and the CommonJS build.
-import type { ApplyError } from '../api/apply-manifests.ts'
+import type { ApplyError } from '../api/apply/apply-manifests.ts'
 import type { KubeError } from '../api/kube-error.ts'
 import type { JobFailedError } from '../cache/wait-for.ts'
 

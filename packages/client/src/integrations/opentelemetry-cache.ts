@@ -1,5 +1,5 @@
 import { metrics } from '@opentelemetry/api'
-import { addressOfCollection } from '../api/observe-listing.ts'
+import { addressOfCollection } from '../api/resource/observe-listing.ts'
 import type { KubeCache } from '../cache/kube-cache.ts'
 import { type ReadOutcome, findMonitor } from '../cache/read-monitor.ts'
 import { describeValue, validateOptions, withMethods } from '../lib/validate.ts'

@@ -1,6 +1,6 @@
 // A namespace import, so that React 17 gets the error below instead of a missing export.
 import * as React from 'react'
-import { requireNamespace } from '../api/missing-namespace.ts'
+import { requireNamespace } from '../api/resource/missing-namespace.ts'
 import type { CacheView } from '../cache/cache-view.ts'
 import type { ViewSnapshot } from '../cache/snapshot.ts'
 import { type Rule, type Rules, ofType, validateOptions } from '../lib/validate.ts'

@@ -5,7 +5,7 @@ import { type ConfigMap, clientOf } from '../../test/kube.ts'
 import { KubeClient } from '../api/kube-client.ts'
 import { Informer } from '../cache/informer.ts'
 import type { KubeList } from '../protocol/kube-types.ts'
-import type { ResourceClient } from '../api/resource-client.ts'
+import type { ResourceClient } from '../api/resource/resource-client.ts'
 import { followInformer } from '../compat/informer-follower.ts'
 import { freshMutation, listQuery, objectQuery, resourceKey } from './tanstack-query.ts'
 

@@ -1,6 +1,6 @@
 import type { DataTag, QueryClient, QueryFunctionContext } from '@tanstack/query-core'
 import type { KubeList, KubeObject } from '../protocol/kube-types.ts'
-import type { ResourceClient, Selection } from '../api/resource-client.ts'
+import type { ResourceClient, Selection } from '../api/resource/resource-client.ts'
 import { type KubeQueryKey, type Resource, keyOf, resourceKey } from './tanstack/keys.ts'
 import { queryFunction } from './tanstack/query-function.ts'
 import { checkQueryClient, refetch } from './tanstack/refetch.ts'

@@ -1,7 +1,7 @@
 // The names, labels and buckets are controller-runtime's, so that its dashboards and alerts work.
 import { Counter, Gauge, Histogram, Registry, collectDefaultMetrics, exponentialBuckets } from 'prom-client'
 import type { KubeClient } from '../api/kube-client.ts'
-import { addressOfCollection } from '../api/observe-listing.ts'
+import { addressOfCollection } from '../api/resource/observe-listing.ts'
 import type { KubeCache } from '../cache/kube-cache.ts'
 import { findMonitor } from '../cache/read-monitor.ts'
 import { EventWriter } from '../controller/event-writer.ts'

@@ -1,4 +1,4 @@
-import type { LogOptions } from '../../api/pod-logs.ts'
+import type { LogOptions } from '../../api/pods/pod-logs.ts'
 
 const TIMESTAMP = /^\d{4}-\d\d-\d\dT\S+ /
 

@@ -1,4 +1,4 @@
-import type { KubeSender } from '../../api/kube-request.ts'
+import type { KubeSender } from '../../api/transport/kube-request.ts'
 import type { CacheView } from '../../cache/cache-view.ts'
 import { storeKey } from '../../cache/object-key.ts'
 import { checkNamespace } from '../../cache/view-options.ts'

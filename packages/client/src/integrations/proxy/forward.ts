@@ -1,6 +1,6 @@
 import type { KubeClient } from '../../api/kube-client.ts'
-import { sendRawRequest } from '../../api/raw-request.ts'
-import { transportOf } from '../../api/transport.ts'
+import { sendRawRequest } from '../../api/transport/raw-request.ts'
+import { transportOf } from '../../api/transport/transport.ts'
 import { messageOf } from '../../lib/platform.ts'
 import { Refusal } from './refusal.ts'
 

@@ -1,5 +1,5 @@
 import type { DataTag } from '@tanstack/query-core'
-import type { ResourceClient, Selection } from '../../api/resource-client.ts'
+import type { ResourceClient, Selection } from '../../api/resource/resource-client.ts'
 
 /** The key prefix of every query for a resource, in any namespace. */
 export type ResourceKey = readonly ['kubernetes', server: string, apiVersion: string, resource: string]

@@ -1,7 +1,7 @@
 // An application can set a proxy, a CA or a mock for its whole process with undici's `setGlobalDispatcher()`.
 import type { ConnectionOptions } from 'node:tls'
 import { globalDispatcher, plainAgentOptions } from '../../adapters/undici-internals.ts'
-import { type WebSocketLike, globalWebSocket } from '../../api/websocket.ts'
+import { type WebSocketLike, globalWebSocket } from '../../api/transport/websocket.ts'
 import type { HeaderRecord, HttpResponse, Pool } from './types.ts'
 
 interface Dispatcher {

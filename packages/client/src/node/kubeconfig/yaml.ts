@@ -1,5 +1,5 @@
 import { type Document, isPair, isScalar, parseDocument, visit } from 'yaml'
-import { parseManifestText } from '../../api/manifest-text.ts'
+import { parseManifestText } from '../../api/apply/manifest-text.ts'
 
 const BOOLEAN_FIELDS = new Set<unknown>(['insecure-skip-tls-verify', 'disable-compression', 'provideClusterInfo'])
 

@@ -1,0 +1,185 @@
+// Asks the API server whether a client's user may make a read that is served from memory instead.
+import { globalFetch, wrapFetch } from '../../adapters/fetch.ts'
+import { responseText } from '../../adapters/streams.ts'
+import { abortable, withDeadline } from '../../lib/deadline.ts'
+import { jsonOf } from '../../lib/platform.ts'
+import { sharedState } from '../../lib/shared-state.ts'
+import { standardSignal } from '../../lib/signal.ts'
+import { clusterKey, selectCluster } from '../../protocol/cluster.ts'
+import { FreshReadSession } from '../../session/fresh-read-session.ts'
+import { type Decision, DecisionCache } from './decision-cache.ts'
+import { KubeError, responseError } from '../kube-error.ts'
+import type { KubeSender } from '../transport/kube-request.ts'
+import type { ServerLink } from '../transport/server-link.ts'
+import { type Transport, findTransport, transportOf } from '../transport/transport.ts'
+
+/** A read, as the API server's authorizer sees it. */
+export interface ReadAttributes {
+  readonly verb: 'get' | 'list'
+  /** `''` for the core group. */
+  readonly group: string
+  readonly version: string
+  readonly resource: string
+  /** Empty for a cluster-scoped resource, and for all namespaces. */
+  readonly namespace?: string | undefined
+  /** For `get`. */
+  readonly name?: string | undefined
+  /** For `list`. */
+  readonly labelSelector?: string | undefined
+  /** For `list`. */
+  readonly fieldSelector?: string | undefined
+}
+
+const REVIEW_PATH = '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews'
+export const REVIEW_TIMEOUT_MS = 10_000
+
+interface Reviews {
+  /** Retries a throttled review, and keeps it out of the application's sessions, events and counters. */
+  readonly session: FreshReadSession
+  readonly decisions: DecisionCache
+}
+
+/** By link, because a service derives a new client for each request that it handles. */
+const reviewsByLink = sharedState('accessReviews', () => new WeakMap<ServerLink, Reviews>())
+
+/**
+ * Resolves if a SelfSubjectAccessReview, sent as `user`, allows the read.
+ *
+ * @param owner the client that loaded the data
+ * @throws KubeError with code 403 if the review denies the read or fails, in which case it has a `cause`
+ * @throws TypeError if `user` is not a `KubeClient` of the owner's cluster
+ */
+export async function authorize(
+  user: KubeSender,
+  owner: KubeSender,
+  read: ReadAttributes,
+  callerSignal?: AbortSignal,
+): Promise<void> {
+  const transport = transportOf(user)
+  const signal = standardSignal(callerSignal)
+  signal?.throwIfAborted()
+  let decision: Decision | undefined
+  try {
+    // The check, the cache and the review use the same headers, since a `headers` function may serve several users.
+    decision = await transport.withHeaders(signal, (headers) =>
+      isSameCluster(user, headers, owner)
+        ? abortable(decide(transport, headers, read), signal)
+        : Promise.resolve(undefined),
+    )
+  } catch (error) {
+    signal?.throwIfAborted()
+    const status = error instanceof KubeError ? ` with status ${error.code}` : ''
+    throw Object.assign(forbidden(read, `the access review failed${status}`), { cause: error })
+  }
+  if (!decision) {
+    throw new TypeError(
+      `Option "as" is a client of ${clusterKey(user)}, but the data is from ${clusterKey(owner)}; derive it from the same client with with()`,
+    )
+  }
+  if (!decision.allowed) throw forbidden(read, decision.reason)
+}
+
+function isSameCluster(user: KubeSender, headers: Record<string, string>, owner: KubeSender): boolean {
+  const { baseURL } = transportOf(user).link
+  // Two sessions may have different ids for one URL.
+  const ownerUrl = findTransport(owner)?.link.baseURL
+  if (ownerUrl !== baseURL && (ownerUrl !== undefined || owner.server !== user.server)) return false
+  const lookup = { get: (name: string) => headers[name] }
+  return selectCluster(owner.session.options.cluster, `${baseURL}/api/v1/pods`, lookup) === owner.cluster
+}
+
+function decide(transport: Transport, headers: Record<string, string>, read: ReadAttributes): Promise<Decision> {
+  const { link, identity } = transport
+  const { session, decisions } = reviewsOf(link)
+  const review = (): Promise<Decision> => sendReview(transport, session, headers, read)
+  // The transport may select the user, even by adding an impersonation to a token. Two users would then have one key.
+  if (link.hasHiddenCredentials && !identity) return review()
+  const { verb, group, version, resource, namespace, name, labelSelector, fieldSelector } = read
+  const key = [verb, group, version, resource, namespace, name, labelSelector, fieldSelector]
+  for (const header in headers) if (!identity?.headers[header]) key.push(header, headers[header])
+  return decisions.get(identity?.key ?? '', JSON.stringify(key), review)
+}
+
+function reviewsOf(link: ServerLink): Reviews {
+  let reviews = reviewsByLink.get(link)
+  if (!reviews) {
+    const { clock, random, warn } = link.session.options
+    const session = new FreshReadSession({ clock, random, warn, maxWaitMs: REVIEW_TIMEOUT_MS })
+    reviews = { session, decisions: new DecisionCache(clock) }
+    reviewsByLink.set(link, reviews)
+  }
+  return reviews
+}
+
+/** Takes no caller's signal, because several callers may wait for it. */
+function sendReview(
+  { link, identity }: Transport,
+  session: FreshReadSession,
+  headers: Record<string, string>,
+  read: ReadAttributes,
+): Promise<Decision> {
+  const fetch = wrapFetch(link.fetchFor(identity) ?? globalFetch, session)
+  const url = link.baseURL + REVIEW_PATH
+  const spec = { resourceAttributes: resourceAttributes(read) }
+  const send = async (signal: AbortSignal | undefined): Promise<Decision> => {
+    const response = await fetch(url, {
+      method: 'POST',
+      headers: { ...headers, accept: 'application/json', 'content-type': 'application/json' },
+      body: JSON.stringify({ apiVersion: 'authorization.k8s.io/v1', kind: 'SelfSubjectAccessReview', spec }),
+      signal: signal ?? null,
+    })
+    if (!response.ok) throw await responseError(response, { method: 'POST', url })
+    const { status } = Object(jsonOf(await responseText(response))) as { status?: Partial<Decision> }
+    if (typeof status?.allowed === 'boolean') return { allowed: status.allowed, reason: status.reason }
+    throw new TypeError(`The response to POST ${url} is not an access review; check baseURL and any proxy`)
+  }
+  const limits = { timeoutMs: REVIEW_TIMEOUT_MS }
+  return withDeadline(
+    session.options.clock,
+    limits,
+    (signal) => abortable(send(signal), signal),
+    () => 'an access review',
+  )
+}
+
+/** The attributes that kube-apiserver would derive from the same read (`requestinfo.go`). */
+function resourceAttributes(read: ReadAttributes): object {
+  const { verb, group, version, resource, namespace, name, labelSelector, fieldSelector } = read
+  if (verb === 'get') {
+    // A Role in a namespace can grant access to that Namespace object.
+    const isNamespace = group === '' && resource === 'namespaces'
+    return { verb, group, version, resource, namespace: isNamespace ? name : namespace, name }
+  }
+  return {
+    verb,
+    group,
+    version,
+    resource,
+    namespace,
+    name: selectedName(fieldSelector),
+    ...(labelSelector && { labelSelector: { rawSelector: labelSelector } }),
+    ...(fieldSelector && { fieldSelector: { rawSelector: fieldSelector } }),
+  }
+}
+
+/** A rule with `resourceNames` allows a list that selects one of those names. */
+function selectedName(fieldSelector = ''): string | undefined {
+  // After a backslash, a comma does not end a term.
+  if (fieldSelector.includes('\\')) return undefined
+  return /(?:^|,)metadata\.name==?([^,=/%]+)(?:,|$)/.exec(fieldSelector)?.[1]
+}
+
+/** Names neither the server nor the user, because a service may send the message to a browser. */
+function forbidden({ verb, group, resource, namespace, name }: ReadAttributes, reason: string | undefined): KubeError {
+  const subject = (group ? `${resource}.${group}` : resource) + (name ? ` "${name}"` : '')
+  const scope = namespace ? `in the namespace "${namespace}"` : 'at the cluster scope'
+  const message = `${subject} is forbidden: the user cannot ${verb} resource "${resource}" in API group "${group}" ${scope}`
+  return new KubeError(403, {
+    kind: 'Status',
+    status: 'Failure',
+    code: 403,
+    reason: 'Forbidden',
+    message: reason ? `${message}: ${reason}` : message,
+    details: { ...(name && { name }), ...(group && { group }), kind: resource },
+  })
+}

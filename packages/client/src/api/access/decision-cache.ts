@@ -1,0 +1,75 @@
+import { type Clock, monotonicNow } from '../../lib/clock.ts'
+
+/** The result of an access review. */
+export interface Decision {
+  readonly allowed: boolean
+  readonly reason?: string | undefined
+}
+
+/** How long a revoked permission lasts. */
+export const ALLOW_TTL_MS = 5000
+/** How long a new permission can take to apply. */
+export const DENY_TTL_MS = 1000
+
+/** Tokens and selectors vary in length, so the limit counts characters: about 6,000 decisions with a 1 kB token. */
+export const MAX_SIZE = 8_000_000
+const ENTRY_OVERHEAD = 300
+
+interface Entry {
+  readonly user: string
+  readonly read: string
+  readonly decision: Promise<Decision>
+  expiresAt: number
+}
+
+/** Recent decisions and reviews in flight, by user and read. A failed review is not kept. */
+export class DecisionCache {
+  readonly #clock: Clock
+  /** Two levels, so that a long token is not copied and hashed again for each read. */
+  readonly #byUser = new Map<string, Map<string, Entry>>()
+  /** Oldest first. */
+  readonly #entries = new Set<Entry>()
+  #size = 0
+
+  constructor(clock: Clock) {
+    this.#clock = clock
+  }
+
+  /** Returns the current decision, or starts `review`. */
+  get(user: string, read: string, review: () => Promise<Decision>): Promise<Decision> {
+    const now = monotonicNow(this.#clock)
+    const known = this.#byUser.get(user)?.get(read)
+    if (known && now < known.expiresAt) return known.decision
+    if (known) this.#delete(known)
+    // The lifetime starts before the server decides, so a slow response cannot extend a revoked permission.
+    const entry: Entry = { user, read, decision: review(), expiresAt: now + ALLOW_TTL_MS }
+    entry.decision.then(
+      ({ allowed }) => allowed || (entry.expiresAt = now + DENY_TTL_MS),
+      () => this.#delete(entry),
+    )
+    this.#add(entry, now)
+    return entry.decision
+  }
+
+  #add(entry: Entry, now: number): void {
+    this.#byUser.set(entry.user, (this.#byUser.get(entry.user) ?? new Map<string, Entry>()).set(entry.read, entry))
+    this.#entries.add(entry)
+    this.#size += sizeOf(entry)
+    for (const oldest of this.#entries) {
+      if (this.#size <= MAX_SIZE && now < oldest.expiresAt) break
+      this.#delete(oldest)
+    }
+  }
+
+  #delete(entry: Entry): void {
+    if (!this.#entries.delete(entry)) return
+    this.#size -= sizeOf(entry)
+    const reads = this.#byUser.get(entry.user)!
+    reads.delete(entry.read)
+    if (reads.size === 0) this.#byUser.delete(entry.user)
+  }
+}
+
+function sizeOf({ user, read }: Entry): number {
+  return user.length + read.length + ENTRY_OVERHEAD
+}

@@ -1,0 +1,23 @@
+// The build bundles core's reader into this chunk, so the client has no runtime dependency on core.
+import { readManifestDocuments } from '@freshread/core/apiserver'
+import { messageOf } from '../../lib/platform.ts'
+import { bigintsToNumbers } from '../../protocol/json.ts'
+
+const MAX_MANIFEST_LENGTH = 64 * 2 ** 20
+
+/** Parses YAML or JSON documents as kubectl does, skipping empty ones. */
+export function parseManifestText(text: string): unknown[] {
+  if (text.length > MAX_MANIFEST_LENGTH) {
+    throw new RangeError('apply: the manifest exceeds the limit of 64 MiB; split it over several calls')
+  }
+  const documents: unknown[] = []
+  try {
+    for (const document of readManifestDocuments(text)) {
+      bigintsToNumbers(document)
+      if (document !== null) documents.push(document)
+    }
+  } catch (cause) {
+    throw new TypeError(`apply: document ${documents.length + 1}: ${messageOf(cause)}`, { cause })
+  }
+  return documents
+}

@@ -1,0 +1,63 @@
+import { isBytes } from '../../lib/platform.ts'
+import { describeValue } from '../../lib/validate.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
+
+/** An object to apply. */
+export interface Manifest {
+  readonly object: KubeObject
+  /** Its position among the input's objects, from 1. */
+  readonly position: number
+}
+
+/** Reads YAML or JSON, objects and Lists. Throws a TypeError that names the invalid document. */
+export async function readManifests(input: unknown): Promise<Manifest[]> {
+  const source = isBytes(input) ? decodeFile(input as Uint8Array) : input
+  // Loaded on demand: most programs never parse YAML.
+  const documents =
+    typeof source === 'string' ? (await import('./manifest-text.ts')).parseManifestText(source) : [source].flat()
+  return documents
+    .flatMap((document, index) => flatten(document, `document ${index + 1}`))
+    .map((object, index) => ({ object, position: index + 1 }))
+}
+
+/** Like kubectl, accepts UTF-16 with a byte order mark, which Windows PowerShell writes. */
+function decodeFile(bytes: Uint8Array): string {
+  const encoding = bytes[0] === 0xff ? 'utf-16le' : bytes[0] === 0xfe ? 'utf-16be' : 'utf-8'
+  try {
+    return new TextDecoder(encoding, { fatal: true }).decode(bytes)
+  } catch (cause) {
+    throw new TypeError(`apply: the manifest is not valid ${encoding}; save it as UTF-8`, { cause })
+  }
+}
+
+function flatten(value: unknown, location: string): KubeObject[] {
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) {
+    throw new TypeError(
+      `apply: ${location}: expected an object with apiVersion, kind and metadata.name, got ${describeValue(value)}`,
+    )
+  }
+  const {
+    apiVersion,
+    kind,
+    metadata,
+    items = kind === 'List' ? null : undefined,
+  } = value as KubeObject & { items?: unknown }
+  if (typeof kind === 'string' && kind.endsWith('List') && (Array.isArray(items) || items === null)) {
+    // The items of a typed list, such as a ConfigMapList, inherit its type.
+    const itemType = { apiVersion, kind: kind.slice(0, -'List'.length) }
+    return (items ?? []).flatMap((item: KubeObject | null, index) =>
+      flatten(
+        item?.metadata && !item.kind && !item.apiVersion ? { ...item, ...itemType } : item,
+        `${location}, item ${index + 1}`,
+      ),
+    )
+  }
+  const identity = { apiVersion, kind, 'metadata.name': metadata?.name, 'metadata.namespace': metadata?.namespace }
+  for (const [field, text] of Object.entries(identity)) {
+    if (typeof (text ?? '') !== 'string') {
+      throw new TypeError(`apply: ${location}: ${field} must be a string, got ${describeValue(text)}; quote it in YAML`)
+    }
+    if (!text && field !== 'metadata.namespace') throw new TypeError(`apply: ${location}: ${field} is missing`)
+  }
+  return [value]
+}

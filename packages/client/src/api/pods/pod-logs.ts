@@ -1,0 +1,127 @@
+import { abortable, withDeadline } from '../../lib/deadline.ts'
+import { standardSignal } from '../../lib/signal.ts'
+import { textLines, textOf } from '../../protocol/json-lines.ts'
+import { withDefaultContainer } from './default-container.ts'
+import type { CallOptions, KubeRequest, KubeSender } from '../transport/kube-request.ts'
+import { confirmLogEnd } from './log-end.ts'
+import { requireNamespace } from '../resource/missing-namespace.ts'
+import { type PodResource, podPath, rethrowPodError } from './pod-request.ts'
+import { readStream } from '../transport/read-stream.ts'
+
+/** Options of {@link podLogs} and {@link followPodLogs}. */
+export interface LogOptions extends CallOptions {
+  /** Default: the container that `kubectl.kubernetes.io/default-container` names, or else the first. */
+  readonly container?: string
+  /** Reads the container's previous, terminated instance. */
+  readonly previous?: boolean
+  /** Starts this many lines from the end. */
+  readonly tailLines?: number
+  readonly sinceSeconds?: number
+  /** A Date or an RFC 3339 timestamp. */
+  readonly sinceTime?: Date | string
+  /** Prefixes each line with its RFC 3339 timestamp. */
+  readonly timestamps?: boolean
+  readonly limitBytes?: number
+}
+
+/**
+ * Returns a container's log as text.
+ *
+ * @example
+ * console.log(await podLogs(pods, 'web', { tailLines: 100 }))
+ */
+export async function podLogs(pods: PodResource, name: string, options: LogOptions = {}): Promise<string> {
+  const { request, call } = logRequest(pods, name, options, false)
+  const read = async (signal: AbortSignal | undefined): Promise<string> => {
+    return abortable(
+      textOf(await logSource(pods, name, options).stream(request, { ...call, signal, timeoutMs: undefined })),
+      signal,
+    )
+  }
+  return withDeadline(
+    pods.client.session.options.clock,
+    call,
+    read,
+    () => `the log of Pod ${requireNamespace(pods)}/${name}`,
+  ).catch((error) => rethrowPodError(error, pods, call))
+}
+
+/**
+ * Yields a container's log line by line, without newlines, until the container stops. Leaving the loop closes the
+ * connection. `timeoutMs` applies until the stream opens.
+ *
+ * A node or proxy can end the stream of a running container, so the pod is read when the stream ends. If the container
+ * keeps running, the loop throws an error with the code `ERR_STREAM_INTERRUPTED`.
+ *
+ * undici's `bodyTimeout` does not end a quiet log or watch. With `watchTransport: 'websocket'`, the log is followed
+ * over WebSocket, or over HTTP if none can be opened. Over WebSocket, kube-apiserver can drop the last chunk of a log
+ * if it reaches the kubelet over HTTP/1.1.
+ *
+ * @example
+ * for await (const line of followPodLogs(pods, 'web')) console.log(line)
+ */
+export async function* followPodLogs(
+  pods: PodResource,
+  name: string,
+  options: LogOptions = {},
+): AsyncGenerator<string, void, undefined> {
+  const { container, signal, previous, limitBytes } = options
+  let openedAt = 0
+  yield* streamPodLogs(pods, name, options, () => (openedAt = pods.client.session.options.clock.now()))
+  // These end while the container runs.
+  if (previous || limitBytes !== undefined) return
+  const reopen = (until: AbortSignal): AsyncIterator<string> =>
+    streamPodLogs(pods, name, { ...options, tailLines: 0, signal: until })
+  await confirmLogEnd(pods, name, { container, openedAt, signal: standardSignal(signal), reopen })
+}
+
+/** Yields the lines of one request for a followed log, which can end before the container stops. */
+export async function* streamPodLogs(
+  pods: PodResource,
+  name: string,
+  options: LogOptions,
+  onOpen?: () => void,
+): AsyncGenerator<string, void, undefined> {
+  const { request, call } = logRequest(pods, name, options, true)
+  try {
+    yield* readStream(logSource(pods, name, options), request, call, (body) => {
+      onOpen?.()
+      return textLines(body)
+    })
+  } catch (error) {
+    await rethrowPodError(error, pods, call)
+  }
+}
+
+function logSource(pods: PodResource, name: string, { container: given }: LogOptions): Pick<KubeSender, 'stream'> {
+  return {
+    stream: (request, call) =>
+      withDefaultContainer(pods, name, { ...call, container: given }, (container) =>
+        pods.client.stream({ ...request, query: { ...request.query, container } }, call),
+      ),
+  }
+}
+
+function logRequest(
+  pods: PodResource,
+  name: string,
+  options: LogOptions,
+  follow: boolean,
+): { request: KubeRequest; call: CallOptions } {
+  if ('follow' in options)
+    throw new TypeError('Unknown option "follow"; followPodLogs() follows, and podLogs() does not')
+  const { container, previous, tailLines, sinceSeconds, sinceTime: since, timestamps, limitBytes, ...call } = options
+  const sinceTime = typeof since === 'object' ? since.toISOString() : since
+  const query = {
+    container,
+    previous,
+    tailLines,
+    sinceSeconds,
+    sinceTime,
+    timestamps,
+    limitBytes,
+    ...(follow && { follow }),
+  }
+  // The server refuses text/plain: it negotiates the format of errors only.
+  return { request: { method: 'GET', path: podPath(pods, name, 'log'), query, accept: 'application/json, */*' }, call }
+}

@@ -1,0 +1,20 @@
+import type { CallLimits } from '../../lib/deadline.ts'
+import { isNotFound } from '../kube-error.ts'
+import { namespaceNotFound, requireNamespace } from '../resource/missing-namespace.ts'
+import { objectPath } from '../transport/paths.ts'
+import type { ResourceClient } from '../resource/resource-client.ts'
+
+/** A `ResourceClient` for pods, of any object type. */
+export type PodResource = Pick<ResourceClient, 'client' | 'apiVersion' | 'name' | 'namespace'>
+
+export function podPath(pods: PodResource, name: string, subresource: string): string {
+  if (pods?.name !== 'pods') {
+    throw new TypeError("Expected a client for pods: kube.resource('v1', 'pods', { namespace })")
+  }
+  return `${objectPath(pods, requireNamespace(pods), name)}/${subresource}`
+}
+
+/** Throws `error`, unless it is a 404 whose real cause is that the namespace does not exist. */
+export async function rethrowPodError(error: unknown, pods: PodResource, limits: CallLimits): Promise<never> {
+  throw (isNotFound(error) && (await namespaceNotFound(pods.client, requireNamespace(pods), limits))) || error
+}

@@ -1,0 +1,55 @@
+import { withDeadline } from '../../lib/deadline.ts'
+import type { KubeList, KubeObject } from '../../protocol/kube-types.ts'
+import { isConflict } from '../kube-error.ts'
+import type { CallOptions, KubeSender } from '../transport/kube-request.ts'
+import type { Listing } from './pager.ts'
+import { matchFields } from './selectors.ts'
+
+/** The options that are read here. The others are passed on. */
+interface Options extends CallOptions {
+  readonly labelSelector?: string
+  readonly fieldSelector?: string
+  readonly shardSelector?: string
+  readonly preconditions?: { readonly uid?: string }
+}
+
+/** The part of a `ResourceClient` that is used. */
+interface ListAndDelete<T> {
+  readonly client: KubeSender
+  readonly name: string
+  list(options: Options): Listing<T>
+  deleteCollection(options: Options): Promise<KubeList<T>>
+}
+
+/**
+ * Lists a shard and deletes its objects one by one, because a server that ignored the selector would delete every
+ * shard. Each request is a collection delete of one name, so the server allows and refuses the same as for the whole.
+ */
+export function deleteShard<T extends KubeObject>(
+  resource: ListAndDelete<T>,
+  { shardSelector = '', ...options }: Options,
+): Promise<KubeList<T>> {
+  const { labelSelector = '', fieldSelector = '', preconditions } = options
+  const run = async (signal: AbortSignal | undefined): Promise<KubeList<T>> => {
+    const listed = await resource.list({ labelSelector, fieldSelector, shardSelector, consistent: true, signal }).all()
+    const items: T[] = []
+    for (const { metadata: { name = '', uid = '' } = {} } of listed.items) {
+      try {
+        const deleted = await resource.deleteCollection({
+          ...options,
+          fieldSelector: [matchFields({ 'metadata.name': name }), fieldSelector].filter(Boolean).join(),
+          preconditions: { ...preconditions, uid: preconditions?.uid ?? uid },
+          signal,
+        })
+        items.push(...(deleted.items ?? []))
+      } catch (error) {
+        // The name now belongs to another object, which may be in another shard.
+        const isReplaced = !preconditions?.uid && isConflict(error) && String(error).includes(uid)
+        if (!isReplaced) throw error
+      }
+    }
+    return { ...listed, items }
+  }
+  const { clock } = resource.client.session.options
+  return withDeadline(clock, options, run, () => `the deletion of a shard of ${resource.name}`)
+}

@@ -1,0 +1,101 @@
+import { sharedState } from '../../lib/shared-state.ts'
+import { parseRequest } from '../../protocol/request-path.ts'
+import { KubeError, isNotFound, isUnknownPath } from '../kube-error.ts'
+import type { CallOptions, KubeRequest, KubeSender } from '../transport/kube-request.ts'
+import { getNonResource } from '../transport/non-resource.ts'
+import { apiVersionPath } from '../transport/paths.ts'
+import { findTransport } from '../transport/transport.ts'
+
+/** A resource as listed by discovery. */
+export interface DiscoveredResource {
+  /** The plural, as in URLs. */
+  readonly name: string
+  readonly kind: string
+  readonly namespaced: boolean
+}
+
+const caches = sharedState('discovery', () => new WeakMap<object, Map<string, readonly DiscoveredResource[]>>())
+
+/** Maps kinds to resources, with a cache per group version. */
+export class Discovery {
+  readonly #client: KubeSender
+  readonly #known: Map<string, readonly DiscoveredResource[]>
+
+  /** Sends requests as `client`. All clients that `with()` derives from one original share the cache. */
+  static of(client: KubeSender): Discovery {
+    return new Discovery(client)
+  }
+
+  private constructor(client: KubeSender) {
+    const owner = findTransport(client)?.link ?? client
+    this.#client = client
+    this.#known = caches.get(owner) ?? new Map()
+    caches.set(owner, this.#known)
+  }
+
+  /**
+   * The resource of a kind. A cache miss queries the server again, because a CRD may have been installed since.
+   *
+   * @throws KubeError with code 404 if the server has no such kind
+   */
+  byKind(apiVersion: string, kind: string, options: CallOptions = {}): Promise<DiscoveredResource> {
+    return this.#find(apiVersion, (resource) => resource.kind === kind, `kind ${kind}`, options)
+  }
+
+  /** The resource with a plural, as {@link byKind}. */
+  byName(apiVersion: string, name: string, options: CallOptions = {}): Promise<DiscoveredResource> {
+    return this.#find(apiVersion, (resource) => resource.name === name, `resource ${name}`, options)
+  }
+
+  /** Drops a group version from the cache if a request's error suggests that its CRD was deleted or recreated. */
+  forgetIfStale({ method, path }: KubeRequest, error: unknown): void {
+    if (!isUnknownPath(error) && !isWrongKind(error)) return
+    const request = parseRequest(method, `http://server${path}`)
+    // The core group has no CRDs.
+    if (request?.group) this.#known.delete(`${request.group}/${request.version}`)
+  }
+
+  async #find(
+    apiVersion: string,
+    matches: (resource: DiscoveredResource) => boolean,
+    description: string,
+    options: CallOptions,
+  ): Promise<DiscoveredResource> {
+    const known = this.#known.get(apiVersion)?.find(matches)
+    if (known) return known
+    const resources = await this.#fetch(apiVersion, options)
+    this.#known.set(apiVersion, resources ?? [])
+    const found = resources?.find(matches)
+    if (found) return found
+    const has = resources
+      ? `available kinds: ${resources.map(({ kind }) => kind).join(', ')}`
+      : 'the server does not serve this API version'
+    throw new KubeError(404, {
+      kind: 'Status',
+      reason: 'NotFound',
+      message: `the server has no ${description} in ${apiVersion}: ${has}`,
+    })
+  }
+
+  /** All resources of a version, without subresources; `undefined` where the server does not have it. */
+  async #fetch(apiVersion: string, options: CallOptions): Promise<readonly DiscoveredResource[] | undefined> {
+    const path = apiVersionPath(apiVersion)
+    try {
+      const { resources } = await getNonResource<{ resources?: DiscoveredResource[] | null }>(
+        this.#client,
+        path,
+        options,
+      )
+      return (resources ?? [])
+        .filter(({ name }) => !name.includes('/'))
+        .map(({ name, kind, namespaced }) => ({ name, kind, namespaced }))
+    } catch (error) {
+      if (isNotFound(error)) return undefined
+      throw error
+    }
+  }
+}
+
+function isWrongKind(error: unknown): boolean {
+  return error instanceof KubeError && !!error.status?.details?.causes?.some(({ field }) => field === 'kind')
+}

@@ -1,0 +1,61 @@
+import { nextSequence } from '../../lib/sequence.ts'
+import { clusterKey, resourceKey } from '../../protocol/cluster.ts'
+import type { KubeList, KubeObject } from '../../protocol/kube-types.ts'
+import { isComparable } from '../../protocol/resource-version.ts'
+import { attributesOf } from '../../session/tracker/attributes.ts'
+import { type Selectors, type State, keyOf } from '../../session/tracker/facts.ts'
+import { listedName, stateAtVersion, stateOfListing } from '../../session/request/response-state.ts'
+import type { Address } from '../../session/tracker/scope-tree.ts'
+import { MAX_KEPT_ITEMS, findTracker } from '../../session/tracker/version-tracker.ts'
+import type { KubeSender } from '../transport/kube-request.ts'
+import type { PageObserver } from './pager.ts'
+
+/** The members of a resource client that locate its collection. */
+export interface Collection {
+  readonly client: KubeSender
+  readonly apiVersion: string
+  readonly name: string
+  readonly namespace: string
+}
+
+export function addressOfCollection({ client, apiVersion, name, namespace }: Collection): Address {
+  const group = apiVersion.split('/').at(-2) ?? ''
+  return { cluster: clusterKey(client), resource: resourceKey({ group, resource: name }), namespace }
+}
+
+/** Records the items of each page in the session, so that a cache can compare itself with them without a request. */
+export function observeListing<T extends KubeObject>(
+  collection: Collection,
+  selectors: Selectors,
+): PageObserver<T> | undefined {
+  const tracker = findTracker(collection.client.session)
+  if (!tracker) return undefined
+  return (previous) => {
+    const baseline = { tick: nextSequence(), isConsistent: false }
+    return (page) => {
+      const name = listedName(collection.namespace, selectors.fieldSelector)
+      const address = { ...addressOfCollection(collection), name }
+      const isWanted = page.items.length <= MAX_KEPT_ITEMS || tracker.followers.has(address.resource)
+      const state = isWanted ? stateOfPage(page, previous, selectors, address.resource) : undefined
+      tracker.recordResponse(address, state ?? stateAtVersion(page.metadata.resourceVersion), {
+        baseline,
+        objects: page.items,
+      })
+    }
+  }
+}
+
+function stateOfPage(
+  { metadata, items }: KubeList<KubeObject>,
+  previous: KubeObject | undefined,
+  selectors: Selectors,
+  resource: string,
+): State | undefined {
+  if (!isComparable(metadata.resourceVersion)) return undefined
+  const state = stateOfListing(metadata.resourceVersion, selectors, items, (item) => attributesOf(item, resource))
+  if (!previous && !metadata.continue) return state
+  const keyOrNone = (item: KubeObject | undefined): string =>
+    item ? keyOf({ namespace: item.metadata?.namespace ?? '', name: item.metadata?.name ?? '' }) : ''
+  const until = metadata.continue ? keyOrNone(items.at(-1) ?? previous) : undefined
+  return { ...state, count: undefined, page: { after: keyOrNone(previous), until } }
+}

@@ -1,0 +1,99 @@
+import type { KubeList, KubeObject } from '../../protocol/kube-types.ts'
+import { isGone } from '../kube-error.ts'
+
+/** One page of a list. */
+export interface Page<T> extends KubeList<T> {
+  /** The continue token expired and the list started over: discard the earlier pages. */
+  readonly restarted: boolean
+}
+
+/** A list, page by page or all at once. Nothing is sent until it is consumed. */
+export interface Listing<T> extends AsyncIterable<Page<T>> {
+  /** All objects, from one consistent snapshot. */
+  all(): Promise<KubeList<T>>
+}
+
+type FetchPage<T> = (continueToken: string | undefined) => Promise<Partial<KubeList<T>>>
+
+/** Called before a page is requested, with the last item so far. Returns a function that receives the page. */
+export type PageObserver<T> = (previous: T | undefined) => (page: KubeList<T>) => void
+
+interface PageHooks<T> {
+  readonly observe?: PageObserver<T> | undefined
+  /** Runs before `observe`. */
+  readonly filter?: { page(page: KubeList<T>): KubeList<T> } | undefined
+}
+
+/** How often a list starts over after its continue token has expired. */
+const MAX_RESTARTS = 3
+
+export function paginate<T extends KubeObject>(
+  path: string,
+  fetchPage: FetchPage<T>,
+  hooks: PageHooks<T> = {},
+): Listing<T> {
+  const iterate = (): AsyncGenerator<Page<T>> => pages(path, fetchPage, hooks)
+  return { [Symbol.asyncIterator]: iterate, all: () => collectPages(iterate()) }
+}
+
+/** Joins pages. `transform` runs page by page, so that the original objects are never all in memory. */
+export async function collectPages<T>(
+  listing: AsyncIterable<Page<T>>,
+  transform = (item: T): T => item,
+): Promise<KubeList<T>> {
+  let list: KubeList<T> | undefined
+  for await (const { restarted, ...page } of listing) {
+    const { resourceVersion, shardInfo } = page.metadata
+    const metadata = { ...(resourceVersion && { resourceVersion }), ...(shardInfo && { shardInfo }) }
+    if (!list || restarted) list = { ...page, metadata, items: [] }
+    // push(...items) overflows the stack on a large page.
+    for (const item of page.items) list.items.push(transform(item))
+  }
+  return list!
+}
+
+async function* pages<T extends KubeObject>(
+  path: string,
+  fetchPage: FetchPage<T>,
+  { observe, filter }: PageHooks<T>,
+): AsyncGenerator<Page<T>> {
+  let token: string | undefined
+  let lastItem: T | undefined
+  let restarts = 0
+  for (;;) {
+    let page: KubeList<T>
+    const onPage = observe?.(lastItem)
+    try {
+      page = normalize(path, await fetchPage(token))
+    } catch (error) {
+      if (!token || !isGone(error) || ++restarts > MAX_RESTARTS) throw error
+      token = lastItem = undefined
+      continue
+    }
+    if (token && page.metadata.continue === token) {
+      throw new TypeError(`The server returned the same continue token twice for ${path}; list without "limit"`)
+    }
+    page = filter?.page(page) ?? page
+    onPage?.(page)
+    lastItem = page.items.at(-1) ?? lastItem
+    yield { ...page, restarted: restarts > 0 && !token }
+    token = page.metadata.continue
+    if (!token) return
+  }
+}
+
+/** Aggregated APIs may omit `items` or `metadata`, or send null. */
+function normalize<T extends KubeObject>(path: string, list: Partial<KubeList<T>>): KubeList<T> {
+  const isEmpty = list.items === null || (list.items === undefined && list.kind?.endsWith('List'))
+  const items = isEmpty ? [] : list.items
+  if (!Array.isArray(items)) {
+    throw new TypeError(`The response to GET ${path} is not a list; check baseURL and the resource name`, {
+      cause: list,
+    })
+  }
+  const { apiVersion } = list
+  const kind = list.kind?.endsWith('List') && list.kind.slice(0, -'List'.length)
+  // The server omits the type of built-in list items.
+  const withType = (item: T): T => (item.kind || !apiVersion || !kind ? item : { apiVersion, kind, ...item })
+  return { ...list, metadata: list.metadata ?? {}, items: items.filter(Boolean).map(withType) }
+}

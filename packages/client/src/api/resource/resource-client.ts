@@ -1,0 +1,413 @@
+import { checkOption, ofType } from '../../lib/validate.ts'
+import { jsonLines } from '../../protocol/json-lines.ts'
+import type { KubeList, KubeObject, Status, WatchEvent } from '../../protocol/kube-types.ts'
+import { createOrUpdate } from './create-or-update.ts'
+import { deleteShard } from './delete-shard.ts'
+import type { CallOptions, KubeSender } from '../transport/kube-request.ts'
+import { observeListing } from './observe-listing.ts'
+import { type Listing, paginate } from './pager.ts'
+import { collectionPath, objectPath } from '../transport/paths.ts'
+import { readStream } from '../transport/read-stream.ts'
+import { ShardFilter } from './shard-filter.ts'
+import type { DeepPartial } from '../types/inference.ts'
+import { withoutEmptyMessages } from './undeclared-message.ts'
+
+export type { Listing, Page } from './pager.ts'
+
+/** Options for reading one object. */
+export interface GetOptions extends CallOptions {
+  /** `''` for the most recent state, `'0'` for any, or a minimum version. The session pins only the first two. */
+  readonly resourceVersion?: string
+  /** Asks the server for `PartialObjectMetadata`: objects without their spec, status or data. */
+  readonly metadataOnly?: boolean
+}
+
+/** Selectors of a list or watch. Build them from user input with `matchLabels` and `matchFields`. */
+export interface Selection {
+  readonly labelSelector?: string
+  readonly fieldSelector?: string
+  /**
+   * Selects the objects whose uid or namespace hashes into a range, such as
+   * `shardRange(object.metadata.uid, '0x0000000000000000', '0x8000000000000000')`. Join several ranges with `||`.
+   *
+   * If the server ignores it, the client filters the objects itself and calls the session's `warn` once.
+   */
+  readonly shardSelector?: string
+}
+
+/** Options of a list. */
+export interface ListOptions extends GetOptions, Selection {
+  readonly resourceVersionMatch?: 'NotOlderThan' | 'Exact'
+  /** Page size. Default: one page with all objects. */
+  readonly limit?: number
+}
+
+/** Options of a watch. */
+export interface WatchOptions extends GetOptions, Selection {
+  readonly resourceVersionMatch?: 'NotOlderThan'
+  /** Not for browsers: they read only the first part of what kube-apiserver 1.37 compresses. */
+  readonly sendInitialEvents?: boolean
+  readonly allowWatchBookmarks?: boolean
+  readonly timeoutSeconds?: number
+  /** Called once the server has accepted the watch. */
+  readonly onOpen?: () => void
+}
+
+/** Options of a write. */
+export interface WriteOptions extends CallOptions {
+  readonly dryRun?: 'All'
+  readonly fieldManager?: string
+  readonly fieldValidation?: 'Ignore' | 'Warn' | 'Strict'
+}
+
+/** Options of a delete. */
+export interface DeleteOptions extends CallOptions {
+  readonly dryRun?: 'All'
+  readonly gracePeriodSeconds?: number
+  readonly propagationPolicy?: 'Orphan' | 'Background' | 'Foreground'
+  readonly preconditions?: { readonly uid?: string; readonly resourceVersion?: string }
+}
+
+/** The supported patch formats. */
+export type PatchType = 'json' | 'merge' | 'strategic' | 'apply'
+
+const FIELD_MANAGER = 'freshread'
+
+const PATCH_TYPES: Readonly<Record<PatchType, string>> = {
+  json: 'application/json-patch+json',
+  merge: 'application/merge-patch+json',
+  strategic: 'application/strategic-merge-patch+json',
+  apply: 'application/apply-patch+yaml',
+}
+
+/** The `scale` subresource of a Deployment, ReplicaSet, StatefulSet or custom resource. */
+export interface Scale extends KubeObject {
+  spec?: { replicas?: number }
+  readonly status?: { readonly replicas?: number; readonly selector?: string }
+}
+
+/** A subresource that is read and written like an object. */
+export interface SubresourceClient<T, Input = never> {
+  get(name: string, options?: GetOptions): Promise<T>
+  /** Replaces the subresource of the object named by `metadata.name`. */
+  update(object: T | Input, options?: WriteOptions): Promise<T>
+  patch(
+    name: string,
+    patch: unknown,
+    type?: PatchType,
+    options?: WriteOptions & { readonly force?: boolean },
+  ): Promise<T>
+}
+
+/** The `status` subresource. */
+export interface StatusClient<T, Input = never> extends SubresourceClient<T, Input> {
+  /**
+   * Applies the object's `status` server-side. Of the rest, only the name, namespace, uid and resourceVersion are sent;
+   * the last two are preconditions. The options are those of `ResourceClient.apply`.
+   *
+   * @example
+   * ```ts
+   * await websites.status.apply({ metadata: { name }, status: { readyReplicas } }, { fieldManager: 'website-controller' })
+   * ```
+   */
+  apply(
+    object: T | Input | (DeepPartial<T> & KubeObject),
+    options?: WriteOptions & { readonly force?: boolean },
+  ): Promise<T>
+}
+
+/**
+ * Reads and writes one resource. Created by `KubeClient.resource` and `KubeClient.kind`.
+ *
+ * An integer above 2^53 reads as a rounded `number`, and keeps its original digits if you write it back unchanged.
+ * After a deep copy, an update, merge patch or apply recovers the digits with one extra GET, and warns if that is
+ * forbidden.
+ *
+ * @typeParam Input - what writes accept besides `T`. A client whose `T` was inferred accepts any `KubeObject`
+ * @example
+ * ```ts
+ * const configMaps = kube.resource('v1', 'configmaps', { namespace: 'default' })
+ * await configMaps.create({ metadata: { name: 'theme' } })
+ * await configMaps.patch('theme', { data: { color: 'blue' } })
+ * ```
+ */
+export class ResourceClient<T extends KubeObject = KubeObject, Input extends KubeObject = never> {
+  readonly client: KubeSender
+  readonly apiVersion: string
+  readonly name: string
+  readonly namespace: string
+  /** The `status` subresource. */
+  readonly status: StatusClient<T, Input>
+  /** The `scale` subresource. */
+  readonly scale: SubresourceClient<Scale>
+  #kind: string | undefined
+
+  /** @param kind the kind of the objects, if known */
+  constructor(client: KubeSender, apiVersion: string, name: string, namespace: string, kind?: string) {
+    // Validates the arguments.
+    collectionPath({ apiVersion, name }, namespace)
+    this.client = client
+    this.apiVersion = apiVersion
+    this.name = name
+    this.namespace = namespace
+    this.#kind = kind
+    this.status = { ...this.#subresource<T>('status'), apply: (object, options) => this.#applyStatus(object, options) }
+    this.scale = this.#subresource<Scale>('scale')
+  }
+
+  /** Returns a client for the same resource in another namespace. */
+  in(namespace: string): ResourceClient<T, Input> {
+    return new ResourceClient<T, Input>(this.client, this.apiVersion, this.name, namespace, this.#kind)
+  }
+
+  /** Reads an object. */
+  get(name: string, options: GetOptions = {}): Promise<T> {
+    return this.#get<T>(this.#item(name), options)
+  }
+
+  /** Lists page by page, starting over if a continue token expires. */
+  list(options: ListOptions = {}): Listing<T> {
+    const { labelSelector, fieldSelector, shardSelector, ...others } = options
+    const { limit, resourceVersion, resourceVersionMatch, metadataOnly, ...call } = others
+    const selectors = { labelSelector, fieldSelector, shardSelector }
+    const filter = ShardFilter.of(this, shardSelector)
+    const path = this.#path()
+    const accept = metadataOnly ? acceptAs('PartialObjectMetadataList') : undefined
+    const observe = call.background ? undefined : observeListing<T>(this, selectors)
+    const fetchPage = (token: string | undefined): Promise<KubeList<T>> => {
+      const position = token ? { continue: token } : { resourceVersion, resourceVersionMatch }
+      const query = { ...selectors, limit, ...position }
+      // The session would record only the list's version. `observe` records its items instead.
+      return this.client.request({ method: 'GET', path, query, accept }, observe ? { ...call, background: true } : call)
+    }
+    return paginate<T>(path, fetchPage, { observe, filter })
+  }
+
+  /**
+   * Runs one watch until the server or the caller ends it. BOOKMARK and ERROR events are passed on too. Use an
+   * `Informer` to reconnect automatically.
+   */
+  async *watch(options: WatchOptions = {}): AsyncGenerator<WatchEvent<T>, void, undefined> {
+    for await (const events of this.watchBatches(options)) yield* events
+  }
+
+  /** Like {@link watch}, but yields events that arrived together as one array. */
+  async *watchBatches(options: WatchOptions = {}): AsyncGenerator<WatchEvent<T>[], void, undefined> {
+    const {
+      labelSelector,
+      fieldSelector,
+      shardSelector,
+      resourceVersion,
+      resourceVersionMatch,
+      sendInitialEvents,
+      allowWatchBookmarks,
+      timeoutSeconds,
+      metadataOnly,
+      onOpen,
+      ...call
+    } = options
+    const query = {
+      watch: true,
+      labelSelector,
+      fieldSelector,
+      shardSelector,
+      resourceVersion,
+      resourceVersionMatch,
+      sendInitialEvents,
+      allowWatchBookmarks,
+      timeoutSeconds,
+    }
+    const accept = metadataOnly ? acceptAs('PartialObjectMetadata') : undefined
+    const filter = ShardFilter.of(this, shardSelector)
+    const batches = readStream(this.client, { method: 'GET', path: this.#path(), query, accept }, call, (body) => {
+      onOpen?.()
+      return jsonLines<WatchEvent<T>>(body)
+    })
+    yield* filter?.batches(batches) ?? batches
+  }
+
+  /** Creates an object. */
+  create(object: T | Input, options: WriteOptions = {}): Promise<T> {
+    return this.#writeObject('POST', this.#path(this.#namespaceOf(object)), object, options)
+  }
+
+  /**
+   * Reads the object consistently, calls `mutate` and writes the result if it differs, retrying on conflict. If the
+   * object does not exist, `mutate` receives a copy of `object` and the result is created.
+   *
+   * @param mutate changes its argument or returns a replacement; called once per attempt
+   */
+  createOrUpdate(
+    object: T | Input,
+    mutate: (object: T) => T | Input | void | Promise<T | Input | void>,
+    options: CallOptions = {},
+  ): Promise<T> {
+    return createOrUpdate<T>(this.in(this.#namespaceOf(object)), object as T, mutate as (object: T) => T, options)
+  }
+
+  /** Replaces an object; its `metadata.resourceVersion`, if any, must be the current one. */
+  update(object: T | Input, options: WriteOptions = {}): Promise<T> {
+    return this.#writeObject('PUT', this.#item(nameOf(object), this.#namespaceOf(object)), object, options)
+  }
+
+  /** Patches an object. Pass a partial object for `merge` (the default) and `strategic`, or operations for `json`. */
+  patch(
+    name: string,
+    patch: unknown,
+    type: PatchType = 'merge',
+    options: WriteOptions & { readonly force?: boolean } = {},
+  ): Promise<T> {
+    return this.#write('PATCH', this.#item(name), patch, options, contentTypeOf(type))
+  }
+
+  /** Server-side apply. `force` takes over fields that others manage; `fieldManager` is `freshread` by default. */
+  apply(
+    object: T | Input | (DeepPartial<T> & KubeObject),
+    { fieldManager = FIELD_MANAGER, ...options }: WriteOptions & { readonly force?: boolean } = {},
+  ): Promise<T> {
+    // JSON is YAML.
+    const path = this.#item(nameOf(object), this.#namespaceOf(object))
+    return this.#writeObject('PATCH', path, object, { ...options, fieldManager }, PATCH_TYPES.apply)
+  }
+
+  /** Deletes an object. Returns a Status, or the object if its deletion is pending. */
+  delete(name: string, options: DeleteOptions = {}): Promise<T | Status> {
+    return this.#delete<T | Status>(this.#item(name), {}, options)
+  }
+
+  /**
+   * Deletes the selected objects and returns them.
+   *
+   * With `shardSelector`, it lists the shard and sends one request per object, so it also needs the verb `list`. This
+   * protects the other shards on a server that ignores the selector.
+   */
+  deleteCollection(options: DeleteOptions & Selection = {}): Promise<KubeList<T>> {
+    const { labelSelector, fieldSelector, shardSelector, ...rest } = options
+    // An empty array, for example, would become an empty selector and delete everything.
+    checkOption('deleteCollection', 'labelSelector', labelSelector, ofType('string'))
+    checkOption('deleteCollection', 'fieldSelector', fieldSelector, ofType('string'))
+    checkOption('deleteCollection', 'shardSelector', shardSelector, ofType('string'))
+    if (shardSelector) return deleteShard<T>(this, options)
+    return this.#delete<KubeList<T>>(this.#path(), { labelSelector, fieldSelector }, rest)
+  }
+
+  #applyStatus(
+    object: KubeObject & { readonly status?: unknown },
+    { fieldManager = FIELD_MANAGER, ...options }: WriteOptions = {},
+  ): Promise<T> {
+    const path = `${this.#item(nameOf(object), this.#namespaceOf(object))}/status`
+    const { name, namespace, uid, resourceVersion } = object.metadata ?? {}
+    // A whole object would be rejected for its managedFields, and a metadata-only one for its kind.
+    const kind = object.apiVersion === this.apiVersion ? object.kind : undefined
+    const body = { kind, metadata: { name, namespace, uid, resourceVersion }, status: object.status } as KubeObject
+    return this.#writeObject('PATCH', path, body, { ...options, fieldManager }, PATCH_TYPES.apply)
+  }
+
+  #subresource<S extends KubeObject>(subresource: string): SubresourceClient<S, KubeObject> {
+    return {
+      get: (name, options = {}) => this.#get<S>(`${this.#item(name)}/${subresource}`, options),
+      update: (object, options = {}) => {
+        const path = `${this.#item(nameOf(object), this.#namespaceOf(object))}/${subresource}`
+        // A Scale has its own apiVersion and kind, not those of the scaled resource.
+        return subresource === 'scale'
+          ? this.#write('PUT', path, object, options)
+          : this.#writeObject('PUT', path, object, options)
+      },
+      patch: (name, patch, type = 'merge', options = {}) =>
+        this.#write('PATCH', `${this.#item(name)}/${subresource}`, patch, options, contentTypeOf(type)),
+    }
+  }
+
+  #get<R>(path: string, { resourceVersion, metadataOnly, ...call }: GetOptions): Promise<R> {
+    const accept = metadataOnly ? acceptAs('PartialObjectMetadata') : undefined
+    return this.client.request<R>({ method: 'GET', path, query: { resourceVersion }, accept }, call)
+  }
+
+  /** Writes an object, whose apiVersion and kind may be missing. */
+  async #writeObject<O extends KubeObject>(
+    method: string,
+    path: string,
+    object: KubeObject,
+    options: WriteOptions,
+    contentType?: string,
+  ): Promise<O> {
+    // Apply patches and custom resources, whose groups contain a dot, need an explicit kind.
+    if (!object.kind && (contentType === PATCH_TYPES.apply || /\..*\//.test(this.apiVersion))) {
+      const { signal, timeoutMs } = options
+      this.#kind ??= await this.client.kindOf(this.apiVersion, this.name, { signal, timeoutMs })
+    }
+    const typed =
+      object.apiVersion && object.kind
+        ? object
+        : { ...object, apiVersion: object.apiVersion ?? this.apiVersion, kind: object.kind ?? this.#kind }
+    return this.#write(method, path, typed, options, contentType)
+  }
+
+  #write<R>(
+    method: string,
+    path: string,
+    body: unknown,
+    options: WriteOptions & { readonly force?: boolean },
+    contentType?: string,
+  ): Promise<R> {
+    const { dryRun, fieldManager, fieldValidation, force, ...call } = options
+    const query = { dryRun, fieldManager, fieldValidation, force }
+    const sent = this.client.request<R>({ method, path, query, body, ...(contentType && { contentType }) }, call)
+    if (contentType !== PATCH_TYPES.apply) return sent
+    return sent.catch((error: unknown) => {
+      const accepted = withoutEmptyMessages(body, error)
+      if (!accepted) throw error
+      return this.client.request<R>({ method, path, query, body: accepted, contentType }, call)
+    })
+  }
+
+  #delete<R>(path: string, query: Record<string, string | undefined>, options: DeleteOptions): Promise<R> {
+    const { body, call } = splitDeleteOptions(options)
+    return this.client.request<R>({ method: 'DELETE', path, query, body }, call)
+  }
+
+  #item(name: string, namespace: string = this.namespace): string {
+    return objectPath(this, namespace, name)
+  }
+
+  #path(namespace: string = this.namespace): string {
+    return collectionPath(this, namespace)
+  }
+
+  /** A client for all namespaces writes to the object's own. */
+  #namespaceOf(object: KubeObject): string {
+    return this.namespace || (object.metadata?.namespace ?? '')
+  }
+}
+
+/** Separates the `DeleteOptions` request body from the options of the call. */
+export function splitDeleteOptions(options: DeleteOptions): { readonly body: object; readonly call: CallOptions } {
+  const { dryRun, gracePeriodSeconds, propagationPolicy, preconditions, ...call } = options
+  const body = {
+    kind: 'DeleteOptions',
+    apiVersion: 'v1',
+    gracePeriodSeconds,
+    propagationPolicy,
+    preconditions,
+    ...(dryRun && { dryRun: [dryRun] }),
+  }
+  return { body, call }
+}
+
+/** Falls back to whole objects, for aggregated APIs that cannot convert. */
+function acceptAs(kind: string): string {
+  return `application/json;as=${kind};g=meta.k8s.io;v=v1,application/json`
+}
+
+function contentTypeOf(type: PatchType): string {
+  if (!Object.hasOwn(PATCH_TYPES, type)) {
+    throw new TypeError(`patch: type must be one of ${Object.keys(PATCH_TYPES).join(', ')}, got ${String(type)}`)
+  }
+  return PATCH_TYPES[type]
+}
+
+function nameOf(object: KubeObject): string {
+  const name = object.metadata?.name
+  if (!name) throw new TypeError('metadata.name is missing')
+  return name
+}

@@ -1,0 +1,54 @@
+import pRetry, { AbortError } from 'p-retry'
+import { type Clock, delay, systemClock } from '../../lib/clock.ts'
+import { standardSignal } from '../../lib/signal.ts'
+import { warnOfUnknownOptions } from '../transport/call-options.ts'
+import { isConflict } from '../kube-error.ts'
+import { backoff, withJitter } from '../../retry/policy.ts'
+
+/** Options of {@link retryOnConflict}. */
+export interface RetryOnConflictOptions {
+  /** The maximum number of attempts. Default 5. */
+  readonly tries?: number
+  readonly signal?: AbortSignal
+  readonly clock?: Clock
+  readonly random?: () => number
+}
+
+/** Carries a thrown value through p-retry, which would replace one that is not an Error of this realm. */
+class FailedAttempt extends Error {}
+
+/**
+ * Retries a read-modify-write function while it fails with a conflict. After a conflict, a session reads that object
+ * consistently, because a cached read could return the same stale object forever. Without a session, `fn` must do so.
+ *
+ * @example
+ * await retryOnConflict(async () => maps.update({ ...(await maps.get('settings')), data: { theme: 'dark' } }))
+ */
+export function retryOnConflict<T>(
+  fn: (attempt: number) => Promise<T>,
+  options: RetryOnConflictOptions = {},
+): Promise<T> {
+  const { tries = 5, clock = systemClock, random = Math.random } = options
+  if (!Number.isInteger(tries) || tries < 1)
+    throw new TypeError(`retryOnConflict: option "tries" must be an integer, 1 or more, got ${String(tries)}`)
+  warnOfUnknownOptions('retryOnConflict', options, ['tries', 'signal', 'clock', 'random'], console.warn)
+  const signal = standardSignal(options.signal)
+  const attempt = async (number: number): Promise<T> => {
+    try {
+      return await fn(number)
+    } catch (cause) {
+      throw cause instanceof AbortError ? cause : new FailedAttempt('The attempt failed', { cause })
+    }
+  }
+  return pRetry(attempt, {
+    retries: tries - 1,
+    // p-retry's own delays would ignore the injected clock.
+    minTimeout: 0,
+    signal,
+    async onFailedAttempt({ error, attemptNumber, retriesLeft }) {
+      if (!(error instanceof FailedAttempt)) throw signal?.reason
+      if (!isConflict(error.cause) || !retriesLeft) throw error.cause
+      await delay(clock, withJitter(backoff(10, attemptNumber - 1), random()), signal)
+    },
+  })
+}

@@ -1,0 +1,112 @@
+import { abortable } from '../../lib/deadline.ts'
+import { addImpersonationHeader, isImpersonationHeader } from './identity-headers.ts'
+import { KubeError } from '../kube-error.ts'
+
+/** A record, a `Headers` object, or name-value pairs. */
+export type HeaderValues = Readonly<Record<string, string>> | Headers | readonly (readonly [string, string])[]
+
+/** Returns the headers of one request. */
+export type HeadersProvider = (context: {
+  /** The server rejected the previous credentials with a 401: bypass any cache. */
+  readonly refresh: boolean
+  /** The request's signal. Absent for a refresh, which several requests may be waiting for. */
+  readonly signal?: AbortSignal | undefined
+}) => HeaderValues | Promise<HeaderValues>
+
+/** Supplies request headers, and refreshes them once after a 401. */
+export class HeaderSource {
+  readonly #source: HeaderValues | HeadersProvider
+  readonly #refreshTransport: (() => void) | undefined
+  /** Refreshes in flight, by the headers that were rejected. */
+  readonly #refreshes = new Map<string, Promise<HeaderValues>>()
+  #latest: Record<string, string> = {}
+  /** The static headers from which `#latest` was computed. */
+  #latestEntries: HeaderEntries = []
+
+  /** @param refreshTransport discards the credentials that the transport adds itself */
+  constructor(source: HeaderValues | HeadersProvider, refreshTransport?: () => void) {
+    this.#source = source
+    this.#refreshTransport = refreshTransport
+  }
+
+  /** The static headers, or those that the provider returned last. */
+  get current(): Record<string, string> {
+    return typeof this.#source === 'function' ? this.#latest : this.#normalize(this.#source)
+  }
+
+  /** Calls `send` with lower-cased headers. Resending a write is safe, because authentication precedes any effect. */
+  async use<T>(
+    signal: AbortSignal | undefined,
+    send: (headers: Record<string, string>) => Promise<T>,
+    { mayRefresh }: { readonly mayRefresh: boolean },
+  ): Promise<T> {
+    const source = this.#source
+    const headers = typeof source === 'function' ? await this.#load(source, signal) : this.#normalize(source)
+    try {
+      return await send(headers)
+    } catch (error) {
+      if (!(mayRefresh && error instanceof KubeError && error.code === 401)) throw error
+      this.#refreshTransport?.()
+      if (typeof source === 'function') return send(toRecord(await abortable(this.#refresh(source, headers), signal)))
+      if (!this.#refreshTransport || 'authorization' in headers) throw error
+      return send(headers)
+    }
+  }
+
+  async #load(provider: HeadersProvider, signal: AbortSignal | undefined): Promise<Record<string, string>> {
+    signal?.throwIfAborted()
+    this.#latest = toRecord(await abortable(Promise.resolve(provider({ refresh: false, signal })), signal))
+    return this.#latest
+  }
+
+  /** The application may change its static headers at any time. Comparing them is much faster than normalizing them. */
+  #normalize(values: HeaderValues): Record<string, string> {
+    const entries = entriesOf(values)
+    const known = this.#latestEntries
+    const isUnchanged =
+      entries.length === known.length &&
+      entries.every(([name, value], index) => name === known[index]![0] && value === known[index]![1])
+    if (isUnchanged) return this.#latest
+    this.#latest = toRecord(entries)
+    this.#latestEntries = entries.map(([name, value]) => [name, value])
+    return this.#latest
+  }
+
+  #refresh(provider: HeadersProvider, rejected: Record<string, string>): Promise<HeaderValues> {
+    const start = async (): Promise<HeaderValues> => provider({ refresh: true })
+    // A provider may serve several users, so only requests with the same token share a refresh.
+    if (!rejected['authorization']) return start()
+    const key = JSON.stringify(rejected)
+    const refresh = this.#refreshes.get(key) ?? start().finally(() => this.#refreshes.delete(key))
+    this.#refreshes.set(key, refresh)
+    return refresh
+  }
+}
+
+type HeaderEntries = readonly (readonly [string, string])[]
+
+function entriesOf(values: HeaderValues): HeaderEntries {
+  return Symbol.iterator in values ? [...values] : Object.entries(values)
+}
+
+function toRecord(values: HeaderValues = {}): Record<string, string> {
+  if (typeof values !== 'object') {
+    throw new TypeError('KubeClient: "headers" must return an object, such as { authorization: "Bearer …" }')
+  }
+  const entries = entriesOf(values)
+  if (entries.length === 0) return {}
+  const headers = new Headers()
+  const impersonation: Record<string, string> = {}
+  for (const [name, value] of entries) {
+    if (value === undefined) continue
+    const impersonates = isImpersonationHeader(name.toLowerCase())
+    if (impersonates) addImpersonationHeader(impersonation, name.toLowerCase(), value)
+    try {
+      headers.append(name, impersonates ? '' : value)
+    } catch {
+      // The platform's error quotes the value, which may be a credential.
+      throw new TypeError(`KubeClient: invalid header "${name}"; remove line breaks and characters outside Latin-1`)
+    }
+  }
+  return { ...Object.fromEntries(headers), ...impersonation }
+}

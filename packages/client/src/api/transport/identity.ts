@@ -1,0 +1,101 @@
+import { type Rule, type Rules, describeValue, validateOptions } from '../../lib/validate.ts'
+import {
+  type Impersonation,
+  impersonationHeaders,
+  isIdentityHeader,
+  isImpersonationHeader,
+} from './identity-headers.ts'
+
+/** The user of a client from `with()`: headers that replace those of the original client. */
+export class Identity {
+  readonly headers: Readonly<Record<string, string>>
+  /** Whether it replaces the original client's credentials, rather than only the user that they impersonate. */
+  readonly hasToken: boolean
+  #key: string | undefined
+
+  private constructor(headers: Record<string, string>) {
+    this.headers = headers
+    this.hasToken = 'authorization' in headers
+  }
+
+  /**
+   * The identity that results from the options of `with()`. An option that is present must be valid, even if it is
+   * `undefined`: a failed lookup of a user's token must not select the parent's identity.
+   */
+  static derive(parent: Identity | undefined, options: IdentityOptions): Identity | undefined {
+    if (!('token' in options || 'impersonate' in options)) return parent
+    const authorization = 'token' in options ? `Bearer ${checkToken(options.token)}` : parent?.headers['authorization']
+    return new Identity({
+      ...(authorization && { authorization }),
+      ...('impersonate' in options && impersonationHeaders(checkImpersonation(options.impersonate))),
+    })
+  }
+
+  /** Equal only for equal identities. */
+  get key(): string {
+    if (this.#key !== undefined) return this.#key
+    let key = ''
+    // No header contains a line break.
+    for (const name in this.headers) key += `${name}\n${this.headers[name]}\n`
+    return (this.#key = key)
+  }
+
+  /** Whether a header of the original client must not be sent. */
+  replaces(name: string): boolean {
+    return this.hasToken ? isIdentityHeader(name) : isImpersonationHeader(name)
+  }
+
+  /** Replaces the identity in the original client's headers. */
+  applyTo(original: Readonly<Record<string, string>>): Record<string, string> {
+    const headers = { ...this.headers }
+    for (const name in original) if (!this.replaces(name)) headers[name] = original[name]!
+    return headers
+  }
+}
+
+interface IdentityOptions {
+  readonly token?: unknown
+  readonly impersonate?: unknown
+}
+
+/** The server ignores an empty token, and everything after a space. */
+function checkToken(given: unknown): string {
+  const token = typeof given === 'string' ? given.trim() : ''
+  if (/^[!-~]+$/.test(token)) return token
+  // A string is not quoted, because it may be a credential.
+  const found = token ? 'a string with spaces or non-ASCII characters' : describeValue(given)
+  throw new TypeError(
+    `KubeClient.with: option "token" must be a bearer token without the "Bearer" prefix, got ${found}; respond with 401 if the user has none`,
+  )
+}
+
+/** HTTP trims values, and UTF-8 cannot encode a lone surrogate. Either would turn one name into another. */
+function isName(value: unknown): boolean {
+  return typeof value === 'string' && !/^$|^ | $|[\p{Cc}\p{Cs}]/u.test(value)
+}
+
+const areNames = (value: unknown): boolean => Array.isArray(value) && Array.from(value).every(isName)
+
+const NAME = 'without control characters or surrounding spaces'
+const name: Rule = { expected: `a non-empty string ${NAME}`, test: isName }
+
+const IMPERSONATION_RULES: Rules<Impersonation> = {
+  user: name,
+  groups: { expected: `an array of non-empty strings ${NAME}`, test: areNames },
+  uid: name,
+  extra: {
+    expected: `a plain object of arrays of non-empty strings ${NAME}`,
+    test: (value) =>
+      Object.prototype.toString.call(value) === '[object Object]' &&
+      Object.entries(value as object).every(([key, values]) => isName(key) && areNames(values)),
+  },
+}
+
+function checkImpersonation(given: unknown): Impersonation {
+  const isObject = typeof given === 'object' && given !== null
+  const checked =
+    isObject && validateOptions('KubeClient.with: impersonate', given as Impersonation, IMPERSONATION_RULES)
+  if (checked && checked.user) return checked
+  const found = isObject ? 'no user' : describeValue(given)
+  throw new TypeError(`KubeClient.with: option "impersonate" must name a user, as in { user: 'jane' }, got ${found}`)
+}

@@ -1,0 +1,41 @@
+import type { CallLimits } from '../../lib/deadline.ts'
+import type { ByteStream } from '../../protocol/json-lines.ts'
+import type { FreshReadSession } from '../../session/fresh-read-session.ts'
+import type { RequestOptions } from '../../session/options.ts'
+import type { WebSocketConnection } from './websocket.ts'
+
+/** Options that every call accepts. */
+export interface CallOptions extends CallLimits, RequestOptions {}
+
+/** One request to a Kubernetes API. */
+export interface KubeRequest {
+  readonly method: string
+  /** Relative to the client's `baseURL`, and already escaped. */
+  readonly path: string
+  readonly query?: Readonly<Record<string, string | number | boolean | undefined>>
+  /** A string is sent as it is; anything else as JSON. */
+  readonly body?: unknown
+  /** Default `application/json`. */
+  readonly contentType?: string
+  /** Default `application/json`. */
+  readonly accept?: string | undefined
+}
+
+/** The part of a {@link KubeClient} that resource clients use. */
+export interface KubeSender {
+  readonly session: FreshReadSession
+  /** The API server as the session's events name it: its origin and path prefix, or its configured id. */
+  readonly server: string
+  /** The cluster behind `server` that the headers select. With a `headers` function, that of the latest request. */
+  readonly cluster?: string | undefined
+  /** The default namespace, if one is configured. */
+  readonly namespace?: string | undefined
+  /** Looks up the kind of a resource by discovery. */
+  kindOf(apiVersion: string, resource: string, options?: CallOptions): Promise<string>
+  /** Sends a request and returns its parsed body. */
+  request<R>(request: KubeRequest, options?: CallOptions): Promise<R>
+  /** Sends a request and returns its body as a stream. `timeoutMs` applies until the response headers arrive. */
+  stream(request: KubeRequest, options?: CallOptions): Promise<ByteStream>
+  /** Upgrades a GET request to a WebSocket. `signal` also closes the open connection. */
+  upgrade?(request: KubeRequest, protocols: readonly string[], signal?: AbortSignal): Promise<WebSocketConnection>
+}

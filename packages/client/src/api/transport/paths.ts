@@ -1,0 +1,59 @@
+import { describeValue } from '../../lib/validate.ts'
+import type { KubeRequest } from './kube-request.ts'
+
+/**
+ * Validates a path segment as client-go does, and escapes it. Escaping alone is not enough: URL parsers resolve `%2e%2e`,
+ * and the server decodes `%2F` before routing.
+ */
+export function pathSegment(label: string, value: unknown): string {
+  if (typeof value !== 'string' || !value || !value.isWellFormed()) {
+    throw new TypeError(`Invalid ${label} ${describeValue(value)}: expected a non-empty, well-formed string`)
+  }
+  if (value === '.' || value === '..' || /[/%]/.test(value)) {
+    throw new TypeError(`Invalid ${label} ${describeValue(value)}: it may not be "." or "..", or contain "/" or "%"`)
+  }
+  return encodeURIComponent(value)
+}
+
+/** `/api/v1` or `/apis/apps/v1`. */
+export function apiVersionPath(apiVersion: string): string {
+  if (!/^([^/]+\/[^/]+|v\d+)$/.test(apiVersion)) {
+    throw new TypeError(`apiVersion: must be like v1 or apps/v1, got '${apiVersion}'`)
+  }
+  const segments = apiVersion.split('/').map((segment) => pathSegment('apiVersion', segment))
+  return `/${segments.length > 1 ? 'apis' : 'api'}/${segments.join('/')}`
+}
+
+interface Resource {
+  readonly apiVersion: string
+  /** The plural name. */
+  readonly name: string
+}
+
+export function collectionPath({ apiVersion, name }: Resource, namespace: string): string {
+  const scope = namespace ? `/namespaces/${pathSegment('namespace', namespace)}` : ''
+  return `${apiVersionPath(apiVersion)}${scope}/${pathSegment('resource', name)}`
+}
+
+export function objectPath(resource: Resource, namespace: string, name: string): string {
+  if (!name) throw new TypeError(`name: must be the name of an object, got ${describeValue(name)}`)
+  return `${collectionPath(resource, namespace)}/${pathSegment('name', name)}`
+}
+
+/** The path and query string. Empty parameters are omitted. */
+export function requestTarget({ path: given, query = {} }: KubeRequest): string {
+  // Without a slash, the path would extend the host name.
+  const path = given.startsWith('/') ? given : `/${given}`
+  // URL parsers drop tabs and newlines, and read a backslash as a slash.
+  if (/[\t\n\r]|^[^?]*[/\\](\.|%2e){1,2}([/\\?#]|\s*$)/i.test(path)) {
+    throw new TypeError(
+      `Invalid path ${describeValue(path)}: it may not contain a "." or ".." segment, a tab or a line break`,
+    )
+  }
+  const search = new URLSearchParams()
+  for (const [name, value] of Object.entries(query)) {
+    if (value !== undefined && value !== '') search.append(name, String(value))
+  }
+  const text = search.toString()
+  return text ? `${path}${path.includes('?') ? '&' : '?'}${text}` : path
+}

@@ -1,0 +1,31 @@
+import { onAbort, standardSignal } from '../../lib/signal.ts'
+import type { ByteStream } from '../../protocol/json-lines.ts'
+import type { CallOptions, KubeRequest, KubeSender } from './kube-request.ts'
+
+/** Iterates over a decoded streaming response, and closes the connection however the iteration ends. */
+export async function* readStream<T>(
+  client: Pick<KubeSender, 'stream'>,
+  request: KubeRequest,
+  options: CallOptions,
+  decode: (body: ByteStream) => AsyncGenerator<T>,
+): AsyncGenerator<T, void, undefined> {
+  const connection = new AbortController()
+  const signal = standardSignal(options.signal)
+  signal?.throwIfAborted()
+  const removeListener = onAbort(signal, () => connection.abort(signal?.reason))
+  let values: AsyncGenerator<T> | undefined
+  try {
+    values = decode(await client.stream(request, { ...options, signal: connection.signal }))
+    for (let next = await values.next(); !next.done; next = await values.next()) yield next.value
+    // Some streams end on abort instead of failing.
+    signal?.throwIfAborted()
+  } catch (error) {
+    signal?.throwIfAborted()
+    throw error
+  } finally {
+    removeListener()
+    // Abort first: an idle axios stream does not release its connection on return().
+    connection.abort()
+    values?.return(undefined).catch(() => {})
+  }
+}

@@ -1,0 +1,83 @@
+import { type AxiosLike, fetchOfAxios } from '../../adapters/axios-fetch.ts'
+import type { Fetch } from '../../adapters/fetch.ts'
+import type { FreshReadSession } from '../../session/fresh-read-session.ts'
+import { axiosAs } from './axios-identity.ts'
+import { HeaderSource, type HeaderValues, type HeadersProvider } from './header-source.ts'
+import { refuseRepeatedHeaders } from './identity-headers.ts'
+import type { Identity } from './identity.ts'
+import { type WebSocketFactory, globalWebSocket } from './websocket.ts'
+
+/** The key of a client option that only `connect()` and `makeKubeClient()` set. */
+export const NODE_TRANSPORT: unique symbol = Symbol('NodeTransport')
+
+/** Describes this package's own `fetch` for Node, which can send a header several times. */
+export interface NodeTransport {
+  /** Its WebSocket factory, which can do so too. */
+  readonly webSocket: WebSocketFactory
+  /** Whether it sends every caller's request with the same credentials. */
+  readonly isShared: boolean
+  /** Discards the credentials that got a 401. */
+  refresh(): void
+}
+
+interface LinkOptions {
+  readonly baseURL?: string | undefined
+  readonly headers?: HeaderValues | HeadersProvider | undefined
+  readonly fetch?: ((url: string, init: RequestInit) => Promise<Response>) | undefined
+  readonly axios?: AxiosLike | undefined
+  readonly webSocket?: WebSocketFactory | undefined
+  readonly watchTransport?: 'fetch' | 'websocket' | undefined
+}
+
+/** How a client reaches its API server. All clients that `with()` derives from it share this. */
+export class ServerLink {
+  readonly baseURL: string
+  /** The original client's session, whose retry budget the derived clients use. */
+  readonly session: FreshReadSession
+  readonly headerSource: HeaderSource
+  readonly webSocket: WebSocketFactory
+  readonly watchTransport: 'fetch' | 'websocket'
+  /** Whether the transport may add credentials that differ between callers. */
+  readonly hasHiddenCredentials: boolean
+  readonly #fetch: Fetch | undefined
+  readonly #axios: AxiosLike | undefined
+  /** The name of the HTTP transport, if it joins repeated headers. */
+  readonly #joiningTransport: string | undefined
+
+  constructor(options: LinkOptions, session: FreshReadSession, node: NodeTransport | undefined) {
+    const { axios, fetch, baseURL = axios?.defaults.baseURL, webSocket = globalWebSocket } = options
+    if (!baseURL) throw new TypeError('KubeClient: option baseURL is missing; pass the URL of the API server')
+    this.baseURL = baseURL.replace(/\/+$/, '')
+    this.session = session
+    this.headerSource = new HeaderSource(options.headers ?? {}, node?.refresh)
+    this.webSocket = webSocket === node?.webSocket ? webSocket : refusingRepeatedHeaders(webSocket)
+    this.watchTransport = options.watchTransport ?? 'fetch'
+    this.hasHiddenCredentials = node ? !node.isShared : Boolean(fetch ?? axios)
+    this.#fetch = (fetch ?? (axios && fetchOfAxios(axios))) as Fetch | undefined
+    this.#axios = fetch ? undefined : axios
+    this.#joiningTransport = node ? undefined : this.#axios ? 'axios' : 'fetch'
+  }
+
+  /**
+   * The function that sends one attempt, or `undefined` for the global `fetch`.
+   *
+   * @throws TypeError if the transport cannot express the identity
+   */
+  fetchFor(identity: Identity | undefined): Fetch | undefined {
+    if (!identity) return this.#fetch
+    this.checkHeaders(identity.headers)
+    return this.#axios ? (fetchOfAxios(axiosAs(this.#axios, identity)) as Fetch) : this.#fetch
+  }
+
+  /** Throws a TypeError if the transport would change the identity in these headers. */
+  checkHeaders(headers: Readonly<Record<string, string>>): void {
+    if (this.#joiningTransport) refuseRepeatedHeaders(headers, this.#joiningTransport)
+  }
+}
+
+function refusingRepeatedHeaders(create: WebSocketFactory): WebSocketFactory {
+  return (url, protocols, headers) => {
+    refuseRepeatedHeaders(headers, 'this WebSocket')
+    return create(url, protocols, { ...headers })
+  }
+}

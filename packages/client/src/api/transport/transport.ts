@@ -1,0 +1,226 @@
+import { type Fetch, wrapFetch } from '../../adapters/fetch.ts'
+import { responseText } from '../../adapters/streams.ts'
+import { withoutBodyTimeout } from '../../adapters/undici-internals.ts'
+import { abortable, withDeadline } from '../../lib/deadline.ts'
+import { messageOf } from '../../lib/platform.ts'
+import { standardSignal } from '../../lib/signal.ts'
+import { describeSecret } from '../../lib/validate.ts'
+import { selectCluster } from '../../protocol/cluster.ts'
+import type { ByteStream } from '../../protocol/json-lines.ts'
+import { parseJson, stringifyJson } from '../../protocol/json.ts'
+import { baseUrl } from '../../protocol/request-path.ts'
+import type { RetryBudget } from '../../retry/budget.ts'
+import type { FreshReadSession } from '../../session/fresh-read-session.ts'
+import { sessionOptions } from './call-options.ts'
+import { trackStream } from './connection-limit.ts'
+import type { Identity } from './identity.ts'
+import { KubeError, excerpt, isNotFound, responseError } from '../kube-error.ts'
+import type { CallOptions, KubeRequest, KubeSender } from './kube-request.ts'
+import { requestTarget } from './paths.ts'
+import type { ServerLink } from './server-link.ts'
+import { webSocketLogFetch, webSocketWatchFetch } from './websocket-fetch.ts'
+import { HandshakeError, type WebSocketConnection, connectWebSocket } from './websocket.ts'
+
+/** The key of a `KubeClient`'s transport. It is registered, so that it works across copies of this package. */
+export const TRANSPORT: unique symbol = Symbol.for('freshread.transport')
+
+/** Returns `undefined` for another implementation of `KubeSender`. */
+export function findTransport(client: KubeSender): Transport | undefined {
+  return (client as { [TRANSPORT]?: Transport } | undefined)?.[TRANSPORT]
+}
+
+/** @throws TypeError unless `client` is a `KubeClient` */
+export function transportOf(client: KubeSender): Transport {
+  const transport = findTransport(client)
+  if (transport) return transport
+  throw new TypeError(`Expected a KubeClient, such as kube.with({ token }), got ${describeSecret(client)}`)
+}
+
+/** JSON allows these unescaped, but YAML rejects them or reads them as line breaks. */
+const UNSAFE_IN_YAML = /[\x7f-\x9f\u2028\u2029\ufffe\uffff]/g
+
+/** Bodies that fetch accepts, and that JSON would turn into `{}`. */
+const NOT_JSON = /\b(ArrayBuffer|Blob|File|FormData|ReadableStream|URLSearchParams)]$/
+
+/** Sends a `KubeClient`'s requests over HTTP or WebSocket, and throws error responses as `KubeError`. */
+export class Transport {
+  readonly link: ServerLink
+  readonly session: FreshReadSession
+  /** `undefined` for the original client's own identity. */
+  readonly identity: Identity | undefined
+  /** Sends through the session. */
+  readonly fetch: Fetch
+
+  /** @throws TypeError if the link cannot express the identity */
+  constructor(link: ServerLink, session: FreshReadSession, identity?: Identity) {
+    const fetch = link.fetchFor(identity)
+    this.link = link
+    this.session = session
+    this.identity = identity
+    this.fetch = fetch ? wrapFetch(fetch, session) : session.fetch
+  }
+
+  get cluster(): string | undefined {
+    const { baseURL, headerSource } = this.link
+    const headers = this.#asIdentity(headerSource.current)
+    return selectCluster(this.session.options.cluster, `${baseURL}/api/v1/pods`, { get: (name) => headers[name] })
+  }
+
+  /** The original client's settings that override those of this client's session. */
+  get sharedOptions(): { readonly retryBudget: RetryBudget } | undefined {
+    const original = this.link.session
+    return this.session === original ? undefined : { retryBudget: original.options.retryBudget }
+  }
+
+  /** Calls `send` with this client's headers, and once more if it throws a 401 and they can be refreshed. */
+  withHeaders<T>(signal: AbortSignal | undefined, send: (headers: Record<string, string>) => Promise<T>): Promise<T> {
+    const { link, identity } = this
+    const sendAsIdentity = (original: Record<string, string>): Promise<T> => {
+      const headers = this.#asIdentity(original)
+      link.checkHeaders(headers)
+      return send(headers)
+    }
+    // A user's rejected token says nothing about the original client's credentials.
+    return link.headerSource.use(signal, sendAsIdentity, { mayRefresh: !identity?.hasToken })
+  }
+
+  request(request: KubeRequest, options: CallOptions): Promise<object> {
+    return this.#send(this.fetch, request, options, async (response) => {
+      const text = await responseText(response)
+      // Some aggregated APIs acknowledge a delete without a body.
+      if (!text && request.method === 'DELETE') return { kind: 'Status', status: 'Success', code: response.status }
+      return parseObject(text, request)
+    })
+  }
+
+  async stream(request: KubeRequest, options: CallOptions): Promise<ByteStream> {
+    const { link, session, fetch: httpFetch } = this
+    const { watch, follow } = request.query ?? {}
+    let fetch = httpFetch
+    if (watch) fetch = this.#streamFetch(webSocketWatchFetch)
+    else if (follow && request.path.endsWith('/log')) fetch = this.#streamFetch(webSocketLogFetch)
+    if ((watch || follow) && fetch === httpFetch && options.signal) {
+      trackStream(new URL(link.baseURL, baseUrl()).origin, options.signal, session.options.warn)
+    }
+    return withoutBodyTimeout(request.path, () =>
+      this.#send(fetch, request, options, async ({ body }) => body ?? new Blob([]).stream()),
+    )
+  }
+
+  async upgrade(
+    request: KubeRequest,
+    protocols: readonly string[],
+    callerSignal?: AbortSignal,
+  ): Promise<WebSocketConnection> {
+    const signal = standardSignal(callerSignal)
+    const { fetch, session } = this
+    const { baseURL, webSocket } = this.link
+    const { clock } = session.options
+    const url = baseURL + requestTarget(request)
+    return this.withHeaders(signal, async (headers) => {
+      try {
+        return await connectWebSocket(webSocket, { url: new URL(url, baseUrl()), protocols, headers, signal, clock })
+      } catch (error) {
+        if (!(error instanceof HandshakeError)) throw error
+        // Without the upgrade the server runs nothing, but makes the same checks and reports their result.
+        const response = await fetch(url, { method: 'GET', headers, freshRead: false, ...(signal && { signal }) })
+        const refusal = await responseError(response, { method: 'GET', url: baseURL + request.path })
+        throw response.ok || /upgrade request required/i.test(refusal.message) ? error : refusal
+      }
+    })
+  }
+
+  #asIdentity(headers: Record<string, string>): Record<string, string> {
+    return this.identity?.applyTo(headers) ?? headers
+  }
+
+  #streamFetch(overWebSocket: typeof webSocketWatchFetch): Fetch {
+    const { link, session, fetch } = this
+    if (link.watchTransport === 'fetch') return fetch
+    return wrapFetch(overWebSocket(link.webSocket, fetch, session.options.clock), session)
+  }
+
+  async #send<T>(
+    fetch: Fetch,
+    request: KubeRequest,
+    options: CallOptions,
+    read: (response: Response) => Promise<T>,
+  ): Promise<T> {
+    const { session } = this
+    const { baseURL } = this.link
+    const { method, path, accept = 'application/json', contentType = 'application/json' } = request
+    const url = baseURL + requestTarget(request)
+    const freshRead = { ...this.sharedOptions, ...sessionOptions(options) }
+    session.checkTimeout(options.timeoutMs)
+    const misplaced = ['signal', 'timeoutMs'].find((name) => name in request && !(name in options))
+    if (misplaced)
+      session.options.warn(`FreshRead: ignoring "${misplaced}" in ${method} ${path}; pass it in the second argument`)
+
+    const exchange = async (signal: AbortSignal | undefined): Promise<T> => {
+      const body = request.body === undefined ? undefined : await this.#encodeBody(request, signal)
+      return this.withHeaders(signal, async (headers) => {
+        const response = await fetch(url, {
+          method,
+          headers: { ...headers, accept, ...(body !== undefined && { 'content-type': contentType }) },
+          ...(body !== undefined && { body }),
+          ...(signal && { signal }),
+          freshRead,
+        })
+        if (!response.ok) throw await responseError(response, { method, url: baseURL + path })
+        return read(response)
+      })
+    }
+    // A custom fetch may ignore its signal.
+    return withDeadline(
+      session.options.clock,
+      options,
+      (signal) => abortable(exchange(signal), signal),
+      () => `${method} ${path}`,
+    )
+  }
+
+  async #encodeBody(
+    { method, path, body, contentType }: KubeRequest,
+    signal: AbortSignal | undefined,
+  ): Promise<string> {
+    if (typeof body === 'string') return body
+    if (ArrayBuffer.isView(body) || NOT_JSON.test(Object.prototype.toString.call(body))) {
+      throw new TypeError(
+        `The body of ${method} ${path} cannot be sent as JSON; pass plain data, or a string with a "contentType"`,
+      )
+    }
+    let json = stringifyJson(body)
+    if (json.mayBeRounded && (method === 'PUT' || method === 'PATCH')) {
+      json = stringifyJson(body, await this.#readStored(path, signal))
+    }
+    if (!contentType?.endsWith('yaml')) return json.text
+    return json.text.replace(UNSAFE_IN_YAML, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`)
+  }
+
+  /** The stored object still has the digits that a cloned integer has lost. */
+  async #readStored(path: string, signal: AbortSignal | undefined): Promise<object | undefined> {
+    try {
+      return await this.request({ method: 'GET', path }, { signal, consistent: true })
+    } catch (error) {
+      if (isNotFound(error)) return undefined
+      if (!(error instanceof KubeError && [403, 405].includes(error.code))) throw error
+      this.session.options.warn(
+        `FreshRead: an integer above 2^53 in ${path} may be rounded; pass it as a bigint, or allow "get" (${messageOf(error)})`,
+      )
+      return undefined
+    }
+  }
+}
+
+function parseObject(text: string, { method, path }: KubeRequest): object {
+  try {
+    const value = parseJson(text)
+    if (typeof value === 'object' && value !== null) return value
+  } catch {
+    // Reported below. The parser's message could quote a Secret.
+  }
+  const found = /^\s*\{/.test(text) ? 'invalid or truncated JSON' : `"${excerpt(text)}"`
+  throw new TypeError(
+    `The response to ${method} ${path} is not a Kubernetes object; check baseURL and any proxy. Received ${found}`,
+  )
+}

@@ -1,0 +1,61 @@
+// `fetch` functions that stream over WebSocket, so that a session observes and retries their requests like any other.
+import type { Fetch } from '../../adapters/fetch.ts'
+import type { Clock } from '../../lib/clock.ts'
+import { baseUrl } from '../../protocol/request-path.ts'
+import {
+  HandshakeError,
+  type WebSocketConnection,
+  type WebSocketFactory,
+  connectWebSocket,
+  failIfTruncated,
+} from './websocket.ts'
+
+/** Selects raw bytes for a log. A watch ignores it, but the server needs a subprotocol to echo besides the token's. */
+const PROTOCOLS = ['binary.k8s.io']
+const NEWLINE = 0x0a
+
+/** @param httpFetch repeats a failed handshake as a plain request, to learn the server's status */
+export function webSocketWatchFetch(create: WebSocketFactory, httpFetch: Fetch, clock: Clock): Fetch {
+  return async (input, init = {}) => {
+    try {
+      const messages = failIfTruncated(await connect(create, String(input), init, clock), 'the watch')
+      return new Response(messages.pipeThrough(terminateLines()), { headers: { 'content-type': 'application/json' } })
+    } catch (error) {
+      if (!(error instanceof HandshakeError)) throw error
+      const response = await httpFetch(input, { ...init, freshRead: false })
+      if (!response.ok) return response
+      response.body?.cancel().catch(() => {})
+      throw error
+    }
+  }
+}
+
+/** @param httpFetch returns the server's error if no WebSocket opens, or else follows the log over HTTP */
+export function webSocketLogFetch(create: WebSocketFactory, httpFetch: Fetch, clock: Clock): Fetch {
+  return async (input, init = {}) => {
+    const connection = await connect(create, String(input), init, clock).catch(() => init.signal?.throwIfAborted())
+    if (!connection) return httpFetch(input, { ...init, freshRead: false })
+    return new Response(failIfTruncated(connection, 'the log'), { headers: { 'content-type': 'text/plain' } })
+  }
+}
+
+function connect(
+  create: WebSocketFactory,
+  target: string,
+  init: RequestInit,
+  clock: Clock,
+): Promise<WebSocketConnection> {
+  const url = new URL(target, baseUrl())
+  // kube-apiserver refuses a WebSocket watch without an Origin, which only browsers add.
+  const headers = { origin: url.origin, ...Object.fromEntries(new Headers(init.headers)) }
+  return connectWebSocket(create, { url, protocols: PROTOCOLS, headers, signal: init.signal, clock })
+}
+
+function terminateLines(): TransformStream<Uint8Array, Uint8Array> {
+  return new TransformStream({
+    transform(message, output) {
+      output.enqueue(message)
+      if (message.at(-1) !== NEWLINE) output.enqueue(Uint8Array.of(NEWLINE))
+    },
+  })
+}

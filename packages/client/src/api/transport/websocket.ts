@@ -1,0 +1,132 @@
+import { findTcpSocket } from '../../adapters/undici-internals.ts'
+import type { Clock } from '../../lib/clock.ts'
+import { abortable } from '../../lib/deadline.ts'
+import { isBrowserFetch } from '../../lib/platform.ts'
+import { startReplyTimer } from '../../lib/reply-timer.ts'
+import { MessageReceiver, type WebSocketLike } from './websocket-messages.ts'
+
+export type { WebSocketLike }
+
+/** Creates a WebSocket that is still connecting. `url` starts with `ws:` or `wss:`. */
+export type WebSocketFactory = (
+  url: string,
+  protocols: string[],
+  headers: Record<string, string>,
+) => WebSocketLike | Promise<WebSocketLike>
+
+/** An open WebSocket. */
+export interface WebSocketConnection {
+  readonly socket: WebSocketLike
+  /** One chunk per message. Cancelling the stream closes the socket. */
+  readonly messages: ReadableStream<Uint8Array>
+}
+
+/** A proxy that does not forward upgrades may never respond to one. */
+const HANDSHAKE_TIMEOUT_MS = 30_000
+
+/** The close codes of a stream that ended: "normal closure", and none given. */
+const NORMAL_CLOSE_CODES = [1000, 1005]
+
+/** Headers that a request can do without. */
+const OPTIONAL_HEADERS = ['accept', 'origin']
+
+/** Uses the global `WebSocket`. A browser's cannot send headers, so a bearer token travels as a subprotocol. */
+export const globalWebSocket: WebSocketFactory = (url, protocols, headers) => {
+  if (typeof WebSocket === 'undefined') {
+    throw new TypeError('KubeClient: this runtime has no global WebSocket; pass the "webSocket" option')
+  }
+  const token = /^Bearer +(.+)$/i.exec(headers['authorization'] ?? '')?.[1]
+  const others = Object.keys(headers).filter((name) => !(token && name === 'authorization'))
+  // Node, Bun and Deno accept headers in a non-standard second argument.
+  if (others.length && !isBrowserFetch()) return new WebSocket(url, { protocols, headers } as never)
+  // Dropping one silently could address another cluster or act as another user.
+  const required = others.find((name) => !OPTIONAL_HEADERS.includes(name))
+  if (required) {
+    throw new TypeError(
+      `KubeClient: a browser cannot send the header "${required}" on a WebSocket; pass a "webSocket" option that handles it`,
+    )
+  }
+  return new WebSocket(url, token ? [...protocols, bearerProtocol(token)] : protocols)
+}
+
+function bearerProtocol(token: string): string {
+  const base64url = btoa(token).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')
+  return `base64url.bearer.authorization.k8s.io.${base64url}`
+}
+
+/** The connection failed before it opened. The WebSocket API does not expose the server's response. */
+export class HandshakeError extends Error {
+  override readonly name = 'HandshakeError'
+}
+
+type AbortableFactory = (
+  ...args: [...Parameters<WebSocketFactory>, signal?: AbortSignal]
+) => ReturnType<WebSocketFactory>
+
+const abortableFactories = new WeakSet<WebSocketFactory>()
+
+/** Makes a factory receive the caller's signal too. An application's own factory gets only its three arguments. */
+export function withHandshakeSignal(create: AbortableFactory): WebSocketFactory {
+  abortableFactories.add(create)
+  return create
+}
+
+interface Handshake {
+  /** An `http:` or `https:` URL. */
+  readonly url: URL
+  readonly protocols: readonly string[]
+  readonly headers: Record<string, string>
+  /** Closes the connection, also after it has opened. */
+  readonly signal: AbortSignal | null | undefined
+  readonly clock: Clock
+}
+
+/** Resolves when the connection is open. Rejects with a {@link HandshakeError} or the signal's reason. */
+export async function connectWebSocket(create: AbortableFactory, handshake: Handshake): Promise<WebSocketConnection> {
+  const { url, protocols, headers, signal, clock } = handshake
+  signal?.throwIfAborted()
+  const connect = async (): Promise<WebSocketConnection> => {
+    const args: Parameters<WebSocketFactory> = [url.href.replace(/^http/, 'ws'), [...protocols], headers]
+    const socket = await (signal && abortableFactories.has(create) ? create(...args, signal) : create(...args))
+    socket.binaryType = 'arraybuffer'
+    const opened = whenOpen(socket, url, clock)
+    const receiver = new MessageReceiver(socket, signal ?? undefined, clock)
+    const tcp = await findTcpSocket(socket, opened)
+    if (tcp) receiver.useTcpSocket(tcp)
+    return { socket, messages: receiver.messages }
+  }
+  return abortable(connect(), signal)
+}
+
+/** A connection's messages. As over HTTP, reading fails after the last one if the connection was lost. */
+export function failIfTruncated(
+  { socket, messages }: WebSocketConnection,
+  subject: string,
+): ReadableStream<Uint8Array> {
+  let code: number | undefined
+  socket.addEventListener('close', (event: { code?: number }) => (code = event.code))
+  const flush = (): void => {
+    if (!code || NORMAL_CLOSE_CODES.includes(code)) return
+    const message = `The connection was lost before ${subject} ended (WebSocket close code ${code})`
+    throw Object.assign(new TypeError(message), { code: 'ECONNRESET' })
+  }
+  return messages.pipeThrough(new TransformStream({ flush }))
+}
+
+function whenOpen(socket: WebSocketLike, { origin, pathname }: URL, clock: Clock): Promise<unknown> {
+  let cancelTimer: () => void
+  return new Promise((resolve, reject) => {
+    const fail = ({ message, error }: { message?: string; error?: unknown }): void => {
+      const problem = `WebSocket connection to ${origin}${pathname} failed${message ? ` (${message})` : ''}`
+      reject(new HandshakeError(`${problem}; check that every proxy forwards WebSocket upgrades`, { cause: error }))
+    }
+    const onTimeout = (): void => {
+      fail({ message: `no response within ${HANDSHAKE_TIMEOUT_MS} ms` })
+      socket.close()
+    }
+    cancelTimer = startReplyTimer(clock, onTimeout, HANDSHAKE_TIMEOUT_MS)
+    socket.addEventListener('open', resolve)
+    socket.addEventListener('error', fail)
+    socket.addEventListener('close', fail)
+  }).finally(() => cancelTimer())
+}
