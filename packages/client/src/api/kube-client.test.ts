@@ -8,7 +8,7 @@ import type { KubeObject } from '../protocol/kube-types.ts'
 import type { Page, ResourceClient } from './resource/resource-client.ts'
 import { retryOnConflict } from './resource/retry-on-conflict.ts'
 import { FreshReadSession } from '../session/fresh-read-session.ts'
-import { waitFor } from '../cache/wait-for.ts'
+import { waitFor } from '../cache/wait/wait-for.ts'
 
 let cluster: Cluster
 let kube: KubeClient

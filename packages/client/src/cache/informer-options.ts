@@ -3,7 +3,7 @@ import { type Rule, type Rules, duration, ofType, withMethods } from '../lib/val
 import type { KubeObject } from '../protocol/kube-types.ts'
 import { parseShardSelector } from '../protocol/shard-selector.ts'
 import type { Selectors } from '../session/tracker/facts.ts'
-import type { IndexFunction } from './indexes.ts'
+import type { IndexFunction } from './store/indexes.ts'
 
 /** Options of an {@link Informer}. */
 export interface InformerOptions<T> extends Selection {

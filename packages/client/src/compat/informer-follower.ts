@@ -1,6 +1,6 @@
 import type { Query, QueryCacheNotifyEvent, QueryClient, QueryKey } from '@tanstack/query-core'
 import type { Informer } from '../cache/informer.ts'
-import { inServerOrder } from '../cache/object-key.ts'
+import { inServerOrder } from '../cache/store/object-key.ts'
 import type { KubeList, KubeObject } from '../protocol/kube-types.ts'
 import { isComparable } from '../protocol/resource-version.ts'
 import { type KubeQueryKey, keyOf } from '../integrations/tanstack/keys.ts'

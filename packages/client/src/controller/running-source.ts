@@ -1,6 +1,6 @@
 import { isNotFound } from '../api/kube-error.ts'
 import { type Informer, onMissed } from '../cache/informer.ts'
-import { isPermanent } from '../cache/watch-status.ts'
+import { isPermanent } from '../cache/watch/watch-status.ts'
 import { delay } from '../lib/clock.ts'
 import { abortable } from '../lib/deadline.ts'
 import { messageOf } from '../lib/platform.ts'

@@ -1,8 +1,8 @@
 // What a controller needs from an informer or a view, in one form.
-import type { CacheView } from '../cache/cache-view.ts'
+import type { CacheView } from '../cache/views/cache-view.ts'
 import { type Informer, internalsOf } from '../cache/informer.ts'
-import type { InformerListener, ViewOfInformers } from '../cache/view-of-informers.ts'
-import { includesNamespace } from '../cache/view-options.ts'
+import type { InformerListener, ViewOfInformers } from '../cache/views/view-of-informers.ts'
+import { includesNamespace } from '../cache/views/view-options.ts'
 import type { Rule } from '../lib/validate.ts'
 import { copyJson } from '../protocol/json.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
@@ -40,7 +40,7 @@ export function toSource(original: ControllerSource): Source {
 }
 
 /** The key of an object: `namespace/name`, or `/name` if it is cluster-scoped. */
-export { storeKey as keyOf } from '../cache/object-key.ts'
+export { storeKey as keyOf } from '../cache/store/object-key.ts'
 
 /** For messages, such as `deployments (apps/v1) in shop`. */
 export function describeSource({ resource: { name, apiVersion, namespace } }: ControllerSource): string {

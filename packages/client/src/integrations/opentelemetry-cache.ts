@@ -1,7 +1,7 @@
 import { metrics } from '@opentelemetry/api'
 import { addressOfCollection } from '../api/resource/observe-listing.ts'
-import type { KubeCache } from '../cache/kube-cache.ts'
-import { type ReadOutcome, findMonitor } from '../cache/read-monitor.ts'
+import type { KubeCache } from '../cache/views/kube-cache.ts'
+import { type ReadOutcome, findMonitor } from '../cache/views/read-monitor.ts'
 import { describeValue, validateOptions, withMethods } from '../lib/validate.ts'
 import { DURATION_BUCKETS, type OpenTelemetryOptions, SCOPE } from './opentelemetry.ts'
 

@@ -1,8 +1,8 @@
 // A namespace import, so that React 17 gets the error below instead of a missing export.
 import * as React from 'react'
 import { requireNamespace } from '../api/resource/missing-namespace.ts'
-import type { CacheView } from '../cache/cache-view.ts'
-import type { ViewSnapshot } from '../cache/snapshot.ts'
+import type { CacheView } from '../cache/views/cache-view.ts'
+import type { ViewSnapshot } from '../cache/views/snapshot.ts'
 import { type Rule, type Rules, ofType, validateOptions } from '../lib/validate.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
 import { subscribePerFrame } from './live/frames.ts'

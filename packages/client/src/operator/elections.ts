@@ -1,5 +1,5 @@
 import type { KubeClient } from '../api/kube-client.ts'
-import { isPermanent } from '../cache/watch-status.ts'
+import { isPermanent } from '../cache/watch/watch-status.ts'
 import { ELECTION_HOOKS, type ElectionHooks, LeaderElector } from '../controller/leader-election.ts'
 import type { Lease, LeaseMembers } from '../controller/lease-lock.ts'
 import type { Problem } from '../controller/supervision.ts'

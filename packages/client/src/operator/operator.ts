@@ -1,6 +1,6 @@
 import { hostname } from 'node:os'
 import type { KubeClient } from '../api/kube-client.ts'
-import { KubeCache } from '../cache/kube-cache.ts'
+import { KubeCache } from '../cache/views/kube-cache.ts'
 import { type Problem, SUPERVISE, type SupervisedRun, type Supervision } from '../controller/supervision.ts'
 import { abortable, withDeadline } from '../lib/deadline.ts'
 import { followDeniedKeys } from './denied-keys.ts'

@@ -1,5 +1,5 @@
 import type { KubeClient } from '../api/kube-client.ts'
-import type { KubeCache } from '../cache/kube-cache.ts'
+import type { KubeCache } from '../cache/views/kube-cache.ts'
 import type { Controller } from '../controller/controller.ts'
 import { SUPERVISE, type Supervisable } from '../controller/supervision.ts'
 import {

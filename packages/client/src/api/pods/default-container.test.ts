@@ -1,7 +1,7 @@
 import { serve } from '@freshread/mock-server/http'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { statusResponse, stubClient } from '../../../test/stub-client.ts'
-import { waitForCondition } from '../../cache/wait-for.ts'
+import { waitForCondition } from '../../cache/wait/wait-for.ts'
 import { FreshReadSession } from '../../session/fresh-read-session.ts'
 import { KubeClient } from '../kube-client.ts'
 import { execInPod } from './pod-exec.ts'

@@ -1,5 +1,5 @@
-import type { CacheView } from '../../cache/cache-view.ts'
-import { inServerOrder, storeKey } from '../../cache/object-key.ts'
+import type { CacheView } from '../../cache/views/cache-view.ts'
+import { inServerOrder, storeKey } from '../../cache/store/object-key.ts'
 import { startTimer } from '../../lib/clock.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { isOlder, newerOf } from '../../protocol/resource-version.ts'

@@ -1,0 +1,275 @@
+import { digest } from '../../lib/digest.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import { newerOf } from '../../protocol/resource-version.ts'
+import type { Attributes } from '../../session/tracker/attributes.ts'
+import {
+  type Fact,
+  type GoneState,
+  type ListingState,
+  type ObjectState,
+  type Selectors,
+  type Subject,
+  createFact,
+  keyOf,
+  selectorIdOf,
+  versionOf,
+} from '../../session/tracker/facts.ts'
+import { listedName, stateOfListing } from '../../session/request/response-state.ts'
+import { type Match, Selector } from './selector.ts'
+import { subjectOf } from '../store/object-key.ts'
+import type { Store } from '../store/store.ts'
+import { type Verdict, worstOf } from './verdict.ts'
+import { ViewHistory } from './view-history.ts'
+
+interface JudgeOptions {
+  readonly apiVersion: string
+  readonly namespace: string
+  readonly selectors: Selectors
+  readonly store: Store<KubeObject>
+  /** The attributes of a stored object, unless a transform may have removed them. */
+  describe(object: KubeObject): Attributes | undefined
+  /** The judges of the session's other running informers of this resource. */
+  siblings(): readonly Judge[]
+}
+
+/** A listing's selector and the store's, each without the terms that both have. */
+interface SelectorDifference {
+  readonly ours: Selector
+  /** Missing if only its id is known. */
+  readonly theirs: Selector | undefined
+}
+
+/** Decides whether a store reflects a fact, without a request. docs/internals/freshness.md explains each rule. */
+export class Judge {
+  /** The namespace and name that the store is limited to. */
+  readonly subject: Subject
+  readonly selector: Selector
+  readonly selectorId: string
+  readonly store: Store<KubeObject>
+  history: ViewHistory
+  readonly #options: JudgeOptions
+  readonly #differences = new WeakMap<ListingState, SelectorDifference>()
+  /** Results that took a scan to find. They hold until the store changes. */
+  #scanned = { revision: -1, listings: new WeakMap<ListingState, Verdict>(), histories: new WeakMap<object, string>() }
+  #snapshot: { readonly revision: number; readonly fact: Fact } | undefined
+
+  constructor(options: JudgeOptions) {
+    const { apiVersion, namespace, selectors, store } = options
+    this.#options = options
+    this.subject = { namespace, name: listedName(namespace, selectors.fieldSelector) }
+    this.selector = Selector.parse(apiVersion, selectors)
+    this.selectorId = selectorIdOf(selectors)
+    this.store = store
+    this.history = new ViewHistory(this.subject, selectors)
+  }
+
+  /** Forgets what the store has shown, because it belongs to an earlier run or to storage that was restored. */
+  reset(): void {
+    this.history = new ViewHistory(this.subject, this.#options.selectors)
+    this.#snapshot = undefined
+  }
+
+  /** @param scope the part of the store that will be read */
+  judge(fact: Fact, scope: Subject): Verdict {
+    const { state } = fact
+    const version = versionOf(fact)
+    if ((version !== undefined && this.store.hasReached(version)) || !this.concerns(fact, scope)) return 'met'
+    switch (state.kind) {
+      case 'object':
+        return this.#judgeObject(fact, state, this.selector)
+      case 'gone':
+        return this.#judgeDeletion(fact, state)
+      case 'listing':
+        return this.#judgeListing(fact, state, scope)
+      case 'changed':
+        return 'undecided'
+    }
+  }
+
+  /** Whether a fact can apply to an object that is in `scope` and that the store could hold. */
+  concerns(fact: Subject, scope: Subject): boolean {
+    return overlaps(fact, scope) && (!fact.name || this.selector.matches(fact) !== false)
+  }
+
+  /** A version that a deleted object had, from the response or from the watch. */
+  lastVersionOf(fact: Subject, state: GoneState): string | undefined {
+    return state.lastVersion ?? (state.uid && this.store.removedVersion(uidHash(fact, state.uid)))
+  }
+
+  /** Whether every object that the store could hold matches a listing's selectors. */
+  isWithin(state: ListingState): boolean {
+    return this.#differenceFrom(state).theirs?.isEmpty ?? false
+  }
+
+  #judgeObject(subject: Subject, { version, attributes, uid }: ObjectState, selector: Selector): Verdict {
+    if (this.store.hasReached(version)) return 'met'
+    // The stored version is older, so the watch will change or remove it.
+    return this.store.find(subject) ? 'due' : dueIf(selector.matches(subject, attributes, uid))
+  }
+
+  #judgeDeletion(subject: Subject, state: GoneState): Verdict {
+    const stored = this.store.find(subject)
+    const lastVersion = this.lastVersionOf(subject, state)
+    const isPastCreation = lastVersion !== undefined && this.store.hasReached(lastVersion)
+    // With a selector, the object may have left the store before, and may enter it again ahead of its deletion.
+    if (!stored) return isPastCreation && this.selector.isEmpty ? 'met' : 'met-for-now'
+    const { uid = '' } = stored.metadata ?? {}
+    if (uid && [state.uid, state.staleUid].includes(subject.isHashed ? digest(uid) : uid)) return 'due'
+    // The stored object has the same name, and is either an earlier or a later one.
+    if (lastVersion === undefined) return 'undecided'
+    return isPastCreation ? 'met' : 'due'
+  }
+
+  #judgeListing(fact: Fact, state: ListingState, scope: Subject): Verdict {
+    if (fact.name) return this.#judgeListed(fact, state)
+    if (!state.items) return this.#judgeSummary(fact, state, scope)
+    if (scope.name) return this.#judgeListed(scope, state)
+    const { listings } = this.#scans()
+    const verdict = listings.get(state) ?? this.#scan(fact, state, this.subject)
+    // The watch can reach an item's version without changing the store.
+    if (verdict === 'met-for-now') listings.set(state, verdict)
+    return verdict === 'met-for-now' || scope.namespace === this.subject.namespace
+      ? verdict
+      : this.#scan(fact, state, scope)
+  }
+
+  /** Compares the store with each item of a listing, and then the listing with the store's other objects. */
+  #scan(listed: Subject, state: ListingState, scope: Subject): Verdict {
+    const { ours } = this.#differenceFrom(state)
+    let verdict: Verdict = 'met-for-now'
+    for (const [key, item] of state.items!) {
+      if (this.store.hasReached(item.version)) continue
+      const [namespace = '', name = ''] = key.split('/')
+      const subject = { namespace, name }
+      if (overlaps(subject, scope)) verdict = worstOf(verdict, this.#judgeObject(subject, item, ours))
+      if (verdict === 'due') return verdict
+    }
+    for (const [key, object] of this.store.entries()) {
+      if (state.items!.has(key)) continue
+      const subject = subjectOf(object)
+      if (overlaps(subject, listed) && overlaps(subject, scope))
+        verdict = worstOf(verdict, this.#judgeUnlisted(object, state))
+      if (verdict === 'due') return verdict
+    }
+    return verdict
+  }
+
+  #judgeListed(subject: Subject, state: ListingState): Verdict {
+    const stored = this.store.find(subject)
+    const item = state.items?.get(keyOf(stored ? subjectOf(stored) : subject))
+    if (item) return this.#judgeObject(subject, item, this.#differenceFrom(state).ours)
+    // A DELETED event shows that the object changed, so every watch that holds it delivers an event.
+    if (stored && state.items?.size === 0 && state.newest) return 'due'
+    return stored ? this.#judgeUnlisted(stored, state) : 'met-for-now'
+  }
+
+  /** A stored object is older than the listing. If it matches the listing's selectors, it has changed since. */
+  #judgeUnlisted(stored: KubeObject, state: ListingState): Verdict {
+    const subject = subjectOf(stored)
+    const { after = '', until } = state.page ?? {}
+    if (state.page && (keyOf(subject) <= after || (until !== undefined && keyOf(subject) > until))) return 'met-for-now'
+    const { theirs } = this.#differenceFrom(state)
+    return dueIf(theirs?.isEmpty || theirs?.matches(subject, this.#options.describe(stored), stored.metadata?.uid))
+  }
+
+  /** A listing without items: a cached read, or a list that was too large to keep or came in a token. */
+  #judgeSummary(fact: Fact, state: ListingState, scope: Subject): Verdict {
+    if (state.source === this.history) return 'met'
+    if (state.page) return 'undecided'
+    if (this.hasSameSelection(fact, state)) {
+      const verdict = this.#judgeByCount(state)
+      // A `get` need not wait for the changes of other objects.
+      const isUnaffected = (): boolean =>
+        this.#judgeByHistory(state.source as ViewHistory, state.version, scope) === 'met-for-now'
+      return verdict === 'due' && scope.name && state.source && isUnaffected() ? 'met-for-now' : verdict
+    }
+    if (state.source) return this.#judgeByHistory(state.source as ViewHistory, state.version, scope)
+    const sibling = this.#options.siblings().find((each) => each.history.latest && each.hasSameSelection(fact, state))
+    if (!sibling) return 'undecided'
+    const reached = sibling.judge(fact, sibling.subject)
+    if (reached === 'due' || reached === 'undecided') return reached
+    // A list hides the objects that entered the selection and left it again, which the other process may have shown.
+    if (state.selectorId && sibling.history.hasGap(this.store.resourceVersion, state.newest)) return 'undecided'
+    const verdict = this.#judgeByHistory(sibling.history, state.version, scope)
+    return reached === 'met' ? verdict : worstOf(verdict, this.judge(sibling.snapshotAt(state.version), scope))
+  }
+
+  hasSameSelection({ namespace, isHashed }: Subject, { selectorId }: ListingState): boolean {
+    const own = this.subject.namespace
+    return selectorId === this.selectorId && namespace === (isHashed ? digest(own) : own)
+  }
+
+  /** Once the newest listed version has arrived, the store has every listed object. Only removals can be missing. */
+  #judgeByCount({ newest, count }: ListingState): Verdict {
+    if (!this.store.hasReached(newest)) return 'due'
+    if (count === undefined) return 'undecided'
+    return this.store.size > count || this.store.exclusions.isHiding() ? 'due' : 'met-for-now'
+  }
+
+  #judgeByHistory(history: ViewHistory, version: string, scope: Subject): Verdict {
+    const { histories } = this.#scans()
+    const facts = history.between(newerOf(histories.get(history), this.store.resourceVersion) ?? '', version)
+    if (!facts) return 'undecided'
+    let verdict: Verdict = 'met-for-now'
+    let isPrefixMet = true
+    for (const fact of facts) {
+      const overall = this.judge(fact, this.subject)
+      if (overall === 'due' || overall === 'undecided') {
+        isPrefixMet = false
+        verdict = worstOf(verdict, this.judge(fact, scope))
+      } else if (isPrefixMet) histories.set(history, fact.state.version!)
+    }
+    return verdict
+  }
+
+  /** The store's contents as a listing, for a version at which they are known to be the same. */
+  snapshotAt(version: string): Fact {
+    const { revision } = this.store
+    if (this.#snapshot?.revision !== revision || this.#snapshot.fact.state.version !== version) {
+      const state = stateOfListing(version, this.#options.selectors, this.store.list(), this.#options.describe)
+      this.#snapshot = { revision, fact: createFact(this.subject, state) }
+    }
+    return this.#snapshot.fact
+  }
+
+  #scans(): { listings: WeakMap<ListingState, Verdict>; histories: WeakMap<object, string> } {
+    const { revision } = this.store
+    if (this.#scanned.revision !== revision)
+      this.#scanned = { revision, listings: new WeakMap(), histories: new WeakMap() }
+    return this.#scanned
+  }
+
+  #differenceFrom(state: ListingState): SelectorDifference {
+    let difference = this.#differences.get(state)
+    if (!difference) {
+      const selectors = state.selectorId ? state.selectors : {}
+      const listed =
+        state.selectorId === this.selectorId
+          ? this.selector
+          : selectors && Selector.parse(this.#options.apiVersion, selectors)
+      difference = {
+        ours: listed ? this.selector.without(listed) : this.selector,
+        theirs: listed?.without(this.selector),
+      }
+      this.#differences.set(state, difference)
+    }
+    return difference
+  }
+}
+
+export function uidHash({ isHashed }: Subject, uid: string): string {
+  return isHashed ? uid : digest(uid)
+}
+
+/** Whether two subjects have an object in common. Only the first may be hashed. */
+export function overlaps({ namespace, name, isHashed }: Subject, scope: Subject): boolean {
+  const isSame = (given: string, plain: string): boolean => given === (isHashed ? digest(plain) : plain)
+  if (name && scope.name) return isSame(name, scope.name) && isSame(namespace, scope.namespace)
+  return !scope.namespace || (!namespace && !name) || isSame(namespace, scope.namespace)
+}
+
+/** The verdict for an object that the store has wrong exactly if it matches. */
+function dueIf(match: Match): Verdict {
+  if (match === undefined) return 'undecided'
+  return match ? 'due' : 'met-for-now'
+}

@@ -1,0 +1,92 @@
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import { type Fact, keyOf } from '../../session/tracker/facts.ts'
+import type { Finding, Goal, GoalJudge } from './goal.ts'
+import { type ReadScope, type ServerReads, scopeKey } from './server-reads.ts'
+import type { SessionFeed } from './session-feed.ts'
+import type { Sighting } from './view-group.ts'
+
+/** Up to this many objects are looked up one by one, however small the store is. */
+const FEW_LOOKUPS = 8
+const MAX_CONCURRENT_LOOKUPS = 32
+const MAX_LOOKUPS = 500
+/** A list of this many objects takes about as long as a GET. */
+const SMALL_STORE = 500
+
+interface Sources<T extends KubeObject> {
+  readonly feed: SessionFeed<T>
+  readonly server: ServerReads<T>
+  readonly goals: GoalJudge
+}
+
+interface Lookup {
+  readonly scope: ReadScope
+  readonly needsVersion: boolean
+}
+
+/** Chooses the requests that decide a goal's undecided facts. It is valid until the store or a result changes. */
+export class LookupPlan<T extends KubeObject> {
+  readonly goal: Goal
+  readonly #undecided: readonly Finding[]
+  readonly #sources: Sources<T>
+
+  constructor(goal: Goal, findings: readonly Finding[], sources: Sources<T>) {
+    this.goal = goal
+    this.#undecided = findings.filter(({ verdict }) => verdict === 'undecided')
+    this.#sources = sources
+  }
+
+  /** For a `get`: whether to list the whole collection, because GETs for the same fact have already cost as much. */
+  isWorthListing(): boolean {
+    const { feed, server } = this.#sources
+    const { store, subject } = feed.judge
+    const sightings = this.#undecided.flatMap(({ fact }) => (fact.name ? [] : this.#sighting(fact)))
+    if (sightings.length === 0) return false
+    if (sightings.some(({ gets }) => gets >= Math.max(FEW_LOOKUPS, store.size))) return true
+    const needs = { sentAfter: Math.max(...sightings.map(({ seenAt }) => seenAt)), metadataOnly: true }
+    return store.size <= SMALL_STORE && server.canJoin(subject, needs)
+  }
+
+  countGet(): void {
+    for (const { fact } of this.#undecided) this.#sighting(fact).gets++
+  }
+
+  /** Whether a list needs a request for its whole scope, and is narrower than the view or made for another session. */
+  needsListOfItsOwn(): boolean {
+    const { tracker, judge } = this.#sources.feed
+    const isOwnWhole = this.goal.tracker === tracker && scopeKey(this.goal.scope) === scopeKey(judge.subject)
+    return !isOwnWhole && !this.#objectLookups()
+  }
+
+  /** Requests the metadata that the undecided facts need, or a first part of it. */
+  async send(signal: AbortSignal | undefined): Promise<void> {
+    const { feed, server } = this.#sources
+    const sentAfter = this.#undecided.reduce((latest, { fact }) => Math.max(latest, this.#sighting(fact).seenAt), 0)
+    const lookups = this.#objectLookups() ?? [
+      { scope: feed.judge.subject, needsVersion: Boolean(feed.judge.subject.name) },
+    ]
+    await Promise.all(
+      lookups
+        .slice(0, MAX_CONCURRENT_LOOKUPS)
+        .map(({ scope, needsVersion }) => server.read(scope, { sentAfter, metadataOnly: true, needsVersion }, signal)),
+    )
+  }
+
+  /** Returns `undefined` if a list is needed, or costs less. */
+  #objectLookups(): Lookup[] | undefined {
+    const { feed, goals } = this.#sources
+    const lookups = new Map<string, Lookup>()
+    for (const { fact, needsVersion = false } of this.#undecided) {
+      const scope = fact.name ? goals.objectOf(fact, this.goal.scope) : undefined
+      if (!scope) return undefined
+      lookups.set(keyOf(scope), { scope, needsVersion })
+    }
+    const { size } = feed.judge.store
+    // One round of GETs costs their bytes. Beyond that, the time of each request counts too.
+    const limit = Math.max(FEW_LOOKUPS, Math.min(MAX_CONCURRENT_LOOKUPS, size - 1), Math.min(MAX_LOOKUPS, size / 10))
+    return lookups.size > limit ? undefined : [...lookups.values()]
+  }
+
+  #sighting(fact: Fact): Sighting {
+    return this.#sources.feed.results.sighting(fact)
+  }
+}

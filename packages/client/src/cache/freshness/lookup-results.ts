@@ -1,0 +1,83 @@
+import { LruMap } from '../../lib/lru-map.ts'
+import { type Fact, type ListingState, type Subject, idOf, keyOf } from '../../session/tracker/facts.ts'
+import type { Follower } from '../../session/tracker/version-tracker.ts'
+import type { Judge } from './judge.ts'
+import { type ReadScope, scopeKey } from './server-reads.ts'
+import { isFresh } from './verdict.ts'
+import type { Sighting, ViewGroup } from './view-group.ts'
+
+const MAX_LISTED_SCOPES = 1000
+
+/**
+ * What the server returned for an informer's consistent requests. A result stands in for every fact that was known
+ * before its request was sent, so that no fact costs a second request. It binds no other read.
+ */
+export class LookupResults {
+  readonly #judge: Judge
+  readonly #group: ViewGroup<Follower>
+  readonly #follower: Follower
+  /** By scope. These depend on the informer's selectors. */
+  readonly #listings = new LruMap<readonly Fact[]>(MAX_LISTED_SCOPES)
+  /** The listings whose items are still needed, because the watch has not passed them. */
+  #unpassed: { state: ListingState }[] = []
+
+  constructor(judge: Judge, group: ViewGroup<Follower>, follower: Follower) {
+    this.#judge = judge
+    this.#group = group
+    this.#follower = follower
+  }
+
+  /** When this process first met a fact. A token gives it a new sequence number with each import. */
+  sighting(fact: Fact): Sighting {
+    const { sightings } = this.#group
+    const key = `${this.#follower.address.cluster} ${idOf(fact)}`
+    return sightings.get(key) ?? sightings.set(key, { seenAt: fact.sequence, gets: 0 })
+  }
+
+  add(scope: ReadScope, result: Fact): void {
+    const { state } = result
+    const [results, key] =
+      state.kind === 'listing' ? [this.#listings, scopeKey(scope)] : [this.#group.objects, this.#objectKey(scope)]
+    // A copy, so that releasing its items leaves the sessions' facts intact.
+    const kept = { ...result }
+    if (state.kind === 'listing') this.#unpassed.push(kept as { state: ListingState })
+    // The last result that the store reflects serves earlier facts at once. The one after it is reached soonest.
+    const earlier = results.get(key) ?? []
+    const start = Math.max(
+      0,
+      earlier.findLastIndex((each) => isFresh(this.#judge.judge(each, each))),
+    )
+    const retained = earlier.slice(start, start + 2)
+    const dropped = new Set<object>(earlier.filter((each) => !retained.includes(each)))
+    this.#unpassed = this.#unpassed.filter((each) => !dropped.has(each)).slice(-MAX_LISTED_SCOPES)
+    results.set(key, [...retained, kept])
+  }
+
+  /** The results that cover an object or, without one, the whole of a read's scope. */
+  covering(object: Subject | undefined, scope: ReadScope, seenAt: number): Fact[] {
+    const scopes = [object, scope, { ...this.#judge.subject, namespace: scope.namespace }, this.#judge.subject]
+    const keys = new Set(scopes.flatMap((each) => (each ? scopeKey(each) : [])))
+    const gets = (object && this.#group.objects.get(this.#objectKey(object))) ?? []
+    return [...gets, ...[...keys].flatMap((key) => this.#listings.get(key) ?? [])].filter(
+      ({ sentAt }) => sentAt! > seenAt,
+    )
+  }
+
+  /** The retained lists of the whole collection, oldest first. */
+  wholeListings(): readonly Fact[] {
+    return this.#listings.get(scopeKey(this.#judge.subject)) ?? []
+  }
+
+  /** Frees the items of the listings that the watch has passed. */
+  releasePassed(): void {
+    if (this.#unpassed.length === 0) return
+    for (const result of this.#unpassed) {
+      if (this.#judge.store.hasReached(result.state.version)) result.state = { ...result.state, items: undefined }
+    }
+    this.#unpassed = this.#unpassed.filter(({ state }) => state.items).slice(-MAX_LISTED_SCOPES)
+  }
+
+  #objectKey(object: Subject): string {
+    return `${this.#follower.address.cluster} ${keyOf(object)}`
+  }
+}

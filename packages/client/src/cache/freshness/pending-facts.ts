@@ -1,0 +1,58 @@
+import { type Fact, type Subject, foldFacts, mergeFact, slotOf } from '../../session/tracker/facts.ts'
+
+export const MAX_PENDING_OBJECTS = 10_000
+/** Every read looks at all of these. */
+const MAX_PENDING_OTHERS = 1000
+
+type Slots = Map<string, readonly Fact[]>
+
+/** References to the facts of an informer's own session that its store may not reflect yet, in bounded memory. */
+export class PendingFacts {
+  readonly #isMet: (fact: Fact) => boolean
+  readonly #objects: Slots = new Map()
+  /** Collections, and objects that are known only by their hashes. */
+  readonly #others: Slots = new Map()
+
+  /** @param isMet whether the store reflects a fact now and in the future */
+  constructor(isMet: (fact: Fact) => boolean) {
+    this.#isMet = isMet
+  }
+
+  add(fact: Fact): void {
+    const isObject = fact.name && !fact.isHashed
+    const slots = isObject ? this.#objects : this.#others
+    const slot = slotOf(fact)
+    const facts = mergeFact(slots.get(slot) ?? [], fact)
+    // Keeps the slots in the order of their last change.
+    slots.delete(slot)
+    slots.set(slot, facts)
+    const limit = isObject ? MAX_PENDING_OBJECTS : MAX_PENDING_OTHERS
+    if (slots.size > limit) this.#shrink(slots, limit / 2)
+  }
+
+  /** The facts that may concern `scope`. Those that are met are forgotten. */
+  select(scope: Subject): Fact[] {
+    const found: Fact[] = []
+    if (scope.name && this.#objects.size > 0) this.#collect(this.#objects, [`${scope.namespace}/${scope.name}`], found)
+    else this.#collect(this.#objects, this.#objects.keys(), found)
+    return this.#collect(this.#others, this.#others.keys(), found)
+  }
+
+  #collect(slots: Slots, keys: Iterable<string>, found: Fact[] = []): Fact[] {
+    for (const key of keys) {
+      const facts = slots.get(key) ?? []
+      const unmet = facts.filter((fact) => !this.#isMet(fact))
+      if (unmet.length === 0) slots.delete(key)
+      else if (unmet.length < facts.length) slots.set(key, unmet)
+      found.push(...unmet)
+    }
+    return found
+  }
+
+  #shrink(slots: Slots, size: number): void {
+    this.#collect(slots, slots.keys())
+    const oldest = [...slots].slice(0, Math.max(0, slots.size - size))
+    for (const [key] of oldest) slots.delete(key)
+    for (const fact of foldFacts(oldest.flatMap(([, facts]) => facts))) this.add(fact)
+  }
+}

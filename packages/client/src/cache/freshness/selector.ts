@@ -1,0 +1,114 @@
+import { digest } from '../../lib/digest.ts'
+import { type LabelRequirement, labelTerms, meetsRequirement, parseLabelTerm } from '../../protocol/label-selector.ts'
+import { type Shard, parseShardSelector } from '../../protocol/shard-selector.ts'
+import { type Attributes, fieldKey, hashAttribute } from '../../session/tracker/attributes.ts'
+import type { Selectors, Subject } from '../../session/tracker/facts.ts'
+
+/** `undefined` means that only the server can decide. */
+export type Match = boolean | undefined
+
+type Term = (subject: Subject, attributes: Attributes | undefined, uid: string | undefined) => Match
+
+const FIELD_TERMS = /(?:\\.|[^,\\])+/g
+const FIELD_TERM = /^([\w.-]+)(!=|==?)(.*)$/s
+
+/** Selectable fields that the server derives from other paths of the object. */
+const DERIVED_FIELDS: ReadonlySet<string> = new Set([
+  'name',
+  'source',
+  'spec.host',
+  'status.podIPs',
+  'status.successful',
+])
+
+/** Predicts whether a watch includes an object, from its attributes or their hashes. */
+export class Selector {
+  /** By their text, with a prefix for the kind of selector. */
+  readonly #terms: ReadonlyMap<string, Term>
+
+  private constructor(terms: Iterable<readonly [string, Term]>) {
+    this.#terms = new Map(terms)
+  }
+
+  static parse(apiVersion: string, { labelSelector = '', fieldSelector = '', shardSelector }: Selectors): Selector {
+    const shard = parseShardSelector(shardSelector)
+    return new Selector([
+      ...labelTerms(labelSelector).map((text) => [`label ${text}`, labelTerm(text)] as const),
+      ...fieldTerms(fieldSelector).map((text) => [`field ${text}`, fieldTerm(text, apiVersion)] as const),
+      ...(shard ? [[`shard ${shardSelector}`, shardTerm(shard)] as const] : []),
+    ])
+  }
+
+  get isEmpty(): boolean {
+    return this.#terms.size === 0
+  }
+
+  /** The terms that remain to be tested for an object that is known to match `other`. */
+  without(other: Selector): Selector {
+    return new Selector([...this.#terms].filter(([text]) => !other.#terms.has(text)))
+  }
+
+  matches(subject: Subject, attributes?: Attributes, uid?: string): Match {
+    let result: Match = true
+    for (const term of this.#terms.values()) {
+      const match = term(subject, attributes, uid)
+      if (match === false) return false
+      result &&= match
+    }
+    return result
+  }
+}
+
+/** The paths that {@link Selector.matches} needs among an object's attributes. */
+export function selectedFields({ fieldSelector = '' }: Selectors): string[] {
+  const paths = fieldTerms(fieldSelector).flatMap((text) => FIELD_TERM.exec(text)?.[1] ?? [])
+  return paths.filter((path) => !path.startsWith('metadata.') && !DERIVED_FIELDS.has(path))
+}
+
+function fieldTerms(selector: string): readonly string[] {
+  return selector.match(FIELD_TERMS) ?? []
+}
+
+function labelTerm(text: string): Term {
+  let plain: LabelRequirement
+  try {
+    plain = parseLabelTerm(text)
+  } catch {
+    // The server reports an invalid selector when the informer connects.
+    return () => undefined
+  }
+  const hashed = { ...plain, key: hashAttribute(plain.key), values: plain.values.map(hashAttribute) }
+  const comparesNumbers = plain.operator === '<' || plain.operator === '>'
+  return ({ isHashed }, attributes) => {
+    if (!attributes || (isHashed && comparesNumbers)) return undefined
+    return meetsRequirement(attributes, isHashed ? hashed : plain)
+  }
+}
+
+function fieldTerm(text: string, apiVersion: string): Term {
+  const [, path = '', operator, escaped = ''] = FIELD_TERM.exec(text) ?? []
+  const expected = escaped.replace(/\\(.)/g, '$1')
+  const isEqualWanted = operator !== '!='
+  if (path === 'metadata.name' || path === 'metadata.namespace') {
+    const member = path === 'metadata.name' ? 'name' : 'namespace'
+    const hash = digest(expected)
+    return (subject) => (subject[member] === (subject.isHashed ? hash : expected)) === isEqualWanted
+  }
+  const plain = [fieldKey(apiVersion, path), expected, '']
+  const hashed = plain.map(hashAttribute)
+  return ({ isHashed }, attributes) => {
+    const [key, value, omitted] = isHashed ? hashed : plain
+    const actual = attributes?.[key!]
+    // An omitted boolean or number is "false" or "0" in a built-in kind, and empty in a custom resource.
+    if (actual === undefined || (actual === omitted && (expected === 'false' || expected === '0'))) return undefined
+    return (actual === value) === isEqualWanted
+  }
+}
+
+function shardTerm(shard: Shard): Term {
+  return ({ namespace, isHashed }, _, uid) => {
+    const value = shard.field === 'uid' ? uid : namespace
+    // A token's hashes are not those that the server shards by.
+    return isHashed || value === undefined ? undefined : shard.includes(value)
+  }
+}

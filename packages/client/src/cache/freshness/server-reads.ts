@@ -1,0 +1,146 @@
+import { KubeError } from '../../api/kube-error.ts'
+import { addressOfCollection } from '../../api/resource/observe-listing.ts'
+import type { ResourceClient, Selection } from '../../api/resource/resource-client.ts'
+import { matchFields } from '../../api/resource/selectors.ts'
+import { nextSequence } from '../../lib/sequence.ts'
+import { type Flight, SingleFlight } from '../../lib/single-flight.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import { attributesOf } from '../../session/tracker/attributes.ts'
+import { type Fact, type State, type Subject, createFact, keyOf } from '../../session/tracker/facts.ts'
+import { objectState, stateOfListing } from '../../session/request/response-state.ts'
+import { selectionOf } from '../informer-options.ts'
+import type { Judge } from './judge.ts'
+import { REQUEST_TIMEOUT_MS, listAll, toPartialMetadata } from '../watch/list-watch.ts'
+import { storeKey } from '../store/object-key.ts'
+
+/** The part of a view that one read covers. */
+export interface ReadScope extends Subject {
+  /** In addition to the view's own. */
+  readonly labelSelector?: string | undefined
+}
+
+export function scopeKey(scope: ReadScope): string {
+  return `${keyOf(scope)}?${scope.labelSelector ?? ''}`
+}
+
+/** What a caller needs from a request. */
+export interface RequestNeeds {
+  /** The request must be sent after this sequence number. */
+  readonly sentAfter: number
+  readonly metadataOnly: boolean
+  /** For one object: a 404 is not enough, because it has no version. */
+  readonly needsVersion?: boolean
+}
+
+export interface ServerResult<T> {
+  readonly fact: Fact
+  /** The selected objects, as the server sent them. They are shared between callers. */
+  readonly objects: readonly T[]
+}
+
+interface ServerReadsOptions<T extends KubeObject> {
+  readonly resource: ResourceClient<T>
+  readonly selection: Selection
+  readonly judge: Judge
+  onResult(scope: ReadScope, fact: Fact): void
+}
+
+const CALL_OPTIONS = { consistent: true, background: true, timeoutMs: REQUEST_TIMEOUT_MS }
+/** Most views then need one request, as they would without a cache. A stalled server cannot serve a second page. */
+const PAGE_SIZE = 10_000
+
+/** Consistent reads of an informer's collection. Each scope has at most one request in flight. */
+export class ServerReads<T extends KubeObject> {
+  readonly #options: ServerReadsOptions<T>
+  /** A flight's `sentAfter` is when it was sent. */
+  readonly #flights = new SingleFlight<RequestNeeds, ServerResult<T>>()
+
+  constructor(options: ServerReadsOptions<T>) {
+    this.#options = options
+  }
+
+  abortAll(reason: Error): void {
+    this.#flights.abortAll(reason)
+  }
+
+  /** Whether {@link read} would join a request that is in flight. */
+  canJoin(scope: ReadScope, needs: RequestNeeds): boolean {
+    return this.#flights.find(scopeKey(scope), (leader) => satisfies(leader, needs)) !== undefined
+  }
+
+  /**
+   * Sends a request or joins one. If the request in flight is not enough, this waits for it and returns `undefined`,
+   * because its result may make another unnecessary.
+   */
+  async read(
+    scope: ReadScope,
+    needs: RequestNeeds,
+    signal: AbortSignal | undefined,
+  ): Promise<ServerResult<T> | undefined> {
+    signal?.throwIfAborted()
+    const key = scopeKey(scope)
+    const flight =
+      this.#flights.find(key) ??
+      this.#flights.start(key, { ...needs, sentAfter: nextSequence() }, (started) => this.#send(scope, started))
+    if (satisfies(flight.leader, needs)) return flight.join(signal)
+    await flight.ended(signal)
+    return undefined
+  }
+
+  async #send(scope: ReadScope, { leader, signal }: Flight<RequestNeeds, ServerResult<T>>): Promise<ServerResult<T>> {
+    const { metadataOnly, needsVersion, sentAfter: sentAt } = leader
+    // Before Kubernetes 1.38, a GET does not wait for the server's watch cache.
+    const got = scope.name && !needsVersion ? await this.#get(scope, metadataOnly, signal) : undefined
+    const [state, objects] = got ?? (await this.#list(scope, metadataOnly, signal))
+    // The request itself may have revealed that storage was restored.
+    signal.throwIfAborted()
+    const fact = createFact(scope, state, { sentAt })
+    this.#options.onResult(scope, fact)
+    return { fact, objects }
+  }
+
+  /** Returns `undefined` if a GET is forbidden, or does not show whether the object is selected. */
+  async #get(subject: Subject, isMetadataEnough: boolean, signal: AbortSignal): Promise<[State, T[]] | undefined> {
+    const { resource, selection, judge } = this.#options
+    const metadataOnly = isMetadataEnough && !selection.fieldSelector
+    const staleUid = judge.store.find(subject)?.metadata?.uid
+    try {
+      const object = await resource.in(subject.namespace).get(subject.name, { ...CALL_OPTIONS, metadataOnly, signal })
+      const attributes = attributesOf(object, addressOfCollection(resource).resource)
+      const isSelected = judge.selector.matches(subject, attributes, object.metadata?.uid)
+      return isSelected === undefined ? undefined : [objectState(object, attributes), isSelected ? [object] : []]
+    } catch (error) {
+      if (!(error instanceof KubeError)) throw error
+      // An informer needs only the verbs list and watch.
+      if (error.code === 403 || error.code === 405) return undefined
+      // A 404 without a name means that the resource does not exist.
+      if (error.code !== 404 || !error.status?.details?.name) throw error
+      return [{ kind: 'gone', staleUid }, []]
+    }
+  }
+
+  async #list(scope: ReadScope, metadataOnly: boolean, signal: AbortSignal): Promise<[State, T[]]> {
+    const { resource, selection, judge } = this.#options
+    const byName = scope.name && scope.name !== judge.subject.name && matchFields({ 'metadata.name': scope.name })
+    const selectors = selectionOf({
+      ...selection,
+      labelSelector: [selection.labelSelector, scope.labelSelector].filter(Boolean).join(),
+      fieldSelector: [byName, selection.fieldSelector].filter(Boolean).join(),
+    })
+    const options = { ...CALL_OPTIONS, ...selectors, metadataOnly, signal }
+    const limit = scope.name ? undefined : PAGE_SIZE
+    const convert = metadataOnly ? toPartialMetadata : undefined
+    const { items, metadata } = await listAll<T>(resource.in(scope.namespace), options, limit, convert)
+    // Some aggregated APIs ignore field selectors.
+    const objects = scope.name ? items.filter((item) => storeKey(item) === keyOf(scope)) : items
+    const key = addressOfCollection(resource).resource
+    // The fact's own name stands for the term that selects it.
+    const listed = scope.name ? selection : selectors
+    return [stateOfListing(metadata.resourceVersion ?? '', listed, objects, (item) => attributesOf(item, key)), objects]
+  }
+}
+
+function satisfies(sent: RequestNeeds, needs: RequestNeeds): boolean {
+  const hasEnough = (needs.metadataOnly || !sent.metadataOnly) && (!needs.needsVersion || Boolean(sent.needsVersion))
+  return hasEnough && sent.sentAfter > needs.sentAfter
+}

@@ -1,0 +1,139 @@
+import { addressOfCollection } from '../../api/resource/observe-listing.ts'
+import type { ResourceClient } from '../../api/resource/resource-client.ts'
+import { clusterKey, resourceKey } from '../../protocol/cluster.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import { isNewer } from '../../protocol/resource-version.ts'
+import { CHANGED, type Fact, type ObjectState, type Subject, createFact, keyOf } from '../../session/tracker/facts.ts'
+import { type Address, storageGroup } from '../../session/tracker/scope-tree.ts'
+import type { SessionEvents } from '../../session/session-events.ts'
+import { type Follower, type VersionTracker, trackerOf } from '../../session/tracker/version-tracker.ts'
+import { type Judge, overlaps } from './judge.ts'
+import { LookupResults } from './lookup-results.ts'
+import type { MissedObjects } from './missed-objects.ts'
+import { PendingFacts } from './pending-facts.ts'
+import { subjectOf } from '../store/object-key.ts'
+import { ViewGroup } from './view-group.ts'
+import type { Waiters } from '../watch/waiters.ts'
+
+interface SessionFeedOptions<T extends KubeObject> {
+  readonly resource: ResourceClient<T>
+  readonly judge: Judge
+  readonly waiters: Waiters
+  readonly missed: MissedObjects
+  isMet(fact: Fact): boolean
+  /** The session found that the resource's storage went back to an older version. */
+  onRewind(): void
+}
+
+export interface Sibling extends Follower {
+  readonly judge: Judge
+  readonly waiters: Waiters
+}
+
+/** Brings the facts of sessions to one informer, and records in them what the informer shows. */
+export class SessionFeed<T extends KubeObject> implements Sibling {
+  /** The tracker of the informer's own client. */
+  readonly tracker: VersionTracker
+  readonly judge: Judge
+  readonly waiters: Waiters
+  pending: PendingFacts
+  results: LookupResults
+  /** The newest selected version that the session has seen, even if it has since learned of a later one. */
+  newestSelected: Fact | undefined
+  hasSeenNamespace = false
+  /** When the store last received anything. */
+  progressAt = 0
+  readonly #options: SessionFeedOptions<T>
+  readonly #resourceKey: string
+  #group = new ViewGroup<Sibling>()
+
+  constructor(options: SessionFeedOptions<T>) {
+    this.tracker = trackerOf(options.resource.client.session)
+    this.judge = options.judge
+    this.waiters = options.waiters
+    this.#options = options
+    this.#resourceKey = addressOfCollection(options.resource).resource
+    this.pending = new PendingFacts(options.isMet)
+    this.results = new LookupResults(this.judge, this.#group, this)
+  }
+
+  get address(): Address {
+    return { cluster: clusterKey(this.#options.resource.client), resource: this.#resourceKey }
+  }
+
+  /** The session's other running informers of this resource, except those of other namespaces. */
+  siblings(): Sibling[] {
+    if (this.#group.members.size <= 1) return []
+    return [...this.#group.members].filter(
+      (member) => member !== this && overlaps(member.judge.subject, this.judge.subject),
+    )
+  }
+
+  start(): void {
+    this.#group = ViewGroup.join<Sibling>(this.tracker, this)
+    this.reset()
+    this.#options.resource.client.session.on('rewind', this.#onRewind)
+  }
+
+  stop(): void {
+    if (this.#group.members.has(this)) this.#group.leave(this.tracker, this)
+    this.#options.resource.client.session.off('rewind', this.#onRewind)
+  }
+
+  reset(): void {
+    this.pending = new PendingFacts(this.#options.isMet)
+    this.results = new LookupResults(this.judge, this.#group, this)
+    this.newestSelected = undefined
+  }
+
+  onFact(fact: Fact, objects: readonly unknown[] = []): void {
+    const { state } = fact
+    if (!this.judge.concerns(fact, this.judge.subject)) return
+    this.hasSeenNamespace ||= Boolean(fact.namespace && fact.name) && state.kind === 'object'
+    this.pending.add(fact)
+    if (state.kind === 'object') this.#onObject(fact, state)
+    if (this.#options.missed.listeners.size > 0) this.#expect(fact, objects as readonly T[])
+  }
+
+  /** Records in a session what it was shown, so that its later reads are not older. */
+  report(tracker: VersionTracker, fact: Fact, objects?: readonly T[]): void {
+    const address = { ...this.address, namespace: fact.namespace, name: fact.name }
+    // The informer's own requests have raised the pins of its own session.
+    if (tracker !== this.tracker) tracker.recordCachedRead(address, fact.state)
+    tracker.recordFact(address, fact, objects)
+  }
+
+  #onObject(fact: Fact, { version, attributes, uid }: ObjectState): void {
+    const { store, selector } = this.judge
+    const isSelected = attributes && selector.matches(fact, attributes, uid)
+    if (isSelected && isNewer(version, this.newestSelected?.state.version)) this.newestSelected = fact
+    if (isSelected === undefined || !store.resourceVersion || !store.hasReached(version)) return
+    if ((fact.sentAt ?? 0) < this.progressAt || !fact.sentAt) return
+    // Storage may have been restored, so that new writes get versions that the store has passed. A list reveals that.
+    if (store.find(fact)?.metadata?.resourceVersion !== (isSelected ? version : undefined)) {
+      this.pending.add(createFact({}, CHANGED, { isWrite: true }))
+    }
+  }
+
+  #expect(fact: Fact, objects: readonly T[]): void {
+    const { state } = fact
+    for (const object of objects) {
+      if (!object?.metadata) continue
+      const subject: Subject = subjectOf(object)
+      const seen = state.kind === 'listing' ? state.items?.get(keyOf(subject)) : state
+      if (seen?.kind !== 'object' || !seen.attributes || !this.judge.concerns(subject, this.judge.subject)) continue
+      // A skip may have overtaken the response of a write, but any other version that was passed is in the store.
+      const isAhead = !this.judge.store.hasReached(seen.version) || fact.isWrite
+      if (isAhead && this.judge.selector.matches(subject, seen.attributes, seen.uid))
+        this.#options.missed.expect(object)
+    }
+    this.#options.missed.check()
+  }
+
+  readonly #onRewind: SessionEvents['rewind'] = ({ request, scope }) => {
+    const isSameStorage = scope !== 'group' || storageGroup(resourceKey(request)) === storageGroup(this.#resourceKey)
+    if (!isSameStorage || clusterKey(request) !== this.address.cluster) return
+    this.#group.forgetResults()
+    this.#options.onRewind()
+  }
+}

@@ -1,0 +1,46 @@
+import { LruMap } from '../../lib/lru-map.ts'
+import { sharedState } from '../../lib/shared-state.ts'
+import type { Fact } from '../../session/tracker/facts.ts'
+import type { Follower, VersionTracker } from '../../session/tracker/version-tracker.ts'
+
+/** What a process knows about a fact with an id, whichever token brings it. */
+export interface Sighting {
+  /** The fact was true before this sequence number, so any later consistent request covers it. */
+  readonly seenAt: number
+  /** How many reads of one object it has sent to the server. */
+  gets: number
+}
+
+const MAX_REMEMBERED = 10_000
+
+/** The running informers of one session and resource, and what their requests have found out. */
+export class ViewGroup<Member extends Follower> {
+  readonly members: Set<Member> = new Set()
+  /** By the fact's id. */
+  readonly sightings: LruMap<Sighting> = new LruMap(MAX_REMEMBERED)
+  /** The results of GETs by cluster and key. They hold for every selector. */
+  objects: LruMap<readonly Fact[]> = new LruMap(MAX_REMEMBERED)
+
+  /** Adds an informer to its group, and makes it receive the session's facts. */
+  static join<Member extends Follower>(tracker: VersionTracker, member: Member): ViewGroup<Member> {
+    const { resource } = member.address
+    const known = tracker.followers.get(resource)
+    const group = (known && (groups().get(known) as ViewGroup<Member>)) ?? new ViewGroup<Member>()
+    groups().set(group.members, group)
+    tracker.followers.set(resource, group.members.add(member))
+    return group
+  }
+
+  leave(tracker: VersionTracker, member: Member): void {
+    this.members.delete(member)
+    if (this.members.size === 0) tracker.followers.delete(member.address.resource)
+  }
+
+  forgetResults(): void {
+    this.objects = new LruMap(MAX_REMEMBERED)
+  }
+}
+
+function groups(): WeakMap<object, unknown> {
+  return sharedState('viewGroups', () => new WeakMap<object, unknown>())
+}

@@ -1,0 +1,88 @@
+import { isOlder } from '../../protocol/resource-version.ts'
+import {
+  type Fact,
+  type ListingState,
+  type Selectors,
+  type Subject,
+  createFact,
+  selectorIdOf,
+} from '../../session/tracker/facts.ts'
+
+/** An event, or a list that took the store from `from` to its own version without events. */
+interface Entry {
+  readonly fact: Fact
+  readonly version: string
+  readonly from?: string
+}
+
+const MAX_ENTRIES = 10_000
+
+/**
+ * What one store has shown, in the order of versions. A read records only `latest` in its session. Another view of the
+ * resource then compares itself with the entries that its own watch has not passed.
+ */
+export class ViewHistory {
+  /** Describes the store's contents. Present once it has loaded. */
+  latest: Fact | undefined
+  readonly #subject: Subject
+  readonly #selectors: Selectors
+  readonly #selectorId: string
+  #entries: Entry[] = []
+  #droppedUpTo: string | undefined
+
+  constructor(subject: Subject, selectors: Selectors) {
+    this.#subject = subject
+    this.#selectors = selectors
+    this.#selectorId = selectorIdOf(selectors)
+  }
+
+  recordEvent(fact: Fact, version: string): void {
+    this.#entries.push({ fact, version })
+    this.#summarize(fact, { version, newest: version })
+  }
+
+  recordList(listing: ListingState, from: string): void {
+    const { version, newest, count } = listing
+    const fact = createFact(this.#subject, listing)
+    this.#entries.push({ fact, version, from })
+    // Without its items, no other view can compare itself with the list.
+    if (!listing.items) this.trim(() => true)
+    this.#summarize(fact, { version, newest, count })
+  }
+
+  /** The facts that take a store from `position` to `version`, or `undefined` if some have been dropped. */
+  between(position: string, version: string): Fact[] | undefined {
+    if (isOlder(position, this.#droppedUpTo)) return undefined
+    const isShown = (entry: Entry): boolean =>
+      entry.from === undefined ? !isOlder(version, entry.version) : !entry.from || isOlder(entry.from, version)
+    return this.#after(position)
+      .filter(isShown)
+      .map(({ fact }) => fact)
+  }
+
+  /** Whether a list took the place of any events after `position`, up to `version`. */
+  hasGap(position: string, version: string | undefined): boolean {
+    if (!isOlder(position, version)) return false
+    return this.#after(position).some(({ from }) => from === '' || isOlder(from, version))
+  }
+
+  /** Drops the entries that `isPassed` accepts, and the older half if there are too many. */
+  trim(isPassed: (version: string) => boolean): void {
+    const entries = this.#entries
+    let count = entries.length > MAX_ENTRIES ? MAX_ENTRIES / 2 : 0
+    while (count < entries.length && isPassed(entries[count]!.version)) count++
+    if (count === 0) return
+    this.#droppedUpTo = entries[count - 1]!.version
+    this.#entries = entries.slice(count)
+  }
+
+  #after(position: string): Entry[] {
+    return this.#entries.slice(this.#entries.findLastIndex(({ version }) => !isOlder(position, version)) + 1)
+  }
+
+  #summarize(fact: Fact, summary: Pick<ListingState, 'version' | 'newest' | 'count'>): void {
+    const state = { kind: 'listing', selectors: this.#selectors, selectorId: this.#selectorId, source: this } as const
+    // For a view of one object, the last entry says everything.
+    this.latest = this.#subject.name ? fact : createFact(this.#subject, { ...state, ...summary })
+  }
+}

@@ -1,0 +1,80 @@
+import { digest } from '../../lib/digest.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import { isOlder, newerOf } from '../../protocol/resource-version.ts'
+import { type Fact, type Subject, hashedKeyOf, keyOf } from '../../session/tracker/facts.ts'
+
+interface Exclusion {
+  /** Versions up to this one are excluded. */
+  readonly version: string | undefined
+  /** So is every version of the latest object of this name that is known to be deleted. */
+  readonly deleted: { readonly uidHash: string; readonly version: string } | undefined
+  readonly sequence: number
+}
+
+/**
+ * Versions that must not enter a store, because a finished wait relied on their absence. A watch with a selector sends
+ * nothing for an unselected object, so waiting cannot show whether an older, selected version is still in flight.
+ */
+export class Exclusions {
+  /** By hashed key, which both tokens and responses can supply. */
+  readonly #byKey = new Map<string, Exclusion>()
+  /** By store key, the objects that the watch has added and not yet removed, with their hashed keys. */
+  readonly #hidden = new Map<string, string>()
+
+  get size(): number {
+    return this.#byKey.size
+  }
+
+  /** Whether the store lacks an object that the watch has delivered. Its removal is then due. */
+  isHiding(subject?: Subject): boolean {
+    return this.#hidden.size > 0 && (!subject?.name || this.#hidden.has(keyOf(subject)))
+  }
+
+  add(fact: Fact, version: string, deletedUidHash?: string): void {
+    const key = fact.isHashed ? keyOf(fact) : hashedKeyOf(fact)
+    const earlier = this.#byKey.get(key)
+    const isLatestDeletion = deletedUidHash && !isOlder(version, earlier?.deleted?.version)
+    this.#byKey.set(key, {
+      version: newerOf(version, earlier?.version),
+      deleted: isLatestDeletion ? { uidHash: deletedUidHash, version } : earlier?.deleted,
+      sequence: Math.max(fact.sequence, earlier?.sequence ?? 0),
+    })
+  }
+
+  admits(subject: Subject, { metadata = {} }: KubeObject): boolean {
+    if (this.#byKey.size === 0) return true
+    const key = hashedKeyOf(subject)
+    const exclusion = this.#byKey.get(key)
+    if (!exclusion) return true
+    const isDeleted = exclusion.deleted?.uidHash === digest(metadata.uid ?? '')
+    if (isDeleted || !isOlder(exclusion.version, metadata.resourceVersion)) {
+      this.#hidden.set(keyOf(subject), key)
+      return false
+    }
+    this.#byKey.delete(key)
+    this.#hidden.delete(keyOf(subject))
+    return true
+  }
+
+  /** The watch has delivered the removal of an object. */
+  recordRemoval(storeKey: string): void {
+    this.#hidden.delete(storeKey)
+  }
+
+  /** A list is about to replace whatever the watch has delivered. */
+  recordReload(): void {
+    this.#hidden.clear()
+  }
+
+  /** Forgets the exclusions from before `sequence`, which no event can match any more. */
+  dropBefore(sequence: number): void {
+    for (const [key, exclusion] of this.#byKey) if (exclusion.sequence < sequence) this.#byKey.delete(key)
+  }
+
+  /** Forgets the exclusions of versions that the watch has passed. */
+  dropPassed(position: string): void {
+    for (const [key, { version, deleted }] of this.#byKey) {
+      if (!deleted && !isOlder(position, version)) this.#byKey.delete(key)
+    }
+  }
+}

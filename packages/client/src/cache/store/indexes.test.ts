@@ -1,0 +1,68 @@
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { item, manualServer } from '../../../test/manual-server.ts'
+import { statusResponse } from '../../../test/stub-client.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import { Informer } from '../informer.ts'
+import { KubeCache } from '../views/kube-cache.ts'
+
+const unlabelled = (name: string, version: number) => item(name, version, { labels: undefined })
+const names = (objects: KubeObject[]) => objects.map(({ metadata }) => metadata?.name)
+const app = ({ metadata }: KubeObject) => [metadata!.labels!['app']!]
+
+describe.each<[string, (object: KubeObject) => unknown, string]>([
+  ['throws', app, 'Cannot read properties'],
+  ['returns nothing', ({ metadata }) => metadata?.labels?.['app'], 'expected an array of strings, got undefined'],
+  ['returns a number', ({ metadata }) => (metadata?.labels ? new Set(['web']) : 7), 'array of strings, got 7'],
+])('an index function that %s for one object', (_, index, reason) => {
+  const indexes = { app: index as typeof app, all: () => ['all'] }
+
+  it('leaves it out of that index, reports it and continues', async () => {
+    const server = manualServer([unlabelled('a', 1), item('b', 2)])
+    const { informer, errors } = await server.follow({ indexes })
+    await server.send('MODIFIED', unlabelled('b', 11))
+    await server.send('ADDED', item('c', 12))
+    expect(names(informer.store.byIndex('app', 'web'))).toEqual(['c'])
+    expect(names(informer.store.byIndex('all', 'all'))).toEqual(['a', 'b', 'c'])
+    expect(errors).toEqual(
+      ['a', 'b'].map((name) => expect.stringMatching(`^Index "app" failed for default/${name},.*${reason}`)),
+    )
+    expect([informer.connection, informer.lastError, server.takeRequests()]).toEqual(['live', undefined, []])
+    await server.send('MODIFIED', item('a', 13))
+    expect(names(informer.store.byIndex('app', 'web'))).toEqual(['c', 'a'])
+  })
+
+  it.each(['memory', 'the server'])('leaves it out of a read from %s, and warns', async (source) => {
+    const server = manualServer([unlabelled('a', 1), item('b', 2)])
+    if (source !== 'memory') server.overrides.set('watch', () => statusResponse(403))
+    const cache = new KubeCache()
+    onTestFinished(() => cache.close())
+    const view = cache.of(server.maps, { indexes, watchList: false })
+    view.subscribe(() => {})
+    await server.clock.step(0)
+    const reading = view.byIndex('app', 'web')
+    await server.clock.step(0)
+    expect(names(await reading)).toEqual(['b'])
+    expect(server.warnings).toContainEqual(expect.stringContaining('Index "app" failed for default/a'))
+    expect(cache.stats().fromServer).toBe(source === 'memory' ? 0 : 1)
+  })
+})
+
+it('warns of ten failures at most, and of each object once', async () => {
+  const server = manualServer([unlabelled('a', 1)])
+  const { warnings } = server
+  const informer = new Informer(server.maps, { indexes: { app }, watchList: false }).start()
+  onTestFinished(() => informer.stop())
+  await server.clock.step(0)
+  await server.send('MODIFIED', unlabelled('a', 11))
+  expect(warnings).toHaveLength(1)
+  for (let version = 12; version < 30; version++) await server.send('ADDED', unlabelled(`b${version}`, version))
+  expect([warnings.length, warnings.at(-1)]).toEqual([10, expect.stringContaining('Further failures are not logged')])
+})
+
+it('names the object for which a transform throws, and does not store it', async () => {
+  const server = manualServer([item('a', 1)])
+  const { informer, errors } = await server.follow({ transform: (object) => void app(object) })
+  await server.send('ADDED', unlabelled('b', 11))
+  expect(errors).toEqual([expect.stringContaining('"transform" failed for default/b: Cannot read properties')])
+  expect([names(informer.store.list()), informer.store.resourceVersion]).toEqual([['a'], '10'])
+})

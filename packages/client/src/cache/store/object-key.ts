@@ -1,0 +1,17 @@
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import { type Subject, keyOf } from '../../session/tracker/facts.ts'
+
+export function subjectOf({ metadata }: KubeObject): Subject {
+  return { namespace: metadata?.namespace ?? '', name: metadata?.name ?? '' }
+}
+
+/** `namespace/name`. */
+export function storeKey(object: KubeObject): string {
+  return keyOf(subjectOf(object))
+}
+
+/** Sorts objects as the server lists them: by their key in etcd. */
+export function inServerOrder<T extends KubeObject>(objects: readonly T[]): T[] {
+  const byKey = new Map(objects.map((object) => [storeKey(object), object]))
+  return [...byKey.keys()].sort().map((key) => byKey.get(key)!)
+}

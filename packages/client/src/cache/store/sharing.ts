@@ -1,0 +1,103 @@
+/*
+ * A view hands out only copies and frozen objects, so its objects can share their equal parts. Similar objects have
+ * similar names, such as the pods of one Deployment, so each is compared only with its neighbours and its earlier
+ * version. There is no table of parts: the garbage collector frees a part with the last object that has it.
+ */
+
+import { isUnsafeInteger } from '../../protocol/json.ts'
+
+type Container = Record<string | number, unknown>
+
+/** The server accepts nesting that would overflow the stack. */
+const MAX_DEPTH = 100
+
+/** What a transform has added. It may be more than data, and the caller may still use it. */
+const additions = new WeakSet<object>()
+
+/**
+ * Replaces the parts of an object with equal parts of two others, in place. Nothing else may refer to the object yet,
+ * and nothing may change any of the three afterwards.
+ */
+export function shareParts(object: object, first: object | undefined, second: object | undefined): void {
+  share(object as Container, first, second, 0)
+}
+
+/** Returns `first` or `second` if it is equal to `value`, with the same order of keys. */
+function share(value: Container, first: unknown, second: unknown, depth: number): Container {
+  const isArray = Array.isArray(value)
+  const a = isComparable(first, isArray) ? first : undefined
+  const b = second !== a && isComparable(second, isArray) ? second : undefined
+  if ((!a && !b) || depth > MAX_DEPTH || additions.has(value)) return value
+  const keys = isArray ? undefined : Object.keys(value)
+  const { length } = keys ?? (value as unknown as unknown[])
+  let equalsA = a !== undefined
+  let equalsB = b !== undefined
+  for (let index = 0; index < length; index++) {
+    const key = keys ? keys[index]! : index
+    let member = value[key]
+    // The others may only inherit `__proto__`, and large integers that round to one number may differ.
+    if (key === '__proto__' || isUnsafeInteger(member)) {
+      equalsA = equalsB = false
+      continue
+    }
+    const inA = a?.[key]
+    const inB = b?.[key]
+    if (isContainer(member)) value[key] = member = share(member, inA, inB, depth + 1)
+    // Equal strings are separate copies until one replaces the other.
+    else if (typeof member === 'string') value[key] = member = member === inA ? inA : member === inB ? inB : member
+    equalsA &&= Object.is(member, inA)
+    equalsB &&= Object.is(member, inB)
+  }
+  if (equalsA && hasShape(a!, keys, length)) return a!
+  return equalsB && hasShape(b!, keys, length) ? b! : value
+}
+
+function isComparable(other: unknown, isArray: boolean): other is Container {
+  return isContainer(other) && Array.isArray(other) === isArray && !additions.has(other)
+}
+
+function hasShape(other: Container, keys: readonly string[] | undefined, length: number): boolean {
+  if (!keys) return other['length'] === length
+  const otherKeys = Object.keys(other)
+  return otherKeys.length === length && otherKeys.every((key, index) => key === keys[index])
+}
+
+/** Runs a transform, and exempts from {@link shareParts} whatever in its result is not plain data from `received`. */
+export function protectAdditions<T extends object>(received: T, transform: () => T): T {
+  const original = new Set<object>([received])
+  for (const container of original) {
+    for (const member of Object.values(container)) if (isContainer(member)) original.add(member)
+  }
+  const result = transform()
+  original.add(result)
+  const pending: object[] = [result]
+  for (const container of pending) {
+    // The deletion makes a second visit fail, which ends a cycle.
+    if (!original.delete(container) || !isPlain(container)) additions.add(container)
+    else for (const member of Object.values(container)) if (isContainer(member)) pending.push(member)
+  }
+  return result
+}
+
+/** Whether `JSON.parse` could have created the container, whatever its members are. */
+function isPlain(container: object): boolean {
+  const isArray = Array.isArray(container)
+  if (Object.getPrototypeOf(container) !== (isArray ? Array.prototype : Object.prototype)) return false
+  const keys = Reflect.ownKeys(container)
+  if (isArray && (keys.pop() !== 'length' || keys.length !== container.length)) return false
+  return keys.every((key) => {
+    const { writable, enumerable } = Object.getOwnPropertyDescriptor(container, key)!
+    return typeof key === 'string' && writable && enumerable
+  })
+}
+
+/** Freezes an object and its parts. A part that is frozen already is skipped. */
+export function deepFreeze<V>(value: V): V {
+  if (typeof value !== 'object' || Object.isFrozen(value) || ArrayBuffer.isView(value)) return value
+  for (const member of Object.values(Object.freeze(value) as object)) deepFreeze(member)
+  return value
+}
+
+function isContainer(value: unknown): value is Container {
+  return typeof value === 'object' && value !== null
+}

@@ -1,0 +1,237 @@
+import { digest } from '../../lib/digest.ts'
+import { LruMap } from '../../lib/lru-map.ts'
+import { isEqualJson } from '../../protocol/json.ts'
+import type { KubeList, KubeObject, WatchEvent } from '../../protocol/kube-types.ts'
+import type { LabelRequirement } from '../../protocol/label-selector.ts'
+import { isComparable, isNewer, isOlder } from '../../protocol/resource-version.ts'
+import { type Subject, hashedKeyOf, keyOf } from '../../session/tracker/facts.ts'
+import { Catalog } from './catalog.ts'
+import { Exclusions } from './exclusions.ts'
+import { type IndexFunction, Indexes } from './indexes.ts'
+import { storeKey, subjectOf } from './object-key.ts'
+import { deepFreeze, shareParts } from './sharing.ts'
+
+/** A local copy of a collection. Objects are shared: copy before changing. */
+export interface ReadonlyStore<T> {
+  /** The store reflects every change up to this version. `''` before the first sync. */
+  readonly resourceVersion: string
+  readonly size: number
+  /** `namespace` defaults to that of the informer's resource. */
+  get(name: string, namespace?: string): T | undefined
+  list(): T[]
+  /** The objects indexed under `value`. Throws a TypeError for an unknown index. */
+  byIndex(index: string, value: string): T[]
+}
+
+export type StoreEvent<T> = Exclude<WatchEvent<T>, { type: 'ERROR' }>
+
+/** As many as there can be pending deletions, which are only judged when a read needs them. */
+const REMEMBERED_REMOVALS = 10_000
+
+interface StoreOptions<T> {
+  readonly namespace: string
+  readonly indexes: Readonly<Record<string, IndexFunction<T>>>
+  /** Objects share their equal parts, so callers must receive only copies and frozen objects. */
+  readonly isCompact: boolean
+  onAdd(object: T): void
+  onUpdate(object: T, before: T): void
+  onDelete(object: T): void
+  onIndexError(error: Error): void
+}
+
+/** Indexed objects by namespace and name. Applies lists and events, and reports each change once. */
+export class Store<T extends KubeObject> implements ReadonlyStore<T> {
+  readonly exclusions: Exclusions = new Exclusions()
+  readonly indexes: Indexes<T>
+  /** Increases whenever an object is added, changed or removed. */
+  revision = 0
+  #resourceVersion = ''
+  /** Events up to this version are already reflected. */
+  #skippedTo: string | undefined
+  /** Built when it is first needed, which is never for a plain informer. */
+  #catalog: Catalog<T> | undefined
+  #snapshot: readonly T[] | undefined
+  #isFreezing = false
+  /** Finds the objects that tokens refer to. It is built when the first token needs it. */
+  #keysByHash: Map<string, string> | undefined
+  readonly #options: StoreOptions<T>
+  /** The last versions of recently removed objects, by the hash of their uid. */
+  readonly #removed = new LruMap<string>(REMEMBERED_REMOVALS)
+  readonly #objects = new Map<string, T>()
+
+  constructor(options: StoreOptions<T>) {
+    this.indexes = new Indexes(options.indexes, options.onIndexError)
+    this.#options = options
+  }
+
+  get resourceVersion(): string {
+    return this.#resourceVersion
+  }
+
+  get size(): number {
+    return this.#objects.size
+  }
+
+  /** Whether the objects have namespaces. False while there are none. */
+  get hasNamespaces(): boolean {
+    return Boolean(this.#objects.values().next().value?.metadata?.namespace)
+  }
+
+  get(name: string, namespace: string = this.#options.namespace): T | undefined {
+    return this.#objects.get(`${namespace}/${name}`)
+  }
+
+  find(subject: Subject): T | undefined {
+    if (!subject.isHashed) return this.#objects.get(keyOf(subject))
+    this.#keysByHash ??= new Map([...this.#objects].map(([key, object]) => [hashedKeyOf(subjectOf(object)), key]))
+    return this.#objects.get(this.#keysByHash.get(keyOf(subject)) ?? '')
+  }
+
+  entries(): Iterable<[key: string, object: T]> {
+    return this.#objects
+  }
+
+  hasReached(resourceVersion: string | undefined): boolean {
+    return !isOlder(this.#resourceVersion, resourceVersion)
+  }
+
+  /** The last version of an object that was recently removed. */
+  removedVersion(uidHash: string): string | undefined {
+    return this.#removed.get(uidHash)
+  }
+
+  /** The objects of a namespace, or of all, in the server's order. It includes all that meet `requirements`. */
+  candidates(namespace: string, requirements: readonly LabelRequirement[] = []): T[] {
+    return this.#ordered().candidates(namespace, requirements)
+  }
+
+  /** Freezes the stored objects, and each later one as it arrives. Until then, nobody pays for freezing. */
+  freezeObjects(): void {
+    if (!this.#isFreezing) for (const object of this.#objects.values()) deepFreeze(object)
+    this.#isFreezing = true
+  }
+
+  /** All objects in the server's order, frozen. It is the same array until they change. */
+  snapshot(): readonly T[] {
+    this.freezeObjects()
+    return (this.#snapshot ??= Object.freeze(this.candidates('')))
+  }
+
+  list(): T[] {
+    return [...this.#objects.values()]
+  }
+
+  byIndex(index: string, value: string): T[] {
+    return Array.from(this.indexes.keys(index, value), (key) => this.#objects.get(key)!)
+  }
+
+  /** Advances to the version of a list with the same objects, as {@link replace} would. */
+  skipTo(resourceVersion: string): void {
+    if (!this.hasReached(resourceVersion)) this.#skippedTo = this.#resourceVersion = resourceVersion
+  }
+
+  /** Applies an event from a watch that started at the store's version. */
+  apply(event: StoreEvent<T>, signal: AbortSignal): void {
+    const { resourceVersion } = event.object.metadata ?? {}
+    if (this.#skippedTo && !isNewer(resourceVersion, this.#skippedTo)) return
+    if (event.type !== 'BOOKMARK') {
+      const key = storeKey(event.object)
+      const before = this.#objects.get(key)
+      // A replayed event.
+      if (isOlder(resourceVersion, before?.metadata?.resourceVersion)) return
+      if (event.type === 'DELETED') this.#delete(key, event.object)
+      else if (before && isSameVersion(before, event.object)) this.#set(key, before, signal)
+      else
+        this.#set(key, this.#prepare(event.object, this.#options.isCompact ? this.#ordered().around(key) : []), signal)
+    }
+    if (resourceVersion && !isOlder(resourceVersion, this.#resourceVersion)) this.#resourceVersion = resourceVersion
+  }
+
+  /**
+   * Prepares an object of a list for {@link replace}, as it arrives. That spreads the work over many turns of the event
+   * loop, and an unchanged object is discarded at once.
+   *
+   * @param previous the result for the object before it
+   */
+  prepareListed(object: T, previous: T | undefined): T {
+    const stored = this.#objects.get(storeKey(object))
+    // A changed CRD can add a default to an object without changing its version.
+    const isUnchanged = stored && isSameVersion(stored, object) && isSameContent(stored, object)
+    return isUnchanged ? stored : this.#prepare(object, [previous, stored])
+  }
+
+  /** Makes the store equal to a list of prepared objects. Throws the signal's reason as soon as a listener aborts it. */
+  replace({ metadata, items }: KubeList<T>, signal: AbortSignal): void {
+    const objects = new Map(items.map((object) => [storeKey(object), object]))
+    this.exclusions.recordReload()
+    for (const [key, object] of this.#objects) {
+      signal.throwIfAborted()
+      if (!objects.has(key)) this.#delete(key, object)
+    }
+    for (const [key, object] of objects) this.#set(key, object, signal)
+    signal.throwIfAborted()
+    this.#resourceVersion = metadata.resourceVersion ?? ''
+    this.#skippedTo = undefined
+  }
+
+  #ordered(): Catalog<T> {
+    return (this.#catalog ??= new Catalog(this.#objects))
+  }
+
+  #prepare(object: T, [previous, next]: readonly (T | undefined)[]): T {
+    // First, because an index function may change its argument, for example by sorting an array.
+    this.indexes.evaluate(object)
+    if (this.#options.isCompact) shareParts(object, next, previous)
+    return this.#isFreezing ? deepFreeze(object) : object
+  }
+
+  #set(key: string, object: T, signal: AbortSignal): void {
+    signal.throwIfAborted()
+    if (!this.exclusions.admits(subjectOf(object), object)) return
+    const before = this.#objects.get(key)
+    if (before === object) return
+    if (before && before.metadata?.uid !== object.metadata?.uid) {
+      // Deleted and recreated between two observations.
+      this.#delete(key, before)
+      return this.#set(key, object, signal)
+    }
+    // Freezing may have begun since the object was prepared.
+    this.#objects.set(key, this.#isFreezing ? deepFreeze(object) : object)
+    if (!before) this.#keysByHash?.set(hashedKeyOf(subjectOf(object)), key)
+    this.#onChange(key, before, object)
+    if (before) this.#options.onUpdate(object, before)
+    else this.#options.onAdd(object)
+  }
+
+  #delete(key: string, lastState: T): void {
+    const { uid, resourceVersion } = lastState.metadata ?? {}
+    if (uid && resourceVersion) this.#removed.set(digest(uid), resourceVersion)
+    this.exclusions.recordRemoval(key)
+    const before = this.#objects.get(key)
+    if (!before) return
+    this.#objects.delete(key)
+    this.#keysByHash?.delete(hashedKeyOf(subjectOf(lastState)))
+    this.#onChange(key, before, undefined)
+    this.#options.onDelete(lastState)
+  }
+
+  #onChange(key: string, before: T | undefined, after: T | undefined): void {
+    this.indexes.update(key, before, after)
+    this.#catalog?.update(key, before, after)
+    this.#snapshot = undefined
+    this.revision++
+  }
+}
+
+/** Aggregated APIs may have no resourceVersion, or a placeholder. Their objects are compared by content. */
+function isSameVersion(before: KubeObject, after: KubeObject): boolean {
+  const { resourceVersion, uid } = before.metadata ?? {}
+  if (!isComparable(resourceVersion)) return isSameContent(before, after)
+  return resourceVersion === after.metadata?.resourceVersion && uid === after.metadata.uid
+}
+
+function isSameContent(before: KubeObject, after: KubeObject): boolean {
+  // A list may omit the type fields that a watch includes.
+  const untyped = { apiVersion: undefined, kind: undefined }
+  return isEqualJson({ ...before, ...untyped }, { ...after, ...untyped })
+}

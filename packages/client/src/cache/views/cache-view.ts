@@ -1,0 +1,49 @@
+import type { ResourceClient } from '../../api/resource/resource-client.ts'
+import type { CallLimits } from '../../lib/deadline.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import type { ConnectionState } from '../watch/watch-status.ts'
+import type { ViewSnapshot } from './snapshot.ts'
+import type { CachedListOptions, CachedReadOptions, ViewOptions } from './view-options.ts'
+
+/**
+ * A selection of one resource, read from memory. No read is older than what the client's session has written or
+ * returned. Created by `KubeCache.of`.
+ *
+ * @example
+ * ```ts
+ * const web = cache.of(pods, { labelSelector: 'app=web' })
+ * await pods.delete('web-1', { gracePeriodSeconds: 0 })
+ * await web.get('web-1') // undefined
+ * ```
+ */
+export interface CacheView<T extends KubeObject = KubeObject> {
+  /** Equal for equal views of one cache and client. */
+  readonly id: string
+  readonly resource: ResourceClient<T, KubeObject>
+  readonly options: ViewOptions<T>
+  /** The state of the view's watches. It is `connecting` until the first read or subscription has opened them. */
+  readonly connection: ConnectionState
+  /** Returns a copy of an object, or `undefined` if it does not exist or is not selected. */
+  get(name: string, options?: CachedReadOptions): Promise<T | undefined>
+  /**
+   * Returns copies of the objects, in the server's order.
+   *
+   * If it needs a lookup on the server, it also waits for any later write that the lookup showed.
+   */
+  list(options?: CachedListOptions): Promise<T[]>
+  /** Like {@link list}, for the objects that one of the view's `indexes` files under `value`. */
+  byIndex(index: string, value: string, options?: CachedListOptions): Promise<T[]>
+  /** Resolves once the snapshot reflects the session's writes so far. */
+  waitForSession(limits?: CallLimits): Promise<void>
+  /** Resolves once the snapshot reflects every client's writes so far. It costs a list of the metadata. */
+  waitForServer(limits?: CallLimits): Promise<void>
+  /** The objects that the watch has delivered, and its state. It neither waits nor starts a watch. */
+  readonly getSnapshot: () => ViewSnapshot<T>
+  /** Keeps the view running and calls `listener` when its snapshot changes. Returns a function that unsubscribes. */
+  readonly subscribe: (listener: () => void) => () => void
+  /**
+   * Keeps the view running, and calls `listener` for each existing object and each change. `before` is `undefined` for
+   * an added object and `object` for a deleted one. Both are frozen. Returns a function that unsubscribes.
+   */
+  onChange(listener: (object: T | undefined, before: T | undefined) => void): () => void
+}

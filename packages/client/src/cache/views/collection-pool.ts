@@ -1,0 +1,137 @@
+import type { ResourceClient } from '../../api/resource/resource-client.ts'
+import { Emitter } from '../../lib/emitter.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import { CachedCollection, type ReadPolicy, closedError } from './cached-collection.ts'
+import type { InformerOptions } from '../informer.ts'
+import { IdleTimer } from '../watch/watch-liveness.ts'
+
+/** One namespace of a view. Equal ids mean equal clients, resources and options. */
+export interface CollectionSpec<T extends KubeObject> {
+  readonly id: string
+  /** Equal if only the identity of the functions in the options differs. Missing if there are none. */
+  readonly sourceId: string | undefined
+  /** For `namespaceSelector`: the id of the collection of Namespaces that has to include this one's namespace. */
+  readonly namespacesId: string | undefined
+  readonly resource: ResourceClient<T>
+  readonly options: InformerOptions<T>
+}
+
+/** A running collection. Each `acquire` needs one `release`. */
+export interface PooledCollection<T extends KubeObject> {
+  readonly collection: CachedCollection<T>
+  readonly events: Emitter<{ change: () => void }>
+  /** @param wasSubscription a collection that only subscribers use stops sooner */
+  release(wasSubscription?: boolean): void
+}
+
+interface Entry<T extends KubeObject> extends PooledCollection<T> {
+  readonly spec: CollectionSpec<T>
+  users: number
+  idleTimer?: IdleTimer | undefined
+}
+
+interface PoolOptions extends ReadPolicy {
+  readonly idleMs: number
+}
+
+/** Long enough for a component to mount again. A browser has few connections, so a UI must not hold them for longer. */
+const UNSUBSCRIBED_IDLE_MS = 1000
+
+/** This many informers that differ only in the identity of a function are a mistake. */
+const WARN_AT_COPIES = 5
+
+/** Starts each collection on first use, shares it, and stops it after it has been unused for `idleMs`. */
+export class CollectionPool {
+  isClosed = false
+  readonly #options: PoolOptions
+  readonly #entries = new Map<string, unknown>()
+  #hasWarnedOfCopies = false
+
+  constructor(options: PoolOptions) {
+    this.#options = options
+  }
+
+  /** The collection, if it is running. */
+  find<T extends KubeObject>({ id }: CollectionSpec<T>): CachedCollection<T> | undefined {
+    return this.#entry<T>(id)?.collection
+  }
+
+  /** The namespaces of the running collections with this `namespacesId`. */
+  namespacesFollowing(namespacesId: string): string[] {
+    const specs = [...this.#entries.keys()].map((id) => this.#entry(id)!.spec)
+    return specs.filter((spec) => spec.namespacesId === namespacesId).map(({ resource }) => resource.namespace)
+  }
+
+  acquire<T extends KubeObject>(spec: CollectionSpec<T>): PooledCollection<T> {
+    if (this.isClosed) throw closedError()
+    const entry = this.#entry<T>(spec.id) ?? this.#start(spec)
+    entry.users++
+    return entry
+  }
+
+  close(): void {
+    this.isClosed = true
+    for (const id of this.#entries.keys()) this.#stop(id)
+  }
+
+  #entry<T extends KubeObject>(id: string): Entry<T> | undefined {
+    return this.#entries.get(id) as Entry<T> | undefined
+  }
+
+  #start<T extends KubeObject>(spec: CollectionSpec<T>): Entry<T> {
+    const { id, resource, options } = spec
+    this.#warnOfCopies(spec)
+    const events: Entry<T>['events'] = new Emitter()
+    const collection = new CachedCollection(resource, options, this.#options, () => {
+      events.emit('change')
+      if (resource.name === 'namespaces') for (const each of this.#entries.keys()) this.#stopIfDeparted(each)
+    })
+    const onIdle = (): void => {
+      entry.idleTimer?.stop()
+      entry.idleTimer = undefined
+      if (entry.users === 0) this.#stop(id)
+    }
+    let hadSubscriber = false
+    const release = (wasSubscription = false): void => {
+      hadSubscriber ||= wasSubscription
+      if (--entry.users > 0 || this.isClosed || this.#stopIfDeparted(id)) return
+      const { idleMs } = this.#options
+      const isBrief = hadSubscriber && !collection.hasBeenRead && idleMs !== Infinity
+      const timeoutMs = isBrief ? Math.min(idleMs, UNSUBSCRIBED_IDLE_MS) : idleMs
+      if (entry.idleTimer?.timeoutMs === timeoutMs) return entry.idleTimer.touch()
+      entry.idleTimer?.stop()
+      entry.idleTimer = new IdleTimer(resource.client.session.options.clock, timeoutMs, onIdle)
+    }
+    const entry: Entry<T> = { collection, events, release, spec, users: 0 }
+    this.#entries.set(id, entry)
+    collection.informer.start()
+    return entry
+  }
+
+  #warnOfCopies<T extends KubeObject>({ sourceId, resource }: CollectionSpec<T>): void {
+    if (sourceId === undefined || this.#hasWarnedOfCopies) return
+    const copies = [...this.#entries.keys()].filter((id) => this.#entry(id)!.spec.sourceId === sourceId)
+    if (copies.length + 1 < WARN_AT_COPIES) return
+    this.#hasWarnedOfCopies = true
+    resource.client.session.options.warn(
+      `FreshRead: each cache.of() for ${resource.name} opens another watch, because its "transform" or "indexes" is a new function each time; define the function once, or keep the view`,
+    )
+  }
+
+  /** Stops an unused collection whose namespace no longer matches its view's `namespaceSelector`. Returns whether it did. */
+  #stopIfDeparted(id: string): boolean {
+    const { spec, users } = this.#entry(id)!
+    const informer = users === 0 && spec.namespacesId && this.#entry(spec.namespacesId)?.collection.informer
+    // While that watch is down, reads get the namespaces from the server, and the store may lack some.
+    if (!informer || informer.connection !== 'live' || informer.store.get(spec.resource.namespace)) return false
+    this.#stop(id)
+    return true
+  }
+
+  #stop(id: string): void {
+    const entry = this.#entry(id)
+    this.#entries.delete(id)
+    entry?.idleTimer?.stop()
+    entry?.collection.informer.stop()
+  }
+}

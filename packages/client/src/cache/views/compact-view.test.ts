@@ -1,0 +1,136 @@
+import { LabelSelector } from '@freshread/core'
+import { array, assert, asyncProperty, constantFrom, record } from 'fast-check'
+import { expect, it, onTestFinished } from 'vitest'
+import { INITIAL_EVENTS_END, bookmark, item, manualServer } from '../../../test/manual-server.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import { KubeCache } from './kube-cache.ts'
+import { storeKey } from '../store/object-key.ts'
+import type { ViewOptions } from './view-options.ts'
+
+type Item = KubeObject & { data?: { list: string[] } }
+
+const withData = (name: string, version: number, list = ['b', 'a']): Item => ({
+  ...item(name, version),
+  data: { list },
+})
+const EXPIRED = { kind: 'Status', code: 410, reason: 'Expired' }
+
+async function setUp(items: Item[], options: ViewOptions<Item> = {}) {
+  const server = manualServer(items)
+  const cache = new KubeCache()
+  onTestFinished(() => cache.close())
+  const view = cache.of<Item>(server.maps.in(''), { watchList: false, ...options })
+  view.subscribe(() => {})
+  await server.clock.step(0)
+  const relist = async (): Promise<void> => {
+    await server.send('ERROR', EXPIRED)
+    await server.clock.step(1000)
+  }
+  return { server, cache, view, relist, items: () => view.getSnapshot().items! }
+}
+
+const step = record({
+  action: constantFrom('set', 'set', 'set', 'delete', 'recreate'),
+  isWatched: constantFrom(true, true, true, false),
+  namespace: constantFrom('a', 'a-b', 'b'),
+  name: constantFrom('x', 'x-1', 'y'),
+  labels: constantFrom<object | undefined>(undefined, { app: '' }, { app: 'web' }, { tier: 'db', app: 'web' }),
+  list: array(constantFrom('p', 'q'), { maxLength: 2 }),
+  read: record({
+    namespace: constantFrom(undefined, 'a', 'a-b'),
+    labelSelector: constantFrom('', 'app=web', 'app=', 'app in (web,)', 'app=web,tier=db', 'app!=web', 'app,tier==db'),
+  }),
+})
+
+it('returns what a plain map would, and keeps the identity of unchanged objects', async () => {
+  const indexes = { list: ({ data }: Item) => data!.list }
+  const agrees = asyncProperty(array(step, { minLength: 15, maxLength: 30 }), async (steps) => {
+    const { server, cache, view, relist, items } = await setUp([], { indexes })
+    const model = new Map<string, Item>()
+    for (const { action, isWatched, namespace, name, labels, list, read } of steps) {
+      const key = `${namespace}/${name}`
+      const earlier = items()
+      const version = ++server.storage.version
+      const uid = (action !== 'recreate' && model.get(key)?.metadata?.uid) || `uid-${version}`
+      const object = { ...item(name, version, { namespace, uid, labels }), data: { list } }
+      if (action === 'delete') model.delete(key)
+      else model.set(key, object)
+      const all = (server.storage.items = [...model.keys()].sort().map((each) => model.get(each)!))
+      await (isWatched ? server.send(action === 'delete' ? 'DELETED' : 'MODIFIED', object) : relist())
+
+      const selected = all.filter(
+        ({ metadata }) =>
+          (read.namespace ?? metadata?.namespace) === metadata?.namespace &&
+          LabelSelector.parse(read.labelSelector).matches(metadata?.labels),
+      )
+      const listed = await view.list(read)
+      expect(listed).toEqual(selected)
+      // Copies share nothing with the store.
+      for (const { data } of listed) data!.list.push('changed')
+      expect(await view.byIndex('list', 'p', read)).toEqual(selected.filter(({ data }) => data!.list.includes('p')))
+      expect(JSON.stringify(items())).toBe(JSON.stringify(all))
+      expect([items(), ...items().map(({ data }) => data!.list)].every(Object.isFrozen)).toBe(true)
+      expect(earlier.filter((each) => storeKey(each) !== key && !items().includes(each))).toEqual([])
+    }
+    expect(cache.stats().fromServer).toBe(0)
+    await cache.close()
+  })
+  await assert(agrees, { numRuns: 20 })
+})
+
+it.each([{}, { transform: (object: Item) => void delete object.kind }])(
+  'shares equal parts with a neighbour or an earlier version (%o)',
+  async (options) => {
+    const { server, items } = await setUp([withData('b', 1), withData('c', 2), withData('e', 3, ['own'])], options)
+    const [shared, , own] = items().map(({ data }) => data)
+    await server.send('ADDED', withData('a', 11))
+    await server.send('ADDED', withData('d', 12))
+    await server.send('MODIFIED', withData('e', 13, ['own']))
+    expect(items().map(({ data }) => [shared, own].indexOf(data))).toEqual([0, 0, 0, 0, 1])
+  },
+)
+
+it("leaves an Informer's objects unshared and unfrozen", async () => {
+  const server = manualServer([withData('a', 1), withData('b', 2)])
+  const { informer } = await server.follow()
+  await server.send('ADDED', withData('c', 11))
+  const parts = informer.store.list().map((object: Item) => object.data)
+  expect([new Set(parts).size, parts.some(Object.isFrozen)]).toEqual([3, false])
+})
+
+it('lets an index function change its argument', async () => {
+  const indexes = { first: ({ data }: Item) => [data!.list.sort()[0]!] }
+  const { server, view, items } = await setUp([withData('a', 1, ['a', 'b'])], { indexes })
+  expect(items()).toHaveLength(1)
+  await server.send('ADDED', withData('b', 11, ['a', 'b']))
+  expect([(await view.byIndex('first', 'a')).length, server.warnings]).toEqual([2, []])
+})
+
+it.each([true, false])('retains nothing of an object that has gone (watchList: %s)', async (watchList) => {
+  const objects = ['a', 'b', 'c'].map((name, index) => withData(name, index + 1, [name]))
+  const { server, view, items } = await setUp(objects, { watchList, indexes: { all: () => ['all'] } })
+  if (watchList) {
+    for (const object of objects) await server.send('ADDED', object)
+    await server.send('BOOKMARK', bookmark(10, INITIAL_EVENTS_END))
+  }
+  await view.list({ labelSelector: 'app=web' })
+  const parts = items().map(({ data }) => new WeakRef(data!))
+  await server.send('MODIFIED', withData('b', 11))
+  await server.send('DELETED', withData('c', 12))
+  await server.send('BOOKMARK', bookmark(13))
+  expect(items()).toHaveLength(2)
+  await new Promise((resolve) => setImmediate(resolve))
+  globalThis.gc!()
+  expect(parts.map((part) => part.deref())).toEqual([{ list: ['a'] }, undefined, undefined])
+})
+
+it.each([
+  [2000, null],
+  [2001, '500'],
+])('relists %d objects at a version with the limit %s', async (count, limit) => {
+  const objects = Array.from({ length: count }, (_, index) => item(`a${index}`, 1))
+  const { server } = await setUp(objects, { resyncMs: 100 })
+  await server.clock.step(100)
+  const { searchParams } = new URL(server.requests.findLast(({ url }) => !url.includes('watch='))!.url)
+  expect([searchParams.get('resourceVersion'), searchParams.get('limit')]).toEqual(['10', limit])
+})

@@ -1,0 +1,325 @@
+import { describe, expect, it } from 'vitest'
+import { labelled, namesOf, setUpCache } from '../../../test/cache-setup.ts'
+import { BASE } from '../../../test/cluster.ts'
+import type { ConfigMap } from '../../../test/kube.ts'
+import { Controller, FreshReadSession, type KubeCacheOptions, KubeClient } from '../../index.ts'
+import { type Informer, internalsOf } from '../informer.ts'
+import type { ViewOfInformers } from './view-of-informers.ts'
+
+const RBAC = 'rbac.authorization.k8s.io'
+const MANAGED = { namespaceSelector: 'managed', labelSelector: 'app=web' }
+const FORBIDDEN = { name: 'KubeError', code: 403 }
+
+/** The namespaces `a`, `b` and `c` each have a ConfigMap named `in-<namespace>`. Only `c` is not labelled. */
+async function setUp(options?: KubeCacheOptions) {
+  const setup = await setUpCache({ authorize: 'rbac' }, options)
+  const { cache, cluster, run, kube: admin } = setup
+  /** The namespace of each open watch, or `namespaces`. */
+  const watches = new Map<object, string>()
+  const fetch = (url: string, init: RequestInit): Promise<Response> => {
+    const { pathname, searchParams } = new URL(url)
+    if (searchParams.has('watch')) {
+      watches.set(init, pathname.split('/')[4] ?? 'namespaces')
+      init.signal?.addEventListener('abort', () => watches.delete(init))
+    }
+    return cluster.fetch(new Request(url, init))
+  }
+  const newSession = () => new FreshReadSession({ clock: cluster.clock, random: () => 0.5, warn: () => {} })
+  const kube = new KubeClient({ baseURL: BASE, session: newSession(), fetch })
+  const maps = kube.resource<ConfigMap>('v1', 'configmaps', { namespace: 'default' })
+  const label = (name: string, managed: string | null, client = kube) =>
+    run(client.resource('v1', 'namespaces').patch(name, { metadata: { labels: { managed } } }))
+  /** Without a namespace, lets the user watch Namespaces. */
+  const grant = async (user: string, namespace?: string) => {
+    const kind = namespace ? 'Role' : 'ClusterRole'
+    const base = { apiVersion: `${RBAC}/v1`, metadata: { name: user, ...(namespace && { namespace }) } }
+    const resources = [namespace ? 'configmaps' : 'namespaces']
+    const rules = [{ apiGroups: [''], resources, verbs: ['get', 'list', 'watch'] }]
+    const binding = { roleRef: { apiGroup: RBAC, kind, name: user }, subjects: [{ kind: 'User', name: user }] }
+    const objects = [
+      { ...base, kind, rules },
+      { ...base, kind: `${kind}Binding`, ...binding },
+    ]
+    await run(admin.apply(objects, { fieldManager: 'test' }))
+  }
+  for (const name of ['a', 'b', 'c']) {
+    await run(admin.resource('v1', 'namespaces').create({ metadata: { name } }))
+    await run(setup.maps.in(name).create(labelled(`in-${name}`)))
+    if (name !== 'c') await label(name, 'yes', admin)
+  }
+  return {
+    ...setup,
+    admin,
+    kube,
+    maps,
+    label,
+    grant,
+    view: cache.of(maps, MANAGED),
+    clientOf: (user: string) => kube.with({ impersonate: { user }, session: newSession() }),
+    watched: () => [...watches.values()].sort(),
+    pass: (ms: number) => run(new Promise<void>((resolve) => cluster.clock.setTimeout(resolve, ms))),
+  }
+}
+
+describe('namespaceSelector', () => {
+  it('reflects each label, without a request and with one count per read', async () => {
+    const { view, cache, run, label, control } = await setUp()
+    expect(namesOf(await run(view.list()))).toEqual(['in-a', 'in-b'])
+    expect([await view.get('in-c', { namespace: 'c' }), await view.list({ namespace: 'c' })]).toEqual([undefined, []])
+    control.lag(300)
+    await label('c', 'yes')
+    expect(await run(view.get('in-c', { namespace: 'c' }))).toHaveProperty('metadata.name', 'in-c')
+    await label('a', null)
+    expect(namesOf(await run(view.list()))).toEqual(['in-b', 'in-c'])
+    expect(cache.stats()).toEqual({ fromMemory: 2, waited: 3, fromServer: 0 })
+  })
+
+  it("reflects the labels in another session's token, and reports a fallback for the caller's view", async () => {
+    const { view, cache, admin, run, label, control } = await setUp()
+    await run(view.waitForSession())
+    const fallbacks: unknown[] = []
+    cache.on('fallback', (event) => fallbacks.push(event.view === view))
+    control.lag(1500)
+    await label('c', 'yes', admin)
+    await label('a', null, admin)
+    const session = new FreshReadSession().fromToken(admin.session.toToken())
+    expect(namesOf(await run(view.list({ session })))).toEqual(['in-b', 'in-c'])
+    expect(fallbacks).toEqual([true])
+  })
+
+  it('narrows by labels and indexes', async () => {
+    const { cache, maps, run } = await setUp()
+    const indexes = { name: ({ metadata }: ConfigMap) => [metadata.name!] }
+    const view = cache.of(maps, { namespaceSelector: 'managed', indexes })
+    await run(maps.in('a').create(labelled('db', 'db')))
+    expect(namesOf(await run(view.list({ labelSelector: 'app=db' })))).toEqual(['db'])
+    expect(namesOf(await view.byIndex('name', 'in-b'))).toEqual(['in-b'])
+    expect(await view.byIndex('name', 'in-c')).toEqual([])
+  })
+
+  it('reports the objects of namespaces that join and leave to each listener', async () => {
+    const { view, run, label, maps } = await setUp()
+    const logs: string[][] = [[], []]
+    for (const log of logs) {
+      view.onChange((object, before) => log.push(object ? `+${object.metadata.name}` : `-${before!.metadata.name}`))
+      await run(view.waitForSession())
+    }
+    await label('c', 'yes')
+    await run(view.waitForSession())
+    await label('b', 'still')
+    await label('a', null)
+    await run(view.waitForSession())
+    await run(maps.in('a').create(labelled('unseen')))
+    await run(view.waitForServer())
+    for (const log of logs) expect(log).toEqual(['+in-a', '+in-b', '+in-c', '-in-a'])
+  })
+
+  it('keeps the items of a snapshot while a new namespace loads', async () => {
+    const { view, label, pass } = await setUp()
+    const shown = new Set<string>()
+    view.subscribe(() => shown.add(`${view.getSnapshot().connection} ${namesOf(view.getSnapshot().items)}`))
+    await pass(500)
+    shown.delete('connecting undefined')
+    expect([...shown].at(-1)).toBe('live in-a,in-b')
+    expect([...shown].filter((each) => !each.endsWith(' in-a,in-b'))).toEqual([])
+    shown.clear()
+    await label('c', 'yes')
+    await pass(500)
+    await label('a', null)
+    await pass(500)
+    shown.delete('connecting in-a,in-b,in-c')
+    expect([...shown]).toEqual(['connecting in-a,in-b', 'live in-a,in-b,in-c', 'live in-b,in-c'])
+    expect(view.getSnapshot()).toBe(view.getSnapshot())
+  })
+
+  it.each(['read', 'subscribed'])('stops the watch of a namespace that leaves a %s view', async (use) => {
+    const { view, cache, admin, run, label, pass, watched } = await setUp({ idleMs: Infinity })
+    if (use === 'subscribed') view.subscribe(() => {})
+    await run(view.list())
+    expect(watched()).toEqual(['a', 'b', 'namespaces'])
+    await label('a', null, admin)
+    await pass(100)
+    expect(watched()).toEqual(['b', 'namespaces'])
+    await cache.close()
+    expect([watched(), view.connection]).toEqual([[], 'stopped'])
+    await expect(view.list()).rejects.toThrow('The KubeCache is closed')
+  })
+
+  it('does not go back before a finished wait when a namespace returns', async () => {
+    const { view, maps, admin, run, label, pass, control } = await setUp({ waitMs: 60_000 })
+    view.subscribe(() => {})
+    await run(view.waitForSession())
+    control.lag(5000, { resource: 'configmaps' })
+    await run(maps.in('a').delete('in-a'))
+    // This read keeps the lagging watch of the namespace open after it has left.
+    const read = view.list()
+    await label('a', null)
+    await run(view.waitForSession())
+    await label('a', 'yes', admin)
+    await pass(200)
+    expect(namesOf(view.getSnapshot().items)).toEqual(['in-b'])
+    await run(read)
+  })
+
+  it('stops every watch after the last subscriber has left', async () => {
+    const { view, pass, watched } = await setUp()
+    const unsubscribe = view.subscribe(() => {})
+    await pass(500)
+    unsubscribe()
+    await pass(1500)
+    expect([watched(), view.getSnapshot().items]).toEqual([[], undefined])
+  })
+
+  it.each(['unsubscribes', 'closes the cache'])('stops if a listener %s during a join', async (action) => {
+    const { view, cache, label, pass, watched } = await setUp()
+    const keepers = [view.subscribe(() => {})]
+    const seen: unknown[] = []
+    const unsubscribe = view.onChange((object) => {
+      if (seen.push(object?.metadata.name) < 3) return
+      if (action === 'unsubscribes') unsubscribe()
+      else void cache.close()
+    })
+    keepers.push(view.subscribe(() => {}))
+    await pass(500)
+    await label('c', 'yes')
+    await label('a', null)
+    await pass(500)
+    for (const keeper of keepers) keeper()
+    await pass(1500)
+    expect([seen, watched()]).toEqual([['in-a', 'in-b', 'in-c'], []])
+  })
+
+  it('rejects invalid uses', async () => {
+    const { view, cache, kube, maps, run } = await setUp()
+    expect(() => cache.of(maps, { ...MANAGED, namespaces: ['a'] })).toThrow('"namespaces" and "namespaceSelector"')
+    expect(() => cache.of(maps, { namespaceSelector: 'a b' })).toThrow('Invalid label selector "a b"')
+    await expect(view.get('in-a')).rejects.toThrow('A namespace is required for configmaps')
+    for (const namespaceSelector of ['managed', 'nothing']) {
+      const nodes = cache.of(kube.resource('v1', 'nodes'), { namespaceSelector })
+      await expect(run(nodes.list())).rejects.toThrow('nodes is cluster-scoped')
+      await expect(run(nodes.waitForSession())).rejects.toThrow('nodes is cluster-scoped')
+    }
+  })
+
+  it('has one id for equal views', async () => {
+    const { view, cache, maps } = await setUp()
+    expect(cache.of(maps.in('a'), { ...MANAGED }).id).toBe(view.id)
+    expect(cache.of(maps, { ...MANAGED, namespaceSelector: '' }).id).not.toBe(view.id)
+  })
+
+  it('applies one timeout and one signal to both steps', async () => {
+    const { view, run, label, control } = await setUp({ waitMs: 60_000 })
+    await run(view.waitForSession())
+    control.freeze()
+    await label('c', 'yes')
+    await expect(run(view.list({ timeoutMs: 500 }))).rejects.toThrow('waiting for a cached read of configmaps')
+    await expect(run(view.waitForSession({ timeoutMs: 500 }))).rejects.toMatchObject({ name: 'TimeoutError' })
+    await expect(view.list({ signal: AbortSignal.abort('gone') })).rejects.toBe('gone')
+  })
+})
+
+describe('namespaceSelector with "as"', () => {
+  it('denies alike whether or not a namespace matches or exists', async () => {
+    const { view, run, grant, clientOf } = await setUp()
+    await grant('jane', 'a')
+    const as = clientOf('jane')
+    expect(namesOf(await run(view.list({ namespace: 'a', as })))).toEqual(['in-a'])
+    for (const namespace of ['b', 'c', 'missing']) {
+      await expect(run(view.list({ namespace, as }))).rejects.toMatchObject(FORBIDDEN)
+      await expect(run(view.get('in-b', { namespace, as }))).rejects.toMatchObject(FORBIDDEN)
+    }
+  })
+
+  it('lists only if the user may list every member, and names none', async () => {
+    const { view, run, grant, clientOf, label, control } = await setUp()
+    await grant('jane', 'a')
+    const as = clientOf('jane')
+    const message = expect.stringMatching(/^configmaps is forbidden: .* in API group "" at the cluster scope$/)
+    await expect(run(view.list({ as }))).rejects.toMatchObject({ ...FORBIDDEN, message })
+    control.lag(300)
+    await label('b', null)
+    expect(namesOf(await run(view.list({ as })))).toEqual(['in-a'])
+  })
+})
+
+describe('namespaceSelector with a forbidden namespace', () => {
+  async function setUpOperator() {
+    const setup = await setUp()
+    await setup.grant('operator')
+    await setup.grant('operator', 'b')
+    const maps = setup.clientOf('operator').resource<ConfigMap>('v1', 'configmaps')
+    return { ...setup, view: setup.cache.of(maps, MANAGED) }
+  }
+  const DENIAL = { ...FORBIDDEN, message: expect.stringContaining('in the namespace "a"') }
+
+  it('rejects the calls that cover it, until the permission is granted', async () => {
+    const { view, run, grant } = await setUpOperator()
+    await expect(run(view.list())).rejects.toMatchObject(DENIAL)
+    await expect(run(view.waitForSession())).rejects.toMatchObject(DENIAL)
+    await expect(run(view.waitForServer())).rejects.toMatchObject(DENIAL)
+    expect(namesOf(await run(view.list({ namespace: 'b' })))).toEqual(['in-b'])
+    await grant('operator', 'a')
+    await run(view.waitForSession())
+    expect(namesOf(view.getSnapshot().items)).toEqual(['in-a', 'in-b'])
+  })
+
+  it('shows the other namespaces and the error, until it leaves', async () => {
+    const { view, pass, label } = await setUpOperator()
+    view.subscribe(() => {})
+    await pass(500)
+    expect(view.getSnapshot()).toMatchObject({ items: [{ metadata: { name: 'in-b' } }], error: DENIAL })
+    await label('a', null)
+    await pass(500)
+    expect(view.getSnapshot()).toMatchObject({ items: [{}], error: undefined, connection: 'live' })
+  })
+
+  it('keeps no history of the other namespaces for it', async () => {
+    const { view, pass, run, admin } = await setUpOperator()
+    const informers: Informer[] = []
+    ;(view as unknown as ViewOfInformers).followInformers((informer) => {
+      informers.push(informer)
+      return () => {}
+    })
+    await pass(500)
+    const maps = admin.resource<ConfigMap>('v1', 'configmaps', { namespace: 'b' })
+    const { metadata } = await run(maps.create(labelled('brief')))
+    await run(maps.delete('brief'))
+    await pass(120_000)
+    const member = informers.find(({ resource }) => resource.namespace === 'b')!
+    const { history } = internalsOf(member).freshness.feed.judge
+    expect(history.between(metadata.resourceVersion!, member.store.resourceVersion)).toBeUndefined()
+  })
+
+  it('lets a controller report it and serve the other namespaces, as they come and go', async () => {
+    const { view, run, pass, label, grant, admin } = await setUpOperator()
+    const stopped = new AbortController()
+    const log: unknown[] = []
+    const controller = new Controller({ for: view, reconcile: async ({ metadata }) => void log.push(metadata.name) })
+    const running = controller.on('error', (error) => log.push(error)).run({ signal: stopped.signal })
+    await run(controller.whenIdle())
+    expect([log.splice(0), controller.isReady()]).toMatchObject([[DENIAL, 'in-b'], true])
+
+    await grant('operator', 'c')
+    await label('c', 'yes')
+    await label('b', null)
+    await run(controller.whenIdle())
+    await run(admin.resource('v1', 'configmaps', { namespace: 'b' }).create(labelled('unseen')))
+    await run(controller.whenIdle())
+    expect(log.splice(0)).toEqual(['in-c'])
+
+    await grant('operator', 'a')
+    await pass(40_000)
+    expect(log).toEqual(['in-a'])
+    stopped.abort()
+    await run(running)
+  })
+
+  it('reports that the Namespaces are forbidden', async () => {
+    const { cache, run, clientOf } = await setUp()
+    const view = cache.of(clientOf('nobody').resource('v1', 'configmaps'), MANAGED)
+    const denial = { ...FORBIDDEN, message: expect.stringContaining('namespaces is forbidden') }
+    await expect(run(view.waitForSession())).rejects.toMatchObject(denial)
+    await expect(run(view.list())).rejects.toMatchObject(denial)
+    expect(view.getSnapshot()).toMatchObject({ items: undefined, error: denial })
+  })
+})

@@ -1,0 +1,314 @@
+// A view with `namespaceSelector` is two views: one of the metadata of the matching Namespaces, and one with a watch
+// in each of them. Every read and wait uses the first and then the second, so the guarantees of both apply.
+import { authorize } from '../../api/access/access-review.ts'
+import { Discovery } from '../../api/resource/discovery.ts'
+import { pathSegment } from '../../api/transport/paths.ts'
+import { ResourceClient } from '../../api/resource/resource-client.ts'
+import { type CallLimits, withDeadline } from '../../lib/deadline.ts'
+import { Emitter } from '../../lib/emitter.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import type { CacheView } from './cache-view.ts'
+import { type CachedCollection, DISCOVERY_LIMITS } from './cached-collection.ts'
+import type { CollectionPool, CollectionSpec } from './collection-pool.ts'
+import { PooledView } from './pooled-view.ts'
+import type { ReadMonitor, ReadTracer } from './read-monitor.ts'
+import { Snapshots, type ViewSnapshot, connectionOf } from './snapshot.ts'
+import type { InformerListener, ViewOfInformers } from './view-of-informers.ts'
+import {
+  type CachedListOptions,
+  type CachedReadOptions,
+  LIST_RULES,
+  READ_RULES,
+  type ViewOptions,
+  namespaceRequired,
+  readAttributes,
+  validateRead,
+} from './view-options.ts'
+import { type ConnectionState, isPermanent } from '../watch/watch-status.ts'
+
+type Wait = 'waitForSession' | 'waitForServer'
+
+/** Called when a namespace joins. Returns a function that is called when it leaves, or the subscription ends. */
+type MemberListener<T extends KubeObject> = (member: PooledView<T>) => (hasLeft: boolean) => void
+
+/** A view of the namespaces that match a label selector, called its members. */
+export class NamespaceSelectorView<T extends KubeObject> implements CacheView<T>, ViewOfInformers {
+  readonly id: string
+  readonly resource: ResourceClient<T, KubeObject>
+  readonly options: ViewOptions<T>
+  readonly #pool: CollectionPool
+  readonly #monitor: ReadMonitor
+  readonly #namespaces: PooledView<KubeObject>
+  readonly #snapshots = new Snapshots<T>()
+  /** The members' specs, and the snapshot of the Namespaces that they were built from. */
+  #members: { readonly items?: readonly KubeObject[]; readonly specs: readonly CollectionSpec<T>[] } = { specs: [] }
+  /** From then on, snapshots keep the other members' objects while a new one loads. */
+  #hasLoaded = false
+
+  constructor(pool: CollectionPool, monitor: ReadMonitor, resource: ResourceClient<T>, options: ViewOptions<T>) {
+    const { namespaceSelector = '', watchList = 'auto', resyncMs = 0 } = options
+    const namespaces = new ResourceClient(resource.client, 'v1', 'namespaces', '')
+    const selection = { labelSelector: namespaceSelector, metadataOnly: true, watchList, resyncMs }
+    this.resource = resource.in('')
+    this.options = options
+    this.#pool = pool
+    this.#monitor = monitor
+    this.#namespaces = new PooledView(pool, monitor, namespaces, selection)
+    this.id = this.#viewOf([]).id
+  }
+
+  get connection(): ConnectionState {
+    return this.#pool.isClosed ? 'stopped' : connectionOf(this.#running())
+  }
+
+  async get(name: string, options?: CachedReadOptions): Promise<T | undefined> {
+    const checked = validateRead('CacheView.get', options, READ_RULES)
+    pathSegment('name', name)
+    if (!checked.namespace) throw namespaceRequired(this, name)
+    return this.#read(name, checked, async (view, rest) => (view.specs.length > 0 ? view.get(name, rest) : undefined))
+  }
+
+  async list(options?: CachedListOptions): Promise<T[]> {
+    return this.#read('', validateRead('CacheView.list', options, LIST_RULES), (view, rest) => view.list(rest))
+  }
+
+  async byIndex(index: string, value: string, options?: CachedListOptions): Promise<T[]> {
+    const checked = validateRead('CacheView.byIndex', options, LIST_RULES)
+    return this.#read('', checked, (view, rest) => view.byIndex(index, value, rest))
+  }
+
+  waitForSession(limits: CallLimits = {}): Promise<void> {
+    return this.#wait('waitForSession', limits)
+  }
+
+  waitForServer(limits: CallLimits = {}): Promise<void> {
+    return this.#wait('waitForServer', limits)
+  }
+
+  readonly getSnapshot = (): ViewSnapshot<T> => {
+    if (this.#pool.isClosed) return this.#snapshots.stopped()
+    const collections = this.#running()
+    const members = collections.slice(1)
+    this.#hasLoaded ||= collections[0]?.informer.synced === true && members.every(isLoadedOrRefused)
+    const shown = this.#hasLoaded ? members.filter((member) => member?.informer.synced) : [undefined]
+    return this.#snapshots.of(collections, shown)
+  }
+
+  readonly subscribe = (listener: () => void): (() => void) => {
+    if (this.#pool.isClosed) return () => {}
+    return both(
+      this.#followMembers((member) => member.subscribe(listener)),
+      this.#namespaces.subscribe(listener),
+    )
+  }
+
+  onChange(listener: (object: T | undefined, before: T | undefined) => void): () => void {
+    // An exception in the listener must not interrupt a join or a departure.
+    const events = new Emitter<{ change: typeof listener }>().on('change', listener)
+    const emit: typeof listener = (object, before) => void events.emit('change', object, before)
+    const unfollow = this.#followMembers((member) => {
+      const unsubscribe = member.onChange(emit)
+      return (hasLeft) => {
+        if (hasLeft) for (const object of objectsOf(member)) emit(undefined, object)
+        unsubscribe()
+      }
+    })
+    return both(() => events.removeAllListeners(), unfollow)
+  }
+
+  followInformers(attach: InformerListener): () => void {
+    return both(
+      this.#namespaces.followInformers(attach),
+      this.#followMembers((member) => member.followInformers((informer) => attach(informer, true))),
+    )
+  }
+
+  /** @param name empty for a list */
+  async #read<R>(
+    name: string,
+    { as: user, session = user?.session, namespace, signal: callerSignal, timeoutMs, ...selectors }: CachedListOptions,
+    read: (members: PooledView<T>, options: CachedListOptions) => Promise<R>,
+  ): Promise<R> {
+    const { client } = this.resource
+    if (callerSignal?.aborted) throw callerSignal.reason
+    if (namespace) pathSegment('namespace', namespace)
+    const trace = this.#monitor.trace(this)
+    // Both steps count as one read.
+    const tracer: ReadTracer = { trace: () => ({ ...trace, finish() {} }) }
+    const run = async (signal: AbortSignal | undefined): Promise<R> => {
+      const review = async (scope: string): Promise<void> => {
+        const attributes = readAttributes(this, { namespace: scope, name, labelSelector: selectors.labelSelector })
+        if (user) await authorize(user, client, attributes, signal)
+      }
+      // First, so that a denial does not reveal whether the namespace is a member.
+      if (namespace) await review(namespace)
+      const names = await this.#readMembers(tracer, namespace, { session, signal })
+      // A member's denial would name it. The denial at the cluster scope names none.
+      if (user && !namespace) await Promise.all(names.map(review)).catch(() => review(''))
+      const result = read(this.#viewOf(names, tracer), { ...selectors, session, signal })
+      return this.#checkingScope(result, !namespace && names.length === 0, signal)
+    }
+    const limits = { signal: callerSignal, timeoutMs }
+    const result = await withDeadline(
+      client.session.options.clock,
+      limits,
+      run,
+      () => `a cached read of ${this.resource.name}`,
+    )
+    trace.finish()
+    return result
+  }
+
+  /** The members' names, or only `namespace` if it is one. */
+  async #readMembers(tracer: ReadTracer, namespace: string | undefined, options: CachedReadOptions): Promise<string[]> {
+    const view = new PooledView(this.#pool, tracer, this.#namespaces.resource, this.#namespaces.options)
+    if (namespace) return (await view.get(namespace, options)) ? [namespace] : []
+    return (await view.list(options)).map(nameOf)
+  }
+
+  #wait(method: Wait, limits: CallLimits): Promise<void> {
+    const { client, name } = this.resource
+    const run = async (signal: AbortSignal | undefined): Promise<void> => {
+      await waitUnlessRefused(this.#pool, this.#namespaces.specs, method, signal)
+      const specs = [
+        ...new Map([...this.#memberSpecs(), ...this.#runningSpecs()].map((spec) => [spec.id, spec])).values(),
+      ]
+      await this.#checkingScope(waitUnlessRefused(this.#pool, specs, method, signal), specs.length === 0, signal)
+      this.#hasLoaded = true
+    }
+    return withDeadline(client.session.options.clock, limits, run, () => `${method}() of a view of ${name}`)
+  }
+
+  /** A cluster-scoped resource fails in every namespace. Discovery is used only if that may have happened. */
+  async #checkingScope<R>(result: Promise<R>, hasNoMembers: boolean, signal: AbortSignal | undefined): Promise<R> {
+    const { client, apiVersion, name } = this.resource
+    if (await result.then(() => hasNoMembers, isPermanent)) {
+      const discovery = Discovery.of(client).byName(apiVersion, name, { ...DISCOVERY_LIMITS, signal })
+      if (
+        await discovery.then(
+          ({ namespaced }) => !namespaced,
+          () => false,
+        )
+      ) {
+        throw new TypeError(
+          `KubeCache.of: ${name} is cluster-scoped; use "labelSelector" instead of "namespaceSelector"`,
+        )
+      }
+    }
+    return result
+  }
+
+  /** Keeps the view running, and calls `onJoin` for each current and future member. Returns a disposer. */
+  #followMembers(onJoin: MemberListener<T>): () => void {
+    const members = new Map<string, (hasLeft: boolean) => void>()
+    let isActive = true
+    const leave = (name: string, hasLeft: boolean): void => {
+      const onLeave = members.get(name)
+      members.delete(name)
+      onLeave?.(hasLeft)
+    }
+    const join = (name: string): void => {
+      members.set(name, onJoin(this.#viewOf([name])))
+      // The member's existing objects may have made the listener unsubscribe.
+      if (!isActive) leave(name, false)
+    }
+    // Notices watches that have stopped, before they start again.
+    this.#running()
+    const unsubscribe = this.#namespaces.onChange((namespace, before) => {
+      try {
+        if (!namespace) leave(nameOf(before!), true)
+        else if (!before && isActive) join(nameOf(namespace))
+      } catch (error) {
+        // A listener may have closed the cache.
+        if (!this.#pool.isClosed) throw error
+      }
+    })
+    return () => {
+      isActive = false
+      unsubscribe()
+      for (const name of members.keys()) leave(name, false)
+    }
+  }
+
+  /** The collection of the Namespaces and then those of the members. `undefined` stands for one that is not running. */
+  #running(): (CachedCollection<T> | undefined)[] {
+    const specs = [...(this.#namespaces.specs as readonly CollectionSpec<T>[]), ...this.#memberSpecs()]
+    const collections = specs.map((spec) => this.#pool.find(spec))
+    if (collections.includes(undefined)) this.#hasLoaded = false
+    return collections
+  }
+
+  #memberSpecs(): readonly CollectionSpec<T>[] {
+    const { items = [] } = this.#namespaces.getSnapshot()
+    if (items !== this.#members.items) this.#members = { items, specs: this.#viewOf(items.map(nameOf)).specs }
+    return this.#members.specs
+  }
+
+  /** A read may keep a namespace's watch open after it has left. If it returns, snapshots show that store again. */
+  #runningSpecs(): CollectionSpec<T>[] {
+    const { specs } = this.#viewOf(this.#pool.namespacesFollowing(this.#namespaces.specs[0]!.id))
+    return specs.filter((spec) => {
+      const informer = this.#pool.find(spec)?.informer
+      return informer && !isPermanent(informer.lastError)
+    })
+  }
+
+  #viewOf(namespaces: readonly string[], tracer: ReadTracer = this.#monitor): PooledView<T> {
+    const { namespaceSelector: _, ...options } = this.options
+    return new PooledView(this.#pool, tracer, this.resource, { ...options, namespaces }, this.#namespaces.specs[0]!.id)
+  }
+}
+
+/** An informer waits for as long as the server refuses it. Here, one forbidden namespace would block the caller. */
+async function waitUnlessRefused<T extends KubeObject>(
+  pool: CollectionPool,
+  specs: readonly CollectionSpec<T>[],
+  method: Wait,
+  signal: AbortSignal | undefined,
+): Promise<void> {
+  const failed = new AbortController()
+  const limits = { signal: signal ? AbortSignal.any([signal, failed.signal]) : failed.signal }
+  const wait = async (spec: CollectionSpec<T>): Promise<void> => {
+    const { collection, events, release } = pool.acquire(spec)
+    const { informer } = collection
+    const earlier = informer.lastError
+    const onChange = (): void => {
+      if (informer.lastError !== earlier && isPermanent(informer.lastError)) failed.abort(informer.lastError)
+    }
+    events.on('change', onChange)
+    // The permission may have been granted since.
+    if (isPermanent(earlier)) informer.retryNow()
+    try {
+      await informer[method](limits)
+    } catch (error) {
+      failed.abort(error)
+      throw error
+    } finally {
+      events.off('change', onChange)
+      release()
+    }
+  }
+  await Promise.all(specs.map(wait))
+}
+
+function isLoadedOrRefused<T extends KubeObject>(member: CachedCollection<T> | undefined): boolean {
+  return member !== undefined && (member.informer.synced || isPermanent(member.informer.lastError))
+}
+
+/** Unlike a snapshot, this includes the objects of an unfinished load. */
+function objectsOf<T extends KubeObject>(view: PooledView<T>): T[] {
+  const objects: T[] = []
+  view.onChange((object) => objects.push(object!))()
+  return objects
+}
+
+function nameOf({ metadata }: KubeObject): string {
+  return metadata?.name ?? ''
+}
+
+function both(first: () => unknown, second: () => unknown): () => void {
+  return () => {
+    first()
+    second()
+  }
+}

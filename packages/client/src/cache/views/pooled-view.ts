@@ -1,0 +1,232 @@
+import { authorize } from '../../api/access/access-review.ts'
+import { pathSegment } from '../../api/transport/paths.ts'
+import type { ResourceClient } from '../../api/resource/resource-client.ts'
+import { type CallLimits, withDeadline } from '../../lib/deadline.ts'
+import { describeValue } from '../../lib/validate.ts'
+import { copyJson } from '../../protocol/json.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import { labelRequirements, meetsRequirement } from '../../protocol/label-selector.ts'
+import { isInShard, parseShardSelector } from '../../protocol/shard-selector.ts'
+import { identityKey } from '../../session/request/identity-key.ts'
+import { trackerOf } from '../../session/tracker/version-tracker.ts'
+import type { CacheView } from './cache-view.ts'
+import type { CachedCollection, ListQuery, ReadContext } from './cached-collection.ts'
+import type { CollectionPool, CollectionSpec, PooledCollection } from './collection-pool.ts'
+import type { ConnectionState } from '../watch/watch-status.ts'
+import type { InformerListener, ViewOfInformers } from './view-of-informers.ts'
+import type { ReadTracer } from './read-monitor.ts'
+import type { ReadScope } from '../freshness/server-reads.ts'
+import { deepFreeze } from '../store/sharing.ts'
+import { Snapshots, type ViewSnapshot, connectionOf } from './snapshot.ts'
+import { concat } from '../store/sorted-map.ts'
+import {
+  type CachedListOptions,
+  type CachedReadOptions,
+  LIST_RULES,
+  READ_RULES,
+  type ViewOptions,
+  checkNamespace,
+  namespaceRequired,
+  readAttributes,
+  validateRead,
+} from './view-options.ts'
+
+/** One collection of a view, and the scope that a read covers in it. */
+type Part<T extends KubeObject> = readonly [CollectionSpec<T>, ReadScope]
+
+/** A view that borrows one collection per namespace from the pool for each use. */
+export class PooledView<T extends KubeObject> implements CacheView<T>, ViewOfInformers {
+  readonly id: string
+  readonly resource: ResourceClient<T, KubeObject>
+  readonly options: ViewOptions<T>
+  /** One for each namespace, in the server's order. */
+  readonly specs: readonly CollectionSpec<T>[]
+  readonly #pool: CollectionPool
+  readonly #monitor: ReadTracer
+  readonly #snapshots = new Snapshots<T>()
+
+  constructor(
+    pool: CollectionPool,
+    monitor: ReadTracer,
+    resource: ResourceClient<T>,
+    options: ViewOptions<T>,
+    namespacesId?: string,
+  ) {
+    const { namespaces = [resource.namespace], ...shared } = options
+    const id = collectionId(pool, resource, shared, (func) => func) + (namespacesId ?? '')
+    const sourceId = (shared.transform ?? shared.indexes) && collectionId(pool, resource, shared, String)
+    const ordered = [...new Set(namespaces)].sort((a, b) => (`${a}/` < `${b}/` ? -1 : 1))
+    this.id = id + identityKey(ordered)
+    this.resource = resource
+    this.options = options
+    this.#pool = pool
+    this.#monitor = monitor
+    this.specs = ordered.map((namespace) => ({
+      id: id + namespace,
+      sourceId: sourceId && sourceId + namespace,
+      namespacesId,
+      resource: resource.in(namespace),
+      options: shared,
+    }))
+  }
+
+  get connection(): ConnectionState {
+    return this.#pool.isClosed ? 'stopped' : connectionOf(this.#running())
+  }
+
+  async get(name: string, options?: CachedReadOptions): Promise<T | undefined> {
+    const checked = validateRead('CacheView.get', options, READ_RULES)
+    pathSegment('name', name)
+    const [spec, ...others] = this.#specsIn(checked.namespace)
+    if (!spec || others.length > 0) throw namespaceRequired(this, name)
+    const subject = { name, namespace: checked.namespace || spec.resource.namespace }
+    const [found] = await this.#read([[spec, subject]], checked, async (collection, _, context) => {
+      const object = await collection.get(subject, context)
+      if (!subject.namespace && (await collection.isNamespaced(context.signal))) throw namespaceRequired(this, name)
+      return object
+    })
+    return copyJson(found)
+  }
+
+  async list(options?: CachedListOptions): Promise<T[]> {
+    return this.#select(validateRead('CacheView.list', options, LIST_RULES))
+  }
+
+  async byIndex(index: string, value: string, options?: CachedListOptions): Promise<T[]> {
+    const checked = validateRead('CacheView.byIndex', options, LIST_RULES)
+    const { indexes = {} } = this.options
+    if (!Object.hasOwn(indexes, index)) {
+      throw new TypeError(`Unknown index ${describeValue(index)}; add it to the "indexes" option of cache.of()`)
+    }
+    return this.#select(checked, { index, value })
+  }
+
+  async waitForSession(limits: CallLimits = {}): Promise<void> {
+    await Promise.all(this.specs.map((spec) => this.#use(spec, ({ informer }) => informer.waitForSession(limits))))
+  }
+
+  async waitForServer(limits: CallLimits = {}): Promise<void> {
+    await Promise.all(this.specs.map((spec) => this.#use(spec, ({ informer }) => informer.waitForServer(limits))))
+  }
+
+  readonly getSnapshot = (): ViewSnapshot<T> =>
+    this.#pool.isClosed ? this.#snapshots.stopped() : this.#snapshots.of(this.#running())
+
+  readonly subscribe = (listener: () => void): (() => void) => {
+    if (this.#pool.isClosed) return () => {}
+    // One function may subscribe twice.
+    const notify = (): void => listener()
+    return this.#hold(({ events }) => {
+      events.on('change', notify)
+      return () => events.off('change', notify)
+    })
+  }
+
+  onChange(listener: (object: T | undefined, before: T | undefined) => void): () => void {
+    const onSet = (object: T, before?: T): void => listener(object, before)
+    const onDelete = (before: T): void => listener(undefined, deepFreeze(before))
+    for (const collection of this.#running()) for (const object of collection?.store.snapshot() ?? []) onSet(object)
+    return this.#hold(({ collection: { informer, store } }) => {
+      store.freezeObjects()
+      informer.on('add', onSet).on('update', onSet).on('delete', onDelete)
+      return () => informer.off('add', onSet).off('update', onSet).off('delete', onDelete)
+    })
+  }
+
+  followInformers(attach: InformerListener): () => void {
+    return this.#hold(({ collection }) => attach(collection.informer, false))
+  }
+
+  async #select(options: CachedListOptions, indexed?: ListQuery['indexed']): Promise<T[]> {
+    const { namespace, labelSelector } = options
+    const requirements = labelRequirements(labelSelector ?? '')
+    const shard = parseShardSelector(options.shardSelector)
+    const isSelected = ({ metadata }: T): boolean =>
+      (!namespace || metadata?.namespace === namespace) &&
+      requirements.every((each) => meetsRequirement(metadata?.labels, each)) &&
+      isInShard(shard, metadata)
+    const parts = this.#specsIn(namespace).map((spec): Part<T> => {
+      const scope = { name: '', namespace: namespace || spec.resource.namespace, labelSelector: labelSelector?.trim() }
+      return [spec, scope]
+    })
+    const lists = await this.#read(parts, options, (collection, scope, context) =>
+      collection.list(scope, { requirements, indexed }, context),
+    )
+    return concat(lists).filter(isSelected).map(copyJson)
+  }
+
+  async #read<R>(
+    parts: readonly Part<T>[],
+    options: CachedReadOptions,
+    read: (collection: CachedCollection<T>, scope: ReadScope, context: ReadContext) => Promise<R>,
+  ): Promise<R[]> {
+    const { client, name } = this.resource
+    const { as: user, session = user?.session } = options
+    if (options.signal?.aborted) throw options.signal.reason
+    const tracker = session && trackerOf(session)
+    const trace = this.#monitor.trace(this)
+    const run = async (signal: AbortSignal | undefined): Promise<R[]> => {
+      if (user)
+        await Promise.all(parts.map(([, scope]) => authorize(user, client, readAttributes(this, scope), signal)))
+      const context = { tracker, signal, trace }
+      return Promise.all(
+        parts.map(([spec, scope]) => this.#use(spec, (collection) => read(collection, scope, context))),
+      )
+    }
+    const results = await withDeadline(client.session.options.clock, options, run, () => `a cached read of ${name}`)
+    trace.finish()
+    return results
+  }
+
+  async #use<R>(spec: CollectionSpec<T>, use: (collection: CachedCollection<T>) => Promise<R>): Promise<R> {
+    const { collection, release } = this.#pool.acquire(spec)
+    try {
+      return await use(collection)
+    } finally {
+      release()
+    }
+  }
+
+  #hold(attach: (pooled: PooledCollection<T>) => () => unknown): () => void {
+    const cleanups = this.specs.flatMap((spec) => {
+      const pooled = this.#pool.acquire(spec)
+      return [attach(pooled), pooled.collection.observe(), () => pooled.release(true)]
+    })
+    return () => {
+      for (const cleanup of cleanups.splice(0)) cleanup()
+    }
+  }
+
+  #running(): (CachedCollection<T> | undefined)[] {
+    return this.specs.map((spec) => this.#pool.find(spec))
+  }
+
+  #specsIn(namespace: string | undefined): readonly CollectionSpec<T>[] {
+    if (!namespace) return this.specs
+    pathSegment('namespace', namespace)
+    checkNamespace(this, namespace)
+    return this.specs.filter(({ resource }) => !resource.namespace || resource.namespace === namespace)
+  }
+}
+
+function collectionId<T extends KubeObject>(
+  pool: CollectionPool,
+  resource: ResourceClient<T>,
+  options: ViewOptions<T>,
+  identify: (func: unknown) => unknown,
+): string {
+  const { labelSelector = '', fieldSelector = '', metadataOnly = false, watchList = 'auto', resyncMs = 0 } = options
+  const indexes = Object.entries(options.indexes ?? {}).sort(([a], [b]) => (a < b ? -1 : 1))
+  const source = [pool, resource.client, resource.apiVersion, resource.name]
+  return identityKey([
+    ...source,
+    labelSelector,
+    fieldSelector,
+    options.shardSelector ?? '',
+    metadataOnly,
+    watchList,
+    resyncMs,
+    indexes.map(([name, index]) => [name, identify(index)]),
+    identify(options.transform),
+  ])
+}

@@ -1,0 +1,73 @@
+import type { Emitter } from '../../lib/emitter.ts'
+import { sharedState } from '../../lib/shared-state.ts'
+import type { CacheView } from './cache-view.ts'
+import type { FallbackReason, ReadTrace } from './read-trace.ts'
+
+/** The reads of a `KubeCache`, by outcome. A read of several namespaces counts once. */
+export interface KubeCacheStats {
+  /** Served from memory at once. */
+  readonly fromMemory: number
+  /** Served from memory after waiting for the watch. */
+  readonly waited: number
+  /** Needed a request, whether that succeeded or not. */
+  readonly fromServer: number
+}
+
+/** The events of a `KubeCache`. */
+export interface KubeCacheEvents {
+  /** A read is about to use the server. */
+  fallback: (event: {
+    readonly view: CacheView
+    readonly reason: FallbackReason
+    /** How long the read had waited for the watch. */
+    readonly waitedMs: number
+  }) => void
+}
+
+export interface ReadOutcome {
+  readonly view: CacheView
+  readonly outcome: keyof KubeCacheStats
+  readonly reason?: FallbackReason | undefined
+  readonly waitedMs: number
+}
+
+export type ReadTracer = Pick<ReadMonitor, 'trace'>
+
+/** Counts the reads of one cache, and reports those that use the server. */
+export class ReadMonitor {
+  readonly stats: Record<keyof KubeCacheStats, number> = { fromMemory: 0, waited: 0, fromServer: 0 }
+  /** For metrics. Each is called once per read. */
+  readonly listeners: Set<(outcome: ReadOutcome) => void> = new Set()
+  readonly #cache: Emitter<KubeCacheEvents>
+
+  constructor(cache: Emitter<KubeCacheEvents>) {
+    this.#cache = cache
+    monitors().set(cache, this)
+  }
+
+  trace(view: CacheView): ReadTrace {
+    let longestMs: number | undefined
+    let isCounted = false
+    const count = (outcome: keyof KubeCacheStats, reason?: FallbackReason): void => {
+      if (isCounted) return
+      isCounted = true
+      const waitedMs = longestMs ?? 0
+      this.stats[outcome]++
+      for (const listener of this.listeners) listener({ view, outcome, reason, waitedMs })
+      if (reason) this.#cache.emit('fallback', { view, reason, waitedMs })
+    }
+    return {
+      recordWait: (waitedMs) => void (longestMs = Math.max(longestMs ?? 0, waitedMs)),
+      recordFallback: (reason) => count('fromServer', reason),
+      finish: () => count(longestMs === undefined ? 'fromMemory' : 'waited'),
+    }
+  }
+}
+
+export function findMonitor(cache: object): ReadMonitor | undefined {
+  return monitors().get(cache)
+}
+
+function monitors(): WeakMap<object, ReadMonitor> {
+  return sharedState('readMonitors', () => new WeakMap<object, ReadMonitor>())
+}

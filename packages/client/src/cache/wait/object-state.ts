@@ -1,0 +1,50 @@
+import type { Condition, KubeObject } from '../../protocol/kube-types.ts'
+
+interface ContainerStatus {
+  readonly name: string
+  readonly state?: { readonly waiting?: { readonly reason?: string } }
+}
+
+/** The status fields that many kinds have by convention. */
+interface ObjectWithStatus extends KubeObject {
+  readonly status?: {
+    readonly phase?: string
+    readonly observedGeneration?: number
+    readonly conditions?: readonly Condition[]
+    readonly initContainerStatuses?: readonly ContainerStatus[]
+    readonly containerStatuses?: readonly ContainerStatus[]
+  } | null
+}
+
+/** A custom resource may use a conventional field name for something that is not a list. */
+function entriesOf<T>(list: readonly T[] | undefined): T[] {
+  return Array.isArray(list) ? list.filter(Boolean) : []
+}
+
+/** Like `kubectl wait`, ignores case, and ignores a condition that describes an earlier generation. */
+export function hasCondition(object: ObjectWithStatus, type: string, status: string): boolean {
+  const equals = (a: unknown, b: string): boolean => String(a).toLowerCase() === b.toLowerCase()
+  const condition = entriesOf(object.status?.conditions).find((entry) => equals(entry.type, type))
+  return !!condition && !isOutdated(object, condition) && equals(condition.status, status)
+}
+
+function isOutdated({ metadata, status }: ObjectWithStatus, condition: Condition): boolean {
+  return (condition.observedGeneration ?? status?.observedGeneration ?? Infinity) < (metadata?.generation ?? 0)
+}
+
+/** A one-line summary for error messages. It never includes the spec or data. */
+export function describeState(object: ObjectWithStatus): string {
+  const { metadata, status } = object
+  const containers = [...entriesOf(status?.initContainerStatuses), ...entriesOf(status?.containerStatuses)]
+  const describeCondition = (condition: Condition): string => {
+    const notes = [condition.reason, condition.message, isOutdated(object, condition) && 'outdated'].filter(Boolean)
+    return [`${condition.type}=${condition.status}`, ...notes].join(': ')
+  }
+  const parts = [
+    status?.phase && `last phase: ${status.phase}`,
+    metadata?.deletionTimestamp && `terminating, finalizers: ${metadata.finalizers?.join(', ') || 'none'}`,
+    ...containers.map(({ name, state }) => state?.waiting && `container ${name}: ${state.waiting.reason ?? 'waiting'}`),
+    ...entriesOf(status?.conditions).map(describeCondition),
+  ]
+  return parts.filter(Boolean).join('; ') || 'it exists, with no phase or conditions'
+}

@@ -1,0 +1,219 @@
+import { warnOfUnknownOptions } from '../../api/transport/call-options.ts'
+import type { ResourceClient } from '../../api/resource/resource-client.ts'
+import { recognizeAcrossCopies } from '../../lib/across-copies.ts'
+import { codedError } from '../../lib/coded-error.ts'
+import type { CallLimits } from '../../lib/deadline.ts'
+import { type Rules, atLeast, ofType, validateOptions, withMethods } from '../../lib/validate.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import { describeState, hasCondition } from './object-state.ts'
+import { ObjectWait } from './object-wait.ts'
+import { rolloutStatusOf } from './rollout-status.ts'
+
+/** Options of {@link waitForCondition}. */
+export interface WaitForConditionOptions extends CallLimits {
+  /** Default `True`. */
+  readonly status?: 'True' | 'False' | 'Unknown'
+}
+
+const LIMIT_RULES: Rules<CallLimits> = {
+  signal: withMethods('addEventListener'),
+  timeoutMs: { ...atLeast(-Infinity), expected: 'a number of milliseconds' },
+}
+
+/**
+ * Waits until `condition` accepts the object, which is `undefined` while it does not exist, and returns it. Failed
+ * requests are retried. Rejects with a TimeoutError, the signal's reason, or the error that `condition` throws.
+ *
+ * On a resource for all namespaces, it warns and follows the only object of that name. If there are several, it follows
+ * the one in the client's default namespace, or rejects if there is none. An unknown option causes a warning.
+ *
+ * @example
+ * await waitFor(pods, 'web', (pod) => pod?.status?.phase === 'Running', { timeoutMs: 60_000 })
+ */
+export function waitFor<T extends KubeObject>(
+  resource: ResourceClient<T>,
+  name: string,
+  condition: (object: T | undefined) => boolean,
+  limits?: CallLimits,
+): Promise<T | undefined>
+/** Accepts a union of different kinds, as `KubeObject`. */
+export function waitFor(
+  resource: ResourceClient,
+  name: string,
+  condition: (object: KubeObject | undefined) => boolean,
+  limits?: CallLimits,
+): Promise<KubeObject | undefined>
+export function waitFor<T extends KubeObject>(
+  resource: ResourceClient<T>,
+  name: string,
+  condition: (object: T | undefined) => boolean,
+  limits: CallLimits = {},
+): Promise<T | undefined> {
+  if (typeof condition !== 'function') throw new TypeError('waitFor: condition must be a function')
+  warnOfUnknownOptions('waitFor', limits, Object.keys(LIMIT_RULES), resource.client.session.options.warn)
+  return new ObjectWait(resource, name, { isMet: condition }).run(limits)
+}
+
+/**
+ * Waits for an entry of `status.conditions`, like `kubectl wait --for=condition=Ready`. The object need not exist yet.
+ *
+ * @example
+ * ```ts
+ * const pod = await waitForCondition(pods, 'web', 'Ready', { timeoutMs: 60_000 })
+ * ```
+ */
+export function waitForCondition<T extends KubeObject>(
+  resource: ResourceClient<T>,
+  name: string,
+  type: string,
+  options?: WaitForConditionOptions,
+): Promise<T>
+/** Accepts a union of different kinds, as `KubeObject`. */
+export function waitForCondition(
+  resource: ResourceClient,
+  name: string,
+  type: string,
+  options?: WaitForConditionOptions,
+): Promise<KubeObject>
+export async function waitForCondition<T extends KubeObject>(
+  resource: ResourceClient<T>,
+  name: string,
+  type: string,
+  options: WaitForConditionOptions = {},
+): Promise<T> {
+  if (typeof type !== 'string' || !type)
+    throw new TypeError('waitForCondition: expected a condition type, such as "Ready"')
+  const { status = 'True', ...limits } = validateOptions('waitForCondition', options, {
+    ...LIMIT_RULES,
+    status: ofType('string'),
+  })
+  const isMet = (object: T | undefined): boolean => !!object && hasCondition(object, type, status)
+  return (await new ObjectWait(resource, name, { isMet, description: `to have ${type}=${status}`, failFast: true }).run(
+    limits,
+  ))!
+}
+
+/**
+ * Waits until the object is gone, or has been replaced by another of the same name.
+ *
+ * @example
+ * ```ts
+ * await pods.delete('web')
+ * await waitForDeletion(pods, 'web', { timeoutMs: 60_000 })
+ * ```
+ */
+export async function waitForDeletion(
+  resource: ResourceClient,
+  name: string,
+  options: CallLimits & {
+    /** The object to wait for. Default: the one that exists when the wait starts. */
+    readonly uid?: string | undefined
+  } = {},
+): Promise<void> {
+  let { uid } = validateOptions('waitForDeletion', options, { ...LIMIT_RULES, uid: ofType('string') })
+  const isMet = (object: KubeObject | undefined): boolean => {
+    uid ??= object?.metadata?.uid
+    return !object || object.metadata?.uid !== uid
+  }
+  await new ObjectWait(resource, name, { isMet, description: 'to be deleted', failFast: true }).run(options)
+}
+
+/**
+ * Waits for a Deployment, StatefulSet or DaemonSet like `kubectl rollout status`. Rejects if it does not exist, is
+ * deleted (code `ERR_OBJECT_DELETED`), or exceeds its progress deadline (code `ERR_ROLLOUT_FAILED`).
+ *
+ * @example
+ * ```ts
+ * await deployments.patch('web', { spec: { replicas: 3 } })
+ * await waitForRollout(deployments, 'web', { timeoutMs: 300_000 })
+ * ```
+ */
+export function waitForRollout<T extends KubeObject>(
+  resource: ResourceClient<T>,
+  name: string,
+  limits?: CallLimits,
+): Promise<T>
+/** Accepts a union of different kinds, as `KubeObject`. */
+export function waitForRollout(resource: ResourceClient, name: string, limits?: CallLimits): Promise<KubeObject>
+export async function waitForRollout<T extends KubeObject>(
+  resource: ResourceClient<T>,
+  name: string,
+  limits: CallLimits = {},
+): Promise<T> {
+  validateOptions('waitForRollout', limits, LIMIT_RULES)
+  const statusOf = rolloutStatusOf(resource.name)
+  const wait: ObjectWait<T> = new ObjectWait(resource, name, {
+    description: 'to roll out',
+    failFast: true,
+    mustExist: true,
+    isMet(object) {
+      if (!object) throw codedError('ERR_OBJECT_DELETED', `The rollout of ${wait.subject} failed: it was deleted`)
+      const { phase, detail } = statusOf(object)
+      if (phase === 'failed') throw codedError('ERR_ROLLOUT_FAILED', `The rollout of ${wait.subject} failed: ${detail}`)
+      return phase === 'complete'
+    },
+    describeState: (object) => statusOf(object).detail,
+  })
+  return (await wait.run(limits))!
+}
+
+/**
+ * A Job ended with the condition `Failed`.
+ *
+ * @example
+ * ```ts
+ * try {
+ *   await waitForJob(jobs, 'migrate')
+ * } catch (error) {
+ *   if (!isJobFailedError(error)) throw error
+ *   console.error(error.message, error.job.metadata?.name)
+ * }
+ * ```
+ */
+export class JobFailedError<T extends KubeObject = KubeObject> extends Error {
+  static {
+    recognizeAcrossCopies(this, 'JobFailedError')
+  }
+
+  override readonly name = 'JobFailedError'
+  readonly code = 'ERR_JOB_FAILED'
+  /** The Job in its final state. */
+  readonly job: T
+
+  constructor(job: T) {
+    super(`Job ${job.metadata?.namespace}/${job.metadata?.name} failed (${describeState(job)})`)
+    this.job = job
+  }
+}
+
+/**
+ * Waits until a Job has finished, and returns it if it succeeded. Rejects with a {@link JobFailedError} if it failed,
+ * with a 404 if it does not exist, and with the code `ERR_OBJECT_DELETED` if it is deleted first.
+ *
+ * @example
+ * const job = await waitForJob(kube.resource('batch/v1', 'jobs', { namespace: 'shop' }), 'migrate')
+ */
+export async function waitForJob<T extends KubeObject>(
+  jobs: ResourceClient<T>,
+  name: string,
+  limits: CallLimits = {},
+): Promise<T> {
+  if (jobs?.name !== 'jobs')
+    throw new TypeError("waitForJob: expected a client for Jobs: kube.resource('batch/v1', 'jobs', { namespace })")
+  validateOptions('waitForJob', limits, LIMIT_RULES)
+  let uid: string | undefined
+  const wait: ObjectWait<T> = new ObjectWait(jobs, name, {
+    description: 'to finish',
+    failFast: true,
+    mustExist: true,
+    isMet(job) {
+      uid ??= job?.metadata?.uid
+      if (!job || job.metadata?.uid !== uid) {
+        throw codedError('ERR_OBJECT_DELETED', `${wait.subject} was deleted before its result was seen`)
+      }
+      if (hasCondition(job, 'Failed', 'True')) throw new JobFailedError(job)
+      return hasCondition(job, 'Complete', 'True')
+    },
+  })
+  return (await wait.run(limits))!
+}

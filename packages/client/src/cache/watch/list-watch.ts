@@ -1,0 +1,173 @@
+import { KubeError, isGone, watchError } from '../../api/kube-error.ts'
+import { collectPages } from '../../api/resource/pager.ts'
+import type { ListOptions, ResourceClient, Selection } from '../../api/resource/resource-client.ts'
+import { messageOf } from '../../lib/platform.ts'
+import type { KubeList, KubeObject, ObjectMeta, WatchEvent } from '../../protocol/kube-types.ts'
+import { isVersionTooLarge } from '../../retry/classify.ts'
+import { displayName } from '../store/indexes.ts'
+import { protectAdditions } from '../store/sharing.ts'
+import type { StoreEvent } from '../store/store.ts'
+
+/** client-go's page size. */
+const PAGE_SIZE = 500
+/**
+ * Up to this many objects, a list at a version is not paged, because older servers would then read etcd instead of their
+ * cache. Parsing a larger response would block the event loop and hold every object twice.
+ */
+const MAX_UNPAGED = 2000
+/** Per page. kube-apiserver ends a request after a minute, and the session may have waited before sending it. */
+export const REQUEST_TIMEOUT_MS = 120_000
+
+const EVENT_TYPES: ReadonlySet<string> = new Set(['ADDED', 'MODIFIED', 'DELETED', 'BOOKMARK', 'ERROR'])
+
+type MetadataFields = readonly (keyof ObjectMeta)[]
+
+const IDENTITY_FIELDS: MetadataFields = ['name', 'namespace', 'uid', 'resourceVersion']
+const VIEW_FIELDS: MetadataFields = [...IDENTITY_FIELDS, 'labels']
+
+interface ListWatchOptions<T> {
+  readonly selection: Selection
+  readonly metadataOnly: boolean
+  transform?(object: T): T | void
+  /** Protects the labels from the transform, for selectors in memory, and its additions from being shared. */
+  readonly isView: boolean
+  /** Receives each change after the initial objects, as the server sent it. */
+  onChange(event: StoreEvent<T>): void
+}
+
+interface WatchRequest {
+  readonly resourceVersion: string
+  readonly sendInitialEvents: boolean
+  readonly timeoutSeconds: number
+  readonly signal: AbortSignal
+  readonly onOpen: () => void
+}
+
+/** The requests of a reflector. Objects are returned in the form in which the store keeps them. */
+export class ListWatch<T extends KubeObject> {
+  readonly #resource: ResourceClient<T>
+  readonly #query: Selection & { readonly metadataOnly?: boolean }
+  readonly #options: ListWatchOptions<T>
+
+  constructor(resource: ResourceClient<T>, options: ListWatchOptions<T>) {
+    const { selection, metadataOnly } = options
+    this.#resource = resource
+    this.#query = { ...selection, ...(metadataOnly && { metadataOnly }) }
+    this.#options = options
+  }
+
+  get metadataOnly(): boolean {
+    return this.#options.metadataOnly
+  }
+
+  prepare(received: T): T {
+    const { metadataOnly, transform, isView } = this.#options
+    const object = metadataOnly ? toPartialMetadata(received) : received
+    if (!transform) return object
+    if (!isView) return applyTransform(object, transform, IDENTITY_FIELDS)
+    return protectAdditions(object, () => applyTransform(object, transform, VIEW_FIELDS))
+  }
+
+  /** Lists at `resourceVersion` or later; `''` for the most recent state. Each object passes through `load` on arrival. */
+  list(
+    resourceVersion: string,
+    expectedSize: number,
+    load: (object: T) => T,
+    signal: AbortSignal,
+  ): Promise<KubeList<T>> {
+    const position = resourceVersion ? ({ resourceVersion, resourceVersionMatch: 'NotOlderThan' } as const) : {}
+    const limit = resourceVersion && expectedSize <= MAX_UNPAGED ? undefined : PAGE_SIZE
+    const options = { ...this.#query, ...position, background: true, signal }
+    return listAll(this.#resource, options, limit, (object) => load(this.prepare(object)))
+  }
+
+  /** Yields batches of events. Iterating over a batch throws on reaching an ERROR or a malformed event. */
+  async *watch({ sendInitialEvents, ...request }: WatchRequest): AsyncGenerator<Iterable<StoreEvent<T>>> {
+    const batches = this.#resource.watchBatches({
+      ...this.#query,
+      ...request,
+      ...(sendInitialEvents && { sendInitialEvents, resourceVersionMatch: 'NotOlderThan' as const }),
+      allowWatchBookmarks: true,
+      background: true,
+    })
+    const phase = { isInitial: sendInitialEvents }
+    for await (const batch of batches) yield this.#decode(batch, phase, request.signal)
+  }
+
+  /** The storage's resourceVersion, which covers every write before this call. */
+  async currentVersion(signal: AbortSignal | undefined): Promise<string | undefined> {
+    // A rare label or a narrow shard would make the server scan everything. RBAC may require the field selector.
+    const { labelSelector: _, shardSelector: _shard, ...query } = this.#query
+    const pages = this.#resource.list({
+      ...query,
+      limit: 1,
+      pin: false,
+      background: true,
+      signal,
+      timeoutMs: REQUEST_TIMEOUT_MS,
+    })
+    for await (const { metadata } of pages) return metadata.resourceVersion
+    return undefined
+  }
+
+  *#decode(
+    batch: readonly WatchEvent<T>[],
+    phase: { isInitial: boolean },
+    signal: AbortSignal,
+  ): Generator<StoreEvent<T>> {
+    for (const event of batch) {
+      // A handler of the previous event may have ended the watch.
+      signal.throwIfAborted()
+      if (!EVENT_TYPES.has(event?.type) || !event.object) {
+        throw new TypeError(`The watch of ${this.#resource.name} sent something that is not a watch event`)
+      }
+      if (event.type === 'ERROR') throw watchError(event.object)
+      if (event.type === 'BOOKMARK') phase.isInitial = false
+      else if (!phase.isInitial) this.#options.onChange(event)
+      yield event.type === 'BOOKMARK' ? event : { type: event.type, object: this.prepare(event.object) }
+    }
+  }
+}
+
+export async function listAll<T extends KubeObject>(
+  resource: ResourceClient<T>,
+  options: ListOptions,
+  limit: number | undefined,
+  convert?: (object: T) => T,
+): Promise<KubeList<T>> {
+  const list = (paging?: ListOptions): Promise<KubeList<T>> =>
+    collectPages(resource.list({ ...options, ...paging, pin: false, timeoutMs: REQUEST_TIMEOUT_MS }), convert)
+  if (!limit) return list()
+  try {
+    return await list({ limit })
+  } catch (error) {
+    // The server compacts faster than the pages can be read, or its cache is too far behind to serve the second one.
+    if (!isGone(error) && !(error instanceof KubeError && error.code === 504 && isVersionTooLarge(error.status)))
+      throw error
+    return list()
+  }
+}
+
+/** Also covers servers and transports that ignore the Accept header. `managedFields` is most of a typical metadata. */
+export function toPartialMetadata<T extends KubeObject>(object: T): T {
+  const { managedFields: _, ...metadata } = (object.metadata ?? {}) as { managedFields?: unknown }
+  return { apiVersion: 'meta.k8s.io/v1', kind: 'PartialObjectMetadata', metadata } as T
+}
+
+/** Restores the fields that the store depends on, if the transform dropped or changed them. */
+function applyTransform<T extends KubeObject>(object: T, transform: (object: T) => T | void, kept: MetadataFields): T {
+  const identity = kept.map((field) => [field, object.metadata?.[field]] as const)
+  let result: T
+  try {
+    result = transform(object) ?? object
+  } catch (cause) {
+    // Skipping the object would look like its deletion, and keeping it as it is could expose what the transform removes.
+    const name = displayName({ metadata: Object.fromEntries(identity) })
+    throw new Error(`Informer: "transform" failed for ${name}: ${messageOf(cause)}`, { cause })
+  }
+  if (typeof result !== 'object' || 'then' in result) {
+    throw new TypeError('Informer: "transform" must be synchronous, and return an object or nothing')
+  }
+  const lost = identity.filter(([field, value]) => result.metadata?.[field] !== value)
+  return lost.length ? { ...result, metadata: { ...result.metadata, ...Object.fromEntries(lost) } } : result
+}

@@ -1,0 +1,392 @@
+import { KubeError } from '../../api/kube-error.ts'
+import { classifyError } from '../../api/transport/transient-errors.ts'
+import { type Clock, delay, monotonicNow, startTimer } from '../../lib/clock.ts'
+import type { KubeList, KubeObject } from '../../protocol/kube-types.ts'
+import { isOlder, newerOf } from '../../protocol/resource-version.ts'
+import type { Outcome } from '../../retry/classify.ts'
+import { withJitter } from '../../retry/policy.ts'
+import type { ListWatch } from './list-watch.ts'
+import { storeKey } from '../store/object-key.ts'
+import type { Store, StoreEvent } from '../store/store.ts'
+import { IdleTimer } from './watch-liveness.ts'
+import { isPermanent } from './watch-status.ts'
+
+/**
+ * | State | Request | On success | On failure |
+ * |---|---|---|---|
+ * | `watch-list` | A watch that starts with all objects | `watch`, on the same connection | `list`, without reporting |
+ * | `list` | A paged LIST | `watch` | `list`, of the most recent state |
+ * | `watch` | A watch from the store's version | `watch` | `watch`; start over on 410 or repeated failures |
+ */
+type State<T> =
+  | { readonly name: 'watch-list'; readonly objects: Map<string, T>; previous?: T | undefined }
+  | { readonly name: 'list'; readonly notOlderThan: string }
+  | { readonly name: 'watch' }
+
+const MOST_RECENT = ''
+
+const MIN_BACKOFF_MS = 100
+const MAX_BACKOFF_MS = 30_000
+/** A connection that lasted this long resets the backoff. */
+const HEALTHY_MS = 30_000
+/** After this many consecutive failed or empty watches, the reflector stops resuming. */
+const MAX_RESUME_ATTEMPTS = 3
+/** Bookmarks arrive once a minute, so a longer silence is suspicious. */
+const IDLE_MS = 180_000
+/** A server that supports WatchList ends the initial events within seconds of the last one. */
+const WATCH_LIST_IDLE_MS = 60_000
+/** A resumed watch is checked early, because the server may have been restored from a backup in between. */
+const RESUME_CHECK_MS = 5000
+/** How long a watch may outlast its `timeoutSeconds`. */
+const WATCH_GRACE_MS = 30_000
+/** A watch that withholds a change for as long as the server waits for its own cache is stalled. */
+export const STALLED_MS = 3000
+/** Reads that reach the server cause at most one connection attempt in this time. */
+const MIN_RETRY_INTERVAL_MS = 1000
+/** The annotation on the bookmark that ends the initial events. */
+const INITIAL_EVENTS_END = 'k8s.io/initial-events-end'
+
+/** Ends a watch so that the reflector continues immediately. */
+class Reconnect extends Error {}
+
+/** The server treated a WatchList request as a plain watch. */
+class WatchListIgnored extends Error {}
+
+/** The server's storage is older than the store. */
+export class RewindError extends Error {}
+
+interface ReflectorOptions<T extends KubeObject> {
+  readonly listWatch: ListWatch<T>
+  readonly store: Store<T>
+  readonly useWatchList: boolean
+  readonly clock: Clock
+  random(): number
+  /** Called before the first request and each reconnect. */
+  onConnect(): void
+  /** The whole collection is about to be requested, in its most recent state or one not older than the store. */
+  onLoading(isMostRecent: boolean): void
+  /** The list is about to replace the store's contents. */
+  onList(list: KubeList<T>): void
+  onLoaded(): void
+  /** Sends a consistent list through the session, which calls `rewind` if storage is older than the store. */
+  currentVersion(signal: AbortSignal): Promise<string | undefined>
+  /** The store is complete, and a watch is open. */
+  onOpen(): void
+  /** A connection ended without an error. It is routine if it had lasted, or the reflector ended it. */
+  onClose(isRoutine: boolean): void
+  /** The store is complete, initially or after starting over. */
+  onSynced(): void
+  /** The store's resourceVersion may have advanced. */
+  onProgress(): void
+  onError(error: unknown, consecutiveFailures: number): void
+  /** The server's storage is older than the store: a restored backup, or another cluster. */
+  onRewind(reason: Error): void
+}
+
+/**
+ * Keeps a store equal to a collection on the server, from `run()` until `stop()`. It verifies silent watches, because a
+ * restored server accepts a watch at a future version, and a connection may be half-open.
+ */
+export class Reflector<T extends KubeObject> {
+  readonly #options: ReflectorOptions<T>
+  readonly #store: Store<T>
+  readonly #stopped = new AbortController()
+  #state!: State<T>
+  #useWatchList: boolean
+  #isSynced = false
+  /** Consecutive connections that made no progress. */
+  #failures = 0
+  #emptyWatches = 0
+  /** Aborts the list or watch in flight. */
+  #connection: AbortController | undefined
+  /** Present between two connections. */
+  #backoff: AbortController | undefined
+  /** When the backoff began, if an outage caused it. A refusal or a Retry-After must run its course. */
+  #outageAt: number | undefined
+  #isCatchingUp = false
+
+  constructor(options: ReflectorOptions<T>) {
+    this.#options = options
+    this.#store = options.store
+    this.#useWatchList = options.useWatchList
+    this.#startOver()
+  }
+
+  async run(): Promise<void> {
+    const { clock, random } = this.#options
+    const { signal } = this.#stopped
+    while (!signal.aborted) {
+      const delayMs = await this.#connect()
+      if (!delayMs || signal.aborted) continue
+      this.#backoff = new AbortController()
+      await delay(clock, withJitter(delayMs, random()), this.#backoff.signal).catch(() => {})
+      this.#backoff = undefined
+    }
+  }
+
+  stop(): void {
+    this.#stopped.abort()
+    this.#connection?.abort()
+    this.skipBackoff()
+  }
+
+  skipBackoff(): void {
+    this.#backoff?.abort()
+  }
+
+  /** Another request has just succeeded, so an outage that caused the backoff may be over. */
+  onServerReached(): void {
+    const now = monotonicNow(this.#options.clock)
+    if (now - (this.#outageAt ?? now) >= MIN_RETRY_INTERVAL_MS) this.skipBackoff()
+  }
+
+  /** Resumes from the store's version on a new watch, which may reach a healthier server. */
+  replaceWatch(): void {
+    if (this.#state.name === 'watch') this.#connection?.abort(new Reconnect())
+  }
+
+  /** Connects again at once, because the network has changed and an open connection may be dead. */
+  reconnect(): void {
+    this.#failures = 0
+    this.#connection?.abort(new Reconnect())
+    this.skipBackoff()
+  }
+
+  /** Lists to recover events that the watch may have lost. Does nothing while the store is being filled. */
+  relist(notOlderThan: string = this.#store.resourceVersion): void {
+    if (this.#state.name !== 'watch') return
+    this.#state = { name: 'list', notOlderThan }
+    this.#connection?.abort(new Reconnect())
+  }
+
+  /** Starts over, because the server's storage is older than the store. */
+  rewind(): void {
+    const reason = new RewindError('the resourceVersion of the server went backwards')
+    const wasWatching = this.#state.name === 'watch'
+    this.#startOver()
+    this.#options.onRewind(reason)
+    this.#connection?.abort(new Reconnect())
+    if (wasWatching) this.#options.onError(reason, 1)
+  }
+
+  /**
+   * Reloads if a change has been overdue for so long that the watch must be stalled, and returns whether it did. It also
+   * requires one millisecond of waiting per stored object, which limits the load to 1,000 objects a second.
+   */
+  reloadIfStalled(waitedMs: number): boolean {
+    const isStalled = this.#connection !== undefined && waitedMs >= Math.max(STALLED_MS, this.#store.size)
+    if (isStalled) this.relist(MOST_RECENT)
+    return isStalled
+  }
+
+  /** Calls `compare` if the server has reached a version that the watch is slow to report, or may never report. */
+  async catchUp(wanted: string, waitedMs: number, compare: () => Promise<void>): Promise<void> {
+    const { clock } = this.#options
+    const connection = this.#connection
+    if (!connection || this.#state.name !== 'watch' || this.#isCatchingUp) return
+    const waitingSince = monotonicNow(clock) - waitedMs
+    this.#isCatchingUp = true
+    try {
+      const current = await this.#probe(connection)
+      if (!current || isOlder(current, wanted) || this.#store.hasReached(wanted)) return
+      if (!this.reloadIfStalled(monotonicNow(clock) - waitingSince)) await compare()
+    } catch {
+      // The watch continues, and the waiter calls again.
+    } finally {
+      this.#isCatchingUp = false
+    }
+  }
+
+  /** Loads the most recent state: a cache may predate the last writes of a restarted program (kubernetes#59848). */
+  #startOver(): void {
+    this.#isSynced = false
+    this.#state = this.#useWatchList
+      ? { name: 'watch-list', objects: new Map() }
+      : { name: 'list', notOlderThan: MOST_RECENT }
+  }
+
+  /** Lists if needed, then watches until the connection ends. Returns the delay before the next connection. */
+  async #connect(): Promise<number> {
+    const { clock } = this.#options
+    const connection = (this.#connection = new AbortController())
+    const { signal } = connection
+    const startedAt = monotonicNow(clock)
+    const state = this.#state
+    let retryAfterMs = 0
+    this.#outageAt = undefined
+    try {
+      this.#options.onConnect()
+      if (state.name === 'watch-list') this.#options.onLoading(true)
+      if (state.name === 'list') await this.#list(state.notOlderThan, signal)
+      const hadEvents = await this.#watch(connection, state.name === 'watch')
+      const hasLasted = monotonicNow(clock) - startedAt >= HEALTHY_MS
+      this.#onWatchEnded(hadEvents || hasLasted)
+      this.#options.onClose(hasLasted)
+    } catch (error) {
+      if (this.#stopped.signal.aborted) return 0
+      if (signal.reason instanceof Reconnect) {
+        this.#options.onClose(true)
+        return 0
+      }
+      const outcome = classifyError(error, clock.now())
+      retryAfterMs = outcome.hintMs ?? 0
+      if (this.#state.name === 'watch-list') {
+        this.#fallBackToList(error)
+        return retryAfterMs
+      }
+      if (!isPermanent(error) && outcome.kind !== 'throttled' && !retryAfterMs) this.#outageAt = monotonicNow(clock)
+      this.#recover(outcome)
+      this.#options.onError(error, this.#failures + 1)
+    } finally {
+      connection.abort()
+      discardObjects(state)
+      this.#connection = undefined
+    }
+    if (monotonicNow(clock) - startedAt > HEALTHY_MS) this.#failures = 0
+    return Math.max(retryAfterMs, Math.min(MAX_BACKOFF_MS, MIN_BACKOFF_MS * 2 ** this.#failures++))
+  }
+
+  async #list(notOlderThan: string, signal: AbortSignal): Promise<void> {
+    // The store may have passed a checkpoint since the list was planned.
+    const version = notOlderThan && (newerOf(notOlderThan, this.#store.resourceVersion) ?? notOlderThan)
+    this.#options.onLoading(version === MOST_RECENT)
+    let previous: T | undefined
+    const prepare = (object: T): T => (previous = this.#store.prepareListed(object, previous))
+    this.#replace(await this.#options.listWatch.list(version, this.#store.size, prepare, signal), signal)
+  }
+
+  #fallBackToList(error: unknown): void {
+    const isRejected = error instanceof KubeError && [400, 405, 422].includes(error.code)
+    if (isRejected || error instanceof WatchListIgnored) this.#useWatchList = false
+    this.#state = { name: 'list', notOlderThan: MOST_RECENT }
+  }
+
+  #recover({ kind }: Outcome): void {
+    const { resourceVersion } = this.#store
+    // These say nothing about the requested version, and relisting would add load.
+    if (resourceVersion && (kind === 'throttled' || kind === 'unavailable')) return
+    if (this.#state.name === 'list' || !resourceVersion) this.#state = { name: 'list', notOlderThan: MOST_RECENT }
+    else if (kind === 'gone' || this.#failures + 1 >= MAX_RESUME_ATTEMPTS) this.#startOver()
+  }
+
+  #onWatchEnded(wasHealthy: boolean): void {
+    if (this.#state.name === 'watch-list') throw new WatchListIgnored()
+    const { resourceVersion } = this.#store
+    this.#emptyWatches = wasHealthy ? 0 : this.#emptyWatches + 1
+    // Some aggregated APIs have no version to resume from.
+    if (resourceVersion && this.#emptyWatches < MAX_RESUME_ATTEMPTS) return
+    this.#emptyWatches = 0
+    this.#state = { name: 'list', notOlderThan: resourceVersion }
+  }
+
+  /** Runs one watch until the server ends it. Returns whether it delivered any event. */
+  async #watch(connection: AbortController, isResumed: boolean): Promise<boolean> {
+    const { clock, random, listWatch } = this.#options
+    const { signal } = connection
+    const sendInitialEvents = this.#state.name === 'watch-list'
+    const resourceVersion = sendInitialEvents ? MOST_RECENT : this.#store.resourceVersion
+    // Five to ten minutes, so that watches do not all end at once.
+    const timeoutSeconds = Math.round(300 * (1 + random()))
+    const onOverdue = (): void => connection.abort(new Error(`The watch outlasted its timeout of ${timeoutSeconds} s`))
+    const cancelOverdue = startTimer(clock, onOverdue, timeoutSeconds * 1000 + WATCH_GRACE_MS)
+    const checkResumed = (): void => void this.#probe(connection).catch(() => {})
+    const cancelResumeCheck = isResumed ? startTimer(clock, checkResumed, RESUME_CHECK_MS) : undefined
+    const idle = new IdleTimer(clock, IDLE_MS, () => void this.#onIdle(connection))
+    const initialIdle = sendInitialEvents
+      ? new IdleTimer(clock, WATCH_LIST_IDLE_MS, () => connection.abort(new WatchListIgnored()))
+      : undefined
+    const onOpen = (): void => {
+      if (!sendInitialEvents && !signal.aborted) this.#options.onOpen()
+    }
+    let hadEvents = false
+    let hasChanges = false
+    // An object created since then may be a change rather than an initial event. The margin allows for clock skew.
+    const recent = clock.now() - WATCH_LIST_IDLE_MS
+    try {
+      for await (const events of listWatch.watch({
+        resourceVersion,
+        sendInitialEvents,
+        timeoutSeconds,
+        signal,
+        onOpen,
+      })) {
+        hadEvents = true
+        cancelResumeCheck?.()
+        idle.touch()
+        for (const event of events) {
+          this.#onEvent(event, signal)
+          if (this.#state.name !== 'watch-list') continue
+          // Later changes must not prolong the wait for a bookmark that a proxy has dropped.
+          hasChanges ||= event.type !== 'ADDED'
+          if (!hasChanges && !(Date.parse(String(event.object.metadata?.creationTimestamp)) > recent))
+            initialIdle?.touch()
+        }
+        if (this.#state.name !== 'watch-list') initialIdle?.stop()
+        this.#options.onProgress()
+      }
+      return hadEvents
+    } finally {
+      cancelOverdue()
+      cancelResumeCheck?.()
+      idle.stop()
+      initialIdle?.stop()
+      // A batch may have ended in an error after advancing the store.
+      this.#options.onProgress()
+    }
+  }
+
+  #onEvent(event: StoreEvent<T>, signal: AbortSignal): void {
+    const state = this.#state
+    if (state.name !== 'watch-list') {
+      const before = this.#store.resourceVersion
+      this.#store.apply(event, signal)
+      if (this.#store.resourceVersion !== before) this.#failures = 0
+    } else if (event.type === 'BOOKMARK') {
+      const { metadata } = event.object
+      if (metadata?.annotations?.[INITIAL_EVENTS_END] !== 'true') throw new WatchListIgnored()
+      this.#replace({ metadata, items: [...state.objects.values()] }, signal)
+      discardObjects(state)
+      if (!signal.aborted) this.#options.onOpen()
+    } else if (event.type === 'DELETED') {
+      state.objects.delete(storeKey(event.object))
+    } else {
+      state.previous = this.#store.prepareListed(event.object, state.previous)
+      state.objects.set(storeKey(event.object), state.previous)
+    }
+  }
+
+  #replace(list: KubeList<T>, signal: AbortSignal): void {
+    this.#options.onList(list)
+    this.#store.replace(list, signal)
+    this.#state = { name: 'watch' }
+    this.#options.onLoaded()
+    if (!this.#isSynced) {
+      this.#isSynced = true
+      this.#options.onSynced()
+    }
+    this.#options.onProgress()
+  }
+
+  /** Reconnects if the storage has advanced without a bookmark: that is cheap, and a dead connection is not. */
+  async #onIdle(connection: AbortController): Promise<void> {
+    const known = this.#store.resourceVersion
+    try {
+      if (isOlder(known, await this.#probe(connection))) connection.abort(new Reconnect())
+    } catch (error) {
+      connection.abort(error)
+    }
+  }
+
+  /** Returns the storage's version, or `undefined` if the connection has ended or the storage has been rewound. */
+  async #probe({ signal }: AbortController): Promise<string | undefined> {
+    const current = await this.#options.currentVersion(signal)
+    return signal.aborted ? undefined : current
+  }
+}
+
+/** A connection refers to its first state for as long as it lasts. */
+function discardObjects<T>(state: State<T>): void {
+  if (state.name !== 'watch-list') return
+  state.objects.clear()
+  state.previous = undefined
+}

@@ -1,0 +1,81 @@
+import { type Clock, monotonicNow, startTimer } from '../../lib/clock.ts'
+import { abortable } from '../../lib/deadline.ts'
+import { backoff } from '../../retry/policy.ts'
+
+interface Waiter {
+  isReached(): boolean
+  resolve(): void
+  reject(reason: Error): void
+}
+
+/** A change normally arrives through the watch within this time. */
+const SLOW_MS = 200
+
+/** Callers that are waiting for an informer to reach a state. */
+export class Waiters {
+  readonly #clock: Clock
+  readonly #waiters = new Set<Waiter>()
+
+  constructor(clock: Clock) {
+    this.#clock = clock
+  }
+
+  /** @param onSlow called at growing intervals while the wait lasts */
+  async until(
+    isReached: () => boolean,
+    signal: AbortSignal | undefined,
+    onSlow?: (waitedMs: number) => void,
+  ): Promise<void> {
+    signal?.throwIfAborted()
+    if (isReached()) return
+    let waiter!: Waiter
+    const settled = new Promise<void>((resolve, reject) => (waiter = { isReached, resolve, reject }))
+    const cancelTimer = onSlow && this.#repeat(onSlow)
+    this.#waiters.add(waiter)
+    try {
+      await abortable(settled, signal)
+    } finally {
+      cancelTimer?.()
+      this.#waiters.delete(waiter)
+    }
+  }
+
+  /** Like {@link until}, but also resolves after `ms`. */
+  async untilTimeout(isReached: () => boolean, ms: number, signal: AbortSignal | undefined): Promise<void> {
+    let cancelTimer!: () => void
+    const timeout = new Promise<void>((resolve) => (cancelTimer = startTimer(this.#clock, resolve, ms)))
+    await this.untilSettled(isReached, timeout, signal).finally(cancelTimer)
+  }
+
+  /** Like {@link until}, but settles like `other` if that comes first. */
+  async untilSettled(isReached: () => boolean, other: Promise<void>, signal: AbortSignal | undefined): Promise<void> {
+    let isSettled = false
+    const onSettled = (): void => {
+      isSettled = true
+      this.notify()
+    }
+    other.then(onSettled, onSettled)
+    await this.until(() => isSettled || isReached(), signal)
+    if (isSettled) await other
+  }
+
+  /** Resolves the waiters whose state has been reached. */
+  notify(): void {
+    for (const waiter of this.#waiters) if (waiter.isReached()) waiter.resolve()
+  }
+
+  rejectAll(reason: Error): void {
+    for (const waiter of this.#waiters) waiter.reject(reason)
+  }
+
+  #repeat(callback: (waitedMs: number) => void): () => void {
+    const startedAt = monotonicNow(this.#clock)
+    let count = 0
+    const tick = (): void => {
+      cancel = startTimer(this.#clock, tick, backoff(SLOW_MS, ++count))
+      callback(monotonicNow(this.#clock) - startedAt)
+    }
+    let cancel = startTimer(this.#clock, tick, SLOW_MS)
+    return () => cancel()
+  }
+}

@@ -1,0 +1,78 @@
+import { type Clock, startTimer } from '../../lib/clock.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import { type Reflector, STALLED_MS } from './reflector.ts'
+import type { Store } from '../store/store.ts'
+
+type Repairable = Pick<Reflector<KubeObject>, 'replaceWatch' | 'relist' | 'onServerReached'>
+
+/** Longer than the server waits for its own cache, so that ordinary lag does not cost a connection. */
+const REPLACE_MS = 5000
+
+/** Repairs a watch from what reads find out. It acts on the server's responses, so a forged token cannot trigger it. */
+export class WatchRepair {
+  readonly #clock: Clock
+  readonly #store: Store<KubeObject>
+  readonly #reflector: () => Repairable | undefined
+  /** The store's version when an event was last found to be overdue. */
+  #stalledAt: string | undefined
+  #overdue: { readonly position: string; readonly cancel: () => void } | undefined
+  #cancelReload: (() => void) | undefined
+
+  constructor(clock: Clock, store: Store<KubeObject>, reflector: () => Repairable | undefined) {
+    this.#clock = clock
+    this.#store = store
+    this.#reflector = reflector
+  }
+
+  /** Whether an event is overdue and the watch has not advanced since, so that waiting is pointless. */
+  get isStalled(): boolean {
+    return this.#stalledAt === this.#store.resourceVersion
+  }
+
+  /**
+   * The server has a change that the watch must deliver. Unless the watch advances, it counts as stalled after `waitMs`,
+   * and is replaced after five seconds.
+   */
+  expectEvent(waitMs: number, waitedMs: number): void {
+    const position = this.#store.resourceVersion
+    if (waitedMs >= waitMs) this.#stalledAt = position
+    if (this.#overdue) return
+    const cancelStall = startTimer(this.#clock, () => (this.#stalledAt = position), waitMs - waitedMs)
+    const replace = (): void => {
+      this.#endOverdue()
+      this.#reflector()?.replaceWatch()
+    }
+    const cancelReplace = startTimer(this.#clock, replace, Math.max(waitMs, REPLACE_MS) - waitedMs)
+    this.#overdue = { position, cancel: () => [cancelStall, cancelReplace].forEach((cancel) => cancel()) }
+  }
+
+  onServerReached(): void {
+    this.#reflector()?.onServerReached()
+  }
+
+  onProgress(): void {
+    if (this.#overdue?.position !== this.#store.resourceVersion) this.#endOverdue()
+    if (!this.#store.exclusions.isHiding()) return this.#endHiding()
+    // The store hides an object whose removal was predicted. If that does not come, the prediction was wrong.
+    const reload = (): void => {
+      this.#cancelReload = undefined
+      this.#reflector()?.relist('')
+    }
+    this.#cancelReload ??= startTimer(this.#clock, reload, Math.max(STALLED_MS, this.#store.size))
+  }
+
+  stop(): void {
+    this.#endOverdue()
+    this.#endHiding()
+  }
+
+  #endOverdue(): void {
+    this.#overdue?.cancel()
+    this.#overdue = undefined
+  }
+
+  #endHiding(): void {
+    this.#cancelReload?.()
+    this.#cancelReload = undefined
+  }
+}
