@@ -88,8 +88,8 @@ export type {
 } from './controller/options.ts'
 export type { ControllerOptions } from './compat/controller-options.ts'
 export type { ControllerSource } from './controller/source.ts'
-export { annotationsChanged, generationChanged, labelsChanged } from './controller/predicates.ts'
-export type { Predicate } from './controller/predicates.ts'
+export { annotationsChanged, generationChanged, labelsChanged } from './controller/objects/predicates.ts'
+export type { Predicate } from './controller/objects/predicates.ts'
 export { hasFinalizer, removeFinalizer, withFinalizer } from './controller/finalizers.ts'
 export type { FinalizerHandlers } from './controller/finalizers.ts'
 export {
@@ -97,20 +97,20 @@ export {
   controllerReference,
   setControllerReference,
   setOwnerReference,
-} from './controller/owner-references.ts'
-export { resolveKind } from './controller/object-kind.ts'
+} from './controller/objects/owner-references.ts'
+export { resolveKind } from './controller/objects/object-kind.ts'
 export {
   findCondition,
   isConditionTrue,
   nextCondition,
   removeCondition,
   setCondition,
-} from './controller/conditions.ts'
-export type { StatusCondition, WithConditions } from './controller/conditions.ts'
-export { EventRecorder } from './controller/event-recorder.ts'
-export type { EventRecorderOptions } from './controller/event-recorder.ts'
-export { LeaderElector } from './controller/leader-election.ts'
-export type { LeaderElectionEvents, LeaderElectionOptions, Lease } from './controller/leader-election.ts'
+} from './controller/objects/conditions.ts'
+export type { StatusCondition, WithConditions } from './controller/objects/conditions.ts'
+export { EventRecorder } from './controller/recorder/event-recorder.ts'
+export type { EventRecorderOptions } from './controller/recorder/event-recorder.ts'
+export { LeaderElector } from './controller/election/leader-election.ts'
+export type { LeaderElectionEvents, LeaderElectionOptions, Lease } from './controller/election/leader-election.ts'
 export { retryOnConflict } from './api/resource/retry-on-conflict.ts'
 export type { RetryOnConflictOptions } from './api/resource/retry-on-conflict.ts'
 export {

@@ -5,7 +5,7 @@ import { onAbort } from '../lib/signal.ts'
 import { checkOption, describeValue, ofType, validateOptions, withMethods } from '../lib/validate.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
 import { ControllerRun, type ControllerState } from './controller-run.ts'
-import { EventWriter } from './event-writer.ts'
+import { EventWriter } from './recorder/event-writer.ts'
 import type { ControllerEvents } from './events.ts'
 import {
   type ControllerRunOptions,
@@ -14,11 +14,11 @@ import {
   SOURCE_RULES,
   type SourceOptions,
 } from './options.ts'
-import { PrimaryObjects } from './primary-objects.ts'
+import { PrimaryObjects } from './sources/primary-objects.ts'
 import { Reconciles } from './reconciles.ts'
 import { type ControllerSource, SOURCE, toSource } from './source.ts'
 import { SUPERVISE, type Supervision } from './supervision.ts'
-import { WorkQueue } from './work-queue.ts'
+import { WorkQueue } from './queue/work-queue.ts'
 
 const IDLE_RULES = { signal: withMethods('addEventListener'), timeoutMs: DELAY, skipDelays: ofType('boolean') }
 /** Enough to get past conflicts, while a key that always fails still lets `whenIdle` resolve. */

@@ -1,7 +1,7 @@
 import { type Rule, type Rules, atLeast, duration, ofType, validateOptions, withMethods } from '../lib/validate.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
-import { resolveKind } from './object-kind.ts'
-import type { Predicate } from './predicates.ts'
+import { resolveKind } from './objects/object-kind.ts'
+import type { Predicate } from './objects/predicates.ts'
 import { type ControllerSource, SOURCE, type Source, toSource } from './source.ts'
 
 /** The second argument of `reconcile`. */

@@ -4,7 +4,7 @@ import { array, assert, asyncProperty, constantFrom, nat, tuple } from 'fast-che
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { item, manualServer, track } from '../../test/manual-server.ts'
 import { Controller, Informer, type KubeObject, type ObjectControllerOptions } from '../index.ts'
-import { WorkQueue } from './work-queue.ts'
+import { WorkQueue } from './queue/work-queue.ts'
 
 async function start(count: number, options: Partial<ObjectControllerOptions<KubeObject>>) {
   const server = manualServer(Array.from({ length: count }, (_, index) => item(`o${index}`, 5)))

@@ -1,6 +1,6 @@
 // How `runOperator` controls a controller. None of this is public.
 import type { FreshReadSession } from '../session/fresh-read-session.ts'
-import type { Priority, QueueObserver } from './work-queue.ts'
+import type { Priority, QueueObserver } from './queue/work-queue.ts'
 
 /** The key of a controller's method that starts a supervised run. It works across copies of the package. */
 export const SUPERVISE: unique symbol = Symbol.for('freshread.supervise.1')

@@ -1,5 +1,5 @@
-import { LEASE_DURATION_MS } from '../controller/leader-election.ts'
-import type { Lease, LeaseMembers, MemberChange } from '../controller/lease-lock.ts'
+import { LEASE_DURATION_MS } from '../controller/election/leader-election.ts'
+import type { Lease, LeaseMembers, MemberChange } from '../controller/election/lease-lock.ts'
 import { type Clock, monotonicNow } from '../lib/clock.ts'
 
 /** Each replica has an annotation with a counter, which it increases whenever it renews the Lease. */

@@ -4,7 +4,7 @@
 //
 // The controllers run all the time, so that a standby has a warm cache and fails early if it lacks a permission.
 import type { KubeClient } from '../api/kube-client.ts'
-import { EventWriter } from '../controller/event-writer.ts'
+import { EventWriter } from '../controller/recorder/event-writer.ts'
 import type { ActiveReconcile, KeyFilter, Problem, SupervisedRun } from '../controller/supervision.ts'
 import { type Clock, delay } from '../lib/clock.ts'
 import { abortable, withDeadline } from '../lib/deadline.ts'

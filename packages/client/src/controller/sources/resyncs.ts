@@ -1,7 +1,7 @@
-import type { KubeObject } from '../protocol/kube-types.ts'
-import type { ControllerSettings } from './options.ts'
-import { keyOf } from './source.ts'
-import type { WorkQueue } from './work-queue.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import type { ControllerSettings } from '../options.ts'
+import { keyOf } from '../source.ts'
+import type { WorkQueue } from '../queue/work-queue.ts'
 
 /** As in controller-runtime. */
 const JITTER = 0.1

@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, expect, it } from 'vitest'
-import { expectWarning } from '../../../../test/setup/warnings.ts'
-import { type Cluster, breakConnection, settle, startCluster } from '../../test/cluster.ts'
-import { clientOf } from '../../test/kube.ts'
-import { delay } from '../lib/clock.ts'
+import { expectWarning } from '../../../../../test/setup/warnings.ts'
+import { type Cluster, breakConnection, settle, startCluster } from '../../../test/cluster.ts'
+import { clientOf } from '../../../test/kube.ts'
+import { delay } from '../../lib/clock.ts'
 import { type LeaderElectionOptions, type Lease, LeaderElector } from './leader-election.ts'
-import type { ResourceClient } from '../api/resource/resource-client.ts'
+import type { ResourceClient } from '../../api/resource/resource-client.ts'
 
 let cluster: Cluster
 beforeEach(async () => {

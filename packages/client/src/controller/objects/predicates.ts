@@ -1,4 +1,4 @@
-import type { KubeObject } from '../protocol/kube-types.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
 
 /** Decides whether a change is reconciled. `before` is undefined for a new object, and `object` for a deleted one. */
 export type Predicate<T = KubeObject> = {

@@ -1,4 +1,4 @@
-import { type Clock, monotonicNow, nextTask } from '../lib/clock.ts'
+import { type Clock, monotonicNow, nextTask } from '../../lib/clock.ts'
 
 /** Leaves room for the renewals of a lease, and for probes. */
 const MAX_BUSY_MS = 20

@@ -1,7 +1,7 @@
 import { EventEmitter } from 'node:events'
 import { describe, expect, it } from 'vitest'
-import { WIDGETS_CRD, forbid, mapsOf, operatorCluster, secretsOf, widgetsOf } from '../../test/operator-cluster.ts'
-import { statusResponse } from '../../test/stub-client.ts'
+import { WIDGETS_CRD, forbid, mapsOf, operatorCluster, secretsOf, widgetsOf } from '../../../test/operator-cluster.ts'
+import { statusResponse } from '../../../test/stub-client.ts'
 import {
   Controller,
   Informer,
@@ -11,7 +11,7 @@ import {
   generationChanged,
   setCondition,
   withFinalizer,
-} from '../index.ts'
+} from '../../index.ts'
 
 function setUp(options: Partial<ObjectControllerOptions<KubeObject>> = {}) {
   const cluster = operatorCluster()

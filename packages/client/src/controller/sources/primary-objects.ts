@@ -1,6 +1,6 @@
-import type { KubeObject } from '../protocol/kube-types.ts'
-import { controllerOf, groupOf } from './owner-references.ts'
-import { type ControllerSource, keyOf, parseKey } from './source.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import { controllerOf, groupOf } from '../objects/owner-references.ts'
+import { type ControllerSource, keyOf, parseKey } from '../source.ts'
 
 /** The keys of the objects that a controller reconciles. A view has no synchronous lookup. */
 export class PrimaryObjects {

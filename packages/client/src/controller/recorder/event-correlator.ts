@@ -1,4 +1,4 @@
-import { LruMap } from '../lib/lru-map.ts'
+import { LruMap } from '../../lib/lru-map.ts'
 
 // The limits of client-go's event correlator.
 const BURST = 25

@@ -1,4 +1,4 @@
-import { type Clock, monotonicNow, startTimer } from '../lib/clock.ts'
+import { type Clock, monotonicNow, startTimer } from '../../lib/clock.ts'
 import { KeyLine } from './key-line.ts'
 import { RetryLimiter } from './retry-limiter.ts'
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { ObjectMeta } from '../protocol/kube-types.ts'
+import type { ObjectMeta } from '../../protocol/kube-types.ts'
 import { annotationsChanged, generationChanged, labelsChanged } from './predicates.ts'
 
 const ALL = [generationChanged, labelsChanged, annotationsChanged]

@@ -1,4 +1,4 @@
-import { type Clock, monotonicNow, startTimer } from '../lib/clock.ts'
+import { type Clock, monotonicNow, startTimer } from '../../lib/clock.ts'
 import { KeyLine } from './key-line.ts'
 
 /** client-go's default allows 10 retries a second, and 100 at once. */

@@ -1,5 +1,5 @@
-import type { OwnerReference } from '../api/types/objects.generated.ts'
-import type { KubeObject } from '../protocol/kube-types.ts'
+import type { OwnerReference } from '../../api/types/objects.generated.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
 import { typeOf } from './object-kind.ts'
 
 /**

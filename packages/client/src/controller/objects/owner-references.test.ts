@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { KubeObject } from '../protocol/kube-types.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
 import { setControllerReference, setOwnerReference } from './owner-references.ts'
 
 const object = (name: string, metadata = {}): KubeObject => ({

@@ -1,4 +1,4 @@
-import { type Clock, monotonicNow, startTimer } from '../lib/clock.ts'
+import { type Clock, monotonicNow, startTimer } from '../../lib/clock.ts'
 
 interface BarrierSource {
   waitForSession(): Promise<void>

@@ -1,9 +1,9 @@
-import type { KubeSender } from '../api/transport/kube-request.ts'
-import { type CallLimits, abortable, withDeadline } from '../lib/deadline.ts'
-import { ofType, validateOptions } from '../lib/validate.ts'
-import type { KubeObject } from '../protocol/kube-types.ts'
+import type { KubeSender } from '../../api/transport/kube-request.ts'
+import { type CallLimits, abortable, withDeadline } from '../../lib/deadline.ts'
+import { ofType, validateOptions } from '../../lib/validate.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
 import { EventWriter, type Occurrence } from './event-writer.ts'
-import { typeOf } from './object-kind.ts'
+import { typeOf } from '../objects/object-kind.ts'
 
 /** Options of an {@link EventRecorder}. */
 export interface EventRecorderOptions {

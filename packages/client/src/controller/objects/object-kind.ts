@@ -1,7 +1,7 @@
-import type { ResourceClient } from '../api/resource/resource-client.ts'
-import type { CallLimits } from '../lib/deadline.ts'
-import { sharedState } from '../lib/shared-state.ts'
-import type { KubeObject } from '../protocol/kube-types.ts'
+import type { ResourceClient } from '../../api/resource/resource-client.ts'
+import type { CallLimits } from '../../lib/deadline.ts'
+import { sharedState } from '../../lib/shared-state.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
 
 interface TypeMeta {
   readonly apiVersion: string

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { item, track } from '../../test/manual-server.ts'
-import { statusResponse, stubClient } from '../../test/stub-client.ts'
-import { EventRecorder, resolveKind } from '../index.ts'
+import { item, track } from '../../../test/manual-server.ts'
+import { statusResponse, stubClient } from '../../../test/stub-client.ts'
+import { EventRecorder, resolveKind } from '../../index.ts'
 
 const object = item('a', 5)
 

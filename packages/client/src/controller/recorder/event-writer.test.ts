@@ -1,8 +1,8 @@
 import { assert, asyncProperty, array, constantFrom } from 'fast-check'
 import { expect, it } from 'vitest'
-import { item, track } from '../../test/manual-server.ts'
-import { statusResponse, stubClient } from '../../test/stub-client.ts'
-import { EventRecorder, FreshReadSession } from '../index.ts'
+import { item, track } from '../../../test/manual-server.ts'
+import { statusResponse, stubClient } from '../../../test/stub-client.ts'
+import { EventRecorder, FreshReadSession } from '../../index.ts'
 import { EventWriter } from './event-writer.ts'
 
 /** `refused` fails before the server applies a write, and `lost` afterwards. */

@@ -1,6 +1,6 @@
-import { type Informer, internalsOf } from '../cache/informer.ts'
-import { messageOf } from '../lib/platform.ts'
-import { onAbort } from '../lib/signal.ts'
+import { type Informer, internalsOf } from '../../cache/informer.ts'
+import { messageOf } from '../../lib/platform.ts'
+import { onAbort } from '../../lib/signal.ts'
 
 /** A watch that is down for less than this is reconnecting, as after a restart of the API server. */
 const FAILING_AFTER_MS = 10_000

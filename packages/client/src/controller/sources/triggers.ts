@@ -1,12 +1,12 @@
-import { messageOf } from '../lib/platform.ts'
-import { onAbort } from '../lib/signal.ts'
-import { describeValue } from '../lib/validate.ts'
-import type { KubeObject } from '../protocol/kube-types.ts'
-import type { ControllerRunOptions } from './options.ts'
-import type { Predicate } from './predicates.ts'
+import { messageOf } from '../../lib/platform.ts'
+import { onAbort } from '../../lib/signal.ts'
+import { describeValue } from '../../lib/validate.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import type { ControllerRunOptions } from '../options.ts'
+import type { Predicate } from '../objects/predicates.ts'
 import { RunningSource } from './running-source.ts'
-import { type ChangeListener, type Source, describeSource, keyOf } from './source.ts'
-import type { Priority } from './work-queue.ts'
+import { type ChangeListener, type Source, describeSource, keyOf } from '../source.ts'
+import type { Priority } from '../queue/work-queue.ts'
 
 /** Maps the changes of one source to keys. */
 export interface Trigger {

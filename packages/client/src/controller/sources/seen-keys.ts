@@ -1,5 +1,5 @@
 import type { PrimaryObjects } from './primary-objects.ts'
-import type { KeyFilter } from './supervision.ts'
+import type { KeyFilter } from '../supervision.ts'
 
 /** Keys without an object, such as those of deleted objects, would otherwise accumulate. */
 const KEPT_WITHOUT_OBJECT = 10_000

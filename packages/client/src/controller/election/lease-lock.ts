@@ -1,9 +1,9 @@
-import { isNotFound } from '../api/kube-error.ts'
-import type { CallOptions } from '../api/transport/kube-request.ts'
-import type { ResourceClient } from '../api/resource/resource-client.ts'
-import { type Clock, monotonicNow } from '../lib/clock.ts'
-import { withDeadline } from '../lib/deadline.ts'
-import type { KubeObject } from '../protocol/kube-types.ts'
+import { isNotFound } from '../../api/kube-error.ts'
+import type { CallOptions } from '../../api/transport/kube-request.ts'
+import type { ResourceClient } from '../../api/resource/resource-client.ts'
+import { type Clock, monotonicNow } from '../../lib/clock.ts'
+import { withDeadline } from '../../lib/deadline.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
 
 /** The fields of a Lease that an election uses. */
 export interface Lease extends KubeObject {
