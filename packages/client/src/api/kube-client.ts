@@ -109,20 +109,13 @@ export class KubeClient implements KubeSender {
   readonly #transport: Transport
   #server: string | undefined
 
-  static {
-    // Defined here so that it stays out of the public type.
-    Object.defineProperty(this.prototype, TRANSPORT, {
-      get(this: KubeClient) {
-        return this.#transport
-      },
-    })
-  }
-
   constructor(options: KubeClientOptions) {
     const { [TRANSPORT]: transport = createTransport(options), namespace } = (options ?? {}) as InternalOptions
     this.session = transport.session
     this.namespace = namespace
     this.#transport = transport
+    // Defined here so that it stays out of the public type.
+    Object.defineProperty(this, TRANSPORT, { value: transport, configurable: true })
   }
 
   /** The API server as the session's events name it: its origin and path prefix, or its configured id. */

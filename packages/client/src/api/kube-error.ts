@@ -1,5 +1,5 @@
 import { responseText } from '../adapters/streams.ts'
-import { recognizeAcrossCopies } from '../lib/across-copies.ts'
+import { isInstance, markInstances } from '../lib/across-copies.ts'
 import { jsonOf } from '../lib/platform.ts'
 import type { Status } from '../protocol/kube-types.ts'
 import { withoutUserInfo } from '../protocol/user-info.ts'
@@ -21,8 +21,9 @@ import { asStatus } from '../retry/classify.ts'
  * ```
  */
 export class KubeError extends Error {
-  static {
-    recognizeAcrossCopies(this, 'KubeError')
+  /** Also accepts instances from other copies of this package. */
+  static override [Symbol.hasInstance](value: unknown): boolean {
+    return isInstance(value, this, KubeError, 'KubeError')
   }
 
   override readonly name = 'KubeError'
@@ -47,6 +48,7 @@ export class KubeError extends Error {
     this.reason = status?.reason ?? ''
     this.response = response
     this.request = request
+    markInstances(KubeError, 'KubeError')
   }
 }
 

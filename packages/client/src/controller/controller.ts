@@ -47,15 +47,6 @@ export class Controller<T extends KubeObject = KubeObject> extends Emitter<Contr
   #run: ControllerRun | undefined
   #pauses = 0
 
-  static {
-    // Defined here so that it stays out of the public type.
-    Object.defineProperty(this.prototype, SUPERVISE, {
-      value(this: Controller, supervision: Supervision, signal: AbortSignal) {
-        return this.#start({ signal }, supervision)
-      },
-    })
-  }
-
   /** Reconciles objects. @throws TypeError for an unknown or invalid option */
   constructor(options: ObjectControllerOptions<T>)
   /** @deprecated Pass the source as `for`. */
@@ -84,6 +75,9 @@ export class Controller<T extends KubeObject = KubeObject> extends Emitter<Contr
         if (queue.isEmpty) for (const resolve of this.#idleWaiters.splice(0)) resolve()
       },
     }
+    // Defined here so that it stays out of the public type.
+    const supervise = (supervision: Supervision, signal: AbortSignal): unknown => this.#start({ signal }, supervision)
+    Object.defineProperty(this, SUPERVISE, { value: supervise, configurable: true })
   }
 
   /**

@@ -1,10 +1,21 @@
-/** Makes `instanceof` accept instances from every copy of this package. Subclasses keep the ordinary check. */
-export function recognizeAcrossCopies(type: { readonly prototype: object }, name: string): void {
-  const brand = Symbol.for(`freshread.${name}`)
-  Object.defineProperty(type.prototype, brand, { value: true })
-  Object.defineProperty(type, Symbol.hasInstance, {
-    value(this: unknown, value: unknown): boolean {
-      return this === type ? brand in Object(value) : Function.prototype[Symbol.hasInstance].call(this, value)
-    },
-  })
+/*
+ * Makes `instanceof` accept instances from every copy of this package. A class calls `markInstances` in its constructor
+ * and `isInstance` in its `Symbol.hasInstance`. A `static` block would be shorter, but bundlers never drop such a class.
+ */
+
+type Class = { readonly prototype: object }
+
+export function markInstances(type: Class, name: string): void {
+  const brand = brandOf(name)
+  if (!(brand in type.prototype)) Object.defineProperty(type.prototype, brand, { value: true })
+}
+
+/** `tested` is the right side of `instanceof`. Subclasses of `type` keep the ordinary check. */
+export function isInstance(value: unknown, tested: Class, type: Class, name: string): boolean {
+  if (tested === type && brandOf(name) in Object(value)) return true
+  return Function.prototype[Symbol.hasInstance].call(tested, value)
+}
+
+function brandOf(name: string): symbol {
+  return Symbol.for(`freshread.${name}`)
 }

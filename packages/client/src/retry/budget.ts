@@ -1,4 +1,4 @@
-import { recognizeAcrossCopies } from '../lib/across-copies.ts'
+import { isInstance, markInstances } from '../lib/across-copies.ts'
 import type { Clock } from '../lib/clock.ts'
 import { LruMap } from '../lib/lru-map.ts'
 import { atLeast, validateOptions } from '../lib/validate.ts'
@@ -21,8 +21,9 @@ const MAX_ENTRIES = 1000
  * releases two more. The delays in a session's events and counters exclude the time in that queue.
  */
 export class RetryBudget {
-  static {
-    recognizeAcrossCopies(this, 'RetryBudget')
+  /** Also accepts instances from other copies of this package. */
+  static [Symbol.hasInstance](value: unknown): boolean {
+    return isInstance(value, this, RetryBudget, 'RetryBudget')
   }
 
   readonly #capacity: number
@@ -35,6 +36,7 @@ export class RetryBudget {
     const { capacity = 100, refillPerSuccess = 0.2 } = validateOptions('RetryBudget', options, rules)
     this.#capacity = capacity
     this.#refillPerSuccess = refillPerSuccess
+    markInstances(RetryBudget, 'RetryBudget')
   }
 
   /** Spends a token on a retry that the server did not ask for. Returns false if none is left. */

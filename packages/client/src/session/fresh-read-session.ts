@@ -3,7 +3,7 @@ import { type Fetch, globalFetch, wrapFetch } from '../adapters/fetch.ts'
 import { type CompatibleExchange, sendLegacyExchange } from '../compat/legacy-exchange.ts'
 import { HookedCore, type LegacyCall, type LegacyPlan, type LegacyResult } from '../compat/legacy-hooks.ts'
 import { currentRequestOptions, publicOptions, withCurrentNames } from '../compat/options.ts'
-import { recognizeAcrossCopies } from '../lib/across-copies.ts'
+import { isInstance, markInstances } from '../lib/across-copies.ts'
 import { Emitter } from '../lib/emitter.ts'
 import { instantNow } from '../lib/instant.ts'
 import type { Answered, Exchange, Requester } from './exchange.ts'
@@ -41,8 +41,9 @@ const SERVER_WAIT_MS = 3000
  * ```
  */
 export class FreshReadSession extends Emitter<SessionEvents> implements Requester {
-  static {
-    recognizeAcrossCopies(this, 'FreshReadSession')
+  /** Also accepts instances from other copies of this package. */
+  static override [Symbol.hasInstance](value: unknown): boolean {
+    return isInstance(value, this, FreshReadSession, 'FreshReadSession')
   }
 
   readonly options: ResolvedOptions
@@ -64,6 +65,7 @@ export class FreshReadSession extends Emitter<SessionEvents> implements Requeste
     this.#core = new.target === FreshReadSession ? new SessionCore(this, settings) : new HookedCore(this, settings)
     this.#tracker = this.#core.context.tracker
     if (this.#core instanceof HookedCore && !Reflect.has(this, 'knowledge')) this.knowledge = this.#core.knowledge
+    markInstances(FreshReadSession, 'FreshReadSession')
   }
 
   /** Counters since the session was created. */

@@ -1,4 +1,4 @@
-import { recognizeAcrossCopies } from '../../lib/across-copies.ts'
+import { isInstance, markInstances } from '../../lib/across-copies.ts'
 import { delay, monotonicNow } from '../../lib/clock.ts'
 import { messageOf } from '../../lib/platform.ts'
 import { type KubeError, isNotFound, isUnknownPath } from '../kube-error.ts'
@@ -44,8 +44,9 @@ export interface ApplyFailure {
  * ```
  */
 export class ApplyError extends AggregateError {
-  static {
-    recognizeAcrossCopies(this, 'ApplyError')
+  /** Also accepts instances from other copies of this package. */
+  static override [Symbol.hasInstance](value: unknown): boolean {
+    return isInstance(value, this, ApplyError, 'ApplyError')
   }
 
   override readonly name = 'ApplyError'
@@ -66,6 +67,7 @@ export class ApplyError extends AggregateError {
     )
     this.failures = failures
     this.applied = applied
+    markInstances(ApplyError, 'ApplyError')
   }
 }
 

@@ -1,6 +1,6 @@
 import { warnOfUnknownOptions } from '../../api/transport/call-options.ts'
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
-import { recognizeAcrossCopies } from '../../lib/across-copies.ts'
+import { isInstance, markInstances } from '../../lib/across-copies.ts'
 import { codedError } from '../../lib/coded-error.ts'
 import type { CallLimits } from '../../lib/deadline.ts'
 import { type Rules, atLeast, ofType, validateOptions, withMethods } from '../../lib/validate.ts'
@@ -171,8 +171,9 @@ export async function waitForRollout<T extends KubeObject>(
  * ```
  */
 export class JobFailedError<T extends KubeObject = KubeObject> extends Error {
-  static {
-    recognizeAcrossCopies(this, 'JobFailedError')
+  /** Also accepts instances from other copies of this package. */
+  static override [Symbol.hasInstance](value: unknown): boolean {
+    return isInstance(value, this, JobFailedError, 'JobFailedError')
   }
 
   override readonly name = 'JobFailedError'
@@ -183,6 +184,7 @@ export class JobFailedError<T extends KubeObject = KubeObject> extends Error {
   constructor(job: T) {
     super(`Job ${job.metadata?.namespace}/${job.metadata?.name} failed (${describeState(job)})`)
     this.job = job
+    markInstances(JobFailedError, 'JobFailedError')
   }
 }
 
