@@ -34,7 +34,7 @@ try {
     const project = new Project(directory, dirname(process.execPath))
     cpSync(join(ROOT, 'examples/react-query'), project.directory, { recursive: true })
     cpSync(join(import.meta.dirname, 'tests'), join(project.directory, 'tests'), { recursive: true })
-    cpSync(join(ROOT, 'packages/client/test/react.test.ts'), join(project.directory, 'react.test.ts'))
+    cpSync(join(ROOT, 'packages/client/test/react.jsdom.test.ts'), join(project.directory, 'react.test.ts'))
     project.run('npm', 'install', '--save-exact', ...tarballs, ...versions, 'vitest', 'jsdom')
     project.run('tsc')
     project.run('vitest', 'run', 'react.test.ts', '--testTimeout=60000')

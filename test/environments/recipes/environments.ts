@@ -14,7 +14,7 @@ export interface Environment {
   readonly files?: readonly string[]
 }
 
-const FIXTURE_SUITE = ['packages/mock-server/src/hosts/vitest.test.ts', 'packages/mock-server/test/stand-in.ts']
+const FIXTURE_SUITE = ['packages/mock-server/src/hosts/vitest.vite.test.ts', 'packages/mock-server/test/stand-in.ts']
 
 const JEST_ESM = 'node --experimental-vm-modules node_modules/jest/bin/jest.js'
 
@@ -22,7 +22,7 @@ export const environments: readonly Environment[] = [
   ...['1.6', '2.1', '3.2', '4.0', '4', '5'].map((vitest) => ({
     name: `vitest ${vitest}, node`,
     recipe: 'vitest',
-    command: 'vitest run node.test hosts/vitest.test',
+    command: 'vitest run node.test hosts/vitest.vite.test',
     // msw 3 rejects the vite 5 that these would install at the top level. They also cover the oldest supported Node.
     versions: { vitest, ...(Number(vitest) < 3 && { vite: '6', node: '22.12' }) },
     files: FIXTURE_SUITE,
