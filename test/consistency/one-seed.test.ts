@@ -1,0 +1,30 @@
+// One history of each checker, for `pnpm test`. Each checker's folder tries other seeds, and tests the checker itself.
+import { expect, it } from 'vitest'
+import { playCache } from './cache/play.ts'
+import { describeViolations } from './cache/report.ts'
+import { cacheScriptOf } from './cache/script.ts'
+import { play } from './sessions/play.ts'
+import { scriptOf } from './sessions/script.ts'
+import { InProcessCluster } from './stress/in-process.ts'
+import { plansOf } from './stress/plan.ts'
+import { Stress } from './stress/stress.ts'
+
+const SEED = 1000
+
+it(`sessions keep their guarantees with seed ${SEED}`, async () => {
+  const { violations, counts } = await play(scriptOf(SEED, 500))
+  expect(violations).toEqual([])
+  expect(counts.reads).toBeGreaterThan(50)
+})
+
+it(`cached reads keep their guarantees and cost rules with seed ${SEED}`, async () => {
+  const { story } = await playCache(cacheScriptOf(SEED, 200))
+  expect(describeViolations(SEED, story).join('\n\n')).toBe('')
+  expect(story.counts.reads).toBeGreaterThan(50)
+})
+
+it(`replicas of the mock server behave as one with seed ${SEED}`, async () => {
+  await using cluster = new InProcessCluster(3)
+  const stress = new Stress(cluster)
+  for (const plan of plansOf(SEED, 3, 60)) expect((await stress.play(plan)).violations).toEqual([])
+})
