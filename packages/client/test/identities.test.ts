@@ -198,10 +198,10 @@ it('the mock server reads joined groups as one, as a real server does', async ()
 describe("a caller's Authorization header", () => {
   const nonsense = { authorization: 'Bearer nonsense' }
 
-  it("replaces the kubeconfig's certificate, plugin and impersonation", async () => {
+  it("replaces the kubeconfig's certificate and plugin", async () => {
     const { cluster, user } = await serveWithCertificate()
     const warn = vi.fn()
-    const kubeconfig = kubeconfigFile(cluster, { ...user, as: 'bob', exec: { command: 'no-such-plugin' } })
+    const kubeconfig = kubeconfigFile(cluster, { ...user, exec: { command: 'no-such-plugin' } })
     const as = (headers: Record<string, string>) =>
       whoAmI(connect({ kubeconfig, headers: () => headers, session: new FreshReadSession({ warn }) }))
     await expect(as(nonsense)).rejects.toMatchObject({ code: 401 })

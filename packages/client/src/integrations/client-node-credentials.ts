@@ -1,6 +1,7 @@
 import type { RequestOptions } from 'node:https'
 import type { KubeConfig } from '@kubernetes/client-node'
 import { discardCachedToken, hasCustomAuthenticator } from '../adapters/client-node/internals.ts'
+import { impersonationHeaders } from '../api/transport/identity-headers.ts'
 import { codedError } from '../lib/coded-error.ts'
 import { abortable } from '../lib/deadline.ts'
 import type { CredentialSource, Credentials } from '../node/authenticated-client.ts'
@@ -46,6 +47,10 @@ export class ClientNodeCredentials implements CredentialSource {
     const { network } = await readCredentials(config, this.#profile)
     // A custom authenticator may apply to any user.
     return { headers: {}, network: { ...network, tls: withoutCertificate(network.tls) } }
+  }
+
+  impersonation(): Record<string, string> {
+    return impersonationHeaders({ user: String(this.#configForServer().getCurrentUser()?.impersonateUser ?? '') })
   }
 
   /** After `setCurrentContext()`, another cluster's credentials must not be sent to this server. */

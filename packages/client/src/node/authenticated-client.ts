@@ -2,12 +2,14 @@ import { createSecureContext } from 'node:tls'
 import { isDeepStrictEqual } from 'node:util'
 import { describeTransport } from '../adapters/fetch.ts'
 import { isNetworkFailure } from '../adapters/network-error.ts'
+import { KubeconfigHeaders } from '../api/transport/header-source.ts'
 import { isImpersonationHeader, valuesOf } from '../api/transport/identity-headers.ts'
-import type { KubeClientOptions } from '../api/kube-client.ts'
+import { CLIENT_RULES, type KubeClientOptions } from '../api/kube-client.ts'
 import { NODE_TRANSPORT, type NodeTransport } from '../api/transport/server-link.ts'
 import { type WebSocketLike, withHandshakeSignal } from '../api/transport/websocket.ts'
 import { type Clock, systemClock } from '../lib/clock.ts'
 import { codedError } from '../lib/coded-error.ts'
+import { checkOption } from '../lib/validate.ts'
 import { hasCertificate } from './http/client-certificate.ts'
 import { HttpClient, type NetworkSettings } from './http/http-client.ts'
 import type { HeaderRecord, HttpRequest } from './http/types.ts'
@@ -33,6 +35,8 @@ export interface CredentialSource {
   load(signal?: AbortSignal): Promise<Credentials>
   /** The cluster's settings without any of the user's. It runs no credential plugin. */
   loadAnonymous(): Promise<Credentials>
+  /** The user's impersonation headers, which `load()` includes. It runs no credential plugin. */
+  impersonation(): Readonly<Record<string, string>>
 }
 
 /** The options of a `KubeClient` that authenticates with `source`. */
@@ -40,8 +44,12 @@ export function connectedOptions(source: CredentialSource, options: ClientOption
   const client = new AuthenticatedClient(source, options.session?.options?.clock ?? systemClock)
   const webSocket = withHandshakeSignal(client.webSocket.bind(client))
   const { isShared } = source
+  checkOption('KubeClient', 'headers', options.headers, CLIENT_RULES.headers)
+  const headers = options.headers && new KubeconfigHeaders(options.headers, () => source.impersonation())
   return {
     ...options,
+    // The public type of the option does not include this class.
+    ...(headers && { headers: headers as never }),
     baseURL: source.server,
     fetch: describeTransport(client.fetch.bind(client), { shareable: isShared }),
     webSocket: options.webSocket ?? webSocket,

@@ -15,6 +15,7 @@ import type { ResolvedContext } from './kubeconfig/types.ts'
 interface LoadedContext {
   readonly context: ResolvedContext
   readonly headers: Credentials['headers']
+  readonly impersonation: Credentials['headers']
   readonly cache: CredentialCache
 }
 
@@ -63,6 +64,10 @@ export class KubeconfigCredentials implements CredentialSource {
       network: this.#network(context, {}),
       findProblem: (error) => tlsProblem(context, {}, error),
     }
+  }
+
+  impersonation(): Credentials['headers'] {
+    return this.#loaded.impersonation
   }
 
   /** The error of a 401 must stay the server's, so its likely cause is a warning. */
@@ -115,11 +120,13 @@ function prepareContext(context: ResolvedContext, warn: Warn): LoadedContext {
   const authenticated = maySendCredentials(context) ? context : withoutUser(context)
   const { username, password } = authenticated.user.value
   const authorization = basicAuthOf(url) ?? (username && basicAuth(username, password))
+  const impersonation = kubeconfigImpersonation(user, warn)
   return {
     context,
+    impersonation,
     cache: credentialCacheFor(authenticated, warn),
     headers: {
-      ...kubeconfigImpersonation(user, warn),
+      ...impersonation,
       ...(authorization && { authorization }),
       ...clusterHeaders(context),
     },

@@ -13,9 +13,25 @@ export type HeadersProvider = (context: {
   readonly signal?: AbortSignal | undefined
 }) => HeaderValues | Promise<HeaderValues>
 
+/**
+ * The `headers` option of a client whose kubeconfig may impersonate. As with `kubectl --token`, an `Authorization`
+ * header replaces the kubeconfig's credentials and keeps its impersonation. That is added here rather than by the
+ * transport, so that `with({ token })` can remove it.
+ */
+export class KubeconfigHeaders {
+  readonly given: HeaderValues | HeadersProvider
+  readonly impersonation: () => Readonly<Record<string, string>>
+
+  constructor(given: HeaderValues | HeadersProvider, impersonation: () => Readonly<Record<string, string>>) {
+    this.given = given
+    this.impersonation = impersonation
+  }
+}
+
 /** Supplies request headers, and refreshes them once after a 401. */
 export class HeaderSource {
   readonly #source: HeaderValues | HeadersProvider
+  readonly #impersonation: KubeconfigHeaders['impersonation'] | undefined
   readonly #refreshTransport: (() => void) | undefined
   /** Refreshes in flight, by the headers that were rejected. */
   readonly #refreshes = new Map<string, Promise<HeaderValues>>()
@@ -24,8 +40,9 @@ export class HeaderSource {
   #latestEntries: HeaderEntries = []
 
   /** @param refreshTransport discards the credentials that the transport adds itself */
-  constructor(source: HeaderValues | HeadersProvider, refreshTransport?: () => void) {
-    this.#source = source
+  constructor(source: HeaderValues | HeadersProvider | KubeconfigHeaders, refreshTransport?: () => void) {
+    this.#source = source instanceof KubeconfigHeaders ? source.given : source
+    this.#impersonation = source instanceof KubeconfigHeaders ? source.impersonation : undefined
     this.#refreshTransport = refreshTransport
   }
 
@@ -34,13 +51,14 @@ export class HeaderSource {
     return typeof this.#source === 'function' ? this.#latest : this.#normalize(this.#source)
   }
 
-  /** Calls `send` with lower-cased headers. Resending a write is safe, because authentication precedes any effect. */
+  /** Calls `sendRequest` with lower-cased headers. Resending a write is safe, because authentication precedes any effect. */
   async use<T>(
     signal: AbortSignal | undefined,
-    send: (headers: Record<string, string>) => Promise<T>,
+    sendRequest: (headers: Record<string, string>) => Promise<T>,
     { mayRefresh }: { readonly mayRefresh: boolean },
   ): Promise<T> {
     const source = this.#source
+    const send = (given: Record<string, string>): Promise<T> => sendRequest(this.#withImpersonation(given))
     const headers = typeof source === 'function' ? await this.#load(source, signal) : this.#normalize(source)
     try {
       return await send(headers)
@@ -51,6 +69,11 @@ export class HeaderSource {
       if (!this.#refreshTransport || 'authorization' in headers) throw error
       return send(headers)
     }
+  }
+
+  #withImpersonation(headers: Record<string, string>): Record<string, string> {
+    if (!this.#impersonation || !('authorization' in headers) || 'impersonate-user' in headers) return headers
+    return { ...this.#impersonation(), ...headers }
   }
 
   async #load(provider: HeadersProvider, signal: AbortSignal | undefined): Promise<Record<string, string>> {

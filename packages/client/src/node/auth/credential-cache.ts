@@ -40,17 +40,22 @@ export interface CacheState {
 /** Keeps a credential until it expires or is rejected. Concurrent callers share one call to the provider. */
 export class CredentialCache {
   readonly #provider: CredentialProvider
-  readonly #state: CacheState
+  readonly #findSharedState: (() => CacheState) | undefined
+  #state: CacheState = {}
 
-  /** @param state caches with the same state share their credential */
-  constructor(provider: CredentialProvider, state: CacheState = {}) {
+  /**
+   * @param findSharedState is called whenever a credential is needed, in the same turn as `provider`. Caches that get
+   * the same state share their credential
+   */
+  constructor(provider: CredentialProvider, findSharedState?: () => CacheState) {
     this.#provider = provider
-    this.#state = state
+    this.#findSharedState = findSharedState
   }
 
   async get(signal: AbortSignal | undefined): Promise<Credential> {
+    if (!this.#state.pending && !isUnexpired(this.#state.current)) this.#state = this.#findSharedState?.() ?? this.#state
     const state = this.#state
-    if (state.current && Date.now() < (state.current.expiresAt ?? Infinity)) return state.current
+    if (state.current && isUnexpired(state.current)) return state.current
     state.pending ??= this.#provider()
       .then((credential) => (state.current = expiringIfEmpty(credential)))
       .finally(() => (state.pending = undefined))
@@ -63,6 +68,10 @@ export class CredentialCache {
   invalidate(rejected: Credential): void {
     if (this.#state.current === rejected) this.#state.current = undefined
   }
+}
+
+function isUnexpired(credential: Credential | undefined): boolean {
+  return credential !== undefined && Date.now() < (credential.expiresAt ?? Infinity)
 }
 
 /** When a JWT expires, in milliseconds since the epoch; 0 for any other token. The API server verifies its signature. */

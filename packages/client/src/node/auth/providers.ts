@@ -20,11 +20,10 @@ export function credentialCacheFor(context: ResolvedContext, warn: Warn): Creden
   const { exec, 'auth-provider': provider, token, tokenFile, 'token-file': legacyFile } = user.value
   const plugin = exec ?? provider?.config?.exec
   const runsPlugin = (plugin ?? provider?.config?.['cmd-path']) && !token && !tokenFile && !legacyFile
-  // Variables such as AWS_PROFILE select the user, and a program may change them between clients.
-  const state = runsPlugin
-    ? sharedLogin<CacheState>([user.value, plugin?.provideClusterInfo && cluster, process.env])
-    : {}
-  return new CredentialCache(providerFor(context, warn), state)
+  // Variables such as AWS_PROFILE select the user, so a credential is stored under those that its plugin ran with.
+  const findSharedState = (): CacheState =>
+    sharedLogin<CacheState>([user.value, plugin?.provideClusterInfo && cluster, process.env])
+  return new CredentialCache(providerFor(context, warn), runsPlugin ? findSharedState : undefined)
 }
 
 /** Selects the source of a user's token. As in kubectl, `tokenFile` comes first, then `token`, then a plugin. */

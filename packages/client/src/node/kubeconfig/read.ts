@@ -53,8 +53,6 @@ function readFile(path: string): Buffer {
 function normalize(value: unknown): unknown {
   if (typeof value === 'number') return String(value)
   if (typeof value !== 'object' || value === null) return value
-  // A `!!binary` scalar.
-  if (Buffer.isBuffer(value)) return value.toString()
   if (Array.isArray(value)) return value.map((item) => normalize(item) ?? '')
   const fields = Object.entries(value).filter(([, field]) => field !== null)
   return Object.fromEntries(fields.map(([name, field]) => [name, name === 'extension' ? field : normalize(field)]))
@@ -99,5 +97,7 @@ export type PemFields<Field extends string> = {
 export function readPem<Field extends string>(entry: PemFields<Field>, field: Field): string | undefined {
   const [path, data] = [entry[field], entry[`${field}-data`]]
   if (path) return readReferencedFile(field, path)
+  // Go also reads bytes from a list of numbers.
+  if (Array.isArray(data)) return Buffer.from(data.map(Number)).toString()
   return data ? Buffer.from(String(data), 'base64').toString() : undefined
 }

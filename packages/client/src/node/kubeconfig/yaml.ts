@@ -1,6 +1,7 @@
 import { type Document, isPair, isScalar, parseDocument, visit } from 'yaml'
 import { parseManifestText } from '../../api/apply/manifest-text.ts'
 
+const TAG_PREFIX = 'tag:yaml.org,2002:'
 const BOOLEAN_FIELDS = new Set<unknown>(['insecure-skip-tls-verify', 'disable-compression', 'provideClusterInfo'])
 
 /** kubectl accepts any line ending, and the UTF-16 that Windows PowerShell writes. */
@@ -34,9 +35,13 @@ function withKubectlScalars(document: Document, text: string): Document {
     Collection: (_, { anchor }) => void anchors.add(anchor),
     Scalar(_, scalar, ancestors) {
       anchors.add(scalar.anchor)
+      // The format has neither bytes nor dates. The class of the library's bytes also differs between its builds.
+      if (scalar.tag === `${TAG_PREFIX}binary`) scalar.value = Buffer.from(scalar.source!, 'base64').toString()
+      if (scalar.tag === `${TAG_PREFIX}timestamp`) scalar.value = scalar.source
       const keys = ancestors.filter(isPair).map(({ key }) => (isScalar(key) ? key.value : undefined))
       // kubectl reads an unquoted `yes` as true. Outside the boolean fields it stays usable as a name.
-      const isYes = scalar.type === 'PLAIN' && /^(y|Y|yes|Yes|YES|on|On|ON)$/.test(scalar.source!)
+      const mayBeBoolean = scalar.type === 'PLAIN' || scalar.tag === `${TAG_PREFIX}bool`
+      const isYes = mayBeBoolean && /^(y|Y|yes|Yes|YES|on|On|ON)$/.test(scalar.source!)
       if (isYes && BOOLEAN_FIELDS.has(keys.at(-1))) scalar.value = true
       // The format has numbers only in its extensions. Elsewhere, `12e4567` and `0123` are names or secrets.
       if (typeof scalar.value === 'number' && !keys.includes('extension')) scalar.value = scalar.source
