@@ -1,5 +1,7 @@
 export { connect } from './node/connect.ts'
-export type { ConnectOptions } from './node/connect.ts'
+export type { ConnectOptions, KubeconfigOptions } from './node/connect-options.ts'
+export { listContexts } from './node/list-contexts.ts'
+export type { ContextInfo } from './node/list-contexts.ts'
 export { portForward } from './node/port-forward.ts'
 export type { PortForward, PortForwardOptions } from './node/port-forward.ts'
 export type { OperatorOptions } from './operator/options.ts'

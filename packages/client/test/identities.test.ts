@@ -1,19 +1,22 @@
 // The user that an API server sees for each kind of identity. To include a real server, run `pnpm client:real`, or:
 //   pnpm oracle start --rbac && KUBE_TLS_API=https://127.0.0.1:18081 vitest run identities
 import { execFile } from 'node:child_process'
+import { readFileSync } from 'node:fs'
 import { promisify } from 'node:util'
 import { createKubeServer } from '@freshread/mock-server'
 import { serve } from '@freshread/mock-server/http'
 import { setupKubeServer } from '@freshread/mock-server/msw'
+import { KubeConfig } from '@kubernetes/client-node'
 import { Agent, getGlobalDispatcher, setGlobalDispatcher } from 'undici'
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { parse } from 'yaml'
 import { externalTool } from '../../../scripts/external-tool.ts'
 import { adminToken, users as tokens } from '../../../test/conformance/engine/users.ts'
 import { type ReadAttributes, authorize } from '../src/api/access/access-review.ts'
+import { connect as connectLikeClientNode } from '../src/client-node.ts'
 import { FreshReadSession, KubeClient, type KubeError } from '../src/index.ts'
 import { makeKubeClient } from '../src/integrations/connect.ts'
-import { connect } from '../src/node.ts'
+import { type ConnectOptions, connect } from '../src/node.ts'
 import { clientNodeVersions } from './client-node-versions.ts'
 import { kubeconfigFile } from './kubeconfig-file.ts'
 
@@ -120,6 +123,40 @@ describe.each(Object.keys(HOSTS))('on %s', (host) => {
     await expect(firstEvent(kube.with({ impersonate: { user: 'josé' } }))).rejects.toThrow('User "josé" cannot watch')
     await expect(firstEvent(kube.with({ token: 'jane' }))).rejects.toThrow('User "jane" cannot watch')
     await expect(firstEvent(kube.with({ token: 'nonsense' }))).rejects.toMatchObject({ code: 401 })
+  })
+
+  it.each(['/node', '/client-node', 'makeKubeClient'])(
+    "an Authorization header keeps the kubeconfig's impersonation, with %s",
+    async (entry) => {
+      const admin = await HOSTS[host]!()
+      await seed(connect({ kubeconfig: admin }))
+      const { cluster } = JSON.parse(readFileSync(admin, 'utf8')).clusters[0]
+      const kubeconfig = kubeconfigFile(cluster, { token: 'nonsense', as: 'viewer' })
+      const config = new KubeConfig()
+      config.loadFromFile(kubeconfig)
+      const open = (options: ConnectOptions): KubeClient =>
+        entry === 'makeKubeClient'
+          ? makeKubeClient(config, options)
+          : (entry === '/node' ? connect : connectLikeClientNode)({ kubeconfig, ...options })
+      const authorization = `Bearer ${adminToken}`
+      for (const headers of [{ authorization }, () => ({ authorization })]) {
+        const kube = open({ headers, watchTransport: 'websocket' })
+        expect(await whoAmI(kube)).toMatchObject({ username: 'viewer' })
+        await expect(firstEvent(kube)).rejects.toThrow('User "viewer" cannot watch')
+        expect(await whoAmI(kube.with({ impersonate: { user: 'bob' } }))).toMatchObject({ username: 'bob' })
+        expect(await whoAmI(kube.with({ token: 'jane' }))).toMatchObject({ username: 'jane' })
+        expect(await firstEvent(kube.with({ token: adminToken }))).toBe('ADDED')
+      }
+      const bob = open({ headers: { authorization, 'Impersonate-User': 'bob' } })
+      expect(await whoAmI(bob)).toMatchObject({ username: 'bob' })
+    },
+  )
+
+  it("an Authorization header keeps the kubeconfig's impersonated groups", async () => {
+    const { cluster } = JSON.parse(readFileSync(await HOSTS[host]!(), 'utf8')).clusters[0]
+    const { user, uid, groups, extra } = JOSE
+    const kubeconfig = kubeconfigFile(cluster, { as: user, 'as-uid': uid, 'as-groups': groups, 'as-user-extra': extra })
+    expect(await whoAmI(connect({ kubeconfig, headers: { authorization: `Bearer ${adminToken}` } }))).toEqual(JOSE_INFO)
   })
 
   it('the headers option repeats groups and encodes names', async () => {

@@ -46,6 +46,7 @@ export function connectedOptions(source: CredentialSource, options: ClientOption
   const { isShared } = source
   checkOption('KubeClient', 'headers', options.headers, CLIENT_RULES.headers)
   const headers = options.headers && new KubeconfigHeaders(options.headers, () => source.impersonation())
+  const transport = { webSocket, isShared, refresh: () => client.refresh(), close: () => client.close() }
   return {
     ...options,
     // The public type of the option does not include this class.
@@ -53,7 +54,7 @@ export function connectedOptions(source: CredentialSource, options: ClientOption
     baseURL: source.server,
     fetch: describeTransport(client.fetch.bind(client), { shareable: isShared }),
     webSocket: options.webSocket ?? webSocket,
-    [NODE_TRANSPORT]: { webSocket, isShared, refresh: () => client.refresh() },
+    [NODE_TRANSPORT]: transport,
   }
 }
 
@@ -64,6 +65,7 @@ class AuthenticatedClient {
   readonly #rejected: Credentials[] = []
   /** A client certificate authenticates every request on its connection, so other users need connections without it. */
   readonly #clients: { certificate?: HttpClient; plain?: HttpClient } = {}
+  #isClosed = false
 
   constructor(source: CredentialSource, clock: Clock) {
     this.#source = source
@@ -97,6 +99,12 @@ class AuthenticatedClient {
     for (const credentials of this.#rejected.splice(0)) credentials.invalidate?.()
   }
 
+  /** Closes idle connections now, and the others once their requests have finished. */
+  close(): void {
+    this.#isClosed = true
+    for (const client of Object.values(this.#clients)) client.close()
+  }
+
   /** Returns a socket that is still connecting. */
   async webSocket(
     url: string,
@@ -121,7 +129,10 @@ class AuthenticatedClient {
     const current = this.#clients[kind]
     if (current && (isDeepStrictEqual(network, current.settings) || this.#isMidRotation(network))) return current
     current?.close()
-    return (this.#clients[kind] = new HttpClient(network, this.#clock))
+    const client = new HttpClient(network, this.#clock)
+    // A request may have been waiting for its credentials.
+    if (this.#isClosed) client.close()
+    return (this.#clients[kind] = client)
   }
 
   /** A certificate and its key are separate files, so for a moment they may not match. */

@@ -1,21 +1,21 @@
 import { resolve } from 'node:path'
-import { CLIENT_RULES, KubeClient } from '../api/kube-client.ts'
-import { ofType, validateOptions } from '../lib/validate.ts'
+import { KubeClient } from '../api/kube-client.ts'
 import { FreshReadSession } from '../session/fresh-read-session.ts'
-import { type ClientOptions, connectedOptions } from './authenticated-client.ts'
-import { KubeconfigCredentials } from './kubeconfig-credentials.ts'
-import { findKubeconfigFiles } from './kubeconfig/load.ts'
-import { type ConnectionProfile, KUBECTL_PROFILE } from './profile.ts'
+import { connectedOptions } from './authenticated-client.ts'
+import { type ConnectOptions, type KubeconfigOptions, checkConnectOptions } from './connect-options.ts'
+import { type ContextSource, KubeconfigCredentials } from './kubeconfig-credentials.ts'
+import { INLINE_SOURCE, parseInlineKubeconfig, refuseHostAccess } from './kubeconfig/inline.ts'
+import { findKubeconfigFiles, loadContext, resolveContext } from './kubeconfig/load.ts'
+import { type ConnectionProfile, KUBECTL_PROFILE, isolatedProfile } from './profile.ts'
+import { ServerCredentials } from './server-credentials.ts'
 
-export interface ConnectOptions extends ClientOptions {
-  /** The path of a kubeconfig file. Default: `KUBECONFIG`, then `~/.kube/config`, then the pod's service account. */
-  readonly kubeconfig?: string | undefined
-  /** Default: the kubeconfig's `current-context`. */
-  readonly context?: string | undefined
-}
+export type { ConnectOptions }
 
 /**
  * Returns a {@link KubeClient} for the cluster and namespace that kubectl would use. It sends no request.
+ *
+ * With `config` or `server`, it uses only that option's cluster and credentials: no kubeconfig file, service account or
+ * global dispatcher of undici.
  *
  * Connecting times out after 30 s, and the TLS handshake after 10 s. Pings detect a dead HTTP/2 connection within 24 s.
  * A reused HTTP/1.1 connection is dropped after 25 s without response headers (40 s for a write, 65 s for a collection
@@ -27,7 +27,8 @@ export interface ConnectOptions extends ClientOptions {
  * a body.
  *
  * @throws Error with the code `ERR_KUBECONFIG_NOT_FOUND` if there is no configuration, or `ERR_KUBECONFIG_INVALID` if it
- * cannot be loaded or lacks the context
+ * cannot be loaded, lacks the context or needs `trusted`; TypeError if options conflict, or if `config`, `server` or a
+ * credential is `undefined` and nothing else takes its place
  * @example
  * ```ts
  * const kube = connect({ context: 'staging' })
@@ -41,22 +42,28 @@ export function connect(options: ConnectOptions = {}): KubeClient {
 
 export function connectWithProfile(options: ConnectOptions, profile: ConnectionProfile): KubeClient {
   checkConnectOptions(options)
-  const { kubeconfig, context, session = new FreshReadSession(), ...clientOptions } = options
-  const files = kubeconfig ? [resolve(kubeconfig)] : findKubeconfigFiles()
-  const credentials = new KubeconfigCredentials({ files, contextName: context, profile }, session.options.warn)
+  const { kubeconfig, config, trusted, context, server, ca, token, cert, key, ...clientOptions } = options
+  const { session = new FreshReadSession() } = options
+  const credentials =
+    server === undefined
+      ? new KubeconfigCredentials(
+          contextSource({ kubeconfig, config, trusted, context }, profile),
+          session.options.warn,
+        )
+      : new ServerCredentials({ server, ca, token, cert, key }, isolatedProfile(profile, { isTrusted: true }))
   const namespace = options.namespace ?? credentials.namespace
   return new KubeClient(connectedOptions(credentials, { ...clientOptions, session, namespace }))
 }
 
-function checkConnectOptions(options: ConnectOptions): void {
-  if (typeof options !== 'object' || options === null) {
-    throw new TypeError('connect: expected an options object, such as { kubeconfig: path }')
+function contextSource(options: KubeconfigOptions, profile: ConnectionProfile): ContextSource {
+  const { kubeconfig, config, trusted: isTrusted = false, context: contextName } = options
+  if (config === undefined) {
+    const files = kubeconfig ? [resolve(kubeconfig)] : findKubeconfigFiles()
+    const reload: ContextSource['reload'] = (name) => loadContext(files, name, profile)
+    return { context: loadContext(files, contextName, profile), profile, reload }
   }
-  if ('kubeConfig' in options) {
-    throw new TypeError('connect: unknown option "kubeConfig"; pass a path as "kubeconfig", or use makeKubeClient()')
-  }
-  const transport = ['baseURL', 'fetch', 'axios'].find((name) => name in options)
-  if (transport) throw new TypeError(`connect: unknown option "${transport}"; use new KubeClient() to set it`)
-  const { baseURL: _url, fetch: _fetch, axios: _axios, ...rules } = CLIENT_RULES
-  validateOptions('connect', options, { kubeconfig: ofType('string'), context: ofType('string'), ...rules })
+  const parsed = parseInlineKubeconfig('connect', config, isTrusted)
+  const context = resolveContext(parsed, contextName || parsed.currentContext, INLINE_SOURCE)
+  if (!isTrusted) refuseHostAccess(context)
+  return { context, profile: isolatedProfile(profile, { isTrusted }) }
 }

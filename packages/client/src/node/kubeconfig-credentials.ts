@@ -7,10 +7,17 @@ import type { CredentialSource, Credentials } from './authenticated-client.ts'
 import { isLoopback } from './http/address.ts'
 import { basicAuth, basicAuthOf } from './http/basic-auth.ts'
 import type { NetworkSettings } from './http/http-client.ts'
-import { type ContextSource, loadContext } from './kubeconfig/load.ts'
 import { credentialProblem, describeProblem, missingKeyProblem, tlsProblem } from './kubeconfig/problems.ts'
 import { readPem } from './kubeconfig/read.ts'
 import type { ResolvedContext } from './kubeconfig/types.ts'
+import type { ConnectionProfile } from './profile.ts'
+
+export interface ContextSource {
+  readonly context: ResolvedContext
+  readonly profile: ConnectionProfile
+  /** Reads a context from the files again. An inline kubeconfig has none. */
+  readonly reload?: (name: string) => ResolvedContext
+}
 
 interface LoadedContext {
   readonly context: ResolvedContext
@@ -31,7 +38,7 @@ export class KubeconfigCredentials implements CredentialSource {
   #reportedProblem: string | undefined
 
   constructor(source: ContextSource, warn: Warn) {
-    const context = loadContext(source)
+    const { context } = source
     this.server = baseUrlOf(context)
     this.namespace = context.namespace
     this.#source = source
@@ -89,7 +96,7 @@ export class KubeconfigCredentials implements CredentialSource {
     const previous = this.#loaded.context
     let context: ResolvedContext
     try {
-      context = loadContext({ ...this.#source, contextName: previous.name })
+      context = this.#source.reload?.(previous.name) ?? previous
     } catch {
       // The file was temporary or is being rewritten. The loaded plugin or token file may still work.
       return

@@ -20,3 +20,11 @@ export const KUBECTL_PROFILE: ConnectionProfile = {
   serviceAccountFallback: 'no-cluster',
   usePodNamespaceVariable: true,
 }
+
+/** For a cluster that the options describe in full. The global dispatcher may hold this process's client certificate. */
+export function isolatedProfile(
+  profile: ConnectionProfile,
+  { isTrusted }: { readonly isTrusted: boolean },
+): ConnectionProfile {
+  return { ...profile, globalDispatcher: 'none', useProxyVariables: profile.useProxyVariables && isTrusted }
+}

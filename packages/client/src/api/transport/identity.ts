@@ -58,14 +58,23 @@ interface IdentityOptions {
   readonly impersonate?: unknown
 }
 
-/** The server ignores an empty token, and everything after a space. */
-function checkToken(given: unknown): string {
+/**
+ * Returns a token without surrounding white space. The server ignores an empty token, and everything after a space.
+ *
+ * @param describe completes the error's message
+ */
+export function parseBearerToken(given: unknown, describe: (problem: string) => string): string {
   const token = typeof given === 'string' ? given.trim() : ''
   if (/^[!-~]+$/.test(token)) return token
   // A string is not quoted, because it may be a credential.
   const found = token ? 'a string with spaces or non-ASCII characters' : describeValue(given)
-  throw new TypeError(
-    `KubeClient.with: option "token" must be a bearer token without the "Bearer" prefix, got ${found}; respond with 401 if the user has none`,
+  throw new TypeError(describe(`a bearer token without the "Bearer" prefix, got ${found}`))
+}
+
+function checkToken(given: unknown): string {
+  return parseBearerToken(
+    given,
+    (problem) => `KubeClient.with: option "token" must be ${problem}; respond with 401 if the user has none`,
   )
 }
 

@@ -53,7 +53,8 @@ export class CredentialCache {
   }
 
   async get(signal: AbortSignal | undefined): Promise<Credential> {
-    if (!this.#state.pending && !isUnexpired(this.#state.current)) this.#state = this.#findSharedState?.() ?? this.#state
+    if (!this.#state.pending && !isUnexpired(this.#state.current))
+      this.#state = this.#findSharedState?.() ?? this.#state
     const state = this.#state
     if (state.current && isUnexpired(state.current)) return state.current
     state.pending ??= this.#provider()

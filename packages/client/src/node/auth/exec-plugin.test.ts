@@ -46,6 +46,22 @@ describe.skipIf(process.platform === 'win32')('a credential plugin', () => {
     expect(tokensOf(server)).toEqual(['1'])
   })
 
+  it.each([
+    ['exec', (command: string) => ({ exec: { command } })],
+    ['gcp', (command: string) => ({ 'auth-provider': { name: 'gcp', config: { 'cmd-path': command } } })],
+  ])('of the type %s is cached under the environment that it ran with', async (_, userWith) => {
+    const command = shellScript(`printf '{"access_token":"%s","status":{"token":"%s"}}' $AWS_PROFILE $AWS_PROFILE`)
+    const kubeconfig = kubeconfigFile({ server: server.url }, userWith(command))
+    vi.stubEnv('AWS_PROFILE', 'staging')
+    const first = connectTo(kubeconfig)
+    vi.stubEnv('AWS_PROFILE', 'prod')
+    await read(first)
+    vi.stubEnv('AWS_PROFILE', 'staging')
+    await read(connectTo(kubeconfig))
+    await read(first)
+    expect(tokensOf(server)).toEqual(['prod', 'staging', 'prod'])
+  })
+
   it('runs again for other arguments, another environment, or another cluster with provideClusterInfo', async () => {
     const command = counting()
     await read(connectTo(configWith({ command })))

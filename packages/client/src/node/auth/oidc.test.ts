@@ -3,7 +3,8 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { connectTo, queueRefresh, read, temporaryServer, tokensOf } from '../../../test/credential-setup.ts'
 import { kubeconfigFile } from '../../../test/kubeconfig-file.ts'
 import { idToken } from '../../../test/kubeconfig/identity-provider.ts'
-import { type RecordingServer, reply } from '../../../test/recording-server.ts'
+import { type RecordingServer, type Reply, reply } from '../../../test/recording-server.ts'
+import { connect } from '../connect.ts'
 
 const [EXPIRED, VALID, LATER] = ['2000-01-01', '2100-01-01', '2200-01-01'].map(idToken) as [string, string, string]
 
@@ -28,6 +29,18 @@ function configWith(fields: object = {}): string {
 
 const tokens = (id_token: string, refresh_token?: string) => reply(200, { id_token, refresh_token })
 const redeemed = () => provider.requests.flatMap(({ body }) => new URLSearchParams(body).get('refresh_token') ?? [])
+
+it("keeps the refreshed tokens of an inline kubeconfig in memory, apart from another's", async () => {
+  const respond: Reply = (response, request) => {
+    const body = request.method === 'GET' ? { token_endpoint: `${provider.url}/token` } : { id_token: issued.shift() }
+    reply(200, body)(response, request)
+  }
+  const issued = [VALID, LATER]
+  provider.replies.push(respond, respond, respond, respond)
+  const configs = ['first', 'second'].map((token) => readFileSync(configWith({ 'refresh-token': token })))
+  await Promise.all(configs.map((config) => read(connect({ config, trusted: true }))))
+  expect(new Set(tokensOf(server))).toEqual(new Set([VALID, LATER]))
+})
 
 it('uses a valid token until ten seconds before it expires', async () => {
   vi.useFakeTimers({ toFake: ['Date'] })

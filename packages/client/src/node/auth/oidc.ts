@@ -13,14 +13,14 @@ const EXPIRY_MARGIN_MS = 10_000
 /** Refreshes in flight, by user. A refresh token may be valid only once, so clients share them. */
 const refreshes = sharedState('oidcRefreshes', () => new Map<string, Promise<ProviderConfig>>())
 
-/** The `oidc` auth provider. As kubectl does, it writes refreshed tokens back to the kubeconfig. */
+/** The `oidc` auth provider. As kubectl does, it writes refreshed tokens back to a kubeconfig file. */
 export function oidcProvider(user: Entry<User>, warn: Warn): CredentialProvider {
   // If the file is read-only, other clients can get the new refresh token only from here.
   const login = sharedLogin<{ config: ProviderConfig }>(['oidc', user])
   return async (): Promise<Credential> => {
     let config: ProviderConfig = login.config ?? user.value['auth-provider']?.config ?? {}
     // Another process may have refreshed the tokens.
-    const stored = storedConfig(user)
+    const stored = user.isInline ? undefined : storedConfig(user)
     if (stored && expiryOf(stored) > expiryOf(config)) config = stored
     const canRefresh = config['refresh-token'] && config['idp-issuer-url'] && config['client-id']
     const marginMs = canRefresh ? EXPIRY_MARGIN_MS : 0
@@ -31,7 +31,9 @@ export function oidcProvider(user: Entry<User>, warn: Warn): CredentialProvider 
         )
         return {}
       }
-      const key = JSON.stringify([user.file, user.name, oidcClientOf(user.value)])
+      // Inline kubeconfigs have no path, so only the refresh token distinguishes their users.
+      const origin = user.isInline ? config['refresh-token'] : user.file
+      const key = JSON.stringify([origin, user.name, oidcClientOf(user.value)])
       const pending = refreshes.get(key) ?? refresh(user, config, warn).finally(() => refreshes.delete(key))
       refreshes.set(key, pending)
       config = await pending
@@ -48,6 +50,7 @@ async function refresh(user: Entry<User>, config: ProviderConfig, warn: Warn): P
     const message = `Cannot refresh the OIDC token of user "${user.name}" at ${issuer}: ${messageOf(cause)}`
     throw codedError('ERR_TOKEN_REFRESH', message, { cause })
   })
+  if (user.isInline) return { ...config, ...tokens }
   await saveProviderConfig(user, tokens).catch((error: unknown) => {
     warn(
       `FreshRead: cannot save the new OIDC tokens in ${user.file} (${messageOf(error)}); you may have to log in again`,

@@ -44,6 +44,7 @@ export class HttpClient {
   /** Otherwise the application's global dispatcher decides how to connect. */
   readonly #hasOwnSettings: boolean
   readonly #destinations = new Map<string, Destination>()
+  #isClosed = false
 
   constructor(settings: NetworkSettings, clock: Clock) {
     this.settings = settings
@@ -94,6 +95,7 @@ export class HttpClient {
 
   /** Closes each connection once its requests have finished. */
   close(): void {
+    this.#isClosed = true
     for (const { pool } of this.#destinations.values()) pool.close()
   }
 
@@ -117,7 +119,9 @@ export class HttpClient {
     if (proxyUrl) proxy = parseProxy(proxyUrl, '"proxy-url" in the kubeconfig')
     else if (useProxyVariables) proxy = proxyFromEnvironment(origin)
     const route = { origin, tls: dropsCertificate ? withoutCertificate(tls) : tls, proxy }
-    return { route, pool: new SocketPool(route, this.#clock) }
+    const pool = new SocketPool(route, this.#clock)
+    if (this.#isClosed) pool.close()
+    return { route, pool }
   }
 }
 

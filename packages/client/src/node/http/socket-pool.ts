@@ -49,6 +49,7 @@ export class SocketPool implements Pool {
   #negotiation: Promise<unknown> | undefined
   #expectsHttp2: boolean
   #isAgentWrapped = false
+  #isClosed = false
 
   constructor(route: Route, clock: Clock) {
     const isSecure = route.origin.protocol === 'https:'
@@ -61,6 +62,23 @@ export class SocketPool implements Pool {
   }
 
   async send(request: HttpRequest): Promise<HttpResponse> {
+    try {
+      return await this.#sendWithAttempts(request)
+    } finally {
+      // The request may have opened a connection after `close()`.
+      if (this.#isClosed) this.close()
+    }
+  }
+
+  close(): void {
+    this.#isClosed = true
+    // Node would keep a busy HTTP/1.1 connection after its response.
+    this.#agent.keepSocketAlive = () => false
+    for (const connection of this.#http2) connection.close()
+    this.#closeIdleSockets()
+  }
+
+  async #sendWithAttempts(request: HttpRequest): Promise<HttpResponse> {
     // A write that is sent on a connection that the peer has just closed could not be retried.
     if (this.#http2.size > 0 || this.#idleSockets().length > 0) await pollNetwork()
     for (let attempts = 0; attempts < MAX_ATTEMPTS;) {
@@ -80,11 +98,6 @@ export class SocketPool implements Pool {
       attempts++
     }
     throw codedError('ECONNREFUSED', 'the server keeps refusing the request')
-  }
-
-  close(): void {
-    for (const connection of this.#http2) connection.close()
-    this.#closeIdleSockets()
   }
 
   /** Settles when a connection that is being opened or verified may have become usable. */

@@ -5,18 +5,27 @@ import { parseAddress } from '../http/address.ts'
 import type { ConnectionProfile } from '../profile.ts'
 import { inClusterKubeconfig } from './in-cluster.ts'
 import { describePath, readKubeconfig } from './read.ts'
-import type { Cluster, Entry, Kubeconfig, ResolvedContext } from './types.ts'
+import type { Cluster, Context, Entry, Kubeconfig, ResolvedContext } from './types.ts'
 
-/** The kubeconfig files that kubectl would read; none in a pod that has none. */
+/** The kubeconfig files that kubectl would read. Only a pod may have none. */
 export function findKubeconfigFiles(): string[] {
-  const listed = (process.env['KUBECONFIG'] ?? '').split(delimiter).filter(Boolean)
-  const candidates = listed.length > 0 ? listed : homeKubeconfig()
-  const files = candidates.filter((file) => existsSync(file)).map((file) => resolve(file))
+  const files = existingKubeconfigFiles()
   if (files.length > 0 || process.env['KUBERNETES_SERVICE_HOST']) return files
   throw codedError(
     'ERR_KUBECONFIG_NOT_FOUND',
-    `connect: no kubeconfig at ${describePath(candidates.join(delimiter)) || '~/.kube/config'}, and not running in a pod; set KUBECONFIG or pass the "kubeconfig" option`,
+    `connect: no kubeconfig at ${describePath(defaultPaths().join(delimiter)) || '~/.kube/config'}, and not running in a pod; set KUBECONFIG or pass the "kubeconfig" option`,
   )
+}
+
+export function existingKubeconfigFiles(): string[] {
+  return defaultPaths()
+    .filter((file) => existsSync(file))
+    .map((file) => resolve(file))
+}
+
+function defaultPaths(): string[] {
+  const listed = (process.env['KUBECONFIG'] ?? '').split(delimiter).filter(Boolean)
+  return listed.length > 0 ? listed : homeKubeconfig()
 }
 
 /** At most one path. Windows has three candidates for the home directory. */
@@ -29,18 +38,15 @@ function homeKubeconfig(): string[] {
   return path ? [path] : []
 }
 
-/** Where to find a context. */
-export interface ContextSource {
-  readonly files: readonly string[]
-  readonly contextName: string | undefined
-  readonly profile: ConnectionProfile
-}
-
 /** Merges the files and selects a context, or else the pod's service account. */
-export function loadContext({ files, contextName, profile }: ContextSource): ResolvedContext {
-  const config = merge(files.map(readKubeconfig))
+export function loadContext(
+  files: readonly string[],
+  contextName: string | undefined,
+  profile: ConnectionProfile,
+): ResolvedContext {
+  const config = readKubeconfigs(files)
   const name = contextName || config.currentContext
-  const context = find(config.contexts, name)?.value
+  const context = findEntry(config.contexts, name)?.value
   const selectsNothing = context ? !context.cluster : !name || files.length === 0
   const mayFallBack = profile.serviceAccountFallback === 'no-cluster' || files.length === 0
   const pod = selectsNothing && mayFallBack ? inClusterKubeconfig() : undefined
@@ -50,8 +56,9 @@ export function loadContext({ files, contextName, profile }: ContextSource): Res
   return { ...inCluster, name: name ?? '', namespace: context?.namespace || variable || inCluster.namespace }
 }
 
-/** Lookups return the first match, so the first file wins. */
-function merge(configs: readonly Kubeconfig[]): Kubeconfig {
+/** Merges files. Lookups return the first match, so the first file wins. */
+export function readKubeconfigs(files: readonly string[]): Kubeconfig {
+  const configs = files.map(readKubeconfig)
   return {
     currentContext: configs.find(({ currentContext }) => currentContext)?.currentContext,
     clusters: configs.flatMap(({ clusters }) => clusters),
@@ -60,12 +67,12 @@ function merge(configs: readonly Kubeconfig[]): Kubeconfig {
   }
 }
 
-function find<T>(entries: readonly Entry<T>[], name = ''): Entry<T> | undefined {
+export function findEntry<T>(entries: readonly Entry<T>[], name = ''): Entry<T> | undefined {
   return entries.find((entry) => entry.name === String(name))
 }
 
-function resolveContext(config: Kubeconfig, name: string | undefined, source: string): ResolvedContext {
-  const context = find(config.contexts, name)
+export function resolveContext(config: Kubeconfig, name: string | undefined, source: string): ResolvedContext {
+  const context = findEntry(config.contexts, name)
   if (!context) {
     const problem = name ? `no context "${name}"` : 'no current-context'
     const names = config.contexts.map((one) => one.name).join(', ')
@@ -74,8 +81,8 @@ function resolveContext(config: Kubeconfig, name: string | undefined, source: st
       `connect: ${problem} in ${source}; ${names ? `set the "context" option to one of: ${names}` : 'it has no contexts'}`,
     )
   }
-  const { cluster: clusterName, user: userName = '', namespace = '' } = context.value
-  const cluster = find(config.clusters, clusterName)
+  const { cluster: clusterName, user: userName = '' } = context.value
+  const cluster = findEntry(config.clusters, clusterName)
   if (!cluster) {
     const problem = clusterName ? `uses the cluster "${clusterName}", which is not` : 'has no cluster'
     throw codedError(
@@ -83,16 +90,20 @@ function resolveContext(config: Kubeconfig, name: string | undefined, source: st
       `connect: context "${name}" ${problem} in ${source}; set one with kubectl config set-context --cluster`,
     )
   }
-  const user = find(config.users, userName)
+  const user = findEntry(config.users, userName)
   return {
     name: context.name,
-    namespace: String(namespace).trim() || 'default',
+    namespace: namespaceOf(context.value),
     url: serverUrl(cluster),
     cluster: cluster.value,
     clusterSource: { name: cluster.name, file: cluster.file },
     user: user ?? { name: userName, file: context.file, value: {} },
     isUserMissing: !user && userName !== '',
   }
+}
+
+export function namespaceOf({ namespace = '' }: Context): string {
+  return String(namespace).trim() || 'default'
 }
 
 function serverUrl({ name, file, value: { server = '' } }: Entry<Cluster>): URL {

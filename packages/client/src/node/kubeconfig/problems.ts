@@ -8,7 +8,7 @@ import { type PemFields, readPem } from './read.ts'
 import type { Entry, ResolvedContext, User } from './types.ts'
 
 /** A certificate or key, with the name of its source. */
-interface Pem {
+export interface Pem {
   readonly field: string
   readonly text: string
   /** The value of a `-data` field. */
@@ -76,20 +76,25 @@ function keyPairProblem({ user }: ResolvedContext, credential: Credential): stri
   const key = fromPlugin('clientKeyData', credential.key) ?? pemOf(user.value, 'client-key')
   // For the kubeconfig's own certificate, `missingKeyProblem` has reported this.
   if (!key) return credential.cert && `${cert.field} has no key; set "clientKeyData"`
+  return pairProblem(cert, key) ?? validityProblem(cert)
+}
+
+/** Why a certificate and a key are malformed or do not match. */
+export function pairProblem(cert: Pem, key: Pem): string | undefined {
   const problem = certificateProblem(cert) ?? keyProblem(key)
-  if (problem) return problem
-  const certificate = new X509Certificate(cert.text)
-  if (!certificate.checkPrivateKey(createPrivateKey(key.text))) {
-    return `${cert.field} and ${key.field} do not belong together; use the key of that certificate`
-  }
-  const { validFrom, validTo } = certificate
+  if (problem || new X509Certificate(cert.text).checkPrivateKey(createPrivateKey(key.text))) return problem
+  return `${cert.field} and ${key.field} do not belong together; use the key of that certificate`
+}
+
+function validityProblem(cert: Pem): string | undefined {
+  const { validFrom, validTo } = new X509Certificate(cert.text)
   if (Date.now() > Date.parse(validTo)) return `${cert.field} expired on ${validTo}; renew it`
   return Date.now() < Date.parse(validFrom)
     ? `${cert.field} is not valid until ${validFrom}; check this machine's clock`
     : undefined
 }
 
-function certificateProblem(pem: Pem): string | undefined {
+export function certificateProblem(pem: Pem): string | undefined {
   const blocks: string[] = pem.text.match(CERTIFICATE_BLOCK) ?? []
   if (blocks.length === 0) return formatProblem(pem, 'certificate')
   const damaged = blocks.findIndex((block) => fails(() => new X509Certificate(block)))
@@ -104,6 +109,7 @@ function keyProblem(pem: Pem): string | undefined {
 function formatProblem({ field, text, encoded = '' }: Pem, expected: string): string {
   if (PLACEHOLDER.test(encoded)) return `${field} ${PLACEHOLDER_PROBLEM}`
   if (encoded.includes('-----BEGIN')) return `${field} is PEM text; encode it as base64`
+  if (text.startsWith(btoa('-----BEGI'))) return `${field} has no valid ${expected}; decode its base64 once`
   return `${field} ${text.trim() ? `has no valid ${expected}` : 'is empty'}; provide a ${expected} in PEM format`
 }
 

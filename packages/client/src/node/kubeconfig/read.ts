@@ -6,6 +6,7 @@ import type { Entry, Kubeconfig, User } from './types.ts'
 import { decodeText, parseYaml } from './yaml.ts'
 
 type Fields = Record<string, unknown>
+type Origin = Pick<Entry<unknown>, 'file' | 'isInline'>
 
 const PATH_FIELDS = ['certificate-authority', 'client-certificate', 'client-key', 'tokenFile']
 
@@ -29,13 +30,16 @@ export function readKubeconfig(file: string): Kubeconfig {
 }
 
 export function parseKubeconfig(bytes: Buffer, file: string): Kubeconfig {
-  const document = normalize(parseYaml(decodeText(bytes))) ?? {}
-  const { clusters, users, contexts, 'current-context': current } = document as Fields
+  return kubeconfigOf(parseYaml(decodeText(bytes)), { file })
+}
+
+export function kubeconfigOf(document: unknown, origin: Origin): Kubeconfig {
+  const { clusters, users, contexts, 'current-context': current } = (normalize(document) ?? {}) as Fields
   return {
     currentContext: current?.toString(),
-    clusters: entriesOf(clusters, 'cluster', file),
-    users: entriesOf(users, 'user', file),
-    contexts: entriesOf(contexts, 'context', file),
+    clusters: entriesOf(clusters, 'cluster', origin),
+    users: entriesOf(users, 'user', origin),
+    contexts: entriesOf(contexts, 'context', origin),
   }
 }
 
@@ -53,17 +57,19 @@ function readFile(path: string): Buffer {
 function normalize(value: unknown): unknown {
   if (typeof value === 'number') return String(value)
   if (typeof value !== 'object' || value === null) return value
+  // Other YAML libraries return bytes for `!!binary`.
+  if (ArrayBuffer.isView(value)) return new TextDecoder().decode(value)
   if (Array.isArray(value)) return value.map((item) => normalize(item) ?? '')
   const fields = Object.entries(value).filter(([, field]) => field !== null)
   return Object.fromEntries(fields.map(([name, field]) => [name, name === 'extension' ? field : normalize(field)]))
 }
 
-function entriesOf<T>(list: unknown, kind: string, file: string): Entry<T>[] {
+function entriesOf<T>(list: unknown, kind: string, origin: Origin): Entry<T>[] {
   if (!Array.isArray(list)) return []
   return list.map((entry: Fields) => ({
     name: String(entry['name'] ?? ''),
-    file,
-    value: withAbsolutePaths(entry[kind] ?? {}, dirname(file)) as T,
+    ...origin,
+    value: withAbsolutePaths(entry[kind] ?? {}, origin.isInline ? '.' : dirname(origin.file)) as T,
   }))
 }
 

@@ -55,6 +55,8 @@ export interface Entry<T> {
   readonly name: string
   /** The kubeconfig that defines the entry. */
   readonly file: string
+  /** The kubeconfig is not a file, so `file` is only its name in messages. */
+  readonly isInline?: boolean
   readonly value: T
 }
 

@@ -15,10 +15,10 @@ export function parseYamlDocument(text: string): Document {
 }
 
 /** Parses the first YAML or JSON document. Errors do not quote the text, which holds credentials. */
-export function parseYaml(text: string): unknown {
+export function parseYaml(text: string, maxAliasCount: number = 10_000): unknown {
   const document = parseYamlDocument(text)
   const error = document.errors.find(({ code }) => code !== 'MULTIPLE_DOCS')
-  if (!error) return withKubectlScalars(document, text).toJS({ maxAliasCount: 10_000 })
+  if (!error) return withKubectlScalars(document, text).toJS({ maxAliasCount })
   try {
     // Go's parser accepts some invalid YAML, such as unindented continuation lines.
     return parseManifestText(text)[0]
