@@ -5,7 +5,10 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node'
 import config from '../../vitest.config.ts'
 
 const UNIT_TEST = /\/src\/(session|retry|cache|controller|node|api|adapters|cacher|delegator)\//
-const TESTS = ['packages/{client,core}/{src,test}/**/*.test.ts', 'test/consistency/{cache,sessions,operator}/**/*.test.ts']
+const TESTS = [
+  'packages/{client,core}/{src,test}/**/*.test.ts',
+  'test/consistency/{cache,sessions,operator}/**/*.test.ts',
+]
 /** These test the checkers by breaking the client, so their failure would not show that a mutant is wrong. */
 const SELF_TESTS = ['test/consistency/*/without*.test.ts']
 const selected = globSync(process.env['FRESHREAD_MUTATION_TESTS'] ?? TESTS, { exclude: SELF_TESTS })

@@ -15,9 +15,3 @@ it.each(scripts)(
     expect(story.counts.reads).toBeGreaterThan(50)
   },
 )
-
-// Three lookups of an unseen deletion, and one for a metadata view beside a status selector.
-it.each([101, 5201, 5237, 900_029])('the checker allows the documented request in seed %i', async (seed) => {
-  const { story } = await playCache(cacheScriptOf(seed, 300))
-  expect(describeViolations(seed, story).join('\n\n')).toBe('')
-})

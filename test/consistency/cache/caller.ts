@@ -25,11 +25,13 @@ export class Caller {
   /** Whether its session came from a forged token. */
   isForged = false
   readonly #name: string
+  readonly #process: string
   readonly #resource: ResourceClient<Subject>
   readonly #context: Context
 
-  constructor(name: string, resource: ResourceClient<Subject>, context: Context) {
+  constructor(name: string, process: string, resource: ResourceClient<Subject>, context: Context) {
     this.#name = name
+    this.#process = process
     this.#resource = resource
     this.#context = context
   }
@@ -48,7 +50,7 @@ export class Caller {
     const { journal, model } = this.#context
     const { how, target, selected } = step
     const keys = how === 'delete collection' ? keysIn(target) : [keyOf(target)]
-    const end = journal.begin(`${this.#name}: ${how} ${keyOf(target)} (${selected ? 'web' : 'db'})`)
+    const end = journal.begin(this.#process, `${this.#name}: ${how} ${keyOf(target)} (${selected ? 'web' : 'db'})`)
     const common = { kind: 'write', how, keys, revisionBefore: model.revision } as const
     let results: Subject[]
     try {
@@ -66,20 +68,17 @@ export class Caller {
     const isGet = step.do === 'cached get'
     const namespace = part.namespace || step.target.namespace
     const options = { ...this.#limits(step), ...(!isOwn && { session: this.session }) }
-    const guest = this.isForged ? 'forged' : 'guest'
-    const cache: CacheUse = {
-      replica: replica.name,
-      isGet,
-      session: isOwn ? 'own' : guest,
-      knownToReplica: replica.caller.known,
-    }
+    const token = this.isForged ? 'forged' : 'token'
+    const guest = this.#process === replica.name ? token : 'other cache'
+    const cache: CacheUse = { isGet, session: isOwn ? 'own' : guest, knownToReplica: replica.caller.known }
     const keys = isGet ? [keyOf({ ...step.target, namespace })] : keysIn(part)
     const description = `${step.do} ${isGet ? `${keys[0]} in ` : ''}${describePart(part)} of ${replica.name}`
-    await this.#read(description, { kind: 'cached', part, keys, cache }, async () => {
+    const read = async (): Promise<Subject[]> => {
       if (!isGet) return replica.view(part).list(options)
       const object = await replica.view(part).get(step.target.name, { ...options, namespace })
       return object ? [object] : []
-    })
+    }
+    await this.#read(description, { kind: 'cached', part, keys, cache }, read, replica.name)
   }
 
   async readLive({ do: verb, target }: ReadStep, part: Part): Promise<void> {
@@ -106,10 +105,11 @@ export class Caller {
     description: string,
     fields: Pick<Read, 'kind' | 'part' | 'keys' | 'cache'>,
     read: () => Promise<Subject[]>,
+    process: string = this.#process,
   ): Promise<void> {
     const { journal } = this.#context
     const { known } = this
-    const end = journal.begin(`${this.#name}: ${description}`)
+    const end = journal.begin(process, `${this.#name}: ${description}`)
     try {
       const items = await read()
       this.#learn({ ...fields, ...end(describeItems(items)), known, items })

@@ -1,10 +1,8 @@
 import type { Status } from '@freshread/client'
 import type { Story } from '../sessions/story.ts'
-import { isAmbiguousDeletion } from './deletions.ts'
 import type { Journal, Operation, Read, Write } from './journal.ts'
 import type { Model } from './model.ts'
 import { type Part, type Subject, hasSelector, keyOf } from './objects.ts'
-import { SHORT_LAG_MS } from './script.ts'
 
 /** The oldest storage revision whose state a read may show for one object. */
 interface Bound {
@@ -83,30 +81,6 @@ function revisionOfEffect({ how, revisionBefore }: Write, result: Subject, key: 
     !object || Boolean(!isFinalized && object.metadata?.deletionTimestamp && object.metadata.finalizers?.length)
   const existedAt = model.firstRevision(key, revisionBefore, isTarget)
   return (existedAt && model.firstRevision(key, existedAt, isDeleted)) ?? revisionBefore
-}
-
-/**
- * Guarantee 4, and the waits of cost rule 4, for histories in which a read needs no request. A read must end once the
- * watch has had time to deliver the earlier writes to its objects, and whatever its session has returned.
- */
-export function checkWaits(journal: Journal, model: Model, story: Story): void {
-  const { operations } = journal
-  const forged = operations.filter((each) => each.kind === 'cached' && each.cache?.session === 'forged')
-  for (const read of operations) {
-    if (read.kind !== 'cached' || read.cache?.session === 'forged') continue
-    const writes = operations.filter(
-      ({ kind, began, keys }) =>
-        kind === 'write' && began.order < read.began.order && keys.some((key) => read.keys.includes(key)),
-    )
-    const known = [...read.known, ...read.cache!.knownToReplica]
-    const returned = known.filter(({ kind }) => kind !== 'write')
-    const deadline = Math.max(read.began.ms, ...[...writes, ...returned].map(({ ended }) => ended.ms + SHORT_LAG_MS))
-    if (read.ended.ms <= deadline) continue
-    if (known.some((call) => isAmbiguousDeletion(journal, model, call, read))) continue
-    const meetsForgery = forged.some(({ began, ended }) => began.ms <= read.ended.ms && ended.ms >= read.began.ms)
-    const text = `took ${read.ended.ms - read.began.ms} ms, but needed at most ${deadline - read.began.ms} ms`
-    story.fail(meetsForgery ? 'cost rule 4' : 'guarantee 4', read.endLine, text, read.line)
-  }
 }
 
 /** Guarantee 5: each change of an object that the controller's session has written or read is followed by a reconcile. */

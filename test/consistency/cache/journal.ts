@@ -5,6 +5,8 @@ import type { Part, Subject } from './objects.ts'
 import type { WriteStep } from './script.ts'
 
 interface Call {
+  /** The replica that made it or, for a cached read, served it. */
+  readonly process: string
   /** The line of the story where it began. */
   readonly line: number
   readonly began: Moment
@@ -38,15 +40,24 @@ export interface Read extends Call {
 }
 
 export interface CacheUse {
-  readonly replica: string
   readonly isGet: boolean
-  /** `own` is the session of the cache's client. */
-  readonly session: 'own' | 'guest' | 'forged'
+  /** `own` is the session of the cache's client, and `other cache` that of the other replica. The rest come from tokens. */
+  readonly session: 'own' | 'other cache' | 'token' | 'forged'
   /** What the cache's own session knew, which the read may wait for too. */
   readonly knownToReplica: readonly Operation[]
 }
 
+export type CachedRead = Read & { readonly cache: CacheUse }
 export type Operation = Write | Read
+
+export function isCachedRead(operation: Operation): operation is CachedRead {
+  return operation.kind === 'cached'
+}
+
+/** The calls that a read may wait for. */
+export function knownTo(read: CachedRead): Operation[] {
+  return [...read.known, ...read.cache.knownToReplica]
+}
 
 /** The calls of a run. They are judged afterwards, when the storage's history is complete. */
 export class Journal {
@@ -65,20 +76,20 @@ export class Journal {
   }
 
   /** Notes the start of a call, and returns a function that notes its end. */
-  begin(description: string): (result: string) => Omit<Call, 'keys'> {
+  begin(process: string, description: string): (result: string) => Omit<Call, 'keys'> {
     const line = this.#story.tell(description)
     const began = this.#meter.now()
     return (result) => {
       const endLine = this.#story.tell(`${description} of line ${line} → ${result}`)
-      return { line, began, endLine, ended: this.#meter.now(), revisionAfter: this.#model.revision }
+      return { process, line, began, endLine, ended: this.#meter.now(), revisionAfter: this.#model.revision }
     }
   }
 
   /** Notes something that takes no time. */
-  instant(description: string): Omit<Call, 'keys'> {
+  instant(process: string, description: string): Omit<Call, 'keys'> {
     const line = this.#story.tell(description)
     const now = this.#meter.now()
-    return { line, began: now, endLine: line, ended: now, revisionAfter: this.#model.revision }
+    return { process, line, began: now, endLine: line, ended: now, revisionAfter: this.#model.revision }
   }
 
   add<O extends Operation>(operation: O): O {

@@ -28,6 +28,8 @@ export interface MeteredRequest {
   status?: number
   /** The bytes of the body that the client has read. */
   bytes: number
+  /** The client has read the whole response, and has no reason to retry. */
+  isComplete?: boolean
 }
 
 export interface Cost {
@@ -62,6 +64,9 @@ export class Meter {
           request.bytes += chunk.length
           controller.enqueue(chunk)
         },
+        flush() {
+          request.isComplete = response.status < 429
+        },
       })
       return new Response(response.body?.pipeThrough(counter), response)
     }
@@ -77,6 +82,10 @@ export class Meter {
 
 export function costOf(requests: readonly MeteredRequest[]): Cost {
   return { requests: requests.length, bytes: requests.reduce((sum, { bytes }) => sum + bytes, 0) }
+}
+
+export function isSameScope(a: MeteredRequest, b: MeteredRequest): boolean {
+  return a.kind === b.kind && JSON.stringify(a.scope) === JSON.stringify(b.scope)
 }
 
 function describe(url: string, { method = 'GET' }: RequestInit): Pick<MeteredRequest, 'kind' | 'text' | 'scope'> {

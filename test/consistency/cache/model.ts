@@ -29,6 +29,17 @@ export class Model {
     return object && isInNamespace && part.matches(object as Subject) ? revision : undefined
   }
 
+  /** The revisions at which an object was deleted from a part, or stopped matching it. */
+  departures(part: Part, key: string): number[] {
+    const revisions: number[] = []
+    const next = (after: number): number | undefined =>
+      this.#history.firstChange(this.#prefix + key, after, Infinity)?.revision
+    for (let at = next(0); at !== undefined; at = next(at)) {
+      if (this.versionIn(part, key, at - 1) && !this.versionIn(part, key, at)) revisions.push(at)
+    }
+    return revisions
+  }
+
   /** The first revision, starting at `from`, at which an object's state passes `test`. */
   firstRevision(
     key: string,

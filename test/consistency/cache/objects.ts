@@ -1,4 +1,5 @@
 import type { KubeObject, Selection } from '@freshread/client'
+import type { Scope } from './meter.ts'
 
 export const NAMESPACES: readonly string[] = ['default', 'kube-public']
 /** Few names, so that they are often deleted and created again. */
@@ -54,10 +55,10 @@ export function hasSelector({ options }: Part): boolean {
   return Boolean(options.labelSelector || options.fieldSelector)
 }
 
-/** Metadata does not show whether an object matches a selector of its status. */
-export function areIncomparable(parts: readonly Part[]): boolean {
-  const options = parts.map((part) => part.options)
-  return options.some((each) => each.metadataOnly) && options.some((each) => each.fieldSelector?.startsWith('status.'))
+/** Whether a request asks for any object of a read. A view of one name has to list that name, whichever object is read. */
+export function covers(scope: Scope, read: { readonly part: Part; readonly keys: readonly string[] }): boolean {
+  const keys = keysIn(scope).filter((key) => !scope.name || key.endsWith(`/${scope.name}`))
+  return keys.some((key) => read.keys.includes(key)) || scope.fieldSelector === read.part.options.fieldSelector
 }
 
 export function describePart({ namespace, options }: Part): string {

@@ -5,13 +5,14 @@ import { type Caller, INTERRUPT_MS, describeItems } from './caller.ts'
 import { type Cluster, mockCluster } from './cluster.ts'
 import { type CostRule, checkCosts } from './costs.ts'
 import { forge } from './forgeries.ts'
-import { checkResults, checkWaits, checkWakeUps } from './guarantees.ts'
-import { Journal } from './journal.ts'
+import { checkResults, checkWakeUps } from './guarantees.ts'
+import { Journal, isCachedRead } from './journal.ts'
 import { Meter, type MeteredRequest } from './meter.ts'
 import { Model } from './model.ts'
-import { EVERYTHING, type Part, SELECTIONS, areIncomparable, describePart, keyOf, keysIn } from './objects.ts'
-import { Replica, type Ticket } from './replica.ts'
+import { EVERYTHING, type Part, SELECTIONS, describePart, keyOf, keysIn } from './objects.ts'
+import { Replica, type ReplicaContext, type Ticket } from './replica.ts'
 import type { CacheScript, CallerName, ReadStep, Step, WriteStep } from './script.ts'
+import { checkWaitLimit, checkWaits } from './waits.ts'
 import { succeeding } from './writes.ts'
 
 /** Once the faults have ended, every call must finish and every view must converge within this time. */
@@ -48,6 +49,7 @@ class Run implements AsyncDisposable {
   readonly #model: Model
   /** The second one runs the controllers. */
   readonly #replicas: readonly [Replica, Replica]
+  readonly #context: ReplicaContext
   readonly #parts: readonly Part[]
   /** Like a cookie, each is replaced by the response that arrives last. */
   readonly #tickets = new Map<CallerName, Ticket>()
@@ -55,6 +57,7 @@ class Run implements AsyncDisposable {
   readonly #unfinished = new Set<{ readonly line: number; readonly description: string }>()
   readonly #keysBeingWritten = new Set<string>()
   #loadingRequests = 0
+  #newReplicas = 0
 
   constructor(script: CacheScript, cluster: Cluster) {
     const { clock, history, servers } = cluster
@@ -68,8 +71,8 @@ class Run implements AsyncDisposable {
     this.#model = new Model(history, script.resource, cluster.hasFakeTime)
     this.#journal = new Journal(this.#story, this.#meter, this.#model)
     const { fetch } = this.#network
-    const context = { script, cluster, fetch, meter: this.#meter, journal: this.#journal, model: this.#model }
-    this.#replicas = [new Replica('service 0', context), new Replica('service 1', context)]
+    this.#context = { script, cluster, fetch, meter: this.#meter, journal: this.#journal, model: this.#model }
+    this.#replicas = [new Replica('service 0', this.#context), new Replica('service 1', this.#context)]
   }
 
   async play(): Promise<void> {
@@ -90,18 +93,28 @@ class Run implements AsyncDisposable {
     const [story, journal, script] = [this.#story, this.#journal, this.#script]
     const requests = this.#meter.requests.slice(this.#loadingRequests).filter(({ kind }) => kind !== 'other')
     checkResults(journal, this.#model, story)
-    const needsNoRequests = ['calm', 'forged'].includes(script.profile) && !areIncomparable(this.#parts)
-    if (this.#cluster.hasFakeTime && needsNoRequests) checkWaits(journal, this.#model, story)
     checkWakeUps(journal, this.#parts[0]!, this.#replicas[1].caller.calls, this.#model, story)
     for (const difference of this.#differences()) story.fail('guarantee 6', story.lines.length, difference)
-    if (script.profile === 'faults') return { story, requests, breaches: [] }
-    // Informers wait at times that the journal does not show, like controllers.
-    const breaches = [...new Set(requests.map(({ sender }) => sender))].flatMap((replica) => {
-      const own = requests.filter(({ sender }) => sender === replica)
-      const run = { script, journal, story, model: this.#model, parts: this.#parts, allRequests: requests }
-      return checkCosts({ ...run, replica, requests: own, hasController: replica !== 'service 0' })
-    })
-    return { story, requests, breaches }
+    const [first, second] = this.#replicas
+    // Only the second replica's cache has a controller, and so waits for its session.
+    const awaitedBySender = {
+      [first.name]: [],
+      [second.name]: second.caller.calls,
+      [first.informersName]: first.caller.calls,
+      [second.informersName]: second.caller.calls,
+    }
+    const run = { script, journal, story, model: this.#model, parts: this.#parts, allRequests: requests }
+    const costs = Object.entries(awaitedBySender).map(([sender, awaited]) =>
+      checkCosts({ ...run, sender, awaited, requests: requests.filter((each) => each.sender === sender) }),
+    )
+    if (this.#cluster.hasFakeTime) {
+      const loads = journal.operations.filter(isCachedRead).filter(({ process }) => !(process in awaitedBySender))
+      const excused = [...loads, ...costs.flatMap((each) => each.excused)]
+      checkWaitLimit(journal, requests, story)
+      if (['calm', 'forged'].includes(script.profile)) checkWaits(journal, excused, this.#model, story)
+    }
+    const breaches = costs.flatMap((each) => each.breaches)
+    return { story, requests: requests.filter(({ sender }) => sender in awaitedBySender), breaches }
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -156,9 +169,18 @@ class Run implements AsyncDisposable {
     caller.known = [...new Set([...caller.known, ...other.known])]
   }
 
-  /** Runs a step with the session of a replica, or as a user's request to a replica. */
   async #call(step: ReadStep | WriteStep): Promise<void> {
-    const replica = this.#replicas[step.replica]!
+    if (!('onNewReplica' in step)) return this.#callOn(this.#replicas[step.replica]!, step)
+    const replica = new Replica(`new service ${++this.#newReplicas}`, this.#context)
+    try {
+      await this.#callOn(replica, step)
+    } finally {
+      await replica.cache.close()
+    }
+  }
+
+  /** Runs a step with the session of a replica, or as a user's request to a replica. */
+  async #callOn(replica: Replica, step: ReadStep | WriteStep): Promise<void> {
     const perform = (caller: Caller): Promise<void> =>
       step.do === 'write' ? this.#write(step, caller, replica) : this.#read(step, caller, replica)
     const owner = this.#replicas.find(({ name }) => name === step.caller)

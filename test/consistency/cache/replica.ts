@@ -42,6 +42,8 @@ const REAL_WAIT_MS = 10_000
 /** One process of a service. It has a session, a cache, informers, and a session for each request that it serves. */
 export class Replica {
   readonly name: string
+  /** The sender of its informers' requests. Its cache sends under `name`. */
+  readonly informersName: string
   readonly caller: Caller
   readonly cache: KubeCache
   readonly #context: ReplicaContext
@@ -53,10 +55,11 @@ export class Replica {
   constructor(name: string, context: ReplicaContext) {
     const { cluster, script } = context
     this.name = name
+    this.informersName = `informers of ${name}`
     this.#context = context
     const session = this.#newSession()
     this.cache = new KubeCache(cluster.hasFakeTime || script.profile === 'faults' ? {} : { waitMs: REAL_WAIT_MS })
-    this.caller = new Caller(name, this.#resource(session, 'application'), context)
+    this.caller = new Caller(name, name, this.#resource(session, 'application'), context)
     this.#cached = this.#resource(session, name)
     this.#withSession = freshReadToken({ session: () => this.#newSession() })
   }
@@ -83,7 +86,7 @@ export class Replica {
     const request = new Request('http://service.test', { headers: { [TOKEN_HEADER]: ticket.token } })
     let { known } = ticket
     const response = await this.#withSession(request, async (session) => {
-      const caller = new Caller(user, this.#resource(session, 'application'), this.#context)
+      const caller = new Caller(user, this.name, this.#resource(session, 'application'), this.#context)
       caller.known = known
       caller.isForged = ticket.isForged ?? false
       await handle(caller)
@@ -94,7 +97,7 @@ export class Replica {
   }
 
   async startInformer(part: Part, signal: AbortSignal): Promise<void> {
-    const resource = this.#resource(this.caller.session, `informers of ${this.name}`).in(part.namespace)
+    const resource = this.#resource(this.caller.session, this.informersName).in(part.namespace)
     const checked: CheckedInformer = { informer: new Informer(resource, { ...part.options, signal }), promised: [] }
     const onEvent = (object: Subject): void =>
       this.#recordStore(
@@ -140,7 +143,10 @@ export class Replica {
 
   #recordStore(what: string, part: Part, items: Subject[], known: readonly Operation[], keys = keysIn(part)): void {
     const { journal } = this.#context
-    const call = journal.instant(`${this.name}: ${what} of informer ${describePart(part)} → ${describeItems(items)}`)
+    const call = journal.instant(
+      this.name,
+      `${this.name}: ${what} of informer ${describePart(part)} → ${describeItems(items)}`,
+    )
     journal.add({ kind: 'store', ...call, part, keys, items, known })
   }
 

@@ -1,6 +1,18 @@
-import { type Arbitrary, array, constant, constantFrom, integer, oneof, record, sample, uniqueArray } from 'fast-check'
+import {
+  type Arbitrary,
+  array,
+  constant,
+  constantFrom,
+  integer,
+  oneof,
+  record,
+  sample,
+  tuple,
+  uniqueArray,
+} from 'fast-check'
 import { type ServerVersion, serverVersions } from '../../../packages/client/test/server-versions.ts'
 import type { Way } from '../sessions/network.ts'
+import { type Motif, deletionBeforeLoad, moveBetweenViews, overtakenEvent, shortLivedObject } from './motifs.ts'
 import { NAMES, NAMESPACES, SELECTIONS, type Target } from './objects.ts'
 
 /**
@@ -61,6 +73,8 @@ export interface ReadStep {
   readonly interruption?: 'timeout' | 'abort' | undefined
   /** Replaces the caller's token for this request. */
   readonly forgery?: Forgery
+  /** A replica starts for this request, loads the view and stops. */
+  readonly onNewReplica?: boolean
 }
 
 export type ServerFault =
@@ -151,7 +165,21 @@ const fault: Arbitrary<Step> = oneof(
   }),
 )
 
-function steps(profile: Profile): Arbitrary<Step> {
+function motif(...motifs: Motif[]): Arbitrary<Step[]> {
+  const { selected } = writeFields
+  const { selection } = readFields
+  const choices = record({
+    target,
+    selected,
+    selection,
+    replica: zeroOrOne,
+    server: zeroOrOne,
+    lagMs: constant(SHORT_LAG_MS),
+  })
+  return tuple(constantFrom(...motifs), choices).map(([stepsOf, chosen]) => stepsOf(chosen))
+}
+
+function steps(profile: Profile): Arbitrary<Step | Step[]> {
   const weights = {
     calm: { doubts: 0, forgeries: 0, faults: 0 },
     forged: { doubts: 0, forgeries: 4, faults: 0 },
@@ -166,6 +194,7 @@ function steps(profile: Profile): Arbitrary<Step> {
     { weight: weights.forgeries, arbitrary: forgedRead },
     { weight: 16, arbitrary: record({ do: constant('wait'), ms: constantFrom(10, 10, 40, 200) }) },
     { weight: 10, arbitrary: delay },
+    { weight: 4, arbitrary: motif(deletionBeforeLoad, moveBetweenViews, overtakenEvent) },
     { weight: weights.faults, arbitrary: fault },
     { weight: weights.faults && 1, arbitrary: record({ do: constant('import token'), replica: zeroOrOne }) },
   )
@@ -179,9 +208,11 @@ export function cacheScriptOf(seed: number, length: number): CacheScript {
     maxObjects: profile === 'faults' ? constantFrom(3, 1000) : constant(1000),
     selections: uniqueArray(integer({ min: 0, max: SELECTIONS.length - 1 }), { minLength: 1, maxLength: 3 }),
     steps: array(steps(profile), { minLength: length, maxLength: length, size: 'max' }),
+    ending: profile === 'faults' ? motif(shortLivedObject) : constant([]),
   })
-  const [script] = sample(scripts, { seed, numRuns: 1, unbiased: true })
+  const { ending, ...drawn } = sample(scripts, { seed, numRuns: 1, unbiased: true })[0]!
+  const script = { ...drawn, steps: [...drawn.steps.flat().slice(0, length), ...ending] }
   // The offset gives each version every profile, even if their counts have a common divisor.
   const offset = Math.floor(seed / (serverVersions.length * PROFILES.length))
-  return { seed, profile, ...script!, ...serverVersions[(seed + offset) % serverVersions.length]! }
+  return { seed, profile, ...script, ...serverVersions[(seed + offset) % serverVersions.length]! }
 }

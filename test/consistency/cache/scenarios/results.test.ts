@@ -4,6 +4,26 @@ import type { Fetch } from '../meter.ts'
 import { Lab, namesOf } from './lab.ts'
 import { withLaggingWatches, withSlow, withoutBookmarks } from './proxies.ts'
 
+describe('guarantee 2', () => {
+  it.each([
+    { held: ['x', 'y'], left: ['y'] },
+    { held: ['x'], left: [] },
+  ])('hides a deletion that only a newly loaded replica has shown, out of $held', async ({ held, left }) => {
+    const lab = new Lab()
+    const other = lab.maps()
+    for (const name of held) await lab.finish(other.create({ metadata: { name } }))
+    const lag = { ms: 0 }
+    const lagging = lab.cache().of(lab.maps(withLaggingWatches(lab, lag)))
+    await lab.finish(lagging.list())
+    lag.ms = 300
+    await lab.finish(other.delete('x'))
+    const user = lab.session()
+    await lab.finish(lab.cache().of(lab.maps()).list({ session: user }))
+
+    expect(namesOf(await lab.finish(lagging.list({ session: lab.session(user.toToken()) })))).toEqual(left)
+  })
+})
+
 describe('guarantee 3', () => {
   it.each(['timeout', 'abort'])('returns an applied create in the handler of its %s', async (interruption) => {
     const lab = new Lab()

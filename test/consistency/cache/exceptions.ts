@@ -1,12 +1,15 @@
-// The response to a delete may have only a uid. If a view has not seen that object either, nothing shows when it was
-// deleted, and the cache is allowed one lookup.
+// The exceptions to cost rule 1: requests that a cache may send although its watches work and every write succeeded.
+// docs/client/cache.md must state each of them. See the table in ../README.md.
 import type { Status } from '@freshread/client'
 import type { Journal, Operation, Read } from './journal.ts'
 import type { Model } from './model.ts'
-import type { Part, Subject } from './objects.ts'
+import { type Part, type Subject, hasSelector } from './objects.ts'
 import { SHORT_LAG_MS } from './script.ts'
 
-/** Whether a call deleted an object that the part's watch may not have delivered by `ms`. */
+/**
+ * Whether a call deleted an object that the part's watch may not have delivered by `ms`. The response to a delete may
+ * have only a uid, so nothing then shows when the object was deleted.
+ */
 export function isUnseenDeletion({ operations }: Journal, call: Operation, part: Part, ms: number): boolean {
   const uid = deletedUid(call)
   if (!uid) return false
@@ -23,6 +26,23 @@ export function isAmbiguousDeletion(journal: Journal, model: Model, call: Operat
   const uid = deletedUid(call)
   const isOther = (object?: Subject): boolean => !!object && object.metadata?.uid !== uid && read.part.matches(object)
   return (model.firstRevision(key, 0, isOther) ?? Infinity) <= read.revisionAfter
+}
+
+/** Metadata does not show whether an object matches a selector of its status. */
+export function areIncomparable(parts: readonly Part[]): boolean {
+  const options = parts.map((part) => part.options)
+  return options.some((each) => each.metadataOnly) && options.some((each) => each.fieldSelector?.startsWith('status.'))
+}
+
+/**
+ * The revisions at which an object left another view than the read's, before the read ended. A watch with a selector
+ * does not show whether the object was deleted or has entered the read's view.
+ */
+export function departuresBefore(read: Read, key: string, parts: readonly Part[], model: Model): number[] {
+  return parts
+    .filter((part) => part !== read.part && hasSelector(part))
+    .flatMap((part) => model.departures(part, key))
+    .filter((revision) => revision <= read.revisionAfter)
 }
 
 function deletedUid(call: Operation): string | undefined {

@@ -1,0 +1,96 @@
+// Sequences of steps that independent random choices almost never produce. Their objects, views and servers are random.
+import type { Target } from './objects.ts'
+import type { CallerName, ReadStep, Step, WriteStep } from './script.ts'
+
+export interface MotifChoices {
+  readonly target: Target
+  readonly selected: boolean
+  readonly replica: number
+  readonly server: number
+  readonly selection: number
+  readonly lagMs: number
+}
+
+export type Motif = (choices: MotifChoices) => Step[]
+
+/**
+ * A replica that starts after a deletion never receives its event. The user's token then has only the number of objects
+ * to make a lagging replica wait.
+ */
+export const deletionBeforeLoad: Motif = (choices) => {
+  const { server, lagMs } = choices
+  const list = listBy('alice', { ...choices, selection: 0 })
+  return [
+    ...lagOnly(server, lagMs),
+    list,
+    wait(lagMs),
+    writeBy('outsider', 'delete', choices),
+    { do: 'next request', way: { replica: 1 - server } },
+    { ...list, onNewReplica: true },
+    wait(10),
+    list,
+  ]
+}
+
+/** Another client changes a label while one watch lags, so the object may leave one view before it enters the next. */
+export const moveBetweenViews: Motif = (choices) => {
+  const { server, lagMs, replica, selection } = choices
+  const lists = [0, 1, 2].map((offset) => listBy(serviceOf(replica), { ...choices, selection: selection + offset }))
+  return [...lagOnly(server, lagMs), ...lists, wait(lagMs), writeBy('outsider', 'relabel', choices), wait(10), ...lists]
+}
+
+/** The session takes an object out of a selection before the watch has delivered it, and waits for its informer. */
+export const overtakenEvent: Motif = (choices) => {
+  const { lagMs, selected } = choices
+  return [
+    ...[0, 1].map((server): Step => ({ do: 'lag', server, ms: lagMs })),
+    writeBy('outsider', 'relabel', choices),
+    writeBy('service 0', 'relabel', { ...choices, selected: !selected }),
+    { ...listBy('service 0', { ...choices, replica: 0 }), do: 'wait for session' },
+  ]
+}
+
+/**
+ * A reload hides both events of an object that the controller's session has created. This must end a history, because
+ * any later change of the object would wake the controller too.
+ */
+export const shortLivedObject: Motif = (choices) => {
+  const onBoth = (fault: 'thaw' | 'freeze' | 'restart'): Step[] => [0, 1].map((server) => ({ do: fault, server }))
+  const remove = writeBy('outsider', 'delete', choices)
+  return [
+    ...onBoth('thaw'),
+    ...lagOnly(0, 0),
+    { ...writeBy('outsider', 'remove finalizers', choices), mustSucceed: false },
+    { ...remove, mustSucceed: false },
+    wait(10_000),
+    ...onBoth('freeze'),
+    writeBy('service 1', 'create', choices),
+    wait(10),
+    remove,
+    wait(10),
+    ...onBoth('restart'),
+  ]
+}
+
+function serviceOf(replica: number): CallerName {
+  return replica === 0 ? 'service 0' : 'service 1'
+}
+
+function wait(ms: number): Step {
+  return { do: 'wait', ms }
+}
+
+function lagOnly(server: number, ms: number): Step[] {
+  return [
+    { do: 'lag', server, ms },
+    { do: 'lag', server: 1 - server, ms: 0 },
+  ]
+}
+
+function listBy(caller: CallerName, { replica, target, selection }: MotifChoices): ReadStep {
+  return { do: 'cached list', caller, replica, target, selection, copies: 1 }
+}
+
+function writeBy(caller: CallerName, how: WriteStep['how'], { replica, target, selected }: MotifChoices): WriteStep {
+  return { do: 'write', how, caller, replica, target, selected, mustSucceed: true }
+}
