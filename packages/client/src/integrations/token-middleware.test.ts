@@ -149,3 +149,35 @@ it.each([
   )
   expect(response.headers.has('set-cookie')).toBe(isSet)
 })
+
+/** Sends a write through the middleware as a browser would, and returns the response's headers. */
+async function writeWithCookie(previous: Headers | undefined, name: string, version: number): Promise<Headers> {
+  const cookie = previous?.get('set-cookie')?.split(';')[0] ?? ''
+  const server = scriptedFetch(clock, [configMap(name, String(version))])
+  const response = await freshReadToken()(new Request('http://service/', { headers: { cookie } }), async (session) => {
+    await wrapFetch(server.fetch, session)(MAPS, { method: 'POST', body: '{}' })
+    return new Response()
+  })
+  return response.headers
+}
+
+it("leaves almost half of a proxy's 4 kB for other response headers", async () => {
+  let headers: Headers | undefined
+  const sizes: number[] = []
+  for (let version = 1; version <= 100; version++) {
+    headers = await writeWithCookie(headers, `map-${version}`, version)
+    sizes.push([...headers].join('\r\n').length)
+  }
+  expect(Math.max(...sizes)).toBeLessThan(2200)
+})
+
+it('renews the cookie after a write that leaves the token unchanged', async () => {
+  const servers = { ['x'.repeat(2000)]: { pods: '7' } }
+  const token = new FreshReadSession().importPins({ version: 1, servers }).toToken()
+  const collection = async () => Response.json({ kind: 'Status', status: 'Success' })
+  const request = new Request('http://service/', { headers: { cookie: `freshread=${token}` } })
+  const response = await freshReadToken()(request, (session) =>
+    wrapFetch(collection, session)(`https://${'x'.repeat(2000)}/api/v1/namespaces/a/pods`, { method: 'DELETE' }),
+  )
+  expect(response.headers.get('set-cookie')).toContain(`freshread=${token};`)
+})

@@ -108,15 +108,15 @@ export function freshReadToken(options?: TokenOptions): TokenMiddleware {
     return { session, known }
   }
 
-  /** The values to send back, unless the caller already has them. */
+  /** The values to send back, unless the caller already has them and has not written. */
   function update({ session, known }: OpenedSession): { token?: string; setCookie?: string } {
     const token = session.toToken()
-    if (token === known) return {}
-    // The response to a read may arrive after the response to a write, and must not replace its cookie.
     const { write, rewind } = session.stats()
-    return write || rewind || refusedSessions.has(session)
-      ? { token, setCookie: `${cookie}=${token}; ${COOKIE_ATTRIBUTES}` }
-      : { token }
+    const hasWritten = write > 0 || rewind > 0 || refusedSessions.has(session)
+    // A token without room for details can be the same after a write, but its cookie must not expire now.
+    if (token === known && (!hasWritten || token === emptyToken)) return {}
+    // The response to a read may arrive after the response to a write, and must not replace its cookie.
+    return hasWritten ? { token, setCookie: `${cookie}=${token}; ${COOKIE_ATTRIBUTES}` } : { token }
   }
 
   async function handleFetch(request: Request, handler: FetchHandler): Promise<Response> {

@@ -90,7 +90,7 @@ export class FreshReadSession extends Emitter<SessionEvents> implements Requeste
     return this
   }
 
-  /** The pins as a header-safe string of at most 2 kB. If they do not fit, the recipient starts with consistent reads. */
+  /** The pins as a header-safe string of at most 1 kB. If they do not fit, the recipient starts with consistent reads. */
   toToken(): string {
     return encodeToken(collectPins(this.#tracker))
   }

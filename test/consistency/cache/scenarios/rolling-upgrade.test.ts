@@ -11,17 +11,19 @@ import { type ConfigMap, Lab } from './lab.ts'
 type Client = typeof current
 type Maps = current.ResourceClient<ConfigMap>
 
-const RELEASE = '51fb0dd'
-const clients = { current } as Record<'current' | 'released', Client>
+const RELEASES = ['51fb0dd', 'cf41204'] as const
+const clients = { current } as Record<'current' | (typeof RELEASES)[number], Client>
 let folder: string
 
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'freshread-'))
-  const project = join(folder, RELEASE)
-  extractRelease(project, RELEASE, ['packages/client/package.json', 'packages/client/src'])
-  const dependencies = join(import.meta.dirname, '../../../../packages/client/node_modules')
-  symlinkSync(dependencies, join(project, 'node_modules'), 'junction')
-  clients.released = (await import(pathToFileURL(join(project, 'packages/client/src/index.ts')).href)) as Client
+  for (const release of RELEASES) {
+    const project = join(folder, release)
+    extractRelease(project, release, ['packages/client/package.json', 'packages/client/src'])
+    const dependencies = join(import.meta.dirname, '../../../../packages/client/node_modules')
+    symlinkSync(dependencies, join(project, 'node_modules'), 'junction')
+    clients[release] = (await import(pathToFileURL(join(project, 'packages/client/src/index.ts')).href)) as Client
+  }
 })
 
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -52,12 +54,25 @@ const HISTORIES: Record<string, (maps: Maps, other: Maps) => Promise<unknown>> =
       if (count % 2) await maps.delete(`new-${count}`)
     }
   },
+  'an object with more labels than a token can carry': (maps) => {
+    const labels = Object.fromEntries(Array.from({ length: 100 }, (_, index) => [`label-${index}`, 'yes']))
+    return maps.patch('map-0', { metadata: { labels } })
+  },
+  'a delete before writes to 15 other resources': (maps) => maps.delete('map-0').then(() => missResources(maps, 15)),
+  'a patch before more resources than a token can name': (maps) =>
+    maps.patch('map-0', change).then(() => missResources(maps, 60)),
 }
 
-describe.each([
-  ['current', 'released'],
-  ['released', 'current'],
-] as const)(`during an upgrade from ${RELEASE}, a token of the %s code`, (writer, reader) => {
+/** Adds resources to the session: a delete that returns 404 is a change that later reads must reflect. */
+async function missResources({ client }: Maps, count: number): Promise<void> {
+  for (let index = 0; index < count; index++) {
+    await expect(client.resource('example.com/v1', `things${index}`).delete('a')).rejects.toMatchObject({ code: 404 })
+  }
+}
+
+const PAIRS = RELEASES.flatMap((release) => [['current', release] as const, [release, 'current'] as const])
+
+describe.each(PAIRS)('during an upgrade, a token of the %s code', (writer, reader) => {
   it.each(Object.keys(HISTORIES))(`makes the ${reader} code reflect %s`, async (history) => {
     const lab = new Lab()
     const sessionOf = (client: Client): current.FreshReadSession =>

@@ -1,5 +1,6 @@
-import type { CacheView } from '@freshread/client'
+import type { CacheView, KubeError } from '@freshread/client'
 import { delay } from '@freshread/core'
+import { array, assert, asyncProperty, constantFrom, nat, record } from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { forge } from '../forgeries.ts'
 import type { Fetch } from '../meter.ts'
@@ -14,6 +15,56 @@ async function loadReplica(lab: Lab, fetch?: Fetch): Promise<CacheView<ConfigMap
   await lab.finish(view.waitForSession())
   return view
 }
+
+it('never serves a stale read with a token that has overflowed', async () => {
+  const write = record({
+    verb: constantFrom('create', 'create', 'relabel', 'delete'),
+    resource: constantFrom('configmaps', 'configmaps', 'secrets', 'serviceaccounts'),
+    namespace: constantFrom('default', 'kube-system'),
+    index: nat(20),
+    labelCount: constantFrom(0, 3, 80),
+  })
+  const property = asyncProperty(array(write, { minLength: 60, maxLength: 90 }), async (writes) => {
+    const lab = new Lab()
+    const lag = { ms: 0 }
+    const replica = lab.client(withLaggingWatches(lab, lag))
+    const cache = lab.cache()
+    const selections = ['configmaps', 'secrets', 'serviceaccounts'].flatMap((resource) =>
+      ['', 'label-0=even'].map((labelSelector) => {
+        const view = cache.of(replica.resource('v1', resource), { labelSelector })
+        return { resource, labelSelector, view }
+      }),
+    )
+    await lab.finish(Promise.all(selections.map(({ view }) => view.list())))
+    lag.ms = 500
+
+    let token: string | undefined
+    for (const [step, { verb, resource, namespace, index, labelCount }] of writes.entries()) {
+      const session = lab.session(token)
+      const objects = lab.client(lab.fetch, session).resource('v1', resource, { namespace })
+      const name = `object-${index}`.padEnd(200, 'x')
+      const value = step % 2 ? 'odd' : 'even'
+      const labels = Object.fromEntries(Array.from({ length: labelCount }, (_, label) => [`label-${label}`, value]))
+      const send = {
+        create: () => objects.create({ metadata: { name, labels } }),
+        relabel: () => objects.patch(name, { metadata: { labels } }),
+        delete: () => objects.delete(name),
+      }[verb]
+      await lab.finish<unknown>(send().catch((error: KubeError) => expect([404, 409]).toContain(error.code)))
+      token = session.toToken()
+      expect(token.length).toBeLessThanOrEqual(1024)
+    }
+
+    const cached = await lab.finish(
+      Promise.all(selections.map(({ view }) => view.list({ session: lab.session(token) }))),
+    )
+    for (const [index, { resource, labelSelector }] of selections.entries()) {
+      const { items } = await lab.finish(lab.client().resource('v1', resource).list({ labelSelector }).all())
+      expect(cached[index]!.map(({ metadata }) => metadata)).toEqual(items.map(({ metadata }) => metadata))
+    }
+  })
+  await assert(property, { numRuns: 5 })
+})
 
 describe('cost rule 1', () => {
   it('lists from memory with the token of a delete', async () => {

@@ -27,7 +27,7 @@ describe('a token', () => {
       await fetch(`https://h/apis/group-${i}.example.com/v1/things/t`, { method: 'DELETE' })
     }
     const token = session.toToken()
-    expect(token.length).toBeLessThanOrEqual(2048)
+    expect(token.length).toBeLessThanOrEqual(1024)
     const other = setup([configMap('p', '5')])
     other.session.fromToken(token)
     const asked = ['/api/v1/namespaces/a-namespace-0/pods/p', '/apis/group-7.example.com/v1/things/t']
@@ -52,8 +52,8 @@ describe('a token', () => {
         const session = new FreshReadSession()
         session.importPins({ version: 1, servers: Object.fromEntries(servers.map((server) => [server, resources])) })
         const token = session.toToken()
-        expect(token).toMatch(/^[\w+/=]{0,2048}$/)
-        expect(new FreshReadSession().fromToken(token).toToken().length).toBeLessThanOrEqual(2048)
+        expect(token).toMatch(/^[\w+/=]{0,1024}$/)
+        expect(new FreshReadSession().fromToken(token).toToken().length).toBeLessThanOrEqual(1024)
       }),
       { numRuns: 200 },
     )

@@ -14,7 +14,7 @@ it('keeps the hashes that stored tokens contain', () => {
   expect(['', 'default', '日本'].map(digest)).toEqual(['', '4Goefhms', 'wHxTAvQY'])
 })
 
-it('covers every fact of a session within 2 kB, and names nothing', () => {
+it('covers every fact of a session within 1 kB, and names nothing', () => {
   const change = tuple(
     constantFrom('object', 'gone', 'changed'),
     record({
@@ -35,7 +35,7 @@ it('covers every fact of a session within 2 kB, and names nothing', () => {
         return fact
       })
       const token = session.toToken()
-      expect([token.length <= 2048, atob(token.slice(3)).includes('secret'), session.toToken()]).toEqual([
+      expect([token.length <= 1024, atob(token.slice(3)).includes('secret'), session.toToken()]).toEqual([
         true,
         false,
         token,

@@ -14,6 +14,8 @@ import { ATTRIBUTE_HASH_LENGTH, type Attributes, hashAttribute } from '../tracke
 import { type Fact, type State, createFact, foldFacts, idOf, mergeFact, slotOf, versionOf } from '../tracker/facts.ts'
 
 const PAIR = new RegExp(`(.{${ATTRIBUTE_HASH_LENGTH}})(.{${ATTRIBUTE_HASH_LENGTH}})`, 'g')
+/** This many fill almost half of a token. */
+const MAX_ATTRIBUTES = 32
 
 /** Hashes and merges facts, and sorts them so that those that lose the least by being folded come first. */
 export function factsForToken(facts: readonly Fact[]): Fact[] {
@@ -23,6 +25,13 @@ export function factsForToken(facts: readonly Fact[]): Fact[] {
   }
   const rank = (fact: Fact): number => (versionOf(fact) && fact.state.kind !== 'listing' ? 0 : 1)
   return [...slots.values()].flat().sort((a, b) => rank(a) - rank(b) || a.sequence - b.sequence)
+}
+
+/** Drops an object's attributes if they would displace the other facts. Only views with a selector need them. */
+export function withFewAttributes(fact: Fact): Fact {
+  const { state } = fact
+  if (state.kind !== 'object' || Object.keys(state.attributes ?? {}).length <= MAX_ATTRIBUTES) return fact
+  return { ...fact, state: { ...state, attributes: undefined } }
 }
 
 /** Encodes the last `kept` facts, and folds the others. */

@@ -1,5 +1,5 @@
 import { EVERYTHING_CHANGED, type Pin, formatPin, parsePinTable, toTable } from './pins.ts'
-import { decodeFacts, encodeFacts, factsForToken } from './token-facts.ts'
+import { decodeFacts, encodeFacts, factsForToken, withFewAttributes } from './token-facts.ts'
 
 /*
  * A token is `v2_` and the base64 of a pin table, with `@time` after each pin that comes from a write. A token without
@@ -12,36 +12,76 @@ const PREFIX = 'v2_'
 const ANY_PREFIX = /^v\d{1,4}_/
 const FACTS_MARK = /^!_([pc])(.{0,2048})$/
 
-/** Leaves room for other cookies and headers. */
-const MAX_WRITTEN_LENGTH = 2048
+/** Proxies allow 4 kB for all response headers, and the middleware sends a token twice: as a header and as a cookie. */
+const MAX_WRITTEN_LENGTH = 1024
 /** Much higher, because the first release wrote tokens of any length. */
 const MAX_READ_LENGTH = 512 * 1024
 
-/** More facts than this never fit. */
-const MAX_FACTS = 64
+/** Base64 encodes three characters as four. */
+const MAX_JSON_LENGTH = Math.floor((MAX_WRITTEN_LENGTH - PREFIX.length) / 4) * 3
+/**
+ * Folding gives the folded facts a new id, which can cost each replica a request. A token that had to fold therefore
+ * leaves this much room, so that the next writes need not fold again.
+ */
+const RESERVED_JSON_LENGTH = 240
 
-/** Encodes pins as a header-safe string, with as much detail as fits. */
+/** Encodes pins as a header-safe string, with as much detail as fits. Each loss of detail makes reads stricter. */
 export function encodeToken(pins: readonly Pin[]): string {
-  const hashed = pins.map((pin) => ({ ...pin, facts: pin.facts && factsForToken(pin.facts) }))
-  const longest = Math.max(1, ...hashed.map(({ facts }) => facts?.length ?? 0))
-  // Halving leaves room for the next writes, so that the folded facts keep their ids for a while.
-  for (let kept = Math.min(MAX_FACTS, longest); kept >= 0.5; kept /= 2) {
-    const token = encodeTable(hashed, (pin) => formatWithFacts(pin, Math.floor(kept)))
-    if (token) return token
+  // The recipient imports the pins in this order, so it also knows which resources were used last.
+  const ordered = pins
+    .map((pin) => ({ ...pin, facts: pin.facts && factsForToken(pin.facts) }))
+    .sort((a, b) => lastSequenceOf(a) - lastSequenceOf(b))
+  const whole = toJson(ordered, ({ facts }) => facts && encodeFacts(facts, facts.length))
+  if (whole.length <= MAX_JSON_LENGTH) return PREFIX + btoa(whole)
+  // Without the time of its write, a pin no longer applies to plain reads, which then stay consistent.
+  const json = shorten(ordered) ?? shorten(ordered.map((pin) => ({ ...pin, writtenAt: undefined })))
+  return PREFIX + btoa(json ?? toJson([EVERYTHING_CHANGED], () => undefined))
+}
+
+function lastSequenceOf({ facts = [] }: Pin): number {
+  return facts.reduce((last, fact) => Math.max(last, fact.sequence), 0)
+}
+
+/**
+ * Shares the room that the pins leave among their facts. In the first round, each resource gets its facts fully folded.
+ * In each further round, it keeps one more. The resource that was used last goes first.
+ *
+ * @returns `undefined` if even the pins without facts are too long
+ */
+function shorten(pins: readonly Pin[]): string | undefined {
+  const encoded = new Map<Pin, string>()
+  const current = (): string => toJson(pins, (pin) => encoded.get(pin))
+  let room = MAX_JSON_LENGTH - current().length
+  if (room < 0) return undefined
+  const growing = new Map(
+    pins.toReversed().flatMap((pin) => (pin.facts ? [[pin, pin.facts.map(withFewAttributes)]] : [])),
+  )
+  for (let kept = 0; growing.size > 0; kept++) {
+    for (const [pin, facts] of growing) {
+      const text = encodeFacts(facts, kept)
+      const growth = formatEntry(pin, text).length - formatEntry(pin, encoded.get(pin)).length
+      // The reserve never displaces a resource's last fact.
+      const fits = growth <= room - (kept > 1 ? RESERVED_JSON_LENGTH : 0)
+      if (fits) {
+        encoded.set(pin, text)
+        room -= growth
+      }
+      if (!fits || kept === facts.length) growing.delete(pin)
+    }
   }
-  return encodeTable(pins, formatPin) ?? encodeTable([EVERYTHING_CHANGED], formatPin)!
+  return current()
 }
 
-/** Returns `undefined` if the token would be too long. */
-function encodeTable(pins: readonly Pin[], format: (pin: Pin) => string): string | undefined {
-  const table = toTable(pins, (pin) => format(pin) + (pin.writtenAt === undefined ? '' : `@${pin.writtenAt}`))
-  const token = PREFIX + btoa(escapeNonAscii(JSON.stringify(table)))
-  return token.length > MAX_WRITTEN_LENGTH ? undefined : token
+function toJson(pins: readonly Pin[], encodedFactsOf: (pin: Pin) => string | undefined): string {
+  return escapeNonAscii(JSON.stringify(toTable(pins, (pin) => formatEntry(pin, encodedFactsOf(pin)))))
 }
 
-function formatWithFacts(pin: Pin, kept: number): string {
-  const { version = '', needsConsistentRead, facts } = pin
-  return facts ? `${version}!_${needsConsistentRead ? 'c' : 'p'}${encodeFacts(facts, kept)}` : formatPin(pin)
+/** The result needs no escapes, so it has the same length in JSON. */
+function formatEntry(pin: Pin, encodedFacts: string | undefined): string {
+  const { version = '', needsConsistentRead, writtenAt } = pin
+  const time = writtenAt === undefined ? '' : `@${writtenAt}`
+  if (encodedFacts === undefined) return formatPin(pin) + time
+  return `${version}!_${needsConsistentRead ? 'c' : 'p'}${encodedFacts}${time}`
 }
 
 function readFacts(mark: string): Partial<Pin> | undefined {
