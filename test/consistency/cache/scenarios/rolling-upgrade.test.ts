@@ -31,7 +31,7 @@ afterAll(() => rmSync(folder, { recursive: true }))
 const change = { data: { changed: 'yes' } }
 
 /** Each leaves the session knowing all that has changed since the reader's view loaded. */
-const HISTORIES: Record<string, (maps: Maps, other: Maps) => Promise<unknown>> = {
+const HISTORIES: Record<string, (maps: Maps, other: Maps, kube: current.KubeClient) => Promise<unknown>> = {
   'a create': (maps) => maps.create({ metadata: { name: 'new' } }),
   'a patch': (maps) => maps.patch('map-0', change),
   'a delete': (maps) => maps.delete('map-0'),
@@ -58,15 +58,16 @@ const HISTORIES: Record<string, (maps: Maps, other: Maps) => Promise<unknown>> =
     const labels = Object.fromEntries(Array.from({ length: 100 }, (_, index) => [`label-${index}`, 'yes']))
     return maps.patch('map-0', { metadata: { labels } })
   },
-  'a delete before writes to 15 other resources': (maps) => maps.delete('map-0').then(() => missResources(maps, 15)),
-  'a patch before more resources than a token can name': (maps) =>
-    maps.patch('map-0', change).then(() => missResources(maps, 60)),
+  'a delete before writes to 15 other resources': (maps, _, kube) =>
+    maps.delete('map-0').then(() => missResources(kube, 15)),
+  'a patch before more resources than a token can name': (maps, _, kube) =>
+    maps.patch('map-0', change).then(() => missResources(kube, 60)),
 }
 
 /** Adds resources to the session: a delete that returns 404 is a change that later reads must reflect. */
-async function missResources({ client }: Maps, count: number): Promise<void> {
+async function missResources(kube: current.KubeClient, count: number): Promise<void> {
   for (let index = 0; index < count; index++) {
-    await expect(client.resource('example.com/v1', `things${index}`).delete('a')).rejects.toMatchObject({ code: 404 })
+    await expect(kube.resource('example.com/v1', `things${index}`).delete('a')).rejects.toMatchObject({ code: 404 })
   }
 }
 
@@ -77,10 +78,10 @@ describe.each(PAIRS)('during an upgrade, a token of the %s code', (writer, reade
     const lab = new Lab()
     const sessionOf = (client: Client): current.FreshReadSession =>
       new client.FreshReadSession({ clock: lab.clock, warn: () => {} })
-    const mapsOf = (client: Client, session = sessionOf(client)): Maps =>
-      new client.KubeClient({ baseURL: BASE, session, fetch: lab.fetch }).resource('v1', 'configmaps', {
-        namespace: 'default',
-      })
+    const kubeOf = (client: Client, session = sessionOf(client)): current.KubeClient =>
+      new client.KubeClient({ baseURL: BASE, session, fetch: lab.fetch })
+    const mapsOf = (client: Client, session?: current.FreshReadSession): Maps =>
+      kubeOf(client, session).resource('v1', 'configmaps', { namespace: 'default' })
     await lab.createMaps(2)
     const cache = new clients[reader].KubeCache()
     onTestFinished(() => cache.close())
@@ -88,7 +89,7 @@ describe.each(PAIRS)('during an upgrade, a token of the %s code', (writer, reade
     await lab.finish(view.list())
     lab.server.control.lag(400)
     const maps = mapsOf(clients[writer])
-    await lab.finish(HISTORIES[history]!(maps, lab.maps()))
+    await lab.finish(HISTORIES[history]!(maps, lab.maps(), kubeOf(clients[writer], maps.client.session)))
 
     const session = (): current.FreshReadSession => sessionOf(clients[reader]).fromToken(maps.client.session.toToken())
     const [one, cached, live] = await lab.finish(
