@@ -1,17 +1,29 @@
 import type { AxiosLike } from '../adapters/axios-fetch.ts'
 import { currentRequestOptions } from '../compat/options.ts'
-import { type Rule, type Rules, describeSecret, ofType, oneOf, validateOptions, withMethods } from '../lib/validate.ts'
+import {
+  type Rule,
+  type Rules,
+  checkOption,
+  describeSecret,
+  ofType,
+  oneOf,
+  validateOptions,
+  withMethods,
+} from '../lib/validate.ts'
 import type { ByteStream } from '../protocol/json-lines.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
 import { parseRequest } from '../protocol/request-path.ts'
 import { FreshReadSession } from '../session/fresh-read-session.ts'
 import { type ApplyOptions, applyManifests } from './apply/apply-manifests.ts'
 import { sessionOptions } from './transport/call-options.ts'
+import { withDefaultTimeout } from './transport/default-timeout.ts'
+import { type DiscoveryResult, type ServerVersion, discover } from './resource/discover.ts'
 import { Discovery } from './resource/discovery.ts'
 import type { HeaderValues, HeadersProvider } from './transport/header-source.ts'
 import { Identity } from './transport/identity.ts'
 import type { CallOptions, KubeRequest, KubeSender } from './transport/kube-request.ts'
 import { explainOmittedNamespace } from './resource/missing-namespace.ts'
+import { getNonResource } from './transport/non-resource.ts'
 import { ResourceClient } from './resource/resource-client.ts'
 import { NODE_TRANSPORT, type NodeTransport, ServerLink } from './transport/server-link.ts'
 import { TRANSPORT, Transport } from './transport/transport.ts'
@@ -50,6 +62,13 @@ export interface KubeClientOptions {
   readonly webSocket?: WebSocketFactory
   /** For watches and followed logs. `websocket` avoids a browser's limit of six connections per origin. Default `fetch`. */
   readonly watchTransport?: 'fetch' | 'websocket'
+  /**
+   * The `timeoutMs` of calls that set none. A call passes `Infinity` to have no limit. Default: no limit.
+   *
+   * It limits each request with its retries. It does not limit a wait such as `waitFor` as a whole, and it applies to a
+   * watch or a followed log only until the stream opens. Informers, exec and port-forward keep their own limits.
+   */
+  readonly timeoutMs?: number | undefined
 }
 
 export const CLIENT_RULES: Rules<KubeClientOptions> = {
@@ -65,6 +84,7 @@ export const CLIENT_RULES: Rules<KubeClientOptions> = {
   axios: withMethods('request'),
   webSocket: ofType('function'),
   watchTransport: oneOf('fetch', 'websocket'),
+  timeoutMs: { expected: 'a number of milliseconds above 0', test: (value) => typeof value === 'number' && value > 0 },
 }
 
 /** `Identity` checks these, with messages that quote no credential. */
@@ -132,8 +152,8 @@ export class KubeClient implements KubeSender {
   }
 
   /**
-   * Returns a client with another session, default namespace or user. It shares this client's connections, discovery
-   * and retry budget, and sends no request, so a service can call this for each request that it handles.
+   * Returns a client with another session, default namespace or user. It shares this client's connections, discovery,
+   * timeout and retry budget, and sends no request, so a service can call this for each request that it handles.
    *
    * The new client never falls back to this client's identity. A custom `fetch`, WebSocket factory or dispatcher must
    * therefore add no credentials of its own to a request that has an `Authorization` header.
@@ -172,8 +192,8 @@ export class KubeClient implements KubeSender {
       options,
       WITH_RULES,
     )
-    const { link, identity } = this.#transport
-    const transport = new Transport(link, session, Identity.derive(identity, options))
+    const { link, identity, lifetime } = this.#transport
+    const transport = new Transport(link, session, Identity.derive(identity, options), lifetime)
     return new KubeClient({ [TRANSPORT]: transport, namespace } as KubeClientOptions)
   }
 
@@ -250,6 +270,49 @@ export class KubeClient implements KubeSender {
   }
 
   /**
+   * Lists the resources that the server serves, as `kubectl api-resources` does. An API version that cannot be read is
+   * reported in `failures`, and does not fail the rest. The result is not cached.
+   *
+   * This takes two requests. A server without aggregated discovery needs one more for each API version, and `timeoutMs`
+   * applies to each.
+   *
+   * @example
+   * ```ts
+   * const { resources } = await kube.discover()
+   * const found = resources.find(({ shortNames }) => shortNames.includes('deploy'))
+   * ```
+   */
+  async discover(
+    options: CallOptions & {
+      /** Lists a resource once for each version that serves it. Default: only in its preferred version. */
+      readonly allVersions?: boolean
+    } = {},
+  ): Promise<DiscoveryResult> {
+    const { allVersions = false, ...call } = currentRequestOptions(options, this.session)
+    checkOption('KubeClient.discover', 'allVersions', allVersions, ofType('boolean'))
+    return discover(this, allVersions, call)
+  }
+
+  /** Returns the API server's version, as `kubectl version` does. */
+  async version(options: CallOptions = {}): Promise<ServerVersion> {
+    return getNonResource(this, '/version', currentRequestOptions(options, this.session))
+  }
+
+  /**
+   * Closes this client and the clients derived from it, and releases the connections that `connect()` opened. Their
+   * watches, followed logs, exec sessions, requests in flight and later calls fail with the code `ERR_CLIENT_CLOSED`. A
+   * write in flight may still be applied. Stop informers and controllers first, because they retry every failure.
+   *
+   * Closing a client from `with()` leaves its parent, the parent's other clients and their shared connections open.
+   * Closing a client twice is harmless.
+   *
+   * A client from `new KubeClient()` does not own its connections, so its requests in flight run to their end.
+   */
+  close(): Promise<void> {
+    return this.#transport.close()
+  }
+
+  /**
    * Applies a manifest server-side: Namespaces first, then CRDs, which it waits for, then the rest in order. Returns
    * the stored objects in input order.
    *
@@ -270,7 +333,7 @@ export class KubeClient implements KubeSender {
   }
 
   async request<R>(request: KubeRequest, options: CallOptions = {}): Promise<R> {
-    const current = currentRequestOptions(options, this.session)
+    const current = withDefaultTimeout(this, currentRequestOptions(options, this.session))
     try {
       return (await this.#transport.request(request, current)) as R
     } catch (error) {
@@ -281,7 +344,9 @@ export class KubeClient implements KubeSender {
   }
 
   async stream(request: KubeRequest, options: CallOptions = {}): Promise<ByteStream> {
-    return this.#transport.stream(request, currentRequestOptions(options, this.session))
+    const current = currentRequestOptions(options, this.session)
+    // An informer has its own limits for a watch.
+    return this.#transport.stream(request, current.background ? current : withDefaultTimeout(this, current))
   }
 
   upgrade(request: KubeRequest, protocols: readonly string[], signal?: AbortSignal): Promise<WebSocketConnection> {

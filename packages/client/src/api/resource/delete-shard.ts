@@ -29,9 +29,10 @@ export function deleteShard<T extends KubeObject>(
   resource: ListAndDelete<T>,
   { shardSelector = '', ...options }: Options,
 ): Promise<KubeList<T>> {
-  const { labelSelector = '', fieldSelector = '', preconditions } = options
+  const { labelSelector = '', fieldSelector = '', preconditions, timeoutMs } = options
   const run = async (signal: AbortSignal | undefined): Promise<KubeList<T>> => {
-    const listed = await resource.list({ labelSelector, fieldSelector, shardSelector, consistent: true, signal }).all()
+    const selection = { labelSelector, fieldSelector, shardSelector }
+    const listed = await resource.list({ ...selection, consistent: true, signal, timeoutMs }).all()
     const items: T[] = []
     for (const { metadata: { name = '', uid = '' } = {} } of listed.items) {
       try {

@@ -18,7 +18,9 @@ type FetchPage<T> = (continueToken: string | undefined) => Promise<Partial<KubeL
 /** Called before a page is requested, with the last item so far. Returns a function that receives the page. */
 export type PageObserver<T> = (previous: T | undefined) => (page: KubeList<T>) => void
 
-interface PageHooks<T> {
+interface PagerOptions<T> {
+  /** The caller's continue token. A list that resumes from one never starts over. */
+  readonly start?: string | undefined
   readonly observe?: PageObserver<T> | undefined
   /** Runs before `observe`. */
   readonly filter?: { page(page: KubeList<T>): KubeList<T> } | undefined
@@ -30,9 +32,9 @@ const MAX_RESTARTS = 3
 export function paginate<T extends KubeObject>(
   path: string,
   fetchPage: FetchPage<T>,
-  hooks: PageHooks<T> = {},
+  options: PagerOptions<T> = {},
 ): Listing<T> {
-  const iterate = (): AsyncGenerator<Page<T>> => pages(path, fetchPage, hooks)
+  const iterate = (): AsyncGenerator<Page<T>> => pages(path, fetchPage, options)
   return { [Symbol.asyncIterator]: iterate, all: () => collectPages(iterate()) }
 }
 
@@ -55,9 +57,9 @@ export async function collectPages<T>(
 async function* pages<T extends KubeObject>(
   path: string,
   fetchPage: FetchPage<T>,
-  { observe, filter }: PageHooks<T>,
+  { start, observe, filter }: PagerOptions<T>,
 ): AsyncGenerator<Page<T>> {
-  let token: string | undefined
+  let token = start
   let lastItem: T | undefined
   let restarts = 0
   for (;;) {
@@ -66,7 +68,7 @@ async function* pages<T extends KubeObject>(
     try {
       page = normalize(path, await fetchPage(token))
     } catch (error) {
-      if (!token || !isGone(error) || ++restarts > MAX_RESTARTS) throw error
+      if (start || !token || !isGone(error) || ++restarts > MAX_RESTARTS) throw error
       token = lastItem = undefined
       continue
     }

@@ -40,6 +40,11 @@ export interface ListOptions extends GetOptions, Selection {
   readonly resourceVersionMatch?: 'NotOlderThan' | 'Exact'
   /** Page size. Default: one page with all objects. */
   readonly limit?: number
+  /**
+   * Resumes a list after the page that had this `metadata.continue`. Pass the same selectors as for that page. If the
+   * token has expired, the list fails with 410 (see `isGone`) instead of starting over.
+   */
+  readonly continue?: string | undefined
 }
 
 /** Options of a watch. */
@@ -165,22 +170,25 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
     return this.#get<T>(this.#item(name), options)
   }
 
-  /** Lists page by page, starting over if a continue token expires. */
+  /** Lists page by page, starting over if a continue token expires, unless the caller passed `continue`. */
   list(options: ListOptions = {}): Listing<T> {
-    const { labelSelector, fieldSelector, shardSelector, ...others } = options
+    const { labelSelector, fieldSelector, shardSelector, continue: start, ...others } = options
+    // `URLSearchParams.get` returns null for the first page.
+    checkOption('list', 'continue', start ?? undefined, ofType('string'))
     const { limit, resourceVersion, resourceVersionMatch, metadataOnly, ...call } = others
     const selectors = { labelSelector, fieldSelector, shardSelector }
     const filter = ShardFilter.of(this, shardSelector)
     const path = this.#path()
     const accept = metadataOnly ? acceptAs('PartialObjectMetadataList') : undefined
-    const observe = call.background ? undefined : observeListing<T>(this, selectors)
+    // `observe` must know where a page begins, which a caller's token does not reveal.
+    const observe = call.background || start ? undefined : observeListing<T>(this, selectors)
     const fetchPage = (token: string | undefined): Promise<KubeList<T>> => {
       const position = token ? { continue: token } : { resourceVersion, resourceVersionMatch }
       const query = { ...selectors, limit, ...position }
       // The session would record only the list's version. `observe` records its items instead.
       return this.client.request({ method: 'GET', path, query, accept }, observe ? { ...call, background: true } : call)
     }
-    return paginate<T>(path, fetchPage, { observe, filter })
+    return paginate<T>(path, fetchPage, { start, observe, filter })
   }
 
   /**

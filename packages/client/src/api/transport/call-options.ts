@@ -6,7 +6,7 @@ import type { CallOptions } from './kube-request.ts'
 const OPTION_NAMES = Object.values({
   anyCall: ['signal', 'timeoutMs', 'consistent', 'pin', 'share', 'maxWaitMs', 'fallback'],
   selection: ['namespace', 'labelSelector', 'fieldSelector', 'shardSelector'],
-  read: ['resourceVersion', 'resourceVersionMatch', 'metadataOnly', 'limit'],
+  read: ['resourceVersion', 'resourceVersionMatch', 'metadataOnly', 'limit', 'continue'],
   watch: ['sendInitialEvents', 'allowWatchBookmarks', 'timeoutSeconds'],
   write: ['dryRun', 'fieldManager', 'fieldValidation', 'force'],
   delete: ['gracePeriodSeconds', 'propagationPolicy', 'preconditions'],

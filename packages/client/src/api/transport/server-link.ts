@@ -18,6 +18,8 @@ export interface NodeTransport {
   readonly isShared: boolean
   /** Discards the credentials that got a 401. */
   refresh(): void
+  /** Destroys its connections, including those in use. Called once, after the client has aborted its calls. */
+  close?(): void | Promise<void>
 }
 
 interface LinkOptions {
@@ -27,6 +29,7 @@ interface LinkOptions {
   readonly axios?: AxiosLike | undefined
   readonly webSocket?: WebSocketFactory | undefined
   readonly watchTransport?: 'fetch' | 'websocket' | undefined
+  readonly timeoutMs?: number | undefined
 }
 
 /** How a client reaches its API server. All clients that `with()` derives from it share this. */
@@ -37,12 +40,16 @@ export class ServerLink {
   readonly headerSource: HeaderSource
   readonly webSocket: WebSocketFactory
   readonly watchTransport: 'fetch' | 'websocket'
+  /** The default of calls that set none. */
+  readonly timeoutMs: number | undefined
   /** Whether the transport may add credentials that differ between callers. */
   readonly hasHiddenCredentials: boolean
+  readonly #node: NodeTransport | undefined
   readonly #fetch: Fetch | undefined
   readonly #axios: AxiosLike | undefined
   /** The name of the HTTP transport, if it joins repeated headers. */
   readonly #joiningTransport: string | undefined
+  #closing: Promise<void> | undefined
 
   constructor(options: LinkOptions, session: FreshReadSession, node: NodeTransport | undefined) {
     const { axios, fetch, baseURL = axios?.defaults.baseURL, webSocket = globalWebSocket } = options
@@ -52,10 +59,21 @@ export class ServerLink {
     this.headerSource = new HeaderSource(options.headers ?? {}, node?.refresh)
     this.webSocket = webSocket === node?.webSocket ? webSocket : refusingRepeatedHeaders(webSocket)
     this.watchTransport = options.watchTransport ?? 'fetch'
+    this.timeoutMs = options.timeoutMs
+    this.#node = node
     this.hasHiddenCredentials = node ? !node.isShared : Boolean(fetch ?? axios)
     this.#fetch = (fetch ?? (axios && fetchOfAxios(axios))) as Fetch | undefined
     this.#axios = fetch ? undefined : axios
     this.#joiningTransport = node ? undefined : this.#axios ? 'axios' : 'fetch'
+  }
+
+  /** False if the connections belong to the runtime, or to the application's `fetch` or axios instance. */
+  get ownsConnections(): boolean {
+    return this.#node !== undefined
+  }
+
+  async close(): Promise<void> {
+    await (this.#closing ??= Promise.resolve(this.#node?.close?.()))
   }
 
   /**

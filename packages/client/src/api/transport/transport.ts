@@ -3,7 +3,6 @@ import { responseText } from '../../adapters/streams.ts'
 import { withoutBodyTimeout } from '../../adapters/undici-internals.ts'
 import { abortable, withDeadline } from '../../lib/deadline.ts'
 import { messageOf } from '../../lib/platform.ts'
-import { standardSignal } from '../../lib/signal.ts'
 import { describeSecret } from '../../lib/validate.ts'
 import { selectCluster } from '../../protocol/cluster.ts'
 import type { ByteStream } from '../../protocol/json-lines.ts'
@@ -16,6 +15,7 @@ import { trackStream } from './connection-limit.ts'
 import type { Identity } from './identity.ts'
 import { KubeError, excerpt, isNotFound, responseError } from '../kube-error.ts'
 import type { CallOptions, KubeRequest, KubeSender } from './kube-request.ts'
+import { Lifetime } from './lifetime.ts'
 import { requestTarget } from './paths.ts'
 import type { ServerLink } from './server-link.ts'
 import { webSocketLogFetch, webSocketWatchFetch } from './websocket-fetch.ts'
@@ -50,13 +50,15 @@ export class Transport {
   readonly identity: Identity | undefined
   /** Sends through the session. */
   readonly fetch: Fetch
+  readonly lifetime: Lifetime
 
   /** @throws TypeError if the link cannot express the identity */
-  constructor(link: ServerLink, session: FreshReadSession, identity?: Identity) {
+  constructor(link: ServerLink, session: FreshReadSession, identity?: Identity, parent?: Lifetime) {
     const fetch = link.fetchFor(identity)
     this.link = link
     this.session = session
     this.identity = identity
+    this.lifetime = new Lifetime(parent)
     this.fetch = fetch ? wrapFetch(fetch, session) : session.fetch
   }
 
@@ -74,8 +76,11 @@ export class Transport {
 
   /** Calls `send` with this client's headers, and once more if it throws a 401 and they can be refreshed. */
   withHeaders<T>(signal: AbortSignal | undefined, send: (headers: Record<string, string>) => Promise<T>): Promise<T> {
-    const { link, identity } = this
+    const { link, identity, lifetime } = this
+    lifetime.throwIfClosed()
     const sendAsIdentity = (original: Record<string, string>): Promise<T> => {
+      // The client may have closed while a `headers` function ran.
+      lifetime.throwIfClosed()
       const headers = this.#asIdentity(original)
       link.checkHeaders(headers)
       return send(headers)
@@ -84,13 +89,22 @@ export class Transport {
     return link.headerSource.use(signal, sendAsIdentity, { mayRefresh: !identity?.hasToken })
   }
 
+  async close(): Promise<void> {
+    this.lifetime.close()
+    if (this.lifetime.isOriginal) await this.link.close()
+  }
+
   request(request: KubeRequest, options: CallOptions): Promise<object> {
-    return this.#send(this.fetch, request, options, async (response) => {
+    const read = async (response: Response): Promise<object> => {
       const text = await responseText(response)
       // Some aggregated APIs acknowledge a delete without a body.
       if (!text && request.method === 'DELETE') return { kind: 'Status', status: 'Success', code: response.status }
       return parseObject(text, request)
-    })
+    }
+    // An application's `fetch` must get the caller's signal or none: it may add its own only if there is none.
+    if (!this.link.ownsConnections) return this.#send(this.fetch, request, options, read)
+    const { signal, release } = this.lifetime.follow(options.signal)
+    return this.#send(this.fetch, request, { ...options, signal }, read).finally(release)
   }
 
   async stream(request: KubeRequest, options: CallOptions): Promise<ByteStream> {
@@ -102,9 +116,17 @@ export class Transport {
     if ((watch || follow) && fetch === httpFetch && options.signal) {
       trackStream(new URL(link.baseURL, baseUrl()).origin, options.signal, session.options.warn)
     }
-    return withoutBodyTimeout(request.path, () =>
-      this.#send(fetch, request, options, async ({ body }) => body ?? new Blob([]).stream()),
-    )
+    const open = (call: CallOptions): Promise<ByteStream> =>
+      withoutBodyTimeout(request.path, () =>
+        this.#send(fetch, request, call, async ({ body }) => body ?? new Blob([]).stream()),
+      )
+    if (!(watch || follow) || !options.signal) return open(options)
+    // A reader aborts its signal when it is done, which also releases this one.
+    const { signal, release } = this.lifetime.follow(options.signal)
+    return open({ ...options, signal }).catch((error: unknown) => {
+      release()
+      throw error
+    })
   }
 
   async upgrade(
@@ -112,7 +134,22 @@ export class Transport {
     protocols: readonly string[],
     callerSignal?: AbortSignal,
   ): Promise<WebSocketConnection> {
-    const signal = standardSignal(callerSignal)
+    const { signal, release } = this.lifetime.follow(callerSignal)
+    try {
+      const connection = await this.#openWebSocket(request, protocols, signal)
+      connection.socket.addEventListener('close', release)
+      return connection
+    } catch (error) {
+      release()
+      throw error
+    }
+  }
+
+  #openWebSocket(
+    request: KubeRequest,
+    protocols: readonly string[],
+    signal: AbortSignal,
+  ): Promise<WebSocketConnection> {
     const { fetch, session } = this
     const { baseURL, webSocket } = this.link
     const { clock } = session.options
@@ -123,7 +160,7 @@ export class Transport {
       } catch (error) {
         if (!(error instanceof HandshakeError)) throw error
         // Without the upgrade the server runs nothing, but makes the same checks and reports their result.
-        const response = await fetch(url, { method: 'GET', headers, freshRead: false, ...(signal && { signal }) })
+        const response = await fetch(url, { method: 'GET', headers, freshRead: false, signal })
         const refusal = await responseError(response, { method: 'GET', url: baseURL + request.path })
         throw response.ok || /upgrade request required/i.test(refusal.message) ? error : refusal
       }
@@ -151,7 +188,9 @@ export class Transport {
     const { method, path, accept = 'application/json', contentType = 'application/json' } = request
     const url = baseURL + requestTarget(request)
     const freshRead = { ...this.sharedOptions, ...sessionOptions(options) }
-    session.checkTimeout(options.timeoutMs)
+    // The default timeout deserves one warning, not one for each derived client's session.
+    const timeoutOwner = options.timeoutMs === this.link.timeoutMs ? this.link.session : session
+    timeoutOwner.checkTimeout(options.timeoutMs)
     const misplaced = ['signal', 'timeoutMs'].find((name) => name in request && !(name in options))
     if (misplaced)
       session.options.warn(`FreshRead: ignoring "${misplaced}" in ${method} ${path}; pass it in the second argument`)
