@@ -51,33 +51,55 @@ const skippedTests: readonly SkippedTest[] = [
   [`${server}/hosts/msw/test-suites.test.ts`, 'even if it closes synchronously', 'Calls idle-sockets.ts'],
 ]
 
+const release51fb0dd: Selection = {
+  release: '51fb0dd',
+  supportPaths: ['scripts', 'test/setup', 'test/conformance', 'test/compatibility'],
+  testHelpers: {
+    ...testHelpers,
+    [`${client}/api/websocket.ts`]: ['globalWebSocket'],
+    [`${client}/lib/deadline.ts`]: ['abortable'],
+    [`${client}/lib/signal.ts`]: ['standardSignal'],
+    [`${client}/protocol/json-lines.ts`]: ['textLines'],
+  },
+  excludedFiles: {
+    'packages/core/src/clock.test.ts': RELOADS_A_MODULE,
+    [`${server}/hosts/msw/handlers-msw2.test.ts`]: MOCKS_A_MODULE,
+  },
+  skippedTests: [
+    ...skippedTests,
+    [`${client}/cache/wait-for.test.ts`, 'ignores a condition from an earlier', 'Calls hasCondition'],
+    [`${client}/cache/wait-for.test.ts`, 'judges ', 'Calls rolloutStatusOf'],
+    [`${client}/cache/wait-for.test.ts`, 'treats an object without a status', 'Calls hasCondition'],
+    [`${client}/cache/wait-for.test.ts`, 'describes ', 'Calls describeState'],
+    [`${client}/integrations/connect.test.ts`, 'stops waiting for a login', 'Spies on CredentialCache'],
+    [`${client}/session/pinning.test.ts`, 'pins at the newest version that a cache', 'Calls trackerOf'],
+    [`${server}/cluster/cluster.test.ts`, 'does not spin while it waits', 'Spies on ComponentManager'],
+  ],
+}
+
 /** Newest first. A file that a later release has unchanged runs only there. */
 export const selections: readonly Selection[] = [
   {
-    release: '51fb0dd',
-    supportPaths: ['scripts', 'test/setup', 'test/conformance', 'test/compatibility'],
+    ...release51fb0dd,
+    release: 'cf41204',
     testHelpers: {
-      ...testHelpers,
-      [`${client}/api/websocket.ts`]: ['globalWebSocket'],
-      [`${client}/lib/deadline.ts`]: ['abortable'],
-      [`${client}/lib/signal.ts`]: ['standardSignal'],
-      [`${client}/protocol/json-lines.ts`]: ['textLines'],
-    },
-    excludedFiles: {
-      'packages/core/src/clock.test.ts': RELOADS_A_MODULE,
-      [`${server}/hosts/msw/handlers-msw2.test.ts`]: MOCKS_A_MODULE,
+      ...release51fb0dd.testHelpers,
+      [`${client}/api/decision-cache.ts`]: ['ALLOW_TTL_MS'],
+      [`${client}/cache/object-key.ts`]: ['storeKey'],
+      [`${client}/operator/shard-assignment.ts`]: ['shardOf'],
+      [`${client}/protocol/shard-selector.ts`]: ['isInShard', 'parseShardSelector'],
     },
     skippedTests: [
-      ...skippedTests,
-      [`${client}/cache/wait-for.test.ts`, 'ignores a condition from an earlier', 'Calls hasCondition'],
-      [`${client}/cache/wait-for.test.ts`, 'judges ', 'Calls rolloutStatusOf'],
-      [`${client}/cache/wait-for.test.ts`, 'treats an object without a status', 'Calls hasCondition'],
-      [`${client}/cache/wait-for.test.ts`, 'describes ', 'Calls describeState'],
-      [`${client}/integrations/connect.test.ts`, 'stops waiting for a login', 'Spies on CredentialCache'],
-      [`${client}/session/pinning.test.ts`, 'pins at the newest version that a cache', 'Calls trackerOf'],
-      [`${server}/cluster/cluster.test.ts`, 'does not spin while it waits', 'Spies on ComponentManager'],
+      ...release51fb0dd.skippedTests,
+      [`${client}/cache/namespace-selector-view.test.ts`, 'keeps no history of the other', 'Calls internalsOf'],
+      [`${client}/controller/scheduling.test.ts`, 'the queue loses no key', 'Creates a WorkQueue'],
+      [`${client}/operator/shards.test.ts`, 'is even, and the same for any order', 'Calls assignShards'],
+      [`${client}/operator/shards.test.ts`, 'of keys to shards never changes', 'Tests shardOf, a test helper here'],
+      [`${client}/session/cache-lag.test.ts`, 'CacheLag >', 'Creates a CacheLag'],
+      ['packages/client/test/identities.test.ts', 'an access review agrees with the read', 'Calls authorize'],
     ],
   },
+  release51fb0dd,
   {
     release: 'd513c27',
     supportPaths: ['scripts', 'compatibility', 'conformance'],
