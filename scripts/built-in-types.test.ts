@@ -16,7 +16,7 @@ function shapeOf(key: string, value: unknown) {
   return typeof value === 'string' ? '' : value
 }
 
-test.each(Object.keys(files))('%s matches `pnpm generate:types`', (path) => {
+test.each(Object.keys(files))('%s matches `pnpm generate types`', (path) => {
   expect(readFileSync(join(ROOT, path), 'utf8')).toBe(files[path])
 })
 

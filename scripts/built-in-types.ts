@@ -5,7 +5,7 @@ import { type GoField, type GoType, goTypeOfSchema } from '../packages/mock-serv
 import { builtInSchemas, schemaOfKind } from '../packages/mock-server/src/lib/schema/built-in.ts'
 import { published } from '../packages/mock-server/src/lib/schema/published.ts'
 
-const BANNER = '// Generated from packages/mock-server/data by `pnpm generate:types`. Do not edit.'
+const BANNER = '// Generated from packages/mock-server/data by `pnpm generate types`. Do not edit.'
 
 /** Go types with their own JSON encoding. */
 const CUSTOM_TYPES: Readonly<Record<string, string>> = {

@@ -1,4 +1,4 @@
-// Usage: pnpm generate:types
+// Usage: pnpm generate types
 // Rewrites the client's types of built-in kinds. Run it after packages/mock-server/data changes.
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'

@@ -15,7 +15,7 @@ describe.each([
 ])('%s', (page, example) => {
   const markdown = readFileSync(join(root, page), 'utf8')
 
-  test('shows the current code of its example (update it with `pnpm sync:guides`)', () => {
+  test('shows the current code of its example (update it with `pnpm generate guides`)', () => {
     expect(markdown).toBe(updateIncludes(markdown, root))
   })
 

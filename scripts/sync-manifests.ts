@@ -1,4 +1,4 @@
-// Usage: pnpm sync:manifests, or pnpm check:manifests to fail instead of writing
+// Usage: pnpm generate manifests, or pnpm check manifests to fail instead of writing
 // Updates each package's `publishConfig`, and the root package's exports and dependencies, from the packages' own.
 import { writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
@@ -15,7 +15,7 @@ function update(directory: string, fields: object): void {
   if (isDeepStrictEqual(current, expected)) return
   const file = join(directory, 'package.json')
   if (check) {
-    console.error(`${relative(ROOT, file)} is out of date: run pnpm sync:manifests`)
+    console.error(`${relative(ROOT, file)} is out of date: run pnpm generate manifests`)
     process.exitCode = 1
   } else {
     writeFileSync(file, `${JSON.stringify(expected, undefined, 2)}\n`)

@@ -46,6 +46,7 @@ export const groups: Readonly<Record<string, Group>> = {
       'released-tests': afterBuild("The releases' own tests", 'node test/compatibility/released-tests/main.ts'),
       installs: afterBuild('Each documented install route', 'node test/environments/installs/main.ts'),
       pages: afterBuild('React and Playwright at both ends of their ranges', 'node test/environments/pages/main.ts'),
+      next: afterBuild('The Next.js example, as two replicas', 'node test/environments/next/main.ts'),
       recipes: afterBuild('Other test runners and runtimes', `${SOURCE} test/environments/recipes/main.ts`),
     },
   },

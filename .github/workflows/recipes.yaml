@@ -51,4 +51,4 @@ jobs:
     runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
-      - run: npx -y pnpm@12.21.0 check:next
+      - run: npx -y pnpm@12.21.0 check next

@@ -1,5 +1,5 @@
 // Runs Stryker on a seeded random sample of mutants, and fails if the tests detect less than 90% of them.
-//   pnpm mutation [--seed 1] [--size 100] [--concurrency 1] [--tests GLOB] [FILE OR FOLDER...]
+//   pnpm suite mutation [--seed 1] [--size 100] [--concurrency 1] [--tests GLOB] [FILE OR FOLDER...]
 // Stryker edits the sampled files in place and restores them at the end. Do not use the checkout meanwhile.
 import { globSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'

@@ -1,2 +1,2 @@
-# A separate workspace, so that only `pnpm mutation` installs Stryker.
+# A separate workspace, so that only `pnpm suite mutation` installs Stryker.
 packages: []

@@ -31,7 +31,7 @@ const remove = (name: string): Call => ({ method: 'DELETE', path: `${CONFIG_MAPS
 /** What the clients call a broken connection. */
 const BROKEN = /fetch failed|Network Error|socket hang up|ECONNRESET|aborted/
 
-/** For tests that restart, restore, replicate or reconfigure the server, which `pnpm client:real` cannot do. */
+/** For tests that restart, restore, replicate or reconfigure the server, which `pnpm suite real-client` cannot do. */
 const mockOnly = { skip: usesRealServer }
 
 interface Bench {

@@ -1,4 +1,4 @@
-// `pnpm client:real` also runs this suite against real servers.
+// `pnpm suite real-client` also runs this suite against real servers.
 import { defaultEmulatedVersion, emulatedVersions } from '@freshread/core'
 import { describe, expect, it } from 'vitest'
 import { Controller, FreshReadSession, type KubeList, freshReadToken, wrapFetch } from '../src/index.ts'

@@ -1,4 +1,4 @@
-// The user that an API server sees for each kind of identity. To include a real server, run `pnpm client:real`, or:
+// The user that an API server sees for each kind of identity. To include a real server, run `pnpm suite real-client`, or:
 //   pnpm oracle start --rbac && KUBE_TLS_API=https://127.0.0.1:18081 vitest run identities
 import { execFile } from 'node:child_process'
 import { readFileSync } from 'node:fs'

@@ -1,5 +1,5 @@
 // @vitest-environment jsdom
-// Imports only packages, because `pnpm check:pages` also runs this file with React 18.
+// Imports only packages, because `pnpm check pages` also runs this file with React 18.
 import { setImmediate as nextTask } from 'node:timers/promises'
 import { FreshReadSession, KubeCache, KubeClient, createKubeProxy, podLogs } from '@freshread/client'
 import { useConnection, useLiveList, useLiveObject, usePodLogs } from '@freshread/client/react'

@@ -4,7 +4,7 @@ import type { KubeServer } from '@freshread/mock-server'
 
 const { KUBE_API: api, KUBE_CONTROL: lagProxy } = process.env
 
-/** Set by `pnpm client:real`, which runs the behaviour suite against a kube-apiserver that it has started. */
+/** Set by `pnpm suite real-client`, which runs the behaviour suite against a kube-apiserver that it has started. */
 export const usesRealServer: boolean = process.env['FRESHREAD_REAL_BEHAVIOURS'] === '1'
 
 /** A real server's time cannot be stepped, so `step` only yields while real timers run. */

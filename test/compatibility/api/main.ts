@@ -53,7 +53,7 @@ function outdatedReports(): string[] {
   )
   return [...new Set([...committed.keys(), ...reports.keys()])]
     .filter((name) => committed.get(name) !== reports.get(name))
-    .map((name) => `test/compatibility/reports/${name} is out of date: run pnpm api:update and review the diff`)
+    .map((name) => `test/compatibility/reports/${name} is out of date: run pnpm generate api and review the diff`)
 }
 
 function removedSince(release: string): string[] {

@@ -4,7 +4,7 @@ import { CaseRunner } from './run-case.ts'
 import { WorkCounter } from './work.ts'
 
 /*
- * Four times as much may make little more than four times the work: of the inputs that `pnpm bounds` measures, those
+ * Four times as much may make little more than four times the work: of the inputs that `pnpm suite bounds` measures, those
  * which a careless loop makes dear. What is counted is what runs, not how long it takes.
  */
 const NAMES = [

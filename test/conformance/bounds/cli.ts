@@ -1,6 +1,6 @@
 // Finds what a client can make cost more than it should, and ends with a summary. What is found is noted in --log:
 // called again, it goes on where it was stopped, and tries anew what cost too much.
-//   pnpm bounds [--only text] [--every 10] [--workers 2] [--cpu 2000] [--held 100] [--heap 512] [--log file] [--afresh]
+//   pnpm suite bounds [--only text] [--every 10] [--workers 2] [--cpu 2000] [--held 100] [--heap 512] [--log file] [--afresh]
 import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { fileURLToPath } from 'node:url'

@@ -1,4 +1,4 @@
-// Replays the recorded scenarios against the simulated cluster: pnpm conformance:cluster
+// Replays the recorded scenarios against the simulated cluster: pnpm suite cluster
 import { deepStrictEqual } from 'node:assert'
 import { after, afterEach, test } from 'node:test'
 import { createKubeServer, FakeClock } from '@freshread/mock-server'

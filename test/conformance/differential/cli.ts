@@ -1,8 +1,8 @@
 // Asks a real server and ours the same and groups what differs by the rule that is broken.
-//   pnpm differential [--only text]     every field of every kind, with right and wrong values
-//   pnpm differential --patches         every field, changed by each kind of patch, by several managers
-//   pnpm differential --definitions     every keyword of schemas of custom resources, with right and wrong values
-//   pnpm differential FILE...           the manifests in these files: each is created, read, changed and deleted
+//   pnpm suite differential [--only text]     every field of every kind, with right and wrong values
+//   pnpm suite differential --patches         every field, changed by each kind of patch, by several managers
+//   pnpm suite differential --definitions     every keyword of schemas of custom resources, with right and wrong values
+//   pnpm suite differential FILE...           the manifests in these files: each is created, read, changed and deleted
 // --server names the real one, with nothing stored: pnpm oracle start. --show N prints so many rules.
 import { readFileSync } from 'node:fs'
 import { compareDefinitions } from './definitions.ts'

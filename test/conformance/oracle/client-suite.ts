@@ -1,5 +1,5 @@
 // Runs the client's behaviour suite against real kube-apiservers, one after another, in real time.
-//   pnpm client:real [KUBE_APISERVER_BINARY...] [--test PATTERN]
+//   pnpm suite real-client [KUBE_APISERVER_BINARY...] [--test PATTERN]
 // The default binary is the oracle's. `pnpm oracle build` provides etcd and the lag proxy.
 import { execFileSync, spawnSync } from 'node:child_process'
 import { join, resolve } from 'node:path'

@@ -1,4 +1,4 @@
-// Runs the life cycle of a Helm release against a simulated cluster: pnpm conformance:helm (needs helm on PATH).
+// Runs the life cycle of a Helm release against a simulated cluster: pnpm suite helm (needs helm on PATH).
 import assert from 'node:assert/strict'
 import { execFile } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'

@@ -1,4 +1,4 @@
-// Checks random histories of live reads against the storage's history: `pnpm sessions --seconds 600`.
+// Checks random histories of live reads against the storage's history: `pnpm suite sessions --seconds 600`.
 // A violation is printed with its seed, and `--seed N` prints that whole history.
 import { play } from './play.ts'
 import { GUARANTEES, type Guarantee } from './promise.ts'

@@ -6,7 +6,7 @@ import { scriptOf } from './script.ts'
 const READS = 20_000
 const PARTS = 2 * serverVersions.length
 
-// `pnpm sessions --seed N` tells the whole story of a seed that fails.
+// `pnpm suite sessions --seed N` tells the whole story of a seed that fails.
 it.each([...serverVersions, ...serverVersions].map((version, from) => ({ ...version, from })))(
   'sessions keep their promises in random histories on $emulatedVersion (429 gate: $skipFallback) from seed $from',
   async ({ from }) => {

@@ -1,5 +1,5 @@
 // Replicas of the server and their etcd, killed, stopped, frozen, restored, and every answer judged by one storage:
-// `pnpm stress --seconds 600`. Needs an etcd: `export FRESHREAD_ETCD=$(.ci/install-etcd)`. `--in-process` needs none.
+// `pnpm suite stress --seconds 600`. Needs an etcd: `export FRESHREAD_ETCD=$(.ci/install-etcd)`. `--in-process` needs none.
 import { externalTool } from '../../../scripts/external-tool.ts'
 import type { Cluster } from './cluster.ts'
 import { InProcessCluster } from './in-process.ts'

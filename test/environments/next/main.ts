@@ -1,4 +1,4 @@
-// Usage: pnpm check:next
+// Usage: pnpm check next
 // Builds examples/next-console from the tarballs, without a kubeconfig, and runs its Playwright tests.
 import { cpSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'

@@ -1,4 +1,4 @@
-// Code written for releases without type inference. Checked by `pnpm typecheck`, and never run.
+// Code written for releases without type inference. Checked by `pnpm check types`, and never run.
 import {
   Controller,
   Informer,

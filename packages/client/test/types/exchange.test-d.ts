@@ -1,4 +1,4 @@
-// Custom adapters and decorators written for either release. Checked by `pnpm typecheck`, and never run.
+// Custom adapters and decorators written for either release. Checked by `pnpm check types`, and never run.
 import { type AnswerView, type Exchange, FreshReadSession } from '@freshread/client'
 import { expectTypeOf, test } from 'vitest'
 

@@ -1,5 +1,5 @@
 /* oxlint-disable vitest/no-standalone-expect -- the linter does not recognise the fixture's `test` */
-// `pnpm recipes vitest` also runs this file against the tarballs on each supported vitest, so it imports public names.
+// `pnpm check recipes vitest` also runs this file against the tarballs on each supported vitest, so it imports public names.
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { serve } from '@freshread/mock-server/http'
 import { setupKubeServer } from '@freshread/mock-server/msw'

@@ -1,4 +1,4 @@
-// Generated from packages/mock-server/data by `pnpm generate:types`. Do not edit.
+// Generated from packages/mock-server/data by `pnpm generate types`. Do not edit.
 
 import type * as k8s from './objects.generated.ts'
 

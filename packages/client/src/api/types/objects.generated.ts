@@ -1,4 +1,4 @@
-// Generated from packages/mock-server/data by `pnpm generate:types`. Do not edit.
+// Generated from packages/mock-server/data by `pnpm generate types`. Do not edit.
 
 /** ApplyConfiguration defines the desired configuration values of an object. */
 export type ApplyConfiguration = {

@@ -45,7 +45,7 @@ export async function respondPage(path: string): Promise<KubeResponse> {
   } catch {
     const text =
       name === 'index.html'
-        ? 'The dashboard is not built. Run pnpm build:page in the FreshRead repository.'
+        ? 'The dashboard is not built. Run pnpm --dir packages/page build in the FreshRead repository.'
         : 'no such file'
     return { status: 404, headers: { 'content-type': TYPES['.html']! }, body: new TextEncoder().encode(`${text}\n`) }
   }
