@@ -6,6 +6,7 @@ import { isBuiltin } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { packageName } from './packaging/commonjs.ts'
+import { SBOM_FILE } from './packaging/sbom.ts'
 import { packTarballs } from './packaging/tarballs.ts'
 import { PUBLIC_PACKAGES } from './packaging/workspace.ts'
 
@@ -40,10 +41,11 @@ function problemsOf(name: string): string[] {
   return [...run, ...differing.map((file) => `has another ${file} than the repository`)]
 }
 
-/** Throws unless a tarball holds the texts of its licence. */
-function checkLegal(tarball: string): void {
+/** Throws unless a tarball contains its licence texts and its SBOM. */
+function checkRequiredFiles(tarball: string): void {
   const files = new Set(execFileSync('tar', ['-tzf', tarball], { encoding: 'utf8' }).split('\n'))
-  for (const file of LEGAL) if (!files.has(`package/${file}`)) throw new Error(`${tarball} has no ${file}`)
+  for (const file of [...LEGAL, SBOM_FILE])
+    if (!files.has(`package/${file}`)) throw new Error(`${tarball} has no ${file}`)
 }
 
 const CLIENT = `fetch(process.env.FRESHREAD_URL + '/api/v1/namespaces/default').then(({ ok }) => process.exit(ok ? 0 : 1))`
@@ -74,7 +76,7 @@ try {
     if (problems.length > 0) throw new Error(`@freshread/${name} ${problems.join(', ')}`)
   }
   for (const tarball of Object.values(packTarballs(folder))) {
-    checkLegal(tarball)
+    checkRequiredFiles(tarball)
     execFileSync('publint', [tarball, '--strict'], { stdio: 'inherit' })
     execFileSync('attw', [tarball], { stdio: 'inherit' })
   }

@@ -30,7 +30,7 @@ function importsOf(text: string): string[] {
   return [...text.matchAll(IMPORT)].map((match) => match[1] ?? match[2]!)
 }
 
-function isTest(file: string): boolean {
+export function isTest(file: string): boolean {
   return /\.test\.ts$|(^|\/)test-support\.ts$/.test(file)
 }
 

@@ -27,11 +27,11 @@ const install = (folder: string): Command => `pnpm --dir ${folder} install --fro
 
 const API = 'test/compatibility/api'
 const QUICK = ['format', 'layers', 'manifests', 'lint', 'types', 'unused']
-const BUILT = ['api', 'size', 'packages', 'releases']
+const BUILT = ['api', 'size', 'packages']
 
 export const groups: Readonly<Record<string, Group>> = {
   check: {
-    sets: { default: [...QUICK, ...BUILT], quick: QUICK, built: BUILT },
+    sets: { default: [...QUICK, ...BUILT, 'releases'], quick: QUICK, built: BUILT },
     tasks: {
       format: task('Formatting', 'oxfmt --check'),
       layers: task('Imports go down the layers', 'node scripts/check-layers.ts'),
@@ -42,6 +42,7 @@ export const groups: Readonly<Record<string, Group>> = {
       api: afterBuild('The API reports, and every released name', install(API), `pnpm --dir ${API} check`),
       size: afterBuild('Bundle sizes', 'size-limit'),
       packages: afterBuild('The contents and types of the tarballs', 'node scripts/check-packages.ts'),
+      audit: afterBuild('Known vulnerabilities in what users install', 'node scripts/audit.ts'),
       releases: afterBuild("The releases' examples and samples", 'node test/compatibility/samples/main.ts'),
       'released-tests': afterBuild("The releases' own tests", 'node test/compatibility/released-tests/main.ts'),
       installs: afterBuild('Each documented install route', 'node test/environments/installs/main.ts'),

@@ -1,7 +1,10 @@
 import { isBuiltin } from 'node:module'
+import { join } from 'node:path'
 import { type Rolldown, defineConfig } from 'tsdown'
-import { commonJsBuild, inlinedLicenses, isInlinedPackage, packageName } from '../../scripts/packaging/commonjs.ts'
+import { commonJsBuild, isInlinedPackage, packageName } from '../../scripts/packaging/commonjs.ts'
+import { inlinedLicenses } from '../../scripts/packaging/inlined.ts'
 import { buildEntries } from '../../scripts/packaging/manifests.ts'
+import { sourceHash } from '../../scripts/packaging/source-hash.ts'
 import { checkWebGlobals } from '../../scripts/packaging/web-globals.ts'
 import { readManifest } from '../../scripts/packaging/workspace.ts'
 
@@ -42,8 +45,13 @@ const esm = defineConfig({
     alwaysBundle: (specifier, importer) => !isBuiltin(specifier) && !isInstalled(specifier, importer),
     onlyBundle: false,
   },
-  // ws would otherwise require() an optional native add-on.
-  define: { 'process.env.WS_NO_BUFFER_UTIL': 'true', 'process.env.WS_NO_UTF_8_VALIDATE': 'true' },
+  define: {
+    // Copies of the client share state only if they were built from the same source: see src/lib/shared-state.ts.
+    __FRESHREAD_BUILD__: JSON.stringify(sourceHash(join(import.meta.dirname, 'src'))),
+    // ws would otherwise require() an optional native add-on.
+    'process.env.WS_NO_BUFFER_UTIL': 'true',
+    'process.env.WS_NO_UTF_8_VALIDATE': 'true',
+  },
   plugins: [importBuiltins, inlinedLicenses, checkWebGlobals],
   inputOptions: {
     resolve: { conditionNames: ['@freshread/source', 'import', 'default'], mainFields: ['module', 'main'] },

@@ -1,5 +1,6 @@
 import { defineConfig } from 'tsdown'
 import { commonJsBuild } from '../../scripts/packaging/commonjs.ts'
+import { inlinedLicenses } from '../../scripts/packaging/inlined.ts'
 import { buildEntries } from '../../scripts/packaging/manifests.ts'
 import { checkWebGlobals } from '../../scripts/packaging/web-globals.ts'
 import { readManifest } from '../../scripts/packaging/workspace.ts'
@@ -12,7 +13,7 @@ const esm = defineConfig({
   dts: true,
   sourcemap: true,
   deps: { neverBundle: [/^[a-z@]/] },
-  plugins: [checkWebGlobals],
+  plugins: [inlinedLicenses, checkWebGlobals],
 })
 
 // `contract` needs vitest, which is an ES module.

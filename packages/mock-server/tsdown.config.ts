@@ -2,6 +2,7 @@ import { join } from 'node:path'
 import { defineConfig } from 'tsdown'
 import { dataAsText } from '../../scripts/data-as-text.ts'
 import { commonJsBuild } from '../../scripts/packaging/commonjs.ts'
+import { inlinedLicenses } from '../../scripts/packaging/inlined.ts'
 import { buildEntries } from '../../scripts/packaging/manifests.ts'
 import { checkWebGlobals } from '../../scripts/packaging/web-globals.ts'
 import { readManifest } from '../../scripts/packaging/workspace.ts'
@@ -23,7 +24,7 @@ const esm = defineConfig({
   inputOptions: {
     transform: { inject: { 'Map.groupBy': [node20, 'groupBy'], 'Promise.withResolvers': [node20, 'withResolvers'] } },
   },
-  plugins: [dataAsText, checkWebGlobals],
+  plugins: [dataAsText, inlinedLicenses, checkWebGlobals],
 })
 
 // The other entry points need msw, vitest or Playwright, and run where ES modules load.

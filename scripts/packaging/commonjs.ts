@@ -1,9 +1,9 @@
 // The CommonJS build in dist/cjs/, for loaders whose require() cannot load an ES module, such as Jest's.
-import { readFileSync, readdirSync } from 'node:fs'
 import { isBuiltin } from 'node:module'
 import { join } from 'node:path'
 import type { Rolldown, UserConfig } from 'tsdown'
 import { dataAsText } from '../data-as-text.ts'
+import { inlinedLicenses } from './inlined.ts'
 import { buildEntries } from './manifests.ts'
 import { checkWebGlobals } from './web-globals.ts'
 import { readManifest } from './workspace.ts'
@@ -60,19 +60,3 @@ function isEsmOnly(directory: string): boolean {
 
 /** Without the deferred parsing, which rewrites ES module output. */
 const jsonAsText: Rolldown.Plugin = { name: dataAsText.name, load: dataAsText.load }
-
-/** Writes the version and licence of each inlined package to licenses.md. */
-export const inlinedLicenses: Rolldown.Plugin = {
-  name: 'inlined-licenses',
-  generateBundle() {
-    const directories = [...this.getModuleIds()].flatMap(
-      (id) => /^.*\/node_modules\/(?:@[^/]+\/)?[^/]+/.exec(id.replaceAll('\\', '/')) ?? [],
-    )
-    const sections = [...new Set(directories)].sort().map((directory) => {
-      const { name, version } = readManifest(directory)
-      const files = readdirSync(directory).filter((file) => /^(licen[cs]e|notice)/i.test(file))
-      return [`# ${name} ${version}`, ...files.map((file) => readFileSync(join(directory, file), 'utf8'))].join('\n\n')
-    })
-    if (sections.length > 0) this.emitFile({ type: 'asset', fileName: 'licenses.md', source: sections.join('\n') })
-  },
-}
