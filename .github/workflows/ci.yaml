@@ -6,6 +6,9 @@ permissions: { contents: read }
 jobs:
   test:
     runs-on: ubuntu-latest
+    strategy:
+      fail-fast: false
+      matrix: { stage: [source, built, releases] }
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         # The compatibility checks read earlier releases from the history.
@@ -16,7 +19,15 @@ jobs:
       - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
         with: { go-version: stable }
       # The tests against a real etcd and a real kubectl must not be skipped here.
-      - run: FRESHREAD_REQUIRE=etcd,kubectl .ci/run
+      - run: FRESHREAD_REQUIRE=etcd,kubectl .ci/run ${{ matrix.stage }}
+  stress:
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+        with: { node-version: 20 }
+      - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
+        with: { go-version: stable }
       - run: FRESHREAD_ETCD=$(.ci/install-etcd) npx -y pnpm@12.21.0 suite stress --seconds 120
       - run: npx -y pnpm@12.21.0 demo
   older-node:
@@ -52,5 +63,5 @@ jobs:
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       - run: npx -y pnpm@12.21.0 install --frozen-lockfile
-      - run: npx -y pnpm@12.21.0 audit --prod
+      - run: npx -y pnpm@12.21.0 check audit
       - run: npx -y pnpm@12.21.0 licenses list --recursive --prod

@@ -20,6 +20,8 @@ jobs:
           - 'vitest'
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        # Some tests read earlier releases from the history.
+        with: { fetch-depth: 0 }
       - run: npx -y pnpm@12.21.0 install --frozen-lockfile
       - run: npx -y pnpm@12.21.0 update --recursive --latest ${{ matrix.packages }}
       - run: git diff -- '*package.json'

@@ -1,4 +1,4 @@
-# Property tests draw the same values in every run of the tests; here they draw new ones each night.
+# The tests use fixed seeds, so that a run is repeatable. This runs the property tests and the checkers with new ones.
 name: nightly
 on:
   schedule: [{ cron: '0 3 * * *' }]
@@ -17,7 +17,7 @@ jobs:
           for i in {0..9}; do
             export FRESHREAD_SEED=$((GITHUB_RUN_NUMBER * 10 + i))
             echo "FRESHREAD_SEED=$FRESHREAD_SEED"
-            vitest run $(git grep -l "from 'fast-check'" -- '*.test.ts') || failed=1
+            git grep -l "from 'fast-check'" -- '*.test.ts' | xargs vitest run || failed=1
           done
           exit $failed
       - run: FUZZ_MS=600000 node_modules/.bin/vitest run packages/mock-server/test/fuzz.test.ts
@@ -29,3 +29,25 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       - run: npx -y pnpm@12.21.0 install --frozen-lockfile
       - run: npx -y pnpm@12.21.0 suite correct-programs --seeds 4 --from $((GITHUB_RUN_NUMBER * 4))
+  checkers:
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    strategy:
+      fail-fast: false
+      matrix: { suite: [cached-reads, sessions] }
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+      - run: npx -y pnpm@12.21.0 install --frozen-lockfile
+      # The first seed comes from the time. A violation prints its seed, which --seed replays.
+      - run: npx -y pnpm@12.21.0 suite ${{ matrix.suite }} --seconds 900
+  operator:
+    runs-on: ubuntu-latest
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+      - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
+        with: { go-version: stable }
+      - run: npx -y pnpm@12.21.0 install --frozen-lockfile
+      - run: npx -y pnpm@12.21.0 oracle build --controllers
+      - run: npx -y pnpm@12.21.0 suite operator --seed ${{ github.run_number }}
+      - run: npx -y pnpm@12.21.0 suite --no-build operator --seed ${{ github.run_number }} --shards 16
