@@ -6,6 +6,7 @@ import { createSbom, SBOM_FILE } from './packaging/sbom.ts'
 import { packageDirectory, PUBLIC_PACKAGES, readManifest } from './packaging/workspace.ts'
 
 for (const directory of PUBLIC_PACKAGES.map(packageDirectory)) {
-  const sbom = createSbom(readManifest(directory), readInlinedPackages(join(directory, 'dist')))
+  const { name, version, license } = readManifest(directory)
+  const sbom = createSbom({ name, version: version!, license }, readInlinedPackages(join(directory, 'dist')))
   writeFileSync(join(directory, SBOM_FILE), `${JSON.stringify(sbom, undefined, 2)}\n`)
 }

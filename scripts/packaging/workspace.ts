@@ -12,7 +12,7 @@ export type ExportTarget = string | { readonly [condition: string]: ExportTarget
 /** The fields of package.json that packaging reads. */
 export interface Manifest {
   readonly name: string
-  readonly version: string
+  readonly version?: string
   readonly license?: string
   readonly type?: string
   readonly exports: Readonly<Record<string, ExportTarget>>
