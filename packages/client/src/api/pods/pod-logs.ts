@@ -1,6 +1,9 @@
+import { monotonicNow } from '../../lib/clock.ts'
 import { abortable, withDeadline } from '../../lib/deadline.ts'
 import { standardSignal } from '../../lib/signal.ts'
+import { checkOption, ofType } from '../../lib/validate.ts'
 import { textLines, textOf } from '../../protocol/json-lines.ts'
+import { waitForContainer } from './container-start.ts'
 import { withDefaultContainer } from './default-container.ts'
 import type { CallOptions, KubeRequest, KubeSender } from '../transport/kube-request.ts'
 import { confirmLogEnd } from './log-end.ts'
@@ -22,6 +25,11 @@ export interface LogOptions extends CallOptions {
   /** Prefixes each line with its RFC 3339 timestamp. */
   readonly timestamps?: boolean
   readonly limitBytes?: number
+  /**
+   * Waits until the container has started, within `timeoutMs`. The pod must exist, and is read at least once a second.
+   * If it finishes without starting the container, the error has the code `ERR_CONTAINER_NOT_STARTED`.
+   */
+  readonly waitForStart?: boolean
 }
 
 /**
@@ -50,8 +58,10 @@ export async function podLogs(pods: PodResource, name: string, options: LogOptio
  * Yields a container's log line by line, without newlines, until the container stops. Leaving the loop closes the
  * connection. `timeoutMs` applies until the stream opens.
  *
+ * The log of a pod that has no node yet is empty, and ends with a warning. Pass `waitForStart` for a new pod.
+ *
  * A node or proxy can end the stream of a running container, so the pod is read when the stream ends. If the container
- * keeps running, the loop throws an error with the code `ERR_STREAM_INTERRUPTED`.
+ * keeps running and a second stream stays open, the loop throws an error with the code `ERR_STREAM_INTERRUPTED`.
  *
  * undici's `bodyTimeout` does not end a quiet log or watch. With `watchTransport: 'websocket'`, the log is followed
  * over WebSocket, or over HTTP if none can be opened. Over WebSocket, kube-apiserver can drop the last chunk of a log
@@ -67,12 +77,17 @@ export async function* followPodLogs(
 ): AsyncGenerator<string, void, undefined> {
   const { container, signal, previous, limitBytes } = options
   let openedAt = 0
-  yield* streamPodLogs(pods, name, options, () => (openedAt = pods.client.session.options.clock.now()))
+  let isEmpty = true
+  const onOpen = (): void => void (openedAt = pods.client.session.options.clock.now())
+  for await (const line of streamPodLogs(pods, name, options, onOpen)) {
+    isEmpty = false
+    yield line
+  }
   // These end while the container runs.
-  if (previous || limitBytes !== undefined) return
+  if (previous || (limitBytes !== undefined && !isEmpty)) return
   const reopen = (until: AbortSignal): AsyncIterator<string> =>
-    streamPodLogs(pods, name, { ...options, tailLines: 0, signal: until })
-  await confirmLogEnd(pods, name, { container, openedAt, signal: standardSignal(signal), reopen })
+    streamPodLogs(pods, name, { ...options, tailLines: 0, waitForStart: false, signal: until })
+  await confirmLogEnd(pods, name, { container, openedAt, isEmpty, signal: standardSignal(signal), reopen })
 }
 
 /** Yields the lines of one request for a followed log, which can end before the container stops. */
@@ -93,13 +108,20 @@ export async function* streamPodLogs(
   }
 }
 
-function logSource(pods: PodResource, name: string, { container: given }: LogOptions): Pick<KubeSender, 'stream'> {
-  return {
-    stream: (request, call) =>
-      withDefaultContainer(pods, name, { ...call, container: given }, (container) =>
-        pods.client.stream({ ...request, query: { ...request.query, container } }, call),
-      ),
+function logSource(pods: PodResource, name: string, options: LogOptions): Pick<KubeSender, 'stream'> {
+  const { clock } = pods.client.session.options
+  const open: KubeSender['stream'] = (request, call) =>
+    withDefaultContainer(pods, name, { ...call, container: options.container }, (container) =>
+      pods.client.stream({ ...request, query: { ...request.query, container } }, call),
+    )
+  const waitAndOpen: KubeSender['stream'] = async (request, call = {}) => {
+    const { signal, timeoutMs } = call
+    const startedAt = monotonicNow(clock)
+    await waitForContainer(pods, name, options.container, { signal, timeoutMs })
+    const remainingMs = timeoutMs === undefined ? undefined : timeoutMs - (monotonicNow(clock) - startedAt)
+    return open(request, { ...call, timeoutMs: remainingMs })
   }
+  return { stream: options.waitForStart ? waitAndOpen : open }
 }
 
 function logRequest(
@@ -110,7 +132,9 @@ function logRequest(
 ): { request: KubeRequest; call: CallOptions } {
   if ('follow' in options)
     throw new TypeError('Unknown option "follow"; followPodLogs() follows, and podLogs() does not')
-  const { container, previous, tailLines, sinceSeconds, sinceTime: since, timestamps, limitBytes, ...call } = options
+  const { waitForStart, sinceTime: since, ...others } = options
+  const { container, previous, tailLines, sinceSeconds, timestamps, limitBytes, ...call } = others
+  checkOption(follow ? 'followPodLogs' : 'podLogs', 'waitForStart', waitForStart, ofType('boolean'))
   const sinceTime = typeof since === 'object' ? since.toISOString() : since
   const query = {
     container,

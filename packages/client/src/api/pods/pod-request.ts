@@ -3,6 +3,7 @@ import { isNotFound } from '../kube-error.ts'
 import { namespaceNotFound, requireNamespace } from '../resource/missing-namespace.ts'
 import { objectPath } from '../transport/paths.ts'
 import type { ResourceClient } from '../resource/resource-client.ts'
+import type { Pod } from '../types/objects.generated.ts'
 
 /** A `ResourceClient` for pods, of any object type. */
 export type PodResource = Pick<ResourceClient, 'client' | 'apiVersion' | 'name' | 'namespace'>
@@ -12,6 +13,12 @@ export function podPath(pods: PodResource, name: string, subresource: string): s
     throw new TypeError("Expected a client for pods: kube.resource('v1', 'pods', { namespace })")
   }
   return `${objectPath(pods, requireNamespace(pods), name)}/${subresource}`
+}
+
+/** Reads the pod's current state. */
+export function readPod(pods: PodResource, name: string, signal: AbortSignal | undefined): Promise<Pod> {
+  const path = objectPath(pods, requireNamespace(pods), name)
+  return pods.client.request<Pod>({ method: 'GET', path }, { signal, consistent: true })
 }
 
 /** Throws `error`, unless it is a 404 whose real cause is that the namespace does not exist. */

@@ -1,5 +1,5 @@
 import { containerNames, defaultContainerOf } from '../../api/pods/default-container.ts'
-import { containerStatusOf } from '../../api/pods/log-end.ts'
+import { containerStatusOf, hasStarted } from '../../api/pods/container-status.ts'
 import { streamPodLogs } from '../../api/pods/pod-logs.ts'
 import type { PodResource } from '../../api/pods/pod-request.ts'
 import type { Pod } from '../../api/types/objects.generated.ts'
@@ -172,8 +172,7 @@ export class LogTail {
 
 function latestRun(pod: Pod, container: string | undefined): ContainerRun | undefined {
   const found = containerStatusOf(pod, container)
-  // In CrashLoopBackOff, the kubelet serves the log of the last run.
-  if (!found || !(found.state?.running || found.state?.terminated || found.lastState?.terminated)) return undefined
+  if (!found || !hasStarted(found)) return undefined
   return { container: found.name, restartCount: found.restartCount, isRunning: !!found.state?.running }
 }
 
