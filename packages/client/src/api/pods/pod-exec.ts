@@ -1,9 +1,9 @@
-import { toWebStream } from '../../adapters/streams.ts'
+import { isStream, toWebStream } from '../../adapters/streams.ts'
 import { codedError } from '../../lib/coded-error.ts'
 import { type CallLimits, abortable, withDeadline } from '../../lib/deadline.ts'
 import { isBytes, isWebStream, jsonOf } from '../../lib/platform.ts'
 import { onAbort } from '../../lib/signal.ts'
-import { type Rules, duration, ofType, validateOptions, withMethods } from '../../lib/validate.ts'
+import { type Rules, describeValue, duration, ofType, validateOptions, withMethods } from '../../lib/validate.ts'
 import { type ByteStream, chunksOf } from '../../protocol/json-lines.ts'
 import type { Status } from '../../protocol/kube-types.ts'
 import { PROTOCOL_V4, PROTOCOL_V5, openChannels, writeChannel } from './channels.ts'
@@ -19,14 +19,22 @@ export interface ExecOptions extends CallLimits {
   readonly container?: string
   /** The command's input, which is closed at its end. A stream is cancelled if the command exits first. */
   readonly stdin?: string | Uint8Array | ByteStream
-  /**
-   * Allocates a fixed-size terminal, which merges stderr into stdout.
-   */
+  /** Allocates a terminal, which merges stderr into stdout. */
   readonly tty?: boolean
+  /**
+   * The terminal's sizes in characters, beginning with the initial one. Each is sent as it arrives. It needs `tty`. A
+   * stream is cancelled when the command exits, and an invalid size or an error in the stream ends the session.
+   */
+  readonly resize?: Iterable<TerminalSize> | AsyncIterable<TerminalSize> | ReadableStream<TerminalSize>
   /** Receives stdout as it arrives, instead of the result. The connection is not read while a returned promise is pending. */
   readonly onStdout?: (chunk: Uint8Array) => unknown
   /** Like `onStdout`. */
   readonly onStderr?: (chunk: Uint8Array) => unknown
+}
+
+interface TerminalSize {
+  readonly width: number
+  readonly height: number
 }
 
 /** The result of {@link execInPod}. Output is decoded as UTF-8. */
@@ -44,15 +52,20 @@ const RULES: Rules<ExecOptions> = {
       typeof value === 'string' || isBytes(value) || isWebStream(value) || Symbol.asyncIterator in Object(value),
   },
   tty: ofType('boolean'),
+  resize: {
+    expected: 'an array or a stream of sizes, such as [{ width: 80, height: 24 }]',
+    test: (value) => isStream(value) || Symbol.iterator in Object(value),
+  },
   onStdout: ofType('function'),
   onStderr: ofType('function'),
   signal: withMethods('addEventListener'),
   timeoutMs: duration,
 }
 
-const CHANNEL = { stdin: 0, stdout: 1, stderr: 2, status: 3, close: 255 } as const
+const CHANNEL = { stdin: 0, stdout: 1, stderr: 2, status: 3, resize: 4, close: 255 } as const
 
 const MAX_OUTPUT_BYTES = 64 * 2 ** 20
+const MAX_TERMINAL_SIZE = 65_535
 
 /**
  * Runs a command in a container over WebSocket. No shell is involved, and a command that has started is never retried.
@@ -70,7 +83,8 @@ export async function execInPod(
   command: readonly string[],
   options: ExecOptions = {},
 ): Promise<ExecResult> {
-  const { stdin } = validateOptions('execInPod', options, RULES)
+  const { stdin, tty, resize } = validateOptions('execInPod', options, RULES)
+  if (resize && !tty) throw new TypeError('execInPod: option "resize" needs a terminal; pass { tty: true }')
   const path = podPath(pods, name, 'exec')
   const query = execQuery(command, options)
   const { client } = pods
@@ -89,6 +103,7 @@ export async function execInPod(
           return openChannels(client, `${path}?${query}`, [PROTOCOL_V5, PROTOCOL_V4], ended.signal)
         },
       )
+      if (resize) writeSizes(socket, resize, ended.signal).catch((error: unknown) => ended.abort(error))
       if (stdin !== undefined) {
         if (socket.protocol !== PROTOCOL_V5) {
           client.session.options.warn(
@@ -134,15 +149,43 @@ async function writeStdin(
       signal,
     )
   if (typeof stdin === 'string' || isBytes(stdin)) await write(stdin as string | Uint8Array)
-  else {
-    // Reading ahead would let a source that reuses its buffer overwrite an unsent chunk.
-    const stream = isWebStream(stdin) ? stdin : toWebStream(stdin as AsyncIterable<Uint8Array>, { highWaterMark: 0 })
-    const reader = stream.getReader()
-    // A pending read of process.stdin would keep the process alive.
-    onAbort(signal, () => void reader.cancel().catch(() => {}))
-    for (let next = await reader.read(); !next.done; next = await reader.read()) await write(next.value)
-  }
+  else await forEachInput<string | Uint8Array>(stdin as ByteStream, signal, write)
   if (socket.protocol === PROTOCOL_V5 && !signal.aborted) socket.send(Uint8Array.of(CHANNEL.close, CHANNEL.stdin))
+}
+
+async function writeSizes(
+  socket: WebSocketLike,
+  sizes: NonNullable<ExecOptions['resize']>,
+  signal: AbortSignal,
+): Promise<void> {
+  const write = (size: TerminalSize): Promise<void> => writeChannel(socket, CHANNEL.resize, encodeSize(size), signal)
+  if (Symbol.iterator in sizes) for (const size of sizes) await write(size)
+  else await forEachInput(sizes, signal, write)
+}
+
+/** The server ignores all later sizes after one that it cannot decode as two uint16. */
+function encodeSize(size: TerminalSize): Uint8Array {
+  const { width, height } = size ?? {}
+  if (![width, height].every((count) => Number.isInteger(count) && count >= 0 && count <= MAX_TERMINAL_SIZE)) {
+    throw new TypeError(
+      `execInPod: a size in "resize" must be { width, height } with integers from 0 to ${MAX_TERMINAL_SIZE}, got width ${describeValue(width)} and height ${describeValue(height)}`,
+    )
+  }
+  return new TextEncoder().encode(`${JSON.stringify({ Width: width, Height: height })}\n`)
+}
+
+/** Passes each value of a stream to `write`, and cancels the stream when the session ends. */
+async function forEachInput<T>(
+  source: AsyncIterable<T> | ReadableStream<T>,
+  signal: AbortSignal,
+  write: (value: T) => Promise<void>,
+): Promise<void> {
+  // Reading ahead would let a source that reuses its buffer overwrite an unsent chunk.
+  const stream = isWebStream(source) ? source : toWebStream(source as AsyncIterable<Uint8Array>, { highWaterMark: 0 })
+  const reader = (stream as ReadableStream<T>).getReader()
+  // A pending read of process.stdin would keep the process alive.
+  onAbort(signal, () => void reader.cancel().catch(() => {}))
+  for (let next = await reader.read(); !next.done; next = await reader.read()) await write(next.value)
 }
 
 /** Reads until the server closes the connection, because output may follow the status. */

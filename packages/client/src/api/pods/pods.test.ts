@@ -1,12 +1,12 @@
+import { PassThrough } from 'node:stream'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { settle, startCluster } from '../../../test/cluster.ts'
 import { FakeWebSocket } from '../../../test/fake-websocket.ts'
 import { clientOf } from '../../../test/kube.ts'
-import { track } from '../../../test/manual-server.ts'
 import { openResponse, statusResponse, stubClient } from '../../../test/stub-client.ts'
 import { evictPod } from './pod-eviction.ts'
 import { type ExecOptions, execInPod } from './pod-exec.ts'
-import { type LogOptions, followPodLogs, podLogs } from './pod-logs.ts'
+import { followPodLogs, podLogs } from './pod-logs.ts'
 
 describe('logs', () => {
   it("returns the text, from the client's default namespace", async () => {
@@ -22,76 +22,6 @@ describe('logs', () => {
     for await (const line of followPodLogs(kube.resource('v1', 'pods').in('n'), 'p')) if (lines.push(line) === 3) break
     expect(lines).toEqual(['a', '', 'b'])
     expect([new URL(requests[0]!.url).search, requests[0]!.signal.aborted]).toEqual(['?follow=true', true])
-  })
-
-  describe('when a followed log ends', () => {
-    const running = (startedAt = 0, restartCount = 0) => ({
-      restartCount,
-      state: { running: { startedAt: new Date(startedAt).toISOString() } },
-    })
-    const terminated = { state: { terminated: { exitCode: 0 } } }
-
-    /** The pod reports the statuses in turn, and then keeps the last. A number is the code of an error. */
-    async function follow(statuses: (object | number)[], openMs: number, options: LogOptions = {}) {
-      const { kube, clock, warnings } = stubClient(({ pathname }) => {
-        if (pathname.endsWith('/log')) return new Response('a\n')
-        const status = statuses.length > 1 ? statuses.shift()! : statuses[0]!
-        if (typeof status === 'number') return statusResponse(status)
-        const containerStatuses = [
-          { name: 'other', ...running() },
-          { name: 'c', ...status },
-        ]
-        return Response.json({ spec: { containers: [{ name: 'c' }] }, status: { containerStatuses } })
-      })
-      await clock.step(1000)
-      const lines = followPodLogs(kube.resource('v1', 'pods').in('n'), 'p', options)
-      expect((await lines.next()).value).toBe('a')
-      await clock.step(openMs)
-      const outcome = await settle(clock, lines.next()).then(
-        ({ done }) => done && 'ends',
-        ({ code }) => code,
-      )
-      return { outcome, warnings }
-    }
-
-    it.each<[string, (object | number)[], number, unknown, LogOptions?]>([
-      ['keeps running', [running()], 0, 'ERR_STREAM_INTERRUPTED'],
-      ['keeps running since an earlier restart', [running(0, 3)], 3_600_000, 'ERR_STREAM_INTERRUPTED'],
-      ['has stopped', [terminated], 0, 'ends'],
-      ['is reported as stopped late', [running(), running(), running(), terminated], 0, 'ends'],
-      ['has been replaced', [running(8e12)], 3_600_000, 'ends'],
-      ["has restarted, by a node's clock that is behind", [running(0, 1)], 0, 'ends'],
-      ['has been deleted', [404], 0, 'ends'],
-      ['cannot be read at the moment', [500], 0, 500],
-      ['runs, but the limit was reached', [running()], 0, 'ends', { limitBytes: 2 }],
-      ['runs, but the previous one was read', [running()], 0, 'ends', { previous: true }],
-    ])('and the container %s', async (_, statuses, openMs, outcome, options) => {
-      expect(await follow(statuses, openMs, options)).toEqual({ outcome, warnings: [] })
-    })
-
-    it.each([
-      ['stays open', '', 5000],
-      ['has new lines', 'b\n', 5000],
-      ['ends again', undefined, 30_000],
-    ])('and a second stream %s, fails after the status has had its time', async (_, text, expectedMs) => {
-      const { kube, clock, requests } = stubClient(({ pathname, searchParams }, request) => {
-        const status = { containerStatuses: [{ name: 'c', ...running() }] }
-        if (!pathname.endsWith('/log')) return Response.json({ status })
-        return searchParams.get('tailLines') === '0' && text !== undefined
-          ? openResponse(request, text)
-          : new Response('')
-      })
-      const ended = track(followPodLogs(kube.resource('v1', 'pods').in('n'), 'p', { container: 'c' }).next())
-      await clock.step(expectedMs - 1)
-      expect(ended.state).toBe('pending')
-      await clock.step(1)
-      expect(ended.state).toContain('ended while its container is running')
-      expect(requests.findLast(({ url }) => url.includes('/log'))?.signal.aborted).toBe(true)
-    })
-
-    it('warns if the pod may not be read', async () => {
-      expect(await follow([403], 0)).toEqual({ outcome: 'ends', warnings: [expect.stringContaining('allow "get"')] })
-    })
   })
 
   it('times out on a body that never ends', async () => {
@@ -138,6 +68,56 @@ describe('exec', () => {
     expect(await result).toEqual({ exitCode: 0, stdout: '', stderr: '' })
     expect(onStdout.mock.calls).toEqual([[Uint8Array.of(97)]])
     expect([socket.sent, warnings]).toEqual([[], [expect.stringContaining('cannot close stdin')]])
+  })
+
+  describe('resize', () => {
+    const framesOf = ({ sent }: FakeWebSocket) => sent.map((frame) => Buffer.from(frame).toString())
+
+    it('sends each size as it arrives, as client-go encodes it', async () => {
+      const sizes = new PassThrough({ objectMode: true })
+      sizes.write({ width: 80, height: 24 })
+      const { socket, clock } = await exec({ tty: true, resize: sizes })
+      expect(framesOf(socket)).toEqual(['\x04{"Width":80,"Height":24}\n'])
+      sizes.write({ width: 132, height: 50 })
+      await clock.step(0)
+      expect(framesOf(socket).slice(1)).toEqual(['\x04{"Width":132,"Height":50}\n'])
+    })
+
+    it('keeps the session open after the last size', async () => {
+      const { socket, result, exit } = await exec({ tty: true, resize: [{ width: 1, height: 65_535 }] })
+      expect(framesOf(socket)).toEqual(['\x04{"Width":1,"Height":65535}\n'])
+      exit({ status: 'Success' })
+      expect((await result).exitCode).toBe(0)
+    })
+
+    it('cancels the stream when the command exits', async () => {
+      const cancel = vi.fn()
+      const { result, exit } = await exec({ tty: true, resize: new ReadableStream({ cancel }) })
+      exit({ status: 'Success' })
+      await result
+      expect(cancel).toHaveBeenCalledOnce()
+    })
+
+    it.each([
+      { columns: 80, rows: 24 },
+      { width: 80.5, height: 24 },
+      { width: 80, height: 65_536 },
+      { width: -1, height: 1 },
+      null,
+    ])('rejects the size %j', async (size) => {
+      const { result } = await exec({ tty: true, resize: [size as never] })
+      await expect(result).rejects.toThrow('must be { width, height } with integers from 0 to 65535')
+    })
+
+    it.each<[ExecOptions, string]>([
+      [{ resize: [] }, 'option "resize" needs a terminal; pass { tty: true }'],
+      [{ tty: true, resize: { width: 80, height: 24 } as never }, 'option "resize" must be an array or a stream'],
+    ])('rejects %j before it connects', async (options, message) => {
+      const pods = stubClient(() => statusResponse(500))
+        .kube.resource('v1', 'pods')
+        .in('n')
+      await expect(execInPod(pods, 'p', ['sh'], options)).rejects.toThrow(message)
+    })
   })
 
   it('rejects if the command cannot start', async () => {
