@@ -1,0 +1,66 @@
+import { codedError } from '../../lib/coded-error.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import { timestamp } from '../../protocol/timestamp.ts'
+import type { ResourceClient, WriteOptions } from './resource-client.ts'
+
+interface Restartable extends KubeObject {
+  spec?: { paused?: boolean; template?: KubeObject }
+}
+
+const ANNOTATION = 'kubectl.kubernetes.io/restartedAt'
+const RESOURCES = ['deployments', 'statefulsets', 'daemonsets']
+/** A previous restart that is further in the future has a wrong time, which is not worth continuing from. */
+const MAX_CLOCK_SKEW_MS = 60_000
+
+/**
+ * Replaces the pods of a Deployment, StatefulSet or DaemonSet like `kubectl rollout restart`, and returns the patched
+ * object. It needs the verbs `get` and `patch`, and does not wait for the new pods.
+ *
+ * kubectl refuses a second restart within one second. This function adds milliseconds to the annotation instead.
+ *
+ * @param options `fieldManager` is `kubectl-rollout` by default
+ * @throws an error with the code `ERR_ROLLOUT_PAUSED` if the Deployment is paused
+ * @example
+ * ```ts
+ * await restartRollout(deployments, 'web')
+ * await waitForRollout(deployments, 'web', { timeoutMs: 300_000 })
+ * ```
+ */
+export function restartRollout<T extends KubeObject>(
+  resource: ResourceClient<T>,
+  name: string,
+  options?: WriteOptions,
+): Promise<T>
+/** Accepts a union of different kinds, as `KubeObject`. */
+export function restartRollout(resource: ResourceClient, name: string, options?: WriteOptions): Promise<KubeObject>
+export async function restartRollout(
+  resource: ResourceClient,
+  name: string,
+  { fieldManager = 'kubectl-rollout', ...options }: WriteOptions = {},
+): Promise<KubeObject> {
+  if (!RESOURCES.includes(resource?.name) || !resource.apiVersion.startsWith('apps/')) {
+    throw new TypeError(
+      `restartRollout: expected a client for deployments, statefulsets or daemonsets of apps/v1, got ${resource?.name} of ${resource?.apiVersion}`,
+    )
+  }
+  const { signal, timeoutMs } = options
+  const { kind, metadata, spec }: Restartable = await resource.get(name, { signal, timeoutMs, consistent: true })
+  if (spec?.paused) {
+    throw codedError(
+      'ERR_ROLLOUT_PAUSED',
+      `Cannot restart the paused ${kind} ${metadata?.namespace}/${name}; set spec.paused to false first`,
+    )
+  }
+  const previous = spec?.template?.metadata?.annotations?.[ANNOTATION]
+  const annotations = { [ANNOTATION]: restartTime(resource.client.session.options.clock.now(), previous) }
+  const patch = { spec: { template: { metadata: { annotations } } } }
+  return resource.patch(name, patch, 'strategic', { ...options, fieldManager })
+}
+
+/** A repeated value would restart nothing: it leaves the template unchanged, or returns to an earlier revision. */
+function restartTime(now: number, previous = ''): string {
+  const wholeSeconds = timestamp(now)
+  const previousMs = Date.parse(previous)
+  const mayRepeat = previousMs >= Date.parse(wholeSeconds) && previousMs < now + MAX_CLOCK_SKEW_MS
+  return mayRepeat ? new Date(Math.max(now, previousMs + 1)).toISOString() : wholeSeconds
+}
