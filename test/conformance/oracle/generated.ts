@@ -2,6 +2,7 @@ import { bootstrap, rbacPolicy } from './generators/bootstrap.ts'
 import { celRules, celValues, encoded, tableRows, texts, typeWarnings, yamlTexts } from './generators/fixtures.ts'
 import { openapi, openapiHashes, openapiIndex } from './generators/openapi.ts'
 import { podSecurityFixtures } from './generators/pod-security.ts'
+import { quantities } from './generators/quantities.ts'
 import { resources } from './generators/resources.ts'
 import { schemas } from './generators/schemas.ts'
 import { tables } from './generators/tables.ts'
@@ -38,6 +39,11 @@ export const generated: readonly Generated[] = [
   { file: `${data}/unserved-kinds.json`, make: unservedKinds, format: 'compact' },
   { file: `${data}/protobuf.json`, make: protobufMessages, format: 'compact' },
   { file: 'packages/core/src/apimachinery/yaml/recorded.json', make: from(yamlTexts), format: 'line for each item' },
+  {
+    file: 'packages/client/src/protocol/recorded-quantities.json',
+    make: from(quantities),
+    format: 'line for each item',
+  },
   { file: `${source}/apiserver/endpoints/wire/protobuf/recorded.json`, make: from(encoded), format: 'indented' },
   { file: `${source}/apiserver/registry/recorded-rows.json`, make: from(tableRows), format: 'formatted' },
   { file: `${source}/apiserver/apiextensions/rules/recorded-errors.json`, make: from(celRules), format: 'indented' },

@@ -11,6 +11,7 @@
 //	facts values    <{schema,object,expressions}    what CEL makes of expressions
 //	facts warnings  <[spec,...]                     what the type checker says of ValidatingAdmissionPolicies
 //	facts yaml      <[text,...]                     the JSON of YAML texts, or what is wrong with them
+//	facts quantities <[text,...]                    the amounts and canonical forms of quantities
 package main
 
 import (
@@ -21,7 +22,7 @@ import (
 
 func main() {
 	if len(os.Args) < 2 {
-		fail(fmt.Errorf("usage: facts types|internal|kinds|protobuf|encode|rows|rules|values|warnings|yaml [NAME...]"))
+		fail(fmt.Errorf("usage: facts types|internal|kinds|protobuf|encode|rows|rules|values|warnings|yaml|quantities [NAME...]"))
 	}
 	out, err := answer(os.Args[1], os.Args[2:])
 	if err != nil {
@@ -56,6 +57,8 @@ func answer(what string, names []string) (any, error) {
 		return typeWarnings()
 	case "yaml":
 		return yamlToJSON()
+	case "quantities":
+		return parseQuantities()
 	}
 	return nil, fmt.Errorf("no facts about %q", what)
 }

@@ -1,0 +1,11 @@
+import type { Sources } from '../sources.ts'
+
+interface RecordedQuantity {
+  readonly text: string
+}
+
+/** Adds what apimachinery parses each string to, and how it prints that amount. */
+export async function quantities(sources: Sources, known: readonly RecordedQuantity[]): Promise<RecordedQuantity[]> {
+  const parsed = await sources.facts<object[]>('quantities', { input: known.map(({ text }) => text) })
+  return known.map(({ text }, index) => ({ text, ...parsed[index] }))
+}
