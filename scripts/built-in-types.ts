@@ -6,6 +6,7 @@ import { builtInSchemas, schemaOfKind } from '../packages/mock-server/src/lib/sc
 import { published } from '../packages/mock-server/src/lib/schema/published.ts'
 
 const BANNER = '// Generated from packages/mock-server/data by `pnpm generate types`. Do not edit.'
+const IMPORT = "import type * as k8s from './objects.generated.ts'"
 
 /** Go types with their own JSON encoding. */
 const CUSTOM_TYPES: Readonly<Record<string, string>> = {
@@ -37,6 +38,9 @@ interface Described {
 
 const definitions = (await published()).v2['definitions'] as Readonly<Record<string, Described>>
 
+/** TypeScript names by the id of a Go type. */
+type Names = ReadonlyMap<string, string>
+
 interface Resource {
   readonly apiVersion: string
   readonly kind: string
@@ -48,25 +52,49 @@ interface Resource {
 export function builtInTypeFiles(): Record<string, string> {
   const resources = builtInResources()
   const kinds = resources.map(({ type }) => type)
-  const structs = reachableStructs(kinds)
+  const structs = reachableTypes(kinds)
+    .filter(({ kind }) => kind === 'struct')
+    .sort((a, b) => (a.id < b.id ? -1 : 1))
   const names = new Map(structs.map((struct) => [struct.id, uniqueName(struct, structs, kinds)]))
   const lookup = (key: 'kind' | 'plural'): string[] =>
     resources.map((resource) => `'${resource.apiVersion}/${resource[key]}': k8s.${names.get(resource.type.id)}`)
   const objectTypes = structs.map((struct) => {
     const definition = definitions[`io.k8s.${struct.id}`]
     const members = [...struct.fields.values()].map(
-      (field) => printComment(definition?.properties?.[field.name], '  ') + printField(struct, field, names),
+      (field) =>
+        printComment(definition?.properties?.[field.name], '  ') +
+        printField(struct, field, names, printType(field.type, names)),
     )
     return printComment(definition) + printObjectType(names.get(struct.id)!, members)
   })
   return {
+    'packages/client/src/api/types/inputs.generated.ts': printInputs(resources, structs, names),
     'packages/client/src/api/types/objects.generated.ts': printFile(objectTypes),
     'packages/client/src/api/types/built-in.generated.ts': printFile([
-      "import type * as k8s from './objects.generated.ts'",
+      IMPORT,
       printObjectType('BuiltInKinds', lookup('kind')),
       printObjectType('BuiltInResources', lookup('plural')),
     ]),
   }
+}
+
+/** Prints the types that writes accept: a variant of each struct that contains a quantity, which may be a number there. */
+function printInputs(resources: readonly Resource[], structs: readonly GoType[], names: Names): string {
+  const inputs = structs.filter(containsQuantity)
+  const inputNames = new Map(inputs.map(({ id }) => [id, `${names.get(id)}Input`]))
+  const inputTypes = inputs.map((struct) => {
+    const fields = [...struct.fields.values()].filter(({ type }) => containsQuantity(type))
+    const members = fields.map((field) => {
+      const type = printType(field.type, inputNames, { Quantity: 'number | string' })
+      return `  ${printField(struct, field, names, type)}\n`
+    })
+    const keys = fields.map(({ name }) => `'${name}'`).join(' | ')
+    return `type ${inputNames.get(struct.id)} = Omit<k8s.${names.get(struct.id)}, ${keys}> & {\n${members.join('')}}`
+  })
+  const pairs = resources
+    .filter(({ type }) => containsQuantity(type))
+    .map(({ type: { id } }) => `\n  | [object: k8s.${names.get(id)}, input: ${inputNames.get(id)}]`)
+  return printFile([IMPORT, ...inputTypes, `export type BuiltInInputs =${pairs.join('')}`])
 }
 
 function builtInResources(): Resource[] {
@@ -82,13 +110,17 @@ function builtInResources(): Resource[] {
   })
 }
 
-function reachableStructs(roots: readonly GoType[]): GoType[] {
+function reachableTypes(roots: readonly GoType[]): GoType[] {
   const types = new Set(roots)
   for (const { element, fields } of types) {
     if (element) types.add(element)
     for (const field of fields.values()) types.add(field.type)
   }
-  return [...types].filter(({ kind }) => kind === 'struct').sort((a, b) => (a.id < b.id ? -1 : 1))
+  return [...types]
+}
+
+function containsQuantity(root: GoType): boolean {
+  return reachableTypes([root]).some((type) => type.kind === 'custom' && shortName(type) === 'Quantity')
 }
 
 function shortName({ id }: GoType): string {
@@ -106,9 +138,8 @@ function uniqueName(struct: GoType, all: readonly GoType[], kinds: readonly GoTy
   return parts.map((part) => part[0]!.toUpperCase() + part.slice(1)).join('')
 }
 
-function printField(struct: GoType, field: GoField, names: ReadonlyMap<string, string>): string {
+function printField(struct: GoType, field: GoField, names: Names, type: string): string {
   const key = field.name.includes('-') ? `'${field.name}'` : field.name
-  const type = printType(field.type, names)
   const isRequired =
     builtInSchemas()[`io.k8s.${struct.id}`]?.required?.includes(field.name) &&
     !NOT_ENFORCED.has(`${names.get(struct.id)}.${field.name}`)
@@ -125,18 +156,18 @@ function isNullWhenUnset({ type, omitEmpty, omitZero }: GoField): boolean {
   return !omitEmpty && ['pointer', 'list', 'map', 'bytes'].includes(type.kind)
 }
 
-function printType(type: GoType, names: ReadonlyMap<string, string>): string {
+function printType(type: GoType, names: Names, customTypes = CUSTOM_TYPES): string {
   switch (type.kind) {
     case 'struct':
       return names.get(type.id)!
     case 'pointer':
-      return printType(type.element!, names)
+      return printType(type.element!, names, customTypes)
     case 'list': {
-      const element = printType(type.element!, names)
+      const element = printType(type.element!, names, customTypes)
       return element.includes('|') ? `(${element})[]` : `${element}[]`
     }
     case 'map':
-      return `Record<string, ${printType(type.element!, names)}>`
+      return `Record<string, ${printType(type.element!, names, customTypes)}>`
     case 'string':
     case 'bytes':
       return 'string'
@@ -148,7 +179,7 @@ function printType(type: GoType, names: ReadonlyMap<string, string>): string {
     case 'any':
       return 'unknown'
     case 'custom': {
-      const custom = CUSTOM_TYPES[shortName(type)]
+      const custom = customTypes[shortName(type)]
       if (!custom) throw new Error(`${type.id} has its own JSON encoding; add it to CUSTOM_TYPES`)
       return custom
     }

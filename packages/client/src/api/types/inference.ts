@@ -1,5 +1,7 @@
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import type { BuiltInKinds, BuiltInResources } from './built-in.generated.ts'
+import type { BuiltInInputs } from './inputs.generated.ts'
+import type { MetricsKinds, MetricsResources } from './metrics.ts'
 
 /**
  * Object types by `group/version/Kind`, for `kind()` and `apply()`. Add yours by module augmentation.
@@ -40,20 +42,29 @@ type Lookup<Key, Custom, BuiltIn> = Key extends keyof Custom
 export type KindType<ApiVersion extends string, Kind extends string> = Lookup<
   `${ApiVersion}/${Kind}`,
   CustomKinds,
-  BuiltInKinds
+  BuiltInKinds & MetricsKinds
 >
 
 /** The object type of a resource, such as `ResourceType<'v1', 'pods'>`, or `KubeObject` if it is not registered. */
 export type ResourceType<ApiVersion extends string, Plural extends string> = Lookup<
   `${ApiVersion}/${Plural}`,
   CustomResources,
-  BuiltInResources
+  BuiltInResources & MetricsResources
 >
+
+/** A built-in kind in which each quantity may also be a number, or `never` for any other type. */
+export type WithNumericQuantities<T, Pair = BuiltInInputs> = Pair extends [infer Kind, infer Input extends KubeObject]
+  ? [Required<T>, Required<Kind>] extends [Required<Kind>, Required<T>]
+    ? Input
+    : never
+  : never
 
 /** What writes accept besides the object type, for a kind or a plural. */
 export type InputType<ApiVersion extends string, Name extends string> =
   | KubeObject
   | Lookup<`${ApiVersion}/${Name}`, CustomInputs, unknown>
+  | WithNumericQuantities<KindType<ApiVersion, Name>>
+  | WithNumericQuantities<ResourceType<ApiVersion, Name>>
 
 /** Any string. The literal member keeps TypeScript from widening an argument such as `'Pod'` to `string`. */
 type StringLiteral = '' | (string & {})
