@@ -1,40 +1,26 @@
-export { FreshReadSession } from './session/fresh-read-session.ts'
-export type {
-  AttemptEvent,
-  RequestEvent,
-  ResponseEvent,
-  SessionEvents,
-  SessionStats,
-} from './session/session-events.ts'
-export type { RequestOptions, SessionOptions } from './session/options.ts'
-export type { ExportedPins, ImportOptions } from './session/token/pins.ts'
-export { RetryBudget } from './retry/budget.ts'
-export type { RetryBudgetOptions } from './retry/budget.ts'
-export type { ClusterSelector } from './protocol/cluster.ts'
-export { attachDebugLog } from './integrations/debug-log.ts'
-export type { StatusLike } from './retry/classify.ts'
-export { Session, attachFreshRead, classify, decide } from './compat/deprecated.ts'
-export type { AnswerView, Decision, Exchange, Outcome, PolicyState } from './compat/deprecated.ts'
-export type { GiveUpReason } from './retry/loop.ts'
-export type { Reason } from './retry/policy.ts'
-export { compareResourceVersions, isComparable } from './protocol/resource-version.ts'
-export { parseRequest } from './protocol/request-path.ts'
-export type { RequestInfo, Verb } from './protocol/request-path.ts'
-export { triesOf } from './session/exchange.ts'
-export type { Try } from './session/exchange.ts'
-export { systemClock } from './lib/clock.ts'
-export type { Clock } from './lib/clock.ts'
-export { wrapFetch } from './adapters/fetch.ts'
-export type { Fetch, FreshRequestInit } from './adapters/fetch.ts'
+// The entry point for Node and browsers. Where to start:
+//
+// - To read and write objects, use a `KubeClient`. In Node, `connect()` from `@freshread/client/node` creates one from a
+//   kubeconfig or the pod's service account.
+// - To read often or to show live data, put a `KubeCache` in front of it.
+// - To write an operator, use a `Controller`, and run it with `runOperator()` from `@freshread/client/node`.
+// - To keep your HTTP client and add read-your-writes and retries, use a `FreshReadSession` with `wrapFetch()`, or with
+//   the adapter in `@freshread/client/axios`, `/client-node` or `/undici`.
+//
+// The types of the built-in kinds are in `@freshread/client/types`.
+
+// Client: connects to an API server and hands out resource clients.
 export { KubeClient } from './api/kube-client.ts'
 export type { KubeClientOptions } from './api/kube-client.ts'
 export type { CallOptions, KubeRequest, KubeSender } from './api/transport/kube-request.ts'
 export type { HeaderValues, HeadersProvider } from './api/transport/header-source.ts'
 export type { WebSocketConnection, WebSocketFactory, WebSocketLike } from './api/transport/websocket.ts'
-export { matchFields, matchLabels } from './api/resource/selectors.ts'
-export { ApplyError } from './api/apply/apply-manifests.ts'
-export type { ApplyFailure, ApplyOptions } from './api/apply/apply-manifests.ts'
+export type { ApplyOptions } from './api/apply/apply-manifests.ts'
 export type { AxiosLike } from './adapters/axios-fetch.ts'
+export type { CallLimits } from './lib/deadline.ts'
+export type { ByteStream } from './protocol/json-lines.ts'
+
+// Resources: reads, watches and writes of one kind.
 export { ResourceClient } from './api/resource/resource-client.ts'
 export type {
   DeleteOptions,
@@ -50,6 +36,18 @@ export type {
   WatchOptions,
   WriteOptions,
 } from './api/resource/resource-client.ts'
+export { matchFields, matchLabels } from './api/resource/selectors.ts'
+export { retryOnConflict } from './api/resource/retry-on-conflict.ts'
+export type { RetryOnConflictOptions } from './api/resource/retry-on-conflict.ts'
+
+// Errors, and the guards that recognize them.
+export { KubeError, isConflict, isGone, isNotFound } from './api/kube-error.ts'
+export { ApplyError } from './api/apply/apply-manifests.ts'
+export type { ApplyFailure } from './api/apply/apply-manifests.ts'
+export { JobFailedError } from './cache/wait/wait-for.ts'
+export { isApplyError, isJobFailedError, isKubeError } from './integrations/error-guards.ts'
+
+// Object types, and their inference from kinds and plurals.
 export type { KubeList, KubeObject, ObjectMeta, Status, WatchEvent } from './protocol/kube-types.ts'
 export type {
   CustomInputs,
@@ -60,21 +58,40 @@ export type {
   ResourceType,
 } from './api/types/inference.ts'
 export type { Wire } from './api/types/wire.ts'
-export { KubeError, isConflict, isGone, isNotFound } from './api/kube-error.ts'
-export { isApplyError, isJobFailedError, isKubeError } from './integrations/error-guards.ts'
-export type { CallLimits } from './lib/deadline.ts'
-export type { ByteStream } from './protocol/json-lines.ts'
+
+// Field values: quantities and timestamps.
+export { formatQuantity, parseQuantity } from './protocol/quantity.ts'
+export { microTime } from './protocol/timestamp.ts'
+
+// Pods: logs, exec and eviction.
+export { followPodLogs, podLogs } from './api/pods/pod-logs.ts'
+export type { LogOptions } from './api/pods/pod-logs.ts'
+export { execInPod } from './api/pods/pod-exec.ts'
+export type { ExecOptions, ExecResult } from './api/pods/pod-exec.ts'
+export { evictPod } from './api/pods/pod-eviction.ts'
+export type { PodResource } from './api/pods/pod-request.ts'
+
+// Waits and rollouts, like `kubectl wait` and `kubectl rollout`.
+export { waitFor, waitForCondition, waitForDeletion, waitForJob, waitForRollout } from './cache/wait/wait-for.ts'
+export type { WaitForConditionOptions } from './cache/wait/wait-for.ts'
+export { restartRollout } from './api/resource/restart-rollout.ts'
+
+// Cache: reads from memory that include the session's own writes.
 export { KubeCache } from './cache/views/kube-cache.ts'
-export type { KubeCacheEvents, KubeCacheStats } from './cache/views/read-monitor.ts'
 export type { KubeCacheOptions } from './cache/views/kube-cache.ts'
+export type { KubeCacheEvents, KubeCacheStats } from './cache/views/read-monitor.ts'
 export type { CacheView } from './cache/views/cache-view.ts'
 export type { CachedListOptions, CachedReadOptions, ViewOptions } from './cache/views/view-options.ts'
 export type { ViewSnapshot } from './cache/views/snapshot.ts'
 export type { ConnectionState } from './cache/watch/watch-status.ts'
+
+// Informers: one watched collection, with events and indexes.
 export { Informer } from './cache/informer.ts'
 export type { InformerEvents, InformerOptions } from './cache/informer.ts'
 export type { IndexFunction } from './cache/store/indexes.ts'
 export type { ReadonlyStore } from './cache/store/store.ts'
+
+// Controllers: the reconcile loop, and the changes that trigger it.
 export { Controller } from './controller/controller.ts'
 export type { ControllerEvents, ReconcileOutcome } from './controller/events.ts'
 export type {
@@ -90,6 +107,8 @@ export type { ControllerOptions } from './compat/controller-options.ts'
 export type { ControllerSource } from './controller/source.ts'
 export { annotationsChanged, generationChanged, labelsChanged } from './controller/objects/predicates.ts'
 export type { Predicate } from './controller/objects/predicates.ts'
+
+// Inside a reconciler: finalizers, owner references, conditions and Events.
 export { hasFinalizer, removeFinalizer, withFinalizer } from './controller/finalizers.ts'
 export type { FinalizerHandlers } from './controller/finalizers.ts'
 export {
@@ -109,25 +128,48 @@ export {
 export type { StatusCondition, WithConditions } from './controller/objects/conditions.ts'
 export { EventRecorder } from './controller/recorder/event-recorder.ts'
 export type { EventRecorderOptions } from './controller/recorder/event-recorder.ts'
+
+// Leader election.
 export { LeaderElector } from './controller/election/leader-election.ts'
 export type { LeaderElectionEvents, LeaderElectionOptions, Lease } from './controller/election/leader-election.ts'
-export { retryOnConflict } from './api/resource/retry-on-conflict.ts'
-export type { RetryOnConflictOptions } from './api/resource/retry-on-conflict.ts'
-export {
-  JobFailedError,
-  waitFor,
-  waitForCondition,
-  waitForDeletion,
-  waitForJob,
-  waitForRollout,
-} from './cache/wait/wait-for.ts'
-export type { WaitForConditionOptions } from './cache/wait/wait-for.ts'
-export { evictPod } from './api/pods/pod-eviction.ts'
-export { execInPod } from './api/pods/pod-exec.ts'
-export type { ExecOptions, ExecResult } from './api/pods/pod-exec.ts'
-export { followPodLogs, podLogs } from './api/pods/pod-logs.ts'
-export type { LogOptions } from './api/pods/pod-logs.ts'
-export type { PodResource } from './api/pods/pod-request.ts'
-export { createKubeProxy } from './integrations/proxy/kube-proxy.ts'
+
+// Sessions: read-your-writes for any HTTP client.
+export { FreshReadSession } from './session/fresh-read-session.ts'
+export type { RequestOptions, SessionOptions } from './session/options.ts'
+export type {
+  AttemptEvent,
+  RequestEvent,
+  ResponseEvent,
+  SessionEvents,
+  SessionStats,
+} from './session/session-events.ts'
+export type { ExportedPins, ImportOptions } from './session/token/pins.ts'
+export type { ClusterSelector } from './protocol/cluster.ts'
+export { wrapFetch } from './adapters/fetch.ts'
+export type { Fetch, FreshRequestInit } from './adapters/fetch.ts'
+export { attachDebugLog } from './integrations/debug-log.ts'
+
+// Retries: their budget, their reasons and the attempts behind a result.
+export { RetryBudget } from './retry/budget.ts'
+export type { RetryBudgetOptions } from './retry/budget.ts'
+export type { StatusLike } from './retry/classify.ts'
+export type { GiveUpReason } from './retry/loop.ts'
+export type { Reason } from './retry/policy.ts'
+export { triesOf } from './session/exchange.ts'
+export type { Try } from './session/exchange.ts'
+
+// Web services: session tokens across replicas, and a proxy for browsers.
 export { freshReadToken } from './integrations/token-middleware.ts'
 export type { NodeRequest, NodeResponse, TokenMiddleware, TokenOptions } from './integrations/token-middleware.ts'
+export { createKubeProxy } from './integrations/proxy/kube-proxy.ts'
+
+// Building blocks: request paths, resource versions and the clock.
+export { parseRequest } from './protocol/request-path.ts'
+export type { RequestInfo, Verb } from './protocol/request-path.ts'
+export { compareResourceVersions, isComparable } from './protocol/resource-version.ts'
+export { systemClock } from './lib/clock.ts'
+export type { Clock } from './lib/clock.ts'
+
+// Names from earlier releases. A deprecated name's doc comment gives its replacement.
+export { Session, attachFreshRead, classify, decide } from './compat/deprecated.ts'
+export type { AnswerView, Decision, Exchange, Outcome, PolicyState } from './compat/deprecated.ts'
