@@ -101,6 +101,11 @@ describe('when a followed log ends', () => {
     await clock.step(1)
     expect(ended.state).toContain('ended while its container is running')
     expect(logRequests()[1]!.url).toContain('tailLines=0')
+  })
+
+  it('a stop closes the second stream', async () => {
+    const { pods, clock, logRequests } = serve([running(), terminated], [ends(''), staysOpen()])
+    await settle(clock, followPodLogs(pods, 'p').next())
     expect(logRequests()[1]!.signal.aborted).toBe(true)
   })
 
