@@ -259,6 +259,9 @@ importers:
       is-network-error:
         specifier: ^1.3.2
         version: 1.3.2
+      modern-tar:
+        specifier: ^0.8.7
+        version: 0.8.7
       oauth4webapi:
         specifier: ^3.8.9
         version: 3.8.9

@@ -1,5 +1,8 @@
 export { connect } from './node/connect.ts'
 export type { ConnectOptions, KubeconfigOptions } from './node/connect-options.ts'
+export type { CopyOptions, CopyResult } from './node/copy/container.ts'
+export { copyFromPod } from './node/copy/copy-from-pod.ts'
+export { copyToPod } from './node/copy/copy-to-pod.ts'
 export { listContexts } from './node/list-contexts.ts'
 export type { ContextInfo } from './node/list-contexts.ts'
 export { portForward } from './node/port-forward.ts'

@@ -1,0 +1,106 @@
+// The parts that both directions of a copy share.
+import { type ExecOptions, type ExecResult, execInPod } from '../../api/pods/pod-exec.ts'
+import { type PodResource, podPath } from '../../api/pods/pod-request.ts'
+import { codedError } from '../../lib/coded-error.ts'
+import { type CallLimits, withDeadline } from '../../lib/deadline.ts'
+import { describeValue, duration, ofType, validateOptions, withMethods } from '../../lib/validate.ts'
+
+/** Options of {@link copyToPod} and {@link copyFromPod}. `timeoutMs` covers the whole copy. */
+export interface CopyOptions extends CallLimits {
+  /** Default: the container that `kubectl.kubernetes.io/default-container` names, or else the first. */
+  readonly container?: string | undefined
+}
+
+/** The result of {@link copyToPod} and {@link copyFromPod}. */
+export interface CopyResult {
+  /** The entries that were not copied, by their path at the source. If there are any, a warning is logged too. */
+  readonly skipped: readonly { readonly path: string; readonly reason: string }[]
+}
+
+export type SkippedEntry = CopyResult['skipped'][number]
+
+interface CopyRequest {
+  readonly pods: PodResource
+  readonly name: string
+  readonly from: string
+  readonly to: string
+  readonly options: CopyOptions
+}
+
+const MAX_QUOTED_LENGTH = 500
+
+/** Runs the commands of one copy. */
+export class Container {
+  /** Aborts when the caller cancels the copy, or it times out. */
+  readonly #signal: AbortSignal | undefined
+  readonly #request: CopyRequest
+  readonly #subject: string
+
+  constructor(request: CopyRequest, subject: string, signal: AbortSignal | undefined) {
+    this.#request = request
+    this.#subject = subject
+    this.#signal = signal
+  }
+
+  exec(command: readonly string[], streams: ExecOptions = {}): Promise<ExecResult> {
+    const { pods, name, options } = this.#request
+    const { container } = options
+    const signal = AbortSignal.any([this.#signal, streams.signal].filter((one) => one !== undefined))
+    return execInPod(pods, name, command, { ...streams, ...(container && { container }), signal })
+  }
+
+  /** Throws unless tar succeeds. */
+  async tar(args: readonly string[], streams: ExecOptions): Promise<void> {
+    // GNU tar reads `\n` in an argument as a line break. BusyBox's does not, and would reject the option as an argument.
+    const prefix = args.some((arg) => arg.includes('\\')) ? ['env', 'TAR_OPTIONS=--no-unquote'] : []
+    const { exitCode, stderr } = await this.exec([...prefix, 'tar', ...args], streams)
+    if (exitCode === 0) return
+    const remedy = exitCode === 126 || exitCode === 127 ? '; the container must have tar' : ''
+    throw this.failure(`tar exited with code ${exitCode}: ${quote(stderr.trim())}${remedy}`)
+  }
+
+  failure(problem: string, options?: ErrorOptions): Error {
+    return codedError('ERR_COPY_FAILED', `Cannot complete ${this.#subject}: ${problem}`, options)
+  }
+}
+
+/** Validates a request, runs `transfer` within its limits, and reports the entries that were skipped. */
+export async function runCopy(
+  owner: 'copyToPod' | 'copyFromPod',
+  request: CopyRequest,
+  transfer: (container: Container) => Promise<SkippedEntry[]>,
+): Promise<CopyResult> {
+  const { pods, name, from, to, options } = request
+  const rules = { container: ofType('string'), signal: withMethods('addEventListener'), timeoutMs: duration }
+  validateOptions(owner, options, rules)
+  podPath(pods, name, 'exec')
+  for (const [argument, path] of Object.entries({ from, to })) {
+    if (typeof path !== 'string' || path === '' || path.includes('\0')) {
+      throw new TypeError(`${owner}: "${argument}" must be the path of a file or directory, got ${describeValue(path)}`)
+    }
+  }
+  const subject = `the copy of ${quote(from)} ${owner === 'copyToPod' ? 'to' : 'from'} Pod ${name}`
+  const { clock, warn } = pods.client.session.options
+  const run = (signal: AbortSignal | undefined): Promise<SkippedEntry[]> =>
+    transfer(new Container(request, subject, signal))
+  const skipped = await withDeadline(clock, options, run, () => subject)
+  const [first] = skipped
+  if (first) {
+    const others = skipped.length > 1 ? ` and ${skipped.length - 1} more; see "skipped" in the result` : ''
+    warn(`FreshRead: ${subject} skipped ${quote(first.path)} (${first.reason})${others}`)
+  }
+  return { skipped }
+}
+
+/** A container's text may be long, or contain a terminal's control sequences. */
+function quote(text: string): string {
+  return JSON.stringify(text.length > MAX_QUOTED_LENGTH ? `${text.slice(0, MAX_QUOTED_LENGTH)}…` : text)
+}
+
+/** Splits a container's path. It is not normalized, because `..` after a symbolic link depends on the link's target. */
+export function splitRemotePath(path: string): { readonly directory: string; readonly base: string } {
+  const start = path.lastIndexOf('/') + 1
+  const base = path.slice(start)
+  if (['', '.', '..'].includes(base)) return { directory: path, base: '.' }
+  return { directory: start === 0 ? '.' : path.slice(0, start - 1) || '/', base }
+}

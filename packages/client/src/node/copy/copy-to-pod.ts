@@ -1,0 +1,55 @@
+import { stat } from 'node:fs/promises'
+import { basename } from 'node:path'
+import { KubeError } from '../../api/kube-error.ts'
+import type { PodResource } from '../../api/pods/pod-request.ts'
+import { type Container, type CopyOptions, type CopyResult, runCopy, splitRemotePath } from './container.ts'
+import { LocalArchive } from './local-archive.ts'
+
+/**
+ * Copies a local file or directory into a container, as `kubectl cp` does. The data is streamed, and the container must
+ * have `tar`. A failed copy may leave incomplete files in the container.
+ *
+ * If `from` is a symbolic link, it is followed. Links inside a directory are copied as links, and sockets, pipes and
+ * devices are skipped. Files keep their permissions, and belong to the container's user.
+ *
+ * Before Kubernetes 1.30, BusyBox's tar waits for an end of input that the server cannot send, so set `timeoutMs` there.
+ *
+ * @param from a local path, without wildcards. `dir/.` copies the directory's contents
+ * @param to the path of the copy, or an existing directory to copy into. Its parent must exist
+ * @throws Error with the code `ERR_COPY_FAILED` if tar fails, or `ERR_STREAM_INTERRUPTED` if the connection is lost
+ * @example
+ * ```ts
+ * await copyToPod(pods, 'web', './site', '/srv/site')
+ * ```
+ */
+export function copyToPod(
+  pods: PodResource,
+  name: string,
+  from: string,
+  to: string,
+  options: CopyOptions = {},
+): Promise<CopyResult> {
+  return runCopy('copyToPod', { pods, name, from, to, options }, async (container) => {
+    const stats = await stat(from)
+    if (!stats.isFile() && !stats.isDirectory()) throw container.failure('it is neither a file nor a directory')
+    const { directory, base } = (await isDirectory(container, to))
+      ? { directory: to, base: splitRemotePath(basename(from)).base }
+      : splitRemotePath(to)
+    const archive = new LocalArchive(from, stats, base)
+    await container.tar(['-xmf', '-', '-C', directory], { stdin: archive.chunks() })
+    if (!archive.isComplete) throw container.failure('tar exited before the end of the archive')
+    return archive.skipped
+  })
+}
+
+async function isDirectory(container: Container, path: string): Promise<boolean> {
+  if (splitRemotePath(path).base === '.') return true
+  try {
+    const { exitCode } = await container.exec(['test', '-d', path.startsWith('/') ? path : `./${path}`])
+    return exitCode === 0
+  } catch (error) {
+    // An image may have tar but no `test`.
+    if (error instanceof KubeError && /executable file .*not found/.test(error.message)) return false
+    throw error
+  }
+}

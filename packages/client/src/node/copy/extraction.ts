@@ -1,0 +1,153 @@
+// Writes a container's archive to local files. The container is not trusted, so three rules keep it inside the destination:
+// an entry's path has no `..`, no link is ever created, and no existing link below the destination is followed.
+import { randomUUID } from 'node:crypto'
+import { type Stats, constants } from 'node:fs'
+import { copyFile, lstat, mkdir, realpath, rename, rm, stat, writeFile } from 'node:fs/promises'
+import { dirname, join, posix, sep } from 'node:path'
+import type { ParsedTarEntry } from 'modern-tar'
+import { codedError } from '../../lib/coded-error.ts'
+import type { SkippedEntry } from './container.ts'
+
+interface Paths {
+  /** The container's directory that the archive's names are relative to. */
+  readonly directory: string
+  /** The name of the source in the archive, or `.`. */
+  readonly base: string
+  readonly to: string
+  /** The name of the copy, if it is created inside `to`. */
+  readonly name: string
+}
+
+/** Windows reads these as separators, drives or devices, or removes them. */
+const UNSAFE_ON_WINDOWS = /[\\:]|[. ]$|^(con|prn|aux|nul|com\d|lpt\d)(\.|$)/i
+
+const OUTSIDE = 'outside the destination'
+
+/** The extraction of one archive. */
+export class Extraction {
+  readonly skipped: SkippedEntry[] = []
+  hasCopied = false
+  /** The target, if the source itself is a symbolic link. */
+  sourceLink: string | undefined
+  readonly #paths: Paths
+  /** The local paths of the extracted files, by their name below the source. Hard links may refer only to these. */
+  readonly #files = new Map<string, string>()
+
+  constructor(paths: Paths) {
+    this.#paths = paths
+  }
+
+  async add(entry: ParsedTarEntry): Promise<void> {
+    const reason = await this.#extract(entry)
+    if (reason) this.skipped.push({ path: posix.join(this.#paths.directory, entry.header.name), reason })
+    else this.hasCopied = true
+    if (!entry.body.locked) await entry.body.cancel()
+  }
+
+  /** Returns the reason if the entry is skipped. */
+  async #extract({ header, body }: ParsedTarEntry): Promise<string | undefined> {
+    const { type, linkname = '', mode = 0o644 } = header
+    const segments = this.#segmentsOf(header.name)
+    // If the source is a file, the archive may have nothing else.
+    if (!segments || this.#files.has('')) return OUTSIDE
+    if (segments.some(isUnusableName)) return 'a name that this system cannot store'
+    if (type === 'symlink') {
+      if (segments.length === 0) this.sourceLink = linkname
+      return 'a symbolic link'
+    }
+    if (type !== 'file' && type !== 'directory' && type !== 'link') return 'a pipe or device'
+    // A file named `.` would replace the destination itself.
+    if (type !== 'directory' && segments.length === 0 && this.#paths.base === '.') return OUTSIDE
+    const original = type === 'link' ? this.#fileNamed(linkname) : undefined
+    if (type === 'link' && !original) return 'a hard link to a file that was not copied'
+
+    const path = await (type === 'directory' ? this.#createDirectory(segments, mode) : this.#prepareFile(segments))
+    if (!path) return 'behind a local symbolic link'
+    if (type === 'directory') return undefined
+    await replaceFile(path, (temporary) =>
+      original
+        ? copyFile(original, temporary, constants.COPYFILE_EXCL)
+        : writeFile(temporary, body as unknown as AsyncIterable<Uint8Array>, { flag: 'wx', mode: mode & 0o777 }),
+    )
+    this.#files.set(segments.join('/'), path)
+    return undefined
+  }
+
+  /** An entry's path below the source, or `undefined` if it is elsewhere. */
+  #segmentsOf(name: string): string[] | undefined {
+    const segments = name.split('/').filter((segment) => segment !== '' && segment !== '.')
+    if (name.startsWith('/') || segments.includes('..')) return undefined
+    const { base } = this.#paths
+    return base === '.' || segments.shift() === base ? segments : undefined
+  }
+
+  #fileNamed(name: string): string | undefined {
+    const segments = this.#segmentsOf(name)
+    return segments && this.#files.get(segments.join('/'))
+  }
+
+  /** Returns the local path, or `undefined` if it leads through a link. Only `to` itself may be one. */
+  async #createDirectory(segments: readonly string[], mode = 0o777): Promise<string | undefined> {
+    const { to, name } = this.#paths
+    const below = endsWithSeparator(to) && name !== '.' ? [name, ...segments] : segments
+    const modeAt = (depth: number): number => (depth === below.length ? (mode & 0o777) | 0o700 : 0o777)
+    await mkdir(dirname(to), { recursive: true })
+    await mkdir(to, { recursive: true, mode: modeAt(0) })
+    let path = to
+    for (const [index, segment] of below.entries()) {
+      path = join(path, segment)
+      const existing = await ifExists(lstat(path))
+      if (existing?.isSymbolicLink()) return undefined
+      if (!existing?.isDirectory()) await mkdir(path, { recursive: true, mode: modeAt(index + 1) })
+    }
+    return path
+  }
+
+  /** Creates a file's parents, and returns its local path. */
+  async #prepareFile(segments: readonly string[]): Promise<string | undefined> {
+    if (segments.length === 0) return this.#prepareOnlyFile()
+    const parent = await this.#createDirectory(segments.slice(0, -1))
+    return parent && join(parent, segments.at(-1)!)
+  }
+
+  async #prepareOnlyFile(): Promise<string> {
+    const { to, name } = this.#paths
+    const existing = await ifExists(stat(to))
+    if (existing?.isFile()) return realpath(to)
+    // Renaming would replace a device such as /dev/null.
+    if (existing && !existing.isDirectory()) {
+      throw codedError('ERR_COPY_FAILED', `copyFromPod: ${to} is neither a file nor a directory; copy to another path`)
+    }
+    const path = existing || endsWithSeparator(to) ? join(to, name) : to
+    await mkdir(dirname(path), { recursive: true })
+    return path
+  }
+}
+
+/** Renaming leaves no partial file, and replaces an existing link instead of writing to its target. */
+async function replaceFile(path: string, write: (temporary: string) => Promise<void>): Promise<void> {
+  const temporary = join(dirname(path), `.freshread-${randomUUID()}`)
+  try {
+    await write(temporary)
+    await rename(temporary, path)
+  } catch (error) {
+    await rm(temporary, { force: true })
+    throw error
+  }
+}
+
+/** Bytes that are not UTF-8 are all decoded as U+FFFD, so different files would overwrite each other. */
+function isUnusableName(name: string): boolean {
+  return /[\0\ufffd]/.test(name) || (process.platform === 'win32' && UNSAFE_ON_WINDOWS.test(name))
+}
+
+function endsWithSeparator(path: string): boolean {
+  return path.endsWith('/') || path.endsWith(sep)
+}
+
+function ifExists(stats: Promise<Stats>): Promise<Stats | undefined> {
+  return stats.catch((error: NodeJS.ErrnoException) => {
+    if (error.code !== 'ENOENT') throw error
+    return undefined
+  })
+}

@@ -1,0 +1,80 @@
+import { type Stats, createReadStream } from 'node:fs'
+import { lstat, readdir, readlink } from 'node:fs/promises'
+import { sep } from 'node:path'
+import type { TarHeader, TarPackController } from 'modern-tar'
+import { codedError } from '../../lib/coded-error.ts'
+import type { SkippedEntry } from './container.ts'
+
+/** GNU tar reads whole records. Before Kubernetes 1.30, no end of input would complete a short one. */
+const RECORD_BYTES = 10_240
+
+/** A tar archive of a local file or directory, which is read as it is consumed. */
+export class LocalArchive {
+  readonly skipped: SkippedEntry[] = []
+  /** Whether the consumer has received the end marker. */
+  isComplete = false
+  readonly #path: string
+  readonly #stats: Stats
+  readonly #name: string
+
+  /** @param name the name of `path` in the archive */
+  constructor(path: string, stats: Stats, name: string) {
+    this.#path = path
+    this.#stats = stats
+    this.#name = name
+  }
+
+  async *chunks(): AsyncGenerator<Uint8Array> {
+    const { createTarPacker } = await import('modern-tar')
+    const { readable, controller } = createTarPacker()
+    this.#add(controller, this.#path, this.#stats, this.#name)
+      .then(() => controller.finalize())
+      .catch((error: unknown) => controller.error(error))
+    let length = 0
+    for await (const chunk of readable as unknown as AsyncIterable<Uint8Array>) {
+      length += chunk.length
+      yield chunk
+    }
+    this.isComplete = true
+    yield new Uint8Array((RECORD_BYTES - (length % RECORD_BYTES)) % RECORD_BYTES)
+  }
+
+  /** Returns false if the entry is skipped. */
+  async #add(tar: TarPackController, path: string, stats: Stats, name: string): Promise<boolean> {
+    const header: TarHeader = { name, mode: stats.mode & 0o777, size: 0 }
+    if (stats.isFile()) {
+      await writeContent(tar.add({ ...header, type: 'file', size: stats.size }), path, stats.size)
+    } else if (stats.isSymbolicLink()) {
+      await tar.add({ ...header, type: 'symlink', linkname: (await readlink(path)).replaceAll(sep, '/') }).close()
+    } else if (stats.isDirectory()) {
+      // As in kubectl, only an empty directory has an entry. tar could not set the mode of a volume's mount point.
+      const hasEntries = await this.#addChildren(tar, path, name)
+      if (!hasEntries && name !== '.') await tar.add({ ...header, type: 'directory', name: `${name}/` }).close()
+    } else {
+      this.skipped.push({ path, reason: 'a socket, pipe or device' })
+      return false
+    }
+    return true
+  }
+
+  async #addChildren(tar: TarPackController, directory: string, name: string): Promise<boolean> {
+    let hasEntries = false
+    for (const child of (await readdir(directory)).sort()) {
+      const path = directory.endsWith(sep) ? directory + child : directory + sep + child
+      if (await this.#add(tar, path, await lstat(path), `${name}/${child}`)) hasEntries = true
+    }
+    return hasEntries
+  }
+}
+
+/** The header already has the size, so later additions to the file are left out. */
+async function writeContent(entry: WritableStream<Uint8Array>, path: string, size: number): Promise<void> {
+  const writer = entry.getWriter()
+  let length = 0
+  for await (const chunk of size > 0 ? (createReadStream(path, { end: size - 1 }) as AsyncIterable<Buffer>) : []) {
+    length += chunk.length
+    await writer.write(chunk)
+  }
+  if (length < size) throw codedError('ERR_COPY_FAILED', `${path} shrank while it was being copied; copy it again`)
+  await writer.close()
+}
