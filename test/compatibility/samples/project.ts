@@ -24,7 +24,7 @@ export function createProject(project: string, release: string, tarballs: Versio
       compilerOptions: { types: ['node'], jsx: 'react-jsx' },
       include: ['examples'],
       // These have their own compiler options, or are tooling that imports the release's sources.
-      exclude: ['examples/recipes/types', 'examples/installs', 'examples/service'],
+      exclude: ['examples/recipes/types', 'examples/installs', 'examples/service', 'examples/next-console'],
     }),
     // The runner of the documentation samples imports this entry point by its path.
     'packages/mock-server/src/hosts/http.ts':
