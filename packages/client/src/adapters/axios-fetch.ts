@@ -1,4 +1,5 @@
 import { isBlob, isBytes, isWebStream, jsonOf, messageOf } from '../lib/platform.ts'
+import { toJsonText } from '../protocol/json.ts'
 import { onAbort } from '../lib/signal.ts'
 import { MAX_BODY_SIZE, bodyTooLarge } from '../protocol/body.ts'
 import { type ByteStream, textOf } from '../protocol/json-lines.ts'
@@ -113,5 +114,5 @@ function defaultHeader({ defaults }: AxiosLike, name: string): unknown {
 function toBody(data: unknown): BodyInit | null {
   if (data === undefined || data === null) return null
   if (typeof data !== 'object' || isWebStream(data) || isBlob(data) || isBytes(data)) return data as BodyInit
-  return isStream(data) ? toWebStream(data as AsyncIterable<Uint8Array>) : JSON.stringify(data)
+  return isStream(data) ? toWebStream(data as AsyncIterable<Uint8Array>) : toJsonText(data)
 }

@@ -2,6 +2,7 @@ import type { AxiosError, AxiosHeaders, AxiosResponse } from 'axios'
 import { isBlob, isBytes, isWebStream } from '../lib/platform.ts'
 import { bytesOf } from '../protocol/body.ts'
 import { type ByteStream, chunksOf } from '../protocol/json-lines.ts'
+import { cloneValue, toJsonText } from '../protocol/json.ts'
 import type { Listener } from '../session/observe-stream.ts'
 import { isNodeStream, observeNodeStream, observeWebStream } from './streams.ts'
 
@@ -28,7 +29,7 @@ export function observeBody(result: AxiosResult, listener: Listener): AxiosResul
   if (isWebStream(data)) result.response.data = observeWebStream(data, listener)
   else if (isNodeStream(data)) observeNodeStream(data, listener)
   else if (data) {
-    listener.transform(typeof data === 'string' || isBytes(data) ? data : JSON.stringify(data))
+    listener.transform(typeof data === 'string' || isBytes(data) ? data : toJsonText(data))
     listener.flush()
   }
   return result
@@ -50,5 +51,5 @@ export function copyError(error: AxiosError): AxiosError {
 function copyData(data: unknown): unknown {
   if (typeof data !== 'object' || isBlob(data)) return data
   // Unlike structuredClone, this keeps a Buffer a Buffer.
-  return ArrayBuffer.isView(data) ? Uint8Array.prototype.slice.call(data) : structuredClone(data)
+  return ArrayBuffer.isView(data) ? Uint8Array.prototype.slice.call(data) : cloneValue(data)
 }

@@ -2,6 +2,7 @@ import { KubeError, isConflict, isNotFound } from '../api/kube-error.ts'
 import type { ResourceClient } from '../api/resource/resource-client.ts'
 import type { CallLimits } from '../lib/deadline.ts'
 import { describeValue, ofType, validateOptions } from '../lib/validate.ts'
+import { cloneValue } from '../protocol/json.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
 import type { Reconciler } from './options.ts'
 
@@ -50,7 +51,7 @@ export function withFinalizer<T extends KubeObject>(
     if (!object || !hasFinalizer(object, finalizer)) return undefined
     if (!object.metadata?.deletionTimestamp) return apply(object, context)
     // A copy, because the handler may change its argument.
-    const metadata = structuredClone(object.metadata)
+    const metadata = cloneValue(object.metadata)
     const result = await cleanup(object, context)
     if (result?.requeueAfterMs !== undefined) return result
     // A clean-up that returned because of the signal may be incomplete.

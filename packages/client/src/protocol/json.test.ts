@@ -1,6 +1,6 @@
-import { array, assert, bigInt, property, string } from 'fast-check'
+import { array, assert, bigInt, integer, jsonValue, property, string } from 'fast-check'
 import { expect, it } from 'vitest'
-import { parseJson, stringifyJson } from './json.ts'
+import { cloneValue, copyJson, isEqualJson, parseJson, stringifyJson, toJsonText } from './json.ts'
 
 it('round-trips any int64, directly and through a clone', () => {
   const int64 = bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n })
@@ -27,4 +27,24 @@ it('writes changed numbers and bigints as they are', () => {
 it('follows items that moved in an array', () => {
   const items = parseJson('[{"id":9007199254740993},{"id":9007199254740997}]') as object[]
   expect(stringifyJson(structuredClone(items).slice(1), items).text).toBe('[{"id":9007199254740997}]')
+})
+
+it('copies, compares and writes any value at any depth as the built-in functions would', () => {
+  assert(
+    property(jsonValue(), integer({ min: 0, max: 9000 }), (inner, depth) => {
+      const text = `${'[0,{"a":'.repeat(depth / 2)}${JSON.stringify(inner)}${',"b":[]}]'.repeat(depth / 2)}`
+      const value = JSON.parse(text)
+      expect(toJsonText(cloneValue(value))).toBe(text)
+      expect(stringifyJson(copyJson(value)).text).toBe(text)
+      expect(isEqualJson(value, JSON.parse(text))).toBe(true)
+      expect(isEqualJson(value, JSON.parse(`[${text}]`))).toBe(false)
+    }),
+    { numRuns: 20 },
+  )
+})
+
+it('refuses to copy a cycle', () => {
+  const cyclic: object[] = []
+  cyclic.push(cyclic, cyclic)
+  expect(() => copyJson(cyclic)).toThrow('contains itself; remove the cycle')
 })

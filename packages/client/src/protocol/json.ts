@@ -1,6 +1,8 @@
 /*
  * JSON that round-trips int64 values. Callers see ordinary numbers, which are rounded beyond 2^53. The original digits
  * are kept on the side and written back for as long as the number is unchanged.
+ *
+ * The server accepts 10,000 levels of nesting, which would overflow the stack, so no function here is recursive.
  */
 
 import { sharedState } from '../lib/shared-state.ts'
@@ -19,6 +21,11 @@ const LARGE_INTEGER = /^-?\d{16,19}$/
 /** Far above kube-apiserver's 3 MiB. Stops YAML aliases from expanding until memory runs out. */
 const MAX_BODY_LENGTH = 64 * 2 ** 20
 
+/** Twice the server's limit. Only a cycle is deeper. */
+const MAX_DEPTH = 20_000
+/** `JSON.stringify` is recursive, so it receives at most this many levels at a time. */
+const LEVELS_PER_CALL = 200
+
 /** `JSON.parse` that remembers the digits of large integers for {@link stringifyJson}. */
 export function parseJson(text: string): unknown {
   const value: unknown = JSON.parse(text)
@@ -36,39 +43,88 @@ export function parseJson(text: string): unknown {
   return value
 }
 
-/** A deep copy that keeps the digits of large integers, which `structuredClone` would lose. */
-export function copyJson<V>(value: V): V {
-  if (!isContainer(value)) return value
-  const copy = (Array.isArray(value) ? [...value].map(copyJson) : copyObject(value)) as object
-  const digits = originalDigits.get(value)
-  if (digits) originalDigits.set(copy, new Map(digits))
-  return copy as V
+/**
+ * A deep copy that keeps the digits of large integers, which `structuredClone` would lose.
+ *
+ * @param isKept selects parts that the copy refers to instead
+ */
+export function copyJson<V>(value: V, isKept?: (part: object) => boolean): V {
+  const pending: Container[] = []
+  const depths: number[] = []
+  const copyPart = (part: Container, depth: number): unknown => {
+    if (isKept?.(part)) return part
+    if (depth > MAX_DEPTH) throw new RangeError('Cannot copy an object that contains itself; remove the cycle')
+    // An informer's transform may have added a Date or a Map.
+    if (!isData(part)) return structuredClone(part)
+    const copy = (Array.isArray(part) ? [...part] : { ...part }) as Container
+    const digits = originalDigits.get(part)
+    if (digits) originalDigits.set(copy, new Map(digits))
+    pending.push(copy)
+    depths.push(depth)
+    return copy
+  }
+  const result = isContainer(value) ? copyPart(value, 0) : value
+  for (let copy = pending.pop(); copy; copy = pending.pop()) {
+    const depth = depths.pop()! + 1
+    if (Array.isArray(copy)) {
+      for (const [index, item] of copy.entries()) if (isContainer(item)) copy[index] = copyPart(item, depth)
+      continue
+    }
+    // V8 reads the members of a for-in loop without looking up their keys.
+    for (const key in copy) {
+      const member = copy[key]
+      if (isContainer(member) && Object.hasOwn(copy, key)) copy[key] = copyPart(member, depth)
+    }
+  }
+  return result as V
 }
 
-function copyObject(value: Container): Container {
-  // An informer's transform may have added a Date or a Map. The first test is much cheaper.
-  const isPlain = Object.getPrototypeOf(value) === Object.prototype
-  if (!isPlain && Object.prototype.toString.call(value) !== '[object Object]') return structuredClone(value)
-  const copy = { ...value }
-  // V8 reads the members of a for-in loop without looking up their keys.
-  for (const key in value) {
-    const member = value[key]
-    if (isContainer(member) && Object.hasOwn(value, key)) copy[key] = copyJson(member)
-  }
-  return copy
+function isData(part: object): boolean {
+  // The first two tests are much cheaper than the last.
+  if (Array.isArray(part) || Object.getPrototypeOf(part) === Object.prototype) return true
+  return Object.prototype.toString.call(part) === '[object Object]'
 }
 
 /** Compares in depth, whatever the order of keys. Only the enumerable members of a Date or a Map are compared. */
-export function isEqualJson(a: unknown, b: unknown, ancestors: unknown[] = []): boolean {
-  if (!isContainer(a) || !isContainer(b)) return Object.is(a, b) || (typeof a === 'function' && typeof b === 'function')
-  // An informer's transform may have added a cycle.
-  if (ancestors.includes(a)) return true
-  const keys = Object.keys(a)
-  if (keys.length !== Object.keys(b).length || Array.isArray(a) !== Array.isArray(b)) return false
-  ancestors.push(a)
-  const isEqual = keys.every((key) => Object.hasOwn(b, key) && isEqualJson(a[key], b[key], ancestors))
-  ancestors.pop()
-  return isEqual
+export function isEqualJson(first: unknown, second: unknown): boolean {
+  const pending = [{ a: first, b: second, depth: 0 }]
+  const ancestors: unknown[] = []
+  for (let pair = pending.pop(); pair; pair = pending.pop()) {
+    const { a, b, depth } = pair
+    if (Object.is(a, b) || (typeof a === 'function' && typeof b === 'function')) continue
+    if (!isContainer(a) || !isContainer(b)) return false
+    ancestors.length = depth
+    // An informer's transform may have added a cycle.
+    if (ancestors.includes(a)) continue
+    ancestors.push(a)
+    const keys = Object.keys(a)
+    if (keys.length !== Object.keys(b).length || Array.isArray(a) !== Array.isArray(b)) return false
+    for (const key of keys) {
+      if (!Object.hasOwn(b, key)) return false
+      if (!Object.is(a[key], b[key])) pending.push({ a: a[key], b: b[key], depth: depth + 1 })
+    }
+  }
+  return true
+}
+
+/** `structuredClone` for values of any depth. */
+export function cloneValue<V>(value: V): V {
+  return unlessTooDeep(structuredClone, copyJson, value) as V
+}
+
+/** `JSON.stringify` for values of any depth. */
+export function toJsonText(value: unknown): string {
+  return unlessTooDeep(JSON.stringify, (deep) => stringifyJson(deep).text, value) as string
+}
+
+function unlessTooDeep(builtIn: (value: unknown) => unknown, ours: typeof builtIn, value: unknown): unknown {
+  try {
+    return builtIn(value)
+  } catch (error) {
+    // Firefox reports a stack overflow as an InternalError.
+    if (!['RangeError', 'InternalError'].includes((error as Error).name)) throw error
+    return ours(value)
+  }
 }
 
 /** Replaces bigints in place with numbers that {@link stringifyJson} writes exactly. */
@@ -100,21 +156,39 @@ export function stringifyJson(value: unknown, original?: unknown): EncodedJson {
   const recovered = original === undefined ? undefined : recoverDigits(value, original)
   let mayBeRounded = false
   let length = 0
-  // Node 20 has no JSON.rawJSON, so digits are written as marked strings and then unquoted.
+  // Node 20 has no JSON.rawJSON. Digits and deep parts are therefore written as numbered placeholders, and inserted later.
+  const inserts: unknown[] = [value]
   let marker: string | undefined
-  const mark = (digits: string): string =>
-    `${(marker ??= crypto.getRandomValues(new Uint32Array(4)).join(''))}:${digits}`
+  const placeholder = (insert: string | Container): string =>
+    `${(marker ??= crypto.getRandomValues(new Uint32Array(4)).join(''))}:${inserts.push(insert) - 1}`
 
-  const text = JSON.stringify(value, function replace(this: Container, key, member: unknown) {
-    length += key.length + (typeof member === 'string' ? member.length : 1)
-    if (length > MAX_BODY_LENGTH) throw new RangeError('The request body exceeds 64 MiB; send smaller objects')
-    if (typeof member === 'bigint') return mark(String(member))
-    if (!isUnsafeInteger(member)) return member
-    const digits = digitsOf(originalDigits, this, key) ?? digitsOf(recovered, this, key)
-    mayBeRounded ||= digits === undefined
-    return digits === undefined ? member : mark(digits)
-  })
-  return { text: marker ? text.replace(new RegExp(`"${marker}:(-?\\d+)"`, 'g'), '$1') : text, mayBeRounded }
+  const encode = (part: unknown): string => {
+    const ancestors: Container[] = []
+    return JSON.stringify(part, function replace(this: Container, key, member: unknown) {
+      length += key.length + (typeof member === 'string' ? member.length : 1)
+      if (length > MAX_BODY_LENGTH) throw new RangeError('The request body exceeds 64 MiB; send smaller objects')
+      if (isContainer(member)) {
+        ancestors.length = ancestors.lastIndexOf(this) + 1
+        return ancestors.push(member) > LEVELS_PER_CALL ? placeholder(member) : member
+      }
+      if (typeof member === 'bigint') return placeholder(String(member))
+      if (!isUnsafeInteger(member)) return member
+      const digits = digitsOf(originalDigits, this, key) ?? digitsOf(recovered, this, key)
+      mayBeRounded ||= digits === undefined
+      return digits === undefined ? member : placeholder(digits)
+    })
+  }
+
+  const texts: string[] = []
+  // Encoding a part appends the parts below it.
+  for (const part of inserts) texts.push(texts.length > 0 && typeof part === 'string' ? part : encode(part))
+  if (marker) {
+    const pattern = new RegExp(`"${marker}:(\\d+)"`, 'g')
+    for (let index = texts.length - 1; index >= 0; index--) {
+      texts[index] = texts[index]!.replace(pattern, (_, number: string) => texts[Number(number)]!)
+    }
+  }
+  return { text: texts[0]!, mayBeRounded }
 }
 
 /** Pairs the large integers of a copy with equal ones in the same field of its original. Array items may have moved. */

@@ -1,4 +1,5 @@
 // Adapts `node:http` and Express to a fetch-style handler, without importing either.
+import { toJsonText } from '../../protocol/json.ts'
 import type { NodeRequest } from '../token-middleware.ts'
 
 /** The parts of a request of `node:http` or Express that the proxy uses. */
@@ -47,7 +48,7 @@ export async function* bodyOf(request: IncomingRequest): AsyncGenerator<Uint8Arr
   // Destroying the request would close the socket before a 413 is sent.
   if (!readableEnded) return yield* request.iterator({ destroyOnReturn: false })
   if (ArrayBuffer.isView(body)) yield body as Uint8Array
-  else if (body !== undefined) yield new TextEncoder().encode(typeof body === 'string' ? body : JSON.stringify(body))
+  else if (body !== undefined) yield new TextEncoder().encode(typeof body === 'string' ? body : toJsonText(body))
 }
 
 /** Reads the next chunk only after the socket has accepted the previous one. */
