@@ -16,7 +16,8 @@ import {
 } from './options.ts'
 import { PrimaryObjects } from './sources/primary-objects.ts'
 import { Reconciles } from './reconciles.ts'
-import { type ControllerSource, SOURCE, toSource } from './source.ts'
+import { type ControllerSource, SOURCE, protectCallbacks, toSource } from './source.ts'
+import type { Trigger } from './sources/triggers.ts'
 import { SUPERVISE, type Supervision } from './supervision.ts'
 import { WorkQueue } from './queue/work-queue.ts'
 
@@ -46,6 +47,7 @@ export class Controller<T extends KubeObject = KubeObject> extends Emitter<Contr
   /** The current or last run. */
   #run: ControllerRun | undefined
   #pauses = 0
+  readonly #ownerKeys: Trigger['keysOf'] = (child) => this.#state.primary.ownerKeys(child)
 
   /** Reconciles objects. @throws TypeError for an unknown or invalid option */
   constructor(options: ObjectControllerOptions<T>)
@@ -55,7 +57,7 @@ export class Controller<T extends KubeObject = KubeObject> extends Emitter<Contr
   constructor(options: ControllerOptions<T>)
   constructor(options: AnyControllerOptions) {
     super()
-    const settings = controllerSettings(options)
+    const settings = protectCallbacks(controllerSettings(options))
     const { source, name, baseDelayMs = 5, maxDelayMs = 1_000_000 } = settings
     const { resource } = source.original
     const { session } = resource.client
@@ -99,7 +101,7 @@ export class Controller<T extends KubeObject = KubeObject> extends Emitter<Contr
   /** Accepts a union of different kinds, as `KubeObject`. */
   owns(source: ControllerSource, options?: SourceOptions<KubeObject>): this
   owns(source: ControllerSource, options?: SourceOptions<KubeObject>): this {
-    return this.watches(source, (child) => this.#state.primary.ownerKeys(child), options)
+    return this.watches(source, this.#ownerKeys, options)
   }
 
   /**
@@ -129,7 +131,13 @@ export class Controller<T extends KubeObject = KubeObject> extends Emitter<Contr
       throw new TypeError(`Controller.watches: expected a function that returns keys, got ${describeValue(keys)}`)
     }
     const { triggers } = this.#state
-    const trigger = { ...validateOptions('Controller', options, SOURCE_RULES), source: toSource(source), keysOf: keys }
+    const watched = toSource(source)
+    const keysOf = keys === this.#ownerKeys ? keys : watched.protect(keys)
+    const trigger = protectCallbacks({
+      ...validateOptions('Controller', options, SOURCE_RULES),
+      source: watched,
+      keysOf,
+    })
     if (trigger.signal?.aborted) return this
     this.#run?.add(trigger)
     triggers.add(trigger)

@@ -1,9 +1,11 @@
 // What a controller needs from an informer or a view, in one form.
 import type { CacheView } from '../cache/views/cache-view.ts'
 import { type Informer, internalsOf } from '../cache/informer.ts'
-import type { InformerListener, ViewOfInformers } from '../cache/views/view-of-informers.ts'
+import type { ChangeListener, InformerListener, ViewOfInformers } from '../cache/views/view-of-informers.ts'
 import { includesNamespace } from '../cache/views/view-options.ts'
 import type { Rule } from '../lib/validate.ts'
+import { unsharedCopy } from '../cache/store/sharing.ts'
+import { annotationsChanged, generationChanged, labelsChanged } from './objects/predicates.ts'
 import { copyJson } from '../protocol/json.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
 
@@ -14,8 +16,6 @@ export const SOURCE: Rule = {
   expected: 'an Informer, or a view from cache.of()',
   test: (value) => 'whenSynced' in Object(value) || 'onChange' in Object(value),
 }
-
-export type ChangeListener = (object: KubeObject | undefined, before: KubeObject | undefined) => void
 
 export interface Source {
   /** The informer or view that the caller passed. */
@@ -31,12 +31,22 @@ export interface Source {
   followInformers(attach: InformerListener): (() => void) | undefined
   /** Reports the existing objects and each later change. Returns a function that unsubscribes. */
   onChange(listener: ChangeListener): () => void
+  /** Wraps a caller's predicate, filter or mapping, so that it can safely receive the objects of `onChange`. */
+  protect<Callback>(callback: Callback): Callback
   /** Returns a copy of the object `namespace/name`. */
   get(key: string, signal: AbortSignal): Promise<KubeObject | undefined>
 }
 
 export function toSource(original: ControllerSource): Source {
   return 'store' in original ? informerSource(original) : viewSource(original)
+}
+
+/** Applies {@link Source.protect} to a `filter` and a `predicate`. */
+export function protectCallbacks<Options extends { source: Source; filter?: unknown; predicate?: unknown }>(
+  options: Options,
+): Options {
+  const { source, filter, predicate } = options
+  return { ...options, filter: source.protect(filter), predicate: source.protect(predicate) }
 }
 
 /** The key of an object: `namespace/name`, or `/name` if it is cluster-scoped. */
@@ -72,6 +82,7 @@ function informerSource(informer: Informer): Source {
       informer.on('add', onAdd).on('update', listener).on('delete', onDelete)
       return () => void informer.off('add', onAdd).off('update', listener).off('delete', onDelete)
     },
+    protect: (callback) => callback,
     async get(key) {
       const { name, namespace } = parseKey(key)
       return copyJson(informer.store.get(name, namespace))
@@ -80,13 +91,15 @@ function informerSource(informer: Informer): Source {
 }
 
 function viewSource(view: CacheView): Source {
+  // A test may pass its own implementation of a view.
+  const internal = view as Partial<ViewOfInformers>
   return {
     original: view,
     hasFallback: true,
     isStopped: () => view.connection === 'stopped',
-    // A test may pass its own implementation of a view.
-    followInformers: (attach) => (view as Partial<ViewOfInformers>).followInformers?.(attach),
-    onChange: (listener) => view.onChange(listener),
+    followInformers: (attach) => internal.followInformers?.(attach),
+    onChange: (listener) => internal.followChanges?.(listener) ?? view.onChange(listener),
+    protect: (callback) => (internal.followChanges ? withCopies(callback) : callback),
     async get(key, signal) {
       const { name, namespace } = parseKey(key)
       // Another source may yield keys in namespaces that the view would reject.
@@ -94,4 +107,12 @@ function viewSource(view: CacheView): Source {
       return view.get(name, { signal, ...(namespace && { namespace }) })
     },
   }
+}
+
+/** A view's objects share parts until it has frozen them for a snapshot. Our own predicates keep no reference to them. */
+function withCopies<Callback>(callback: Callback): Callback {
+  const ours: readonly unknown[] = [generationChanged, labelsChanged, annotationsChanged]
+  if (typeof callback !== 'function' || ours.includes(callback)) return callback
+  const copy = (object: KubeObject | undefined): unknown => (Object.isFrozen(object) ? object : unsharedCopy(object))
+  return ((...objects: (KubeObject | undefined)[]): unknown => callback(...objects.map(copy))) as Callback
 }

@@ -47,6 +47,51 @@ describe.each<[string, (object: KubeObject) => unknown, string]>([
   })
 })
 
+describe('an index function that fails for a while', () => {
+  function flaky(failures: number) {
+    const calls = { count: 0 }
+    const index = (object: KubeObject) => {
+      if (++calls.count <= failures) throw new Error('not ready')
+      return app(object)
+    }
+    return { calls, indexes: { app: index } }
+  }
+
+  it('is retried when the index is read, and reported once', async () => {
+    const { informer, errors } = await manualServer([item('a', 1), item('b', 2)]).follow({ indexes: flaky(1).indexes })
+    expect(names(informer.store.byIndex('app', 'web'))).toEqual(['b', 'a'])
+    expect(errors).toHaveLength(1)
+  })
+
+  it('is retried for a frozen view, with an object that it may change', async () => {
+    const server = manualServer([item('a', 1)])
+    const { indexes } = flaky(1)
+    const cache = new KubeCache()
+    onTestFinished(() => cache.close())
+    const marking = (object: KubeObject) => indexes.app(Object.assign(object, { isIndexed: true }))
+    const view = cache.of(server.maps, { indexes: { app: marking }, watchList: false })
+    view.onChange(() => {})
+    await server.clock.step(0)
+    expect(names(await view.byIndex('app', 'web'))).toEqual(['a'])
+  })
+
+  it('is not retried for an object that has gone', async () => {
+    const server = manualServer([item('a', 1)])
+    const { informer } = await server.follow({ indexes: flaky(1).indexes })
+    await server.send('DELETED', item('a', 11))
+    expect(informer.store.byIndex('app', 'web')).toEqual([])
+  })
+
+  it('fails at most 100 times for each read, and then recovers for every object', async () => {
+    const { calls, indexes } = flaky(400)
+    const items = Array.from({ length: 300 }, (_, number) => item(`a${number}`, 1))
+    const { informer } = await manualServer(items).follow({ indexes })
+    expect(informer.store.byIndex('app', 'web')).toEqual([])
+    expect(calls.count).toBe(400)
+    expect(informer.store.byIndex('app', 'web')).toHaveLength(300)
+  })
+})
+
 it('warns of ten failures at most, and of each object once', async () => {
   const server = manualServer([unlabelled('a', 1)])
   const { warnings } = server

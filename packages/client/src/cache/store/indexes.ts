@@ -13,59 +13,105 @@ export function displayName({ metadata }: KubeObject): string {
   return [metadata?.namespace, metadata?.name].filter(Boolean).join('/')
 }
 
-/** The `indexes` of one store. An object for which a function fails is reported, and left out of that index. */
+/** Each failure costs an exception, and a function may fail for every object of a large collection. */
+const MAX_FAILED_RETRIES = 100
+
+interface Index<T extends KubeObject> {
+  readonly valuesOf: IndexFunction<T>
+  readonly keysByValue: Map<string, Set<string>>
+  /** The stored objects for which the function has failed, by key. The one that has waited longest is first. */
+  readonly failed: Map<string, T>
+  /** Kept so that an entry can be removed even if a handler has mutated the object. */
+  readonly values: WeakMap<T, readonly string[]>
+}
+
+/** The `indexes` of one store. If a function fails for an object, that is reported, and retried when the index is read. */
 export class Indexes<T extends KubeObject> {
-  readonly #functions: ReadonlyMap<string, IndexFunction<T>>
+  readonly #indexes = new Map<string, Index<T>>()
   readonly #onError: (error: Error) => void
-  readonly #keysByValue = new Map<string, Map<string, Set<string>>>()
-  /** In the order of the indexes. Kept so that an entry can be removed even if a handler has mutated the object. */
-  readonly #values = new WeakMap<T, readonly (readonly string[])[]>()
+  #isRetrying = false
 
   constructor(functions: Readonly<Record<string, IndexFunction<T>>>, onError: (error: Error) => void) {
-    this.#functions = new Map(Object.entries(functions))
     this.#onError = onError
-    for (const name of this.#functions.keys()) this.#keysByValue.set(name, new Map())
+    for (const [name, valuesOf] of Object.entries(functions)) {
+      this.#indexes.set(name, { valuesOf, keysByValue: new Map(), failed: new Map(), values: new WeakMap() })
+    }
   }
 
   /** Runs every index function on an object that is about to be stored. */
   evaluate(object: T): void {
-    if (this.#functions.size === 0) return
-    const values = Array.from(this.#functions.keys(), (name) => this.valuesOf(name, object))
-    this.#values.set(object, values)
+    for (const [name, index] of this.#indexes) {
+      const values = this.valuesOf(name, object)
+      if (values) index.values.set(object, values)
+    }
   }
 
-  valuesOf(name: string, object: T): readonly string[] {
+  /** Returns `undefined` after reporting a failure. */
+  valuesOf(name: string, object: T): readonly string[] | undefined {
     try {
-      const values: readonly string[] | string = this.#functions.get(name)!(object)
-      // A function in plain JavaScript may return one string, which must not be indexed by its characters.
-      if (typeof values === 'string') return [values]
-      if (Symbol.iterator in Object(values)) return [...values]
-      throw new TypeError(`expected an array of strings, got ${describeValue(values)}`)
+      return callIndex(this.#find(name), object)
     } catch (cause) {
       const message = `Index "${name}" failed for ${displayName(object)}, which is left out of it: ${messageOf(cause)}`
       this.#onError(new Error(message, { cause }))
-      return []
+      return undefined
     }
   }
 
   /** Moves a key from the values of one evaluated object to those of another. */
   update(key: string, before: T | undefined, after: T | undefined): void {
-    const oldValues = before && this.#values.get(before)
-    const values = after && this.#values.get(after)
-    let position = 0
-    for (const index of this.#keysByValue.values()) {
-      for (const value of oldValues?.[position] ?? []) {
-        const keys = index.get(value)
-        if (keys?.delete(key) && keys.size === 0) index.delete(value)
+    for (const index of this.#indexes.values()) {
+      index.failed.delete(key)
+      for (const value of (before && index.values.get(before)) ?? []) {
+        const keys = index.keysByValue.get(value)
+        if (keys?.delete(key) && keys.size === 0) index.keysByValue.delete(value)
       }
-      for (const value of values?.[position] ?? []) index.set(value, (index.get(value) ?? new Set<string>()).add(key))
-      position++
+      if (after) insert(index, key, after)
     }
   }
 
-  keys(name: string, value: string): Iterable<string> {
-    const index = this.#keysByValue.get(name)
-    if (!index) throw new TypeError(`Unknown index "${name}"; add it to the Informer's "indexes" option`)
-    return index.get(value) ?? []
+  /** Calls an index's function again for the objects that it has failed for. */
+  retry(name: string, argumentFor: (object: T) => T): void {
+    const index = this.#find(name)
+    // The function may read the index itself.
+    if (this.#isRetrying) return
+    this.#isRetrying = true
+    let remaining = index.failed.size
+    let failures = 0
+    for (const [key, object] of index.failed) {
+      if (remaining-- === 0 || failures === MAX_FAILED_RETRIES) break
+      try {
+        index.values.set(object, callIndex(index, argumentFor(object)))
+      } catch {
+        // The first failure has been reported.
+        failures++
+      }
+      index.failed.delete(key)
+      insert(index, key, object)
+    }
+    this.#isRetrying = false
   }
+
+  keys(name: string, value: string): Iterable<string> {
+    return this.#find(name).keysByValue.get(value) ?? []
+  }
+
+  #find(name: string): Index<T> {
+    const index = this.#indexes.get(name)
+    if (!index) throw new TypeError(`Unknown index "${name}"; add it to the Informer's "indexes" option`)
+    return index
+  }
+}
+
+function callIndex<T extends KubeObject>({ valuesOf }: Index<T>, object: T): readonly string[] {
+  const values: readonly string[] | string = valuesOf(object)
+  // A function in plain JavaScript may return one string, which must not be indexed by its characters.
+  if (typeof values === 'string') return [values]
+  if (Symbol.iterator in Object(values)) return [...values]
+  throw new TypeError(`expected an array of strings, got ${describeValue(values)}`)
+}
+
+function insert<T extends object>({ keysByValue, values, failed }: Index<T>, key: string, object: T): void {
+  const known = values.get(object)
+  if (!known) failed.set(key, object)
+  for (const value of known ?? []) keysByValue.set(value, (keysByValue.get(value) ?? new Set<string>()).add(key))
 }

@@ -1,7 +1,7 @@
 import { array, assert, constantFrom, letrec, oneof, property, tuple, uniqueArray } from 'fast-check'
 import { expect, it } from 'vitest'
 import { parseJson, stringifyJson } from '../../protocol/json.ts'
-import { deepFreeze, protectAdditions, shareParts } from './sharing.ts'
+import { expose, protectAdditions, shareParts } from './sharing.ts'
 
 /** JSON with so few keys and values that many parts are equal, or nearly so. */
 const { object: objectText } = letrec<{ object: string; value: string }>((tie) => ({
@@ -23,7 +23,7 @@ it('changes neither the content of an object nor the order of its keys', () => {
     for (const text of texts) {
       const object = parseJson(text) as object
       shareParts(object, objects.at(-1), objects.at(-2))
-      objects.push(deepFreeze(object))
+      objects.push(expose(object))
     }
     expect(objects.map((object) => stringifyJson(object).text)).toEqual(texts)
   })

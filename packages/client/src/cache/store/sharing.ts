@@ -1,10 +1,13 @@
 /*
- * A view hands out only copies and frozen objects, so its objects can share their equal parts. Similar objects have
- * similar names, such as the pods of one Deployment, so each is compared only with its neighbours and its earlier
- * version. There is no table of parts: the garbage collector frees a part with the last object that has it.
+ * The stored objects of a view share their equal parts. Similar objects have similar names, such as the pods of one
+ * Deployment, so each is compared only with its neighbours and its earlier version. There is no table of parts: the
+ * garbage collector frees a part with the last object that has it.
+ *
+ * No caller may receive a shared part, even a frozen one. `structuredClone` keeps the sharing, so editing one object of
+ * a cloned list would change the others.
  */
 
-import { isUnsafeInteger } from '../../protocol/json.ts'
+import { copyJson, isUnsafeInteger } from '../../protocol/json.ts'
 
 type Container = Record<string | number, unknown>
 
@@ -25,8 +28,8 @@ export function shareParts(object: object, first: object | undefined, second: ob
 /** Returns `first` or `second` if it is equal to `value`, with the same order of keys. */
 function share(value: Container, first: unknown, second: unknown, depth: number): Container {
   const isArray = Array.isArray(value)
-  const a = isComparable(first, isArray) ? first : undefined
-  const b = second !== a && isComparable(second, isArray) ? second : undefined
+  const a = canShareWith(first, isArray) ? first : undefined
+  const b = second !== a && canShareWith(second, isArray) ? second : undefined
   if ((!a && !b) || depth > MAX_DEPTH || additions.has(value)) return value
   const keys = isArray ? undefined : Object.keys(value)
   const { length } = keys ?? (value as unknown as unknown[])
@@ -52,7 +55,7 @@ function share(value: Container, first: unknown, second: unknown, depth: number)
   return equalsB && hasShape(b!, keys, length) ? b! : value
 }
 
-function isComparable(other: unknown, isArray: boolean): other is Container {
+function canShareWith(other: unknown, isArray: boolean): other is Container {
   return isContainer(other) && Array.isArray(other) === isArray && !additions.has(other)
 }
 
@@ -91,11 +94,25 @@ function isPlain(container: object): boolean {
   })
 }
 
+/** A copy that shares no part with other objects. It keeps what a transform has added, which may be more than data. */
+export function unsharedCopy<T>(object: T): T {
+  return copyJson(object, (part) => additions.has(part))
+}
+
+/** Makes a stored object safe to hand out, in place: it gets parts of its own, and is frozen. */
+export function expose<T extends object>(object: T): T {
+  if (!Object.isFrozen(object) && !additions.has(object)) Object.assign(object, unsharedCopy(object))
+  return deepFreeze(object)
+}
+
 /** Freezes an object and its parts. A part that is frozen already is skipped. */
-export function deepFreeze<V>(value: V): V {
-  if (typeof value !== 'object' || Object.isFrozen(value) || ArrayBuffer.isView(value)) return value
-  for (const member of Object.values(Object.freeze(value) as object)) deepFreeze(member)
-  return value
+function deepFreeze<T extends object>(object: T): T {
+  const pending: object[] = [object]
+  for (let part = pending.pop(); part; part = pending.pop()) {
+    if (Object.isFrozen(part) || ArrayBuffer.isView(part)) continue
+    for (const member of Object.values(Object.freeze(part))) if (isContainer(member)) pending.push(member)
+  }
+  return object
 }
 
 function isContainer(value: unknown): value is Container {

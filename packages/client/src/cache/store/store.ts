@@ -9,7 +9,7 @@ import { Catalog } from './catalog.ts'
 import { Exclusions } from './exclusions.ts'
 import { type IndexFunction, Indexes } from './indexes.ts'
 import { storeKey, subjectOf } from './object-key.ts'
-import { deepFreeze, shareParts } from './sharing.ts'
+import { expose, shareParts, unsharedCopy } from './sharing.ts'
 
 /** A local copy of a collection. Objects are shared: copy before changing. */
 export interface ReadonlyStore<T> {
@@ -31,7 +31,7 @@ const REMEMBERED_REMOVALS = 10_000
 interface StoreOptions<T> {
   readonly namespace: string
   readonly indexes: Readonly<Record<string, IndexFunction<T>>>
-  /** Objects share their equal parts, so callers must receive only copies and frozen objects. */
+  /** Objects share their equal parts, so callers must receive only copies until `exposeObjects()`. */
   readonly isCompact: boolean
   onAdd(object: T): void
   onUpdate(object: T, before: T): void
@@ -51,7 +51,7 @@ export class Store<T extends KubeObject> implements ReadonlyStore<T> {
   /** Built when it is first needed, which is never for a plain informer. */
   #catalog: Catalog<T> | undefined
   #snapshot: readonly T[] | undefined
-  #isFreezing = false
+  #isExposed = false
   /** Finds the objects that tokens refer to. It is built when the first token needs it. */
   #keysByHash: Map<string, string> | undefined
   readonly #options: StoreOptions<T>
@@ -105,15 +105,18 @@ export class Store<T extends KubeObject> implements ReadonlyStore<T> {
     return this.#ordered().candidates(namespace, requirements)
   }
 
-  /** Freezes the stored objects, and each later one as it arrives. Until then, nobody pays for freezing. */
-  freezeObjects(): void {
-    if (!this.#isFreezing) for (const object of this.#objects.values()) deepFreeze(object)
-    this.#isFreezing = true
+  /**
+   * Makes the stored objects, and each later one as it arrives, safe to hand out without a copy. From then on, they are
+   * frozen and share only their strings.
+   */
+  exposeObjects(): void {
+    if (!this.#isExposed) for (const object of this.#objects.values()) expose(object)
+    this.#isExposed = true
   }
 
   /** All objects in the server's order, frozen. It is the same array until they change. */
   snapshot(): readonly T[] {
-    this.freezeObjects()
+    this.exposeObjects()
     return (this.#snapshot ??= Object.freeze(this.candidates('')))
   }
 
@@ -122,6 +125,9 @@ export class Store<T extends KubeObject> implements ReadonlyStore<T> {
   }
 
   byIndex(index: string, value: string): T[] {
+    // An index function may change its argument.
+    const argumentFor = (object: T): T => (this.#options.isCompact ? unsharedCopy(object) : object)
+    this.indexes.retry(index, argumentFor)
     return Array.from(this.indexes.keys(index, value), (key) => this.#objects.get(key)!)
   }
 
@@ -182,7 +188,7 @@ export class Store<T extends KubeObject> implements ReadonlyStore<T> {
     // First, because an index function may change its argument, for example by sorting an array.
     this.indexes.evaluate(object)
     if (this.#options.isCompact) shareParts(object, next, previous)
-    return this.#isFreezing ? deepFreeze(object) : object
+    return this.#isExposed ? expose(object) : object
   }
 
   #set(key: string, object: T, signal: AbortSignal): void {
@@ -195,8 +201,8 @@ export class Store<T extends KubeObject> implements ReadonlyStore<T> {
       this.#delete(key, before)
       return this.#set(key, object, signal)
     }
-    // Freezing may have begun since the object was prepared.
-    this.#objects.set(key, this.#isFreezing ? deepFreeze(object) : object)
+    // The store may have been exposed since the object was prepared.
+    this.#objects.set(key, this.#isExposed ? expose(object) : object)
     if (!before) this.#keysByHash?.set(hashedKeyOf(subjectOf(object)), key)
     this.#onChange(key, before, object)
     if (before) this.#options.onUpdate(object, before)

@@ -132,7 +132,7 @@ export class CachedCollection<T extends KubeObject> {
     // An aggregated API may omit the namespace from the objects of the only one.
     const namespace = scope.namespace === this.informer.resource.namespace ? '' : scope.namespace
     const isIndexed = (object: T): boolean =>
-      !indexed || store.indexes.valuesOf(indexed.index, object).includes(indexed.value)
+      !indexed || Boolean(store.indexes.valuesOf(indexed.index, object)?.includes(indexed.value))
     return this.#read(
       scope,
       context,

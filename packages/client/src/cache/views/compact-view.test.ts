@@ -1,10 +1,12 @@
 import { LabelSelector } from '@freshread/core'
 import { array, assert, asyncProperty, constantFrom, record } from 'fast-check'
-import { expect, it, onTestFinished } from 'vitest'
+import { describe, expect, it, onTestFinished } from 'vitest'
 import { INITIAL_EVENTS_END, bookmark, item, manualServer } from '../../../test/manual-server.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { KubeCache } from './kube-cache.ts'
 import { storeKey } from '../store/object-key.ts'
+import { Controller } from '../../controller/controller.ts'
+import type { ViewOfInformers } from './view-of-informers.ts'
 import type { ViewOptions } from './view-options.ts'
 
 type Item = KubeObject & { data?: { list: string[] } }
@@ -78,17 +80,86 @@ it('returns what a plain map would, and keeps the identity of unchanged objects'
   await assert(agrees, { numRuns: 20 })
 })
 
-it.each([{}, { transform: (object: Item) => void delete object.kind }])(
-  'shares equal parts with a neighbour or an earlier version (%o)',
-  async (options) => {
-    const { server, items } = await setUp([withData('b', 1), withData('c', 2), withData('e', 3, ['own'])], options)
-    const [shared, , own] = items().map(({ data }) => data)
+/** The `data` of each stored object, as a controller receives it. */
+function storedData(view: object): unknown[] {
+  const data: unknown[] = []
+  ;(view as ViewOfInformers<Item>).followChanges((object) => data.push(object!.data))()
+  return data
+}
+
+/** How many objects and arrays can be reached by more than one path. */
+function countShared(root: object): number {
+  const all = [root]
+  for (const part of all) all.push(...Object.values(part).filter((member) => member && typeof member === 'object'))
+  return all.length - new Set(all).size
+}
+
+describe.each([{}, { transform: (object: Item) => void delete object.kind }])('equal parts (%o)', (options) => {
+  const equalItems = () => [withData('b', 1), withData('c', 2), withData('e', 3, ['own'])]
+
+  it('are shared with a neighbour or an earlier version, even after a read', async () => {
+    const { server, view } = await setUp(equalItems(), options)
+    await view.list()
+    const [shared, , own] = storedData(view)
     await server.send('ADDED', withData('a', 11))
     await server.send('ADDED', withData('d', 12))
     await server.send('MODIFIED', withData('e', 13, ['own']))
-    expect(items().map(({ data }) => [shared, own].indexOf(data))).toEqual([0, 0, 0, 0, 1])
-  },
-)
+    expect(storedData(view).map((data) => [shared, own].indexOf(data))).toEqual([0, 0, 0, 0, 1])
+  })
+
+  it('are not shared in a snapshot, so that editing one row of its clone changes no other', async () => {
+    const { server, items, relist } = await setUp(equalItems(), options)
+    expect(countShared(items())).toBe(0)
+    await server.send('ADDED', withData('a', 11))
+    expect(countShared(items())).toBe(0)
+    server.storage.items = [withData('x', 12), withData('y', 13)]
+    await relist()
+    const rows = structuredClone(items())
+    rows[0]!.data!.list.push('edited')
+    expect(rows[1]!.data!.list).toEqual(['b', 'a'])
+  })
+
+  it.each([
+    ['has loaded', true],
+    ['has not started', false],
+  ])('are not shared in onChange of a view that %s', async (_, isLoaded) => {
+    const { server, cache, view: loaded } = await setUp(equalItems(), options)
+    const view = isLoaded ? loaded : cache.of<Item>(server.maps, { watchList: false, ...options })
+    const received = new Set<Item | undefined>()
+    view.onChange((object, before) => received.add(object).add(before))
+    await server.clock.step(0)
+    await server.send('MODIFIED', withData('b', 11))
+    await server.send('DELETED', withData('c', 12))
+    received.delete(undefined)
+    expect(received.size).toBe(5)
+    expect(countShared([...received])).toBe(0)
+    expect([...received].filter((object) => !Object.isFrozen(object!.data))).toEqual([])
+  })
+
+  it("stay shared under a controller, but not in its callbacks' arguments", async () => {
+    const { server, view } = await setUp(equalItems(), options)
+    const received: unknown[] = []
+    const keep = (...objects: unknown[]) => received.push(...objects) > 0
+    const stop = new AbortController()
+    const running = new Controller({ for: view, filter: keep, predicate: keep, async reconcile() {} })
+      .watches(view, (object) => (keep(object) ? [] : []), { predicate: keep })
+      .run({ signal: stop.signal })
+    await server.clock.step(0)
+    await server.send('MODIFIED', withData('b', 11))
+    stop.abort()
+    await running
+    expect(received.length).toBeGreaterThan(12)
+    expect(countShared(received)).toBe(0)
+    expect(new Set(storedData(view)).size).toBe(2)
+  })
+})
+
+it('keeps in a snapshot the instance that a transform has added', async () => {
+  class Summary {}
+  const transform = (object: Item) => ({ ...object, summary: new Summary() })
+  const { items } = await setUp([withData('a', 1), withData('b', 2)], { transform })
+  expect(items()[1]).toHaveProperty('summary', expect.any(Summary))
+})
 
 it("leaves an Informer's objects unshared and unfrozen", async () => {
   const server = manualServer([withData('a', 1), withData('b', 2)])
@@ -108,17 +179,17 @@ it('lets an index function change its argument', async () => {
 
 it.each([true, false])('retains nothing of an object that has gone (watchList: %s)', async (watchList) => {
   const objects = ['a', 'b', 'c'].map((name, index) => withData(name, index + 1, [name]))
-  const { server, view, items } = await setUp(objects, { watchList, indexes: { all: () => ['all'] } })
+  const { server, view } = await setUp(objects, { watchList, indexes: { all: () => ['all'] } })
   if (watchList) {
     for (const object of objects) await server.send('ADDED', object)
     await server.send('BOOKMARK', bookmark(10, INITIAL_EVENTS_END))
   }
   await view.list({ labelSelector: 'app=web' })
-  const parts = items().map(({ data }) => new WeakRef(data!))
+  const parts = storedData(view).map((data) => new WeakRef(data as object))
   await server.send('MODIFIED', withData('b', 11))
   await server.send('DELETED', withData('c', 12))
   await server.send('BOOKMARK', bookmark(13))
-  expect(items()).toHaveLength(2)
+  expect(storedData(view)).toHaveLength(2)
   await new Promise((resolve) => setImmediate(resolve))
   globalThis.gc!()
   expect(parts.map((part) => part.deref())).toEqual([{ list: ['a'] }, undefined, undefined])

@@ -13,10 +13,10 @@ import type { CacheView } from './cache-view.ts'
 import type { CachedCollection, ListQuery, ReadContext } from './cached-collection.ts'
 import type { CollectionPool, CollectionSpec, PooledCollection } from './collection-pool.ts'
 import type { ConnectionState } from '../watch/watch-status.ts'
-import type { InformerListener, ViewOfInformers } from './view-of-informers.ts'
+import type { ChangeListener, InformerListener, ViewOfInformers } from './view-of-informers.ts'
 import type { ReadTracer } from './read-monitor.ts'
 import type { ReadScope } from '../freshness/server-reads.ts'
-import { deepFreeze } from '../store/sharing.ts'
+import { expose } from '../store/sharing.ts'
 import { Snapshots, type ViewSnapshot, connectionOf } from './snapshot.ts'
 import { concat } from '../store/sorted-map.ts'
 import {
@@ -35,7 +35,7 @@ import {
 type Part<T extends KubeObject> = readonly [CollectionSpec<T>, ReadScope]
 
 /** A view that borrows one collection per namespace from the pool for each use. */
-export class PooledView<T extends KubeObject> implements CacheView<T>, ViewOfInformers {
+export class PooledView<T extends KubeObject> implements CacheView<T>, ViewOfInformers<T> {
   readonly id: string
   readonly resource: ResourceClient<T, KubeObject>
   readonly options: ViewOptions<T>
@@ -122,12 +122,19 @@ export class PooledView<T extends KubeObject> implements CacheView<T>, ViewOfInf
     })
   }
 
-  onChange(listener: (object: T | undefined, before: T | undefined) => void): () => void {
+  onChange(listener: ChangeListener<T>): () => void {
+    return this.followChanges(listener, true)
+  }
+
+  followChanges(listener: ChangeListener<T>, isForCaller = false): () => void {
     const onSet = (object: T, before?: T): void => listener(object, before)
-    const onDelete = (before: T): void => listener(undefined, deepFreeze(before))
-    for (const collection of this.#running()) for (const object of collection?.store.snapshot() ?? []) onSet(object)
+    // The last state of a deleted object was never stored.
+    const onDelete = (before: T): void => listener(undefined, isForCaller ? expose(before) : before)
+    for (const store of this.#running().map((collection) => collection?.store)) {
+      for (const object of (isForCaller ? store?.snapshot() : store?.candidates('')) ?? []) onSet(object)
+    }
     return this.#hold(({ collection: { informer, store } }) => {
-      store.freezeObjects()
+      if (isForCaller) store.exposeObjects()
       informer.on('add', onSet).on('update', onSet).on('delete', onDelete)
       return () => informer.off('add', onSet).off('update', onSet).off('delete', onDelete)
     })
@@ -152,7 +159,9 @@ export class PooledView<T extends KubeObject> implements CacheView<T>, ViewOfInf
     const lists = await this.#read(parts, options, (collection, scope, context) =>
       collection.list(scope, { requirements, indexed }, context),
     )
-    return concat(lists).filter(isSelected).map(copyJson)
+    return concat(lists)
+      .filter(isSelected)
+      .map((object) => copyJson(object))
   }
 
   async #read<R>(

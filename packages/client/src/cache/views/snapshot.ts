@@ -31,7 +31,7 @@ export class Snapshots<T extends KubeObject> {
     shown: typeof collections = collections,
   ): ViewSnapshot<T> {
     // Even before the load, so that objects are frozen as they arrive and not all at once.
-    for (const each of collections) each?.store.freezeObjects()
+    for (const each of collections) each?.store.exposeObjects()
     const parts = shown.map((each) => (each?.informer.synced ? each.store.snapshot() : undefined))
     const hasChanged = parts.length !== this.#parts.length || parts.some((part, index) => part !== this.#parts[index])
     this.#parts = parts

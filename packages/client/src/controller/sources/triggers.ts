@@ -1,3 +1,4 @@
+import type { ChangeListener } from '../../cache/views/view-of-informers.ts'
 import { messageOf } from '../../lib/platform.ts'
 import { onAbort } from '../../lib/signal.ts'
 import { describeValue } from '../../lib/validate.ts'
@@ -5,7 +6,7 @@ import type { KubeObject } from '../../protocol/kube-types.ts'
 import type { ControllerRunOptions } from '../options.ts'
 import type { Predicate } from '../objects/predicates.ts'
 import { RunningSource } from './running-source.ts'
-import { type ChangeListener, type Source, describeSource, keyOf } from '../source.ts'
+import { type Source, describeSource, keyOf } from '../source.ts'
 import type { Priority } from '../queue/work-queue.ts'
 
 /** Maps the changes of one source to keys. */
