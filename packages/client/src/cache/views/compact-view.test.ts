@@ -155,7 +155,9 @@ describe.each([{}, { transform: (object: Item) => void delete object.kind }])('e
 })
 
 it('keeps in a snapshot the instance that a transform has added', async () => {
-  class Summary {}
+  class Summary {
+    isReady = true
+  }
   const transform = (object: Item) => ({ ...object, summary: new Summary() })
   const { items } = await setUp([withData('a', 1), withData('b', 2)], { transform })
   expect(items()[1]).toHaveProperty('summary', expect.any(Summary))
