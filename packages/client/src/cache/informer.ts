@@ -10,12 +10,10 @@ import { describeValue, validateOptions } from '../lib/validate.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
 import { isComparable } from '../protocol/resource-version.ts'
 import { Freshness } from './freshness/freshness.ts'
-import type { Goal } from './freshness/goal.ts'
 import { INFORMER_RULES, IS_VIEW, type InformerOptions, checkResource, selectionOf } from './informer-options.ts'
 import { ListWatch } from './watch/list-watch.ts'
 import { Reflector } from './watch/reflector.ts'
 import { type ReadonlyStore, Store } from './store/store.ts'
-import { isFresh } from './freshness/verdict.ts'
 import { Waiters } from './watch/waiters.ts'
 import { WatchRepair } from './watch/watch-repair.ts'
 import { type ConnectionState, WatchStatus, isPermanent } from './watch/watch-status.ts'
@@ -34,8 +32,8 @@ export interface InformerEvents<T> {
   /** The store is complete, initially or after the informer had to start over. */
   synced: (resourceVersion: string) => void
   /**
-   * A request failed and will be retried, or an index function failed for one object, which is left out of that index.
-   * Without a listener, lasting errors go to the session's `warn`.
+   * A request failed and will be retried, or an index function failed for one object, which is missing from that index
+   * until a retry succeeds. Without a listener, lasting errors go to the session's `warn`.
    */
   error: (error: unknown) => void
 }
@@ -44,9 +42,7 @@ export interface InformerEvents<T> {
 export interface InformerInternals<T extends KubeObject> {
   readonly store: Store<T>
   readonly freshness: Freshness<T>
-  readonly listWatch: ListWatch<T>
   readonly connection: WatchStatus
-  readonly repair: WatchRepair
   /** Called after each batch of events, error and change of the connection state. */
   readonly observers: Set<() => void>
 }
@@ -57,16 +53,6 @@ function internals(): WeakMap<object, unknown> {
 
 export function internalsOf<T extends KubeObject>(informer: Informer<T>): InformerInternals<T> {
   return internals().get(informer) as InformerInternals<T>
-}
-
-/** Reports each object that the session saw, and that disappeared without entering the store. Returns a disposer. */
-export function onMissed<T extends KubeObject>(
-  informer: Informer<T>,
-  listener: (object: KubeObject) => void,
-): () => void {
-  const listeners = (internals().get(informer) as InformerInternals<T> | undefined)?.freshness.missed.listeners
-  listeners?.add(listener)
-  return () => void listeners?.delete(listener)
 }
 
 const WARN_AFTER_FAILURES = 3
@@ -140,15 +126,7 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
       metadataOnly,
       isView,
       ...(transform && { transform }),
-      onChange: (event) => this.#freshness.onEvent(event),
-    })
-    this.#freshness = new Freshness({
-      resource,
-      selection: this.selection,
-      listWatch: this.#listWatch,
-      store: this.#store,
-      keeps: { labels: !transform || isView, fields: !transform && !metadataOnly },
-      onRewind: () => this.#reflector?.rewind(),
+      onChange: (event) => this.#freshness.progress.onEvent(event),
     })
     this.#repair = new WatchRepair(this.#clock, this.#store, () => this.#reflector)
     this.#connection = new WatchStatus(this.#clock, {
@@ -158,13 +136,27 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
       },
       onNetworkChange: () => this.#reflector?.reconnect(),
     })
+    this.#freshness = new Freshness({
+      resource,
+      selection: this.selection,
+      listWatch: this.#listWatch,
+      store: this.#store,
+      connection: this.#connection,
+      repair: this.#repair,
+      observers: this.#observers,
+      keeps: { labels: !transform || isView, fields: !transform && !metadataOnly },
+      hasTransform: transform !== undefined,
+      reflector: () => this.#reflector,
+      stopReason: () => this.#stopReason,
+      hasReached: (resourceVersion) => this.hasReached(resourceVersion),
+    })
+    // A view's store is hidden until it has a subscriber.
+    if (!isView) this.#freshness.observe()
     this.#syncWaiters = new Waiters(this.#clock)
     internals().set(this, {
       store: this.#store,
       freshness: this.#freshness,
-      listWatch: this.#listWatch,
       connection: this.#connection,
-      repair: this.#repair,
       observers: this.#observers,
     } satisfies InformerInternals<T>)
     if (options.signal?.aborted) this.stop()
@@ -264,10 +256,8 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
         `waitForFresh: expected the numeric resourceVersion of an object or list, got ${describeValue(resourceVersion)}`,
       )
     }
-    const compare = (): Promise<void> => this.#freshness.compareWithServer(resourceVersion)
-    const onSlow = (waitedMs: number): void => void this.#reflector?.catchUp(resourceVersion, waitedMs, compare)
     return this.#wait(`reach resourceVersion ${resourceVersion}`, limits, (signal) =>
-      this.#freshness.waiters.until(() => this.hasReached(resourceVersion), signal, onSlow),
+      this.#freshness.wait({ resourceVersion }, signal),
     )
   }
 
@@ -278,29 +268,12 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
    * Deleting an object that neither the session nor the informer has seen may cost a lookup.
    */
   waitForSession(limits: CallLimits = {}): Promise<void> {
-    return this.#wait("reflect the session's writes", limits, (signal) =>
-      this.#reach(this.#freshness.sessionGoal(), signal),
-    )
+    return this.#wait("reflect the session's writes", limits, (signal) => this.#freshness.wait('session', signal))
   }
 
   /** Like {@link waitForSession}, for every client's writes so far. It costs a list of the collection's metadata. */
   waitForServer(limits: CallLimits = {}): Promise<void> {
-    return this.#wait("reflect the server's state", limits, (signal) =>
-      this.#reach(this.#freshness.serverGoal(), signal),
-    )
-  }
-
-  async #reach(goal: Goal, signal: AbortSignal | undefined): Promise<void> {
-    signal?.throwIfAborted()
-    const freshness = this.#freshness
-    for (;;) {
-      const { verdict, findings } = freshness.judge(goal)
-      if (isFresh(verdict)) return freshness.makeLasting(findings)
-      if (this.#stopReason) throw this.#stopReason
-      if (verdict === 'due') await freshness.whileDue(goal, signal, (ms) => this.#reflector?.reloadIfStalled(ms))
-      else if (!(await freshness.waitBriefly(goal, findings, signal)))
-        await freshness.lookUp(freshness.planLookup(goal), signal)
-    }
+    return this.#wait("reflect the server's state", limits, (signal) => this.#freshness.wait('server', signal))
   }
 
   #wait(goal: string, limits: CallLimits, wait: (signal: AbortSignal | undefined) => Promise<void>): Promise<void> {
@@ -324,6 +297,7 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
   }
 
   #createReflector(): Reflector<T> {
+    const { progress } = this.#freshness
     return new Reflector({
       listWatch: this.#listWatch,
       store: this.#store,
@@ -331,10 +305,10 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
       clock: this.#clock,
       random: this.resource.client.session.options.random,
       onConnect: () => this.emit('connect'),
-      onLoading: (isMostRecent) => this.#freshness.onLoading(isMostRecent),
-      onList: (list) => this.#freshness.onList(list),
-      currentVersion: (signal) => this.#freshness.currentVersion(signal),
-      onLoaded: () => this.#freshness.onLoaded(),
+      onLoading: (isMostRecent) => progress.onLoading(isMostRecent),
+      onList: (list) => progress.onList(list),
+      currentVersion: (signal) => progress.currentVersion(signal),
+      onLoaded: () => progress.onLoaded(),
       onOpen: () => this.#connection.recordOpen(),
       onClose: (isRoutine) => this.#connection.recordClose(isRoutine),
       onSynced: () => {
@@ -344,7 +318,7 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
         this.#syncWaiters.notify()
       },
       onProgress: () => {
-        this.#freshness.onProgress()
+        progress.onProgress()
         this.#repair.onProgress()
         this.#notifyObservers()
       },
@@ -353,7 +327,7 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
         if (!this.emit('error', error)) this.#warn(error, failures)
         this.#notifyObservers()
       },
-      onRewind: (reason) => this.#freshness.onRewind(reason),
+      onRewind: (reason) => progress.onRewind(reason),
     })
   }
 

@@ -33,6 +33,11 @@ export interface Judgement {
   readonly findings: readonly Finding[]
 }
 
+export const DUE: Judgement = { verdict: 'due', findings: [] }
+
+/** No event confirms a 404, so each read checks all of them again. Beyond this many, a list replaces them. */
+export const MAX_RECHECKED = 1000
+
 type Access = Pick<Goal, 'scope' | 'isLasting'>
 
 /** Judges a fact by the store and, where that is not enough, by the results of earlier requests. */
@@ -49,8 +54,39 @@ export class GoalJudge {
     this.#results = results
   }
 
+  get isLoaded(): boolean {
+    return this.currentAt > 0
+  }
+
+  /** The lists of the whole selection that the store has not been found to reflect. */
+  checkpoints(): Fact[] {
+    return this.#results()
+      .wholeListings()
+      .filter(({ sentAt }) => sentAt! > this.currentAt)
+  }
+
+  /** If the result is fresh and the goal is not lasting, the store must be read synchronously. */
+  judge(goal: Goal): Judgement {
+    if (!this.isLoaded || (!goal.isLasting && this.#judge.store.exclusions.isHiding(goal.scope))) return DUE
+    const findings: Finding[] = []
+    let verdict: Verdict = 'met'
+    // The latest fact is usually the last to be met.
+    for (let index = goal.facts.length - 1; index >= 0; index--) {
+      const finding = this.find(goal.facts[index]!, goal)
+      if (finding.verdict === 'due') return DUE
+      findings.push(finding)
+      verdict = worstOf(verdict, finding.verdict)
+    }
+    return { verdict, findings: findings.toReversed() }
+  }
+
+  /** Whether the watch is certain to deliver an event for one of these facts. */
+  isDue(facts: readonly Fact[], scope: ReadScope): boolean {
+    return this.isLoaded && facts.some((fact) => this.#judge.judge(fact, scope) === 'due')
+  }
+
   find(fact: Fact, access: Access): Finding {
-    if (!this.currentAt) return { fact, verdict: 'due', basis: fact }
+    if (!this.isLoaded) return { fact, verdict: 'due', basis: fact }
     if (fact.sequence < this.currentAt || this.#excluded.has(fact)) return { fact, verdict: 'met', basis: fact }
     let verdict = this.#verdict(fact, access.scope, access, fact)
     if (isFresh(verdict)) return { fact, verdict, basis: fact }

@@ -9,12 +9,11 @@ import {
   type ObjectState,
   type Selectors,
   type Subject,
-  createFact,
   keyOf,
   selectorIdOf,
   versionOf,
 } from '../../session/tracker/facts.ts'
-import { listedName, stateOfListing } from '../../session/request/response-state.ts'
+import { listedName, objectState } from '../../session/request/response-state.ts'
 import { type Match, Selector } from './selector.ts'
 import { subjectOf } from '../store/object-key.ts'
 import type { Store } from '../store/store.ts'
@@ -28,8 +27,6 @@ interface JudgeOptions {
   readonly store: Store<KubeObject>
   /** The attributes of a stored object, unless a transform may have removed them. */
   describe(object: KubeObject): Attributes | undefined
-  /** The judges of the session's other running informers of this resource. */
-  siblings(): readonly Judge[]
 }
 
 /** A listing's selector and the store's, each without the terms that both have. */
@@ -44,21 +41,22 @@ export class Judge {
   /** The namespace and name that the store is limited to. */
   readonly subject: Subject
   readonly selector: Selector
-  readonly selectorId: string
   readonly store: Store<KubeObject>
+  readonly describe: JudgeOptions['describe']
   history: ViewHistory
+  readonly #selectorId: string
   readonly #options: JudgeOptions
   readonly #differences = new WeakMap<ListingState, SelectorDifference>()
   /** Results that took a scan to find. They hold until the store changes. */
   #scanned = { revision: -1, listings: new WeakMap<ListingState, Verdict>(), histories: new WeakMap<object, string>() }
-  #snapshot: { readonly revision: number; readonly fact: Fact } | undefined
 
   constructor(options: JudgeOptions) {
     const { apiVersion, namespace, selectors, store } = options
     this.#options = options
     this.subject = { namespace, name: listedName(namespace, selectors.fieldSelector) }
     this.selector = Selector.parse(apiVersion, selectors)
-    this.selectorId = selectorIdOf(selectors)
+    this.describe = options.describe
+    this.#selectorId = selectorIdOf(selectors)
     this.store = store
     this.history = new ViewHistory(this.subject, selectors)
   }
@@ -66,7 +64,6 @@ export class Judge {
   /** Forgets what the store has shown, because it belongs to an earlier run or to storage that was restored. */
   reset(): void {
     this.history = new ViewHistory(this.subject, this.#options.selectors)
-    this.#snapshot = undefined
   }
 
   /** @param scope the part of the store that will be read */
@@ -89,6 +86,10 @@ export class Judge {
   /** Whether a fact can apply to an object that is in `scope` and that the store could hold. */
   concerns(fact: Subject, scope: Subject): boolean {
     return overlaps(fact, scope) && (!fact.name || this.selector.matches(fact) !== false)
+  }
+
+  stateOf(stored: KubeObject): ObjectState {
+    return objectState(stored, this.describe(stored))
   }
 
   /** A version that a deleted object had, from the response or from the watch. */
@@ -169,34 +170,26 @@ export class Judge {
     const { after = '', until } = state.page ?? {}
     if (state.page && (keyOf(subject) <= after || (until !== undefined && keyOf(subject) > until))) return 'met-for-now'
     const { theirs } = this.#differenceFrom(state)
-    return dueIf(theirs?.isEmpty || theirs?.matches(subject, this.#options.describe(stored), stored.metadata?.uid))
+    return dueIf(theirs?.isEmpty || theirs?.matches(subject, this.describe(stored), stored.metadata?.uid))
   }
 
   /** A listing without items: a cached read, or a list that was too large to keep or came in a token. */
   #judgeSummary(fact: Fact, state: ListingState, scope: Subject): Verdict {
     if (state.source === this.history) return 'met'
     if (state.page) return 'undecided'
-    if (this.hasSameSelection(fact, state)) {
+    if (this.#hasSameSelection(fact, state)) {
       const verdict = this.#judgeByCount(state)
       // A `get` need not wait for the changes of other objects.
       const isUnaffected = (): boolean =>
         this.#judgeByHistory(state.source as ViewHistory, state.version, scope) === 'met-for-now'
       return verdict === 'due' && scope.name && state.source && isUnaffected() ? 'met-for-now' : verdict
     }
-    if (state.source) return this.#judgeByHistory(state.source as ViewHistory, state.version, scope)
-    const sibling = this.#options.siblings().find((each) => each.history.latest && each.hasSameSelection(fact, state))
-    if (!sibling) return 'undecided'
-    const reached = sibling.judge(fact, sibling.subject)
-    if (reached === 'due' || reached === 'undecided') return reached
-    // A list hides the objects that entered the selection and left it again, which the other process may have shown.
-    if (state.selectorId && sibling.history.hasGap(this.store.resourceVersion, state.newest)) return 'undecided'
-    const verdict = this.#judgeByHistory(sibling.history, state.version, scope)
-    return reached === 'met' ? verdict : worstOf(verdict, this.judge(sibling.snapshotAt(state.version), scope))
+    return state.source ? this.#judgeByHistory(state.source as ViewHistory, state.version, scope) : 'undecided'
   }
 
-  hasSameSelection({ namespace, isHashed }: Subject, { selectorId }: ListingState): boolean {
+  #hasSameSelection({ namespace, isHashed }: Subject, { selectorId }: ListingState): boolean {
     const own = this.subject.namespace
-    return selectorId === this.selectorId && namespace === (isHashed ? digest(own) : own)
+    return selectorId === this.#selectorId && namespace === (isHashed ? digest(own) : own)
   }
 
   /** Once the newest listed version has arrived, the store has every listed object. Only removals can be missing. */
@@ -222,16 +215,6 @@ export class Judge {
     return verdict
   }
 
-  /** The store's contents as a listing, for a version at which they are known to be the same. */
-  snapshotAt(version: string): Fact {
-    const { revision } = this.store
-    if (this.#snapshot?.revision !== revision || this.#snapshot.fact.state.version !== version) {
-      const state = stateOfListing(version, this.#options.selectors, this.store.list(), this.#options.describe)
-      this.#snapshot = { revision, fact: createFact(this.subject, state) }
-    }
-    return this.#snapshot.fact
-  }
-
   #scans(): { listings: WeakMap<ListingState, Verdict>; histories: WeakMap<object, string> } {
     const { revision } = this.store
     if (this.#scanned.revision !== revision)
@@ -244,7 +227,7 @@ export class Judge {
     if (!difference) {
       const selectors = state.selectorId ? state.selectors : {}
       const listed =
-        state.selectorId === this.selectorId
+        state.selectorId === this.#selectorId
           ? this.selector
           : selectors && Selector.parse(this.#options.apiVersion, selectors)
       difference = {

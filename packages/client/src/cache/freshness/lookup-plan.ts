@@ -12,7 +12,7 @@ const MAX_LOOKUPS = 500
 /** A list of this many objects takes about as long as a GET. */
 const SMALL_STORE = 500
 
-interface Sources<T extends KubeObject> {
+export interface LookupSources<T extends KubeObject> {
   readonly feed: SessionFeed<T>
   readonly server: ServerReads<T>
   readonly goals: GoalJudge
@@ -27,9 +27,9 @@ interface Lookup {
 export class LookupPlan<T extends KubeObject> {
   readonly goal: Goal
   readonly #undecided: readonly Finding[]
-  readonly #sources: Sources<T>
+  readonly #sources: LookupSources<T>
 
-  constructor(goal: Goal, findings: readonly Finding[], sources: Sources<T>) {
+  constructor(goal: Goal, findings: readonly Finding[], sources: LookupSources<T>) {
     this.goal = goal
     this.#undecided = findings.filter(({ verdict }) => verdict === 'undecided')
     this.#sources = sources

@@ -13,12 +13,10 @@ import type { MissedObjects } from './missed-objects.ts'
 import { PendingFacts } from './pending-facts.ts'
 import { subjectOf } from '../store/object-key.ts'
 import { ViewGroup } from './view-group.ts'
-import type { Waiters } from '../watch/waiters.ts'
 
 interface SessionFeedOptions<T extends KubeObject> {
   readonly resource: ResourceClient<T>
   readonly judge: Judge
-  readonly waiters: Waiters
   readonly missed: MissedObjects
   isMet(fact: Fact): boolean
   /** The session found that the resource's storage went back to an older version. */
@@ -27,7 +25,6 @@ interface SessionFeedOptions<T extends KubeObject> {
 
 export interface Sibling extends Follower {
   readonly judge: Judge
-  readonly waiters: Waiters
 }
 
 /** Brings the facts of sessions to one informer, and records in them what the informer shows. */
@@ -35,7 +32,7 @@ export class SessionFeed<T extends KubeObject> implements Sibling {
   /** The tracker of the informer's own client. */
   readonly tracker: VersionTracker
   readonly judge: Judge
-  readonly waiters: Waiters
+  readonly resourceKey: string
   pending: PendingFacts
   results: LookupResults
   /** The newest selected version that the session has seen, even if it has since learned of a later one. */
@@ -44,21 +41,19 @@ export class SessionFeed<T extends KubeObject> implements Sibling {
   /** When the store last received anything. */
   progressAt = 0
   readonly #options: SessionFeedOptions<T>
-  readonly #resourceKey: string
   #group = new ViewGroup<Sibling>()
 
   constructor(options: SessionFeedOptions<T>) {
     this.tracker = trackerOf(options.resource.client.session)
     this.judge = options.judge
-    this.waiters = options.waiters
     this.#options = options
-    this.#resourceKey = addressOfCollection(options.resource).resource
+    this.resourceKey = addressOfCollection(options.resource).resource
     this.pending = new PendingFacts(options.isMet)
     this.results = new LookupResults(this.judge, this.#group, this)
   }
 
   get address(): Address {
-    return { cluster: clusterKey(this.#options.resource.client), resource: this.#resourceKey }
+    return { cluster: clusterKey(this.#options.resource.client), resource: this.resourceKey }
   }
 
   /** The session's other running informers of this resource, except those of other namespaces. */
@@ -95,6 +90,11 @@ export class SessionFeed<T extends KubeObject> implements Sibling {
     if (this.#options.missed.listeners.size > 0) this.#expect(fact, objects as readonly T[])
   }
 
+  /** Makes the next read or wait list the collection, which clears its facts and exclusions. */
+  requireList(): void {
+    this.pending.add(createFact({}, CHANGED, { isWrite: true }))
+  }
+
   /** Records in a session what it was shown, so that its later reads are not older. */
   report(tracker: VersionTracker, fact: Fact, objects?: readonly T[]): void {
     const address = { ...this.address, namespace: fact.namespace, name: fact.name }
@@ -110,9 +110,7 @@ export class SessionFeed<T extends KubeObject> implements Sibling {
     if (isSelected === undefined || !store.resourceVersion || !store.hasReached(version)) return
     if ((fact.sentAt ?? 0) < this.progressAt || !fact.sentAt) return
     // Storage may have been restored, so that new writes get versions that the store has passed. A list reveals that.
-    if (store.find(fact)?.metadata?.resourceVersion !== (isSelected ? version : undefined)) {
-      this.pending.add(createFact({}, CHANGED, { isWrite: true }))
-    }
+    if (store.find(fact)?.metadata?.resourceVersion !== (isSelected ? version : undefined)) this.requireList()
   }
 
   #expect(fact: Fact, objects: readonly T[]): void {
@@ -131,7 +129,7 @@ export class SessionFeed<T extends KubeObject> implements Sibling {
   }
 
   readonly #onRewind: SessionEvents['rewind'] = ({ request, scope }) => {
-    const isSameStorage = scope !== 'group' || storageGroup(resourceKey(request)) === storageGroup(this.#resourceKey)
+    const isSameStorage = scope !== 'group' || storageGroup(resourceKey(request)) === storageGroup(this.resourceKey)
     if (!isSameStorage || clusterKey(request) !== this.address.cluster) return
     this.#group.forgetResults()
     this.#options.onRewind()

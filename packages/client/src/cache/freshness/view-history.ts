@@ -60,12 +60,6 @@ export class ViewHistory {
       .map(({ fact }) => fact)
   }
 
-  /** Whether a list took the place of any events after `position`, up to `version`. */
-  hasGap(position: string, version: string | undefined): boolean {
-    if (!isOlder(position, version)) return false
-    return this.#after(position).some(({ from }) => from === '' || isOlder(from, version))
-  }
-
   /** Drops the entries that `isPassed` accepts, and the older half if there are too many. */
   trim(isPassed: (version: string) => boolean): void {
     const entries = this.#entries

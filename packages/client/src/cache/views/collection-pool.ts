@@ -1,7 +1,8 @@
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import { Emitter } from '../../lib/emitter.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
-import { CachedCollection, type ReadPolicy, closedError } from './cached-collection.ts'
+import { type ReadPolicy, closedError } from '../freshness/cached-reads.ts'
+import { CachedCollection } from './cached-collection.ts'
 import type { InformerOptions } from '../informer.ts'
 import { IdleTimer } from '../watch/watch-liveness.ts'
 

@@ -3,7 +3,9 @@ import { labelled, namesOf, setUpCache } from '../../../test/cache-setup.ts'
 import { BASE } from '../../../test/cluster.ts'
 import type { ConfigMap } from '../../../test/kube.ts'
 import { Controller, FreshReadSession, type KubeCacheOptions, KubeClient } from '../../index.ts'
-import { type Informer, internalsOf } from '../informer.ts'
+import { trackerOf } from '../../session/tracker/version-tracker.ts'
+import type { Sibling } from '../freshness/session-feed.ts'
+import type { Informer } from '../informer.ts'
 import type { ViewOfInformers } from './view-of-informers.ts'
 
 const RBAC = 'rbac.authorization.k8s.io'
@@ -286,7 +288,8 @@ describe('namespaceSelector with a forbidden namespace', () => {
     await run(maps.delete('brief'))
     await pass(120_000)
     const member = informers.find(({ resource }) => resource.namespace === 'b')!
-    const { history } = internalsOf(member).freshness.feed.judge
+    const feeds = [...trackerOf(member.resource.client.session).followers.get('configmaps')!] as Sibling[]
+    const { history } = feeds.find(({ judge }) => judge.store === member.store)!.judge
     expect(history.between(metadata.resourceVersion!, member.store.resourceVersion)).toBeUndefined()
   })
 

@@ -1,7 +1,7 @@
 import type { Emitter } from '../../lib/emitter.ts'
 import { sharedState } from '../../lib/shared-state.ts'
 import type { CacheView } from './cache-view.ts'
-import type { FallbackReason, ReadTrace } from './read-trace.ts'
+import type { FallbackReason, ReadTrace } from '../freshness/read-trace.ts'
 
 /** The reads of a `KubeCache`, by outcome. A read of several namespaces counts once. */
 export interface KubeCacheStats {

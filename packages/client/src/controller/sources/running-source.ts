@@ -1,5 +1,5 @@
 import { isNotFound } from '../../api/kube-error.ts'
-import { type Informer, onMissed } from '../../cache/informer.ts'
+import { type Informer, internalsOf } from '../../cache/informer.ts'
 import { isPermanent } from '../../cache/watch/watch-status.ts'
 import { delay } from '../../lib/clock.ts'
 import { abortable } from '../../lib/deadline.ts'
@@ -190,7 +190,7 @@ export class RunningSource {
   }
 
   #follow(informer: Informer, isMember: boolean): () => void {
-    const disposers = [onMissed(informer, this.#options.onMissed)]
+    const disposers = [internalsOf(informer).freshness.onMissed(this.#options.onMissed)]
     if (!this.#options.waitForSource) disposers.push(this.#monitor(informer, isMember ? this.#members : this.#required))
     return () => {
       for (const dispose of disposers) dispose()

@@ -1,0 +1,184 @@
+import { type Clock, monotonicNow, startTimer } from '../../lib/clock.ts'
+import { onAbort } from '../../lib/signal.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import { isComparable } from '../../protocol/resource-version.ts'
+import type { VersionTracker } from '../../session/tracker/version-tracker.ts'
+import { Fallbacks } from './fallbacks.ts'
+import { DUE, type Finding, type Goal, MAX_RECHECKED } from './goal.ts'
+import type { Parts } from './parts.ts'
+import { type Outcome, reach } from './reach.ts'
+import type { FallbackReason, ReadTrace } from './read-trace.ts'
+import type { ReadScope } from './server-reads.ts'
+
+export interface ReadPolicy {
+  readonly waitMs: number
+  readonly maxDisconnectedMs: number
+}
+
+export interface ReadContext {
+  /** The reader's session, if it is not the informer's own. */
+  readonly tracker: VersionTracker | undefined
+  readonly signal: AbortSignal | undefined
+  readonly trace: ReadTrace
+}
+
+export interface ReadRequest<T, R> extends ReadContext {
+  readonly scope: ReadScope
+  readonly policy: ReadPolicy
+  fromStore(): R
+  fromServer(objectsInScope: readonly T[]): R
+}
+
+interface Read extends ReadContext {
+  readonly goal: Goal
+  readonly policy: ReadPolicy
+  /** The time spent waiting for the watch. */
+  waitedMs: number
+}
+
+const TIMED_OUT = new Error('The watch is behind')
+
+/** The cached reads of one informer. Each waits for the watch for a limited time, and then falls back to the server. */
+export class CachedReads<T extends KubeObject> {
+  readonly #parts: Parts<T>
+  readonly #clock: Clock
+  readonly #fallbacks: Fallbacks<T>
+  /** Aborting one makes a waiting read look at the state of the watch again. */
+  readonly #waits = new Map<AbortController, ReadPolicy>()
+
+  constructor(parts: Parts<T>) {
+    this.#parts = parts
+    this.#clock = parts.resource.client.session.options.clock
+    this.#fallbacks = new Fallbacks(parts)
+    parts.observers.add(() => {
+      for (const [wait, policy] of this.#waits) if (this.#obstacle(policy)) wait.abort()
+    })
+  }
+
+  read<R>({ scope, policy, tracker, signal, trace, fromStore, fromServer }: ReadRequest<T, R>): Promise<R> {
+    const { goals, reflector } = this.#parts
+    const goal = this.#goalOf(scope, tracker)
+    const read: Read = { goal, policy, tracker, signal, trace, waitedMs: 0 }
+    const fallBack = async (reason: FallbackReason | undefined): Promise<Outcome<R>> => {
+      if (!reason || !reflector()) return undefined
+      trace.recordFallback(reason)
+      const objects = await this.#fallbacks.read({ goal, reason, waitMs: policy.waitMs, signal })
+      return objects && { result: fromServer(objects) }
+    }
+    return reach({
+      judge: () => {
+        if (!reflector()) throw closedError()
+        return this.#obstacle(policy) ? DUE : goals.judge(goal)
+      },
+      onFresh: (findings) => {
+        this.#onFresh(goal, findings)
+        return fromStore()
+      },
+      onDue: async () => fallBack(this.#obstacle(policy) ?? (await this.#waitForWatch(read))),
+      onUndecided: async (findings) => fallBack(await this.#decide(read, findings)),
+    })
+  }
+
+  /** Everything that the informer's session and the reader's know. */
+  #goalOf(scope: ReadScope, tracker: VersionTracker = this.#parts.feed.tracker): Goal {
+    const { feed } = this.#parts
+    const { address } = feed
+    const facts = feed.pending.select(scope)
+    let sentAfter = feed.tracker.lastFactAt(address)
+    if (tracker !== feed.tracker) {
+      for (const fact of tracker.scopes.factsAbout({ ...address, ...scope })) facts.push(fact)
+      sentAfter = Math.max(sentAfter, tracker.lastFactAt(address))
+    }
+    sentAfter = facts.reduce((latest, fact) => Math.max(latest, fact.sequence), sentAfter)
+    return { scope, facts, tracker, isLasting: false, sentAfter }
+  }
+
+  /** Why the store cannot serve any read, unless it is complete and followed, or about to be. */
+  #obstacle({ maxDisconnectedMs }: ReadPolicy): FallbackReason | undefined {
+    const { connection, goals, store, reflector } = this.#parts
+    if (!reflector()) return 'disconnected'
+    if (connection.isRefused) return 'refused'
+    if (!goals.isLoaded) return connection.lastError === undefined ? undefined : 'loading'
+    if (!isComparable(store.resourceVersion)) return 'unversioned'
+    return connection.isDownFor(maxDisconnectedMs) ? 'disconnected' : undefined
+  }
+
+  #onFresh(goal: Goal, findings: readonly Finding[]): void {
+    const { feed, reporter } = this.#parts
+    const isRechecked = ({ verdict, fact: { state } }: Finding): boolean =>
+      verdict === 'met-for-now' && state.kind === 'gone' && !state.uid
+    this.#fallbacks.onStoreRead()
+    reporter.onRead(goal, findings)
+    if (findings.filter(isRechecked).length > MAX_RECHECKED) feed.requireList()
+  }
+
+  /** Waits for a due event with the rest of the read's time. Returns a reason if the read must go to the server. */
+  async #waitForWatch(read: Read): Promise<FallbackReason | undefined> {
+    const { connection, goals, repair } = this.#parts
+    const { goal, policy } = read
+    if (connection.state === 'reconnecting') return 'disconnected'
+    if (repair.isStalled) return 'stalled'
+    if (read.waitedMs < policy.waitMs && !(await this.#timesOut(read))) return undefined
+    if (!goals.isLoaded) return 'loading'
+    // A token may be forged, so only the session's own responses show that the watch is behind.
+    const trusted = goal.facts.filter((fact) => !fact.isHashed)
+    if (goals.isDue(trusted, goal.scope)) {
+      repair.expectEvent(policy.waitMs, read.waitedMs)
+      // Together, so that they share their requests.
+      for (const wait of this.#waits.keys()) wait.abort()
+    }
+    return 'timeout'
+  }
+
+  /** Waits while the goal is due. Returns whether the read's time has run out. */
+  async #timesOut(read: Read): Promise<boolean> {
+    const { goals, waiters } = this.#parts
+    const { goal, policy, signal, trace } = read
+    const wait = new AbortController()
+    const cancelTimer = startTimer(this.#clock, () => wait.abort(TIMED_OUT), policy.waitMs - read.waitedMs)
+    const removeAbortListener = onAbort(signal, () => wait.abort())
+    const startedAt = monotonicNow(this.#clock)
+    this.#waits.set(wait, policy)
+    // The next round deals with a rewind or a broken watch.
+    await waiters.until(() => goals.judge(goal).verdict !== 'due', wait.signal).catch(() => {})
+    this.#waits.delete(wait)
+    removeAbortListener()
+    cancelTimer()
+    read.waitedMs += monotonicNow(this.#clock) - startedAt
+    trace.recordWait(read.waitedMs)
+    signal?.throwIfAborted()
+    if (wait.signal.reason !== TIMED_OUT) return false
+    read.waitedMs = Math.max(read.waitedMs, policy.waitMs)
+    return true
+  }
+
+  /** Settles what no event may confirm. Returns a reason if the server's response is to be the result. */
+  async #decide({ goal, signal, trace }: Read, findings: readonly Finding[]): Promise<FallbackReason | undefined> {
+    const { lookups, repair, connection } = this.#parts
+    try {
+      const startedAt = monotonicNow(this.#clock)
+      const isDecided = await lookups.waitBriefly(goal, findings, signal)
+      if (isDecided || monotonicNow(this.#clock) > startedAt) trace.recordWait(monotonicNow(this.#clock) - startedAt)
+      if (isDecided) return undefined
+      const plan = lookups.plan(goal)
+      if (goal.scope.name && !plan.isWorthListing()) {
+        plan.countGet()
+        return 'lookup'
+      }
+      const isBehind = repair.isStalled || connection.state === 'reconnecting'
+      // A lookup may be followed by a wait and a second request, which only the view's own session should risk.
+      if (!goal.scope.name && (isBehind || plan.needsListOfItsOwn())) return 'lookup'
+      trace.recordFallback('lookup')
+      await lookups.send(plan, signal)
+      return undefined
+    } catch {
+      signal?.throwIfAborted()
+      // The read itself reports the server's error, if that lasts.
+      return 'lookup'
+    }
+  }
+}
+
+export function closedError(): DOMException {
+  return new DOMException('The KubeCache is closed; create a new one to read again', 'AbortError')
+}

@@ -1,0 +1,81 @@
+import { copyJson } from '../../protocol/json.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import type { VersionTracker } from '../../session/tracker/version-tracker.ts'
+import { RewindError } from '../watch/reflector.ts'
+import type { Goal } from './goal.ts'
+import type { Parts } from './parts.ts'
+import type { FallbackReason } from './read-trace.ts'
+
+/** The work on a response that the reads which share it need only once. */
+interface ResultUse<T> {
+  readonly reportedTo: Set<VersionTracker>
+  isDue?: boolean
+  objects?: readonly T[]
+}
+
+interface FallbackRequest {
+  readonly goal: Goal
+  readonly reason: FallbackReason
+  readonly waitMs: number
+  readonly signal: AbortSignal | undefined
+}
+
+const WARN_AT_FALLBACKS = 10
+
+/** Serves the cached reads that the store cannot serve, from the server. It warns if that persists. */
+export class Fallbacks<T extends KubeObject> {
+  readonly #parts: Parts<T>
+  readonly #resultUses = new WeakMap<object, ResultUse<T>>()
+  #consecutive = 0
+  #isCounting = false
+  #hasWarned = false
+
+  constructor(parts: Parts<T>) {
+    this.#parts = parts
+  }
+
+  onStoreRead(): void {
+    if (!this.#parts.repair.isStalled) this.#consecutive = 0
+  }
+
+  /** Returns `undefined` if the read must be judged again, because another request or a rewind came first. */
+  async read({ goal, reason, waitMs, signal }: FallbackRequest): Promise<readonly T[] | undefined> {
+    const { server, feed, goals, listWatch, repair, hasTransform } = this.#parts
+    const needs = { sentAfter: goal.sentAfter, metadataOnly: listWatch.metadataOnly }
+    const endFallback = this.#count(reason)
+    try {
+      const result = await server.read(goal.scope, needs, signal)
+      if (!result) return undefined
+      const use = this.#resultUses.get(result) ?? { reportedTo: new Set() }
+      this.#resultUses.set(result, use)
+      if (!use.reportedTo.has(goal.tracker)) feed.report(goal.tracker, result.fact, result.objects)
+      use.reportedTo.add(goal.tracker)
+      repair.onServerReached()
+      use.isDue ??= goals.isDue([result.fact], goal.scope)
+      if (use.isDue) repair.expectEvent(waitMs, 0)
+      // A transform may change its argument, which the session has seen too.
+      return (use.objects ??= result.objects.map((object) =>
+        listWatch.prepare(hasTransform ? copyJson(object) : object),
+      ))
+    } catch (error) {
+      if (error instanceof RewindError) return undefined
+      throw error
+    } finally {
+      endFallback?.()
+    }
+  }
+
+  /** Overlapping fallbacks count as one, because a single delay causes many. */
+  #count(reason: FallbackReason): (() => void) | undefined {
+    if (reason === 'lookup' || this.#isCounting) return undefined
+    this.#isCounting = true
+    if (++this.#consecutive >= WARN_AT_FALLBACKS && !this.#hasWarned) {
+      this.#hasWarned = true
+      const { client, apiVersion, name } = this.#parts.resource
+      client.session.options.warn(
+        `FreshRead: cached reads of ${name} (${apiVersion}) keep going to the server (reason: ${reason}); see cache.stats(), the cache's "fallback" event and the view's getSnapshot().error`,
+      )
+    }
+    return () => (this.#isCounting = false)
+  }
+}

@@ -1,0 +1,45 @@
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import { versionOf } from '../../session/tracker/facts.ts'
+import type { Waiters } from '../watch/waiters.ts'
+import type { Finding, Goal } from './goal.ts'
+import { LookupPlan, type LookupSources } from './lookup-plan.ts'
+import { isFresh } from './verdict.ts'
+
+/** How long to wait for an event that is likely but not certain, before asking the server. */
+const GRACE_MS = 100
+
+type Sources<T extends KubeObject> = LookupSources<T> & { readonly waiters: Waiters }
+
+/** Decides the facts that the watch may never confirm: with a short grace period, and then with requests. */
+export class Lookups<T extends KubeObject> {
+  readonly #sources: Sources<T>
+
+  constructor(sources: Sources<T>) {
+    this.#sources = sources
+  }
+
+  /** Gives the watch a moment if it is likely to decide an undecided goal. Returns whether it did. */
+  async waitBriefly(goal: Goal, findings: readonly Finding[], signal: AbortSignal | undefined): Promise<boolean> {
+    const { goals, waiters } = this.#sources
+    if (!findings.every(isLikelyToBeDecided)) return false
+    const isDecided = (): boolean => goals.judge(goal).verdict !== 'undecided'
+    await waiters.untilTimeout(isDecided, GRACE_MS, signal)
+    return isDecided()
+  }
+
+  plan(goal: Goal): LookupPlan<T> {
+    const findings = goal.facts.map((fact) => this.#sources.goals.find(fact, goal))
+    return new LookupPlan(goal, findings, this.#sources)
+  }
+
+  /** Sends a plan's requests, after which the watch alone decides its facts. Ends early if the watch is faster. */
+  send(plan: LookupPlan<T>, signal: AbortSignal | undefined): Promise<void> {
+    const { goals, waiters } = this.#sources
+    return waiters.untilSettled(() => isFresh(goals.judge(plan.goal).verdict), plan.send(signal), signal)
+  }
+}
+
+function isLikelyToBeDecided({ fact, verdict, needsVersion }: Finding): boolean {
+  if (verdict !== 'undecided') return true
+  return Boolean(fact.isWrite && (versionOf(fact) ?? fact.state.kind === 'gone') && !needsVersion)
+}

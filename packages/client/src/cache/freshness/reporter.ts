@@ -1,0 +1,55 @@
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import { stateOfAbsence } from '../../session/request/response-state.ts'
+import { type Fact, type Selectors, createFact } from '../../session/tracker/facts.ts'
+import type { Finding, Goal } from './goal.ts'
+import type { SessionFeed } from './session-feed.ts'
+
+/** Records in sessions what callers have seen of a store, so that their later reads are not older. */
+export class Reporter<T extends KubeObject> {
+  readonly #feed: SessionFeed<T>
+  readonly #selectors: Selectors
+  /** How many callers see the store without reading it. */
+  #observers = 0
+  /** The last description of the store that the informer's own session has received. */
+  #reported: Fact | undefined
+
+  constructor(feed: SessionFeed<T>, selectors: Selectors) {
+    this.#feed = feed
+    this.#selectors = selectors
+  }
+
+  /** Reports each change until the returned function is called. */
+  observe(): () => void {
+    this.#observers++
+    this.onChange()
+    return () => void this.#observers--
+  }
+
+  onChange(): void {
+    if (this.#observers > 0) this.#reportLatest()
+  }
+
+  /** Records in the reader's session what a read of the store is about to return. */
+  onRead({ scope, tracker }: Goal, findings: readonly Finding[]): void {
+    const feed = this.#feed
+    const { judge } = feed
+    for (const { fact, verdict, basis } of findings) {
+      // The store's own version does not show that it has been compared with this result.
+      if (basis !== fact && verdict === 'met-for-now') feed.report(tracker, basis)
+    }
+    const { latest } = judge.history
+    const isOwn = tracker === feed.tracker
+    if (!latest || (isOwn && latest === this.#reported)) return
+    if (!scope.name) return isOwn ? this.#reportLatest() : feed.report(tracker, latest)
+    const stored = judge.store.find(scope)
+    const state = stored ? judge.stateOf(stored) : stateOfAbsence(latest.state.version!, this.#selectors)
+    feed.report(tracker, createFact(scope, state))
+  }
+
+  #reportLatest(): void {
+    const { latest } = this.#feed.judge.history
+    if (!latest || latest === this.#reported) return
+    this.#reported = latest
+    this.#feed.report(this.#feed.tracker, latest)
+  }
+}

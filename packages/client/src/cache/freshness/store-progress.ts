@@ -1,0 +1,133 @@
+import { nextSequence } from '../../lib/sequence.ts'
+import type { KubeList, KubeObject } from '../../protocol/kube-types.ts'
+import { isComparable, newerOf } from '../../protocol/resource-version.ts'
+import { objectState, stateOfAbsence, stateOfListing } from '../../session/request/response-state.ts'
+import { attributesOf } from '../../session/tracker/attributes.ts'
+import { type Fact, type ListingState, createFact } from '../../session/tracker/facts.ts'
+import { subjectOf } from '../store/object-key.ts'
+import type { StoreEvent } from '../store/store.ts'
+import type { Parts } from './parts.ts'
+import type { ReadScope } from './server-reads.ts'
+import { isFresh } from './verdict.ts'
+
+/** Follows a store through its loads, events and checkpoints. It keeps the store's history, and wakes the waits. */
+export class StoreProgress<T extends KubeObject> {
+  readonly #parts: Parts<T>
+  /** Present while the collection is being loaded: the sequence number at which the store will be current. */
+  #loadingAt: number | undefined
+
+  constructor(parts: Parts<T>) {
+    this.#parts = parts
+  }
+
+  onLoading(isMostRecent: boolean): void {
+    const { goals, store } = this.#parts
+    this.#loadingAt = isMostRecent ? nextSequence() : goals.currentAt
+    store.exclusions.dropBefore(this.#loadingAt)
+  }
+
+  /** Receives a list before the store does. */
+  onList({ metadata: { resourceVersion }, items }: KubeList<T>): void {
+    if (!isComparable(resourceVersion)) return
+    const { feed, judge, goals, store, selection, reporter } = this.#parts
+    // Only a sibling needs the items, or a view of one object, which reports the list itself.
+    const needsItems = feed.siblings().length > 0 || judge.subject.name
+    const listing = {
+      ...stateOfListing(resourceVersion, selection, needsItems ? items : [], judge.describe),
+      ...(!needsItems && { items: undefined, count: items.length, newest: newestVersion(items) }),
+    }
+    judge.history.recordList(listing, goals.isLoaded ? store.resourceVersion : '')
+    reporter.onChange()
+  }
+
+  onLoaded(): void {
+    const { goals } = this.#parts
+    goals.currentAt = this.#loadingAt ?? goals.currentAt
+    this.#loadingAt = undefined
+  }
+
+  /** Receives each change before `transform` and the store do. */
+  onEvent({ type, object }: StoreEvent<T>): void {
+    const { feed, judge, store, selection, reporter } = this.#parts
+    const version = object.metadata?.resourceVersion
+    if (!isComparable(version) || store.hasReached(version)) return
+    // A deleted object may only have stopped matching the selectors.
+    const state =
+      type === 'DELETED'
+        ? { ...stateOfAbsence(version, selection), newest: version }
+        : objectState(object, attributesOf(object, feed.resourceKey))
+    judge.history.recordEvent(createFact(subjectOf(object), state), version)
+    reporter.onChange()
+  }
+
+  /** The store's position may have advanced. */
+  onProgress(): void {
+    const { feed, judge, waiters } = this.#parts
+    const siblings = feed.siblings().map((sibling) => sibling.judge)
+    feed.progressAt = nextSequence()
+    this.#passCheckpoints()
+    feed.results.releasePassed()
+    judge.history.trim((version) => siblings.every(({ history, store }) => history.latest && store.hasReached(version)))
+    this.#checkMissed()
+    waiters.notify()
+  }
+
+  onLookupResult(scope: ReadScope, result: Fact): void {
+    const { feed, waiters } = this.#parts
+    feed.results.add(scope, result)
+    this.#passCheckpoints()
+    this.#checkMissed()
+    waiters.notify()
+  }
+
+  onRewind(reason: Error): void {
+    this.reset(reason)
+    this.#parts.missed.reportAll()
+  }
+
+  /** The storage's version. The session compares it with the store's, and emits `rewind` if it is older. */
+  currentVersion(signal: AbortSignal): Promise<string | undefined> {
+    const { feed, store, listWatch } = this.#parts
+    // The session may have been cleared since it saw the store's version.
+    if (isComparable(store.resourceVersion)) feed.tracker.recordPosition(feed.address, store.resourceVersion)
+    return listWatch.currentVersion(signal)
+  }
+
+  /** Ends all waits and requests. Nothing is fresh until the collection has been loaded again. */
+  reset(reason: Error): void {
+    const { goals, judge, feed, server, waiters } = this.#parts
+    goals.currentAt = 0
+    judge.reset()
+    feed.reset()
+    server.abortAll(reason)
+    waiters.rejectAll(reason)
+  }
+
+  #checkMissed(): void {
+    if (this.#parts.goals.isLoaded) this.#parts.missed.check()
+  }
+
+  /** Moves the store to each checkpoint that it agrees with. No event may ever carry the list's own version. */
+  #passCheckpoints(): void {
+    const { goals, judge, store } = this.#parts
+    // The result of a load in flight could be older than a checkpoint.
+    if (!goals.isLoaded || this.#loadingAt !== undefined) return
+    for (const checkpoint of goals.checkpoints()) {
+      const listing = checkpoint.state as ListingState
+      if (store.exclusions.isHiding() || !isFresh(judge.judge(checkpoint, judge.subject))) continue
+      if (!store.hasReached(listing.version)) {
+        judge.history.recordList(listing, store.resourceVersion)
+        store.skipTo(listing.version)
+      }
+      store.exclusions.dropBefore(checkpoint.sentAt!)
+      goals.currentAt = Math.max(goals.currentAt, checkpoint.sentAt!)
+    }
+  }
+}
+
+function newestVersion(objects: readonly KubeObject[]): string | undefined {
+  return objects.reduce<string | undefined>(
+    (newest, { metadata }) => newerOf(newest, metadata?.resourceVersion),
+    undefined,
+  )
+}
