@@ -22,7 +22,8 @@ import { Discovery } from './resource/discovery.ts'
 import type { HeaderValues, HeadersProvider } from './transport/header-source.ts'
 import { Identity } from './transport/identity.ts'
 import type { CallOptions, KubeRequest, KubeSender } from './transport/kube-request.ts'
-import { explainOmittedNamespace } from './resource/missing-namespace.ts'
+import { sendWithoutRejectedMessages } from './resource/empty-messages.ts'
+import { explainWrongScope } from './resource/wrong-scope.ts'
 import { getNonResource } from './transport/non-resource.ts'
 import { ResourceClient } from './resource/resource-client.ts'
 import { NODE_TRANSPORT, type NodeTransport, ServerLink } from './transport/server-link.ts'
@@ -262,7 +263,7 @@ export class KubeClient implements KubeSender {
     // Validate even when discovery is cached: a misspelt "namespace" would select all namespaces.
     sessionOptions(call)
     const { name, namespaced } = await Discovery.of(this).byKind(apiVersion, kind, call)
-    return new ResourceClient<T>(this, apiVersion, name, namespaced ? namespace : '', kind)
+    return new ResourceClient<T>(this, apiVersion, name, namespaced ? namespace : '', kind, namespaced)
   }
 
   async kindOf(apiVersion: string, resource: string, options: CallOptions = {}): Promise<string> {
@@ -335,21 +336,30 @@ export class KubeClient implements KubeSender {
   async request<R>(request: KubeRequest, options: CallOptions = {}): Promise<R> {
     const current = withDefaultTimeout(this, currentRequestOptions(options, this.session))
     try {
-      return (await this.#transport.request(request, current)) as R
+      return (await sendWithoutRejectedMessages(request, (each) => this.#transport.request(each, current))) as R
     } catch (error) {
-      const discovery = Discovery.of(this)
-      discovery.forgetIfStale(request, error)
-      throw await explainOmittedNamespace(error, request, discovery, current)
+      throw await this.#explain(error, request, current)
     }
   }
 
   async stream(request: KubeRequest, options: CallOptions = {}): Promise<ByteStream> {
     const current = currentRequestOptions(options, this.session)
-    // An informer has its own limits for a watch.
-    return this.#transport.stream(request, current.background ? current : withDefaultTimeout(this, current))
+    // An informer has its own limits for a watch, and lists if it fails.
+    if (current.background) return this.#transport.stream(request, current)
+    try {
+      return await this.#transport.stream(request, withDefaultTimeout(this, current))
+    } catch (error) {
+      throw request.query?.['watch'] ? await this.#explain(error, request, current) : error
+    }
   }
 
   upgrade(request: KubeRequest, protocols: readonly string[], signal?: AbortSignal): Promise<WebSocketConnection> {
     return this.#transport.upgrade(request, protocols, signal)
+  }
+
+  #explain(error: unknown, request: KubeRequest, options: CallOptions): Promise<unknown> {
+    const discovery = Discovery.of(this)
+    discovery.forgetIfStale(request, error)
+    return explainWrongScope(error, request, discovery, options)
   }
 }

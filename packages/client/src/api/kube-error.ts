@@ -5,6 +5,10 @@ import type { Status } from '../protocol/kube-types.ts'
 import { withoutUserInfo } from '../protocol/user-info.ts'
 import { asStatus } from '../retry/classify.ts'
 
+/** The end of the Go layout that the server quotes when it cannot parse a MicroTime, such as a Lease's `renewTime`. */
+const MICRO_TIME_LAYOUT = '15:04:05.000000Z07:00'
+const MICRO_TIME_REMEDY = '; this time needs six fractional digits, so format it with microTime(date)'
+
 /**
  * An error response from a Kubernetes API server or a proxy. {@link triesOf} returns the attempts before it.
  *
@@ -41,8 +45,9 @@ export class KubeError extends Error {
   /** @param body the response text, quoted in the message if there is no Status */
   constructor(code: number, status: Status | undefined, response?: unknown, request?: KubeError['request'], body = '') {
     const message = status?.message || `The server responded with ${code}${body.trim() && `: ${excerpt(body)}`}`
+    const remedy = message.includes(MICRO_TIME_LAYOUT) ? MICRO_TIME_REMEDY : ''
     // If the server names no object, the URL may be the mistake.
-    super(request && !status?.details?.name ? `${message} (${request.method} ${request.url})` : message)
+    super(message + remedy + (request && !status?.details?.name ? ` (${request.method} ${request.url})` : ''))
     this.code = code
     this.status = status
     this.reason = status?.reason ?? ''
@@ -99,14 +104,36 @@ export function isConflict(error: unknown): boolean {
   return code === 409 && reason !== 'AlreadyExists'
 }
 
-/** Whether the object does not exist. */
+/** Whether the server responded with 404: the object does not exist, or its resource is not served. */
 export function isNotFound(error: unknown): boolean {
   return statusOf(error).code === 404
 }
 
 /** Whether the server has no such URL. A 404 for a missing object or namespace names it. */
 export function isUnknownPath(error: unknown): boolean {
-  return isNotFound(error) && !(error as KubeError).status?.details?.name
+  return isNotFound(error) ? !(error as KubeError).status?.details?.name : misaddressedResource(error) !== undefined
+}
+
+/** A mistake that the client has found, in the form in which the server would report it. */
+export function badRequest(message: string, request?: KubeError['request'], details?: Status['details']): KubeError {
+  const status = { kind: 'Status', status: 'Failure', code: 400, reason: 'BadRequest', message } as const
+  return new KubeError(400, { ...status, ...(details && { details }) }, undefined, request)
+}
+
+const WRONG_SCOPE = 'WrongScope'
+
+/** The error for a URL that lacks a required namespace, or has one for a cluster-scoped resource. */
+export function wrongScopeError(resource: string, message: string, request: KubeError['request']): KubeError {
+  return badRequest(message, request, {
+    kind: resource,
+    causes: [{ reason: WRONG_SCOPE, field: 'metadata.namespace' }],
+  })
+}
+
+/** The resource of a {@link wrongScopeError}, or `undefined` for any other error. */
+export function misaddressedResource(error: unknown): string | undefined {
+  const details = (error as KubeError | undefined)?.status?.details
+  return details?.causes?.[0]?.reason === WRONG_SCOPE ? details.kind : undefined
 }
 
 /** Whether the resource version, or the continue token, is too old. */

@@ -80,7 +80,10 @@ export interface SessionOptions extends DeprecatedSessionOptions {
   readonly clock?: Clock
   /** Returns a number in [0, 1), for jitter. Default `Math.random`. */
   readonly random?: () => number
-  /** Receives warnings about the client's configuration. Default `console.warn`. */
+  /**
+   * Receives warnings about the client's use, and the server's warnings unless the session has a `warning` listener.
+   * Default `console.warn`.
+   */
   readonly warn?: (message: string) => void
 }
 

@@ -38,7 +38,7 @@ export class SessionCore {
       tracker: new VersionTracker(settings.maxObjects, session),
       events: session,
       counters: createCounters(),
-      warnings: new WarningReporter(session),
+      warnings: new WarningReporter(session, settings.warn),
     }
   }
 

@@ -75,7 +75,10 @@ export interface SessionEvents {
   'give-up': (
     event: RequestEvent & { readonly outcome: Outcome; readonly tries: readonly Try[]; readonly reason: GiveUpReason },
   ) => void
-  /** The server sent a `Warning` header, such as a deprecation notice. Emitted once per cluster and message. */
+  /**
+   * The server sent a `Warning` header, such as a deprecation notice. Emitted once per cluster and message. Without a
+   * listener, the message goes to the session's `warn`.
+   */
   warning: (event: { readonly request: RequestInfo; readonly message: string }) => void
 }
 

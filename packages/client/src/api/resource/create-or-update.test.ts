@@ -1,6 +1,8 @@
-import { afterEach, beforeEach, expect, it } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { widgetDefinition } from '../../../../mock-server/test/widgets.ts'
 import { type Cluster, settle, startCluster } from '../../../test/cluster.ts'
 import { type ConfigMap, clientOf } from '../../../test/kube.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
 import type { ResourceClient } from './resource-client.ts'
 
 let cluster: Cluster
@@ -64,4 +66,50 @@ it('retries when an async mutate returns a new object during a concurrent write'
   })
   expect((await run(stored)).data).toEqual({ ours: '1', theirs: '1' })
   await expect(run(maps.createOrUpdate({ metadata }, () => ({ metadata: { name: 'b' } })))).rejects.toThrow('must keep')
+})
+
+it('keeps the digits of a large integer, and so writes nothing if mutate changes nothing', async () => {
+  cluster.instead.push(() => new Response('{"metadata":{"name":"a"},"size":9007199254740993}'))
+  await run(maps.createOrUpdate({ metadata: { name: 'a' } }, () => {}))
+  expect(cluster.sent).toHaveLength(1)
+})
+
+describe('a status', () => {
+  type Widget = KubeObject & { status?: object; size?: number }
+  const metadata = { name: 'a' }
+
+  async function widgetsWith(version: object) {
+    const warn = vi.fn()
+    const kube = clientOf(cluster, { warn })
+    await run(kube.apply(widgetDefinition({ 'x-kubernetes-preserve-unknown-fields': true }, version)))
+    return { warn, widgets: kube.resource<Widget>('example.com/v1', 'widgets', { namespace: 'default' }) }
+  }
+
+  describe.each([{ phase: 'Ready' }, { conditions: [{ type: 'Ready' }] }])('of %j', (status) => {
+    it.each([false, true])('causes one warning if the server ignores it (the object exists: %s)', async (exists) => {
+      const { warn, widgets } = await widgetsWith({ subresources: { status: {} } })
+      if (exists) await run(widgets.create({ metadata }))
+      const write = () => run(widgets.createOrUpdate({ metadata }, (widget) => ({ ...widget, status })))
+      await write()
+      expect(warn).toHaveBeenCalledWith(expect.stringContaining('ignored the status of widgets "a"'))
+      await write()
+      expect(warn).toHaveBeenCalledOnce()
+    })
+
+    it('causes no warning if the server stores it', async () => {
+      const { warn, widgets } = await widgetsWith({})
+      for (const each of [status, { ...status, more: 1 }])
+        await run(widgets.createOrUpdate({ metadata }, (widget) => ({ ...widget, status: each })))
+      expect(warn).not.toHaveBeenCalled()
+    })
+
+    it('causes no warning if mutate leaves it alone', async () => {
+      const { warn, widgets } = await widgetsWith({ subresources: { status: {} } })
+      await run(widgets.create({ metadata }))
+      await run(widgets.status.patch('a', { status }))
+      await run(widgets.createOrUpdate({ metadata }, (widget) => ({ ...widget, size: 1 })))
+      await run(widgets.createOrUpdate({ metadata }, () => ({ metadata, size: 2 })))
+      expect(warn).not.toHaveBeenCalled()
+    })
+  })
 })

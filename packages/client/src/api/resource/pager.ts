@@ -93,9 +93,13 @@ function normalize<T extends KubeObject>(path: string, list: Partial<KubeList<T>
       cause: list,
     })
   }
-  const { apiVersion } = list
+  return withItemTypes({ ...list, metadata: list.metadata ?? {}, items: items.filter(Boolean) })
+}
+
+/** The server omits the `apiVersion` and `kind` of built-in list items. Anything but a list is returned as it is. */
+export function withItemTypes<T extends KubeObject>(list: KubeList<T>): KubeList<T> {
+  const { apiVersion, items } = list
   const kind = list.kind?.endsWith('List') && list.kind.slice(0, -'List'.length)
-  // The server omits the type of built-in list items.
-  const withType = (item: T): T => (item.kind || !apiVersion || !kind ? item : { apiVersion, kind, ...item })
-  return { ...list, metadata: list.metadata ?? {}, items: items.filter(Boolean).map(withType) }
+  if (!apiVersion || !kind) return list
+  return { ...list, items: (items ?? []).map((item) => (item.kind ? item : { apiVersion, kind, ...item })) }
 }

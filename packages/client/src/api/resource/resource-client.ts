@@ -5,12 +5,14 @@ import { createOrUpdate } from './create-or-update.ts'
 import { deleteShard } from './delete-shard.ts'
 import type { CallOptions, KubeSender } from '../transport/kube-request.ts'
 import { observeListing } from './observe-listing.ts'
-import { type Listing, paginate } from './pager.ts'
+import { type Listing, paginate, withItemTypes } from './pager.ts'
 import { collectionPath, objectPath } from '../transport/paths.ts'
 import { readStream } from '../transport/read-stream.ts'
 import { ShardFilter } from './shard-filter.ts'
 import type { DeepPartial } from '../types/inference.ts'
-import { withoutEmptyMessages } from './undeclared-message.ts'
+import { misaddressedResource } from '../kube-error.ts'
+import { Discovery } from './discovery.ts'
+import { explainWrongScope } from './wrong-scope.ts'
 
 export type { Listing, Page } from './pager.ts'
 
@@ -145,10 +147,21 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
   readonly status: StatusClient<T, Input>
   /** The `scale` subresource. */
   readonly scale: SubresourceClient<Scale>
+  readonly #namespaced: boolean | undefined
   #kind: string | undefined
 
-  /** @param kind the kind of the objects, if known */
-  constructor(client: KubeSender, apiVersion: string, name: string, namespace: string, kind?: string) {
+  /**
+   * @param kind the kind of the objects, if known
+   * @param namespaced the resource's scope, if known
+   */
+  constructor(
+    client: KubeSender,
+    apiVersion: string,
+    name: string,
+    namespace: string,
+    kind?: string,
+    namespaced?: boolean,
+  ) {
     // Validates the arguments.
     collectionPath({ apiVersion, name }, namespace)
     this.client = client
@@ -156,13 +169,21 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
     this.name = name
     this.namespace = namespace
     this.#kind = kind
+    this.#namespaced = namespaced
     this.status = { ...this.#subresource<T>('status'), apply: (object, options) => this.#applyStatus(object, options) }
     this.scale = this.#subresource<Scale>('scale')
   }
 
   /** Returns a client for the same resource in another namespace. */
   in(namespace: string): ResourceClient<T, Input> {
-    return new ResourceClient<T, Input>(this.client, this.apiVersion, this.name, namespace, this.#kind)
+    return new ResourceClient<T, Input>(
+      this.client,
+      this.apiVersion,
+      this.name,
+      namespace,
+      this.#kind,
+      this.#namespaced,
+    )
   }
 
   /** Reads an object. */
@@ -185,8 +206,13 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
     const fetchPage = (token: string | undefined): Promise<KubeList<T>> => {
       const position = token ? { continue: token } : { resourceVersion, resourceVersionMatch }
       const query = { ...selectors, limit, ...position }
+      const request = { method: 'GET', path, query, accept }
+      if (!observe) return this.client.request(request, call)
       // The session would record only the list's version. `observe` records its items instead.
-      return this.client.request({ method: 'GET', path, query, accept }, observe ? { ...call, background: true } : call)
+      return this.client.request<KubeList<T>>(request, { ...call, background: true }).catch(async (error: unknown) => {
+        // The client does not explain the errors of background lists.
+        throw await explainWrongScope(error, request, Discovery.of(this.client), call)
+      })
     }
     return paginate<T>(path, fetchPage, { start, observe, filter })
   }
@@ -236,12 +262,15 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
 
   /** Creates an object. */
   create(object: T | Input, options: WriteOptions = {}): Promise<T> {
-    return this.#writeObject('POST', this.#path(this.#namespaceOf(object)), object, options)
+    return this.#inNamespaceOf(object, (namespace) => this.#writeObject('POST', this.#path(namespace), object, options))
   }
 
   /**
    * Reads the object consistently, calls `mutate` and writes the result if it differs, retrying on conflict. If the
    * object does not exist, `mutate` receives a copy of `object` and the result is created.
+   *
+   * Like `create`, it refuses an object from another namespace than this client's. If the server ignores a `status` that
+   * was set, it warns: use `status.update` or `status.apply` for that.
    *
    * @param mutate changes its argument or returns a replacement; called once per attempt
    */
@@ -250,12 +279,14 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
     mutate: (object: T) => T | Input | void | Promise<T | Input | void>,
     options: CallOptions = {},
   ): Promise<T> {
-    return createOrUpdate<T>(this.in(this.#namespaceOf(object)), object as T, mutate as (object: T) => T, options)
+    return this.#inNamespaceOf(object, (namespace) =>
+      createOrUpdate<T>(this.in(namespace), object as T, mutate as (object: T) => T, options),
+    )
   }
 
   /** Replaces an object; its `metadata.resourceVersion`, if any, must be the current one. */
   update(object: T | Input, options: WriteOptions = {}): Promise<T> {
-    return this.#writeObject('PUT', this.#item(nameOf(object), this.#namespaceOf(object)), object, options)
+    return this.#atPathOf(object, (path) => this.#writeObject('PUT', path, object, options))
   }
 
   /** Patches an object. Pass a partial object for `merge` (the default) and `strategic`, or operations for `json`. */
@@ -274,8 +305,9 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
     { fieldManager = FIELD_MANAGER, ...options }: WriteOptions & { readonly force?: boolean } = {},
   ): Promise<T> {
     // JSON is YAML.
-    const path = this.#item(nameOf(object), this.#namespaceOf(object))
-    return this.#writeObject('PATCH', path, object, { ...options, fieldManager }, PATCH_TYPES.apply)
+    return this.#atPathOf(object, (path) =>
+      this.#writeObject('PATCH', path, object, { ...options, fieldManager }, PATCH_TYPES.apply),
+    )
   }
 
   /** Deletes an object. Returns a Status, or the object if its deletion is pending. */
@@ -296,31 +328,32 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
     checkOption('deleteCollection', 'fieldSelector', fieldSelector, ofType('string'))
     checkOption('deleteCollection', 'shardSelector', shardSelector, ofType('string'))
     if (shardSelector) return deleteShard<T>(this, options)
-    return this.#delete<KubeList<T>>(this.#path(), { labelSelector, fieldSelector }, rest)
+    return this.#delete<KubeList<T>>(this.#path(), { labelSelector, fieldSelector }, rest).then(withItemTypes)
   }
 
   #applyStatus(
     object: KubeObject & { readonly status?: unknown },
     { fieldManager = FIELD_MANAGER, ...options }: WriteOptions = {},
   ): Promise<T> {
-    const path = `${this.#item(nameOf(object), this.#namespaceOf(object))}/status`
     const { name, namespace, uid, resourceVersion } = object.metadata ?? {}
     // A whole object would be rejected for its managedFields, and a metadata-only one for its kind.
     const kind = object.apiVersion === this.apiVersion ? object.kind : undefined
     const body = { kind, metadata: { name, namespace, uid, resourceVersion }, status: object.status } as KubeObject
-    return this.#writeObject('PATCH', path, body, { ...options, fieldManager }, PATCH_TYPES.apply)
+    return this.#atPathOf(object, (path) =>
+      this.#writeObject('PATCH', `${path}/status`, body, { ...options, fieldManager }, PATCH_TYPES.apply),
+    )
   }
 
   #subresource<S extends KubeObject>(subresource: string): SubresourceClient<S, KubeObject> {
     return {
       get: (name, options = {}) => this.#get<S>(`${this.#item(name)}/${subresource}`, options),
-      update: (object, options = {}) => {
-        const path = `${this.#item(nameOf(object), this.#namespaceOf(object))}/${subresource}`
-        // A Scale has its own apiVersion and kind, not those of the scaled resource.
-        return subresource === 'scale'
-          ? this.#write('PUT', path, object, options)
-          : this.#writeObject('PUT', path, object, options)
-      },
+      update: (object, options = {}) =>
+        this.#atPathOf(object, (path) =>
+          // A Scale has its own apiVersion and kind, not those of the scaled resource.
+          subresource === 'scale'
+            ? this.#write('PUT', `${path}/scale`, object, options)
+            : this.#writeObject('PUT', `${path}/${subresource}`, object, options),
+        ),
       patch: (name, patch, type = 'merge', options = {}) =>
         this.#write('PATCH', `${this.#item(name)}/${subresource}`, patch, options, contentTypeOf(type)),
     }
@@ -360,13 +393,7 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
   ): Promise<R> {
     const { dryRun, fieldManager, fieldValidation, force, ...call } = options
     const query = { dryRun, fieldManager, fieldValidation, force }
-    const sent = this.client.request<R>({ method, path, query, body, ...(contentType && { contentType }) }, call)
-    if (contentType !== PATCH_TYPES.apply) return sent
-    return sent.catch((error: unknown) => {
-      const accepted = withoutEmptyMessages(body, error)
-      if (!accepted) throw error
-      return this.client.request<R>({ method, path, query, body: accepted, contentType }, call)
-    })
+    return this.client.request<R>({ method, path, query, body, ...(contentType && { contentType }) }, call)
   }
 
   #delete<R>(path: string, query: Record<string, string | undefined>, options: DeleteOptions): Promise<R> {
@@ -382,9 +409,20 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
     return collectionPath(this, namespace)
   }
 
-  /** A client for all namespaces writes to the object's own. */
-  #namespaceOf(object: KubeObject): string {
-    return this.namespace || (object.metadata?.namespace ?? '')
+  #atPathOf<R>(object: KubeObject, write: (path: string) => Promise<R>): Promise<R> {
+    const name = nameOf(object)
+    return this.#inNamespaceOf(object, (namespace) => write(this.#item(name, namespace)))
+  }
+
+  /** A client for all namespaces writes to the object's own, which a cluster-scoped resource ignores. */
+  #inNamespaceOf<R>(object: KubeObject, write: (namespace: string) => Promise<R>): Promise<R> {
+    const own = object.metadata?.namespace
+    if (this.namespace || !own || this.#namespaced === false) return write(this.namespace)
+    // `kube.resource()` does not know the scope, and looking it up first would cost every caller a request.
+    return write(own).catch((error: unknown) => {
+      if (misaddressedResource(error) !== this.name) throw error
+      return write('')
+    })
   }
 }
 

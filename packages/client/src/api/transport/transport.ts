@@ -10,6 +10,7 @@ import { parseJson, stringifyJson } from '../../protocol/json.ts'
 import { baseUrl } from '../../protocol/request-path.ts'
 import type { RetryBudget } from '../../retry/budget.ts'
 import type { FreshReadSession } from '../../session/fresh-read-session.ts'
+import { shareLoggedWarnings } from '../../session/warnings.ts'
 import { sessionOptions } from './call-options.ts'
 import { trackStream } from './connection-limit.ts'
 import type { Identity } from './identity.ts'
@@ -59,6 +60,7 @@ export class Transport {
     this.session = session
     this.identity = identity
     this.lifetime = new Lifetime(parent)
+    if (session !== link.session) shareLoggedWarnings(session, link.session)
     this.fetch = fetch ? wrapFetch(fetch, session) : session.fetch
   }
 

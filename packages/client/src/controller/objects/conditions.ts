@@ -6,7 +6,10 @@ export interface StatusCondition {
   readonly status: 'True' | 'False' | 'Unknown' | (string & {})
   /** A CamelCase word. The standard schema, that of `metav1.Condition`, rejects a condition without one. */
   readonly reason?: string | undefined
-  /** Default: `''` if there is a `reason`, because the standard schema requires both. */
+  /**
+   * Default: `''` if there is a `reason`, because the standard schema requires both. If a CRD rejects an empty message,
+   * a `KubeClient` repeats the write without it.
+   */
   readonly message?: string | undefined
   readonly observedGeneration?: number | undefined
   readonly lastTransitionTime?: string | null | undefined
