@@ -12,6 +12,7 @@ import { codedError } from '../lib/coded-error.ts'
 import { checkOption } from '../lib/validate.ts'
 import { hasCertificate } from './http/client-certificate.ts'
 import { HttpClient, type NetworkSettings } from './http/http-client.ts'
+import { OpenSockets } from './http/open-sockets.ts'
 import type { HeaderRecord, HttpRequest } from './http/types.ts'
 
 export type ClientOptions = Omit<KubeClientOptions, 'baseURL' | 'axios' | 'fetch'>
@@ -65,7 +66,7 @@ class AuthenticatedClient {
   readonly #rejected: Credentials[] = []
   /** A client certificate authenticates every request on its connection, so other users need connections without it. */
   readonly #clients: { certificate?: HttpClient; plain?: HttpClient } = {}
-  #isClosed = false
+  readonly #sockets = new OpenSockets()
 
   constructor(source: CredentialSource, clock: Clock) {
     this.#source = source
@@ -99,10 +100,8 @@ class AuthenticatedClient {
     for (const credentials of this.#rejected.splice(0)) credentials.invalidate?.()
   }
 
-  /** Closes idle connections now, and the others once their requests have finished. */
-  close(): void {
-    this.#isClosed = true
-    for (const client of Object.values(this.#clients)) client.close()
+  close(): Promise<void> {
+    return this.#sockets.close()
   }
 
   /** Returns a socket that is still connecting. */
@@ -125,14 +124,13 @@ class AuthenticatedClient {
 
   /** Replaces the connections when the certificates or the proxy have changed. */
   #clientFor(network: NetworkSettings): HttpClient {
+    // A request may have been waiting for its credentials.
+    this.#sockets.throwIfClosed()
     const kind = hasCertificate(network.tls) ? 'certificate' : 'plain'
     const current = this.#clients[kind]
     if (current && (isDeepStrictEqual(network, current.settings) || this.#isMidRotation(network))) return current
     current?.close()
-    const client = new HttpClient(network, this.#clock)
-    // A request may have been waiting for its credentials.
-    if (this.#isClosed) client.close()
-    return (this.#clients[kind] = client)
+    return (this.#clients[kind] = new HttpClient(network, this.#clock, this.#sockets))
   }
 
   /** A certificate and its key are separate files, so for a moment they may not match. */

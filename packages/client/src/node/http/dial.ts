@@ -3,6 +3,7 @@ import { once } from 'node:events'
 import http, { type IncomingMessage } from 'node:http'
 import net, { type LookupFunction, type Socket } from 'node:net'
 import { unescape } from 'node:querystring'
+import type { Duplex } from 'node:stream'
 import tls, { type ConnectionOptions } from 'node:tls'
 import { isNetworkFailure } from '../../adapters/network-error.ts'
 import { codedError } from '../../lib/coded-error.ts'
@@ -39,14 +40,18 @@ export async function dial(route: Route, protocols: string[], signal: Signal): P
 async function connectOrigin(route: Route, protocols: string[], signal: Signal): Promise<Socket> {
   const { origin, proxy } = route
   const tunnel = proxy && (await openTunnel(proxy, route, signal))
-  if (origin.protocol !== 'https:') return tunnel ?? connectTcp(origin, signal)
+  if (origin.protocol !== 'https:') return tunnel ?? register(route, await connectTcp(origin, signal))
   const socket = await connectTls(
     origin,
     { ...route.tls, ALPNProtocols: protocols, ...(tunnel && { socket: tunnel }) },
     signal,
   )
   if (tunnel && proxy.protocol === 'https:') forwardRef(socket, tunnel)
-  return socket
+  return register(route, socket)
+}
+
+export function register<S extends Duplex>({ sockets }: Route, socket: S): S {
+  return sockets?.add(socket) ?? socket
 }
 
 /** With TLS inside TLS, Bun and Deno would let an idle tunnel keep the process alive. */
@@ -62,6 +67,10 @@ function forwardRef(socket: Socket, tunnel: Socket): void {
 
 /** Opens a connection to the proxy itself. */
 export async function dialProxy(proxy: URL, route: Route, signal: Signal): Promise<Socket> {
+  return register(route, await connectProxy(proxy, route, signal))
+}
+
+async function connectProxy(proxy: URL, route: Route, signal: Signal): Promise<Socket> {
   if (proxy.protocol !== 'https:') return connectTcp(proxy, signal)
   try {
     return await connectTls(proxy, {}, signal)

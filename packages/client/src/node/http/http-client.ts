@@ -8,6 +8,7 @@ import { hasCertificate, withoutCertificate } from './client-certificate.ts'
 import { connectionError } from './errors.ts'
 import { globalDispatcherPool, globalTlsOptions, openGlobalWebSocket } from './global-dispatcher.ts'
 import { isIntercepted } from './interception.ts'
+import type { OpenSockets } from './open-sockets.ts'
 import { parseProxy, proxyFromEnvironment } from './proxy.ts'
 import { toFetchResponse } from './response.ts'
 import { SocketPool } from './socket-pool.ts'
@@ -40,15 +41,16 @@ const MAX_REDIRECTS = 20
 export class HttpClient {
   readonly settings: NetworkSettings
   readonly #clock: Clock
+  readonly #sockets: OpenSockets | undefined
   readonly #userAgent: HeaderRecord
   /** Otherwise the application's global dispatcher decides how to connect. */
   readonly #hasOwnSettings: boolean
   readonly #destinations = new Map<string, Destination>()
-  #isClosed = false
 
-  constructor(settings: NetworkSettings, clock: Clock) {
+  constructor(settings: NetworkSettings, clock: Clock, sockets?: OpenSockets) {
     this.settings = settings
     this.#clock = clock
+    this.#sockets = sockets
     const { proxyUrl, tls, profile } = settings
     const { userAgent } = profile
     this.#hasOwnSettings = Boolean(proxyUrl) || Object.keys(tls).length > 0 || profile.globalDispatcher === 'none'
@@ -95,7 +97,6 @@ export class HttpClient {
 
   /** Closes each connection once its requests have finished. */
   close(): void {
-    this.#isClosed = true
     for (const { pool } of this.#destinations.values()) pool.close()
   }
 
@@ -118,10 +119,8 @@ export class HttpClient {
     let proxy: URL | undefined
     if (proxyUrl) proxy = parseProxy(proxyUrl, '"proxy-url" in the kubeconfig')
     else if (useProxyVariables) proxy = proxyFromEnvironment(origin)
-    const route = { origin, tls: dropsCertificate ? withoutCertificate(tls) : tls, proxy }
-    const pool = new SocketPool(route, this.#clock)
-    if (this.#isClosed) pool.close()
-    return { route, pool }
+    const route = { origin, tls: dropsCertificate ? withoutCertificate(tls) : tls, proxy, sockets: this.#sockets }
+    return { route, pool: new SocketPool(route, this.#clock) }
   }
 }
 

@@ -7,7 +7,7 @@ import { codedError } from '../../lib/coded-error.ts'
 import { abortable } from '../../lib/deadline.ts'
 import { onAbort } from '../../lib/signal.ts'
 import { expectResponse } from './dead-connection.ts'
-import { dial, dialProxy } from './dial.ts'
+import { dial, dialProxy, register } from './dial.ts'
 import { pollNetwork } from './event-loop.ts'
 import { Http2Connection } from './http2-connection.ts'
 import { MAX_RESPONSE_HEADER_BYTES } from './limits.ts'
@@ -49,7 +49,6 @@ export class SocketPool implements Pool {
   #negotiation: Promise<unknown> | undefined
   #expectsHttp2: boolean
   #isAgentWrapped = false
-  #isClosed = false
 
   constructor(route: Route, clock: Clock) {
     const isSecure = route.origin.protocol === 'https:'
@@ -62,23 +61,6 @@ export class SocketPool implements Pool {
   }
 
   async send(request: HttpRequest): Promise<HttpResponse> {
-    try {
-      return await this.#sendWithAttempts(request)
-    } finally {
-      // The request may have opened a connection after `close()`.
-      if (this.#isClosed) this.close()
-    }
-  }
-
-  close(): void {
-    this.#isClosed = true
-    // Node would keep a busy HTTP/1.1 connection after its response.
-    this.#agent.keepSocketAlive = () => false
-    for (const connection of this.#http2) connection.close()
-    this.#closeIdleSockets()
-  }
-
-  async #sendWithAttempts(request: HttpRequest): Promise<HttpResponse> {
     // A write that is sent on a connection that the peer has just closed could not be retried.
     if (this.#http2.size > 0 || this.#idleSockets().length > 0) await pollNetwork()
     for (let attempts = 0; attempts < MAX_ATTEMPTS;) {
@@ -98,6 +80,11 @@ export class SocketPool implements Pool {
       attempts++
     }
     throw codedError('ECONNREFUSED', 'the server keeps refusing the request')
+  }
+
+  close(): void {
+    for (const connection of this.#http2) connection.close()
+    this.#closeIdleSockets()
   }
 
   /** Settles when a connection that is being opened or verified may have become usable. */
@@ -171,7 +158,9 @@ export class SocketPool implements Pool {
     const connectDirectly = agent.createConnection.bind(agent)
     agent.createConnection = (options: DialOptions, callback) => {
       // nock and msw 2 wrap the agent, and need a socket synchronously to pass a request through.
-      if (this.#isAgentWrapped && !this.#route.proxy) return connectDirectly({ ...options, ...this.#route.tls })
+      if (this.#isAgentWrapped && !this.#route.proxy) {
+ return register(this.#route, connectDirectly({ ...options, ...this.#route.tls })!)
+}
       this.#connect(options.dialSignal).then(
         (socket) => callback!(null, socket),
         (error: Error) => callback!(error, undefined as never),

@@ -1,5 +1,6 @@
 import type { Readable } from 'node:stream'
 import type { ConnectionOptions } from 'node:tls'
+import type { OpenSockets } from './open-sockets.ts'
 
 /** Lower-cased names. Each value of an array is sent as a header of its own. */
 export type HeaderRecord = Readonly<Record<string, string | string[]>>
@@ -25,6 +26,8 @@ export interface Route {
   readonly origin: URL
   readonly tls: ConnectionOptions
   readonly proxy: URL | undefined
+  /** Receives each connection. */
+  readonly sockets?: OpenSockets | undefined
 }
 
 /** Reusable connections to one origin. */

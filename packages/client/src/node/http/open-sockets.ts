@@ -1,0 +1,27 @@
+import type { Duplex } from 'node:stream'
+import { codedError } from '../../lib/coded-error.ts'
+
+/** The connections of one client, including its WebSockets and those that were opened with an earlier certificate. */
+export class OpenSockets {
+  readonly #sockets = new Set<Duplex>()
+  #isClosed = false
+
+  throwIfClosed(): void {
+    if (this.#isClosed) throw codedError('ERR_CLIENT_CLOSED', 'The client is closed; create a new one')
+  }
+
+  /** Returns `socket`, or destroys it and throws if it was still connecting during `close()`. */
+  add<Socket extends Duplex>(socket: Socket): Socket {
+    if (this.#isClosed) socket.destroy()
+    this.throwIfClosed()
+    this.#sockets.add(socket)
+    return socket.once('close', () => this.#sockets.delete(socket))
+  }
+
+  /** Destroys every connection. Their pools and timers end with them. */
+  async close(): Promise<void> {
+    this.#isClosed = true
+    const destroy = (socket: Duplex): Promise<unknown> => new Promise((resolve) => socket.once('close', resolve).destroy())
+    await Promise.all([...this.#sockets].map(destroy))
+  }
+}
