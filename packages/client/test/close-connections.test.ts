@@ -67,7 +67,11 @@ describe.each(['HTTP/2', 'HTTP/1.1'])('over %s, close() ends idle connections, w
     if (protocol === 'HTTP/1.1') vi.stubEnv('DISABLE_HTTP2', '1')
     const server = await startServer()
     const proxy = await listen(httpProxy(createHttpServer(), () => {}))
-    const config = configFor(server.url, undefined, kind === 'a proxy' ? { 'proxy-url': `http://127.0.0.1:${proxy.port}` } : {})
+    const config = configFor(
+      server.url,
+      undefined,
+      kind === 'a proxy' ? { 'proxy-url': `http://127.0.0.1:${proxy.port}` } : {},
+    )
     const kubeConfig = new KubeConfig()
     kubeConfig.loadFromString(config)
     const kube = kind === 'makeKubeClient' ? makeKubeClient(kubeConfig) : connect({ config })

@@ -14,7 +14,7 @@ const DIAGNOSES: readonly Diagnosis[] = [
   [/CERT_HAS_EXPIRED|CERT_NOT_YET_VALID/, "check this machine's clock, or renew the server's certificate", []],
   [
     /CERT|UNABLE_TO_VERIFY|INVALID_CA/,
-    'set "certificate-authority" in the kubeconfig to the CA of this server',
+    'set "certificate-authority" in the kubeconfig to the CA of this server, or pass "ca" with "server"',
     ['ca'],
   ],
   // EPROTO can also stand for an alert.

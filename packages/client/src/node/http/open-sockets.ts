@@ -21,7 +21,8 @@ export class OpenSockets {
   /** Destroys every connection. Their pools and timers end with them. */
   async close(): Promise<void> {
     this.#isClosed = true
-    const destroy = (socket: Duplex): Promise<unknown> => new Promise((resolve) => socket.once('close', resolve).destroy())
+    const destroy = (socket: Duplex): Promise<unknown> =>
+      new Promise((resolve) => socket.once('close', resolve).destroy())
     await Promise.all([...this.#sockets].map(destroy))
   }
 }

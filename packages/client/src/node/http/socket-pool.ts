@@ -159,8 +159,8 @@ export class SocketPool implements Pool {
     agent.createConnection = (options: DialOptions, callback) => {
       // nock and msw 2 wrap the agent, and need a socket synchronously to pass a request through.
       if (this.#isAgentWrapped && !this.#route.proxy) {
- return register(this.#route, connectDirectly({ ...options, ...this.#route.tls })!)
-}
+        return register(this.#route, connectDirectly({ ...options, ...this.#route.tls })!)
+      }
       this.#connect(options.dialSignal).then(
         (socket) => callback!(null, socket),
         (error: Error) => callback!(error, undefined as never),
