@@ -16,6 +16,7 @@ import { printWarning } from '../lib/terminal.ts'
 import { Run } from './run.ts'
 import { NondeterminismError, type RunResult, type Scenario } from './scenario.ts'
 import { Search, unqueued, type Candidate } from './search.ts'
+import { isIdleEvent } from './search-cursor.ts'
 import { shrink } from './shrink.ts'
 import { VirtualTime } from './virtual-time.ts'
 import { World } from './world.ts'
@@ -106,7 +107,7 @@ class Explorer {
   async warmUp(): Promise<void> {
     // A warning in a fault-free run is unexpected, so it is printed once.
     const first = await this.#expectToPass([], true)
-    this.#scenario = { ...this.#scenario, heartbeats: findHeartbeats(first) }
+    this.#scenario = { ...this.#scenario, heartbeats: findHeartbeats(first, this.#world.labels) }
     // In-process code may load modules in its first run, so only the second is typical.
     const { requests } = this.#options.outsideMs === undefined ? await this.#expectToPass([]) : first
     if (requests.length === 0)
@@ -191,7 +192,7 @@ class Explorer {
   async #recoversLater(schedule: Schedule, { failure, isUnfinished }: RunResult): Promise<boolean> {
     if (failure?.check !== 'eventually' || !isUnfinished) return false
     // With real I/O, an hour takes minutes. Only an action on an idle program is worth that.
-    if (this.#time.isOutside && !schedule.some((event) => splitEvent(event).kind === 'idle')) return false
+    if (this.#time.isOutside && !schedule.some(isIdleEvent)) return false
     const { failure: again } = await this.#newRun(unqueued(schedule), { hasExtraTime: true }).run()
     return again === undefined
   }

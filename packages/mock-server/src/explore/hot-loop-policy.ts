@@ -6,6 +6,7 @@ import { findPacedLoop, findTimestampLoop, isBurst, type Probe } from './hot-loo
 import { defaultHotLoopLimit, type HotLoopError } from './hot-loop.ts'
 import type { ExploreOptions } from './options.ts'
 import type { RunResult, Scenario } from './scenario.ts'
+import { isIdleEvent } from './search-cursor.ts'
 
 /** Runs a schedule with some parts of the scenario replaced. */
 type Replay = (schedule: Schedule, changes: Partial<Scenario>) => Promise<RunResult>
@@ -69,7 +70,7 @@ export class HotLoopPolicy {
   /** Probes cost extra runs, so they follow only the fault-free run and those with `others` on an idle program. */
   #shouldProbe(schedule: Schedule): boolean {
     if ((this.#options.outsideMs ?? 0) > 0 || this.limit === Infinity) return false
-    return schedule.every((event) => splitEvent(event).kind === 'idle')
+    return schedule.every(isIdleEvent)
   }
 
   #probe(hotLoopLimit: number = this.limit): Probe {

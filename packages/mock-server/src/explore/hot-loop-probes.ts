@@ -2,6 +2,7 @@ import type { KubeRequest } from '../apiserver/endpoints/wire/message.ts'
 import type { Schedule } from '../control/schedule.ts'
 import { HEARTBEAT_MS, STEADY_AFTER } from './heartbeats.ts'
 import { HotLoopError, SHOWN_ROUNDS } from './hot-loop.ts'
+import { isLeasePath } from './request-labels.ts'
 import type { RunResult, Scenario } from './scenario.ts'
 import type { FailingRun } from './shrink.ts'
 import type { Line } from './trace.ts'
@@ -69,5 +70,5 @@ function steadyUpdates({ trace, requests }: RunResult): Line[] {
 }
 
 function isUpdate({ method, path }: KubeRequest): boolean {
-  return (method === 'PUT' || method === 'PATCH') && !path.startsWith('/apis/coordination.k8s.io/')
+  return (method === 'PUT' || method === 'PATCH') && !isLeasePath(path)
 }

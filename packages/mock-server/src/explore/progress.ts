@@ -1,5 +1,7 @@
 import type { KubeRequest } from '../apiserver/endpoints/wire/message.ts'
+import type { RequestInfo } from '../apiserver/endpoints/wire/request-info.ts'
 import { kindOfWrite } from './heartbeats.ts'
+import { isLeasePath } from './request-labels.ts'
 import type { Heartbeats } from './scenario.ts'
 import type { VirtualTime } from './virtual-time.ts'
 
@@ -41,9 +43,9 @@ export class Progress {
   }
 
   /** Repeating a request with no write in between is not progress, and neither is renewing a lease. */
-  noteResponse({ method, path }: KubeRequest, status: number, hasWritten: boolean): void {
-    if (path.startsWith('/apis/coordination.k8s.io/')) return
-    if (hasWritten && this.#isBeat(method, path)) {
+  noteResponse({ method, path }: KubeRequest, info: RequestInfo, status: number, hasWritten: boolean): void {
+    if (isLeasePath(path)) return
+    if (hasWritten && this.#isBeat(method, info)) {
       this.#hasIgnoredBeat = true
       return
     }
@@ -54,8 +56,8 @@ export class Progress {
     this.note()
   }
 
-  #isBeat(method: string, path: string): boolean {
+  #isBeat(method: string, info: RequestInfo): boolean {
     const { kinds, afterMs = 0 } = this.#heartbeats ?? {}
-    return kinds?.has(kindOfWrite({ method, path })) === true && this.#time.elapsed - this.#lastEvent > afterMs
+    return kinds?.has(kindOfWrite(method, info)) === true && this.#time.elapsed - this.#lastEvent > afterMs
   }
 }

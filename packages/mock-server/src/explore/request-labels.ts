@@ -13,6 +13,11 @@ export function isLeaseRequest({ apiGroup, resource }: RequestInfo): boolean {
   return apiGroup === 'coordination.k8s.io' && resource === 'leases'
 }
 
+/** Whether a path belongs to the Lease API. Its periodic requests say nothing about a program's progress. */
+export function isLeasePath(path: string): boolean {
+  return path.startsWith('/apis/coordination.k8s.io/')
+}
+
 /** `PATCH widgets/a/status`. It omits the query, so that a retry has the same key. */
 export function keyOf({ isResourceRequest, verb, path, resource, name, subresource }: RequestInfo): string {
   return `${verb.toUpperCase()} ${isResourceRequest ? [resource, name, subresource].filter(Boolean).join('/') : path}`

@@ -12,7 +12,7 @@ import type { CachedWorld } from './cached-world.ts'
 import { Trace, describeResponse, type Line } from './trace.ts'
 import { Hash } from './hash.ts'
 import type { VirtualTime } from './virtual-time.ts'
-import { isBetweenRequests, SearchCursor } from './search-cursor.ts'
+import { isBetweenRequests, isIdleEvent, SearchCursor } from './search-cursor.ts'
 import { captureLogs } from './capture-logs.ts'
 import type { RunCoverage } from './coverage.ts'
 import { HotLoopDetector } from './hot-loop.ts'
@@ -110,7 +110,7 @@ export class Run {
       haveFaultsEnded: () => this.#faultsEnded,
     })
     this.#hotLoop = new HotLoopDetector(scenario.hotLoopLimit, time, this.#trace)
-    this.#idleEvents = new Set(schedule.filter((event) => splitEvent(event).kind === 'idle'))
+    this.#idleEvents = new Set(schedule.filter(isIdleEvent))
     this.#others = new Map(Object.entries(scenario.others).map(([name, act]) => [name, () => act(world.kube)]))
     this.#replicaFrozenAt = Number(
       schedule.find(({ name }) => name.startsWith(replica))?.name.slice(replica.length) ?? 0,
@@ -427,13 +427,13 @@ export class Run {
     const now = this.#world.revision
     // The server writes now and then, too.
     const hasWritten = now !== revision && request.method !== 'GET'
-    this.#progress.noteResponse(request, response.status, hasWritten)
+    const { info } = this.#world.labels.of(request)
+    this.#progress.noteResponse(request, info, response.status, hasWritten)
     const summary = entry === undefined ? String(response.status) : describeResponse(entry, now)
     const shown = entry?.givenResourceVersion === undefined ? undefined : Number(entry.givenResourceVersion)
     const isLost = outcome !== undefined && 'broken' in outcome
     const laterMs = outcome !== undefined && 'laterMs' in outcome ? outcome.laterMs : 0
     const end = isLost ? ', response lost' : laterMs > 0 ? ', response delayed' : ''
-    const { info } = this.#world.labels.of(request)
     const isRenewal =
       isLeaseRequest(info) && ['get', 'update', 'patch'].includes(info.verb) && response.status === 200 && !outcome
     this.#note(number, label, { response: summary + end, shown, isRenewal })

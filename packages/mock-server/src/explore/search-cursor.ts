@@ -67,6 +67,10 @@ export class SearchCursor {
 
 /** Whether the event occurs at a timer or while the program is idle, instead of at a request. */
 export function isBetweenRequests(event: Event): boolean {
-  const { kind } = splitEvent(event)
-  return kind === 'late' || kind === 'idle'
+  return splitEvent(event).kind === 'late' || isIdleEvent(event)
+}
+
+/** Whether the event is another client's action on an idle program. */
+export function isIdleEvent(event: Event): boolean {
+  return splitEvent(event).kind === 'idle'
 }
