@@ -1,5 +1,5 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
+import { constants, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { messageOf } from '@freshread/core/apiserver'
 import { withFormatVersion } from '../control/schedule.ts'
@@ -32,10 +32,13 @@ const KILLED = 137
 /** A program that does nothing for so long is taken to wait for its cluster. */
 const outsideMs = 200
 
+/** Without a handler, these would leave the command running, and an operator never ends by itself. */
+const STOP_SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
+
 /**
  * Runs a command under every schedule that it can meet.
  *
- * @returns 0 when all checks held, else 1
+ * @returns 0 if all checks passed, 1 if one failed, and 128 plus the number of a signal that stopped the search
  */
 export async function exploreCommand([program, ...args]: readonly string[], flags: ExploreFlags): Promise<number> {
   const { always, eventually, timeout, only, upTo, faults, limit, seed, drawing: file } = flags
@@ -48,10 +51,17 @@ export async function exploreCommand([program, ...args]: readonly string[], flag
   /** The cluster as the program of this moment sees it. */
   let current: KubeServer | undefined
   let told: string | undefined
+  const stopped = new AbortController()
+  let stoppedBy: NodeJS.Signals | undefined
+  const stop = (name: NodeJS.Signals): void => {
+    stoppedBy = name
+    stopped.abort()
+  }
+  for (const name of STOP_SIGNALS) process.once(name, stop)
 
   const check = (command: string) => (): Promise<void> => {
     const env = { ...process.env, KUBECONFIG: `${kubeconfig}-checks`, FRESHREAD_URL: ports[1]!.url }
-    return succeed(command, [], { env, shell: true, timeoutMs: timeout * 1000 })
+    return succeed(command, [], { env, shell: true, timeoutMs: timeout * 1000, signal: stopped.signal })
   }
   try {
     const explored = await explore({
@@ -78,6 +88,7 @@ export async function exploreCommand([program, ...args]: readonly string[], flag
       ...(eventually !== undefined && { eventually: check(eventually) }),
       patience: Infinity,
       outsideMs,
+      signal: stopped.signal,
       onFailure: async ({ check, schedule, trace, drawing, error }) => {
         const again = `To replay it and see its output: --only '${withFormatVersion(schedule)}' --seed ${seed}`
         told = `${messageOf(error)}\n\n${describeFailure(check, schedule, error)}:\n\n${trace}\n\n${again}`
@@ -99,9 +110,11 @@ export async function exploreCommand([program, ...args]: readonly string[], flag
     if (unmet.length > 0) printOutput(`Faults never injected: ${unmet.join(', ')}`)
     return 0
   } catch (error) {
+    if (stoppedBy) return 128 + constants.signals[stoppedBy]
     printError(`freshread: ${told ?? messageOf(error)}`)
     return 1
   } finally {
+    for (const name of STOP_SIGNALS) process.off(name, stop)
     await Promise.all(ports.map((port) => port.close()))
     await rm(folder, { recursive: true, force: true })
   }

@@ -1,3 +1,5 @@
+import { onStopSignal } from './stop-signals.ts'
+
 type JestHandler = (event: { readonly name: string; readonly error?: unknown }) => void
 
 interface VitestWorker {
@@ -7,8 +9,9 @@ interface VitestWorker {
 let active: AbortController | undefined
 
 /**
- * Runs `work` with a signal that aborts with the caller's, when the current test times out, or when another exploration
- * starts. Runners abandon a test that timed out without stopping it, which would leave the next tests on virtual time.
+ * Runs `work` with a signal that aborts with the caller's, on Ctrl-C, when the current test times out, or when another
+ * exploration starts. Runners abandon a test that timed out without stopping it, which would leave the next tests on
+ * virtual time.
  */
 export async function withCancellation<T>(
   signal: AbortSignal | undefined,
@@ -18,7 +21,7 @@ export async function withCancellation<T>(
   active?.abort(new Error('explore: stopped because another exploration started. Await each one before the next.'))
   const controller = (active = new AbortController())
   const abort = (reason: unknown): void => controller.abort(reason)
-  const disposers = [onAbort(signal, abort), onAbort(testSignal(), abort), onJestFailure(abort)]
+  const disposers = [onAbort(signal, abort), onAbort(testSignal(), abort), onJestFailure(abort), onStopSignal(abort)]
   try {
     return await work(controller.signal)
   } finally {

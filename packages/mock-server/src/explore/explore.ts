@@ -5,6 +5,7 @@ import { CachedWorld } from './cached-world.ts'
 import { withCancellation } from './cancellation.ts'
 import { CandidateQueue } from './candidate-queue.ts'
 import { Coverage } from './coverage.ts'
+import { ExtraTime } from './extra-time.ts'
 import { report } from './failure.ts'
 import { findHeartbeats } from './heartbeats.ts'
 import { HotLoopPolicy } from './hot-loop-policy.ts'
@@ -14,9 +15,8 @@ import { checkOptions, type ExploreOptions, type SearchSettings } from './option
 import { randomFrom } from '../lib/random.ts'
 import { printWarning } from '../lib/terminal.ts'
 import { Run } from './run.ts'
-import { NondeterminismError, type RunResult, type Scenario } from './scenario.ts'
+import { NondeterminismError, type Replay, type RunResult, type Scenario } from './scenario.ts'
 import { Search, unqueued, type Candidate } from './search.ts'
-import { isIdleEvent } from './search-cursor.ts'
 import { shrink } from './shrink.ts'
 import { VirtualTime } from './virtual-time.ts'
 import { World } from './world.ts'
@@ -89,6 +89,7 @@ class Explorer {
   readonly #world: CachedWorld
   readonly #time: VirtualTime
   readonly #hotLoops: HotLoopPolicy
+  readonly #extraTime: ExtraTime
 
   constructor(options: ExploreOptions, settings: SearchSettings, world: CachedWorld, time: VirtualTime) {
     const { run, always, eventually, others = {}, patience = 60_000 } = options
@@ -100,7 +101,9 @@ class Explorer {
     this.#settings = settings
     this.#world = world
     this.#time = time
-    this.#hotLoops = new HotLoopPolicy(options, (schedule, changes) => this.#newRun(unqueued(schedule), changes).run())
+    const replay: Replay = (schedule, changes) => this.#newRun(unqueued(schedule), changes).run()
+    this.#hotLoops = new HotLoopPolicy(options, replay)
+    this.#extraTime = new ExtraTime(options, replay)
   }
 
   /** Runs without faults, to learn the code's caches and requests. */
@@ -124,6 +127,7 @@ class Explorer {
       await this.#expectToPass(schedule)
     }
     await this.#hotLoops.checkPacedLoop(schedule, result)
+    await this.#extraTime.warnOfLateRuns()
     const { requests } = result
     return { schedules: 1, equivalent: 0, complete: false, unexplored: [], requests: requests.length, unmet: [] }
   }
@@ -145,6 +149,7 @@ class Explorer {
       if (!result.known) schedules++
       requests = Math.max(requests, result.requests.length)
     }
+    await this.#extraTime.warnOfLateRuns()
     const { unexplored, bound } = coverage
     const equivalent = Math.max(0, search.decided(bound) - schedules)
     const complete = queue.left === 0 && unexplored.length === 0
@@ -160,16 +165,16 @@ class Explorer {
       return this.#run(candidate, search)
     })
     if (result.failure === undefined) return result
-    // The extra hour is slow, and few failures depend on it.
+    // The extra time is slow, and few failures depend on it.
     let shortest = await shrink(candidate, result, this.#runWithoutExtraTime)
-    if (shortest.result !== result && (await this.#recoversLater(shortest.schedule, shortest.result)))
+    if (shortest.result !== result && (await this.#extraTime.recovers(shortest.schedule, shortest.result)))
       shortest = await shrink(candidate, result, this.#run)
     throw await report(this.#options, shortest.schedule, shortest.result)
   }
 
   readonly #run = async (candidate: Candidate, search?: Search, printsLogs?: boolean): Promise<RunResult> => {
     const result = await this.#runWithoutExtraTime(candidate, search, printsLogs)
-    return (await this.#recoversLater(candidate.schedule, result)) ? { ...result, failure: undefined } : result
+    return (await this.#extraTime.recovers(candidate.schedule, result)) ? { ...result, failure: undefined } : result
   }
 
   readonly #runWithoutExtraTime = async (
@@ -186,15 +191,6 @@ class Explorer {
   #newRun(candidate: Candidate, changes: Partial<Scenario>, search?: Search): Run {
     const scenario = { ...this.#scenario, hotLoopLimit: this.#hotLoops.limit, ...changes }
     return new Run(scenario, this.#world, this.#time, candidate, search)
-  }
-
-  /** A program that was stopped early may still reach its goal, after a long backoff or at a periodic requeue. */
-  async #recoversLater(schedule: Schedule, { failure, isUnfinished }: RunResult): Promise<boolean> {
-    if (failure?.check !== 'eventually' || !isUnfinished) return false
-    // With real I/O, an hour takes minutes. Only an action on an idle program is worth that.
-    if (this.#time.isOutside && !schedule.some(isIdleEvent)) return false
-    const { failure: again } = await this.#newRun(unqueued(schedule), { hasExtraTime: true }).run()
-    return again === undefined
   }
 
   readonly #replay = (schedule: Schedule, printsLogs?: boolean): Promise<RunResult> =>

@@ -14,7 +14,10 @@ export function kindOfWrite(method: string, { apiGroup, resource, subresource }:
 }
 
 /** Finds the heartbeats in a fault-free run. Only a run that reaches the request limit can have any. */
-export function findHeartbeats({ trace, requests, isAtRequestLimit }: RunResult, labels: RequestLabels): Heartbeats | undefined {
+export function findHeartbeats(
+  { trace, requests, isAtRequestLimit }: RunResult,
+  labels: RequestLabels,
+): Heartbeats | undefined {
   if (!isAtRequestLimit) return undefined
   const writes = trace.lines.flatMap(({ request: number = 0, time, response }) => {
     const request = requests[number - 1]

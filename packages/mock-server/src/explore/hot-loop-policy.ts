@@ -5,11 +5,8 @@ import { report } from './failure.ts'
 import { findPacedLoop, findTimestampLoop, isBurst, type Probe } from './hot-loop-probes.ts'
 import { defaultHotLoopLimit, type HotLoopError } from './hot-loop.ts'
 import type { ExploreOptions } from './options.ts'
-import type { RunResult, Scenario } from './scenario.ts'
+import type { Replay, RunResult } from './scenario.ts'
 import { isIdleEvent } from './search-cursor.ts'
-
-/** Runs a schedule with some parts of the scenario replaced. */
-type Replay = (schedule: Schedule, changes: Partial<Scenario>) => Promise<RunResult>
 
 /** Decides which suspected hot loops fail an exploration, and which only cause a warning. */
 export class HotLoopPolicy {

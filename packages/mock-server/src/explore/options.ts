@@ -62,8 +62,7 @@ export interface ExploreOptions {
   /**
    * Checked at the end, when every fault has ended and the code is idle. Throw to fail.
    *
-   * If it throws and the program had not finished, the run is repeated with another hour of virtual time. A long backoff
-   * or a periodic requeue can therefore still reach the goal.
+   * If it throws and the program had not finished, the run is repeated with {@link ExploreOptions.extraTimeMs}.
    */
   readonly eventually?: (server: KubeServer) => unknown
   /**
@@ -78,6 +77,15 @@ export interface ExploreOptions {
    * Repeated reads, Lease renewals and heartbeats are not progress.
    */
   readonly patience?: number
+  /**
+   * Virtual milliseconds for which an unfinished program may continue if `eventually` fails, so that a long backoff or a
+   * periodic requeue can still reach the goal. A warning then says how late that was. With 0, such a run fails.
+   *
+   * The extra time ends early if the program has no timer left, or after 1,000 requests plus one for each second beyond
+   * the first hour. With `outsideMs`, the default applies only to schedules with an `idle` event.
+   * @default 3_600_000
+   */
+  readonly extraTimeMs?: number
   /**
    * How many changes may trigger each other through a watch without a timer in between, beyond 20 per object, before
    * the program fails as a hot loop. `Infinity` turns the check off. A program with an open watch is in a hot loop if it
@@ -100,7 +108,10 @@ export interface ExploreOptions {
    * virtual time advances. Default 0.
    */
   readonly outsideMs?: number
-  /** Stops exploring and restores the real timers. A test timeout in vitest or jest 30 does so automatically. */
+  /**
+   * Stops exploring and restores the real timers. A test timeout in vitest or jest 30 does so automatically, and so do
+   * SIGINT and SIGTERM if the code under test handles them.
+   */
   readonly signal?: AbortSignal
   /** Options of the server. */
   readonly server?: WorldOptions
@@ -125,6 +136,7 @@ const isFunction: Readonly<Record<keyof ExploreOptions, boolean>> = {
   others: false,
   schedules: false,
   patience: false,
+  extraTimeMs: false,
   hotLoopLimit: false,
   outsideMs: false,
   server: false,
@@ -144,7 +156,10 @@ export function checkOptions(options: ExploreOptions): SearchSettings {
   if (options.signal !== undefined && typeof options.signal?.addEventListener !== 'function') {
     throw new TypeError('explore: signal must be an AbortSignal')
   }
-  const { hotLoopLimit } = options
+  const { extraTimeMs, hotLoopLimit } = options
+  if (extraTimeMs !== undefined && !(Number.isFinite(extraTimeMs) && extraTimeMs >= 0)) {
+    throw new TypeError(`explore: extraTimeMs must be a finite number of at least 0, got ${String(extraTimeMs)}`)
+  }
   if (hotLoopLimit !== undefined && !(typeof hotLoopLimit === 'number' && hotLoopLimit > 0)) {
     throw new TypeError(`explore: hotLoopLimit must be a positive number or Infinity, got ${String(hotLoopLimit)}`)
   }

@@ -1,5 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import { describe, expect, test } from 'vitest'
+import { expectWarning } from '../../../../test/setup/warnings.ts'
 import { setup as setupWidget, widgetCrd } from '../../test/explored-operator.ts'
 import type { KubeServer } from '../server/kube-server.ts'
 import { explore, type Failure, type RunContext } from './explore.ts'
@@ -112,14 +113,17 @@ describe('a program gets time to recover', () => {
       await ensureMap(fetch, 'done')
     }
 
-  test.each([
-    ['its next attempt is due after the patience', 300_000, 0],
-    ['it has used up its requests during the fault', 10, 50],
-  ])('if %s', async (_, intervalMs, pings) => {
-    await explore({ run: poll(intervalMs, pings), eventually: hasMap('done'), schedules: { only: '1 stale' } })
+  test('if its next attempt is due after the patience', async () => {
+    expectWarning('passed only after 5 min')
+    await explore({ run: poll(300_000, 0), eventually: hasMap('done'), schedules: { only: '1 stale' } })
+  })
+
+  test('if it has used up its requests during the fault', async () => {
+    await explore({ run: poll(10, 50), eventually: hasMap('done'), schedules: { only: '1 stale' } })
   })
 
   test('if it sleeps for longer than the patience, but the exploration is then incomplete', async () => {
+    expectWarning('passed only after 10 min')
     const run = async ({ fetch, call }: RunContext): Promise<void> => {
       if (call > 0) return
       await fetch(MAPS)

@@ -17,7 +17,7 @@ import { captureLogs } from './capture-logs.ts'
 import type { RunCoverage } from './coverage.ts'
 import { HotLoopDetector } from './hot-loop.ts'
 import { Branching } from './branching.ts'
-import { isLeaseRequest, isWriteRequest } from './request-labels.ts'
+import { isLeasePath, isLeaseRequest, isWriteRequest } from './request-labels.ts'
 
 /** The prefix of replica events. */
 const replica = 'replica '
@@ -25,14 +25,11 @@ const replica = 'replica '
 /** The most calls of `run` while faults last, and again afterwards. */
 const maxCalls = 20
 
-/** The most requests in one run, and again in its extra time. */
+/** The most requests in one run, apart from its extra time. */
 const maxRequests = 1_000
 
 /** How many timers can be late between two requests. */
 const maxLate = 3
-
-/** Long enough for a retry after a long backoff, and for most periodic requeues. */
-const extraTimeMs = 3_600_000
 
 interface Served extends IncomingRequest {
   readonly number: number
@@ -81,6 +78,8 @@ export class Run {
   #eventCount = 0
   /** Requests before or by which something was written. */
   readonly #writes: number[] = []
+  /** When the program changed anything but a Lease. */
+  readonly #changeTimes = new Set<number>()
   /** The request at which the replica freezes; 0 if it serves no read. */
   readonly #replicaFrozenAt: number
   #faultsEnded = false
@@ -135,8 +134,8 @@ export class Run {
         isCutOff = await this.#runUntilIdle()
       }
       if (isCutOff) this.#coverage.recordCutOff()
-      if (this.#scenario.hasExtraTime) await this.#runExtraTime()
-      return await this.#finish(isCutOff)
+      const extraTime = this.#scenario.extraTime && (await this.#runExtraTime(this.#scenario.extraTime))
+      return { ...(await this.#finish(isCutOff)), ...(extraTime && { extraTime }) }
     } catch (ended) {
       if (!(ended instanceof Ended)) throw ended
       const result = { trace: this.#trace, requests: this.#requests }
@@ -163,12 +162,15 @@ export class Run {
     return true
   }
 
-  async #runExtraTime(): Promise<void> {
+  async #runExtraTime(limits: NonNullable<Scenario['extraTime']>): Promise<RunResult['extraTime']> {
     if (this.#eventCount === 0) this.#coverage.recordCutOff()
-    this.#requestLimit = this.#requests.length + maxRequests
+    this.#requestLimit = this.#requests.length + limits.maxRequests
     // No time passes between the calls of a function that throws, so it cannot outlast a cold cache by itself.
     await this.#world.warmUp()
-    await this.#runUntilIdle(extraTimeMs)
+    const startMs = this.#time.elapsed
+    this.#changeTimes.clear()
+    await this.#runUntilIdle(limits.ms)
+    return { startMs, changeTimes: [...this.#changeTimes] }
   }
 
   /** Stops the program and checks `eventually`. */
@@ -444,6 +446,7 @@ export class Run {
     }
     if (hasWritten) {
       this.#noteWrite(number)
+      if (!isLeasePath(request.path)) this.#changeTimes.add(this.#time.elapsed)
       this.#hash.count(requestKey)
       await this.#checkAlways()
     }

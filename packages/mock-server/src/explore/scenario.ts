@@ -1,4 +1,5 @@
 import type { FaultPoint } from '../control/fault-points.ts'
+import type { Schedule } from '../control/schedule.ts'
 import type { KubeServer } from '../server/kube-server.ts'
 import type { KubeRequest } from '../apiserver/endpoints/wire/message.ts'
 import type { Check, Trace } from './trace.ts'
@@ -44,8 +45,8 @@ export interface Scenario {
   readonly isRepeatable: boolean
   /** These writes do not count as progress. Following them to the request limit would be too slow for a search. */
   readonly heartbeats?: Heartbeats | undefined
-  /** Lets the program run for another hour before `eventually` is checked. */
-  readonly hasExtraTime?: boolean
+  /** Lets the program continue before `eventually` is checked. */
+  readonly extraTime?: { readonly ms: number; readonly maxRequests: number }
   /** Selects the writes to serve as dry runs, which cause no watch events. */
   readonly isMuted?: ((request: KubeRequest, number: number) => boolean) | undefined
   /** The enabled events. */
@@ -63,9 +64,14 @@ export interface RunResult {
   readonly isAtRequestLimit?: boolean
   /** Whether the program was still running or retrying when it was stopped. */
   readonly isUnfinished?: boolean
+  /** When the extra time began, and each time at which the program changed anything but a Lease from then on. */
+  readonly extraTime?: { readonly startMs: number; readonly changeTimes: readonly number[] }
   readonly known?: true
   readonly failure?: { readonly error: unknown; readonly check: Check } | undefined
 }
+
+/** Runs a schedule with some parts of the scenario replaced. */
+export type Replay = (schedule: Schedule, changes: Partial<Scenario>) => Promise<RunResult>
 
 /** The code behaved differently in two runs of the same schedule. */
 export class NondeterminismError extends Error {

@@ -1,0 +1,102 @@
+import { printSchedule, withFormatVersion, type Schedule } from '../control/schedule.ts'
+import { printWarning } from '../lib/terminal.ts'
+import type { ExploreOptions } from './options.ts'
+import type { Replay, RunResult } from './scenario.ts'
+import { isIdleEvent } from './search-cursor.ts'
+
+/** Long enough for a retry after a long backoff, and for most periodic requeues. */
+const DEFAULT_MS = 3_600_000
+
+/** The most requests in the first hour. Each further second adds one, so that Lease renewals cannot use them up. */
+const MAX_REQUESTS = 1_000
+
+const MIN_LATE_MS = 1_000
+
+/** A run that passed `eventually` only with extra time. */
+interface LateRun {
+  readonly schedule: Schedule
+  readonly timing: NonNullable<RunResult['extraTime']>
+}
+
+/** A program that was stopped early may still reach its goal, after a long backoff or at a periodic requeue. */
+export class ExtraTime {
+  readonly #ms: number
+  readonly #maxRequests: number
+  readonly #options: ExploreOptions
+  readonly #replay: Replay
+  /** By schedule, in the order of the search. */
+  readonly #lateRuns = new Map<string, LateRun>()
+
+  constructor(options: ExploreOptions, replay: Replay) {
+    this.#ms = options.extraTimeMs ?? DEFAULT_MS
+    this.#maxRequests = MAX_REQUESTS + Math.max(0, this.#ms - DEFAULT_MS) / 1_000
+    this.#options = options
+    this.#replay = replay
+  }
+
+  /** Whether a run that failed `eventually` passes if the program can continue. */
+  async recovers(schedule: Schedule, { failure, isUnfinished }: RunResult): Promise<boolean> {
+    if (this.#ms === 0 || failure?.check !== 'eventually' || !isUnfinished) return false
+    // With real I/O, an hour takes minutes. By default, only an action on an idle program is worth that.
+    if (this.#isOutside && this.#options.extraTimeMs === undefined && !schedule.some(isIdleEvent)) return false
+    const { failure: again, extraTime: timing } = await this.#runFor(schedule, this.#ms)
+    if (again !== undefined) return false
+    // Without a delay, the program only needed more calls or requests than one run allows.
+    const isLate = timing && (timing.changeTimes.at(-1) ?? Infinity) - timing.startMs >= MIN_LATE_MS
+    if (isLate) this.#lateRuns.set(printSchedule(schedule), { schedule, timing })
+    return true
+  }
+
+  /** Warns once, because a periodic requeue also hides bugs, such as a missed event. */
+  async warnOfLateRuns(): Promise<void> {
+    const [first, ...others] = this.#lateRuns.values()
+    if (first === undefined) return
+    const { schedule, timing } = first
+    const goalMs = await this.#findGoalTime(first)
+    const when =
+      goalMs === undefined
+        ? `within ${formatDuration(this.#ms)} of extra time`
+        : `after ${formatDuration(goalMs)} of virtual time, which is ${formatDuration(goalMs - timing.startMs)} late`
+    const where =
+      schedule.length === 0
+        ? 'with no faults injected'
+        : `under the schedule '${withFormatVersion(printSchedule(schedule))}'`
+    const more = others.length === 0 ? '' : ` Other schedules that needed extra time: ${others.length}.`
+    printWarning(
+      `explore: ${where}, \`eventually\` passed only ${when}.${more} ` +
+        'A long backoff or a periodic requeue may be hiding a bug. Set extraTimeMs to 0 to fail with a trace.',
+    )
+  }
+
+  /**
+   * The time of the first change after which `eventually` passes, or `undefined` if the cluster did not change. This
+   * bisects with shorter runs, because the check may assume that the program has stopped.
+   */
+  async #findGoalTime({ schedule, timing: { startMs, changeTimes } }: LateRun): Promise<number | undefined> {
+    let high = changeTimes.length - 1
+    let low = this.#isOutside ? high : 0
+    while (low < high) {
+      const middle = Math.floor((low + high) / 2)
+      const { failure } = await this.#runFor(schedule, changeTimes[middle]! - startMs)
+      if (failure === undefined) high = middle
+      else low = middle + 1
+    }
+    return changeTimes[high]
+  }
+
+  get #isOutside(): boolean {
+    return (this.#options.outsideMs ?? 0) > 0
+  }
+
+  #runFor(schedule: Schedule, ms: number): Promise<RunResult> {
+    return this.#replay(schedule, { extraTime: { ms, maxRequests: this.#maxRequests } })
+  }
+}
+
+/** `1 h 5 min`, `10 min` or `30 s`. */
+function formatDuration(ms: number): string {
+  const seconds = Math.round(ms / 1_000)
+  const parts = { h: Math.floor(seconds / 3_600), min: Math.floor(seconds / 60) % 60, s: seconds % 60 }
+  const shown = Object.entries(parts).filter(([, count]) => count > 0)
+  return shown.map(([unit, count]) => `${count} ${unit}`).join(' ') || 'less than 1 s'
+}

@@ -1,0 +1,40 @@
+import { isBackgroundWork } from './async-context.ts'
+
+const SIGNALS: readonly (string | symbol)[] = ['SIGINT', 'SIGTERM']
+
+/**
+ * A program that handles SIGINT or SIGTERM, as `runOperator` does, would end only its own run. This calls `stop` too.
+ * It listens only once the program does, because a process without listeners can be stopped even in an endless loop.
+ *
+ * @returns a function that stops listening. If nothing else handles a signal that was received, that ends the process
+ */
+export function onStopSignal(stop: (reason: Error) => void): () => void {
+  const { process } = globalThis
+  if (typeof process?.prependListener !== 'function') return () => {}
+  const listeners = new Map<NodeJS.Signals, (...args: unknown[]) => void>()
+  let unhandled: NodeJS.Signals | undefined
+
+  const onNewListener = (event: string | symbol): void => {
+    const name = event as NodeJS.Signals
+    if (!SIGNALS.includes(event) || listeners.has(name)) return
+    const isHandledElsewhere = process.listenerCount(name) > 0
+    const listener = (_name: unknown, number: unknown): void => {
+      // Only a real signal has a number. A scenario may call `process.emit` to test its program's shutdown.
+      const isReal = typeof number === 'number'
+      if (!isReal && !isBackgroundWork()) return
+      if (isReal && !isHandledElsewhere) unhandled = name
+      // A second signal must work even if the exploration cannot stop.
+      process.off(name, listener)
+      stop(new Error(`explore: stopped by ${name}`))
+    }
+    listeners.set(name, listener)
+    process.prependListener(name, listener)
+  }
+
+  process.on('newListener', onNewListener)
+  return () => {
+    process.off('newListener', onNewListener)
+    for (const [name, listener] of listeners) process.off(name, listener)
+    if (unhandled && process.listenerCount(unhandled) === 0) process.kill(process.pid, unhandled)
+  }
+}
