@@ -1,12 +1,12 @@
 import { isInstance, markInstances } from '../../lib/across-copies.ts'
-import { delay, monotonicNow } from '../../lib/clock.ts'
+import { monotonicNow } from '../../lib/clock.ts'
 import { messageOf } from '../../lib/platform.ts'
 import { type KubeError, isNotFound, isUnknownPath } from '../kube-error.ts'
 import type { CallOptions, KubeSender } from '../transport/kube-request.ts'
 import { standardSignal } from '../../lib/signal.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { type Manifest, readManifests } from './manifests.ts'
-import { backoff } from '../../retry/policy.ts'
+import { retryWithBackoff } from '../../retry/with-backoff.ts'
 import type { ResourceClient } from '../resource/resource-client.ts'
 import { type CustomResourceDefinition, waitUntilEstablished } from './crd-established.ts'
 import { sessionOptions } from '../transport/call-options.ts'
@@ -161,7 +161,7 @@ function groupKind({ object }: Manifest): string {
 }
 
 /** Retries on 404, because a CRD is established shortly before it is served. */
-async function retryNotFound<T>(
+function retryNotFound<T>(
   client: Client,
   timeoutMs: number,
   signal: AbortSignal | undefined,
@@ -169,13 +169,9 @@ async function retryNotFound<T>(
 ): Promise<T> {
   const { clock } = client.session.options
   const deadline = monotonicNow(clock) + timeoutMs
-  for (let attempt = 0; ; attempt++) {
-    try {
-      return await call()
-    } catch (error) {
-      const isNamespaceMissing = (error as KubeError).status?.details?.kind === 'namespaces'
-      if (!isNotFound(error) || isNamespaceMissing || monotonicNow(clock) >= deadline) throw error
-    }
-    await delay(clock, backoff(50, attempt), signal)
+  const delayAfter = (error: unknown, backoffMs: number): number | undefined => {
+    const isNamespaceMissing = (error as KubeError).status?.details?.kind === 'namespaces'
+    return isNotFound(error) && !isNamespaceMissing && monotonicNow(clock) < deadline ? backoffMs : undefined
   }
+  return retryWithBackoff(call, { clock, signal, initialMs: 50, delayAfter })
 }

@@ -1,7 +1,7 @@
 import { isNetworkFailure } from '../../adapters/network-error.ts'
-import { type Clock, delay, monotonicNow } from '../../lib/clock.ts'
+import { type Clock, monotonicNow } from '../../lib/clock.ts'
 import { type Outcome, classify } from '../../retry/classify.ts'
-import { backoff } from '../../retry/policy.ts'
+import { retryWithBackoff } from '../../retry/with-backoff.ts'
 import { KubeError } from '../kube-error.ts'
 
 const INITIAL_BACKOFF_MS = 500
@@ -22,21 +22,17 @@ export function retryAfter(error: unknown, now: number): number | undefined {
 }
 
 /** Repeats a read that fails transiently. A wait needs this, because it should last longer than the session's retries. */
-export async function outlastTransientErrors<T>(
+export function outlastTransientErrors<T>(
   clock: Clock,
   { signal, maxWaitMs }: { readonly signal: AbortSignal | undefined; readonly maxWaitMs: number },
   read: () => Promise<T>,
 ): Promise<T> {
   const deadline = monotonicNow(clock) + maxWaitMs
-  for (let failures = 0; ; failures++) {
-    try {
-      return await read()
-    } catch (error) {
-      const minimumMs = retryAfter(error, clock.now())
-      if (minimumMs === undefined) throw error
-      const delayMs = Math.max(minimumMs, backoff(INITIAL_BACKOFF_MS, failures))
-      if (monotonicNow(clock) + delayMs > deadline) throw error
-      await delay(clock, delayMs, signal)
-    }
+  const delayAfter = (error: unknown, backoffMs: number): number | undefined => {
+    const minimumMs = retryAfter(error, clock.now())
+    if (minimumMs === undefined) return undefined
+    const delayMs = Math.max(minimumMs, backoffMs)
+    return monotonicNow(clock) + delayMs > deadline ? undefined : delayMs
   }
+  return retryWithBackoff(read, { clock, signal, initialMs: INITIAL_BACKOFF_MS, delayAfter })
 }

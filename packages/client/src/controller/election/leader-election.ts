@@ -9,7 +9,7 @@ import { Emitter } from '../../lib/emitter.ts'
 import { messageOf } from '../../lib/platform.ts'
 import { onAbort } from '../../lib/signal.ts'
 import { type Rules, duration, ofType, validateOptions } from '../../lib/validate.ts'
-import { backoff } from '../../retry/policy.ts'
+import { retryWithBackoff } from '../../retry/with-backoff.ts'
 import type { ResolvedOptions } from '../../session/options.ts'
 import { type Lease, LeaseLock, type LeaseMembers } from './lease-lock.ts'
 
@@ -239,17 +239,13 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
     const { clock } = this.#environment
     const { name, renewDeadlineMs } = this.#options
     let lastError: unknown = 'no response'
-    const release = async (signal: AbortSignal | undefined): Promise<void> => {
-      for (let attempt = 0; ; attempt++) {
-        try {
-          return await this.#lock.tryRelease(signal)
-        } catch (error) {
-          if (error instanceof KubeError && [401, 403].includes(error.code)) throw error
-          lastError = error
-          await delay(clock, backoff(RELEASE_RETRY_MS, attempt), signal)
-        }
-      }
+    const delayAfter = (error: unknown, backoffMs: number): number | undefined => {
+      if (error instanceof KubeError && [401, 403].includes(error.code)) return undefined
+      lastError = error
+      return backoffMs
     }
+    const release = (signal: AbortSignal | undefined): Promise<void> =>
+      retryWithBackoff(() => this.#lock.tryRelease(signal), { clock, signal, initialMs: RELEASE_RETRY_MS, delayAfter })
     const describe = (): string => `the release of Lease ${name} (${messageOf(lastError)})`
     await withDeadline(clock, { timeoutMs: renewDeadlineMs }, release, describe).catch((error) => this.#report(error))
   }

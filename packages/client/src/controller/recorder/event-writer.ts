@@ -10,7 +10,8 @@ import { LruMap } from '../../lib/lru-map.ts'
 import { messageOf } from '../../lib/platform.ts'
 import { sharedState } from '../../lib/shared-state.ts'
 import { timestamp } from '../../protocol/timestamp.ts'
-import { backoff, withJitter } from '../../retry/policy.ts'
+import { withJitter } from '../../retry/policy.ts'
+import { retryWithBackoff } from '../../retry/with-backoff.ts'
 import type { FreshReadSession } from '../../session/fresh-read-session.ts'
 import { EventCorrelator, type EventDetails, type EventSeries } from './event-correlator.ts'
 
@@ -154,21 +155,24 @@ export class EventWriter {
     const { clock, random } = event.client.session.options
     const deadline = monotonicNow(clock) + RETRY_FOR_MS
     const limits = { signal: event.signal, timeoutMs: WRITE_TIMEOUT_MS }
-    for (let retries = 0; ; retries++) {
-      event.signal.throwIfAborted()
-      try {
-        return await withDeadline(clock, limits, (signal) => this.#write(event, signal))
-      } catch (error) {
+    event.signal.throwIfAborted()
+    await retryWithBackoff(() => withDeadline(clock, limits, (signal) => this.#write(event, signal)), {
+      clock,
+      signal: event.signal,
+      initialMs: FIRST_RETRY_MS,
+      delayAfter: (error, backoffMs) => {
         const minimumMs = retryAfter(error, clock.now())
-        if (minimumMs === undefined || event.outages !== this.#outages) throw error
-        const delayMs = withJitter(Math.max(minimumMs, backoff(FIRST_RETRY_MS, retries)), random())
-        if (monotonicNow(clock) + delayMs > deadline) {
-          this.#outages++
-          throw error
-        }
+        if (minimumMs === undefined || event.outages !== this.#outages) return undefined
+        const delayMs = withJitter(Math.max(minimumMs, backoffMs), random())
+        if (monotonicNow(clock) + delayMs <= deadline) return delayMs
+        this.#outages++
+        return undefined
+      },
+      wait: async (delayMs, retries) => {
         if (this.#flushes.size === 0 || retries >= SKIPPED_BACKOFFS) await this.#waitToRetry(event, delayMs)
-      }
-    }
+        event.signal.throwIfAborted()
+      },
+    })
   }
 
   async #waitToRetry({ client, signal }: QueuedEvent, delayMs: number): Promise<void> {
