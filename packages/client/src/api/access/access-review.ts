@@ -7,7 +7,7 @@ import { sharedState } from '../../lib/shared-state.ts'
 import { standardSignal } from '../../lib/signal.ts'
 import { clusterKey, selectCluster } from '../../protocol/cluster.ts'
 import { FreshReadSession } from '../../session/fresh-read-session.ts'
-import { type Decision, DecisionCache } from './decision-cache.ts'
+import { type AccessDecision, DecisionCache } from './decision-cache.ts'
 import { KubeError, responseError } from '../kube-error.ts'
 import type { KubeSender } from '../transport/kube-request.ts'
 import type { ServerLink } from '../transport/server-link.ts'
@@ -58,7 +58,7 @@ export async function authorize(
   const transport = transportOf(user)
   const signal = standardSignal(callerSignal)
   signal?.throwIfAborted()
-  let decision: Decision | undefined
+  let decision: AccessDecision | undefined
   try {
     // The check, the cache and the review use the same headers, since a `headers` function may serve several users.
     decision = await transport.withHeaders(signal, (headers) =>
@@ -88,10 +88,10 @@ function isSameCluster(user: KubeSender, headers: Record<string, string>, owner:
   return selectCluster(owner.session.options.cluster, `${baseURL}/api/v1/pods`, lookup) === owner.cluster
 }
 
-function decide(transport: Transport, headers: Record<string, string>, read: ReadAttributes): Promise<Decision> {
+function decide(transport: Transport, headers: Record<string, string>, read: ReadAttributes): Promise<AccessDecision> {
   const { link, identity } = transport
   const { session, decisions } = reviewsOf(link)
-  const review = (): Promise<Decision> => sendReview(transport, session, headers, read)
+  const review = (): Promise<AccessDecision> => sendReview(transport, session, headers, read)
   // The transport may select the user, even by adding an impersonation to a token. Two users would then have one key.
   if (link.hasHiddenCredentials && !identity) return review()
   const { verb, group, version, resource, namespace, name, labelSelector, fieldSelector } = read
@@ -117,11 +117,11 @@ function sendReview(
   session: FreshReadSession,
   headers: Record<string, string>,
   read: ReadAttributes,
-): Promise<Decision> {
+): Promise<AccessDecision> {
   const fetch = wrapFetch(link.fetchFor(identity) ?? globalFetch, session)
   const url = link.baseURL + REVIEW_PATH
   const spec = { resourceAttributes: resourceAttributes(read) }
-  const send = async (signal: AbortSignal | undefined): Promise<Decision> => {
+  const send = async (signal: AbortSignal | undefined): Promise<AccessDecision> => {
     const response = await fetch(url, {
       method: 'POST',
       headers: { ...headers, accept: 'application/json', 'content-type': 'application/json' },
@@ -129,7 +129,7 @@ function sendReview(
       signal: signal ?? null,
     })
     if (!response.ok) throw await responseError(response, { method: 'POST', url })
-    const { status } = Object(jsonOf(await responseText(response))) as { status?: Partial<Decision> }
+    const { status } = Object(jsonOf(await responseText(response))) as { status?: Partial<AccessDecision> }
     if (typeof status?.allowed === 'boolean') return { allowed: status.allowed, reason: status.reason }
     throw new TypeError(`The response to POST ${url} is not an access review; check baseURL and any proxy`)
   }

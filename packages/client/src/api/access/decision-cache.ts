@@ -1,7 +1,7 @@
 import { type Clock, monotonicNow } from '../../lib/clock.ts'
 
 /** The result of an access review. */
-export interface Decision {
+export interface AccessDecision {
   readonly allowed: boolean
   readonly reason?: string | undefined
 }
@@ -18,7 +18,7 @@ const ENTRY_OVERHEAD = 300
 interface Entry {
   readonly user: string
   readonly read: string
-  readonly decision: Promise<Decision>
+  readonly decision: Promise<AccessDecision>
   expiresAt: number
 }
 
@@ -36,7 +36,7 @@ export class DecisionCache {
   }
 
   /** Returns the current decision, or starts `review`. */
-  get(user: string, read: string, review: () => Promise<Decision>): Promise<Decision> {
+  get(user: string, read: string, review: () => Promise<AccessDecision>): Promise<AccessDecision> {
     const now = monotonicNow(this.#clock)
     const known = this.#byUser.get(user)?.get(read)
     if (known && now < known.expiresAt) return known.decision
