@@ -1,6 +1,7 @@
 import { FakeClock } from '@freshread/core/testing'
 import { type KubeServer, createKubeServer } from '@freshread/mock-server'
 import { onTestFinished } from 'vitest'
+import { widgetDefinition } from '../../mock-server/test/widgets.ts'
 import { FreshReadSession, KubeCache, KubeClient, type KubeObject, type ResourceClient } from '../src/index.ts'
 import { BASE, settle } from './cluster.ts'
 
@@ -30,24 +31,7 @@ export interface OperatorCluster {
   readonly close: () => Promise<void>
 }
 
-export const WIDGETS_CRD: KubeObject = {
-  apiVersion: 'apiextensions.k8s.io/v1',
-  kind: 'CustomResourceDefinition',
-  metadata: { name: 'widgets.example.com' },
-  spec: {
-    group: 'example.com',
-    scope: 'Namespaced',
-    names: { kind: 'Widget', plural: 'widgets' },
-    versions: [
-      {
-        name: 'v1',
-        served: true,
-        storage: true,
-        schema: { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } },
-      },
-    ],
-  },
-} as KubeObject
+export const WIDGETS_CRD: KubeObject = widgetDefinition({ 'x-kubernetes-preserve-unknown-fields': true })
 
 export const mapsOf = (kube: KubeClient): ResourceClient => kube.resource('v1', 'configmaps', { namespace: 'default' })
 export const secretsOf = (kube: KubeClient): ResourceClient => kube.resource('v1', 'secrets', { namespace: 'default' })

@@ -235,8 +235,10 @@ export class ControllerRun implements SupervisedRun {
 
   async #process(key: string): Promise<void> {
     const { queue, reconciles, settings, onProgress } = this.#state
-    if (this.#normalize(key) !== key) {
-      queue.add(this.#normalize(key))
+    // Keys from `enqueue()` and timers skip the checks of a trigger, and a queued key's object or shard can change.
+    const canonicalKey = this.#normalize(key)
+    if (canonicalKey !== key) {
+      queue.add(canonicalKey)
       queue.forget(key)
       return queue.done(key)
     }

@@ -1,5 +1,5 @@
 import { type Clock, monotonicNow, startTimer } from '../lib/clock.ts'
-import { abortable, timeoutError } from '../lib/deadline.ts'
+import { timeoutError } from '../lib/deadline.ts'
 import { onAbort } from '../lib/signal.ts'
 import { checkOption } from '../lib/validate.ts'
 import { DELAY, type ReconcileContext, type Reconciler } from './options.ts'
@@ -28,24 +28,30 @@ export class Reconciles {
   async attempt(key: string, context: ReconcileContext, timeoutMs: number): Promise<AttemptResult> {
     const startedAt = monotonicNow(this.#clock)
     const durationMs = (): number => monotonicNow(this.#clock) - startedAt
-    const timeout = timeoutMs === Infinity ? undefined : new AbortController()
     // Unlike `AbortSignal.any`, this lets go of the signal and its listeners when the reconcile ends.
-    const own = timeout && new AbortController()
+    const own = timeoutMs === Infinity ? undefined : new AbortController()
     const unfollow = onAbort(own && context.signal, () => own?.abort(context.signal.reason))
-    const onTimeout = (): void => {
-      timeout?.abort(timeoutError(timeoutMs, `the reconcile of ${key}`))
-      own?.abort(timeout?.signal.reason)
-    }
-    const cancelTimer = startTimer(this.#clock, onTimeout, timeoutMs)
+    let hasTimedOut = false
+    let cancelTimer!: () => void
+    // Only the timeout ends the wait. After any other abort, the reconcile may still finish.
+    const timeout = new Promise<never>((_, reject) => {
+      const onTimeout = (): void => {
+        const error = timeoutError(timeoutMs, `the reconcile of ${key}`)
+        hasTimedOut = true
+        reject(error)
+        own?.abort(error)
+      }
+      cancelTimer = startTimer(this.#clock, onTimeout, timeoutMs)
+    })
     try {
       const work = Promise.resolve(this.#reconcile(key, { ...context, signal: own?.signal ?? context.signal }))
       const onEnded = (): void => void this.active.delete(key)
       this.active.set(key, { key, startedAt, ended: work.then(onEnded, onEnded) })
-      const requeueAfterMs = (await abortable(work, timeout?.signal))?.requeueAfterMs ?? Infinity
+      const requeueAfterMs = (await Promise.race([work, timeout]))?.requeueAfterMs ?? Infinity
       checkOption('reconcile', 'requeueAfterMs', requeueAfterMs, DELAY)
       return { ending: requeueAfterMs === Infinity ? 'success' : 'requeue', durationMs: durationMs(), requeueAfterMs }
     } catch (error) {
-      const ending = timeout?.signal.aborted ? 'timeout' : 'error'
+      const ending = hasTimedOut ? 'timeout' : 'error'
       return { ending, durationMs: durationMs(), requeueAfterMs: Infinity, error }
     } finally {
       cancelTimer()

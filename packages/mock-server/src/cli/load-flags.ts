@@ -2,7 +2,7 @@ import { resolve } from 'node:path'
 import { buffer } from 'node:stream/consumers'
 import { pathToFileURL } from 'node:url'
 import type { Command } from 'commander'
-import { escapeControls, printError } from '../lib/terminal.ts'
+import { printWarning } from '../lib/terminal.ts'
 import type { KubeServer } from '../server/kube-server.ts'
 import { oneEach } from './flag-values.ts'
 import { progressOn } from './progress.ts'
@@ -26,7 +26,7 @@ export async function loadFromFlags(server: KubeServer, { load = [], strict = fa
   await server.load(await Promise.all([...new Set(load)].map((path) => sourceOf(path, '--load'))), {
     strict,
     onProgress: progressOn(process.stderr),
-    onWarning: (message) => printError(`freshread: warning: ${escapeControls(message)}`),
+    onWarning: (message) => printWarning(`freshread: warning: ${message}`),
   })
 }
 

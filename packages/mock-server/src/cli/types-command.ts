@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
-import { escapeControls, escapeLines, printError, printOutput } from '../lib/terminal.ts'
+import { escapeLines, printOutput, printWarning } from '../lib/terminal.ts'
 import { sourceOf } from './load-flags.ts'
 import { BANNER, printDeclarations } from './types/declarations.ts'
 import { readCrds } from './types/read-crds.ts'
@@ -22,7 +22,7 @@ export async function typesCommand(paths: readonly string[], flags: TypesFlags):
   }
   if (output !== undefined) await checkOutput(output)
   const sources = await Promise.all([...new Set(paths)].map((path) => sourceOf(path, 'types')))
-  const crds = await readCrds(sources, (message) => printError(`freshread: warning: ${escapeControls(message)}`))
+  const crds = await readCrds(sources, (message) => printWarning(`freshread: warning: ${message}`))
   // The file gets the same escapes as stdout. They are valid in TypeScript strings and comments.
   const text = escapeLines(await printDeclarations(crds, module))
   if (output === undefined) {
