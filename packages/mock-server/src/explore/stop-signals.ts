@@ -18,7 +18,7 @@ export function onStopSignal(stop: (reason: Error) => void): () => void {
     const name = event as NodeJS.Signals
     if (!SIGNALS.includes(event) || listeners.has(name)) return
     const isHandledElsewhere = process.listenerCount(name) > 0
-    const listener = (_name: unknown, number: unknown): void => {
+    const listener = (_name: unknown, number?: unknown): void => {
       // Only a real signal has a number. A scenario may call `process.emit` to test its program's shutdown.
       const isReal = typeof number === 'number'
       if (!isReal && !isBackgroundWork()) return
