@@ -1,5 +1,5 @@
 import { messageOf } from '@freshread/core/apiserver'
-import { UnsupportedError, ignoreUnsupported, parseInteger, spawn, warnUnsupported } from './command.ts'
+import { UnsupportedError, ignoreUnlessStrict, parseInteger, spawn, ignoreEvenIfStrict } from './command.ts'
 import { kill, wait } from './jobs.ts'
 import { read } from './read.ts'
 import { Jump, currentProcess, isBash, runSource, type Shell } from './shell-state.ts'
@@ -64,7 +64,7 @@ function withOptions(
   return (shell, args) => {
     const count = [...args, ''].findIndex((arg) => !/^-[a-z]+$/i.test(arg))
     const options = args.slice(0, count).join('').replaceAll('-', '')
-    for (const letter of options) if (!letters.includes(letter)) warnUnsupported(shell.process, `option -${letter}`)
+    for (const letter of options) if (!letters.includes(letter)) ignoreEvenIfStrict(shell.process, `option -${letter}`)
     return builtin(shell, args.slice(args[count] === '--' ? count + 1 : count), options)
   }
 }
@@ -76,13 +76,13 @@ export function applyOptions({ options, process }: Shell, args: readonly string[
     const [sign, ...letters] = rest.shift()!
     if (letters.join('') === '-') break
     const long = letters[0] === '-' ? `-${letters.join('')}` : undefined
-    if (long && !HARMLESS_LONG_OPTIONS.has(long)) warnUnsupported(process, `option ${long}`)
+    if (long && !HARMLESS_LONG_OPTIONS.has(long)) ignoreEvenIfStrict(process, `option ${long}`)
     for (const letter of long ? [] : letters) {
       const name = (letter === 'o' ? rest.shift() : OPTION_NAMES[letter]) ?? letter
       const isKnown = SIMULATED_OPTIONS.has(name) || HARMLESS_OPTIONS.has(name)
-      if (sign === '-' && !isKnown) ignoreUnsupported(process, `option ${name}`)
+      if (sign === '-' && !isKnown) ignoreUnlessStrict(process, `option ${name}`)
       // Turning an option off changes nothing, unless it is on by default.
-      if (sign === '+' && ['B', 'braceexpand', 'o'].includes(name)) warnUnsupported(process, `option ${name}`)
+      if (sign === '+' && ['B', 'braceexpand', 'o'].includes(name)) ignoreEvenIfStrict(process, `option ${name}`)
       if (sign === '-') options.add(name)
       else options.delete(name)
     }
@@ -145,7 +145,7 @@ function forEachName(shell: Shell, args: readonly string[], action: (name: strin
 
 /** Assigns each `name=value`, and adds each name to `marked`. */
 function declare(shell: Shell, args: readonly string[], marked: Set<string>): number {
-  if (args.length === 0) warnUnsupported(shell.process, 'listing variables')
+  if (args.length === 0) ignoreEvenIfStrict(shell.process, 'listing variables')
   return forEachName(shell, args, (name, value) => {
     if (value !== undefined) setVariable(shell, name, value)
     marked.add(name)
@@ -154,10 +154,10 @@ function declare(shell: Shell, args: readonly string[], marked: Set<string>): nu
 
 function local(shell: Shell, args: readonly string[], options: string): number {
   const { shadowed, variables, process } = shell
-  if (!shadowed) warnUnsupported(process, 'local outside a function')
-  if (args.length === 0) warnUnsupported(process, 'listing variables')
+  if (!shadowed) ignoreEvenIfStrict(process, 'local outside a function')
+  if (args.length === 0) ignoreEvenIfStrict(process, 'listing variables')
   return forEachName(shell, args, (name, value) => {
-    if (name === '-') return warnUnsupported(process, 'local -')
+    if (name === '-') return ignoreEvenIfStrict(process, 'local -')
     const outer = variables.get(name)
     const isNew = shadowed !== undefined && !shadowed.has(name)
     // In other shells, a new variable without a value keeps the outer one.
@@ -202,7 +202,7 @@ async function exec(shell: Shell, command: readonly string[]): Promise<void> {
 }
 
 function set(shell: Shell, args: readonly string[]): void {
-  if (args.length === 0) warnUnsupported(shell.process, 'listing variables')
+  if (args.length === 0) ignoreEvenIfStrict(shell.process, 'listing variables')
   const operands = applyOptions(shell, args)
   if (operands.length > 0 || args.includes('--')) shell.args = [shell.args[0]!, ...operands]
 }
@@ -214,14 +214,14 @@ function shift(shell: Shell, [count = '1']: readonly string[]): number {
 }
 
 function trap({ traps, process }: Shell, args: readonly string[]): void {
-  if (args.length === 0) warnUnsupported(process, 'listing traps')
+  if (args.length === 0) ignoreEvenIfStrict(process, 'listing traps')
   // Without a script, the conditions are reset.
   const [script = '-', ...signals] = args.length === 1 || /^\d+$/.test(args[0] ?? '') ? ['-', ...args] : args
   for (const signal of signals) {
     const name = SIGNAL_NAMES.get(signal) ?? signal.toUpperCase().replace(/^SIG/, '')
     if (script === '-') traps.delete(name)
-    else if (UNSUPPORTED_TRAPS.has(name)) ignoreUnsupported(process, `a trap on ${name}`)
-    else if (!TRAP_CONDITIONS.test(name)) warnUnsupported(process, `a trap on ${name}`)
+    else if (UNSUPPORTED_TRAPS.has(name)) ignoreUnlessStrict(process, `a trap on ${name}`)
+    else if (!TRAP_CONDITIONS.test(name)) ignoreEvenIfStrict(process, `a trap on ${name}`)
     else traps.set(name, script)
   }
 }

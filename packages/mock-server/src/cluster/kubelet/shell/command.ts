@@ -31,13 +31,13 @@ export function unknownSyntax(node: never): UnsupportedError {
 export class ScriptError extends Error {}
 
 /** Warns that a command continues without `feature`. In strict mode, it throws {@link UnsupportedError}. */
-export function ignoreUnsupported({ host, command: [name = ''] }: Process, feature: string): void {
+export function ignoreUnlessStrict({ host, command: [name = ''] }: Process, feature: string): void {
   const guess = commandGuess(host.identity, name, 'it can be ignored', { unsupported: feature })
   if (!host.mayGuess(guess)) throw new UnsupportedError(feature)
 }
 
 /** Warns that a command continues without `feature`, even in strict mode: many scripts have the right result without it. */
-export function warnUnsupported({ host, command: [name = ''] }: Process, feature: string): void {
+export function ignoreEvenIfStrict({ host, command: [name = ''] }: Process, feature: string): void {
   host.mayGuess({
     ...commandGuess(host.identity, name, 'it can be ignored', { unsupported: feature }),
     onlyWarns: true,
@@ -118,7 +118,7 @@ function descriptorOf(path: string): number {
 function reportSpecialFile(process: Process, path: string): void {
   if (!/^\/(?:dev|proc|sys)\//.test(path) || process.fs.exists(path)) return
   if (/^\/dev\/(?:tcp\/|udp\/|fd\/|u?random$)/.test(path)) throw new UnsupportedError(`the file ${path}`)
-  if (/^\/(?:proc\/|sys\/|dev\/(?:console|full|tty|zero)$)/.test(path)) warnUnsupported(process, `the file ${path}`)
+  if (/^\/(?:proc\/|sys\/|dev\/(?:console|full|tty|zero)$)/.test(path)) ignoreEvenIfStrict(process, `the file ${path}`)
 }
 
 /** Reports a failing path and continues with the next. Returns the exit code. */

@@ -5,7 +5,7 @@ import { DIRECTORY, splitPath, type FileEntry } from '../../runtime/volume.ts'
 import {
   UnsupportedError,
   forEachPath,
-  ignoreUnsupported,
+  ignoreUnlessStrict,
   parseOptions,
   writeLines,
   type Commands,
@@ -102,7 +102,7 @@ export const fileCommands: Commands = {
       const entry = requireEntry(process.fs, path)
       const fields: Record<string, string> = { '%n': path, '%s': String(sizeOf(entry)), '%a': entry.mode.toString(8) }
       const text = (options.get('c') ?? '  File: %n\n  Size: %s').replaceAll(/%./g, (field) => {
-        if (!fields[field]) ignoreUnsupported(process, `format ${field}`)
+        if (!fields[field]) ignoreUnlessStrict(process, `format ${field}`)
         return fields[field] ?? '?'
       })
       process.stdout.write(`${text}\n`)

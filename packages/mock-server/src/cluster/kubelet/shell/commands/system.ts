@@ -1,7 +1,7 @@
 import { pause } from '@freshread/core/apiserver'
 import type { Process } from '../../runtime/process.ts'
 import { raceAbort, withTimeout } from '../../runtime/signals.ts'
-import { UnsupportedError, ignoreUnsupported, parseOptions, spawn, writeLines, type Commands } from '../command.ts'
+import { UnsupportedError, ignoreUnlessStrict, parseOptions, spawn, writeLines, type Commands } from '../command.ts'
 
 const UNIT_MS: Readonly<Record<string, number>> = { s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 }
 const EXIT_TIMED_OUT = 124
@@ -125,7 +125,7 @@ function formatNow(process: Process, format: string): string {
     '%': '%',
   }
   return format.replaceAll(/%(.)/g, (match, letter: string) => {
-    if (!fields[letter]) ignoreUnsupported(process, `format ${match}`)
+    if (!fields[letter]) ignoreUnlessStrict(process, `format ${match}`)
     return fields[letter] ?? match
   })
 }
