@@ -1,5 +1,6 @@
 import { removeFinalizer, withFinalizer } from '@freshread/client'
 import { describe, expect, test } from 'vitest'
+import { expectWarning } from '../../../../test/setup/warnings.ts'
 import { operator, setup, userDeletes, type OperatorOptions } from '../../test/explored-operator.ts'
 import type { KubeServer } from '../server/kube-server.ts'
 import { explore, type ExploreOptions, type RunContext } from './explore.ts'
@@ -75,10 +76,12 @@ describe('an actor on an idle program', () => {
   })
 
   test('waits for a periodic requeue that is longer than the patience', async () => {
+    expectWarning('passed only after 10 min')
     expect(await explore(scenario(600_000))).toMatchObject({ complete: true })
   })
 
   test('injects no fault during that wait, because the program could not recover', async () => {
+    expectWarning('passed only after 10 min')
     expect(await explore({ ...scenario(600_000), schedules: { faults: ['crash'], limit: 12 } })).toMatchObject({
       unmet: [],
     })
