@@ -3,6 +3,7 @@ import { onAbort } from '../../lib/signal.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { isComparable } from '../../protocol/resource-version.ts'
 import type { VersionTracker } from '../../session/tracker/version-tracker.ts'
+import { Departures } from './departures.ts'
 import { Fallbacks } from './fallbacks.ts'
 import { DUE, type Finding, type Goal, MAX_RECHECKED } from './goal.ts'
 import type { Parts } from './parts.ts'
@@ -42,6 +43,7 @@ const TIMED_OUT = new Error('The watch is behind')
 export class CachedReads<T extends KubeObject> {
   readonly #parts: Parts<T>
   readonly #clock: Clock
+  readonly #departures: Departures<T>
   readonly #fallbacks: Fallbacks<T>
   /** Aborting one makes a waiting read look at the state of the watch again. */
   readonly #waits = new Map<AbortController, ReadPolicy>()
@@ -49,6 +51,7 @@ export class CachedReads<T extends KubeObject> {
   constructor(parts: Parts<T>) {
     this.#parts = parts
     this.#clock = parts.resource.client.session.options.clock
+    this.#departures = new Departures(parts.feed, parts.resource.apiVersion)
     this.#fallbacks = new Fallbacks(parts)
     parts.observers.add(() => {
       for (const [wait, policy] of this.#waits) if (this.#obstacle(policy)) wait.abort()
@@ -89,6 +92,7 @@ export class CachedReads<T extends KubeObject> {
       for (const fact of tracker.scopes.factsAbout({ ...address, ...scope })) facts.push(fact)
       sentAfter = Math.max(sentAfter, tracker.lastFactAt(address))
     }
+    for (const fact of this.#departures.factsFor({ scope, facts, tracker })) facts.push(fact)
     sentAfter = facts.reduce((latest, fact) => Math.max(latest, fact.sequence), sentAfter)
     return { scope, facts, tracker, isLasting: false, sentAfter }
   }

@@ -43,7 +43,7 @@ export class Freshness<T extends KubeObject> {
     const whole = { scope: judge.subject, isLasting: false }
     const isMet = (fact: Fact): boolean => goals.find(fact, whole).verdict === 'met'
     const onRewind = (): void => options.reflector()?.rewind()
-    const feed = new SessionFeed({ resource, judge, missed, isMet, onRewind })
+    const feed = new SessionFeed({ resource, judge, missed, server, isMet, onRewind })
     const lookups = new Lookups({ feed, server, goals, waiters })
     const reporter = new Reporter(feed, selection)
     this.#parts = { ...options, judge, goals, waiters, missed, server, feed, lookups, reporter }

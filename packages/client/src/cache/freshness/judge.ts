@@ -11,6 +11,7 @@ import {
   type Subject,
   keyOf,
   selectorIdOf,
+  subjectOfKey,
   versionOf,
 } from '../../session/tracker/facts.ts'
 import { listedName, objectState } from '../../session/request/response-state.ts'
@@ -88,9 +89,7 @@ export class Judge {
     return overlaps(fact, scope) && (!fact.name || this.selector.matches(fact) !== false)
   }
 
-  stateOf(stored: KubeObject): ObjectState {
-    return objectState(stored, this.describe(stored))
-  }
+  readonly stateOf = (stored: KubeObject): ObjectState => objectState(stored, this.describe(stored))
 
   /** A version that a deleted object had, from the response or from the watch. */
   lastVersionOf(fact: Subject, state: GoneState): string | undefined {
@@ -140,8 +139,7 @@ export class Judge {
     let verdict: Verdict = 'met-for-now'
     for (const [key, item] of state.items!) {
       if (this.store.hasReached(item.version)) continue
-      const [namespace = '', name = ''] = key.split('/')
-      const subject = { namespace, name }
+      const subject = subjectOfKey(key)
       if (overlaps(subject, scope)) verdict = worstOf(verdict, this.#judgeObject(subject, item, ours))
       if (verdict === 'due') return verdict
     }
@@ -167,8 +165,7 @@ export class Judge {
   /** A stored object is older than the listing. If it matches the listing's selectors, it has changed since. */
   #judgeUnlisted(stored: KubeObject, state: ListingState): Verdict {
     const subject = subjectOf(stored)
-    const { after = '', until } = state.page ?? {}
-    if (state.page && (keyOf(subject) <= after || (until !== undefined && keyOf(subject) > until))) return 'met-for-now'
+    if (!isInPage(state, keyOf(subject))) return 'met-for-now'
     const { theirs } = this.#differenceFrom(state)
     return dueIf(theirs?.isEmpty || theirs?.matches(subject, this.describe(stored), stored.metadata?.uid))
   }
@@ -238,6 +235,10 @@ export class Judge {
     }
     return difference
   }
+}
+
+export function isInPage({ page }: ListingState, key: string): boolean {
+  return !page || (key > page.after && (page.until === undefined || key <= page.until))
 }
 
 export function uidHash({ isHashed }: Subject, uid: string): string {

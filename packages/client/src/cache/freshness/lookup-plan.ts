@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { type Fact, keyOf } from '../../session/tracker/facts.ts'
 import type { Finding, Goal, GoalJudge } from './goal.ts'
-import { type ReadScope, type ServerReads, scopeKey } from './server-reads.ts'
+import { type ReadScope, type RequestNeeds, type ServerReads, scopeKey } from './server-reads.ts'
 import type { SessionFeed } from './session-feed.ts'
 import type { Sighting } from './view-group.ts'
 
@@ -59,7 +59,7 @@ export class LookupPlan<T extends KubeObject> {
 
   /** Requests the metadata that the undecided facts need, or a first part of it. */
   async send(signal: AbortSignal | undefined): Promise<void> {
-    const { feed, server } = this.#sources
+    const { feed } = this.#sources
     const sentAfter = this.#undecided.reduce((latest, { fact }) => Math.max(latest, this.#sighting(fact).seenAt), 0)
     const lookups = this.#objectLookups() ?? [
       { scope: feed.judge.subject, needsVersion: Boolean(feed.judge.subject.name) },
@@ -67,8 +67,19 @@ export class LookupPlan<T extends KubeObject> {
     await Promise.all(
       lookups
         .slice(0, MAX_CONCURRENT_LOOKUPS)
-        .map(({ scope, needsVersion }) => server.read(scope, { sentAfter, metadataOnly: true, needsVersion }, signal)),
+        .map(({ scope, needsVersion }) =>
+          this.#request(scope, { sentAfter, metadataOnly: true, needsVersion }, signal),
+        ),
     )
+  }
+
+  /** The result of a GET holds for every selector, so this joins one that a sibling has sent through the same client. */
+  #request(scope: ReadScope, needs: RequestNeeds, signal: AbortSignal | undefined): Promise<unknown> {
+    const { feed, server } = this.#sources
+    const siblings = scope.name && !needs.needsVersion ? feed.siblings().map((sibling) => sibling.server) : []
+    const other = siblings.find((each) => each.client === server.client && each.canJoin(scope, needs))
+    // If the sibling stops or its request fails, the next round sends one of its own.
+    return other?.read(scope, needs, signal).catch(() => {}) ?? server.read(scope, needs, signal)
   }
 
   /** Returns `undefined` if a list is needed, or costs less. */

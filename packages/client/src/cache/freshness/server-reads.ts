@@ -59,6 +59,10 @@ export class ServerReads<T extends KubeObject> {
     this.#options = options
   }
 
+  get client(): object {
+    return this.#options.resource.client
+  }
+
   abortAll(reason: Error): void {
     this.#flights.abortAll(reason)
   }

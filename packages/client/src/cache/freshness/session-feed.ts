@@ -3,21 +3,32 @@ import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import { clusterKey, resourceKey } from '../../protocol/cluster.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { isNewer } from '../../protocol/resource-version.ts'
-import { CHANGED, type Fact, type ObjectState, type Subject, createFact, keyOf } from '../../session/tracker/facts.ts'
+import {
+  CHANGED,
+  type Fact,
+  type ObjectState,
+  type Subject,
+  createFact,
+  idOf,
+  keyOf,
+} from '../../session/tracker/facts.ts'
 import { type Address, storageGroup } from '../../session/tracker/scope-tree.ts'
 import type { SessionEvents } from '../../session/session-events.ts'
 import { type Follower, type VersionTracker, trackerOf } from '../../session/tracker/version-tracker.ts'
+import type { Departure } from './departure.ts'
 import { type Judge, overlaps } from './judge.ts'
 import { LookupResults } from './lookup-results.ts'
 import type { MissedObjects } from './missed-objects.ts'
 import { PendingFacts } from './pending-facts.ts'
 import { subjectOf } from '../store/object-key.ts'
+import type { ServerReads } from './server-reads.ts'
 import { ViewGroup } from './view-group.ts'
 
 interface SessionFeedOptions<T extends KubeObject> {
   readonly resource: ResourceClient<T>
   readonly judge: Judge
   readonly missed: MissedObjects
+  readonly server: ServerReads<T>
   isMet(fact: Fact): boolean
   /** The session found that the resource's storage went back to an older version. */
   onRewind(): void
@@ -25,6 +36,7 @@ interface SessionFeedOptions<T extends KubeObject> {
 
 export interface Sibling extends Follower {
   readonly judge: Judge
+  readonly server: Pick<ServerReads<KubeObject>, 'client' | 'canJoin' | 'read'>
 }
 
 /** Brings the facts of sessions to one informer, and records in them what the informer shows. */
@@ -32,7 +44,9 @@ export class SessionFeed<T extends KubeObject> implements Sibling {
   /** The tracker of the informer's own client. */
   readonly tracker: VersionTracker
   readonly judge: Judge
+  readonly server: ServerReads<T>
   readonly resourceKey: string
+  group: ViewGroup<Sibling> = new ViewGroup()
   pending: PendingFacts
   results: LookupResults
   /** The newest selected version that the session has seen, even if it has since learned of a later one. */
@@ -41,15 +55,15 @@ export class SessionFeed<T extends KubeObject> implements Sibling {
   /** When the store last received anything. */
   progressAt = 0
   readonly #options: SessionFeedOptions<T>
-  #group = new ViewGroup<Sibling>()
 
   constructor(options: SessionFeedOptions<T>) {
     this.tracker = trackerOf(options.resource.client.session)
     this.judge = options.judge
+    this.server = options.server
     this.#options = options
     this.resourceKey = addressOfCollection(options.resource).resource
     this.pending = new PendingFacts(options.isMet)
-    this.results = new LookupResults(this.judge, this.#group, this)
+    this.results = new LookupResults(this.judge, this.group, this)
   }
 
   get address(): Address {
@@ -58,26 +72,26 @@ export class SessionFeed<T extends KubeObject> implements Sibling {
 
   /** The session's other running informers of this resource, except those of other namespaces. */
   siblings(): Sibling[] {
-    if (this.#group.members.size <= 1) return []
-    return [...this.#group.members].filter(
+    if (this.group.members.size <= 1) return []
+    return [...this.group.members].filter(
       (member) => member !== this && overlaps(member.judge.subject, this.judge.subject),
     )
   }
 
   start(): void {
-    this.#group = ViewGroup.join<Sibling>(this.tracker, this)
+    this.group = ViewGroup.join<Sibling>(this.tracker, this)
     this.reset()
     this.#options.resource.client.session.on('rewind', this.#onRewind)
   }
 
   stop(): void {
-    if (this.#group.members.has(this)) this.#group.leave(this.tracker, this)
+    if (this.group.members.has(this)) this.group.leave(this.tracker, this)
     this.#options.resource.client.session.off('rewind', this.#onRewind)
   }
 
   reset(): void {
     this.pending = new PendingFacts(this.#options.isMet)
-    this.results = new LookupResults(this.judge, this.#group, this)
+    this.results = new LookupResults(this.judge, this.group, this)
     this.newestSelected = undefined
   }
 
@@ -88,6 +102,16 @@ export class SessionFeed<T extends KubeObject> implements Sibling {
     this.pending.add(fact)
     if (state.kind === 'object') this.#onObject(fact, state)
     if (this.#options.missed.listeners.size > 0) this.#expect(fact, objects as readonly T[])
+  }
+
+  /** Describes a departure at `version` or earlier. The same `cause` gives every view the same fact. */
+  departure(cause: string, subject: Subject, version: string, details: Omit<Departure, 'fact'>): Departure {
+    const { departures } = this.group
+    const key = `${this.address.cluster} ${keyOf(subject)} ${cause}`
+    const fact = departures.get(key) ?? departures.set(key, createFact(subject, { ...CHANGED, version }))
+    // Copies of the fact must have its id.
+    idOf(fact)
+    return { ...details, fact }
   }
 
   /** Makes the next read or wait list the collection, which clears its facts and exclusions. */
@@ -131,7 +155,7 @@ export class SessionFeed<T extends KubeObject> implements Sibling {
   readonly #onRewind: SessionEvents['rewind'] = ({ request, scope }) => {
     const isSameStorage = scope !== 'group' || storageGroup(resourceKey(request)) === storageGroup(this.resourceKey)
     if (!isSameStorage || clusterKey(request) !== this.address.cluster) return
-    this.#group.forgetResults()
+    this.group.forgetResults()
     this.#options.onRewind()
   }
 }

@@ -3,7 +3,13 @@ import type { KubeList, KubeObject } from '../../protocol/kube-types.ts'
 import { isComparable, newerOf } from '../../protocol/resource-version.ts'
 import { objectState, stateOfAbsence, stateOfListing } from '../../session/request/response-state.ts'
 import { attributesOf } from '../../session/tracker/attributes.ts'
-import { type Fact, type ListingState, createFact } from '../../session/tracker/facts.ts'
+import {
+  type Fact,
+  type ListingState,
+  type ObjectState,
+  type Subject,
+  createFact,
+} from '../../session/tracker/facts.ts'
 import { subjectOf } from '../store/object-key.ts'
 import type { StoreEvent } from '../store/store.ts'
 import type { Parts } from './parts.ts'
@@ -36,6 +42,11 @@ export class StoreProgress<T extends KubeObject> {
       ...stateOfListing(resourceVersion, selection, needsItems ? items : [], judge.describe),
       ...(!needsItems && { items: undefined, count: items.length, newest: newestVersion(items) }),
     }
+    if (goals.isLoaded && listing.items) {
+      for (const [key, stored] of store.entries()) {
+        if (!listing.items.has(key)) this.#recordDeparture(subjectOf(stored), judge.stateOf(stored), resourceVersion)
+      }
+    }
     judge.history.recordList(listing, goals.isLoaded ? store.resourceVersion : '')
     reporter.onChange()
   }
@@ -51,12 +62,14 @@ export class StoreProgress<T extends KubeObject> {
     const { feed, judge, store, selection, reporter } = this.#parts
     const version = object.metadata?.resourceVersion
     if (!isComparable(version) || store.hasReached(version)) return
-    // A deleted object may only have stopped matching the selectors.
-    const state =
-      type === 'DELETED'
-        ? { ...stateOfAbsence(version, selection), newest: version }
-        : objectState(object, attributesOf(object, feed.resourceKey))
-    judge.history.recordEvent(createFact(subjectOf(object), state), version)
+    const subject = subjectOf(object)
+    const shown = objectState(object, attributesOf(object, feed.resourceKey))
+    // A deleted object may only have stopped matching the selectors. The event then has its previous content.
+    const isRemoval = type === 'DELETED'
+    const before = isRemoval && store.find(subject)?.metadata?.resourceVersion
+    if (before) this.#recordDeparture(subject, { ...shown, version: before }, version)
+    const state = isRemoval ? { ...stateOfAbsence(version, selection), newest: version } : shown
+    judge.history.recordEvent(createFact(subject, state), version)
     reporter.onChange()
   }
 
@@ -101,6 +114,13 @@ export class StoreProgress<T extends KubeObject> {
     feed.reset()
     server.abortAll(reason)
     waiters.rejectAll(reason)
+  }
+
+  #recordDeparture(subject: Subject, seen: ObjectState, version: string): void {
+    const { feed, judge } = this.#parts
+    const { selector, history } = judge
+    if (selector.isEmpty || feed.siblings().length === 0) return
+    history.recordDeparture(feed.departure(version, subject, version, { seen, selector }))
   }
 
   #checkMissed(): void {

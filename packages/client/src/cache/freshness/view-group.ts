@@ -1,7 +1,8 @@
 import { LruMap } from '../../lib/lru-map.ts'
 import { sharedState } from '../../lib/shared-state.ts'
-import type { Fact } from '../../session/tracker/facts.ts'
+import type { Fact, ListingState } from '../../session/tracker/facts.ts'
 import type { Follower, VersionTracker } from '../../session/tracker/version-tracker.ts'
+import type { Departure } from './departure.ts'
 
 /** What a process knows about a fact with an id, whichever token brings it. */
 export interface Sighting {
@@ -20,6 +21,9 @@ export class ViewGroup<Member extends Follower> {
   readonly sightings: LruMap<Sighting> = new LruMap(MAX_REMEMBERED)
   /** The results of GETs by cluster and key. They hold for every selector. */
   objects: LruMap<readonly Fact[]> = new LruMap(MAX_REMEMBERED)
+  /** By cluster, key and cause, so that one GET serves every view. */
+  departures: LruMap<Departure['fact']> = new LruMap(MAX_REMEMBERED)
+  readonly missingFrom: WeakMap<ListingState, readonly Departure[]> = new WeakMap()
 
   /** Adds an informer to its group, and makes it receive the session's facts. */
   static join<Member extends Follower>(tracker: VersionTracker, member: Member): ViewGroup<Member> {
@@ -38,6 +42,7 @@ export class ViewGroup<Member extends Follower> {
 
   forgetResults(): void {
     this.objects = new LruMap(MAX_REMEMBERED)
+    this.departures = new LruMap(MAX_REMEMBERED)
   }
 }
 

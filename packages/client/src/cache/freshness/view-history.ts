@@ -1,4 +1,4 @@
-import { isOlder } from '../../protocol/resource-version.ts'
+import { isNewer, isOlder } from '../../protocol/resource-version.ts'
 import {
   type Fact,
   type ListingState,
@@ -7,6 +7,7 @@ import {
   createFact,
   selectorIdOf,
 } from '../../session/tracker/facts.ts'
+import type { Departure } from './departure.ts'
 
 /** An event, or a list that took the store from `from` to its own version without events. */
 interface Entry {
@@ -28,6 +29,8 @@ export class ViewHistory {
   readonly #selectors: Selectors
   readonly #selectorId: string
   #entries: Entry[] = []
+  /** Those among the entries. */
+  #departures: Departure[] = []
   #droppedUpTo: string | undefined
 
   constructor(subject: Subject, selectors: Selectors) {
@@ -50,6 +53,17 @@ export class ViewHistory {
     this.#summarize(fact, { version, newest, count })
   }
 
+  recordDeparture(departure: Departure): void {
+    this.#departures.push(departure)
+  }
+
+  /** The departures after `position`, up to `version`. */
+  departuresBetween(position: string, version: string): Departure[] {
+    return this.#departures.filter(
+      ({ fact: { state } }) => isNewer(state.version, position) && !isNewer(state.version, version),
+    )
+  }
+
   /** The facts that take a store from `position` to `version`, or `undefined` if some have been dropped. */
   between(position: string, version: string): Fact[] | undefined {
     if (isOlder(position, this.#droppedUpTo)) return undefined
@@ -68,6 +82,7 @@ export class ViewHistory {
     if (count === 0) return
     this.#droppedUpTo = entries[count - 1]!.version
     this.#entries = entries.slice(count)
+    this.#departures = this.#departures.filter(({ fact }) => isNewer(fact.state.version, this.#droppedUpTo))
   }
 
   #after(position: string): Entry[] {

@@ -100,6 +100,11 @@ export function keyOf({ namespace, name }: Subject): string {
   return `${namespace}/${name}`
 }
 
+export function subjectOfKey(key: string): Subject {
+  const [namespace = '', name = ''] = key.split('/')
+  return { namespace, name }
+}
+
 export function hashedKeyOf({ namespace, name }: Subject): string {
   return `${digest(namespace)}/${digest(name)}`
 }

@@ -1,0 +1,160 @@
+// A job moves from `state=pending` to `state=done`. Once a caller has seen that it is no longer pending, a view of the
+// finished jobs must not miss it. A watch reports such a move as a deletion, and a list just omits the object. Unless a
+// write or another watch shows where the object went, one GET has to find out.
+import { digest } from '../../lib/digest.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import { isNewer, isOlder } from '../../protocol/resource-version.ts'
+import {
+  type Fact,
+  type ListingState,
+  type ObjectState,
+  type Subject,
+  hashedKeyOf,
+  keyOf,
+  subjectOfKey,
+} from '../../session/tracker/facts.ts'
+import type { VersionTracker } from '../../session/tracker/version-tracker.ts'
+import { subjectOf } from '../store/object-key.ts'
+import type { Departure } from './departure.ts'
+import { type Judge, isInPage, overlaps, uidHash } from './judge.ts'
+import { Selector } from './selector.ts'
+import type { ReadScope } from './server-reads.ts'
+import type { SessionFeed } from './session-feed.ts'
+import type { ViewHistory } from './view-history.ts'
+
+interface Read {
+  readonly scope: ReadScope
+  /** What the reader's session and the informer's know. */
+  readonly facts: readonly Fact[]
+  readonly tracker: VersionTracker
+}
+
+/** Adds to one informer's reads the objects that may have entered its selection from another. */
+export class Departures<T extends KubeObject> {
+  readonly #feed: SessionFeed<T>
+  readonly #apiVersion: string
+
+  constructor(feed: SessionFeed<T>, apiVersion: string) {
+    this.#feed = feed
+    this.#apiVersion = apiVersion
+  }
+
+  /** A fact for each departure that the reader has been shown, and that nothing in `facts` explains. */
+  factsFor({ scope, facts, tracker }: Read): Fact[] {
+    const { judge } = this.#feed
+    // A store without selectors already holds, or waits for, every object that was seen.
+    if (judge.selector.isEmpty) return []
+    const shown = new Set(facts.flatMap((fact) => this.#shownBy(fact, tracker)))
+    const relevant = [...shown].filter(
+      (departure) => overlaps(departure.fact, scope) && this.#mayHaveEntered(departure),
+    )
+    if (relevant.length === 0) return []
+    const known = new Map<string, Fact[]>()
+    for (const fact of facts) if (fact.name) known.set(keyOf(fact), [...(known.get(keyOf(fact)) ?? []), fact])
+    const judges = this.#judges()
+    return relevant.flatMap((departure) => {
+      const own = [keyOf(departure.fact), hashedKeyOf(departure.fact)].flatMap((key) => known.get(key) ?? [])
+      return own.some((fact) => explains(fact, departure)) ? [] : (this.#byWatches(departure, judges) ?? [])
+    })
+  }
+
+  #shownBy(fact: Fact, tracker: VersionTracker): readonly Departure[] {
+    const { judge, group } = this.#feed
+    const { state } = fact
+    if (state.kind !== 'listing' || !state.selectorId || judge.store.hasReached(state.version)) return []
+    if (judge.isWithin(state)) return []
+    if (state.source) {
+      const history = state.source as ViewHistory
+      const position = judge.store.resourceVersion
+      // A reload may have skipped both events of an object that only the session has seen.
+      const lists = history.between(position, state.version)?.filter(({ name }) => !name) ?? []
+      const skipped = lists.flatMap((list) => this.#shownBy(list, tracker))
+      return [...history.departuresBetween(position, state.version), ...skipped]
+    }
+    // A listing without items is undecided, so the read asks the server anyway.
+    if (!state.items) return []
+    const missing = group.missingFrom.get(state) ?? this.#missingFrom(fact, state, tracker)
+    group.missingFrom.set(state, missing)
+    return missing
+  }
+
+  /** The objects that a listing lacks, although their last known state matches its selectors. */
+  #missingFrom(listed: Subject, state: ListingState, tracker: VersionTracker): Departure[] {
+    const selector = Selector.parse(this.#apiVersion, state.selectors ?? {})
+    const newest = new Map<string, { subject: Subject; seen: ObjectState; departure?: Departure | undefined }>()
+    const consider = (subject: Subject, seen: ObjectState, departure?: Departure): void => {
+      const key = keyOf(subject)
+      if (!overlaps(subject, listed) || !isInPage(state, key) || state.items!.has(key)) return
+      if (isNewer(seen.version, state.version) || !isNewer(seen.version, newest.get(key)?.seen.version)) return
+      newest.set(key, { subject, seen, departure })
+    }
+    const judges = this.#judges()
+    // First, so that a departure which a watch has reported keeps its identity.
+    for (const departure of judges.flatMap(({ history }) => history.departuresBetween('', state.version))) {
+      consider(departure.fact, departure.seen, departure)
+    }
+    for (const { store, stateOf } of judges) {
+      const stored = listed.name ? [store.find(listed)] : store.list()
+      for (const object of stored) if (object) consider(subjectOf(object), stateOf(object))
+    }
+    const deletedUids = new Set<string>()
+    for (const fact of tracker.scopes.factsAbout({ ...this.#feed.address, namespace: '' })) {
+      if (fact.isHashed) continue
+      if (fact.state.kind === 'gone' && fact.state.uid) deletedUids.add(fact.state.uid)
+      if (fact.state.kind === 'object') consider(fact, fact.state)
+      if (fact.state.kind !== 'listing') continue
+      for (const [key, item] of fact.state.items ?? []) consider(subjectOfKey(key), item)
+    }
+    return [...newest.values()]
+      .filter(({ seen }) => !deletedUids.has(seen.uid ?? ''))
+      .filter(({ subject, seen }) => selector.matches(subject, seen.attributes, seen.uid) !== false)
+      .map(({ subject, seen, departure }) => {
+        // Each later listing lacks the object too, which must not cost another GET.
+        const id = `${seen.version} ${state.selectorId}`
+        return departure ?? this.#feed.departure(id, subject, state.version, { seen, selector })
+      })
+  }
+
+  #mayHaveEntered({ fact, seen, selector }: Departure): boolean {
+    const { judge } = this.#feed
+    if (judge.store.hasReached(fact.state.version) || !judge.concerns(fact, judge.subject)) return false
+    if (judge.selector.matches(fact, undefined, seen.uid) === false || this.#excludes(selector, fact, seen))
+      return false
+    const stored = judge.store.find(fact)
+    return !stored || isOlder(stored.metadata?.resourceVersion, seen.version)
+  }
+
+  /** The fact to judge: the object's state if a store has it, nothing if it cannot be selected, or else a change. */
+  #byWatches(departure: Departure, judges: readonly Judge[]): Fact | undefined {
+    const { fact, seen } = departure
+    for (const { store, subject, selector, stateOf } of judges) {
+      const stored = store.find(fact)
+      const hasPassed = store.hasReached(fact.state.version) && overlaps(fact, subject)
+      const found = stored && { ...fact, state: stateOf(stored) }
+      if (found && (hasPassed || explains(found, departure))) return found
+      if (hasPassed && this.#excludes(selector, fact, seen)) return undefined
+    }
+    return fact
+  }
+
+  /** Whether an object that is missing from a selection must be missing from this informer's too. */
+  #excludes(selector: Selector, subject: Subject, { uid }: ObjectState): boolean {
+    // Without attributes, only the terms that cannot change are evaluated.
+    return selector.without(this.#feed.judge.selector).matches(subject, undefined, uid) === true
+  }
+
+  #judges(): Judge[] {
+    const feed = this.#feed
+    const { cluster } = feed.address
+    const members = [feed, ...feed.siblings().filter(({ address }) => address.cluster === cluster)]
+    return members.map(({ judge }) => judge).filter(({ history }) => history.latest)
+  }
+}
+
+/** Whether a fact about the same object shows its state after the departure. */
+function explains(known: Fact, { fact, seen, selector }: Departure): boolean {
+  const { state } = known
+  if (state.kind === 'gone') return Boolean(state.uid && uidHash(known, state.uid) === digest(seen.uid ?? ''))
+  if (state.kind !== 'object' || !isNewer(state.version, seen.version)) return false
+  return !isOlder(state.version, fact.state.version) || selector.matches(known, state.attributes, state.uid) === false
+}
