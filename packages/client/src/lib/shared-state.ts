@@ -1,9 +1,12 @@
-/** Raise this when the shape of a shared value changes, so that copies of different versions keep their own. */
-const REVISION = 1
+/** A hash of the package's sources, which the build defines. */
+declare const __FRESHREAD_BUILD__: string | undefined
 
-/** Returns a value that all copies of this package in the process share. Bundlers such as Next.js load several. */
+/** Equal in all copies of one build. Values with this in their key never reach code that expects another shape. */
+export const BUILD_ID: string = typeof __FRESHREAD_BUILD__ === 'string' ? __FRESHREAD_BUILD__ : 'source'
+
+/** Returns a value that all copies of this build in the process share. See docs/decisions/shared-state.md. */
 export function sharedState<Value>(name: string, create: () => Value): Value {
-  const key = Symbol.for(`freshread.${name}.${REVISION}`)
+  const key = Symbol.for(`freshread.${name}.${BUILD_ID}`)
   if (!(key in globalThis)) Object.defineProperty(globalThis, key, { value: create(), configurable: true })
   return Reflect.get(globalThis, key) as Value
 }
