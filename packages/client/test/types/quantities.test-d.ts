@@ -1,5 +1,14 @@
 // Checked by `pnpm typecheck`, and never run.
-import { type KubeClient, type KubeObject, type ResourceClient, parseQuantity, restartRollout } from '@freshread/client'
+import {
+  Informer,
+  KubeCache,
+  type KubeClient,
+  type KubeObject,
+  ResourceClient,
+  type DeepPartial,
+  parseQuantity,
+  restartRollout,
+} from '@freshread/client'
 import type { Deployment, Job, NodeMetrics, ObjectMeta, Pod, PodMetrics } from '@freshread/client/types'
 import { expectTypeOf, test } from 'vitest'
 
@@ -54,6 +63,16 @@ test('every kind with a quantity accepts a number', async () => {
   })
 })
 
+test('a partial apply accepts a number', async () => {
+  await deployments.apply({ metadata, spec: { template: { spec: { containers } } } })
+  await jobs.apply({ metadata, spec: { template: { spec: { overhead: { cpu: 1 } } } } })
+})
+
+test('informers and views accept a number too', async () => {
+  await new Informer(jobs).resource.create({ metadata, spec: backup.jobTemplate.spec })
+  await new KubeCache().of(pods).resource.create({ metadata, spec: { containers } })
+})
+
 test("a CRD's embedded template can be written", async () => {
   await jobs.create({ metadata, spec: backup.jobTemplate.spec })
   await jobs.update({ metadata, spec: { ...backup.jobTemplate.spec, backoffLimit: 0 } })
@@ -85,6 +104,33 @@ test('a client still fits the types that earlier programs gave it', () => {
   const inferred: typeof jobs = withInput
   return [annotated, inferred]
 })
+
+test('a fake of a client with a type argument can return its argument', () => {
+  const fake: Pick<ResourceClient<Pod>, 'create' | 'update'> = {
+    create: async (pod) => pod,
+    update: async (pod) => pod,
+  }
+  return fake
+})
+
+test('a generic subclass can override the writes', () =>
+  class<T extends KubeObject> extends ResourceClient<T> {
+    override create(object: T): Promise<T> {
+      return super.create(object)
+    }
+    override apply(...args: Parameters<ResourceClient<T>['apply']>): Promise<T> {
+      return super.apply(...args)
+    }
+    override createOrUpdate(object: T, mutate: (object: T) => T | void | Promise<T | void>): Promise<T> {
+      return super.createOrUpdate(object, mutate)
+    }
+    fake(): Pick<ResourceClient<T>, 'create'> {
+      return { create: async (object) => object }
+    }
+    applyPart(part: DeepPartial<T> & KubeObject): Promise<T> {
+      return super.apply(part)
+    }
+  })
 
 test('metrics are inferred', async () => {
   const nodeMetrics = await kube.resource('metrics.k8s.io/v1beta1', 'nodes').get('a')

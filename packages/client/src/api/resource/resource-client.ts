@@ -9,7 +9,7 @@ import { type Listing, paginate, withItemTypes } from './pager.ts'
 import { collectionPath, objectPath } from '../transport/paths.ts'
 import { readStream } from '../transport/read-stream.ts'
 import { ShardFilter } from './shard-filter.ts'
-import type { DeepPartial } from '../types/inference.ts'
+import type { Applicable, Writable } from '../types/inference.ts'
 import { misaddressedResource } from '../kube-error.ts'
 import { Discovery } from './discovery.ts'
 import { explainWrongScope } from './wrong-scope.ts'
@@ -97,7 +97,7 @@ export interface Scale extends KubeObject {
 export interface SubresourceClient<T, Input = never> {
   get(name: string, options?: GetOptions): Promise<T>
   /** Replaces the subresource of the object named by `metadata.name`. */
-  update(object: T | Input, options?: WriteOptions): Promise<T>
+  update(object: Writable<T, Input>, options?: WriteOptions): Promise<T>
   patch(
     name: string,
     patch: unknown,
@@ -117,10 +117,7 @@ export interface StatusClient<T, Input = never> extends SubresourceClient<T, Inp
    * await websites.status.apply({ metadata: { name }, status: { readyReplicas } }, { fieldManager: 'website-controller' })
    * ```
    */
-  apply(
-    object: T | Input | (DeepPartial<T> & KubeObject),
-    options?: WriteOptions & { readonly force?: boolean },
-  ): Promise<T>
+  apply(object: Applicable<T, Input>, options?: WriteOptions & { readonly force?: boolean }): Promise<T>
 }
 
 /**
@@ -261,7 +258,7 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
   }
 
   /** Creates an object. */
-  create(object: T | Input, options: WriteOptions = {}): Promise<T> {
+  create(object: Writable<T, Input>, options: WriteOptions = {}): Promise<T> {
     return this.#inNamespaceOf(object, (namespace) => this.#writeObject('POST', this.#path(namespace), object, options))
   }
 
@@ -275,8 +272,8 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
    * @param mutate changes its argument or returns a replacement; called once per attempt
    */
   createOrUpdate(
-    object: T | Input,
-    mutate: (object: T) => T | Input | void | Promise<T | Input | void>,
+    object: Writable<T, Input>,
+    mutate: (object: T) => Writable<T, Input> | void | Promise<Writable<T, Input> | void>,
     options: CallOptions = {},
   ): Promise<T> {
     return this.#inNamespaceOf(object, (namespace) =>
@@ -285,7 +282,7 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
   }
 
   /** Replaces an object; its `metadata.resourceVersion`, if any, must be the current one. */
-  update(object: T | Input, options: WriteOptions = {}): Promise<T> {
+  update(object: Writable<T, Input>, options: WriteOptions = {}): Promise<T> {
     return this.#atPathOf(object, (path) => this.#writeObject('PUT', path, object, options))
   }
 
@@ -301,7 +298,7 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
 
   /** Server-side apply. `force` takes over fields that others manage; `fieldManager` is `freshread` by default. */
   apply(
-    object: T | Input | (DeepPartial<T> & KubeObject),
+    object: Applicable<T, Input>,
     { fieldManager = FIELD_MANAGER, ...options }: WriteOptions & { readonly force?: boolean } = {},
   ): Promise<T> {
     // JSON is YAML.

@@ -53,18 +53,25 @@ export type ResourceType<ApiVersion extends string, Plural extends string> = Loo
 >
 
 /** A built-in kind in which each quantity may also be a number, or `never` for any other type. */
-export type WithNumericQuantities<T, Pair = BuiltInInputs> = Pair extends [infer Kind, infer Input extends KubeObject]
+type WithNumericQuantities<T, Pair = BuiltInInputs> = Pair extends [infer Kind, infer Input extends KubeObject]
   ? [Required<T>, Required<Kind>] extends [Required<Kind>, Required<T>]
     ? Input
     : never
   : never
 
+/**
+ * An object to create or update. A client that accepts only `T` is not widened, because its fakes and subclasses may
+ * use the argument as a `T`.
+ */
+export type Writable<T, Input> = T | Input | (KubeObject extends Input ? WithNumericQuantities<T> : never)
+
+/** An object to apply, which needs only the fields that its manager owns. */
+export type Applicable<T, Input> = Writable<T, Input> | (DeepPartial<Writable<T, Input>> & KubeObject)
+
 /** What writes accept besides the object type, for a kind or a plural. */
 export type InputType<ApiVersion extends string, Name extends string> =
   | KubeObject
   | Lookup<`${ApiVersion}/${Name}`, CustomInputs, unknown>
-  | WithNumericQuantities<KindType<ApiVersion, Name>>
-  | WithNumericQuantities<ResourceType<ApiVersion, Name>>
 
 /** Any string. The literal member keeps TypeScript from widening an argument such as `'Pod'` to `string`. */
 type StringLiteral = '' | (string & {})
