@@ -69,7 +69,8 @@ export default defineConfig({
     // The workers already fill the cores, so the garbage collector's helper threads only add CPU time.
     execArgv: ['--expose-gc', '--single-threaded-gc'],
     maxConcurrency: 4,
-    // Some tests wait for an etcd or a browser: meanwhile no core is left idle.
-    maxWorkers: availableParallelism() + 1,
+    // Each worker imports and optimizes the same modules again, which is much of the quick tier's CPU time. Slow tests
+    // often wait for etcd or a browser, so they get a spare worker.
+    maxWorkers: process.argv.includes('--project=quick') ? '50%' : availableParallelism() + 1,
   },
 })
