@@ -1,11 +1,10 @@
 import { isNotFound } from '../../api/kube-error.ts'
 import { type Informer, internalsOf } from '../../cache/informer.ts'
 import { isPermanent } from '../../cache/watch/watch-status.ts'
-import { delay } from '../../lib/clock.ts'
 import { abortable } from '../../lib/deadline.ts'
 import { messageOf } from '../../lib/platform.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
-import { backoff } from '../../retry/policy.ts'
+import { retryWithBackoff } from '../../retry/with-backoff.ts'
 import type { ControllerRunOptions } from '../options.ts'
 import { type ControllerSource, type Source, describeSource } from '../source.ts'
 import type { Problem } from '../supervision.ts'
@@ -98,23 +97,24 @@ export class RunningSource {
     const { signal } = this.#removed
     const { resource } = this.source.original
     const { clock, warn } = resource.client.session.options
-    for (let attempt = 0; !signal.aborted; attempt++) {
-      try {
-        await this.#waitOnce(signal)
-        this.#isWaitRefused = false
-        return
-      } catch (error) {
-        if (this.source.isStopped() || signal.aborted) return
-        if (this.hasSynced && isPermanent(error) && (this.source.hasFallback || isNotFound(error))) {
-          return this.#onWaitRefused(error)
-        }
-        if (attempt + 1 === WARN_AT_FAILURES) {
-          warn(
-            `FreshRead: a Controller is delayed because its wait for ${resource.name} (${resource.apiVersion}) keeps failing: ${messageOf(error)}`,
-          )
-        }
-        await delay(clock, backoff(RETRY_MS, attempt), signal).catch(() => {})
+    const isOver = (): boolean => this.source.isStopped() || signal.aborted
+    let failures = 0
+    const delayAfter = (error: unknown, backoffMs: number): number | undefined => {
+      const isRefused = this.hasSynced && isPermanent(error) && (this.source.hasFallback || isNotFound(error))
+      if (isOver() || isRefused) return undefined
+      if (++failures === WARN_AT_FAILURES) {
+        warn(
+          `FreshRead: a Controller is delayed because its wait for ${resource.name} (${resource.apiVersion}) keeps failing: ${messageOf(error)}`,
+        )
       }
+      return backoffMs
+    }
+    if (signal.aborted) return
+    try {
+      await retryWithBackoff(() => this.#waitOnce(signal), { clock, signal, initialMs: RETRY_MS, delayAfter })
+      this.#isWaitRefused = false
+    } catch (error) {
+      if (!isOver()) this.#onWaitRefused(error)
     }
   }
 
@@ -205,7 +205,8 @@ export class RunningSource {
     const onConnection = (): void => {
       if (informer.connection !== 'stopped' || !this.#required.has(monitor)) return
       const message = stoppedMessage(this.source.original)
-      this.#report(new Error(message), message)
+      // A shutdown may abort the controller in its next statement.
+      void Promise.resolve().then(() => this.#report(new Error(message), message))
     }
     monitors.add(monitor)
     informer.on('connection', onConnection)

@@ -95,6 +95,27 @@ describe('a failing source', () => {
   })
 })
 
+describe.each(['informer', 'cache'])('a shutdown that stops the %s', (kind) => {
+  it.each(['before', 'after'])('%s it aborts the controller emits no error', async (order) => {
+    const { kube, cache, clock, run } = setUp()
+    const informer = new Informer(secretsOf(kube))
+    const stop = new AbortController()
+    const errors: unknown[] = []
+    const controller = new Controller({
+      for: kind === 'cache' ? cache.of(secretsOf(kube)) : informer,
+      async reconcile() {},
+    })
+    const running = controller.on('error', (error) => errors.push(error)).run({ signal: stop.signal })
+    await run(controller.whenIdle())
+    if (order === 'after') stop.abort()
+    void (kind === 'cache' ? cache.close() : informer.stop())
+    stop.abort()
+    await run(running)
+    await clock.step(1000)
+    expect(errors).toEqual([])
+  })
+})
+
 it("accepts a test's own implementation of an informer", async () => {
   const { kube, start, clock } = setUp()
   const keys: string[] = []
