@@ -3,7 +3,7 @@ import type { Informer } from '../cache/informer.ts'
 import { inServerOrder } from '../cache/store/object-key.ts'
 import type { KubeList, KubeObject } from '../protocol/kube-types.ts'
 import { isComparable } from '../protocol/resource-version.ts'
-import { type KubeQueryKey, keyOf } from '../integrations/tanstack/keys.ts'
+import { type KubeQueryKey, queryKeyOf } from '../integrations/tanstack/keys.ts'
 import { withOptions } from '../integrations/tanstack/override-options.ts'
 import { correctResponses, isSettling, restartRead } from '../integrations/tanstack/query-function.ts'
 import { checkQueryClient, only, refetch } from '../integrations/tanstack/refetch.ts'
@@ -198,11 +198,11 @@ class InformerFollower<T extends KubeObject> {
 
   #listKey(): QueryKey {
     const { resource, selection } = this.#informer
-    return keyOf(resource, resource.namespace, selection)
+    return queryKeyOf(resource, resource.namespace, selection)
   }
 
   #queryOf({ metadata: { namespace = '', name = '' } = {} }: KubeObject): Query | undefined {
-    return this.#find(keyOf(this.#informer.resource, namespace, { name }))
+    return this.#find(queryKeyOf(this.#informer.resource, namespace, { name }))
   }
 
   /** Looks a query up by its hash. `QueryCache.find` would hash the key once for every query. */

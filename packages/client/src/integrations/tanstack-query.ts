@@ -1,7 +1,7 @@
 import type { DataTag, QueryClient, QueryFunctionContext } from '@tanstack/query-core'
 import type { KubeList, KubeObject } from '../protocol/kube-types.ts'
 import type { ResourceClient, Selection } from '../api/resource/resource-client.ts'
-import { type KubeQueryKey, type Resource, keyOf, resourceKey } from './tanstack/keys.ts'
+import { type KubeQueryKey, type Resource, queryKeyOf, resourceKey } from './tanstack/keys.ts'
 import { queryFunction } from './tanstack/query-function.ts'
 import { checkQueryClient, refetch } from './tanstack/refetch.ts'
 
@@ -38,7 +38,7 @@ export function objectQuery<T extends KubeObject>(resource: ResourceClient<T>, n
 export function objectQuery(resource: ResourceClient, name: string): KubeQuery<KubeObject>
 export function objectQuery<T extends KubeObject>(resource: ResourceClient<T>, name: string): KubeQuery<T> {
   return {
-    queryKey: keyOf(resource, resource.namespace, { name }),
+    queryKey: queryKeyOf(resource, resource.namespace, { name }),
     queryFn: queryFunction((signal, isFollowed) => resource.get(name, { signal, ...(isFollowed && LATEST) })),
   }
 }
@@ -62,7 +62,7 @@ export function listQuery<T extends KubeObject>(
   selection: Selection = {},
 ): KubeQuery<KubeList<T>> {
   return {
-    queryKey: keyOf(resource, resource.namespace, selection),
+    queryKey: queryKeyOf(resource, resource.namespace, selection),
     queryFn: queryFunction((signal) => resource.list({ ...selection, signal }).all()),
   }
 }

@@ -1,4 +1,4 @@
-import { type Fact, type Subject, foldFacts, mergeFact, slotOf } from '../../session/tracker/facts.ts'
+import { type Fact, type Subject, foldFacts, keyOf, mergeFact, slotOf } from '../../session/tracker/facts.ts'
 
 export const MAX_PENDING_OBJECTS = 10_000
 /** Every read looks at all of these. */
@@ -33,7 +33,7 @@ export class PendingFacts {
   /** The facts that may concern `scope`. Those that are met are forgotten. */
   select(scope: Subject): Fact[] {
     const found: Fact[] = []
-    if (scope.name && this.#objects.size > 0) this.#collect(this.#objects, [`${scope.namespace}/${scope.name}`], found)
+    if (scope.name && this.#objects.size > 0) this.#collect(this.#objects, [keyOf(scope)], found)
     else this.#collect(this.#objects, this.#objects.keys(), found)
     return this.#collect(this.#others, this.#others.keys(), found)
   }

@@ -78,7 +78,7 @@ export class Store<T extends KubeObject> implements ReadonlyStore<T> {
   }
 
   get(name: string, namespace: string = this.#options.namespace): T | undefined {
-    return this.#objects.get(`${namespace}/${name}`)
+    return this.#objects.get(keyOf({ namespace, name }))
   }
 
   find(subject: Subject): T | undefined {

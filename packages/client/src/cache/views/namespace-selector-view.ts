@@ -7,6 +7,8 @@ import { ResourceClient } from '../../api/resource/resource-client.ts'
 import { type CallLimits, withDeadline } from '../../lib/deadline.ts'
 import { Emitter } from '../../lib/emitter.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
+import { internalsOf } from '../informer.ts'
+import { waitUnless } from '../watch/waiters.ts'
 import type { CacheView } from './cache-view.ts'
 import { type CachedCollection, DISCOVERY_LIMITS } from './cached-collection.ts'
 import type { CollectionPool, CollectionSpec } from './collection-pool.ts'
@@ -271,24 +273,26 @@ async function waitUnlessRefused<T extends KubeObject>(
   signal: AbortSignal | undefined,
 ): Promise<void> {
   const failed = new AbortController()
-  const limits = { signal: signal ? AbortSignal.any([signal, failed.signal]) : failed.signal }
+  const anyFailed = signal ? AbortSignal.any([signal, failed.signal]) : failed.signal
   const wait = async (spec: CollectionSpec<T>): Promise<void> => {
-    const { collection, events, release } = pool.acquire(spec)
+    const { collection, release } = pool.acquire(spec)
     const { informer } = collection
     const earlier = informer.lastError
-    const onChange = (): void => {
-      if (informer.lastError !== earlier && isPermanent(informer.lastError)) failed.abort(informer.lastError)
-    }
-    events.on('change', onChange)
+    const isRefused = (): boolean => informer.lastError !== earlier && isPermanent(informer.lastError)
     // The permission may have been granted since.
     if (isPermanent(earlier)) informer.retryNow()
     try {
-      await informer[method](limits)
+      await waitUnless(
+        internalsOf(informer).observers,
+        isRefused,
+        (ended) => informer[method]({ signal: ended }),
+        anyFailed,
+      )
+      if (isRefused()) throw informer.lastError
     } catch (error) {
       failed.abort(error)
       throw error
     } finally {
-      events.off('change', onChange)
       release()
     }
   }

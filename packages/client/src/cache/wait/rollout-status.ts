@@ -1,7 +1,7 @@
 import type { Condition, KubeObject } from '../../protocol/kube-types.ts'
 
 /** The fields of Deployments, StatefulSets and DaemonSets that describe a rollout. */
-interface Workload extends KubeObject {
+interface RolloutObject extends KubeObject {
   spec?: {
     replicas?: number
     paused?: boolean
@@ -37,7 +37,7 @@ const STATUS_BY_RESOURCE = new Map([
 ])
 
 /** Returns a function that judges a workload by the rules of `kubectl rollout status`. */
-export function rolloutStatusOf(resource: string): (workload: Workload) => RolloutStatus {
+export function rolloutStatusOf(resource: string): (workload: RolloutObject) => RolloutStatus {
   const statusOf = STATUS_BY_RESOURCE.get(resource)
   if (!statusOf) {
     throw new TypeError(
@@ -53,7 +53,7 @@ export function rolloutStatusOf(resource: string): (workload: Workload) => Rollo
   }
 }
 
-function deploymentStatus({ spec = {}, status = {} }: Workload): RolloutStatus {
+function deploymentStatus({ spec = {}, status = {} }: RolloutObject): RolloutStatus {
   const { replicas: desired = 0, paused } = spec
   const { replicas = 0, updatedReplicas: updated = 0, availableReplicas: available = 0, conditions } = status
   if (conditions?.some(({ type, reason }) => type === 'Progressing' && reason === 'ProgressDeadlineExceeded')) {
@@ -64,7 +64,7 @@ function deploymentStatus({ spec = {}, status = {} }: Workload): RolloutStatus {
   return available < updated ? progressing(`${available} of ${updated} replicas available`) : COMPLETE
 }
 
-function statefulSetStatus({ spec = {}, status = {} }: Workload): RolloutStatus {
+function statefulSetStatus({ spec = {}, status = {} }: RolloutObject): RolloutStatus {
   const { replicas: desired = 0, updateStrategy: { rollingUpdate } = {} } = spec
   const { readyReplicas: ready = 0, updatedReplicas: updated = 0, currentRevision, updateRevision } = status
   if (ready < desired) return progressing(`${ready} of ${desired} replicas ready`)
@@ -73,7 +73,7 @@ function statefulSetStatus({ spec = {}, status = {} }: Workload): RolloutStatus 
   return isUpdated ? COMPLETE : progressing(`${updated} of ${target} replicas updated`)
 }
 
-function daemonSetStatus({ status = {} }: Workload): RolloutStatus {
+function daemonSetStatus({ status = {} }: RolloutObject): RolloutStatus {
   const {
     desiredNumberScheduled: desired = 0,
     updatedNumberScheduled: updated = 0,

@@ -1,5 +1,6 @@
 import { type Clock, monotonicNow, startTimer } from '../../lib/clock.ts'
 import { abortable } from '../../lib/deadline.ts'
+import { onAbort } from '../../lib/signal.ts'
 import { backoff } from '../../retry/policy.ts'
 
 interface Waiter {
@@ -77,5 +78,27 @@ export class Waiters {
     }
     let cancel = startTimer(this.#clock, tick, SLOW_MS)
     return () => cancel()
+  }
+}
+
+/** Runs `wait`, but resolves as soon as `canSkip` holds. That is checked now, and whenever `observers` are called. */
+export async function waitUnless(
+  observers: Set<() => void>,
+  canSkip: () => boolean,
+  wait: (signal: AbortSignal) => Promise<void>,
+  signal: AbortSignal | undefined,
+): Promise<void> {
+  if (canSkip()) return
+  const ended = new AbortController()
+  const check = (): void => void (canSkip() && ended.abort())
+  const removeAbortListener = onAbort(signal, () => ended.abort(signal?.reason))
+  observers.add(check)
+  try {
+    await wait(ended.signal)
+  } catch (error) {
+    if (!ended.signal.aborted || signal?.aborted) throw error
+  } finally {
+    observers.delete(check)
+    removeAbortListener()
   }
 }

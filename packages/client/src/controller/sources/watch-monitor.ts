@@ -1,6 +1,6 @@
 import { type Informer, internalsOf } from '../../cache/informer.ts'
+import { waitUnless } from '../../cache/watch/waiters.ts'
 import { messageOf } from '../../lib/platform.ts'
-import { onAbort } from '../../lib/signal.ts'
 
 /** A watch that is down for less than this is reconnecting, as after a restart of the API server. */
 const FAILING_AFTER_MS = 10_000
@@ -38,25 +38,12 @@ export class WatchMonitor {
   }
 
   /** Runs `wait`, but resolves as soon as `canSkip` holds or the monitor is disposed. */
-  async waitUnless(
+  waitUnless(
     canSkip: () => boolean,
     wait: (signal: AbortSignal) => Promise<void>,
     signal: AbortSignal | undefined,
   ): Promise<void> {
-    const isSkipped = (): boolean => this.#isDisposed || canSkip()
-    if (isSkipped()) return
-    const ended = new AbortController()
-    const check = (): void => void (isSkipped() && ended.abort())
-    const removeAbortListener = onAbort(signal, () => ended.abort(signal?.reason))
-    this.#checks.add(check)
-    try {
-      await wait(ended.signal)
-    } catch (error) {
-      if (!ended.signal.aborted || signal?.aborted) throw error
-    } finally {
-      this.#checks.delete(check)
-      removeAbortListener()
-    }
+    return waitUnless(this.#checks, () => this.#isDisposed || canSkip(), wait, signal)
   }
 
   dispose(): void {

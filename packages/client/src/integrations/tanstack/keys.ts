@@ -22,7 +22,7 @@ export function resourceKey({ client, apiVersion, name }: Omit<Resource, 'namesp
 }
 
 /** The tag lets the query client infer the type of the data. */
-export function keyOf<Data>(
+export function queryKeyOf<Data>(
   resource: Resource,
   namespace: string,
   target: KubeQueryKey[5],

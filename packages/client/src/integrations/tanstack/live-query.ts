@@ -4,7 +4,7 @@ import { isPermanent } from '../../cache/watch/watch-status.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { type LiveObjectOptions, checkView, findObject, missingNamespace, namespaceOf } from '../live/view.ts'
 import type { KubeQuery } from '../tanstack-query.ts'
-import { keyOf } from './keys.ts'
+import { queryKeyOf } from './keys.ts'
 import { keepLive } from './live-subscriptions.ts'
 import { queryFunction } from './query-function.ts'
 import { checkQueryClient } from './refetch.ts'
@@ -76,7 +76,7 @@ function liveQuery<T extends KubeObject, Data>(
   const { indexes, transform, ...selection } = view.options
   // A function has no place in a key, so a view that has one is identified by its id.
   const target = { ...selection, live: transform || indexes ? view.id : true, ...(name !== undefined && { name }) }
-  const queryKey = keyOf<Data>(view.resource, namespace, target)
+  const queryKey = queryKeyOf<Data>(view.resource, namespace, target)
   const isFinal = (error: unknown): boolean =>
     isPermanent(error) || !!missingNamespace(view.getSnapshot().items ?? [], namespace, name)
   const retry = retryUnless(isFinal, queryClient.defaultQueryOptions({ queryKey }).retry)
