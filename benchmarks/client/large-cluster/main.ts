@@ -1,6 +1,6 @@
 // Memory, CPU and event-loop pauses of loading a large collection and relisting it after a 410, beside client-go.
 //   node --conditions=@freshread/source benchmarks/client/large-cluster/main.ts [--objects 150000]
-//     [--workloads pods,unshared,secrets] [--clients view,paged-view,informer,client-go]
+//     [--workloads pods,unshared,secrets] [--clients view,paged-view,observed-view,informer,client-go]
 // Each client runs in its own process. Ours also hold a Lease, with the default durations. Exits with 1 if one loses it.
 import { execFile } from 'node:child_process'
 import { parseArgs, promisify } from 'node:util'
@@ -15,7 +15,7 @@ const { values } = parseArgs({
   options: {
     objects: { type: 'string', default: '150000' },
     workloads: { type: 'string', default: 'pods' },
-    clients: { type: 'string', default: 'view,paged-view,informer,client-go' },
+    clients: { type: 'string', default: 'view,paged-view,observed-view,informer,client-go' },
   },
 })
 const count = Number(values.objects)

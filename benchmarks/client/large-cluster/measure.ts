@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs'
 import { monitorEventLoopDelay } from 'node:perf_hooks'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type CacheView, Informer, KubeCache, KubeClient, LeaderElector } from '@freshread/client'
+import type { ViewOfInformers } from '../../../packages/client/src/cache/views/view-of-informers.ts'
 
 /** `informerbench` prints the required fields too. */
 export interface Figures {
@@ -83,9 +84,13 @@ const leadership = await new Promise<AbortSignal>((resolve) => {
 const objects = new KubeClient({ baseURL: url! }).resource('v1', resource!)
 const view = client === 'informer' ? undefined : new KubeCache().of(objects, { watchList: client !== 'paged-view' })
 const bytesBefore = retainedBytes()
-const load = await phase(size, () =>
-  view ? view.onChange(onEvent) : new Informer(objects).on('add', onEvent).on('update', onEvent).start(),
-)
+function start(): unknown {
+  if (!view) return new Informer(objects).on('add', onEvent).on('update', onEvent).start()
+  if (client === 'observed-view') return view.onChange(onEvent)
+  // As a controller follows a view. A real one would add the cost of its reconciles.
+  return (view as CacheView & ViewOfInformers).followChanges(onEvent)
+}
+const load = await phase(size, start)
 const relist = await phase(Math.ceil(size / 10), () => fetch(`${url}/expire`))
 const figures: Figures = {
   loadCpuMs: load.cpuMs,
