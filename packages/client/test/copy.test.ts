@@ -158,14 +158,15 @@ describe.runIf(isUnix).each(['real', 'simulated'])('with a %s tar', (container) 
   })
 })
 
-it.runIf(isUnix)('copies hard links as files, and skips pipes in both directions', async () => {
+const mkfifo = isUnix ? externalTool('mkfifo') : undefined
+it.runIf(mkfifo)('copies hard links as files, and skips pipes in both directions', async () => {
   fs.linkSync(write(join(remote, 'd/a')), join(remote, 'd/b'))
-  execFileSync('mkfifo', [join(remote, 'd/pipe')])
+  execFileSync(mkfifo!, [join(remote, 'd/pipe')])
   const fromPod = await copyFromPod(pods, 'p', join(remote, 'd'), local, { container: 'real' })
   expect(fromPod.skipped).toEqual([{ path: join(remote, 'd/pipe'), reason: 'a pipe or device' }])
   expect(tree(local)).toEqual({ a: 'content', b: 'content' })
   const pipe = join(local, 'pipe')
-  execFileSync('mkfifo', [pipe])
+  execFileSync(mkfifo!, [pipe])
   const toPod = await copyToPod(pods, 'p', local, 'e', { container: 'real' })
   expect(toPod.skipped).toEqual([{ path: pipe, reason: 'a socket, pipe or device' }])
   await expect(copyToPod(pods, 'p', pipe, 'f')).rejects.toThrow('neither a file nor a directory')
