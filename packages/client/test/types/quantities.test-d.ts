@@ -1,4 +1,4 @@
-// Checked by `pnpm typecheck`, and never run.
+// Checked by `pnpm check types`, and never run.
 import {
   Informer,
   KubeCache,
