@@ -105,6 +105,9 @@ importers:
       '@types/node':
         specifier: 24.19.4
         version: 24.19.4
+      esbuild:
+        specifier: 0.28.2
+        version: 0.28.2
       fast-check:
         specifier: 4.11.0
         version: 4.11.0

@@ -152,6 +152,7 @@ export default defineConfig({
           { text: 'The inspector', link: '/decisions/inspector' },
           { text: 'The default for plain reads', link: '/decisions/plain-reads' },
           { text: 'Our own YAML and CEL', link: '/decisions/yaml-and-cel' },
+          { text: 'State on globalThis', link: '/decisions/shared-state' },
           { text: 'How cached reads stay fresh', link: '/internals/freshness' },
         ],
       },

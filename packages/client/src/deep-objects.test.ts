@@ -77,7 +77,8 @@ describe.each([
   it('is written back exactly', async () => {
     const { maps, written } = setUp()
     await maps.update(await maps.get('deep'))
-    expect(written.map((body) => body.includes(spec))).toEqual([true])
+    await maps.createOrUpdate({ metadata: { name: 'deep' } }, (object) => void (object.metadata!.labels = {}))
+    expect(written.map((body) => body.includes(spec))).toEqual([true, true])
   })
 
   it('passes through axios, whose adapter has parsed it', async () => {

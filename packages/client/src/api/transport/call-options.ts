@@ -10,7 +10,7 @@ const OPTION_NAMES = Object.values({
   watch: ['sendInitialEvents', 'allowWatchBookmarks', 'timeoutSeconds'],
   write: ['dryRun', 'fieldManager', 'fieldValidation', 'force'],
   delete: ['gracePeriodSeconds', 'propagationPolicy', 'preconditions'],
-  logs: ['container', 'previous', 'tailLines', 'sinceSeconds', 'sinceTime', 'timestamps', 'limitBytes'],
+  logs: ['container', 'previous', 'tailLines', 'sinceSeconds', 'sinceTime', 'timestamps', 'limitBytes', 'waitForStart'],
 }).flat()
 
 /** The options of a call that concern the session. Throws a TypeError for an unknown or invalid one. */

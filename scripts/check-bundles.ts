@@ -1,0 +1,42 @@
+// Bundles small programs from the built client with esbuild, which drops less unused code than size-limit's bundler.
+import { join } from 'node:path'
+import { gzipSync } from 'node:zlib'
+import { build } from 'esbuild'
+
+interface Program {
+  readonly entry: 'index' | 'node'
+  readonly imports: string
+  /** Minified and gzipped, with the code that is loaded on demand. */
+  readonly limitKb: number
+}
+
+const programs: readonly Program[] = [
+  { entry: 'index', imports: 'isNotFound', limitKb: 1.5 },
+  { entry: 'index', imports: 'parseQuantity', limitKb: 2.5 },
+  { entry: 'index', imports: 'FreshReadSession', limitKb: 28 },
+  { entry: 'index', imports: 'KubeClient', limitKb: 60 },
+  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 85 },
+  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 95 },
+  { entry: 'node', imports: 'connect', limitKb: 152 },
+]
+
+/** Text from the messages of functions that no program above imports. */
+const UNUSED = ['restartRollout', 'copyToPod', 'copyFromPod', 'listContexts', 'execInPod', 'runOperator']
+
+const resolveDir = join(import.meta.dirname, '../packages/client/dist')
+for (const { entry, imports, limitKb } of programs) {
+  const { outputFiles } = await build({
+    stdin: { contents: `export { ${imports} } from './${entry}.mjs'`, resolveDir },
+    platform: entry === 'node' ? 'node' : 'browser',
+    format: 'esm',
+    bundle: true,
+    minify: true,
+    write: false,
+  })
+  const { contents, text } = outputFiles[0]!
+  const sizeKb = gzipSync(contents).length / 1000
+  const problems = UNUSED.filter((name) => text.includes(name)).map((name) => `contains the unused ${name}`)
+  if (sizeKb > limitKb) problems.push(`exceeds ${limitKb} kB`)
+  console.log([`${imports}: ${sizeKb.toFixed(1)} kB`, ...problems].join('; '))
+  if (problems.length > 0) process.exitCode = 1
+}
