@@ -299,6 +299,8 @@ export class Run {
     if (this.#world.openWatches > 0 || this.#hasConcurrentRequests) await this.#time.rest()
     this.#hasConcurrentRequests ||= this.#queue.length > 0
     const number = this.#requests.push(request)
+    // Only a long extra time gets this far. Waiting for real I/O after each of its requests would take minutes.
+    if (number > 2 * maxRequests) this.#time.patient = false
     this.#timerRaces = 0
     const { info, label } = this.#world.labels.of(request)
     const at: SearchPoint = {
