@@ -43,8 +43,10 @@ if (values.tests !== undefined) process.env['FRESHREAD_MUTATION_TESTS'] = values
 process.env['FRESHREAD_MUTATION_SAMPLE'] = sample.map(describeMutant).join('\n')
 const results = await new Stryker({
   mutate: sample.map(rangeOf),
-  testRunner: 'vitest',
-  plugins: [import.meta.resolve('@stryker-mutator/vitest-runner'), import.meta.resolve('./skip-unsampled.ts')],
+  testRunner: 'frugal-vitest',
+  plugins: ['@stryker-mutator/vitest-runner', './frugal-runner.ts', './skip-unsampled.ts'].map((name) =>
+    import.meta.resolve(name),
+  ),
   checkers: ['skip-unsampled'],
   concurrency: Number(values.concurrency),
   vitest: { configFile: 'test/mutation/vitest.config.ts', pool: 'forks', related: false },

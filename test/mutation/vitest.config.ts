@@ -4,7 +4,6 @@ import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
 import config from '../../vitest.config.ts'
 
-const UNIT_TEST = /\/src\/(session|retry|cache|controller|node|api|adapters|cacher|delegator)\//
 const TESTS = [
   'packages/{client,core}/{src,test}/**/*.test.ts',
   'test/consistency/{cache,sessions,operator}/**/*.test.ts',
@@ -13,13 +12,19 @@ const TESTS = [
 const SELF_TESTS = ['test/consistency/*/without*.test.ts']
 const selected = globSync(process.env['FRESHREAD_MUTATION_TESTS'] ?? TESTS, { exclude: SELF_TESTS })
 
-/** A mutant's run ends at the first failure, so the slow suites run only for mutants that the unit tests miss. */
-class UnitTestsFirstSequencer extends BaseSequencer {
+/** A mutant's run ends at the first failure, so the tests whose paths are most like the mutated file's run first. */
+class NearestFirstSequencer extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const rank = ({ moduleId, project }: TestSpecification): number =>
-      project.config.isolate ? 3 : UNIT_TEST.test(moduleId) ? 0 : moduleId.includes('/consistency/') ? 2 : 1
-    return files.toSorted((a, b) => rank(a) - rank(b))
+    const mutated = process.env['FRESHREAD_MUTATED_FILE'] ?? ''
+    const nearness = ({ moduleId }: TestSpecification): number => commonPrefixLength(moduleId, mutated)
+    return files.toSorted((a, b) => nearness(b) - nearness(a))
   }
+}
+
+function commonPrefixLength(a: string, b: string): number {
+  let length = 0
+  while (length < a.length && a[length] === b[length]) length++
+  return length
 }
 
 // Files share a process as they do in `pnpm test`. Each mutant gets new processes.
@@ -33,5 +38,5 @@ const projects = (config.test!.projects as TestProjectInlineConfiguration[]).map
 
 export default defineConfig({
   ...config,
-  test: { ...config.test, projects, sequence: { sequencer: UnitTestsFirstSequencer } },
+  test: { ...config.test, projects, sequence: { sequencer: NearestFirstSequencer } },
 })
