@@ -1,0 +1,62 @@
+import { describe, expect, it } from 'vitest'
+import { KubeError, isConflict, isGone, isNotFound, isUnknownPath, responseError, watchError } from './kube-error.ts'
+
+const REQUEST = { method: 'GET', url: 'https://user:secret@kube.test/api/v1/pods?labelSelector=a' }
+const SUFFIX = ' (GET https://kube.test/api/v1/pods)'
+
+describe('the message', () => {
+  it.each([
+    ['', 'The server responded with 502'],
+    [' \n', 'The server responded with 502'],
+    ['\tBad\r\n\u001b gateway\n', 'The server responded with 502: Bad gateway'],
+    ['x'.repeat(500), `The server responded with 502: ${'x'.repeat(500)}`],
+    ['x'.repeat(501), `The server responded with 502: ${'x'.repeat(500)}…`],
+    ['{"message":"not a Status"}', 'The server responded with 502: {"message":"not a Status"}'],
+    ['{"kind":"Status","message":"no route"}', 'no route'],
+  ])('quotes body %#, and names the request without its password and query', async (body, message) => {
+    const error = await responseError(new Response(body, { status: 502 }), REQUEST)
+    expect(error.message).toBe(message + SUFFIX)
+  })
+
+  it('omits the request if the Status names an object', async () => {
+    const status = { kind: 'Status', message: 'pods "a" not found', details: { name: 'a' } }
+    const error = await responseError(Response.json(status, { status: 404 }), REQUEST)
+    expect(error.message).toBe('pods "a" not found')
+  })
+})
+
+describe.each<[string, (code: number, reason: string) => unknown]>([
+  ['KubeClient', (code, reason) => new KubeError(code, { kind: 'Status', reason })],
+  ['axios', (status, reason) => ({ code: 'ERR_BAD_REQUEST', response: { status, data: { kind: 'Status', reason } } })],
+  ['client-node', (code, reason) => ({ code, body: JSON.stringify({ kind: 'Status', reason }) })],
+])('an error of %s', (_, errorOf) => {
+  it.each([
+    [409, 'Conflict', [isConflict]],
+    [409, 'AlreadyExists', []],
+    [404, 'NotFound', [isNotFound]],
+    [410, 'Expired', [isGone]],
+    [500, 'InternalError', []],
+  ])('with %i %s passes only its own guard', (code, reason, guards) => {
+    expect([isConflict, isNotFound, isGone].filter((guard) => guard(errorOf(code, reason)))).toEqual(guards)
+  })
+})
+
+it.each([
+  [404, undefined, true],
+  [404, { details: {} }, true],
+  [404, { details: { name: 'a' } }, false],
+  [403, undefined, false],
+])('a %i with the Status %j is for an unknown path: %s', (code, status, isUnknown) => {
+  expect(isUnknownPath(new KubeError(code, status && { kind: 'Status', ...status }))).toBe(isUnknown)
+})
+
+it.each([
+  [{ code: 403, reason: 'Expired' }, 403],
+  [{ reason: 'Expired' }, 410],
+  [{ reason: 'Gone' }, 410],
+  [{ reason: 'TooManyRequests' }, 429],
+  [{ reason: 'Timeout' }, 504],
+  [{}, 500],
+])("gives a watch's ERROR event %j the code %i", (status, code) => {
+  expect(watchError({ kind: 'Status', ...status }).code).toBe(code)
+})

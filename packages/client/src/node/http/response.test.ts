@@ -1,0 +1,42 @@
+import { PassThrough } from 'node:stream'
+import { brotliCompressSync, deflateSync, gzipSync } from 'node:zlib'
+import { expect, it } from 'vitest'
+import { toFetchResponse } from './response.ts'
+
+const ROUTE = { origin: new URL('https://kube.test'), tls: {}, proxy: undefined }
+
+function setUp(headers: Record<string, string> = {}, signal?: AbortSignal) {
+  const body = new PassThrough()
+  return { body, response: toFetchResponse({ status: 200, headers, body }, ROUTE, signal) }
+}
+
+it.each([
+  ['gzip', gzipSync('text')],
+  ['x-gzip', gzipSync('text')],
+  ['deflate', deflateSync('text')],
+  ['br', brotliCompressSync('text')],
+  ['identity', Buffer.from('text')],
+])('decodes a body with the encoding %s', async (encoding, bytes) => {
+  const { body, response } = setUp({ 'content-encoding': encoding })
+  body.end(bytes)
+  expect(await response.text()).toBe('text')
+})
+
+it('names the server if the body breaks off', async () => {
+  const { body, response } = setUp()
+  body.destroy(new Error('reset'))
+  await expect(response.text()).rejects.toThrow('The connection to https://kube.test failed: reset')
+})
+
+it("fails with the signal's reason after an abort", async () => {
+  const controller = new AbortController()
+  const text = setUp({}, controller.signal).response.text()
+  controller.abort('enough')
+  await expect(text).rejects.toBe('enough')
+})
+
+it('releases the connection when the body is cancelled', async () => {
+  const { body, response } = setUp()
+  await response.body!.cancel()
+  expect(body.destroyed).toBe(true)
+})
