@@ -50,6 +50,13 @@ export const overtakenEvent: Motif = (choices) => {
   ]
 }
 
+/** A user sends the same token twice. It describes a conflict, which only the first read may need a request for. */
+export const repeatedToken: Motif = (choices) => {
+  const conflict: Step = { ...writeBy('bob', 'conflict', choices), mustSucceed: false }
+  const get: Step = { ...listBy('bob', choices), do: 'cached get', keepsToken: true }
+  return [conflict, wait(choices.lagMs), get, wait(2 * choices.lagMs), get]
+}
+
 /**
  * A reload hides both events of an object that the controller's session has created. This must end a history, because
  * any later change of the object would wake the controller too.

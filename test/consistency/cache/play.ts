@@ -190,7 +190,7 @@ class Run implements AsyncDisposable {
       return void (await replica.serve(`forger (${step.forgery})`, ticket, perform))
     }
     const next = await replica.serve(step.caller, this.#tickets.get(step.caller) ?? NO_TICKET, perform)
-    if (step.caller !== 'outsider') this.#tickets.set(step.caller, next)
+    if (step.caller !== 'outsider' && !('keepsToken' in step)) this.#tickets.set(step.caller, next)
   }
 
   async #write(step: WriteStep, caller: Caller, replica: Replica): Promise<void> {

@@ -12,7 +12,7 @@ import {
 } from 'fast-check'
 import { type ServerVersion, serverVersions } from '../../../packages/client/test/server-versions.ts'
 import type { Way } from '../sessions/network.ts'
-import { type Motif, deletionBeforeLoad, moveBetweenViews, overtakenEvent, shortLivedObject } from './motifs.ts'
+import { type Motif, deletionBeforeLoad, moveBetweenViews, overtakenEvent, repeatedToken, shortLivedObject } from './motifs.ts'
 import { NAMES, NAMESPACES, SELECTIONS, type Target } from './objects.ts'
 
 /**
@@ -73,6 +73,8 @@ export interface ReadStep {
   readonly interruption?: 'timeout' | 'abort' | undefined
   /** Replaces the caller's token for this request. */
   readonly forgery?: Forgery
+  /** The user ignores the token in the response, as a browser does when it reads. */
+  readonly keepsToken?: boolean
   /** A replica starts for this request, loads the view and stops. */
   readonly onNewReplica?: boolean
 }
@@ -191,6 +193,7 @@ function steps(profile: Profile): Arbitrary<Step | Step[]> {
     { weight: 35 - weights.doubts, arbitrary: plainRead },
     { weight: weights.doubts, arbitrary: doubtfulWrite },
     { weight: weights.doubts, arbitrary: doubtfulRead },
+    { weight: weights.doubts && 2, arbitrary: motif(repeatedToken) },
     { weight: weights.forgeries, arbitrary: forgedRead },
     { weight: 16, arbitrary: record({ do: constant('wait'), ms: constantFrom(10, 10, 40, 200) }) },
     { weight: 10, arbitrary: delay },
