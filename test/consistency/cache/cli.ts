@@ -1,6 +1,7 @@
 // Checks random histories of cached reads against the cache's guarantees and cost rules.
 //   pnpm suite cached-reads [--seconds 60] [--from SEED] [--steps 300] [--profile calm]
 //   pnpm suite cached-reads --seed 17     prints that whole history
+//   pnpm suite cached-reads --without exclusions     plants that bug of without.ts
 //   pnpm suite cached-reads --real 2      uses that many kube-apiservers on one etcd; --apiserver PATH names the binary
 import { readOptions } from '../../../scripts/options.ts'
 import { costOf } from './meter.ts'
@@ -8,6 +9,7 @@ import { playCache } from './play.ts'
 import { RealServers } from './real-cluster.ts'
 import { describeViolations } from './report.ts'
 import { PROFILES, cacheScriptOf } from './script.ts'
+import { PLANTED_BUGS } from './without.ts'
 
 const { values } = readOptions({
   options: {
@@ -16,6 +18,7 @@ const { values } = readOptions({
     from: { type: 'string', default: String(Date.now() % 1e9) },
     steps: { type: 'string', default: '300' },
     profile: { type: 'string' },
+    without: { type: 'string' },
     real: { type: 'string' },
     apiserver: { type: 'string' },
   },
@@ -25,6 +28,13 @@ if (values.profile !== undefined && !PROFILES.some((profile) => profile === valu
 }
 if (values.real !== undefined && !['1', '2'].includes(values.real)) {
   throw new TypeError(`--real must be 1 or 2; got ${values.real}`)
+}
+if (values.without !== undefined) {
+  const names = Object.keys(PLANTED_BUGS)
+  if (!names.includes(values.without)) {
+    throw new TypeError(`--without must be one of: ${names.join(', ')}; got ${values.without}`)
+  }
+  PLANTED_BUGS[values.without]!.plant()
 }
 
 type Table = Record<string, Record<string, number>>

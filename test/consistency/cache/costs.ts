@@ -3,7 +3,7 @@ import { areIncomparable, departuresBefore, isAmbiguousDeletion, isUnseenDeletio
 import { type CachedRead, type Journal, type Operation, type Read, isCachedRead, knownTo } from './journal.ts'
 import { type MeteredRequest, isSameScope } from './meter.ts'
 import type { Model } from './model.ts'
-import { type Part, covers, keyOf } from './objects.ts'
+import { type Part, covers, keyOf, keysIn } from './objects.ts'
 import type { CacheScript } from './script.ts'
 
 export type CostRule = `cost rule ${1 | 2 | 3 | 4 | 5}`
@@ -81,12 +81,14 @@ class CostJudge {
     if (reads.some((read) => this.#isException(read, request))) return this.#excuse(request)
     const forged = reads.filter(({ cache }) => cache.session === 'forged')
     // The read that ends first has the fewest other requests to pay for.
-    const payers = forged.filter((read) => !this.#spent.has(read) && (request.kind === 'get' || !read.cache.isGet))
-    const bearer = payers.find(({ cache }) => cache.isGet) ?? payers[0]
-    if (bearer) return void this.#spent.add(bearer)
+    const unpaid = forged.filter((read) => !this.#spent.has(read))
+    const forgedGet = request.kind === 'get' && unpaid.find(({ cache }) => cache.isGet)
+    if (forgedGet) return void this.#spent.add(forgedGet)
     const doubtful = reads.filter((read) => doubtsOf(read).length > 0)
     if (doubtful.some((read) => doubtsOf(read).some((doubt) => !this.#isSettled(doubt, read)))) return undefined
     if (this.#mayServeWait(request) || this.#spendDeparture(request)) return this.#excuse(request)
+    const forgedList = unpaid.find(({ cache }) => !cache.isGet)
+    if (forgedList) return void this.#spent.add(forgedList)
     if (forged.length > 0) return ['cost rule 4', 'which is more than an uncached read for each forged token']
     if (doubtful.length > 0) return ['cost rule 3', 'although an earlier request has settled all that its reads know']
     const isForGuest = reads.length > 0 && reads.every(({ cache }) => cache.session !== 'own')
@@ -104,21 +106,32 @@ class CostJudge {
     // The session's own informers have shown it objects, which this cache cannot look up in their history.
     if (read.cache.session === 'other cache') return true
     if (this.#check.parts.some((part) => areIncomparable([part, read.part]))) return true
-    return request.kind === 'get' && this.#mayLookUpDeletion(read, request)
+    return request.kind === 'get' && (this.#followsNotFound(request) || this.#mayLookUpDeletion(read, request))
   }
 
-  /** Whether only a GET can show if the view's object is older or newer than a deletion, or than the last GET's 404. */
+  /** The last GET of a request's object by each sender, before that request. */
+  #lastGets({ scope, sent }: MeteredRequest): Map<string, MeteredRequest> {
+    const earlier = this.#check.allRequests.filter(
+      (each) => each.kind === 'get' && keyOf(each.scope) === keyOf(scope) && each.sent.order < sent.order,
+    )
+    return new Map(earlier.map((each) => [each.sender, each]))
+  }
+
+  /** A 404 has no version, so only another GET shows whether a later object of that name is newer. */
+  #followsNotFound(request: MeteredRequest): boolean {
+    const writes = this.#check.journal.operations.filter(
+      ({ kind, keys }) => kind === 'write' && keys.includes(keyOf(request.scope)),
+    )
+    return [...this.#lastGets(request).values()].some(
+      ({ status, sent }) => status === 404 && writes.some(({ ended }) => ended.order > sent.order),
+    )
+  }
+
+  /** Whether only a GET can show if the view's object is older or newer than a deletion. */
   #mayLookUpDeletion(read: CachedRead, request: MeteredRequest): boolean {
-    const { journal, model, allRequests, sender } = this.#check
+    const { journal, model, sender } = this.#check
     const isAboutObject = ({ keys }: Operation): boolean => keys.includes(keyOf(request.scope))
-    const isGet = (each: MeteredRequest): boolean => each.kind === 'get' && keyOf(each.scope) === keyOf(request.scope)
-    const earlier = allRequests.filter((each) => isGet(each) && each.sent.order < request.sent.order)
-    const lastBySender = new Map(earlier.map((each) => [each.sender, each]))
-    const writes = journal.operations.filter((each) => each.kind === 'write' && isAboutObject(each))
-    for (const { status, sent } of lastBySender.values()) {
-      if (status === 404 && writes.some(({ ended }) => ended.order > sent.order)) return true
-    }
-    const last = lastBySender.get(sender)
+    const last = this.#lastGets(request).get(sender)
     const askers = last?.status === 200 ? this.readsDuring(last) : []
     const isSettled = (call: Operation): boolean =>
       askers.length > 0 && askers.every((each) => knownTo(each).includes(call))
@@ -145,7 +158,7 @@ class CostJudge {
   #mayServeWait(request: MeteredRequest): boolean {
     const { journal, parts, awaited, requests } = this.#check
     const { sent, kind, scope } = request
-    if (awaited.length > 0 && areIncomparable(parts)) return true
+    if (awaited.length > 0 && (areIncomparable(parts) || this.#followsNotFound(request))) return true
     const isLookedUp = (call: Operation): boolean =>
       kind === 'get' && parts.some((part) => isUnseenDeletion(journal, call, part, sent.ms))
     const isOfView = kind === 'list' || parts.some(({ options }) => options.fieldSelector === scope.fieldSelector)
@@ -161,7 +174,7 @@ class CostJudge {
     )
   }
 
-  /** Rule 2. These collections fit in one page, so one narrower request may cost as much as a list. */
+  /** Rule 2. A list costs as much as a GET for each name that it covers. */
   #tooWide(request: MeteredRequest): Breach | undefined {
     const { requests } = this.#check
     if (request.kind !== 'list' || this.#mayServeWait(request)) return undefined
@@ -169,8 +182,8 @@ class CostJudge {
     if (reads.length === 0 || reads.some(({ cache }) => !cache.isGet)) return undefined
     const earlier = requests.slice(0, requests.indexOf(request))
     const sinceLastList = earlier.slice(earlier.findLastIndex((each) => isSameScope(each, request)) + 1)
-    if (sinceLastList.some(({ kind }) => kind === 'get')) return undefined
-    return ['cost rule 2', 'for reads of single objects, before any narrower request']
+    if (sinceLastList.filter(({ kind }) => kind === 'get').length >= keysIn(request.scope).length) return undefined
+    return ['cost rule 2', 'for reads of single objects, before narrower requests had cost as much']
   }
 
   /** Rule 5. Each view may ask for the same object, because rule 4 keeps views apart. */

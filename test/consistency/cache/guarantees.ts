@@ -10,6 +10,8 @@ interface Bound {
   readonly revision: number
   /** Absence from a read with a selector forbids older versions, but does not show where the object went. */
   readonly allowsAbsence: boolean
+  /** It binds only the cached reads of this replica. */
+  readonly process?: string
   readonly source: Operation
 }
 
@@ -33,13 +35,18 @@ function checkRead(read: Read, required: readonly Bound[], model: Model, story: 
     const shown = item && Number(item.metadata?.resourceVersion)
     let bound: Bound | undefined
     for (const each of required) {
+      if (each.process && (each.process !== read.process || read.kind !== 'cached')) continue
       if (each.key === key && (item || !each.allowsAbsence) && each.revision > (bound?.revision ?? 0)) bound = each
     }
     const isShown = (object: Subject | undefined, version: number): boolean =>
       shown === (object && part.matches(object) ? version : undefined)
     const revision = model.firstRevision(key, bound?.revision ?? 0, isShown)
     if (revision !== undefined && (revision <= read.revisionAfter || !model.isCurrent)) {
-      return [{ key, revision, allowsAbsence: !item && hasSelector(part), source: read }]
+      const allowsAbsence = !item && hasSelector(part)
+      return [
+        { key, revision, allowsAbsence, source: read },
+        ...(allowsAbsence ? departureBound(read, key, model) : []),
+      ]
     }
     const state = `${key} is ${item ? `at version ${shown}` : 'absent'}`
     if (!bound) story.fail('guarantee 6', endLine, `${state}, which the server never had in this view`)
@@ -49,6 +56,25 @@ function checkRead(read: Read, required: readonly Bound[], model: Model, story: 
     }
     return []
   })
+}
+
+/** If the process had seen a missing object in the selection, its other views must not miss the object where it went. */
+function departureBound(read: Read, key: string, model: Model): Bound[] {
+  const { part, process } = read
+  const seen = read.known
+    .filter((call) => call.process === process)
+    .flatMap(objectsShownBy)
+    .filter(({ metadata }) => keyOf(metadata) === key)
+    .map(({ metadata }) => Number(metadata?.resourceVersion))
+    .filter((version) => model.versionIn(part, key, version) === version)
+  const revision = model.departures(part, key).find((at) => at > Math.max(...seen))
+  return seen.length > 0 && revision ? [{ key, revision, allowsAbsence: false, process, source: read }] : []
+}
+
+function objectsShownBy(operation: Operation): readonly Subject[] {
+  if (operation.kind !== 'write') return operation.items ?? []
+  // The response to a delete may be an object that no longer exists.
+  return /delete|evict|remove/.test(operation.how) ? [] : operation.results
 }
 
 function guaranteeOf(source: Operation): `guarantee ${number}` {
@@ -93,10 +119,7 @@ export function checkWakeUps(
 ): void {
   const reported = new Set<string>()
   for (const operation of known) {
-    const objects = operation.kind === 'write' ? operation.results : (operation.items ?? [])
-    // The response to a delete may be an object that no longer exists.
-    if (operation.kind === 'write' && /delete|evict|remove/.test(operation.how)) continue
-    for (const { metadata } of objects) {
+    for (const { metadata } of objectsShownBy(operation)) {
       const key = keyOf(metadata)
       const version = Number(metadata?.resourceVersion)
       if (reported.has(key) || model.versionIn(watched, key, version) !== version) continue

@@ -36,7 +36,17 @@ export const deletionBeforeLoad: Motif = (choices) => {
 export const moveBetweenViews: Motif = (choices) => {
   const { server, lagMs, replica, selection } = choices
   const lists = [0, 1, 2].map((offset) => listBy(serviceOf(replica), { ...choices, selection: selection + offset }))
-  return [...lagOnly(server, lagMs), ...lists, wait(lagMs), writeBy('outsider', 'relabel', choices), wait(10), ...lists]
+  const relabel = (selected: boolean): Step => writeBy('outsider', 'relabel', { ...choices, selected })
+  return [
+    ...lagOnly(server, lagMs),
+    relabel(!choices.selected),
+    wait(lagMs),
+    ...lists,
+    relabel(choices.selected),
+    wait(10),
+    ...lists,
+    ...lists,
+  ]
 }
 
 /** The session takes an object out of a selection before the watch has delivered it, and waits for its informer. */
@@ -50,11 +60,12 @@ export const overtakenEvent: Motif = (choices) => {
   ]
 }
 
-/** A user sends the same token twice. It describes a conflict, which only the first read may need a request for. */
+/** A user sends the same token twice. It describes a change without a version, for which only the first read needs a GET. */
 export const repeatedToken: Motif = (choices) => {
-  const conflict: Step = { ...writeBy('bob', 'conflict', choices), mustSucceed: false }
+  const how = choices.selected ? 'conflict' : 'delete collection'
+  const write: Step = { ...writeBy('bob', how, choices), mustSucceed: false }
   const get: Step = { ...listBy('bob', choices), do: 'cached get', keepsToken: true }
-  return [conflict, wait(choices.lagMs), get, wait(2 * choices.lagMs), get]
+  return [write, wait(choices.lagMs), get, wait(2 * choices.lagMs), get]
 }
 
 /**

@@ -12,7 +12,14 @@ import {
 } from 'fast-check'
 import { type ServerVersion, serverVersions } from '../../../packages/client/test/server-versions.ts'
 import type { Way } from '../sessions/network.ts'
-import { type Motif, deletionBeforeLoad, moveBetweenViews, overtakenEvent, repeatedToken, shortLivedObject } from './motifs.ts'
+import {
+  type Motif,
+  deletionBeforeLoad,
+  moveBetweenViews,
+  overtakenEvent,
+  repeatedToken,
+  shortLivedObject,
+} from './motifs.ts'
 import { NAMES, NAMESPACES, SELECTIONS, type Target } from './objects.ts'
 
 /**
