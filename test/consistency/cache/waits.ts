@@ -8,6 +8,8 @@ import { SHORT_LAG_MS } from './script.ts'
 
 /** The default of `waitMs`. */
 const WAIT_MS = 1000
+/** Before a lookup, a read may wait this long for an event that would make it unnecessary. */
+const GRACE_MS = 100
 
 /**
  * Guarantee 4, and the waits of cost rule 4, for histories whose writes all succeed. A read must end once the watch has
@@ -39,7 +41,7 @@ export function checkWaits(journal: Journal, excused: readonly Read[], model: Mo
 /** In any history, a read that has waited for `waitMs` must have sent a request, or joined one. */
 export function checkWaitLimit({ operations }: Journal, requests: readonly MeteredRequest[], story: Story): void {
   for (const read of operations.filter(isCachedRead)) {
-    const deadline = read.began.ms + WAIT_MS + 100
+    const deadline = read.began.ms + WAIT_MS + GRACE_MS
     if (read.ended.ms <= deadline) continue
     const sent = requests.filter(
       (each) =>

@@ -49,12 +49,12 @@ function ignoreFacts(isIgnored: (fact: Fact) => boolean): Disposable {
 export const PLANTED_BUGS: Readonly<Record<string, PlantedBug>> = {
   deletions: {
     rule: 'guarantee 1',
-    seed: 0,
+    seed: 4,
     plant: () => ignoreFacts(({ state }) => state.kind === 'gone'),
   },
   exclusions: {
     rule: 'guarantee 1',
-    seed: 0,
+    seed: 16,
     plant: () => replaceMethod(Exclusions, 'admits', () => true),
   },
   'a record of its reads': {
@@ -64,7 +64,7 @@ export const PLANTED_BUGS: Readonly<Record<string, PlantedBug>> = {
   },
   'the count of a listing': {
     rule: 'guarantee 2',
-    seed: 0,
+    seed: 4,
     plant: () =>
       replaceMethod(Judge, 'judge', (judge, fact, scope) => {
         const { state } = fact
@@ -84,7 +84,7 @@ export const PLANTED_BUGS: Readonly<Record<string, PlantedBug>> = {
   },
   'the scope of a get': {
     rule: 'guarantee 4',
-    seed: 0,
+    seed: 8,
     plant: () => replaceMethod(Judge, 'judge', (judge, fact) => judge(fact, { namespace: '', name: '' })),
   },
   'wake-ups': {
@@ -102,7 +102,7 @@ export const PLANTED_BUGS: Readonly<Record<string, PlantedBug>> = {
   },
   'selectors in its verdicts': {
     rule: 'cost rule 1',
-    seed: 0,
+    seed: 8,
     plant: () =>
       replaceMethod(Judge, 'judge', (judge, fact, scope) => {
         const verdict = judge(fact, scope)
