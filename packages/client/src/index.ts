@@ -12,6 +12,7 @@
 // Client: connects to an API server and hands out resource clients.
 export { KubeClient } from './api/kube-client.ts'
 export type { KubeClientOptions } from './api/kube-client.ts'
+export type { ApiResource, DiscoveryResult, ServerVersion } from './api/resource/discover.ts'
 export type { CallOptions, KubeRequest, KubeSender } from './api/transport/kube-request.ts'
 export type { HeaderValues, HeadersProvider } from './api/transport/header-source.ts'
 export type { WebSocketConnection, WebSocketFactory, WebSocketLike } from './api/transport/websocket.ts'

@@ -302,7 +302,7 @@ export class KubeClient implements KubeSender {
   /**
    * Closes this client and the clients derived from it, and releases the connections that `connect()` opened. Their
    * watches, followed logs, exec sessions, requests in flight and later calls fail with the code `ERR_CLIENT_CLOSED`. A
-   * write in flight may still be applied. Stop informers and controllers first, because they retry every failure.
+   * write in flight may still be applied. Their informers stop, so abort controllers first.
    *
    * Closing a client from `with()` leaves its parent, the parent's other clients and their shared connections open.
    * Closing a client twice is harmless.

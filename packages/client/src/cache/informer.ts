@@ -1,5 +1,6 @@
 import type { EventEmitter } from 'eventemitter3'
 import type { ResourceClient, Selection } from '../api/resource/resource-client.ts'
+import { isClientClosed } from '../api/transport/lifetime.ts'
 import { type Clock, startTimer } from '../lib/clock.ts'
 import { type CallLimits, withDeadline } from '../lib/deadline.ts'
 import { Emitter } from '../lib/emitter.ts'
@@ -215,17 +216,9 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
     return this
   }
 
-  /** Closes the watch and rejects all waits. Idempotent. */
+  /** Closes the watch and rejects all waits. Idempotent. An informer also stops when its client is closed. */
   stop(): void {
-    this.#reflector?.stop()
-    this.#reflector = undefined
-    this.#removeAbortListener?.()
-    this.#repair.stop()
-    this.#cancelResync?.()
-    this.#stopReason = new DOMException(`The Informer of ${this.resource.name} is stopped`, 'AbortError')
-    this.#syncWaiters.rejectAll(this.#stopReason)
-    this.#freshness.stop(this.#stopReason)
-    this.#connection.stop()
+    this.#stop(new DOMException(`The Informer of ${this.resource.name} is stopped`, 'AbortError'))
   }
 
   /** Ends the wait before the next connection attempt, for example when the network is back. Otherwise does nothing. */
@@ -276,6 +269,24 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
     return this.#wait("reflect the server's state", limits, (signal) => this.#freshness.wait('server', signal))
   }
 
+  #stop(reason: Error): void {
+    this.#reflector?.stop()
+    this.#reflector = undefined
+    this.#removeAbortListener?.()
+    this.#repair.stop()
+    this.#cancelResync?.()
+    this.#stopReason = reason
+    this.#syncWaiters.rejectAll(reason)
+    this.#freshness.stop(reason)
+    this.#connection.stop()
+  }
+
+  /** No retry can succeed once the client is closed. */
+  #onClientClosed(error: Error): void {
+    this.#connection.lastError = error
+    this.#stop(error)
+  }
+
   #wait(goal: string, limits: CallLimits, wait: (signal: AbortSignal | undefined) => Promise<void>): Promise<void> {
     if (this.#stopReason) return Promise.reject(limits.signal?.aborted ? limits.signal.reason : this.#stopReason)
     return withDeadline(
@@ -323,6 +334,7 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
         this.#notifyObservers()
       },
       onError: (error, failures) => {
+        if (isClientClosed(error)) return this.#onClientClosed(error)
         this.#connection.recordError(error)
         if (!this.emit('error', error)) this.#warn(error, failures)
         this.#notifyObservers()

@@ -6,6 +6,7 @@ import { currentRequestOptions, publicOptions, withCurrentNames } from '../compa
 import { isInstance, markInstances } from '../lib/across-copies.ts'
 import { Emitter } from '../lib/emitter.ts'
 import { instantNow } from '../lib/instant.ts'
+import { shareLoggedWarnings } from './warnings.ts'
 import type { Answered, Exchange, Requester } from './exchange.ts'
 import { type ResolvedOptions, type SessionOptions, resolveSettings } from './options.ts'
 import {
@@ -107,13 +108,14 @@ export class FreshReadSession extends Emitter<SessionEvents> implements Requeste
 
   /**
    * From now on, shares with `other` which clusters cannot serve a list's version, so that only one of many short-lived
-   * sessions waits three seconds to find out. Pins are not shared.
+   * sessions waits three seconds to find out. A server warning is then also logged by only one. Pins are not shared.
    *
    * Before Kubernetes 1.31, an idle cache never reaches a list's version. After the first timeout on such a pin, a
    * session uses consistent reads in its place for that cluster.
    */
   shareCapabilitiesWith(other: FreshReadSession): this {
     this.#tracker.clustersWithIdleCaches = trackerOf(other).clustersWithIdleCaches
+    shareLoggedWarnings(this, other)
     return this
   }
 

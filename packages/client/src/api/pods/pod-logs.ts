@@ -5,6 +5,8 @@ import { checkOption, ofType } from '../../lib/validate.ts'
 import { textLines, textOf } from '../../protocol/json-lines.ts'
 import { waitForContainer } from './container-start.ts'
 import { withDefaultContainer } from './default-container.ts'
+import { withDefaultTimeout } from '../transport/default-timeout.ts'
+import { findTransport } from '../transport/transport.ts'
 import type { CallOptions, KubeRequest, KubeSender } from '../transport/kube-request.ts'
 import { confirmLogEnd } from './log-end.ts'
 import { requireNamespace } from '../resource/missing-namespace.ts'
@@ -40,18 +42,19 @@ export interface LogOptions extends CallOptions {
  */
 export async function podLogs(pods: PodResource, name: string, options: LogOptions = {}): Promise<string> {
   const { request, call } = logRequest(pods, name, options, false)
-  const read = async (signal: AbortSignal | undefined): Promise<string> => {
-    return abortable(
-      textOf(await logSource(pods, name, options).stream(request, { ...call, signal, timeoutMs: undefined })),
-      signal,
-    )
+  const transport = findTransport(pods.client)
+  const limits = withDefaultTimeout(pods.client, call)
+  // The deadline below covers the body too, so the request needs no timeout of its own.
+  const timeoutMs = transport?.link.timeoutMs === undefined ? undefined : Infinity
+  const read = async (signal: AbortSignal | undefined): Promise<string> =>
+    abortable(textOf(await logSource(pods, name, options).stream(request, { ...limits, signal, timeoutMs })), signal)
+  try {
+    const { clock } = pods.client.session.options
+    return await withDeadline(clock, limits, read, () => `the log of Pod ${requireNamespace(pods)}/${name}`)
+  } catch (error) {
+    transport?.lifetime.throwIfClosed()
+    return rethrowPodError(error, pods, call)
   }
-  return withDeadline(
-    pods.client.session.options.clock,
-    call,
-    read,
-    () => `the log of Pod ${requireNamespace(pods)}/${name}`,
-  ).catch((error) => rethrowPodError(error, pods, call))
 }
 
 /**

@@ -1,5 +1,6 @@
 import { KubeError, isNotFound } from '../kube-error.ts'
 import type { CallOptions, KubeSender } from '../transport/kube-request.ts'
+import { isClientClosed } from '../transport/lifetime.ts'
 import { getNonResource } from '../transport/non-resource.ts'
 import { apiVersionPath } from '../transport/paths.ts'
 
@@ -121,7 +122,7 @@ export async function discover(
       const entries = isAggregated(root) ? entriesOf(apiVersion, listed) : await getEntries(client, apiVersion, options)
       return { resources: toResources({ apiVersion, group, version }, entries), failures: [] }
     } catch (error) {
-      if (options.signal?.aborted || (error as { code?: unknown }).code === 'ERR_CLIENT_CLOSED') throw error
+      if (options.signal?.aborted || isClientClosed(error)) throw error
       return { resources: [], failures: [{ apiVersion, error: error as Error }] }
     }
   }

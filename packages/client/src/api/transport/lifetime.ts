@@ -41,6 +41,10 @@ export class Lifetime {
   }
 }
 
+export function isClientClosed(error: unknown): error is Error {
+  return (error as { code?: unknown } | undefined)?.code === 'ERR_CLIENT_CLOSED'
+}
+
 function closedError(): Error {
   return codedError(
     'ERR_CLIENT_CLOSED',

@@ -1,3 +1,4 @@
+import { isClientClosed } from '../../api/transport/lifetime.ts'
 import { type Clock, monotonicNow, startTimer } from '../../lib/clock.ts'
 import { onAbort } from '../../lib/signal.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
@@ -59,7 +60,7 @@ export class CachedReads<T extends KubeObject> {
   }
 
   read<R>({ scope, policy, tracker, signal, trace, fromStore, fromServer }: ReadRequest<T, R>): Promise<R> {
-    const { goals, reflector } = this.#parts
+    const { goals, reflector, stopReason } = this.#parts
     const goal = this.#goalOf(scope, tracker)
     const read: Read = { goal, policy, tracker, signal, trace, waitedMs: 0 }
     const fallBack = async (reason: FallbackReason | undefined): Promise<Outcome<R>> => {
@@ -70,7 +71,7 @@ export class CachedReads<T extends KubeObject> {
     }
     return reach({
       judge: () => {
-        if (!reflector()) throw closedError()
+        if (!reflector()) throw isClientClosed(stopReason()) ? stopReason() : closedError()
         return this.#obstacle(policy) ? DUE : goals.judge(goal)
       },
       onFresh: (findings) => {

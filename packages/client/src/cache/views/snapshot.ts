@@ -15,7 +15,7 @@ export interface ViewSnapshot<T> {
 const NOT_STARTED: ViewSnapshot<never> = Object.freeze({ items: undefined, connection: 'connecting', error: undefined })
 
 /** A view with several namespaces has the first state that any of them has. */
-const STATE_PRECEDENCE: readonly ConnectionState[] = ['reconnecting', 'connecting']
+const STATE_PRECEDENCE: readonly ConnectionState[] = ['stopped', 'reconnecting', 'connecting']
 
 /** Builds a view's snapshots, reusing whatever has not changed. */
 export class Snapshots<T extends KubeObject> {

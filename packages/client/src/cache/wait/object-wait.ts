@@ -106,6 +106,8 @@ export class ObjectWait<T extends KubeObject> {
         }
       }
       for (const event of ['synced', 'add', 'update', 'delete'] as const) informer.on(event, onChange)
+      // Only a closed client stops it before the wait has ended.
+      informer.on('connection', (state) => state === 'stopped' && reject(informer.lastError as Error))
     })
     try {
       informer.start()
