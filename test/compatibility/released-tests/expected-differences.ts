@@ -4,7 +4,7 @@ interface ExpectedDifference {
   /** The path in the release. */
   readonly file: string
   /** Any other change breaks the promise in docs/reference/compatibility.md. */
-  readonly kind: 'corrected result' | 'message wording' | 'request cost' | 'new warning'
+  readonly kind: 'corrected result' | 'security fix' | 'message wording' | 'request cost' | 'new warning'
   readonly reason: string
   readonly before: string
   readonly after: string
@@ -13,6 +13,7 @@ interface ExpectedDifference {
 const IGNORED_LIMIT =
   'The server ignores `limit` with resourceVersion=0. Keeping it with another version truncated the list.'
 const OWNER_BY_UID = "owns() compared uids, so a recreated owner never learned that its predecessor's child was gone."
+const SECOND_STREAM = 'A stubbed or complete log failed after 30 s, although a second stream showed that it had ended.'
 const SILENT_LOSS = 'A lost lease ended the work without a word.'
 
 export const expectedDifferences: readonly ExpectedDifference[] = [
@@ -147,5 +148,29 @@ export const expectedDifferences: readonly ExpectedDifference[] = [
     reason: SILENT_LOSS,
     before: "waiting for Lease default/l',\n    ])",
     after: "waiting for Lease default/l',\n      expect.stringContaining('lost Lease l'),\n    ])",
+  },
+  {
+    release: 'cf41204',
+    file: 'packages/client/src/api/pods.test.ts',
+    kind: 'corrected result',
+    reason: SECOND_STREAM,
+    before: "0, 'ERR_STREAM_INTERRUPTED'],",
+    after: "0, 'ends'],",
+  },
+  {
+    release: 'cf41204',
+    file: 'packages/client/src/api/pods.test.ts',
+    kind: 'corrected result',
+    reason: SECOND_STREAM,
+    before: "      ['ends again', undefined, 30_000],\n",
+    after: '',
+  },
+  {
+    release: 'cf41204',
+    file: 'packages/client/test/identities.test.ts',
+    kind: 'security fix',
+    reason: "An Authorization header removed the kubeconfig's impersonation, which limited what the client could do.",
+    before: "expect(await as({ Authorization: 'Bearer jane' })).toMatchObject({ username: 'jane' })",
+    after: "expect(await as({ Authorization: 'Bearer jane' })).toMatchObject({ username: 'bob' })",
   },
 ]

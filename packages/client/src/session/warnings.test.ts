@@ -40,6 +40,14 @@ it('logs once for derived clients, even if each session has its own warn functio
   expect(log).toHaveBeenCalledOnce()
 })
 
+it('logs once for sessions that share their capabilities, as those of the token middleware do', async () => {
+  const [log, shared] = [vi.fn(), new FreshReadSession()]
+  for (const _ of [1, 2]) {
+    await provoke(clientOf(new FreshReadSession({ warn: (text) => log(text) }).shareCapabilitiesWith(shared)), 'a')
+  }
+  expect(log).toHaveBeenCalledOnce()
+})
+
 it('logs again for another cluster', async () => {
   const warn = vi.fn()
   for (const baseURL of ['https://a.test', 'https://b.test'])

@@ -1,10 +1,12 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { BASE, type Cluster, settle, startCluster } from '../../../test/cluster.ts'
+import { openResponse, stubClient } from '../../../test/stub-client.ts'
 import { Informer } from '../../cache/informer.ts'
 import { waitFor } from '../../cache/wait/wait-for.ts'
 import { delay } from '../../lib/clock.ts'
 import { FreshReadSession } from '../../session/fresh-read-session.ts'
 import type { SessionOptions } from '../../session/options.ts'
+import { podLogs } from '../pods/pod-logs.ts'
 import { KubeClient } from '../kube-client.ts'
 
 let cluster: Cluster
@@ -97,4 +99,13 @@ it('warns once of a short default, even with a session for each request', async 
 
 it.each([0, -1, NaN, '5'])('refuses the default %o', (timeoutMs) => {
   expect(() => client(timeoutMs as number)).toThrow('option "timeoutMs" must be a number of milliseconds above 0')
+})
+
+it.each([
+  [{}, 4000],
+  [{ timeoutMs: 9000 }, 9000],
+])('covers the whole body of podLogs(%j)', async (options, expectedMs) => {
+  const { kube, clock } = stubClient((_, request) => openResponse(request), { timeoutMs: 4000 })
+  const logs = podLogs(kube.resource('v1', 'pods', { namespace: 'default' }), 'a', options)
+  await expect(settle(clock, logs)).rejects.toThrow(`Timed out after ${expectedMs} ms`)
 })
