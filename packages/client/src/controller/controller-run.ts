@@ -4,6 +4,7 @@
 //
 // A key is "processing" in the queue from the moment that a worker takes it until its reconcile has ended and the
 // sources reflect its writes. Its worker is free sooner: when the reconcile ends or times out.
+import { storeKey } from '../cache/store/object-key.ts'
 import { type Clock, delay, monotonicNow } from '../lib/clock.ts'
 import { abortable } from '../lib/deadline.ts'
 import type { Emitter } from '../lib/emitter.ts'
@@ -17,7 +18,7 @@ import type { AttemptResult, Reconciles } from './reconciles.ts'
 import { Resyncs } from './sources/resyncs.ts'
 import type { RunningSource } from './sources/running-source.ts'
 import { SeenKeys } from './sources/seen-keys.ts'
-import { describeSource, keyOf } from './source.ts'
+import { describeSource } from './source.ts'
 import type { ActiveReconcile, KeyFilter, Problem, SupervisedRun, Supervision } from './supervision.ts'
 import { type Trigger, Triggers } from './sources/triggers.ts'
 import type { Priority, WorkQueue } from './queue/work-queue.ts'
@@ -190,7 +191,7 @@ export class ControllerRun implements SupervisedRun {
       source,
       predicate,
       optional,
-      keysOf: (object) => (!filter || filter(object) ? [keyOf(object)] : []),
+      keysOf: (object) => (!filter || filter(object) ? [storeKey(object)] : []),
       onChange: (object, before) => {
         this.#state.primary.record(object, before)
         this.#resyncs?.onChange(object, before)

@@ -49,9 +49,6 @@ export function protectCallbacks<Options extends { source: Source; filter?: unkn
   return { ...options, filter: source.protect(filter), predicate: source.protect(predicate) }
 }
 
-/** The key of an object: `namespace/name`, or `/name` if it is cluster-scoped. */
-export { storeKey as keyOf } from '../cache/store/object-key.ts'
-
 /** For messages, such as `deployments (apps/v1) in shop`. */
 export function describeSource({ resource: { name, apiVersion, namespace } }: ControllerSource): string {
   return `${name} (${apiVersion})${namespace && ` in ${namespace}`}`

@@ -5,7 +5,7 @@ export function subjectOf({ metadata }: KubeObject): Subject {
   return { namespace: metadata?.namespace ?? '', name: metadata?.name ?? '' }
 }
 
-/** `namespace/name`. */
+/** `namespace/name`, or `/name` if the object is cluster-scoped. Controllers use the same keys. */
 export function storeKey(object: KubeObject): string {
   return keyOf(subjectOf(object))
 }

@@ -4,6 +4,7 @@ import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import { type Clock, monotonicNow } from '../../lib/clock.ts'
 import { withDeadline } from '../../lib/deadline.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
+import { microTime } from '../../protocol/timestamp.ts'
 
 /** The fields of a Lease that an election uses. */
 export interface Lease extends KubeObject {
@@ -190,8 +191,7 @@ export class LeaseLock {
     return monotonicNow(this.#clock) >= this.#observedAt + leaseDurationSeconds * 1000
   }
 
-  /** A `metav1.MicroTime`. */
   #timestamp(): string {
-    return new Date(this.#clock.now()).toISOString().replace('Z', '000Z')
+    return microTime(new Date(this.#clock.now()))
   }
 }

@@ -1,6 +1,7 @@
+import { storeKey } from '../../cache/store/object-key.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { controllerOf, groupOf } from '../objects/owner-references.ts'
-import { type ControllerSource, keyOf, parseKey } from '../source.ts'
+import { type ControllerSource, parseKey } from '../source.ts'
 
 /** The keys of the objects that a controller reconciles. A view has no synchronous lookup. */
 export class PrimaryObjects {
@@ -30,8 +31,8 @@ export class PrimaryObjects {
   }
 
   record(object: KubeObject | undefined, before: KubeObject | undefined): void {
-    if (object) this.#uids.set(keyOf(object), object.metadata?.uid)
-    else if (before) this.#uids.delete(keyOf(before))
+    if (object) this.#uids.set(storeKey(object), object.metadata?.uid)
+    else if (before) this.#uids.delete(storeKey(before))
     if (object?.kind !== 'PartialObjectMetadata') this.#kind ??= object?.kind
   }
 

@@ -1,6 +1,6 @@
+import { storeKey } from '../../cache/store/object-key.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import type { ControllerSettings } from '../options.ts'
-import { keyOf } from '../source.ts'
 import type { WorkQueue } from '../queue/work-queue.ts'
 
 /** As in controller-runtime. */
@@ -20,7 +20,7 @@ export class Resyncs {
   }
 
   onChange(object: KubeObject | undefined, before: KubeObject | undefined): void {
-    const key = keyOf(object ?? before ?? {})
+    const key = storeKey(object ?? before ?? {})
     if (!object || !this.#isSelected(object)) {
       this.#selected.delete(key)
       this.#queue.cancelResync(key)

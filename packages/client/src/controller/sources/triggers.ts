@@ -1,3 +1,4 @@
+import { storeKey } from '../../cache/store/object-key.ts'
 import type { ChangeListener } from '../../cache/views/view-of-informers.ts'
 import { messageOf } from '../../lib/platform.ts'
 import { onAbort } from '../../lib/signal.ts'
@@ -6,7 +7,7 @@ import type { KubeObject } from '../../protocol/kube-types.ts'
 import type { ControllerRunOptions } from '../options.ts'
 import type { Predicate } from '../objects/predicates.ts'
 import { RunningSource } from './running-source.ts'
-import { type Source, describeSource, keyOf } from '../source.ts'
+import { type Source, describeSource } from '../source.ts'
 import type { Priority } from '../queue/work-queue.ts'
 
 /** Maps the changes of one source to keys. */
@@ -135,7 +136,7 @@ export class Triggers {
     const report = (error: unknown): void => {
       if (hasFailed || !this.#isActive(trigger)) return
       hasFailed = true
-      const key = keyOf(object ?? before ?? {})
+      const key = storeKey(object ?? before ?? {})
       const warning = `a predicate or mapping failed for ${key} of ${describeSource(source.original)}: ${messageOf(error)}`
       this.#options.onError(error, key, warning)
     }
