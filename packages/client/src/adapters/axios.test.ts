@@ -1,3 +1,4 @@
+import { getEventListeners } from 'node:events'
 import { FakeClock } from '@freshread/core/testing'
 import axios, { AxiosError, create, type AxiosInstance, type AxiosRequestConfig } from 'axios'
 import axiosRetry from 'axios-retry'
@@ -252,12 +253,9 @@ describe('attachFreshRead', () => {
     // oxlint-disable-next-line import/no-named-as-default-member -- its types know it only there
     const { token } = axios.CancelToken.source()
     const { signal } = new AbortController()
-    const added = vi.spyOn(signal, 'addEventListener')
-    const removed = vi.spyOn(signal, 'removeEventListener')
     for (let i = 0; i < 5; i++) await instance.get(LIST, { cancelToken: token, signal })
     expect((token as unknown as { _listeners: unknown[] })._listeners).toHaveLength(0)
-    const ofOthers = added.mock.calls.filter(([, , options]) => typeof options === 'object' && options.once)
-    expect(removed.mock.calls.length).toBeGreaterThanOrEqual(added.mock.calls.length - ofOthers.length)
+    expect(getEventListeners(signal, 'abort')).toEqual([])
   })
 
   it('understands what an adapter has parsed already', async () => {

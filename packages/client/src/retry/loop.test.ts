@@ -1,0 +1,94 @@
+import { FakeClock } from '@freshread/core/testing'
+import { expect, it } from 'vitest'
+import { RetryBudget } from './budget.ts'
+import type { Outcome } from './classify.ts'
+import { type AttemptResult, RetryLoop } from './loop.ts'
+import type { Verb } from '../protocol/request-path.ts'
+
+const OK: AttemptResult = { status: 200, outcome: { kind: 'ok' } }
+const failure = (status: number, kind: Outcome['kind'], hintMs?: number): AttemptResult => ({
+  status,
+  outcome: { kind, hintMs },
+})
+
+interface Conditions {
+  readonly verb?: Verb
+  readonly deadline?: number
+  readonly retryBudget?: RetryBudget
+  readonly signal?: AbortSignal
+}
+
+/** Runs a request whose attempts return `respond()`, and logs each attempt and decision. */
+async function run(respond: () => AttemptResult, conditions: Conditions = {}) {
+  const { verb = 'get', deadline = 30_000, retryBudget = new RetryBudget(), signal } = conditions
+  const clock = new FakeClock(0)
+  const log: string[] = []
+  const loop = new RetryLoop<AttemptResult>(
+    {
+      async attempt() {
+        log.push(`send at ${clock.now()}`)
+        return respond()
+      },
+      policyState: (_, number) => ({
+        verb,
+        replayable: true,
+        pinned: false,
+        last: false,
+        fallback: 'unpin',
+        earlier: number - 1,
+      }),
+      onFailure: (_failed, _number, { action }) => log.push(action),
+      onGiveUp: (_, reason) => log.push(`because of ${reason}`),
+    },
+    { clock, random: () => 0, retryBudget, cluster: 'c', resource: 'pods', deadline, signal },
+  )
+  const result = loop.run().catch((error: unknown) => error)
+  await clock.step(deadline)
+  return { result: await result, log }
+}
+
+it.each<[string, Conditions, string[]]>([
+  ['policy', { verb: 'create' }, []],
+  ['deadline', { deadline: 600 }, ['wait', 'send at 250']],
+  ['retry-budget', { retryBudget: new RetryBudget({ capacity: 1 }) }, ['wait', 'send at 250']],
+])('gives up because of the %s, and returns the last attempt', async (reason, conditions, retries) => {
+  const unavailable = failure(503, 'unavailable')
+  expect(await run(() => unavailable, conditions)).toEqual({
+    result: unavailable,
+    log: ['send at 0', ...retries, 'give-up', `because of ${reason}`],
+  })
+})
+
+it('does not report a permanent failure as giving up', async () => {
+  expect((await run(() => failure(403, 'failed'))).log).toEqual(['send at 0', 'surface'])
+})
+
+it('does not retry an attempt that throws', async () => {
+  const bug = new Error('bug')
+  const respond = (): never => {
+    throw bug
+  }
+  expect(await run(respond)).toEqual({ result: bug, log: ['send at 0'] })
+})
+
+it('returns a success that races with an abort, because the write has been applied', async () => {
+  const stop = new AbortController()
+  const respond = (): AttemptResult => {
+    stop.abort()
+    return OK
+  }
+  expect((await run(respond, { verb: 'create', signal: stop.signal })).result).toBe(OK)
+})
+
+it.each([
+  [0, false],
+  [404, true],
+  [409, true],
+  [429, false],
+  [500, false],
+])('refills the budget after the status %i: %s', async (status, isRefilled) => {
+  const retryBudget = new RetryBudget({ capacity: 1, refillPerSuccess: 1 })
+  retryBudget.trySpend('c')
+  await run(() => failure(status, 'failed'), { retryBudget })
+  expect(retryBudget.trySpend('c')).toBe(isRefilled)
+})
