@@ -94,6 +94,14 @@ describe.skipIf(process.platform === 'win32')('a credential plugin', () => {
     })
   })
 
+  it.each([
+    [undefined, '0:'],
+    [['a b', 1], '2:a b'],
+  ])('receives exactly the arguments %j', async (args, token) => {
+    const command = shellScript(`printf '{"status":{"token":"%s:%s"}}' $# "$1"`)
+    expect((await logIn({ exec: { command, args } })).token).toBe(token)
+  })
+
   it('warns if it returns no credential', async () => {
     const exec = { command: shellScript(`echo '{"status":{}}'`) }
     expect((await logIn({ exec })).warnings).toEqual(warning('returned no token or certificate'))

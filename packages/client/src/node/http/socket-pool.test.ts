@@ -5,7 +5,7 @@ import { type ServerHttp2Session, createSecureServer } from 'node:http2'
 import { createServer } from 'node:https'
 import { type AddressInfo, type LookupFunction, type Socket, createServer as createTcpServer } from 'node:net'
 import { setImmediate } from 'node:timers/promises'
-import type { SecureContextOptions } from 'node:tls'
+import { type SecureContextOptions, createServer as createTlsServer } from 'node:tls'
 import { gzipSync } from 'node:zlib'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { type WebSocket, WebSocketServer } from 'ws'
@@ -183,4 +183,12 @@ it('opens another connection for the retry of a request that waited for a stalle
   expect(await Promise.all([first.catch(String), retry.catch(String)])).toEqual(['end', 'end'])
   for (const socket of sockets) socket.destroy()
   server.close()
+})
+
+it('fails the requests that wait for an HTTP/2 connection which the server closes before its settings', async () => {
+  const server = createTlsServer({ ...certificate, ALPNProtocols: ['h2'] }, (socket) => socket.resume().end())
+  onTestFinished(() => void server.close())
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  const { send } = clientOf((server.address() as AddressInfo).port)
+  expect(await Promise.all([send(), send()].map((request) => request.catch(isNetworkFailure)))).toEqual([true, true])
 })
