@@ -1,3 +1,4 @@
+import { KubeClient } from '@freshread/client'
 import { describe, expect, it } from 'vitest'
 import { type MeteredRequest, costOf } from '../meter.ts'
 import {
@@ -67,5 +68,31 @@ describe('a read that must ask the server', () => {
     expect(await lab.cost(() => view.get('map-1'))).toEqual({ ms: 0, requests: [] })
     expect((await lab.cost(() => view.get('map-0'))).requests.length).toBeLessThanOrEqual(1)
     expect(await lab.cost(() => Promise.all([view.get('map-0'), view.list()]))).toEqual({ ms: 0, requests: [] })
+  })
+})
+
+describe('a token that arrives again', () => {
+  it('costs one request in all if it knows the cluster by another URL', async () => {
+    const lab = new Lab()
+    const view = lab.cache().of(lab.maps())
+    await lab.finish(view.list())
+    const kube = new KubeClient({ baseURL: 'http://alias.test', session: lab.session(), fetch: lab.fetch })
+    await lab.finish(kube.resource('v1', 'configmaps', { namespace: 'default' }).create({ metadata: { name: 'a' } }))
+    const list = (): Promise<unknown> => view.list({ session: lab.session(kube.session.toToken()) })
+
+    expect((await lab.cost(list)).requests).toHaveLength(1)
+    expect((await lab.cost(list)).requests).toEqual([])
+  })
+
+  it("leaves the importing session's own token unchanged", async () => {
+    const lab = new Lab()
+    await lab.createMaps(1)
+    const maps = lab.maps()
+    await lab.finish(maps.delete('map-0'))
+    const token = maps.client.session.toToken()
+    const session = lab.session(token)
+    const before = session.toToken()
+
+    expect(session.fromToken(token, { mayBeOutdated: true }).toToken()).toBe(before)
   })
 })
