@@ -32,7 +32,7 @@ export async function get(kube: KubeClient, alias: string): Promise<string[][]> 
 export async function top(kube: KubeClient): Promise<string[][]> {
   const metrics = await kube.kind('metrics.k8s.io/v1beta1', 'PodMetrics')
   const { items } = await metrics.list().all()
-  const rows = items.map(({ metadata, containers }) => {
+  const rows = items.map(({ metadata, containers = [] }) => {
     const total = (resource: 'cpu' | 'memory'): number =>
       containers.reduce((sum, { usage }) => sum + parseQuantity(usage[resource]), 0)
     const cores = Math.round(total('cpu') * 1000) / 1000

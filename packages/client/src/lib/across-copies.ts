@@ -7,7 +7,7 @@ type Class = { readonly prototype: object }
 
 export function markInstances(type: Class, name: string): void {
   const brand = brandOf(name)
-  if (!(brand in type.prototype)) Object.defineProperty(type.prototype, brand, { value: true })
+  if (!(brand in type.prototype)) Reflect.defineProperty(type.prototype, brand, { value: true })
 }
 
 /** `tested` is the right side of `instanceof`. Subclasses of `type` keep the ordinary check. */

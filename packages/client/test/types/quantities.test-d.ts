@@ -135,7 +135,7 @@ test('a generic subclass can override the writes', () =>
 test('metrics are inferred', async () => {
   const nodeMetrics = await kube.resource('metrics.k8s.io/v1beta1', 'nodes').get('a')
   expectTypeOf(nodeMetrics).toEqualTypeOf<NodeMetrics>()
-  expectTypeOf(parseQuantity(nodeMetrics.usage.cpu)).toEqualTypeOf<number>()
+  expectTypeOf(parseQuantity(nodeMetrics.usage!.cpu)).toEqualTypeOf<number>()
   expectTypeOf(await kube.resource('metrics.k8s.io/v1', 'pods').get('a')).toEqualTypeOf<PodMetrics>()
   expectTypeOf(await (await kube.kind('metrics.k8s.io/v1beta1', 'PodMetrics')).get('a')).toEqualTypeOf<PodMetrics>()
 })

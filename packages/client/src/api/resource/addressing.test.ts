@@ -1,5 +1,7 @@
 // Every method of the resource client, with a wrong or missing namespace, scope or name.
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
+import { settle } from '../../../test/cluster.ts'
+import { statusResponse, stubClient } from '../../../test/stub-client.ts'
 import { startTableServer } from '../../../test/table-server.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { isNotFound } from '../kube-error.ts'
@@ -196,6 +198,55 @@ describe.each(CLUSTER_SCOPED)('a $kind', (type) => {
       expect(await resource.get(name)).toEqual(stored)
     },
   )
+})
+
+it.each(['secret', 'Secret', 'Secrets'])(
+  'the plural "%s" fails, and not as if the object were gone',
+  async (plural) => {
+    const error = await failureOf(() => kube.resource('v1', plural, { namespace: 'default' }).delete('a'))
+    expect(String(error)).toContain('use the plural, "secrets"')
+    expect(isNotFound(error)).toBe(false)
+  },
+)
+
+it.each(Object.entries(BY_OBJECT).filter(([name]) => name !== 'scale.update'))(
+  '%s refuses an object of another kind',
+  async (_, call) => {
+    const resource = await kube.kind('apps/v1', 'Deployment', { namespace: 'default' })
+    const { stored, object, name } = await store(resource, NAMESPACED[0]!)
+    for (const type of [NAMESPACED[1]!, { apiVersion: 'apps/v1', kind: 'StatefulSet' }]) {
+      const error = await failureOf(() =>
+        call(resource, { ...object, apiVersion: type.apiVersion, kind: type.kind }, name),
+      )
+      expect(error).toMatchObject({ code: 400 })
+    }
+    expect(await resource.get(name)).toEqual(stored)
+  },
+)
+
+it.each<[string, Call]>([
+  ['update', (resource, object) => resource.update({ ...object, status: { replicas: 7 } } as KubeObject)],
+  ['patch', (resource, _, name) => resource.patch(name, { status: { replicas: 7 } })],
+])('%s warns if the server ignores its status', async (_, call) => {
+  const warn = vi.fn()
+  const resource = await server.client({ warn }).kind('apps/v1', 'Deployment', { namespace: 'default' })
+  const { object, name } = await store(resource, NAMESPACED[0]!)
+  await call(resource, object, name)
+  expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining(`ignored the status of deployments "${name}"`))
+})
+
+it.each([403, 503])('a 404 for the route is not NotFound if discovery fails with %i', async (code) => {
+  const stub = stubClient(({ pathname }) =>
+    pathname === '/api/v1' ? statusResponse(code) : new Response('404 page not found', { status: 404 }),
+  )
+  const deleting = stub.kube.resource('v1', 'nodes', { namespace: 'default' }).delete('a')
+  await expect(settle(stub.clock, deleting)).rejects.toMatchObject({ code })
+})
+
+it("sends no further request after a stub's bare 404", async () => {
+  const stub = stubClient(() => new Response(null, { status: 404 }))
+  await expect(stub.kube.resource('v1', 'pods', { namespace: 'default' }).get('a')).rejects.toMatchObject({ code: 404 })
+  expect(stub.requests).toHaveLength(1)
 })
 
 it.each(['', 'default'])(

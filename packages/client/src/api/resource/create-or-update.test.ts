@@ -74,6 +74,21 @@ it('keeps the digits of a large integer, and so writes nothing if mutate changes
   expect(cluster.sent).toHaveLength(1)
 })
 
+it('keeps a part that the object uses twice as one part for mutate', async () => {
+  const labels = {}
+  const object = { metadata: { name: 'shared', labels, annotations: labels } }
+  const created = await run(maps.createOrUpdate(object, ({ metadata }) => void (metadata.labels!['app'] = 'web')))
+  expect(created.metadata).toHaveProperty('annotations', { app: 'web' })
+})
+
+it("accepts a template from another namespace if mutate moves it into the client's", async () => {
+  const template = { metadata: { name: 'moved', namespace: 'templates' } }
+  for (const _ of ['create', 'update']) {
+    const stored = await run(maps.createOrUpdate(template, ({ metadata }) => void (metadata.namespace = 'default')))
+    expect(stored.metadata.namespace).toBe('default')
+  }
+})
+
 describe('a status', () => {
   type Widget = KubeObject & { status?: object; size?: number }
   const metadata = { name: 'a' }

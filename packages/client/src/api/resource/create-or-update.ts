@@ -1,9 +1,9 @@
-import { clusterKey } from '../../protocol/cluster.ts'
-import { copyJson, isEqualJson, stringifyJson } from '../../protocol/json.ts'
-import { warnOnce } from '../../session/warnings.ts'
+import { cloneValue, stringifyJson } from '../../protocol/json.ts'
 import { KubeError, badRequest, isNotFound } from '../kube-error.ts'
 import type { CallOptions, KubeSender } from '../transport/kube-request.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
+import { warnOfIgnoredStatus } from './ignored-status.ts'
+import { isOfAnotherKind } from './object-type.ts'
 import { retryOnConflict } from './retry-on-conflict.ts'
 
 /** The part of a `ResourceClient` that is used. */
@@ -27,14 +27,8 @@ export function createOrUpdate<T extends KubeObject>(
   const name = object.metadata?.name
   if (!name) throw new TypeError('createOrUpdate: metadata.name is missing')
   if (typeof mutate !== 'function') throw new TypeError('createOrUpdate: mutate must be a function')
-  const namespace = object.metadata?.namespace
-  if (namespace && resource.namespace && namespace !== resource.namespace) {
-    // The server cannot refuse this, because an update would send the stored object instead of `object`.
-    const problem = `the namespace of the provided object (${namespace}) does not match the namespace of the client (${resource.namespace})`
-    return Promise.reject(badRequest(`createOrUpdate: ${problem}; call .in(${JSON.stringify(namespace)})`))
-  }
   const mutated = async (original: T): Promise<T> => {
-    const copy = copyJson(original)
+    const copy = cloneValue(original)
     const result = (await mutate(copy)) ?? copy
     if (result.metadata?.name !== name) {
       throw new TypeError(
@@ -46,7 +40,18 @@ export function createOrUpdate<T extends KubeObject>(
   // A cached read could show the wanted state after someone changed it, and the write would be skipped.
   const read = (): Promise<T> => resource.get(name, { ...options, consistent: true })
 
+  // The server cannot refuse this, because an update would send the stored object instead of `object`.
+  const checkNamespace = async (): Promise<void> => {
+    const namespace = object.metadata?.namespace
+    if (!namespace || !resource.namespace || namespace === resource.namespace) return
+    // `object` may be a template that `mutate` moves into the client's namespace.
+    if ((await mutated(object)).metadata?.namespace === resource.namespace) return
+    const problem = `the namespace of the provided object (${namespace}) does not match the namespace of the client (${resource.namespace})`
+    throw badRequest(`createOrUpdate: ${problem}; call .in(${JSON.stringify(namespace)})`)
+  }
+
   const attempt = async (): Promise<T> => {
+    await checkNamespace()
     let stored = await read().catch((error: unknown) => (isNotFound(error) ? undefined : Promise.reject(error)))
     if (!stored) {
       try {
@@ -59,8 +64,13 @@ export function createOrUpdate<T extends KubeObject>(
         stored = await read()
       }
     }
+    if (isOfAnotherKind(object, stored)) {
+      throw badRequest(
+        `createOrUpdate: the object is a ${object.kind} of ${object.apiVersion ?? 'any version'}, but this client is for ${resource.name} of ${resource.apiVersion}; use a client for that kind`,
+      )
+    }
     const wanted = await mutated(stored)
-    if (stringifyJson(wanted).text === stringifyJson(stored).text) return stored
+    if (stringifyJson(wanted, stored).text === stringifyJson(stored).text) return stored
     // If mutate built a new object without the resourceVersion, the update would overwrite concurrent changes.
     const metadata = { ...wanted.metadata, resourceVersion: stored.metadata?.resourceVersion }
     const updated = await resource.update({ ...wanted, metadata }, options)
@@ -69,34 +79,4 @@ export function createOrUpdate<T extends KubeObject>(
   }
   const { clock, random } = resource.client.session.options
   return retryOnConflict(attempt, { clock, random, ...(options.signal && { signal: options.signal }) })
-}
-
-/** A resource with a status subresource ignores `status` in other writes. A CRD without one stores it. */
-function warnOfIgnoredStatus<T>(
-  resource: ReadWrite<T>,
-  before: KubeObject,
-  wanted: KubeObject,
-  after: KubeObject,
-): void {
-  const [previous, stored] = [statusOf(before), statusOf(after)]
-  const isIgnored = ([key, value]: [string, unknown]): boolean => {
-    if (value === undefined || value === null || isEqualJson(value, previous[key])) return false
-    // The server may add defaults to an object that it stores.
-    return typeof value === 'object' ? isEqualJson(stored[key], previous[key]) : value !== stored[key]
-  }
-  if (!Object.entries(statusOf(wanted)).some(isIgnored)) return
-  const { client, apiVersion, name } = resource
-  const message = `createOrUpdate: the server ignored the status of ${name} "${wanted.metadata?.name}"; write it with status.update() or status.apply()`
-  warnOnce(
-    client.session,
-    client.session.options.warn,
-    `${clusterKey(client)} status of ${apiVersion} ${name}`,
-    message,
-  )
-}
-
-function statusOf(object: KubeObject): Record<string, unknown> {
-  const { status } = object as { status?: unknown }
-  // A CRD's status can be a scalar.
-  return typeof status === 'object' ? { ...status } : { status }
 }

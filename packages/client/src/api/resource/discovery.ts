@@ -47,6 +47,13 @@ export class Discovery {
     return this.#find(apiVersion, (resource) => resource.name === name, `resource ${name}`, options)
   }
 
+  /** The plural that a caller probably meant by a kind or a singular, if the group version has been fetched. */
+  pluralFor(apiVersion: string, mistaken: string): string | undefined {
+    const isMeant = ({ name, kind }: DiscoveredResource): boolean =>
+      [name, kind.toLowerCase()].includes(mistaken.toLowerCase())
+    return this.#known.get(apiVersion)?.find(isMeant)?.name
+  }
+
   /** Drops a group version from the cache if a request's error suggests that its CRD was deleted or recreated. */
   forgetIfStale({ method, path }: KubeRequest, error: unknown): void {
     if (!isUnknownPath(error) && !isWrongKind(error)) return

@@ -149,3 +149,36 @@ it('still fails if the schema lacks a message that is not empty', async () => {
     'conditions[1].message',
   )
 })
+
+describe('with a rule on the whole object, and a condition outside a list', () => {
+  let things: ResourceClient
+  beforeAll(async () => {
+    const single = (SCHEMAS.minlength as { items: object }).items
+    const status = {
+      type: 'object',
+      properties: { conditions: conditionsSchema(string), single, count: { type: 'integer' } },
+    }
+    const whole =
+      "!has(self.status) || !has(self.status.conditions) || self.status.conditions.all(c, !has(c.message) || c.message != '')"
+    const crd = definition('whole', standard, true) as KubeObject & { spec: { versions: { schema: object }[] } }
+    const validations = [{ rule: whole, message: 'blank text is not allowed' }]
+    crd.spec.versions[0]!.schema = {
+      openAPIV3Schema: { type: 'object', properties: { status }, 'x-kubernetes-validations': validations },
+    }
+    await kube.apply(crd)
+    things = await kube.kind(API_VERSION, 'whole')
+    await things.create({ metadata: { name: 'web' } })
+  })
+
+  it('stores a condition that the rule rejects', async () => {
+    const stored = await things.status.patch('web', { status: { conditions: [ready()] } })
+    expect(stored).toMatchObject({ status: { conditions: [{ type: 'Ready' }] } })
+  })
+
+  it("removes the condition's previous message in a merge patch", async () => {
+    await things.status.patch('web', { status: { single: { ...ready(), message: 'disk full' } } })
+    expect(await things.status.patch('web', { status: { single: ready() } })).not.toHaveProperty(
+      'status.single.message',
+    )
+  })
+})

@@ -15,6 +15,7 @@ interface EmptyMessage {
   readonly condition: Container
   /** The condition's path without list indexes, such as `status.conditions`. */
   readonly field: string
+  readonly isInList: boolean
 }
 
 /** Sends a request. If the server rejects a condition's empty message, sends it again without. */
@@ -25,7 +26,7 @@ export async function sendWithoutRejectedMessages<R>(
   try {
     return await send(request)
   } catch (error) {
-    const body = mayRejectMessage(error) && withoutEmptyMessages(request.body, error.message)
+    const body = error instanceof KubeError && withoutEmptyMessages(request, error)
     if (!body) throw error
     return sendWithoutRejectedMessages({ ...request, body }, send).catch((later: unknown) => {
       // The messages were required, so the first error was about something else.
@@ -34,40 +35,61 @@ export async function sendWithoutRejectedMessages<R>(
   }
 }
 
-function mayRejectMessage(error: unknown): error is KubeError {
-  if (!(error instanceof KubeError)) return false
-  // Server-side apply reports an undeclared field as an internal error.
-  if (error.code === 500) return error.message.includes('.message: field not declared in schema')
-  if (error.code !== 400 && error.code !== 422) return false
-  // A rule on a whole condition, list or status names only that, and has its author's wording.
-  return /\bmessage\b|conditions?\b/i.test(error.message) || /\bstatus: Invalid value/.test(error.message)
-}
-
-/** Returns a copy of the body, or `undefined` if it has no empty message. */
-function withoutEmptyMessages(body: unknown, problem: string): unknown {
+/** Returns a copy of the body without the empty messages that may have caused the error, if it has any. */
+function withoutEmptyMessages({ body, contentType = '' }: KubeRequest, error: KubeError): unknown {
+  const fields = rejectedFields(error)
+  if (fields.length === 0) return undefined
   const copy = typeof body === 'string' ? tryParse(body) : copyJson(body)
   const messages = findEmptyMessages(copy)
-  // Another list of conditions in the same object may require its messages.
-  const problemFields = problem.replaceAll(/\[[^[\]]*]/g, '')
-  const named = messages.filter(({ field }) => problemFields.includes(field))
-  for (const { condition } of named.length > 0 ? named : messages) delete condition['message']
-  return messages.length > 0 ? copy : undefined
+  // Another list of conditions in the same object may require its messages, so the closest match goes first.
+  const named = messages.filter(({ field }) =>
+    fields.some((each) => each === field || each.includes(`${field}.message`)),
+  )
+  const below = messages.filter(({ field }) => fields.some((each) => !each || field.startsWith(`${each}.`)))
+  for (const { condition, isInList } of named.length > 0 ? named : below) {
+    // A merge patch replaces a list, but would keep the previous message of any other condition.
+    if (!isInList && contentType.includes('merge-patch')) condition['message'] = null
+    else delete condition['message']
+  }
+  return named.length + below.length > 0 ? copy : undefined
+}
+
+/** The paths, without list indexes, or the text that an error blames. `''` stands for the whole object. */
+function rejectedFields({ code, status }: KubeError): string[] {
+  const text = status?.message ?? ''
+  const withoutIndexes = (path: string): string => path.replaceAll(/\[[^[\]]*]/g, '')
+  const causes = status?.details?.causes ?? []
+  // A rule may be on a condition, the status or the whole object, and has its author's wording.
+  const fields = causes.map(({ field = '' }) => field.replace('<nil>', ''))
+  // The cause of a strict patch is `patch`, and only the text names the unknown field.
+  if (code === 422 && fields.length > 0) return [...fields, text].map(withoutIndexes)
+  // Server-side apply reports an undeclared field as an internal error.
+  const isBlamed =
+    code === 500
+      ? text.includes('.message: field not declared in schema')
+      : (code === 400 || code === 422) && /\bmessage\b/i.test(text)
+  return isBlamed ? [withoutIndexes(text), ''] : []
 }
 
 function findEmptyMessages(body: unknown): EmptyMessage[] {
   // An array is a JSON patch, whose operations say where their values go.
   const pending = Array.isArray(body)
-    ? (body as (Container | null)[]).map((operation) => ({ value: operation?.['value'], path: pathOf(operation) }))
-    : [{ value: body, path: '' }]
+    ? (body as (Container | null)[]).map((operation) => ({
+        value: operation?.['value'],
+        path: pathOf(operation),
+        isInList: false,
+      }))
+    : [{ value: body, path: '', isInList: false }]
   const found: EmptyMessage[] = []
-  for (const { value, path } of pending) {
+  for (const { value, path, isInList } of pending) {
     if (typeof value !== 'object' || value === null) continue
     const members = value as Container
     if (members['message'] === '' && isCondition(members, path)) {
-      found.push({ condition: members, field: path.slice(1) })
+      found.push({ condition: members, field: path.slice(1), isInList })
     }
     for (const [key, member] of Object.entries(members)) {
-      pending.push({ value: member, path: Array.isArray(value) ? path : `${path}.${key}` })
+      const isItem = Array.isArray(value)
+      pending.push({ value: member, path: isItem ? path : `${path}.${key}`, isInList: isInList || isItem })
     }
   }
   return found

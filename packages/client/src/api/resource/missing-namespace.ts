@@ -11,7 +11,7 @@ export function requireNamespace(resource: { client: KubeSender; name: string; n
 }
 
 export function namespaceRequired(resource: string): string {
-  return `A namespace is required for ${resource}: pass { namespace } or call .in(namespace)`
+  return `A namespace is required for ${resource}: pass { namespace } to kube.resource(), or call .in(namespace)`
 }
 
 /** Returns the server's 404 if the namespace does not exist. Reading it may be forbidden, so other errors are ignored. */

@@ -5,6 +5,8 @@ import { createOrUpdate } from './create-or-update.ts'
 import { deleteShard } from './delete-shard.ts'
 import type { CallOptions, KubeSender } from '../transport/kube-request.ts'
 import { observeListing } from './observe-listing.ts'
+import { warnOfIgnoredStatus } from './ignored-status.ts'
+import { isOfAnotherKind } from './object-type.ts'
 import { type Listing, paginate, withItemTypes } from './pager.ts'
 import { collectionPath, objectPath } from '../transport/paths.ts'
 import { readStream } from '../transport/read-stream.ts'
@@ -206,7 +208,8 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
       const request = { method: 'GET', path, query, accept }
       if (!observe) return this.client.request(request, call)
       // The session would record only the list's version. `observe` records its items instead.
-      return this.client.request<KubeList<T>>(request, { ...call, background: true }).catch(async (error: unknown) => {
+      const sent = this.client.request<KubeList<T>>(request, { ...call, background: true })
+      return Promise.resolve(sent).catch(async (error: unknown) => {
         // The client does not explain the errors of background lists.
         throw await explainWrongScope(error, request, Discovery.of(this.client), call)
       })
@@ -283,7 +286,10 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
 
   /** Replaces an object; its `metadata.resourceVersion`, if any, must be the current one. */
   update(object: Writable<T, Input>, options: WriteOptions = {}): Promise<T> {
-    return this.#atPathOf(object, (path) => this.#writeObject('PUT', path, object, options))
+    return this.#checkStatus(
+      object,
+      this.#atPathOf(object, (path) => this.#writeObject('PUT', path, object, options)),
+    )
   }
 
   /** Patches an object. Pass a partial object for `merge` (the default) and `strategic`, or operations for `json`. */
@@ -293,7 +299,7 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
     type: PatchType = 'merge',
     options: WriteOptions & { readonly force?: boolean } = {},
   ): Promise<T> {
-    return this.#write('PATCH', this.#item(name), patch, options, contentTypeOf(type))
+    return this.#checkStatus(patch, this.#write('PATCH', this.#item(name), patch, options, contentTypeOf(type)))
   }
 
   /** Server-side apply. `force` takes over fields that others manage; `fieldManager` is `freshread` by default. */
@@ -325,7 +331,8 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
     checkOption('deleteCollection', 'fieldSelector', fieldSelector, ofType('string'))
     checkOption('deleteCollection', 'shardSelector', shardSelector, ofType('string'))
     if (shardSelector) return deleteShard<T>(this, options)
-    return this.#delete<KubeList<T>>(this.#path(), { labelSelector, fieldSelector }, rest).then(withItemTypes)
+    const deleted = this.#delete<KubeList<T>>(this.#path(), { labelSelector, fieldSelector }, rest)
+    return Promise.resolve(deleted).then((list) => list && withItemTypes(list))
   }
 
   #applyStatus(
@@ -335,7 +342,10 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
     const { name, namespace, uid, resourceVersion } = object.metadata ?? {}
     // A whole object would be rejected for its managedFields, and a metadata-only one for its kind.
     const kind = object.apiVersion === this.apiVersion ? object.kind : undefined
-    const body = { kind, metadata: { name, namespace, uid, resourceVersion }, status: object.status } as KubeObject
+    // The server refuses an object of another kind only if it receives the type.
+    const isForeign = isOfAnotherKind(object, { apiVersion: this.apiVersion, ...(this.#kind && { kind: this.#kind }) })
+    const type: object = isForeign ? { apiVersion: object.apiVersion, kind: object.kind } : { kind }
+    const body = { ...type, metadata: { name, namespace, uid, resourceVersion }, status: object.status } as KubeObject
     return this.#atPathOf(object, (path) =>
       this.#writeObject('PATCH', `${path}/status`, body, { ...options, fieldManager }, PATCH_TYPES.apply),
     )
@@ -406,6 +416,14 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
     return collectionPath(this, namespace)
   }
 
+  #checkStatus(sent: unknown, written: Promise<T>): Promise<T> {
+    if (!(sent as { status?: unknown } | undefined)?.status) return written
+    return Promise.resolve(written).then((stored) => {
+      if (stored?.metadata) warnOfIgnoredStatus(this, {}, sent as KubeObject, stored)
+      return stored
+    })
+  }
+
   #atPathOf<R>(object: KubeObject, write: (path: string) => Promise<R>): Promise<R> {
     const name = nameOf(object)
     return this.#inNamespaceOf(object, (namespace) => write(this.#item(name, namespace)))
@@ -416,7 +434,7 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
     const own = object.metadata?.namespace
     if (this.namespace || !own || this.#namespaced === false) return write(this.namespace)
     // `kube.resource()` does not know the scope, and looking it up first would cost every caller a request.
-    return write(own).catch((error: unknown) => {
+    return Promise.resolve(write(own)).catch((error: unknown) => {
       if (misaddressedResource(error) !== this.name) throw error
       return write('')
     })

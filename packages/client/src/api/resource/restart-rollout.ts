@@ -38,9 +38,14 @@ export async function restartRollout(
   name: string,
   { fieldManager = 'kubectl-rollout', ...options }: WriteOptions = {},
 ): Promise<KubeObject> {
-  if (!RESOURCES.includes(resource?.name) || !resource.apiVersion.startsWith('apps/')) {
+  if (typeof resource?.get !== 'function') {
     throw new TypeError(
-      `restartRollout: expected a client for deployments, statefulsets or daemonsets of apps/v1, got ${resource?.name} of ${resource?.apiVersion}`,
+      'restartRollout: expected a resource of a KubeClient, from kube.resource() or await kube.kind()',
+    )
+  }
+  if (!RESOURCES.includes(resource.name) || !resource.apiVersion.startsWith('apps/')) {
+    throw new TypeError(
+      `restartRollout: expected a client for deployments, statefulsets or daemonsets of apps/v1, got ${resource.name} of ${resource.apiVersion}`,
     )
   }
   const { signal, timeoutMs } = options

@@ -1,5 +1,5 @@
 import { type RequestInfo, parseRequest } from '../../protocol/request-path.ts'
-import { KubeError, isNotFound, wrongScopeError } from '../kube-error.ts'
+import { KubeError, badRequest, isNotFound, wrongScopeError } from '../kube-error.ts'
 import type { CallOptions, KubeRequest } from '../transport/kube-request.ts'
 import type { Discovery } from './discovery.ts'
 import { namespaceRequired } from './missing-namespace.ts'
@@ -8,8 +8,8 @@ import { namespaceRequired } from './missing-namespace.ts'
 const NO_SUCH_ROUTE = /could not find the requested resource|404 page not found/
 
 /**
- * Explains the generic error for a URL that lacks a namespace, or has one although the resource is cluster-scoped. A
- * 404 becomes a 400, because a caller would conclude from it that the object is gone.
+ * Explains the generic error for a URL that lacks a namespace, or has one although the resource is cluster-scoped, or
+ * has a kind in place of the plural. A 404 becomes a 400, because a caller would conclude that the object is gone.
  */
 export async function explainWrongScope(
   error: unknown,
@@ -23,14 +23,17 @@ export async function explainWrongScope(
   const { group, version, resource, namespace } = request
   // An informer polls for a CRD that is not installed yet, and must not double its requests.
   if (namespace && background) return error
+  const apiVersion = group ? `${group}/${version}` : version
   let namespaced: boolean
   try {
-    const apiVersion = group ? `${group}/${version}` : version
     namespaced = (await discovery.byName(apiVersion, resource, { signal, timeoutMs })).namespaced
   } catch (failure) {
-    // Unless the resource itself is gone, an object whose namespace was omitted may still exist.
-    const mayExist = !namespace && isNotFound(error) && NO_SUCH_ROUTE.test(error.message) && !isNotFound(failure)
-    return mayExist ? failure : error
+    if (!isNoSuchRoute(error)) return error
+    // Unless the resource itself is gone, the object may still exist.
+    if (!isNotFound(failure)) return failure
+    const plural = background ? undefined : discovery.pluralFor(apiVersion, resource)
+    if (!plural) return error
+    return badRequest(`${apiVersion} has no resource "${resource}"; use the plural, "${plural}"`, error.request)
   }
   if (namespaced === Boolean(namespace)) return error
   const message = namespaced
@@ -40,8 +43,13 @@ export async function explainWrongScope(
   return new KubeError(error.code, { ...error.status, message }, error.response, error.request)
 }
 
-function mayHaveWrongScope({ namespace, verb }: RequestInfo, { code }: KubeError): boolean {
-  if (namespace) return code === 404
+function mayHaveWrongScope({ namespace, verb }: RequestInfo, error: KubeError): boolean {
+  // A test's stub may return a bare 404 for a missing object, and does not expect a further request.
+  if (namespace) return isNoSuchRoute(error)
   // Every resource can be listed without a namespace. The path of a watch is that of a list.
-  return verb !== 'list' && [400, 404, 405].includes(code)
+  return verb !== 'list' && [400, 404, 405].includes(error.code)
+}
+
+function isNoSuchRoute(error: KubeError): boolean {
+  return isNotFound(error) && NO_SUCH_ROUTE.test(error.message)
 }

@@ -10,10 +10,10 @@ export type NodeMetrics = {
   kind?: string
   metadata?: ObjectMeta
   /** The end of the measured interval. */
-  timestamp: string
+  timestamp?: string
   /** The length of the measured interval, such as `20.043s`. */
-  window: string
-  usage: Usage
+  window?: string
+  usage?: Usage
 }
 
 /** The resource usage of a pod's containers. */
@@ -22,10 +22,10 @@ export type PodMetrics = {
   kind?: string
   metadata?: ObjectMeta
   /** The end of the measured interval. */
-  timestamp: string
+  timestamp?: string
   /** The length of the measured interval, such as `20.043s`. */
-  window: string
-  containers: ContainerMetrics[]
+  window?: string
+  containers?: ContainerMetrics[]
 }
 
 /** The resource usage of one container. */

@@ -1,0 +1,35 @@
+import { clusterKey } from '../../protocol/cluster.ts'
+import { isEqualJson } from '../../protocol/json.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import { warnOnce } from '../../session/warnings.ts'
+import type { Collection } from './observe-listing.ts'
+
+/** A resource with a status subresource ignores `status` in other writes. A CRD without one stores it. */
+export function warnOfIgnoredStatus(
+  resource: Collection,
+  before: KubeObject,
+  wanted: KubeObject,
+  after: KubeObject,
+): void {
+  const [previous, stored] = [statusOf(before), statusOf(after)]
+  const isIgnored = ([key, value]: [string, unknown]): boolean => {
+    if (value === undefined || value === null || isEqualJson(value, previous[key])) return false
+    // The server may add defaults to an object that it stores.
+    return typeof value === 'object' ? isEqualJson(stored[key], previous[key]) : value !== stored[key]
+  }
+  if (!Object.entries(statusOf(wanted)).some(isIgnored)) return
+  const { client, apiVersion, name } = resource
+  const message = `FreshRead: the server ignored the status of ${name} "${after.metadata?.name}"; write it with status.update(), status.patch() or status.apply()`
+  warnOnce(
+    client.session,
+    client.session.options.warn,
+    `${clusterKey(client)} status of ${apiVersion} ${name}`,
+    message,
+  )
+}
+
+function statusOf(object: KubeObject): Record<string, unknown> {
+  const { status } = Object(object) as { status?: unknown }
+  // A CRD's status can be a scalar.
+  return typeof status === 'object' ? { ...status } : { status }
+}

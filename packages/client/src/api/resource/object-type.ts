@@ -1,0 +1,13 @@
+import type { KubeObject } from '../../protocol/kube-types.ts'
+
+/** Whether an object declares another kind or API group than `expected`. Its version may differ, and metadata fits any kind. */
+export function isOfAnotherKind(object: KubeObject, expected: KubeObject): boolean {
+  if (object.kind === 'PartialObjectMetadata') return false
+  const differ = (a: string | undefined, b: string | undefined): boolean =>
+    a !== undefined && b !== undefined && a !== b
+  return differ(object.kind || undefined, expected.kind) || differ(groupOf(object), groupOf(expected))
+}
+
+function groupOf({ apiVersion }: KubeObject): string | undefined {
+  return apiVersion ? (apiVersion.split('/').at(-2) ?? '') : undefined
+}
