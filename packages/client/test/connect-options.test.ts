@@ -76,6 +76,7 @@ describe('config', () => {
     [{ currentContext: 'c' }, /exportConfig/],
     [{ 'current-context': 'c', contexts: [{ name: 'c', context: {} }] }, /has no cluster/],
     [`a: &a [secret]\nb: [${'*a,'.repeat(200)}]`, /alias/],
+    ['a: &a []\nb: &b [*a, *a]\nc: [*b, *b]', /nested YAML aliases/],
   ])("rejects %j instead of using the pod's account", (config, message) => {
     expect(() => connect({ config })).toThrow(message)
     expect(() => connect({ config })).toThrow(expect.objectContaining({ code: 'ERR_KUBECONFIG_INVALID' }))

@@ -13,7 +13,7 @@ export interface KubeconfigOptions {
   readonly config?: string | Uint8Array | object | undefined
   /**
    * Lets `config` run plugins and auth providers, read files (relative to the working directory), use the proxy of
-   * `HTTPS_PROXY`, and repeat a YAML anchor 100 times or more. Set it only if its author may run code on this machine.
+   * `HTTPS_PROXY`, and have nested or over 100 YAML aliases. Set it only if its author may run code on this machine.
    *
    * @default false
    */
@@ -66,11 +66,14 @@ export function checkSource(owner: string, options: KubeconfigOptions & ServerOp
     const name = names.find((one) => one in options)
     if (name) fail(`option "${name}" is undefined; check the Secret or variable that it comes from, or omit the option`)
   }
+  if (options.kubeconfig?.includes('\n'))
+    fail('option "kubeconfig" must be a path; pass a kubeconfig\'s text as "config"')
   // An empty path selects the default files.
   const [source, other] = [...given('config', 'server'), ...(options.kubeconfig ? ['kubeconfig'] : [])]
   if (other) fail(`options "${source}" and "${other}" conflict; pass only one`)
   const [serverOption] = given('token', 'cert', 'key', 'ca')
   if (serverOption && source !== 'server') {
+    refuseUndefined('server')
     fail(`option "${serverOption}" needs "server"; to use a kubeconfig with another token, call kube.with({ token })`)
   }
   if (!source) refuseUndefined('config', 'server', 'token', 'cert', 'key')

@@ -93,10 +93,12 @@ export class KubeconfigCredentials implements CredentialSource {
 
   /** A login command may have written a new token or certificate into the file itself. */
   #reload(): void {
+    const { reload } = this.#source
+    if (!reload) return
     const previous = this.#loaded.context
     let context: ResolvedContext
     try {
-      context = this.#source.reload?.(previous.name) ?? previous
+      context = reload(previous.name)
     } catch {
       // The file was temporary or is being rewritten. The loaded plugin or token file may still work.
       return
@@ -112,7 +114,7 @@ export class KubeconfigCredentials implements CredentialSource {
 }
 
 function baseUrlOf({ url }: ResolvedContext): string {
-  return url.origin + url.pathname.replace(/\/+$/, '')
+  return url.origin + url.pathname.replace(/(?<!\/)\/+$/, '')
 }
 
 function prepareContext(context: ResolvedContext, warn: Warn): LoadedContext {

@@ -52,7 +52,7 @@ export class ServerCredentials implements CredentialSource {
   constructor(options: ServerOptions, profile: ConnectionProfile) {
     const { token } = options
     const url = serverUrl(options)
-    this.server = url.origin + url.pathname.replace(/\/+$/, '')
+    this.server = url.origin + url.pathname.replace(/(?<!\/)\/+$/, '')
     // A function may return a different user's token for each caller.
     this.isShared = typeof token !== 'function'
     this.#token = typeof token === 'string' ? checkToken(token, 'must be') : token

@@ -1,4 +1,3 @@
-import { monotonicNow } from '../../lib/clock.ts'
 import { abortable, withDeadline } from '../../lib/deadline.ts'
 import { standardSignal } from '../../lib/signal.ts'
 import { checkOption, ofType } from '../../lib/validate.ts'
@@ -28,7 +27,7 @@ export interface LogOptions extends CallOptions {
   readonly timestamps?: boolean
   readonly limitBytes?: number
   /**
-   * Waits until the container has started, within `timeoutMs`. The pod must exist, and is read at least once a second.
+   * Waits until the container has started. `timeoutMs` limits that wait, and then the request. The pod must exist.
    * If it finishes without starting the container, the error has the code `ERR_CONTAINER_NOT_STARTED`.
    */
   readonly waitForStart?: boolean
@@ -49,6 +48,7 @@ export async function podLogs(pods: PodResource, name: string, options: LogOptio
   const read = async (signal: AbortSignal | undefined): Promise<string> =>
     abortable(textOf(await logSource(pods, name, options).stream(request, { ...limits, signal, timeoutMs })), signal)
   try {
+    if (options.waitForStart) await waitForContainer(pods, name, options.container, limits)
     const { clock } = pods.client.session.options
     return await withDeadline(clock, limits, read, () => `the log of Pod ${requireNamespace(pods)}/${name}`)
   } catch (error) {
@@ -102,6 +102,8 @@ export async function* streamPodLogs(
 ): AsyncGenerator<string, void, undefined> {
   const { request, call } = logRequest(pods, name, options, true)
   try {
+    if (options.waitForStart)
+      await waitForContainer(pods, name, options.container, withDefaultTimeout(pods.client, call))
     yield* readStream(logSource(pods, name, options), request, call, (body) => {
       onOpen?.()
       return textLines(body)
@@ -111,20 +113,13 @@ export async function* streamPodLogs(
   }
 }
 
-function logSource(pods: PodResource, name: string, options: LogOptions): Pick<KubeSender, 'stream'> {
-  const { clock } = pods.client.session.options
-  const open: KubeSender['stream'] = (request, call) =>
-    withDefaultContainer(pods, name, { ...call, container: options.container }, (container) =>
-      pods.client.stream({ ...request, query: { ...request.query, container } }, call),
-    )
-  const waitAndOpen: KubeSender['stream'] = async (request, call = {}) => {
-    const { signal, timeoutMs } = call
-    const startedAt = monotonicNow(clock)
-    await waitForContainer(pods, name, options.container, { signal, timeoutMs })
-    const remainingMs = timeoutMs === undefined ? undefined : timeoutMs - (monotonicNow(clock) - startedAt)
-    return open(request, { ...call, timeoutMs: remainingMs })
+function logSource(pods: PodResource, name: string, { container: given }: LogOptions): Pick<KubeSender, 'stream'> {
+  return {
+    stream: (request, call) =>
+      withDefaultContainer(pods, name, { ...call, container: given }, (container) =>
+        pods.client.stream({ ...request, query: { ...request.query, container } }, call),
+      ),
   }
-  return { stream: options.waitForStart ? waitAndOpen : open }
 }
 
 function logRequest(

@@ -54,7 +54,7 @@ export class ServerLink {
   constructor(options: LinkOptions, session: FreshReadSession, node: NodeTransport | undefined) {
     const { axios, fetch, baseURL = axios?.defaults.baseURL, webSocket = globalWebSocket } = options
     if (!baseURL) throw new TypeError('KubeClient: option baseURL is missing; pass the URL of the API server')
-    this.baseURL = baseURL.replace(/\/+$/, '')
+    this.baseURL = baseURL.replace(/(?<!\/)\/+$/, '')
     this.session = session
     this.headerSource = new HeaderSource(options.headers ?? {}, node?.refresh)
     this.webSocket = webSocket === node?.webSocket ? webSocket : refusingRepeatedHeaders(webSocket)

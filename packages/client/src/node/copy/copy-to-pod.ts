@@ -9,8 +9,9 @@ import { LocalArchive } from './local-archive.ts'
  * Copies a local file or directory into a container, as `kubectl cp` does. The data is streamed, and the container must
  * have `tar`. A failed copy may leave incomplete files in the container.
  *
- * If `from` is a symbolic link, it is followed. Links inside a directory are copied as links, and sockets, pipes and
- * devices are skipped. Files keep their permissions, and belong to the container's user.
+ * If `from` is a symbolic link, it is followed. Links inside a directory are copied as links. Sockets, pipes,
+ * devices and names that are not UTF-8 are skipped. Files keep their permissions, and belong to the container's user. As
+ * with kubectl, a directory that is not empty gets the container's default permissions.
  *
  * Before Kubernetes 1.30, BusyBox's tar waits for an end of input that the server cannot send, so set `timeoutMs` there.
  *

@@ -61,7 +61,9 @@ export class LocalArchive {
     let hasEntries = false
     for (const child of (await readdir(directory)).sort()) {
       const path = directory.endsWith(sep) ? directory + child : directory + sep + child
-      if (await this.#add(tar, path, await lstat(path), `${name}/${child}`)) hasEntries = true
+      // Node decodes other bytes as U+FFFD, and then cannot find the file.
+      if (child.includes('\ufffd')) this.skipped.push({ path, reason: 'a name that is not UTF-8' })
+      else if (await this.#add(tar, path, await lstat(path), `${name}/${child}`)) hasEntries = true
     }
     return hasEntries
   }

@@ -11,9 +11,6 @@ import { decodeText, parseYaml } from './yaml.ts'
 /** Names an inline kubeconfig in messages. */
 export const INLINE_SOURCE = 'the option "config"'
 
-/** Each alias is expanded, so a small text could otherwise fill the memory. */
-const MAX_UNTRUSTED_ALIASES = 100
-
 export const CONFIG_RULE: Rule = {
   isSecret: true,
   expected: "a kubeconfig's text, bytes or object",
@@ -57,8 +54,7 @@ const USER_EFFECTS: Effects<User> = {
 export function parseInlineKubeconfig(owner: string, config: string | object, isTrusted: boolean): Kubeconfig {
   try {
     const isText = typeof config === 'string' || isUint8Array(config)
-    const maxAliases = isTrusted ? undefined : MAX_UNTRUSTED_ALIASES
-    const document = isText ? parseYaml(decodeText(Buffer.from(config)), maxAliases) : config
+    const document = isText ? parseYaml(decodeText(Buffer.from(config)), isTrusted) : config
     checkDocument(document)
     return kubeconfigOf(document, { file: INLINE_SOURCE, isInline: true })
   } catch (cause) {

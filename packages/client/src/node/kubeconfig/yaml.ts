@@ -1,7 +1,8 @@
-import { type Document, isPair, isScalar, parseDocument, visit } from 'yaml'
+import { type Document, isCollection, isPair, isScalar, parseDocument, visit } from 'yaml'
 import { parseManifestText } from '../../api/apply/manifest-text.ts'
 
 const TAG_PREFIX = 'tag:yaml.org,2002:'
+const MAX_UNTRUSTED_ALIASES = 100
 const BOOLEAN_FIELDS = new Set<unknown>(['insecure-skip-tls-verify', 'disable-compression', 'provideClusterInfo'])
 
 /** kubectl accepts any line ending, and the UTF-16 that Windows PowerShell writes. */
@@ -15,10 +16,11 @@ export function parseYamlDocument(text: string): Document {
 }
 
 /** Parses the first YAML or JSON document. Errors do not quote the text, which holds credentials. */
-export function parseYaml(text: string, maxAliasCount: number = 10_000): unknown {
+export function parseYaml(text: string, isTrusted = true): unknown {
   const document = parseYamlDocument(text)
   const error = document.errors.find(({ code }) => code !== 'MULTIPLE_DOCS')
-  if (!error) return withKubectlScalars(document, text).toJS({ maxAliasCount })
+  if (!isTrusted) limitAliases(document)
+  if (!error) return withKubectlScalars(document, text).toJS({ maxAliasCount: 10_000 })
   try {
     // Go's parser accepts some invalid YAML, such as unindented continuation lines.
     return parseManifestText(text)[0]
@@ -26,6 +28,20 @@ export function parseYaml(text: string, maxAliasCount: number = 10_000): unknown
     const { line, col } = error.linePos![0]
     throw new SyntaxError(`invalid YAML at line ${line}, column ${col}; check the indentation and quotes there`)
   }
+}
+
+/** Each alias is expanded, so a small text could otherwise fill the memory. */
+function limitAliases(document: Document): void {
+  let count = 0
+  visit(document, {
+    Alias(_key, _alias, ancestors) {
+      const isNested = ancestors.some((node) => isCollection(node) && node.anchor)
+      if (!isNested && ++count <= MAX_UNTRUSTED_ALIASES) return
+      throw new Error(
+        `it has nested YAML aliases, or more than ${MAX_UNTRUSTED_ALIASES}; expand them, or pass "trusted: true"`,
+      )
+    },
+  })
 }
 
 /** Resolves scalars by the kubeconfig's schema, and rejects unknown aliases, which `toJS()` would quote. */
