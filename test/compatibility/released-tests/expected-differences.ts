@@ -14,6 +14,7 @@ const IGNORED_LIMIT =
   'The server ignores `limit` with resourceVersion=0. Keeping it with another version truncated the list.'
 const OWNER_BY_UID = "owns() compared uids, so a recreated owner never learned that its predecessor's child was gone."
 const SECOND_STREAM = 'A stubbed or complete log failed after 30 s, although a second stream showed that it had ended.'
+const LATE_GOAL = 'A run that reached its goal only in the extra hour passed silently.'
 const SILENT_LOSS = 'A lost lease ended the work without a word.'
 
 export const expectedDifferences: readonly ExpectedDifference[] = [
@@ -171,6 +172,41 @@ export const expectedDifferences: readonly ExpectedDifference[] = [
     kind: 'security fix',
     reason: "An Authorization header removed the kubeconfig's impersonation, which limited what the client could do.",
     before: "expect(await as({ Authorization: 'Bearer jane' })).toMatchObject({ username: 'jane' })",
-    after: "expect(await as({ Authorization: 'Bearer jane' })).toMatchObject({ username: 'bob' })",
+    after: "await expect(as({ Authorization: 'Bearer jane' })).rejects.toThrow('cannot impersonate')",
+  },
+  {
+    release: 'cf41204',
+    file: 'packages/mock-server/src/explore/recovery.test.ts',
+    kind: 'new warning',
+    reason: LATE_GOAL,
+    before: "describe('a program gets time to recover', () => {",
+    after:
+      "import { beforeEach } from 'vitest'\ndescribe('a program gets time to recover', () => {\n  beforeEach(async () => (await import('../../../../test/setup/warnings.ts')).allowWarning('passed only'))",
+  },
+  {
+    release: 'cf41204',
+    file: 'packages/mock-server/src/explore/actors.test.ts',
+    kind: 'new warning',
+    reason: LATE_GOAL,
+    before: "describe('an actor on an idle program', () => {",
+    after:
+      "import { beforeEach } from 'vitest'\ndescribe('an actor on an idle program', () => {\n  beforeEach(async () => (await import('../../../../test/setup/warnings.ts')).allowWarning('passed only'))",
+  },
+  {
+    release: 'cf41204',
+    file: 'packages/mock-server/src/cluster/controllers/controllers.test.ts',
+    kind: 'new warning',
+    reason: "Without a listener, the server's warnings were dropped.",
+    before: "only its own slice', async () => {",
+    after:
+      "only its own slice', async () => {\n  (await import('../../../../../test/setup/warnings.ts')).allowWarning('Endpoints is deprecated')",
+  },
+  {
+    release: 'cf41204',
+    file: 'packages/client/src/cache/compact-view.test.ts',
+    kind: 'corrected result',
+    reason: "A snapshot's objects shared parts, so editing one row of its clone changed the others.",
+    before: 'toEqual([0, 0, 0, 0, 1])',
+    after: 'toEqual([-1, 0, -1, -1, -1])',
   },
 ]

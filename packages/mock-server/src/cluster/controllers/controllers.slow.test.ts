@@ -1,4 +1,5 @@
 // test/conformance/cluster compares settled states with the real controllers. These tests cover what happens in between.
+import { expectWarning } from '../../../../../test/setup/warnings.ts'
 import { isConditionTrue } from '@freshread/client'
 import { expect, test } from 'vitest'
 import { startCluster } from '../../../test/cluster.ts'
@@ -110,6 +111,7 @@ test('a Deployment picks another hash when the name of its ReplicaSet is in use'
 })
 
 test('EndpointSlices hold 100 endpoints, and a removed endpoint changes only its own slice', async () => {
+  expectWarning('v1 Endpoints is deprecated')
   const { api, settled } = await startCluster()
   const addresses = Array.from({ length: 250 }, (_, i) => ({ ip: `192.0.2.${i + 1}` }))
   const slices = async () => {
