@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { monitorEventLoopDelay } from 'node:perf_hooks'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type CacheView, Informer, KubeCache, KubeClient, LeaderElector } from '@freshread/client'
-import type { ViewOfInformers } from '../../../packages/client/src/cache/views/view-of-informers.ts'
+import { acceptingSharedParts } from '../../../packages/client/src/cache/views/view-of-informers.ts'
 
 /** `informerbench` prints the required fields too. */
 export interface Figures {
@@ -88,7 +88,7 @@ function start(): unknown {
   if (!view) return new Informer(objects).on('add', onEvent).on('update', onEvent).start()
   if (client === 'observed-view') return view.onChange(onEvent)
   // As a controller follows a view. A real one would add the cost of its reconciles.
-  return (view as CacheView & ViewOfInformers).followChanges(onEvent)
+  return view.onChange(acceptingSharedParts(onEvent))
 }
 const load = await phase(size, start)
 const relist = await phase(Math.ceil(size / 10), () => fetch(`${url}/expire`))

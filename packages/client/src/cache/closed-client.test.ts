@@ -20,11 +20,23 @@ it("rejects a view's reads, and shows the reason in its snapshot", async () => {
   const cache = new KubeCache()
   onTestFinished(() => cache.close())
   const view = cache.of(maps, { watchList: false })
+  view.subscribe(() => {})
   await view.list()
   await kube.close()
   await clock.step(0)
   await expect(view.get('a')).rejects.toMatchObject(CLOSED)
   expect(view.getSnapshot()).toMatchObject({ connection: 'stopped', error: CLOSED })
+})
+
+it('releases an idle view from its cache', async () => {
+  const { kube, maps, clock } = manualServer([item('a', 1)])
+  const view = new KubeCache().of(maps, { watchList: false })
+  await view.list()
+  await kube.close()
+  await clock.step(0)
+  expect(clock.pendingTimers).toBe(0)
+  await expect(view.list()).rejects.toMatchObject(CLOSED)
+  expect(clock.pendingTimers).toBe(0)
 })
 
 it('rejects a wait that is already watching', async () => {

@@ -85,7 +85,10 @@ export class ControllerRun implements SupervisedRun {
     this.triggers = new Triggers({
       waitForSource,
       enqueue: (key, priority) => this.debouncer.add(this.#normalize(key), priority),
-      onError: (error, key, warning) => this.#report(error, key, warning),
+      onError: (error, key, warning) => {
+        // Sources may stop during a shutdown.
+        if (key !== '' || !supervision?.shutdown.aborted) this.#report(error, key, warning)
+      },
     })
     state.queue.observer = supervision?.observer
     state.queue.limitRetries(settings.retriesPerSecond)

@@ -1,10 +1,15 @@
 // What a controller needs from an informer or a view, in one form.
 import type { CacheView } from '../cache/views/cache-view.ts'
 import { type Informer, internalsOf } from '../cache/informer.ts'
-import type { ChangeListener, InformerListener, ViewOfInformers } from '../cache/views/view-of-informers.ts'
+import {
+  type ChangeListener,
+  type InformerListener,
+  type ViewOfInformers,
+  acceptingSharedParts,
+} from '../cache/views/view-of-informers.ts'
 import { includesNamespace } from '../cache/views/view-options.ts'
 import type { Rule } from '../lib/validate.ts'
-import { unsharedCopy } from '../cache/store/sharing.ts'
+import { deepFreeze, unsharedCopy } from '../cache/store/sharing.ts'
 import { annotationsChanged, generationChanged, labelsChanged } from './objects/predicates.ts'
 import { copyJson } from '../protocol/json.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
@@ -94,9 +99,13 @@ function viewSource(view: CacheView): Source {
     original: view,
     hasFallback: true,
     isStopped: () => view.connection === 'stopped',
-    followInformers: (attach) => internal.followInformers?.(attach),
-    onChange: (listener) => internal.followChanges?.(listener) ?? view.onChange(listener),
-    protect: (callback) => (internal.followChanges ? withCopies(callback) : callback),
+    // The informers of another build have no internals here.
+    followInformers: (attach) =>
+      internal.followInformers?.((informer, isOptional) =>
+        internalsOf(informer) ? attach(informer, isOptional) : () => {},
+      ),
+    onChange: (listener) => view.onChange(internal.followInformers ? acceptingSharedParts(listener) : listener),
+    protect: (callback) => (internal.followInformers ? withCopies(callback) : callback),
     async get(key, signal) {
       const { name, namespace } = parseKey(key)
       // Another source may yield keys in namespaces that the view would reject.
@@ -110,6 +119,7 @@ function viewSource(view: CacheView): Source {
 function withCopies<Callback>(callback: Callback): Callback {
   const ours: readonly unknown[] = [generationChanged, labelsChanged, annotationsChanged]
   if (typeof callback !== 'function' || ours.includes(callback)) return callback
-  const copy = (object: KubeObject | undefined): unknown => (Object.isFrozen(object) ? object : unsharedCopy(object))
+  const copy = (object: KubeObject | undefined): unknown =>
+    !object || Object.isFrozen(object) ? object : deepFreeze(unsharedCopy(object))
   return ((...objects: (KubeObject | undefined)[]): unknown => callback(...objects.map(copy))) as Callback
 }

@@ -1,9 +1,10 @@
 // How `runOperator` controls a controller. None of this is public.
+import { BUILD_ID } from '../lib/shared-state.ts'
 import type { FreshReadSession } from '../session/fresh-read-session.ts'
 import type { Priority, QueueObserver } from './queue/work-queue.ts'
 
-/** The key of a controller's method that starts a supervised run. It works across copies of the package. */
-export const SUPERVISE: unique symbol = Symbol.for('freshread.supervise.1')
+/** The key of a controller's method that starts a supervised run. It works across copies of one build. */
+export const SUPERVISE: unique symbol = /* @__PURE__ */ Symbol.for(`freshread.supervise.${BUILD_ID}`)
 
 /** Something that keeps a controller from working, and the strictest probe that it fails. */
 export interface Problem {
@@ -27,6 +28,8 @@ export interface Supervision {
   /** For the options that the controller does not set. */
   readonly defaults: { readonly timeoutMs: number; readonly retriesPerSecond: number; readonly resyncMs: number }
   readonly observer: RunObserver | undefined
+  /** Aborts when the operator begins to shut down. The run continues until its reconciles have drained. */
+  readonly shutdown: AbortSignal
   /** Returns the signal for a reconcile of `key`, or `undefined` if this replica may not reconcile it now. */
   admit(key: string): AbortSignal | undefined
   /** The steps of an election that are in progress. They may admit further keys. */

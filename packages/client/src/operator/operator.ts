@@ -96,7 +96,8 @@ export class Operator {
     const admit = (key: string): AbortSignal | undefined => this.#workload.admit(key)
     const transitions = (): Promise<void>[] => this.#elections.transitions.pending()
     for (const [name, controller] of nameControllers(await abortable(created, signal))) {
-      const supervision = { defaults: CONTROLLER_DEFAULTS, observer: metrics?.observerOf(name), admit, transitions }
+      const observer = metrics?.observerOf(name)
+      const supervision = { defaults: CONTROLLER_DEFAULTS, observer, shutdown: signal, admit, transitions }
       const run = controller[SUPERVISE](supervision, this.#runsEnded.signal)
       const deniedKeys = followDeniedKeys(controller, (key) => admit(key) !== undefined)
       run.ended.catch((error: unknown) => this.#fail(error))

@@ -35,6 +35,25 @@ function setUp() {
 }
 
 describe('shutdown', () => {
+  it.each(['before', 'after'])('emits no error if the cache closes just %s it begins', async (order) => {
+    const { cluster, clock } = setUp()
+    const errors: unknown[] = []
+    let close!: () => void
+    const replica = startReplica(cluster, {
+      controllers(context) {
+        close = () => void context.cache.close()
+        return [controllerOf(context).on('error', (error) => errors.push(error))]
+      },
+    })
+    await clock.step(1000)
+    if (order === 'after') replica.stop()
+    close()
+    replica.stop()
+    await clock.step(1000)
+    expect(errors).toEqual([])
+    expect(replica.outcome).toBe('resolved')
+  })
+
   it.each(['SIGINT', 'SIGTERM'] as const)(
     'on %s finishes the reconcile and its Event before the release',
     async (name) => {

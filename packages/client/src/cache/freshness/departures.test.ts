@@ -132,6 +132,15 @@ describe('a departure costs no request', () => {
   it.each<[string, (setup: Setup) => Promise<unknown>]>([
     ["the session's write", ({ write }) => write(job('running', 11))],
     ["the session's delete", ({ remove }) => remove('job')],
+    [
+      "the session's delete of a successor",
+      async ({ write, overrides, maps, takeRequests }) => {
+        await write(item('job', 12, { uid: 'successor', labels: {} }))
+        overrides.set('write', () => Response.json({ kind: 'Status', details: { name: 'job', uid: 'successor' } }))
+        await maps.delete('job')
+        takeRequests()
+      },
+    ],
   ])('if %s explains it', async (_, explain) => {
     const setup = await setUp()
     await WAYS_TO_NOTICE['a list of a view']!(setup, () => {})
@@ -174,17 +183,28 @@ it('waits for a job that another view has received, without a GET', async () => 
   expect(setup.takeRequests()).toEqual([])
 })
 
-it.each([
+describe.each([
   ['that session', (session: FreshReadSession) => session],
   ['its token', (session: FreshReadSession) => new FreshReadSession().fromToken(session.toToken())],
-])('finds a job for a caller that has listed with its own session, and continues with %s', async (_, next) => {
-  const { openPending, change, done, run, clock } = await setUp()
-  const pending = await openPending()
+])('a caller that has read with its own session, and continues with %s', (_, next) => {
+  it.each(['list', 'get'])('finds the job after a %s', async (method) => {
+    const { openPending, change, done, run, clock } = await setUp()
+    const pending = await openPending()
+    change(job('done', 11))
+    await pending.send('DELETED', job('pending', 11))
+    const session = new FreshReadSession({ clock })
+    await (method === 'list' ? pending.list({ session }) : pending.get('job', { session }))
+    expect(await run(done.list({ session: next(session) }))).toEqual([job('done', 11)])
+  })
+})
+
+it('finds a job in the second namespace of a view', async () => {
+  const { open, maps, change, run } = await setUp()
+  await open(BY_LABEL('pending'))
+  const done = await open({ ...BY_LABEL('done'), namespaces: ['a', 'default'] })
   change(job('done', 11))
-  await pending.send('DELETED', job('pending', 11))
-  const session = new FreshReadSession({ clock })
-  await pending.list({ session })
-  expect(await run(done.list({ session: next(session) }))).toEqual([job('done', 11)])
+  await maps.in('').list(BY_LABEL('pending')).all()
+  expect(await run(done.list())).toContainEqual(job('done', 11))
 })
 
 it('finds a job without permission to get it', async () => {

@@ -40,11 +40,12 @@ export class Departures<T extends KubeObject> {
   }
 
   /** A fact for each departure that the reader has been shown, and that nothing in `facts` explains. */
-  factsFor({ scope, facts, tracker }: Read): Fact[] {
+  factsFor(read: Read): Fact[] {
+    const { scope, facts } = read
     const { judge } = this.#feed
     // A store without selectors already holds, or waits for, every object that was seen.
     if (judge.selector.isEmpty) return []
-    const shown = new Set(facts.flatMap((fact) => this.#shownBy(fact, tracker)))
+    const shown = new Set(facts.flatMap((fact) => this.#shownBy(fact, read)))
     const relevant = [...shown].filter(
       (departure) => overlaps(departure.fact, scope) && this.#mayHaveEntered(departure),
     )
@@ -58,47 +59,56 @@ export class Departures<T extends KubeObject> {
     })
   }
 
-  #shownBy(fact: Fact, tracker: VersionTracker): readonly Departure[] {
+  #shownBy(fact: Fact, read: Read): readonly Departure[] {
     const { judge, group } = this.#feed
     const { state } = fact
+    const { scope, tracker } = read
     if (state.kind !== 'listing' || !state.selectorId || judge.store.hasReached(state.version)) return []
-    if (judge.isWithin(state)) return []
+    if (judge.isWithin(state) || !overlaps(fact, scope)) return []
+    const position = judge.store.resourceVersion
     if (state.source) {
       const history = state.source as ViewHistory
-      const position = judge.store.resourceVersion
       // A reload may have skipped both events of an object that only the session has seen.
-      const lists = history.between(position, state.version)?.filter(({ name }) => !name) ?? []
-      const skipped = lists.flatMap((list) => this.#shownBy(list, tracker))
-      return [...history.departuresBetween(position, state.version), ...skipped]
+      const skipped = history.listsBetween(position, state.version).flatMap((list) => this.#shownBy(list, read))
+      return [...history.departuresBetween(position, state.version, scope), ...skipped]
+    }
+    // A token may be forged, so it only refers to the departures that a watch has reported.
+    if (fact.isHashed && fact.name) {
+      const sources = this.#judges().filter(({ selectorId }) => selectorId === state.selectorId)
+      return sources.flatMap(({ history }) => history.departuresBetween(position, state.version, fact))
     }
     // A listing without items is undecided, so the read asks the server anyway.
     if (!state.items) return []
+    if (scope.name) return this.#missingFrom(scope, state, tracker)
     const missing = group.missingFrom.get(state) ?? this.#missingFrom(fact, state, tracker)
     group.missingFrom.set(state, missing)
     return missing
   }
 
-  /** The objects that a listing lacks, although their last known state matches its selectors. */
-  #missingFrom(listed: Subject, state: ListingState, tracker: VersionTracker): Departure[] {
+  /** The objects within `subject` that a listing lacks, although their last known state matches its selectors. */
+  #missingFrom(within: Subject, state: ListingState, tracker: VersionTracker): Departure[] {
     const selector = Selector.parse(this.#apiVersion, state.selectors ?? {})
     const newest = new Map<string, { subject: Subject; seen: ObjectState; departure?: Departure | undefined }>()
+    const isUnlisted = (subject: Subject): boolean =>
+      !state.items!.has(keyOf(subject)) && overlaps(subject, within) && isInPage(state, keyOf(subject))
     const consider = (subject: Subject, seen: ObjectState, departure?: Departure): void => {
-      const key = keyOf(subject)
-      if (!overlaps(subject, listed) || !isInPage(state, key) || state.items!.has(key)) return
-      if (isNewer(seen.version, state.version) || !isNewer(seen.version, newest.get(key)?.seen.version)) return
-      newest.set(key, { subject, seen, departure })
+      const isNewest =
+        !isNewer(seen.version, state.version) && isNewer(seen.version, newest.get(keyOf(subject))?.seen.version)
+      if (isNewest && isUnlisted(subject)) newest.set(keyOf(subject), { subject, seen, departure })
     }
     const judges = this.#judges()
     // First, so that a departure which a watch has reported keeps its identity.
-    for (const departure of judges.flatMap(({ history }) => history.departuresBetween('', state.version))) {
+    for (const departure of judges.flatMap(({ history }) => history.departuresBetween('', state.version, within))) {
       consider(departure.fact, departure.seen, departure)
     }
     for (const { store, stateOf } of judges) {
-      const stored = listed.name ? [store.find(listed)] : store.list()
-      for (const object of stored) if (object) consider(subjectOf(object), stateOf(object))
+      for (const object of within.name ? [store.find(within)] : store.list()) {
+        if (object) consider(subjectOf(object), stateOf(object))
+      }
     }
     const deletedUids = new Set<string>()
-    for (const fact of tracker.scopes.factsAbout({ ...this.#feed.address, namespace: '' })) {
+    const address = { ...this.#feed.address, ...(within.name && { namespace: within.namespace, name: within.name }) }
+    for (const fact of tracker.scopes.factsAbout(address)) {
       if (fact.isHashed) continue
       if (fact.state.kind === 'gone' && fact.state.uid) deletedUids.add(fact.state.uid)
       if (fact.state.kind === 'object') consider(fact, fact.state)
@@ -110,8 +120,8 @@ export class Departures<T extends KubeObject> {
       .filter(({ subject, seen }) => selector.matches(subject, seen.attributes, seen.uid) !== false)
       .map(({ subject, seen, departure }) => {
         // Each later listing lacks the object too, which must not cost another GET.
-        const id = `${seen.version} ${state.selectorId}`
-        return departure ?? this.#feed.departure(id, subject, state.version, { seen, selector })
+        const cause = `${seen.version} ${state.selectorId}`
+        return departure ?? this.#feed.departure(cause, subject, state.version, { seen, selector })
       })
   }
 
@@ -143,10 +153,10 @@ export class Departures<T extends KubeObject> {
     return selector.without(this.#feed.judge.selector).matches(subject, undefined, uid) === true
   }
 
+  /** The loaded informers of this cluster, in any namespace, because they share what a listing lacks. */
   #judges(): Judge[] {
-    const feed = this.#feed
-    const { cluster } = feed.address
-    const members = [feed, ...feed.siblings().filter(({ address }) => address.cluster === cluster)]
+    const { group, address } = this.#feed
+    const members = [...group.members].filter((member) => member.address.cluster === address.cluster)
     return members.map(({ judge }) => judge).filter(({ history }) => history.latest)
   }
 }
@@ -154,7 +164,13 @@ export class Departures<T extends KubeObject> {
 /** Whether a fact about the same object shows its state after the departure. */
 function explains(known: Fact, { fact, seen, selector }: Departure): boolean {
   const { state } = known
-  if (state.kind === 'gone') return Boolean(state.uid && uidHash(known, state.uid) === digest(seen.uid ?? ''))
+  if (state.kind === 'gone') {
+    // A later version may be that of a successor with the same name, which is gone too.
+    return (
+      Boolean(state.uid && uidHash(known, state.uid) === digest(seen.uid ?? '')) ||
+      isNewer(state.lastVersion, seen.version)
+    )
+  }
   if (state.kind !== 'object' || !isNewer(state.version, seen.version)) return false
   return !isOlder(state.version, fact.state.version) || selector.matches(known, state.attributes, state.uid) === false
 }

@@ -42,10 +42,10 @@ export class Judge {
   /** The namespace and name that the store is limited to. */
   readonly subject: Subject
   readonly selector: Selector
+  readonly selectorId: string
   readonly store: Store<KubeObject>
   readonly describe: JudgeOptions['describe']
   history: ViewHistory
-  readonly #selectorId: string
   readonly #options: JudgeOptions
   readonly #differences = new WeakMap<ListingState, SelectorDifference>()
   /** Results that took a scan to find. They hold until the store changes. */
@@ -57,7 +57,7 @@ export class Judge {
     this.subject = { namespace, name: listedName(namespace, selectors.fieldSelector) }
     this.selector = Selector.parse(apiVersion, selectors)
     this.describe = options.describe
-    this.#selectorId = selectorIdOf(selectors)
+    this.selectorId = selectorIdOf(selectors)
     this.store = store
     this.history = new ViewHistory(this.subject, selectors)
   }
@@ -186,7 +186,7 @@ export class Judge {
 
   #hasSameSelection({ namespace, isHashed }: Subject, { selectorId }: ListingState): boolean {
     const own = this.subject.namespace
-    return selectorId === this.#selectorId && namespace === (isHashed ? digest(own) : own)
+    return selectorId === this.selectorId && namespace === (isHashed ? digest(own) : own)
   }
 
   /** Once the newest listed version has arrived, the store has every listed object. Only removals can be missing. */
@@ -224,7 +224,7 @@ export class Judge {
     if (!difference) {
       const selectors = state.selectorId ? state.selectors : {}
       const listed =
-        state.selectorId === this.#selectorId
+        state.selectorId === this.selectorId
           ? this.selector
           : selectors && Selector.parse(this.#options.apiVersion, selectors)
       difference = {

@@ -5,6 +5,8 @@ import {
   type Selectors,
   type Subject,
   createFact,
+  hashedKeyOf,
+  keyOf,
   selectorIdOf,
 } from '../../session/tracker/facts.ts'
 import type { Departure } from './departure.ts'
@@ -29,8 +31,10 @@ export class ViewHistory {
   readonly #selectors: Selectors
   readonly #selectorId: string
   #entries: Entry[] = []
-  /** Those among the entries. */
-  #departures: Departure[] = []
+  /** The lists among the entries. */
+  #lists: Fact[] = []
+  /** The departures that the entries show, by hashed key, which tokens can supply too. */
+  readonly #departures = new Map<string, Departure[]>()
   #droppedUpTo: string | undefined
 
   constructor(subject: Subject, selectors: Selectors) {
@@ -48,20 +52,29 @@ export class ViewHistory {
     const { version, newest, count } = listing
     const fact = createFact(this.#subject, listing)
     this.#entries.push({ fact, version, from })
+    this.#lists.push(fact)
     // Without its items, no other view can compare itself with the list.
     if (!listing.items) this.trim(() => true)
     this.#summarize(fact, { version, newest, count })
   }
 
   recordDeparture(departure: Departure): void {
-    this.#departures.push(departure)
+    const key = hashedKeyOf(departure.fact)
+    this.#departures.set(key, [...(this.#departures.get(key) ?? []), departure])
   }
 
-  /** The departures after `position`, up to `version`. */
-  departuresBetween(position: string, version: string): Departure[] {
-    return this.#departures.filter(
+  /** The departures after `position`, up to `version`. If `scope` names an object, only its own. */
+  departuresBetween(position: string, version: string, scope: Subject): Departure[] {
+    const key = scope.name && (scope.isHashed ? keyOf(scope) : hashedKeyOf(scope))
+    const candidates = key ? (this.#departures.get(key) ?? []) : [...this.#departures.values()].flat()
+    return candidates.filter(
       ({ fact: { state } }) => isNewer(state.version, position) && !isNewer(state.version, version),
     )
+  }
+
+  /** The lists that took the store beyond `position`, up to `version`. */
+  listsBetween(position: string, version: string): Fact[] {
+    return this.#lists.filter(({ state }) => isNewer(state.version, position) && !isNewer(state.version, version))
   }
 
   /** The facts that take a store from `position` to `version`, or `undefined` if some have been dropped. */
@@ -82,7 +95,13 @@ export class ViewHistory {
     if (count === 0) return
     this.#droppedUpTo = entries[count - 1]!.version
     this.#entries = entries.slice(count)
-    this.#departures = this.#departures.filter(({ fact }) => isNewer(fact.state.version, this.#droppedUpTo))
+    const isKept = ({ state }: Fact): boolean => isNewer(state.version, this.#droppedUpTo)
+    this.#lists = this.#lists.filter(isKept)
+    for (const [key, departures] of this.#departures) {
+      const kept = departures.filter(({ fact }) => isKept(fact))
+      if (kept.length > 0) this.#departures.set(key, kept)
+      else this.#departures.delete(key)
+    }
   }
 
   #after(position: string): Entry[] {

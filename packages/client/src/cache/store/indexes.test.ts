@@ -82,12 +82,14 @@ describe('an index function that fails for a while', () => {
     expect(informer.store.byIndex('app', 'web')).toEqual([])
   })
 
-  it('fails at most 100 times for each read, and then recovers for every object', async () => {
-    const { calls, indexes } = flaky(400)
+  it('is retried once for each object, then ten times for each read, and recovers for every object', async () => {
+    const { calls, indexes } = flaky(610)
     const items = Array.from({ length: 300 }, (_, number) => item(`a${number}`, 1))
     const { informer } = await manualServer(items).follow({ indexes })
     expect(informer.store.byIndex('app', 'web')).toEqual([])
-    expect(calls.count).toBe(400)
+    expect(calls.count).toBe(600)
+    expect(informer.store.byIndex('app', 'web')).toEqual([])
+    expect(calls.count).toBe(610)
     expect(informer.store.byIndex('app', 'web')).toHaveLength(300)
   })
 })

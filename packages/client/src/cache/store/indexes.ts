@@ -14,13 +14,15 @@ export function displayName({ metadata }: KubeObject): string {
 }
 
 /** Each failure costs an exception, and a function may fail for every object of a large collection. */
-const MAX_FAILED_RETRIES = 100
+const MAX_REPEATED_FAILURES = 10
 
 interface Index<T extends KubeObject> {
   readonly valuesOf: IndexFunction<T>
   readonly keysByValue: Map<string, Set<string>>
-  /** The stored objects for which the function has failed, by key. The one that has waited longest is first. */
+  /** The stored objects for which the function has failed once, by key. */
   readonly failed: Map<string, T>
+  /** Those for which a retry has failed too. The one that has waited longest is first. */
+  readonly failedAgain: Map<string, T>
   /** Kept so that an entry can be removed even if a handler has mutated the object. */
   readonly values: WeakMap<T, readonly string[]>
 }
@@ -34,7 +36,13 @@ export class Indexes<T extends KubeObject> {
   constructor(functions: Readonly<Record<string, IndexFunction<T>>>, onError: (error: Error) => void) {
     this.#onError = onError
     for (const [name, valuesOf] of Object.entries(functions)) {
-      this.#indexes.set(name, { valuesOf, keysByValue: new Map(), failed: new Map(), values: new WeakMap() })
+      this.#indexes.set(name, {
+        valuesOf,
+        keysByValue: new Map(),
+        failed: new Map(),
+        failedAgain: new Map(),
+        values: new WeakMap(),
+      })
     }
   }
 
@@ -61,11 +69,12 @@ export class Indexes<T extends KubeObject> {
   update(key: string, before: T | undefined, after: T | undefined): void {
     for (const index of this.#indexes.values()) {
       index.failed.delete(key)
+      index.failedAgain.delete(key)
       for (const value of (before && index.values.get(before)) ?? []) {
         const keys = index.keysByValue.get(value)
         if (keys?.delete(key) && keys.size === 0) index.keysByValue.delete(value)
       }
-      if (after) insert(index, key, after)
+      if (after && !insert(index, key, after)) index.failed.set(key, after)
     }
   }
 
@@ -75,19 +84,23 @@ export class Indexes<T extends KubeObject> {
     // The function may read the index itself.
     if (this.#isRetrying) return
     this.#isRetrying = true
-    let remaining = index.failed.size
-    let failures = 0
-    for (const [key, object] of index.failed) {
-      if (remaining-- === 0 || failures === MAX_FAILED_RETRIES) break
+    const succeeds = (key: string, object: T): boolean => {
+      index.failed.delete(key)
+      index.failedAgain.delete(key)
       try {
         index.values.set(object, callIndex(index, argumentFor(object)))
       } catch {
         // The first failure has been reported.
-        failures++
+        index.failedAgain.set(key, object)
       }
-      index.failed.delete(key)
-      insert(index, key, object)
+      return insert(index, key, object)
     }
+    let remaining = index.failedAgain.size
+    let failures = 0
+    for (const [key, object] of index.failedAgain) {
+      if (remaining-- === 0 || (!succeeds(key, object) && ++failures === MAX_REPEATED_FAILURES)) break
+    }
+    for (const [key, object] of index.failed) succeeds(key, object)
     this.#isRetrying = false
   }
 
@@ -110,8 +123,9 @@ function callIndex<T extends KubeObject>({ valuesOf }: Index<T>, object: T): rea
   throw new TypeError(`expected an array of strings, got ${describeValue(values)}`)
 }
 
-function insert<T extends object>({ keysByValue, values, failed }: Index<T>, key: string, object: T): void {
+/** Returns false if the object has no values, because the function has failed. */
+function insert<T extends KubeObject>({ keysByValue, values }: Index<T>, key: string, object: T): boolean {
   const known = values.get(object)
-  if (!known) failed.set(key, object)
   for (const value of known ?? []) keysByValue.set(value, (keysByValue.get(value) ?? new Set<string>()).add(key))
+  return known !== undefined
 }

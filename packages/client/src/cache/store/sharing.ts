@@ -106,7 +106,7 @@ export function expose<T extends object>(object: T): T {
 }
 
 /** Freezes an object and its parts. A part that is frozen already is skipped. */
-function deepFreeze<T extends object>(object: T): T {
+export function deepFreeze<T extends object>(object: T): T {
   const pending: object[] = [object]
   for (let part = pending.pop(); part; part = pending.pop()) {
     if (Object.isFrozen(part) || ArrayBuffer.isView(part)) continue

@@ -1,4 +1,5 @@
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
+import { isClientClosed } from '../../api/transport/lifetime.ts'
 import { Emitter } from '../../lib/emitter.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { type ReadPolicy, closedError } from '../freshness/cached-reads.ts'
@@ -83,9 +84,10 @@ export class CollectionPool {
     const { id, resource, options } = spec
     this.#warnOfCopies(spec)
     const events: Entry<T>['events'] = new Emitter()
-    const collection = new CachedCollection(resource, options, this.#options, () => {
+    const collection: CachedCollection<T> = new CachedCollection(resource, options, this.#options, () => {
       events.emit('change')
-      if (resource.name === 'namespaces') for (const each of this.#entries.keys()) this.#stopIfDeparted(each)
+      if (isClientClosed(collection.informer.lastError)) this.#stopIfUseless(id)
+      if (resource.name === 'namespaces') for (const each of this.#entries.keys()) this.#stopIfUseless(each)
     })
     const onIdle = (): void => {
       entry.idleTimer?.stop()
@@ -95,7 +97,7 @@ export class CollectionPool {
     let hadSubscriber = false
     const release = (wasSubscription = false): void => {
       hadSubscriber ||= wasSubscription
-      if (--entry.users > 0 || this.isClosed || this.#stopIfDeparted(id)) return
+      if (--entry.users > 0 || this.isClosed || this.#stopIfUseless(id)) return
       const { idleMs } = this.#options
       const isBrief = hadSubscriber && !collection.hasBeenRead && idleMs !== Infinity
       const timeoutMs = isBrief ? Math.min(idleMs, UNSUBSCRIBED_IDLE_MS) : idleMs
@@ -119,14 +121,20 @@ export class CollectionPool {
     )
   }
 
-  /** Stops an unused collection whose namespace no longer matches its view's `namespaceSelector`. Returns whether it did. */
-  #stopIfDeparted(id: string): boolean {
-    const { spec, users } = this.#entry(id)!
-    const informer = users === 0 && spec.namespacesId && this.#entry(spec.namespacesId)?.collection.informer
-    // While that watch is down, reads get the namespaces from the server, and the store may lack some.
-    if (!informer || informer.connection !== 'live' || informer.store.get(spec.resource.namespace)) return false
+  /** Stops an unused collection at once if its client has closed or its namespace has left. Returns whether it did. */
+  #stopIfUseless(id: string): boolean {
+    const entry = this.#entry(id)
+    if (entry?.users !== 0) return false
+    if (!isClientClosed(entry.collection.informer.lastError) && !this.#hasNamespaceLeft(entry.spec)) return false
     this.#stop(id)
     return true
+  }
+
+  /** Whether a collection's namespace no longer matches its view's `namespaceSelector`. */
+  #hasNamespaceLeft({ namespacesId, resource }: CollectionSpec<KubeObject>): boolean {
+    const informer = namespacesId ? this.#entry(namespacesId)?.collection.informer : undefined
+    // While that watch is down, reads get the namespaces from the server, and the store may lack some.
+    return informer?.connection === 'live' && !informer.store.get(resource.namespace)
   }
 
   #stop(id: string): void {

@@ -6,7 +6,8 @@ import type { KubeObject } from '../../protocol/kube-types.ts'
 import { KubeCache } from './kube-cache.ts'
 import { storeKey } from '../store/object-key.ts'
 import { Controller } from '../../controller/controller.ts'
-import type { ViewOfInformers } from './view-of-informers.ts'
+import type { CacheView } from './cache-view.ts'
+import { acceptingSharedParts } from './view-of-informers.ts'
 import type { ViewOptions } from './view-options.ts'
 
 type Item = KubeObject & { data?: { list: string[] } }
@@ -81,9 +82,9 @@ it('returns what a plain map would, and keeps the identity of unchanged objects'
 })
 
 /** The `data` of each stored object, as a controller receives it. */
-function storedData(view: object): unknown[] {
+function storedData(view: CacheView<Item>): unknown[] {
   const data: unknown[] = []
-  ;(view as ViewOfInformers<Item>).followChanges((object) => data.push(object!.data))()
+  view.onChange(acceptingSharedParts<Item>((object) => data.push(object!.data)))()
   return data
 }
 
@@ -150,6 +151,7 @@ describe.each([{}, { transform: (object: Item) => void delete object.kind }])('e
     await running
     expect(received.length).toBeGreaterThan(12)
     expect(countShared(received)).toBe(0)
+    expect(received.filter((object) => !Object.isFrozen((object as Item | undefined)?.metadata))).toEqual([])
     expect(new Set(storedData(view)).size).toBe(2)
   })
 })

@@ -15,7 +15,13 @@ import type { CollectionPool, CollectionSpec } from './collection-pool.ts'
 import { PooledView } from './pooled-view.ts'
 import type { ReadMonitor, ReadTracer } from './read-monitor.ts'
 import { Snapshots, type ViewSnapshot, connectionOf } from './snapshot.ts'
-import type { ChangeListener, InformerListener, ViewOfInformers } from './view-of-informers.ts'
+import {
+  type ChangeListener,
+  type InformerListener,
+  type ViewOfInformers,
+  acceptingSharedParts,
+  acceptsSharedParts,
+} from './view-of-informers.ts'
 import {
   type CachedListOptions,
   type CachedReadOptions,
@@ -34,7 +40,7 @@ type Wait = 'waitForSession' | 'waitForServer'
 type MemberListener<T extends KubeObject> = (member: PooledView<T>) => (hasLeft: boolean) => void
 
 /** A view of the namespaces that match a label selector, called its members. */
-export class NamespaceSelectorView<T extends KubeObject> implements CacheView<T>, ViewOfInformers<T> {
+export class NamespaceSelectorView<T extends KubeObject> implements CacheView<T>, ViewOfInformers {
   readonly id: string
   readonly resource: ResourceClient<T, KubeObject>
   readonly options: ViewOptions<T>
@@ -105,15 +111,11 @@ export class NamespaceSelectorView<T extends KubeObject> implements CacheView<T>
   }
 
   onChange(listener: ChangeListener<T>): () => void {
-    return this.followChanges(listener, true)
-  }
-
-  followChanges(listener: ChangeListener<T>, isForCaller = false): () => void {
     // An exception in the listener must not interrupt a join or a departure.
     const events = new Emitter<{ change: typeof listener }>().on('change', listener)
     const emit: typeof listener = (object, before) => void events.emit('change', object, before)
     const unfollow = this.#followMembers((member) => {
-      const unsubscribe = member.followChanges(emit, isForCaller)
+      const unsubscribe = member.onChange(acceptsSharedParts(listener) ? acceptingSharedParts(emit) : emit)
       return (hasLeft) => {
         if (hasLeft) for (const object of objectsOf(member)) emit(undefined, object)
         unsubscribe()
@@ -306,7 +308,7 @@ function isLoadedOrRefused<T extends KubeObject>(member: CachedCollection<T> | u
 /** Unlike a snapshot, this includes the objects of an unfinished load. */
 function objectsOf<T extends KubeObject>(view: PooledView<T>): T[] {
   const objects: T[] = []
-  view.followChanges((object) => objects.push(object!))()
+  view.onChange(acceptingSharedParts<T>((object) => objects.push(object!)))()
   return objects
 }
 

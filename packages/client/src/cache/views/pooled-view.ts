@@ -14,7 +14,12 @@ import type { CachedCollection, ListQuery } from './cached-collection.ts'
 import type { ReadContext } from '../freshness/cached-reads.ts'
 import type { CollectionPool, CollectionSpec, PooledCollection } from './collection-pool.ts'
 import type { ConnectionState } from '../watch/watch-status.ts'
-import type { ChangeListener, InformerListener, ViewOfInformers } from './view-of-informers.ts'
+import {
+  type ChangeListener,
+  type InformerListener,
+  type ViewOfInformers,
+  acceptsSharedParts,
+} from './view-of-informers.ts'
 import type { ReadTracer } from './read-monitor.ts'
 import type { ReadScope } from '../freshness/server-reads.ts'
 import { expose } from '../store/sharing.ts'
@@ -36,7 +41,7 @@ import {
 type Part<T extends KubeObject> = readonly [CollectionSpec<T>, ReadScope]
 
 /** A view that borrows one collection per namespace from the pool for each use. */
-export class PooledView<T extends KubeObject> implements CacheView<T>, ViewOfInformers<T> {
+export class PooledView<T extends KubeObject> implements CacheView<T>, ViewOfInformers {
   readonly id: string
   readonly resource: ResourceClient<T, KubeObject>
   readonly options: ViewOptions<T>
@@ -124,10 +129,7 @@ export class PooledView<T extends KubeObject> implements CacheView<T>, ViewOfInf
   }
 
   onChange(listener: ChangeListener<T>): () => void {
-    return this.followChanges(listener, true)
-  }
-
-  followChanges(listener: ChangeListener<T>, isForCaller = false): () => void {
+    const isForCaller = !acceptsSharedParts(listener)
     const onSet = (object: T, before?: T): void => listener(object, before)
     // The last state of a deleted object was never stored.
     const onDelete = (before: T): void => listener(undefined, isForCaller ? expose(before) : before)

@@ -10,10 +10,20 @@ export type InformerListener = (informer: Informer, isOptional: boolean) => () =
 
 export type ChangeListener<T = KubeObject> = (object: T | undefined, before: T | undefined) => void
 
+const ACCEPTS_SHARED_PARTS = Symbol.for('freshread.acceptsSharedParts')
+
+/** Marks a listener for `onChange` that hands out only copies. Its objects may share parts, so the view stays compact. */
+export function acceptingSharedParts<T>(listener: ChangeListener<T>): ChangeListener<T> {
+  const marked: ChangeListener<T> = (object, before) => listener(object, before)
+  return Object.assign(marked, { [ACCEPTS_SHARED_PARTS]: true })
+}
+
+export function acceptsSharedParts(listener: object): boolean {
+  return ACCEPTS_SHARED_PARTS in listener
+}
+
 /** Gives a controller the informers behind a view, for their errors and their progress. Not public. */
-export interface ViewOfInformers<T = KubeObject> {
-  /** Like `onChange`, but unless `isForCaller` is set, the objects may share parts and the view stays compact. */
-  followChanges(listener: ChangeListener<T>, isForCaller?: boolean): () => void
+export interface ViewOfInformers {
   /** Keeps the view running, and calls `attach` for each informer that it uses, now or later. Returns a disposer. */
   followInformers(attach: InformerListener): () => void
 }
