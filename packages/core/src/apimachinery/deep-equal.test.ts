@@ -64,3 +64,12 @@ describe('withPartsOf', () => {
     expect(withPartsOf(value, other)).toBe(value)
   })
 })
+
+it('compares and shares values that are nested as deeply as the server allows', () => {
+  const nested = (leaf: number): unknown => JSON.parse(`${'[{"a":'.repeat(5000)}${leaf}${'}]'.repeat(5000)}`)
+  const one = nested(1)
+  expect(deepEqual(one, nested(1))).toBe(true)
+  expect(deepEqual(one, nested(2))).toBe(false)
+  expect(withPartsOf(nested(1), one) === one).toBe(true)
+  expect(withPartsOf(nested(2), one) === one).toBe(false)
+})

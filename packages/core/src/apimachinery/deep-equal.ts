@@ -6,13 +6,32 @@ import { JSONNumber, setOwn } from './json.ts'
  */
 const WrittenNumber = JSONNumber
 
+/** A stored object may have 10,000 levels, which would overflow the stack. */
+const MAX_RECURSION = 200
+
+type Pair = readonly [unknown, unknown]
+
 /** Whether two JSON values are equal (`reflect.DeepEqual`). Ignores `undefined` fields. */
 export function deepEqual(a: unknown, b: unknown): boolean {
   if (a === b) return true
+  const deferred: Pair[] = []
+  if (!isEqualAbove(a, b, 0, deferred)) return false
+  // Comparing a pair appends the pairs below it.
+  for (const [left, right] of deferred) if (!isEqualAbove(left, right, 0, deferred)) return false
+  return true
+}
+
+/** Compares the upper levels, and appends the parts below them to `deferred`. */
+function isEqualAbove(a: unknown, b: unknown, depth: number, deferred: Pair[]): boolean {
+  if (a === b) return true
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false
+  if (depth === MAX_RECURSION) {
+    deferred.push([a, b])
+    return true
+  }
   if (Array.isArray(a)) {
     if (!Array.isArray(b) || a.length !== b.length) return false
-    for (let i = 0; i < a.length; i++) if (!deepEqual(a[i], b[i])) return false
+    for (let i = 0; i < a.length; i++) if (!isEqualAbove(a[i], b[i], depth + 1, deferred)) return false
     return true
   }
   if (Array.isArray(b)) return false
@@ -24,7 +43,7 @@ export function deepEqual(a: unknown, b: unknown): boolean {
     if (left[name] === undefined) continue
     fields++
     // `right` inherits a `__proto__` that it does not have.
-    if (!Object.hasOwn(right, name) || !deepEqual(left[name], right[name])) return false
+    if (!Object.hasOwn(right, name) || !isEqualAbove(left[name], right[name], depth + 1, deferred)) return false
   }
   for (const name in right) if (right[name] !== undefined) fields--
   return fields === 0
@@ -35,9 +54,14 @@ export function deepEqual(a: unknown, b: unknown): boolean {
  * comparisons. Returns `other` if the two are equal.
  */
 export function withPartsOf(value: unknown, other: unknown): unknown {
+  return share(value, other, 0)
+}
+
+function share(value: unknown, other: unknown, depth: number): unknown {
   if (value === other || typeof value !== 'object' || typeof other !== 'object' || value === null || other === null)
     return value
-  if (Array.isArray(value)) return Array.isArray(other) ? listWithPartsOf(value, other) : value
+  if (depth === MAX_RECURSION) return deepEqual(value, other) ? other : value
+  if (Array.isArray(value)) return Array.isArray(other) ? shareItems(value, other, depth) : value
   if (Array.isArray(other)) return value
   if (value instanceof WrittenNumber || other instanceof WrittenNumber) return sameNumber(value, other) ? other : value
   const own = value as Record<string, unknown>
@@ -49,7 +73,7 @@ export function withPartsOf(value: unknown, other: unknown): unknown {
     if (member === undefined) continue
     fields++
     const counterpart = Object.hasOwn(theirs, name) ? theirs[name] : undefined
-    const shared = withPartsOf(member, counterpart)
+    const shared = share(member, counterpart, depth + 1)
     if (shared !== counterpart) isSame = false
     else if (shared !== member) setOwn(own, name, shared)
   }
@@ -58,10 +82,10 @@ export function withPartsOf(value: unknown, other: unknown): unknown {
   return fields === 0 ? other : value
 }
 
-function listWithPartsOf(list: unknown[], other: readonly unknown[]): readonly unknown[] {
+function shareItems(list: unknown[], other: readonly unknown[], depth: number): readonly unknown[] {
   let isSame = list.length === other.length
   for (let i = 0; i < list.length; i++) {
-    const shared = withPartsOf(list[i], other[i])
+    const shared = share(list[i], other[i], depth + 1)
     if (shared !== other[i]) isSame = false
     else list[i] = shared
   }
