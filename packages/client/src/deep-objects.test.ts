@@ -1,6 +1,8 @@
 // kube-apiserver accepts 10,000 levels of nesting in a custom resource. One such object must not stop a program.
 import axios from 'axios'
 import { describe, expect, it, onTestFinished } from 'vitest'
+import { settle, startCluster } from '../test/cluster.ts'
+import { clientOf } from '../test/kube.ts'
 import { item, manualServer } from '../test/manual-server.ts'
 import { attachFreshRead } from './axios.ts'
 import { Controller, FreshReadSession, KubeCache, KubeClient, type KubeObject, withFinalizer } from './index.ts'
@@ -97,4 +99,25 @@ describe.each([
     const { items } = await new KubeClient({ axios: instance() }).resource('v1', 'configmaps').list().all()
     expect(depthOf(items[0])).toBe(DEPTH)
   })
+})
+
+it('is stored, patched and listed by the mock server', async () => {
+  const cluster = await startCluster()
+  onTestFinished(() => cluster.close())
+  const run = <T>(promise: Promise<T>) => settle(cluster.clock, promise)
+  const kube = clientOf(cluster)
+  const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } }
+  const versions = [{ name: 'v1', served: true, storage: true, schema }]
+  const names = { plural: 'nests', kind: 'Nest' }
+  const crd = {
+    apiVersion: 'apiextensions.k8s.io/v1',
+    kind: 'CustomResourceDefinition',
+    metadata: { name: 'nests.example.com' },
+  }
+  await run(kube.apply({ ...crd, spec: { group: 'example.com', scope: 'Cluster', names, versions } }))
+  const nests = kube.resource('example.com/v1', 'nests')
+  const spec = { list: JSON.parse(`${'['.repeat(DEPTH - 1)}1${']'.repeat(DEPTH - 1)}`) }
+  await run(nests.create({ metadata: { name: 'deep' }, spec } as KubeObject))
+  await run(nests.patch('deep', { metadata: { labels: { app: 'web' } } }))
+  expect(depthOf((await run(nests.list().all())).items[0])).toBe(DEPTH)
 })

@@ -93,25 +93,28 @@ class StructOrder implements KeyOrder {
  */
 export function inGoOrder(value: unknown, type: GoType | undefined): unknown {
   const order = type === undefined ? untyped : orderOf(type)
-  return order === undefined ? value : sorted(value, order)
+  return order === undefined ? value : sorted(value, order, 0)
 }
 
-function sorted(value: unknown, order: KeyOrder): unknown {
-  if (typeof value !== 'object' || value === null) return value
-  if (Array.isArray(value)) return sortedList(value, order)
-  return order.fields === undefined ? sortedMap(value, order) : sortedStruct(value, order.fields)
+/** Deeper keys keep their order. A stack overflow here would make a stored object, and every list with it, unreadable. */
+const MAX_SORTED_DEPTH = 1000
+
+function sorted(value: unknown, order: KeyOrder, depth: number): unknown {
+  if (typeof value !== 'object' || value === null || depth > MAX_SORTED_DEPTH) return value
+  if (Array.isArray(value)) return sortedList(value, order, depth)
+  return order.fields === undefined ? sortedMap(value, order, depth) : sortedStruct(value, order.fields, depth)
 }
 
-function sortedList(list: readonly unknown[], order: KeyOrder): unknown {
+function sortedList(list: readonly unknown[], order: KeyOrder, depth: number): unknown {
   let out: unknown[] | undefined
   for (let i = 0; i < list.length; i++) {
-    const item = sorted(list[i], order)
+    const item = sorted(list[i], order, depth + 1)
     if (item !== list[i]) (out ??= [...list])[i] = item
   }
   return out ?? list
 }
 
-function sortedStruct(value: object, fields: ReadonlyMap<string, Field>): unknown {
+function sortedStruct(value: object, fields: ReadonlyMap<string, Field>, depth: number): unknown {
   let out: Record<string, unknown> | undefined
   let last = -1
   let inOrder = true
@@ -123,7 +126,7 @@ function sortedStruct(value: object, fields: ReadonlyMap<string, Field>): unknow
     if (index < last) inOrder = false
     last = index
     if (typeof member !== 'object' || member === null || field?.order === undefined) continue
-    const inner = sorted(member, field.order)
+    const inner = sorted(member, field.order, depth + 1)
     if (inner !== member) setOwn((out ??= { ...value }), name, inner)
   }
   if (inOrder) return out ?? value
@@ -134,7 +137,7 @@ function sortedStruct(value: object, fields: ReadonlyMap<string, Field>): unknow
   return result
 }
 
-function sortedMap(value: object, { element, isRaw }: KeyOrder): unknown {
+function sortedMap(value: object, { element, isRaw }: KeyOrder, depth: number): unknown {
   let out: Record<string, unknown> | undefined
   let last: string | undefined
   let inOrder = true
@@ -145,7 +148,7 @@ function sortedMap(value: object, { element, isRaw }: KeyOrder): unknown {
     if (element === undefined) continue
     const member = (value as JsonObject)[name]
     if (typeof member !== 'object' || member === null) continue
-    const inner = sorted(member, element)
+    const inner = sorted(member, element, depth + 1)
     if (inner !== member) setOwn((out ??= { ...value }), name, inner)
   }
   if (inOrder) return out ?? value
