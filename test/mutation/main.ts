@@ -60,9 +60,13 @@ const results = await new Stryker({
 
 const resultOf = new Map(results.map((result) => [describeMutant(result), result]))
 
-/** A Timeout has a reason if Stryker found an endless loop. Without one, a busy machine may have caused it. */
+/**
+ * A Timeout has a reason if Stryker found an endless loop. Without one, a busy machine may have caused it. A test file
+ * that throws while it loads fails too, although Stryker calls that a RuntimeError.
+ */
 function isDetected(mutant: Mutant): boolean {
   const { status, statusReason } = resultOf.get(describeMutant(mutant)) ?? {}
+  if (status === 'RuntimeError') return /\.test\.ts: /.test(statusReason ?? '')
   return status === 'Killed' || (status === 'Timeout' && Boolean(statusReason))
 }
 

@@ -112,7 +112,7 @@ class CostJudge {
   /** The last GET of a request's object by each sender, before that request. */
   #lastGets({ scope, sent }: MeteredRequest): Map<string, MeteredRequest> {
     const earlier = this.#check.allRequests.filter(
-      (each) => each.kind === 'get' && keyOf(each.scope) === keyOf(scope) && each.sent.order < sent.order,
+      (each) => !each.scope.fieldSelector && keyOf(each.scope) === keyOf(scope) && each.sent.order < sent.order,
     )
     return new Map(earlier.map((each) => [each.sender, each]))
   }

@@ -23,7 +23,7 @@ export interface MeteredRequest {
   readonly text: string
   readonly scope: Scope
   readonly sent: Moment
-  /** When the headers arrived or the request failed. */
+  /** When the headers arrived or the request failed or was aborted. */
   ended?: Moment
   status?: number
   /** The bytes of the body that the client has read. */
@@ -57,7 +57,12 @@ export class Meter {
     return async (url, init) => {
       const request: MeteredRequest = { sender, ...describe(url, init), sent: this.now(), bytes: 0 }
       this.requests.push(request)
-      const response = await fetch(url, init).finally(() => (request.ended = this.now()))
+      const end = (): void => void (request.ended ??= this.now())
+      init.signal?.addEventListener('abort', end)
+      const response = await fetch(url, init).finally(() => {
+        end()
+        init.signal?.removeEventListener('abort', end)
+      })
       request.status = response.status
       const counter = new TransformStream<Uint8Array, Uint8Array>({
         transform(chunk, controller) {

@@ -20,13 +20,14 @@ interface Conditions {
 
 /** Runs a request whose attempts return `respond()`, and logs each attempt and decision. */
 async function run(respond: () => AttemptResult, conditions: Conditions = {}) {
-  const { verb = 'get', deadline = 30_000, retryBudget = new RetryBudget(), signal } = conditions
+  const endless = new AbortController()
+  const { verb = 'get', deadline = 30_000, retryBudget = new RetryBudget(), signal = endless.signal } = conditions
   const clock = new FakeClock(0)
   const log: string[] = []
   const loop = new RetryLoop<AttemptResult>(
     {
       async attempt() {
-        log.push(`send at ${clock.now()}`)
+        if (log.push(`send at ${clock.now()}`) > 100) endless.abort(new Error('The loop does not end'))
         return respond()
       },
       policyState: (_, number) => ({
