@@ -109,12 +109,11 @@ class CostJudge {
     return request.kind === 'get' && (this.#followsNotFound(request) || this.#mayLookUpDeletion(read, request))
   }
 
-  /** The last GET of a request's object by each sender, before that request. */
-  #lastGets({ scope, sent }: MeteredRequest): Map<string, MeteredRequest> {
-    const earlier = this.#check.allRequests.filter(
+  /** The earlier GETs of a request's object, by any sender. */
+  #earlierGets({ scope, sent }: MeteredRequest): MeteredRequest[] {
+    return this.#check.allRequests.filter(
       (each) => !each.scope.fieldSelector && keyOf(each.scope) === keyOf(scope) && each.sent.order < sent.order,
     )
-    return new Map(earlier.map((each) => [each.sender, each]))
   }
 
   /** A 404 has no version, so only another GET shows whether a later object of that name is newer. */
@@ -122,8 +121,14 @@ class CostJudge {
     const writes = this.#check.journal.operations.filter(
       ({ kind, keys }) => kind === 'write' && keys.includes(keyOf(request.scope)),
     )
-    return [...this.#lastGets(request).values()].some(
-      ({ status, sent }) => status === 404 && writes.some(({ ended }) => ended.order > sent.order),
+    const gets = this.#earlierGets(request)
+    const isLastOf = (sender: string, index: number): boolean =>
+      gets.findLastIndex((get) => get.sender === sender) <= index
+    return gets.some(
+      ({ status, sent, sender }, index) =>
+        status === 404 &&
+        (isLastOf(sender, index) || isLastOf(request.sender, index)) &&
+        writes.some(({ ended }) => ended.order > sent.order),
     )
   }
 
@@ -131,7 +136,7 @@ class CostJudge {
   #mayLookUpDeletion(read: CachedRead, request: MeteredRequest): boolean {
     const { journal, model, sender } = this.#check
     const isAboutObject = ({ keys }: Operation): boolean => keys.includes(keyOf(request.scope))
-    const last = this.#lastGets(request).get(sender)
+    const last = this.#earlierGets(request).findLast((get) => get.sender === sender)
     const askers = last?.status === 200 ? this.readsDuring(last) : []
     const isSettled = (call: Operation): boolean =>
       askers.length > 0 && askers.every((each) => knownTo(each).includes(call))
