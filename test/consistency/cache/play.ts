@@ -111,7 +111,7 @@ class Run implements AsyncDisposable {
       const loads = journal.operations.filter(isCachedRead).filter(({ process }) => !(process in awaitedBySender))
       const excused = [...loads, ...costs.flatMap((each) => each.excused)]
       checkWaitLimit(journal, requests, story)
-      if (['calm', 'forged'].includes(script.profile)) checkWaits(journal, excused, this.#model, story)
+      if (['calm', 'forged'].includes(script.profile)) checkWaits(journal, requests, excused, this.#model, story)
     }
     const breaches = costs.flatMap((each) => each.breaches)
     return { story, requests: requests.filter(({ sender }) => sender in awaitedBySender), breaches }

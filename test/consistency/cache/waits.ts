@@ -17,7 +17,13 @@ const GRACE_MS = 100
  *
  * @param excused the reads that were allowed a request
  */
-export function checkWaits(journal: Journal, excused: readonly Read[], model: Model, story: Story): void {
+export function checkWaits(
+  journal: Journal,
+  requests: readonly MeteredRequest[],
+  excused: readonly Read[],
+  model: Model,
+  story: Story,
+): void {
   const { operations } = journal
   const reads = operations.filter(isCachedRead)
   const forged = reads.filter(({ cache }) => cache.session === 'forged')
@@ -32,6 +38,10 @@ export function checkWaits(journal: Journal, excused: readonly Read[], model: Mo
     const deadline = Math.max(read.began.ms, ...[...writes, ...returned].map(({ ended }) => ended.ms + SHORT_LAG_MS))
     if (read.ended.ms <= deadline) continue
     if (known.some((call) => isAmbiguousDeletion(journal, model, call, read))) continue
+    // After a 404, a later object of that name gets the grace period before its lookup.
+    const isAfterNotFound = ({ status, sent, scope }: MeteredRequest): boolean =>
+      status === 404 && sent.order < read.began.order && covers(scope, read)
+    if (read.ended.ms <= deadline + GRACE_MS && requests.some(isAfterNotFound)) continue
     const meetsForgery = forged.some(({ began, ended }) => began.ms <= read.ended.ms && ended.ms >= read.began.ms)
     const text = `took ${read.ended.ms - read.began.ms} ms, but needed at most ${deadline - read.began.ms} ms`
     story.fail(meetsForgery ? 'cost rule 4' : 'guarantee 4', read.endLine, text, read.line)
