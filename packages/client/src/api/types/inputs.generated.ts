@@ -65,18 +65,12 @@ type HorizontalPodAutoscalerBehaviorInput = Omit<k8s.HorizontalPodAutoscalerBeha
   scaleDown?: HPAScalingRulesInput
 }
 
-type AutoscalingV2HorizontalPodAutoscalerSpecInput = Omit<
-  k8s.AutoscalingV2HorizontalPodAutoscalerSpec,
-  'metrics' | 'behavior'
-> & {
+type AutoscalingV2HorizontalPodAutoscalerSpecInput = Omit<k8s.AutoscalingV2HorizontalPodAutoscalerSpec, 'metrics' | 'behavior'> & {
   metrics?: MetricSpecInput[]
   behavior?: HorizontalPodAutoscalerBehaviorInput
 }
 
-type AutoscalingV2HorizontalPodAutoscalerStatusInput = Omit<
-  k8s.AutoscalingV2HorizontalPodAutoscalerStatus,
-  'currentMetrics'
-> & {
+type AutoscalingV2HorizontalPodAutoscalerStatusInput = Omit<k8s.AutoscalingV2HorizontalPodAutoscalerStatus, 'currentMetrics'> & {
   currentMetrics?: MetricStatusInput[] | null
 }
 
@@ -197,10 +191,7 @@ type LimitRangeInput = Omit<k8s.LimitRange, 'spec'> & {
   spec?: LimitRangeSpecInput
 }
 
-type LimitRangeItemInput = Omit<
-  k8s.LimitRangeItem,
-  'max' | 'min' | 'default' | 'defaultRequest' | 'maxLimitRequestRatio'
-> & {
+type LimitRangeItemInput = Omit<k8s.LimitRangeItem, 'max' | 'min' | 'default' | 'defaultRequest' | 'maxLimitRequestRatio'> & {
   max?: Record<string, number | string>
   min?: Record<string, number | string>
   default?: Record<string, number | string>
@@ -266,10 +257,7 @@ type PodInput = Omit<k8s.Pod, 'spec' | 'status'> & {
   status?: PodStatusInput
 }
 
-type PodSpecInput = Omit<
-  k8s.PodSpec,
-  'volumes' | 'initContainers' | 'containers' | 'ephemeralContainers' | 'overhead' | 'resources'
-> & {
+type PodSpecInput = Omit<k8s.PodSpec, 'volumes' | 'initContainers' | 'containers' | 'ephemeralContainers' | 'overhead' | 'resources'> & {
   volumes?: VolumeInput[]
   initContainers?: ContainerInput[]
   containers: ContainerInput[]
@@ -278,15 +266,7 @@ type PodSpecInput = Omit<
   resources?: ResourceRequirementsInput
 }
 
-type PodStatusInput = Omit<
-  k8s.PodStatus,
-  | 'initContainerStatuses'
-  | 'containerStatuses'
-  | 'ephemeralContainerStatuses'
-  | 'allocatedResources'
-  | 'resources'
-  | 'nodeAllocatableResourceClaimStatuses'
-> & {
+type PodStatusInput = Omit<k8s.PodStatus, 'initContainerStatuses' | 'containerStatuses' | 'ephemeralContainerStatuses' | 'allocatedResources' | 'resources' | 'nodeAllocatableResourceClaimStatuses'> & {
   initContainerStatuses?: ContainerStatusInput[]
   containerStatuses?: ContainerStatusInput[]
   ephemeralContainerStatuses?: ContainerStatusInput[]
