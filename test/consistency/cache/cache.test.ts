@@ -15,3 +15,9 @@ it.each(scripts)(
     expect(story.counts.reads).toBeGreaterThan(50)
   },
 )
+
+// A read that waited for a later write's exclusion, and a token's conflict that cost a list after its GET.
+it.each([700_496, 700_722])('the fault that seed %i found stays fixed', async (seed) => {
+  const { story } = await playCache(cacheScriptOf(seed, 300))
+  expect(describeViolations(seed, story).join('\n\n')).toBe('')
+})

@@ -96,3 +96,20 @@ describe('a token that arrives again', () => {
     expect(session.fromToken(token, { mayBeOutdated: true }).toToken()).toBe(before)
   })
 })
+
+it('sends no request for a token that has folded deletes, if a create has followed them', async () => {
+  const lab = new Lab()
+  const view = lab.cache().of(lab.maps())
+  await lab.finish(view.waitForSession())
+  const requests: string[] = []
+  let token: string | undefined
+  for (let round = 0; round < 50; round++) {
+    const session = lab.session(token)
+    const maps = lab.client(lab.fetch, session).resource('v1', 'configmaps', { namespace: 'default' })
+    await lab.finish(maps.create({ metadata: { name: `brief-${round}` } }))
+    await lab.finish(maps.delete(`brief-${round}`))
+    token = session.toToken()
+    requests.push(...(await lab.cost(() => view.list({ session: lab.session(token) }))).requests)
+  }
+  expect(requests).toEqual([])
+})

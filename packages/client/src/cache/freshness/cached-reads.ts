@@ -1,5 +1,6 @@
 import { isClientClosed } from '../../api/transport/lifetime.ts'
 import { type Clock, monotonicNow, startTimer } from '../../lib/clock.ts'
+import { nextSequence } from '../../lib/sequence.ts'
 import { onAbort } from '../../lib/signal.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { isComparable } from '../../protocol/resource-version.ts'
@@ -95,7 +96,7 @@ export class CachedReads<T extends KubeObject> {
     }
     for (const fact of this.#departures.factsFor({ scope, facts, tracker })) facts.push(fact)
     sentAfter = facts.reduce((latest, fact) => Math.max(latest, fact.sequence), sentAfter)
-    return { scope, facts, tracker, isLasting: false, sentAfter }
+    return { scope, facts, tracker, isLasting: false, startedAt: nextSequence(), sentAfter }
   }
 
   /** Why the store cannot serve any read, unless it is complete and followed, or about to be. */

@@ -14,6 +14,8 @@ export interface Goal {
   readonly tracker: VersionTracker
   /** The raw store will be read at any later time, so a late event must not undo the result. */
   readonly isLasting: boolean
+  /** The sequence number at the start. */
+  readonly startedAt: number
   /** A request sent after this sequence number reflects everything that the session knew. */
   readonly sentAfter: number
 }
@@ -67,7 +69,9 @@ export class GoalJudge {
 
   /** If the result is fresh and the goal is not lasting, the store must be read synchronously. */
   judge(goal: Goal): Judgement {
-    if (!this.isLoaded || (!goal.isLasting && this.#judge.store.exclusions.isHiding(goal.scope))) return DUE
+    // The removal of a hidden object is due, but a read does not wait for a write that it could not have known of.
+    const hiding = goal.isLasting ? [] : this.#judge.store.exclusions.hiding(goal.scope)
+    if (!this.isLoaded || hiding.some(({ sequence }) => sequence < goal.startedAt)) return DUE
     const findings: Finding[] = []
     let verdict: Verdict = 'met'
     // The latest fact is usually the last to be met.
@@ -95,7 +99,7 @@ export class GoalJudge {
     const seenAt = verdict === 'undecided' || fact.id ? results.sighting(fact).seenAt : fact.sequence
     if (seenAt < this.currentAt) return { fact, verdict: 'met', basis: fact }
     const object = this.objectOf(fact, access.scope)
-    const covering = results.covering(object, access.scope, seenAt)
+    const covering = results.covering(object ?? (fact.name ? fact : undefined), access.scope, seenAt)
     for (const result of covering) {
       const byResult = this.#verdict(result, object ?? access.scope, access, fact)
       if (isFresh(byResult)) return { fact, verdict: byResult, basis: result }

@@ -1,3 +1,4 @@
+import { nextSequence } from '../../lib/sequence.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { isOlder } from '../../protocol/resource-version.ts'
 import { CHANGED, type Fact, createFact } from '../../session/tracker/facts.ts'
@@ -64,7 +65,7 @@ export class LastingWaits<T extends KubeObject> {
 
   #goalOf(facts: readonly Fact[]): Goal {
     const { judge, tracker } = this.#parts.feed
-    return { scope: judge.subject, facts, tracker, isLasting: true, sentAfter: 0 }
+    return { scope: judge.subject, facts, tracker, isLasting: true, startedAt: nextSequence(), sentAfter: 0 }
   }
 
   /** Keeps late events from undoing a goal that has been reached. */

@@ -1,5 +1,5 @@
 import { LruMap } from '../../lib/lru-map.ts'
-import { type Fact, type ListingState, type Subject, idOf, keyOf } from '../../session/tracker/facts.ts'
+import { type Fact, type ListingState, type Subject, hashedKeyOf, idOf } from '../../session/tracker/facts.ts'
 import type { Follower } from '../../session/tracker/version-tracker.ts'
 import type { Judge } from './judge.ts'
 import { type ReadScope, scopeKey } from './server-reads.ts'
@@ -55,7 +55,12 @@ export class LookupResults {
 
   /** The results that cover an object or, without one, the whole of a read's scope. */
   covering(object: Subject | undefined, scope: ReadScope, seenAt: number): Fact[] {
-    const scopes = [object, scope, { ...this.#judge.subject, namespace: scope.namespace }, this.#judge.subject]
+    const scopes = [
+      object?.isHashed ? undefined : object,
+      scope,
+      { ...this.#judge.subject, namespace: scope.namespace },
+      this.#judge.subject,
+    ]
     const keys = new Set(scopes.flatMap((each) => (each ? scopeKey(each) : [])))
     const gets = (object && this.#group.objects.get(this.#objectKey(object))) ?? []
     return [...gets, ...[...keys].flatMap((key) => this.#listings.get(key) ?? [])].filter(
@@ -78,6 +83,6 @@ export class LookupResults {
   }
 
   #objectKey(object: Subject): string {
-    return `${this.#follower.address.cluster} ${keyOf(object)}`
+    return `${this.#follower.address.cluster} ${hashedKeyOf(object)}`
   }
 }

@@ -37,6 +37,7 @@ export class Reporter<T extends KubeObject> {
       // The store's own version does not show that it has been compared with this result.
       if (basis !== fact && verdict === 'met-for-now') feed.report(tracker, basis)
     }
+    for (const fact of judge.store.exclusions.hiding(scope)) feed.report(tracker, fact)
     const { latest } = judge.history
     const isOwn = tracker === feed.tracker
     if (!latest || (isOwn && latest === this.#reported)) return

@@ -19,7 +19,7 @@ export class ViewGroup<Member extends Follower> {
   readonly members: Set<Member> = new Set()
   /** By the fact's id. */
   readonly sightings: LruMap<Sighting> = new LruMap(MAX_REMEMBERED)
-  /** The results of GETs by cluster and key. They hold for every selector. */
+  /** The results of GETs by cluster and hashed key, which a token can supply too. They hold for every selector. */
   objects: LruMap<readonly Fact[]> = new LruMap(MAX_REMEMBERED)
   /** By cluster, key and cause, so that one GET serves every view. */
   departures: LruMap<Departure['fact']> = new LruMap(MAX_REMEMBERED)

@@ -6,7 +6,6 @@ import {
   type Subject,
   createFact,
   hashedKeyOf,
-  keyOf,
   selectorIdOf,
 } from '../../session/tracker/facts.ts'
 import type { Departure } from './departure.ts'
@@ -65,7 +64,7 @@ export class ViewHistory {
 
   /** The departures after `position`, up to `version`. If `scope` names an object, only its own. */
   departuresBetween(position: string, version: string, scope: Subject): Departure[] {
-    const key = scope.name && (scope.isHashed ? keyOf(scope) : hashedKeyOf(scope))
+    const key = scope.name && hashedKeyOf(scope)
     const candidates = key ? (this.#departures.get(key) ?? []) : [...this.#departures.values()].flat()
     return candidates.filter(
       ({ fact: { state } }) => isNewer(state.version, position) && !isNewer(state.version, version),

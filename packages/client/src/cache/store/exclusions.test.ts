@@ -46,8 +46,8 @@ describe('a hidden object', () => {
     const { exclusions, exclude, admits } = setUp()
     exclude('10')
     admits('9')
-    const scopes = [A, B, { namespace: 'shop', name: '' }, undefined]
-    expect(scopes.filter((scope) => !exclusions.isHiding(scope))).toEqual([B])
+    const scopes = [A, B, { namespace: 'shop', name: '' }]
+    expect(scopes.filter((scope) => exclusions.hiding(scope).length === 0)).toEqual([B])
   })
 
   it.each<[string, (setup: ReturnType<typeof setUp>) => unknown]>([

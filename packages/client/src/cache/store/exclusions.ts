@@ -8,7 +8,8 @@ interface Exclusion {
   readonly version: string | undefined
   /** So is every version of the latest object of this name that is known to be deleted. */
   readonly deleted: { readonly uidHash: string; readonly version: string } | undefined
-  readonly sequence: number
+  /** The latest fact that it rests on. */
+  readonly fact: Fact
 }
 
 /**
@@ -18,26 +19,33 @@ interface Exclusion {
 export class Exclusions {
   /** By hashed key, which both tokens and responses can supply. */
   readonly #byKey = new Map<string, Exclusion>()
-  /** By store key, the objects that the watch has added and not yet removed, with their hashed keys. */
-  readonly #hidden = new Map<string, string>()
+  /** By store key, the objects that the watch has added and not yet removed, with the fact that excludes each. */
+  readonly #hidden = new Map<string, Fact>()
 
   get size(): number {
     return this.#byKey.size
   }
 
   /** Whether the store lacks an object that the watch has delivered. Its removal is then due. */
-  isHiding(subject?: Subject): boolean {
-    return this.#hidden.size > 0 && (!subject?.name || this.#hidden.has(keyOf(subject)))
+  isHiding(): boolean {
+    return this.#hidden.size > 0
+  }
+
+  /** The facts that hide objects of a scope. */
+  hiding(scope: Subject): Fact[] {
+    if (!scope.name) return [...this.#hidden.values()]
+    const fact = this.#hidden.get(keyOf(scope))
+    return fact ? [fact] : []
   }
 
   add(fact: Fact, version: string, deletedUidHash?: string): void {
-    const key = fact.isHashed ? keyOf(fact) : hashedKeyOf(fact)
+    const key = hashedKeyOf(fact)
     const earlier = this.#byKey.get(key)
     const isLatestDeletion = deletedUidHash && !isOlder(version, earlier?.deleted?.version)
     this.#byKey.set(key, {
       version: newerOf(version, earlier?.version),
       deleted: isLatestDeletion ? { uidHash: deletedUidHash, version } : earlier?.deleted,
-      sequence: Math.max(fact.sequence, earlier?.sequence ?? 0),
+      fact: earlier && earlier.fact.sequence > fact.sequence ? earlier.fact : fact,
     })
   }
 
@@ -48,7 +56,7 @@ export class Exclusions {
     if (!exclusion) return true
     const isDeleted = exclusion.deleted?.uidHash === digest(metadata.uid ?? '')
     if (isDeleted || !isOlder(exclusion.version, metadata.resourceVersion)) {
-      this.#hidden.set(keyOf(subject), key)
+      this.#hidden.set(keyOf(subject), exclusion.fact)
       return false
     }
     this.#byKey.delete(key)
@@ -68,7 +76,7 @@ export class Exclusions {
 
   /** Forgets the exclusions from before `sequence`, which no event can match any more. */
   dropBefore(sequence: number): void {
-    for (const [key, exclusion] of this.#byKey) if (exclusion.sequence < sequence) this.#byKey.delete(key)
+    for (const [key, exclusion] of this.#byKey) if (exclusion.fact.sequence < sequence) this.#byKey.delete(key)
   }
 
   /** Forgets the exclusions of versions that the watch has passed. */

@@ -105,8 +105,9 @@ export function subjectOfKey(key: string): Subject {
   return { namespace, name }
 }
 
-export function hashedKeyOf({ namespace, name }: Subject): string {
-  return `${digest(namespace)}/${digest(name)}`
+/** The key in the form in which a token carries it. */
+export function hashedKeyOf({ namespace, name, isHashed }: Subject): string {
+  return keyOf(isHashed ? { namespace, name } : { namespace: digest(namespace), name: digest(name) })
 }
 
 /** A store that has reached this version reflects the fact. */
