@@ -70,7 +70,8 @@ async function measureReads(view: CacheView): Promise<Partial<Figures>> {
   const { length } = await view.list({ namespace, labelSelector })
   if (length !== 10) throw new Error(`Expected 10 objects with ${labelSelector}, got ${length}`)
   const listMs = await afterChange(() => view.list({ namespace, labelSelector }))
-  return { listMs, snapshotMs: await afterChange(view.getSnapshot) }
+  // A snapshot would end the sharing of any other view.
+  return { listMs, ...(client === 'observed-view' && { snapshotMs: await afterChange(view.getSnapshot) }) }
 }
 
 const leases = new KubeClient({ baseURL: leaseUrl! }).resource('coordination.k8s.io/v1', 'leases', {

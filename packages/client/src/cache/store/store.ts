@@ -9,7 +9,7 @@ import { Catalog } from './catalog.ts'
 import { Exclusions } from './exclusions.ts'
 import { type IndexFunction, Indexes } from './indexes.ts'
 import { storeKey, subjectOf } from './object-key.ts'
-import { expose, shareParts, unsharedCopy } from './sharing.ts'
+import { deepFreeze, expose, shareParts, unsharedCopy } from './sharing.ts'
 
 /** A local copy of a collection. Objects are shared: copy before changing. */
 export interface ReadonlyStore<T> {
@@ -107,7 +107,7 @@ export class Store<T extends KubeObject> implements ReadonlyStore<T> {
 
   /**
    * Makes the stored objects, and each later one as it arrives, safe to hand out without a copy. From then on, they are
-   * frozen and share only their strings.
+   * frozen and share no parts.
    */
   exposeObjects(): void {
     if (!this.#isExposed) for (const object of this.#objects.values()) expose(object)
@@ -187,8 +187,9 @@ export class Store<T extends KubeObject> implements ReadonlyStore<T> {
   #prepare(object: T, [previous, next]: readonly (T | undefined)[]): T {
     // First, because an index function may change its argument, for example by sorting an array.
     this.indexes.evaluate(object)
+    if (this.#isExposed) return deepFreeze(object)
     if (this.#options.isCompact) shareParts(object, next, previous)
-    return this.#isExposed ? expose(object) : object
+    return object
   }
 
   #set(key: string, object: T, signal: AbortSignal): void {
