@@ -143,5 +143,6 @@ it('1,000 closed clients leave no socket, timer or memory behind', { timeout: 18
   // Node's server and the test runner have a few of their own.
   expect(timers.size).toBeLessThan(5)
   expect(sessions.filter((session) => session.deref()).length).toBeLessThan(5)
-  expect(growth).toBeLessThan(2 ** 20)
+  // Code that is still being optimized takes up to 1 MiB. Keeping each URL or token would take 4 MB.
+  expect(growth).toBeLessThan(2 * 2 ** 20)
 })
