@@ -183,24 +183,24 @@ export const expectedDifferences: readonly ExpectedDifference[] = [
     after:
       "import { beforeEach } from 'vitest'\ndescribe('a program gets time to recover', () => {\n  beforeEach(async () => (await import('../../../../test/setup/warnings.ts')).allowWarning('passed only'))",
   },
-  {
-    release: 'cf41204',
+  ...['51fb0dd', 'cf41204'].map((release): ExpectedDifference => ({
+    release,
     file: 'packages/mock-server/src/explore/actors.test.ts',
     kind: 'new warning',
     reason: LATE_GOAL,
     before: "describe('an actor on an idle program', () => {",
     after:
       "import { beforeEach } from 'vitest'\ndescribe('an actor on an idle program', () => {\n  beforeEach(async () => (await import('../../../../test/setup/warnings.ts')).allowWarning('passed only'))",
-  },
-  {
-    release: 'cf41204',
+  })),
+  ...['51fb0dd', 'cf41204'].map((release): ExpectedDifference => ({
+    release,
     file: 'packages/mock-server/src/cluster/controllers/controllers.test.ts',
     kind: 'new warning',
     reason: "Without a listener, the server's warnings were dropped.",
     before: "only its own slice', async () => {",
     after:
       "only its own slice', async () => {\n  (await import('../../../../../test/setup/warnings.ts')).allowWarning('Endpoints is deprecated')",
-  },
+  })),
   {
     release: 'cf41204',
     file: 'packages/client/src/cache/compact-view.test.ts',
