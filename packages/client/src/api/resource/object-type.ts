@@ -5,9 +5,14 @@ export function isOfAnotherKind(object: KubeObject, expected: KubeObject): boole
   if (object.kind === 'PartialObjectMetadata') return false
   const differ = (a: string | undefined, b: string | undefined): boolean =>
     a !== undefined && b !== undefined && a !== b
-  return differ(object.kind || undefined, expected.kind) || differ(groupOf(object), groupOf(expected))
+  return differ(object.kind || undefined, expected.kind) || differ(declaredGroup(object), declaredGroup(expected))
 }
 
-function groupOf({ apiVersion }: KubeObject): string | undefined {
-  return apiVersion ? (apiVersion.split('/').at(-2) ?? '') : undefined
+/** The API group, or `undefined` for the core group. */
+export function groupOf({ apiVersion }: { readonly apiVersion: string }): string | undefined {
+  return apiVersion.split('/').at(-2)
+}
+
+function declaredGroup({ apiVersion }: KubeObject): string | undefined {
+  return apiVersion ? (groupOf({ apiVersion }) ?? '') : undefined
 }

@@ -8,6 +8,7 @@ import { listedName, stateAtVersion, stateOfListing } from '../../session/reques
 import type { Address } from '../../session/tracker/scope-tree.ts'
 import { MAX_KEPT_ITEMS, findTracker } from '../../session/tracker/version-tracker.ts'
 import type { KubeSender } from '../transport/kube-request.ts'
+import { groupOf } from './object-type.ts'
 import type { PageObserver } from './pager.ts'
 
 /** The members of a resource client that locate its collection. */
@@ -19,7 +20,7 @@ export interface Collection {
 }
 
 export function addressOfCollection({ client, apiVersion, name, namespace }: Collection): Address {
-  const group = apiVersion.split('/').at(-2) ?? ''
+  const group = groupOf({ apiVersion }) ?? ''
   return { cluster: clusterKey(client), resource: resourceKey({ group, resource: name }), namespace }
 }
 

@@ -1,3 +1,4 @@
+import { groupOf } from '../../api/resource/object-type.ts'
 import type { OwnerReference } from '../../api/types/objects.generated.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { typeOf } from './object-kind.ts'
@@ -86,8 +87,4 @@ function setReference<T extends KubeObject>(owner: KubeObject, object: T, refere
 /** Ignores the version and the uid, so that a recreated owner adopts its predecessor's objects. */
 function isSameOwner(a: OwnerReference, b: OwnerReference): boolean {
   return a.kind === b.kind && a.name === b.name && groupOf(a) === groupOf(b)
-}
-
-export function groupOf({ apiVersion }: { readonly apiVersion: string }): string | undefined {
-  return apiVersion.split('/').at(-2)
 }

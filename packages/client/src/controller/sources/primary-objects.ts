@@ -1,6 +1,7 @@
+import { groupOf } from '../../api/resource/object-type.ts'
 import { storeKey } from '../../cache/store/object-key.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
-import { controllerOf, groupOf } from '../objects/owner-references.ts'
+import { controllerOf } from '../objects/owner-references.ts'
 import { type ControllerSource, parseKey } from '../source.ts'
 
 /** The keys of the objects that a controller reconciles. A view has no synchronous lookup. */
