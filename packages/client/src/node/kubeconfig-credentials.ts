@@ -4,7 +4,7 @@ import type { Credential, CredentialCache, Warn } from './auth/credential-cache.
 import { kubeconfigImpersonation } from './auth/impersonation.ts'
 import { credentialCacheFor } from './auth/providers.ts'
 import type { CredentialSource, Credentials } from './authenticated-client.ts'
-import { isLoopback } from './http/address.ts'
+import { baseUrlOf, isLoopback } from './http/address.ts'
 import { basicAuth, basicAuthOf } from './http/basic-auth.ts'
 import type { NetworkSettings } from './http/http-client.ts'
 import { credentialProblem, describeProblem, missingKeyProblem, tlsProblem } from './kubeconfig/problems.ts'
@@ -39,7 +39,7 @@ export class KubeconfigCredentials implements CredentialSource {
 
   constructor(source: ContextSource, warn: Warn) {
     const { context } = source
-    this.server = baseUrlOf(context)
+    this.server = baseUrlOf(context.url)
     this.namespace = context.namespace
     this.#source = source
     this.#warn = warn
@@ -103,7 +103,7 @@ export class KubeconfigCredentials implements CredentialSource {
       // The file was temporary or is being rewritten. The loaded plugin or token file may still work.
       return
     }
-    if (baseUrlOf(context) !== this.server) {
+    if (baseUrlOf(context.url) !== this.server) {
       throw codedError(
         'ERR_KUBECONFIG_INVALID',
         `The context "${previous.name}" no longer refers to ${this.server}; create a new client`,
@@ -111,10 +111,6 @@ export class KubeconfigCredentials implements CredentialSource {
     }
     if (JSON.stringify(context) !== JSON.stringify(previous)) this.#loaded = prepareContext(context, this.#warn)
   }
-}
-
-function baseUrlOf({ url }: ResolvedContext): string {
-  return url.origin + url.pathname.replace(/(?<!\/)\/+$/, '')
 }
 
 function prepareContext(context: ResolvedContext, warn: Warn): LoadedContext {

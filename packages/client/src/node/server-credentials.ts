@@ -3,6 +3,7 @@ import { parseBearerToken } from '../api/transport/identity.ts'
 import { abortable } from '../lib/deadline.ts'
 import { LruMap } from '../lib/lru-map.ts'
 import type { CredentialSource, Credentials } from './authenticated-client.ts'
+import { baseUrlOf } from './http/address.ts'
 import { withoutCertificate } from './http/client-certificate.ts'
 import type { NetworkSettings } from './http/http-client.ts'
 import { type Pem, certificateProblem, pairProblem } from './kubeconfig/problems.ts'
@@ -51,8 +52,7 @@ export class ServerCredentials implements CredentialSource {
 
   constructor(options: ServerOptions, profile: ConnectionProfile) {
     const { token } = options
-    const url = serverUrl(options)
-    this.server = url.origin + url.pathname.replace(/(?<!\/)\/+$/, '')
+    this.server = baseUrlOf(serverUrl(options))
     // A function may return a different user's token for each caller.
     this.isShared = typeof token !== 'function'
     this.#token = typeof token === 'string' ? checkToken(token, 'must be') : token

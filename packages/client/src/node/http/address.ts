@@ -6,6 +6,11 @@ export function addressOf({ hostname, port, protocol }: URL): { host: string; po
   return { host: hostname.replace(/^\[|\]$/g, ''), port: Number(port) || (DEFAULT_PORTS[protocol] ?? SOCKS_PORT) }
 }
 
+/** A server's URL without its user, query and trailing slashes. */
+export function baseUrlOf({ origin, pathname }: URL): string {
+  return origin + pathname.replace(/(?<!\/)\/+$/, '')
+}
+
 export function isLoopback({ hostname }: URL): boolean {
   return /^(localhost|127(\.\d+){3}|\[::1\])$/.test(hostname)
 }
