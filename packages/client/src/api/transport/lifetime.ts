@@ -45,7 +45,7 @@ export function isClientClosed(error: unknown): error is Error {
   return (error as { code?: unknown } | undefined)?.code === 'ERR_CLIENT_CLOSED'
 }
 
-function closedError(): Error {
+export function closedError(): Error {
   return codedError(
     'ERR_CLIENT_CLOSED',
     'The client is closed; call close() after its last use, or create a new client',

@@ -1,5 +1,5 @@
 import type { Duplex } from 'node:stream'
-import { codedError } from '../../lib/coded-error.ts'
+import { closedError } from '../../api/transport/lifetime.ts'
 
 /** The connections of one client, including its WebSockets and those that were opened with an earlier certificate. */
 export class OpenSockets {
@@ -7,7 +7,7 @@ export class OpenSockets {
   #isClosed = false
 
   throwIfClosed(): void {
-    if (this.#isClosed) throw codedError('ERR_CLIENT_CLOSED', 'The client is closed; create a new one')
+    if (this.#isClosed) throw closedError()
   }
 
   /** Returns `socket`, or destroys it and throws if it was still connecting during `close()`. */
