@@ -66,14 +66,12 @@ export class ViewHistory {
   departuresBetween(position: string, version: string, scope: Subject): Departure[] {
     const key = scope.name && hashedKeyOf(scope)
     const candidates = key ? (this.#departures.get(key) ?? []) : [...this.#departures.values()].flat()
-    return candidates.filter(
-      ({ fact: { state } }) => isNewer(state.version, position) && !isNewer(state.version, version),
-    )
+    return candidates.filter(({ fact }) => isBetween(fact, position, version))
   }
 
   /** The lists that took the store beyond `position`, up to `version`. */
   listsBetween(position: string, version: string): Fact[] {
-    return this.#lists.filter(({ state }) => isNewer(state.version, position) && !isNewer(state.version, version))
+    return this.#lists.filter((list) => isBetween(list, position, version))
   }
 
   /** The facts that take a store from `position` to `version`, or `undefined` if some have been dropped. */
@@ -112,4 +110,8 @@ export class ViewHistory {
     // For a view of one object, the last entry says everything.
     this.latest = this.#subject.name ? fact : createFact(this.#subject, { ...state, ...summary })
   }
+}
+
+function isBetween({ state }: Fact, position: string, version: string): boolean {
+  return isNewer(state.version, position) && !isNewer(state.version, version)
 }
