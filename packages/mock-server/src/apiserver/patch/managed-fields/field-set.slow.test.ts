@@ -77,6 +77,7 @@ describe('FieldSet', () => {
     )
   })
 
+  // The table of shared sets is cleared when it is full, so this needs a process that no other file has used.
   it('is one and the same where it is built alike', () => {
     fc.assert(
       fc.property(set, (fields) => {
