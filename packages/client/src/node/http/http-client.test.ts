@@ -89,6 +89,22 @@ it('resends exactly the writes that a GOAWAY declares unprocessed', async () => 
   await fc.assert(property, { numRuns: 15 })
 })
 
+it("sends a request whose connections keep ending because of other users' 401s", async () => {
+  const { send } = await start((stream, headers) => {
+    const { session } = stream
+    if (ending.has(session!)) return
+    if (headers.authorization) return reply(stream, 'created')
+    ending.add(session!)
+    session!.goaway(constants.NGHTTP2_NO_ERROR, stream.id)
+    stream.respond({ ':status': 401 }, { endStream: true })
+  })
+  const ending = new Set<object>()
+  const rejected = Array.from({ length: 40 }, () => send().then(({ status }) => status))
+  const valid = await send({ headers: { authorization: 'Bearer valid' } })
+  expect(await valid.text()).toBe('created')
+  expect(await Promise.all(rejected)).toEqual(Array(40).fill(401))
+})
+
 it('gives up on a server that refuses every stream', async () => {
   const { send } = await start((stream) => stream.close(constants.NGHTTP2_REFUSED_STREAM))
   await expect(send()).rejects.toThrow('keeps refusing')

@@ -20,6 +20,12 @@ const IDLE_TIMEOUT_MS = 4000
 /** Ends the loop with a server that refuses every request. */
 const MAX_ATTEMPTS = 30
 
+/**
+ * The API server ends a connection after each 401, and refuses its later requests. A request that has lost this many
+ * connections opens its own, because no other user's request can precede the first.
+ */
+const MAX_LOST_CONNECTIONS = 2
+
 /** Cancels an HTTP/1.1 request, before it is written, because its new connection negotiated HTTP/2. */
 class NegotiatedHttp2 extends Error {
   readonly connection: Http2Connection
@@ -63,10 +69,12 @@ export class SocketPool implements Pool {
   async send(request: HttpRequest): Promise<HttpResponse> {
     // A write that is sent on a connection that the peer has just closed could not be retried.
     if (this.#http2.size > 0 || this.#idleSockets().length > 0) await pollNetwork()
+    let lostConnections = 0
     for (let attempts = 0; attempts < MAX_ATTEMPTS;) {
       request.signal?.throwIfAborted()
-      const connection = [...this.#http2].find(({ hasCapacity }) => hasCapacity)
-      const pending = connection ? undefined : this.#pendingConnection()
+      const mayShare = lostConnections < MAX_LOST_CONNECTIONS
+      const connection = mayShare ? [...this.#http2].find(({ hasCapacity }) => hasCapacity) : undefined
+      const pending = mayShare && !connection ? this.#pendingConnection() : undefined
       if (pending) {
         await abortable(pending, request.signal).catch((error: unknown) => {
           // The new connection may be silent too, so the caller's retry must not wait for it again.
@@ -78,6 +86,7 @@ export class SocketPool implements Pool {
       const response = await (connection ? connection.send(request) : this.#sendThroughAgent(request))
       if (response) return response
       attempts++
+      if (connection && !connection.hasCapacity) lostConnections++
     }
     throw codedError('ECONNREFUSED', 'the server keeps refusing the request')
   }
