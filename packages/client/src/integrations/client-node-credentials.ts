@@ -6,6 +6,7 @@ import { codedError } from '../lib/coded-error.ts'
 import { abortable } from '../lib/deadline.ts'
 import type { CredentialSource, Credentials } from '../node/authenticated-client.ts'
 import { withoutCertificate } from '../node/http/client-certificate.ts'
+import { PemFiles } from '../node/kubeconfig/pem-files.ts'
 import type { ConnectionProfile } from '../node/profile.ts'
 
 const TLS_OPTIONS = ['ca', 'cert', 'key', 'pfx', 'passphrase', 'rejectUnauthorized', 'servername']
@@ -16,10 +17,12 @@ export class ClientNodeCredentials implements CredentialSource {
   readonly #kubeConfig: KubeConfig
   readonly #initialContext: KubeConfig
   readonly #profile: ConnectionProfile
+  readonly #pemFiles: PemFiles
   #runningPlugin: Promise<Credentials> | undefined
 
-  constructor(kubeConfig: KubeConfig, server: string, profile: ConnectionProfile) {
+  constructor(kubeConfig: KubeConfig, server: string, profile: ConnectionProfile, warn: (message: string) => void) {
     this.#profile = profile
+    this.#pemFiles = new PemFiles(warn)
     this.#kubeConfig = kubeConfig
     this.server = server
     this.#initialContext = Object.create(kubeConfig, {
@@ -34,9 +37,9 @@ export class ClientNodeCredentials implements CredentialSource {
 
   load(signal?: AbortSignal): Promise<Credentials> {
     const config = this.#configForServer()
-    if (!config.getCurrentUser()?.exec) return abortable(readCredentials(config, this.#profile), signal)
+    if (!config.getCurrentUser()?.exec) return abortable(this.#read(config), signal)
     // client-node would start the plugin once for each concurrent request.
-    this.#runningPlugin ??= readCredentials(config, this.#profile).finally(() => (this.#runningPlugin = undefined))
+    this.#runningPlugin ??= this.#read(config).finally(() => (this.#runningPlugin = undefined))
     return abortable(this.#runningPlugin, signal)
   }
 
@@ -44,13 +47,17 @@ export class ClientNodeCredentials implements CredentialSource {
     const config = Object.create(this.#configForServer(), {
       getCurrentUser: { value: () => ({ name: '' }) },
     }) as KubeConfig
-    const { network } = await readCredentials(config, this.#profile)
+    const { network } = await this.#read(config)
     // A custom authenticator may apply to any user.
     return { headers: {}, network: { ...network, tls: withoutCertificate(network.tls) } }
   }
 
   impersonation(): Record<string, string> {
     return impersonationHeaders({ user: String(this.#configForServer().getCurrentUser()?.impersonateUser ?? '') })
+  }
+
+  async #read(config: KubeConfig): Promise<Credentials> {
+    return readCredentials(withoutIncompleteFiles(config, this.#pemFiles), this.#profile)
   }
 
   /** After `setCurrentContext()`, another cluster's credentials must not be sent to this server. */
@@ -63,6 +70,25 @@ export class ClientNodeCredentials implements CredentialSource {
       `The context "${this.#initialContext.currentContext}" no longer refers to ${this.server}; create a new client`,
     )
   }
+}
+
+/** Embeds the previous content of each certificate or key file that is being rotated. */
+function withoutIncompleteFiles(config: KubeConfig, files: PemFiles): KubeConfig {
+  const [cluster, user] = [config.getCurrentCluster()!, config.getCurrentUser()]
+  const replace = (name: string, path: string | undefined): object | undefined => {
+    const text = path && files.replacementFor(`${name}File`, path)
+    return text ? { [`${name}File`]: undefined, [`${name}Data`]: Buffer.from(text).toString('base64') } : undefined
+  }
+  const [ca, cert, key] = [
+    replace('ca', cluster.caFile),
+    replace('cert', user?.certFile),
+    replace('key', user?.keyFile),
+  ]
+  if (!ca && !cert && !key) return config
+  return Object.create(config, {
+    getCurrentCluster: { value: () => ({ ...cluster, ...ca }) },
+    getCurrentUser: { value: () => user && { ...user, ...cert, ...key } },
+  }) as KubeConfig
 }
 
 async function readCredentials(kubeConfig: KubeConfig, profile: ConnectionProfile): Promise<Credentials> {

@@ -83,6 +83,33 @@ function execUser(status: object) {
 const whoAmI = async (kube: KubeClient, name = 'a') =>
   (await kube.resource<ConfigMap>('v1', 'configmaps', { namespace: 'team' }).get(name)).data
 
+const DAMAGES = {
+  missing: (file: string) => rmSync(file),
+  empty: (file: string) => writeFileSync(file, ''),
+  'half written': (file: string) => writeFileSync(file, readFileSync(file, 'utf8').slice(0, -40)),
+}
+const INTERRUPTED_ROTATIONS = ['ca.crt', 'tls.crt', 'tls.key'].flatMap((name) =>
+  Object.entries(DAMAGES).map(([state, damage]) => [name, state, damage] as const),
+)
+
+async function expectRotationWithoutFailure(
+  open: (user: object, session: FreshReadSession) => KubeClient,
+  name: string,
+  damage: (file: string) => void,
+) {
+  const warn = vi.fn()
+  const kube = open(certificateUser(alice), new FreshReadSession({ warn }))
+  await whoAmI(kube)
+  damage(join(directory, name))
+  expect(await whoAmI(kube)).toEqual({ client: 'alice' })
+  expect(tls.connections).toHaveLength(1)
+  expect(await whoAmI(kube.with({ token: 't' }))).toEqual({ token: 't' })
+  expect(warn.mock.calls).toEqual([[expect.stringContaining(`${name} is unreadable, empty or incomplete`)]])
+  write('ca.crt', authoritiesOf(serving.cert)!)
+  certificateUser(bob)
+  expect(await whoAmI(kube)).toEqual({ client: 'bob' })
+}
+
 async function expectRecoveryFromDeadConnection(config: KubeConfig) {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
   const clock = new FakeClock()
@@ -131,6 +158,10 @@ describe.each(clientNodeVersions)('over TLS with client-node %s', (_, k8s) => {
     config.loadFromFile(writeKubeconfig(user))
     return config
   }
+
+  it.each(INTERRUPTED_ROTATIONS)('keeps working while %s is %s', (name, _, damage) =>
+    expectRotationWithoutFailure((user, session) => makeKubeClient(configFor(user), { session }), name, damage),
+  )
 
   it('reuses its connection until both the certificate and the key have been rotated', async () => {
     const kube = makeKubeClient(configFor(certificateUser(alice)))
@@ -303,6 +334,37 @@ describe('connect', () => {
     await whoAmI(kube)
     expect(readFileSync(join(directory, 'runs'), 'utf8')).toBe('xxx')
     expect(tls.connections).toHaveLength(1)
+  })
+
+  it.each(INTERRUPTED_ROTATIONS)('keeps working while %s is %s', (name, _, damage) =>
+    expectRotationWithoutFailure(
+      (user, session) => connect({ kubeconfig: writeKubeconfig(user), session }),
+      name,
+      damage,
+    ),
+  )
+
+  it.each([
+    ['an empty user', {}],
+    ['no user', undefined],
+    ['an empty token', { token: '', as: 'jane' }],
+  ])('picks up a login after a logout has left %s', async (_, loggedOut) => {
+    const kube = connect({ kubeconfig: writeKubeconfig({ token: 'old' }) })
+    await whoAmI(kube)
+    tls.revoked.add('old')
+    writeKubeconfig(loggedOut)
+    expect(await whoAmI(kube)).toEqual({})
+    expect(await whoAmI(kube)).toEqual({})
+    writeKubeconfig(certificateUser(bob))
+    expect(await whoAmI(kube)).toEqual({ client: 'bob' })
+  })
+
+  it('picks up the first login, unless it is for another server', async () => {
+    const kube = connect({ kubeconfig: writeKubeconfig({}) })
+    write('config', readFileSync(writeKubeconfig({ token: 'other' }), 'utf8').replace(tls.url, `${tls.url}/other`))
+    expect(await whoAmI(kube)).toEqual({})
+    writeKubeconfig({ token: 'new' })
+    expect(await whoAmI(kube)).toEqual({ token: 'new' })
   })
 
   it('picks up a rotated certificate once its key has been written', async () => {

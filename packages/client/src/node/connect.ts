@@ -59,8 +59,7 @@ function contextSource(options: KubeconfigOptions, profile: ConnectionProfile): 
   const { kubeconfig, config, trusted: isTrusted = false, context: contextName } = options
   if (config === undefined) {
     const files = kubeconfig ? [resolve(kubeconfig)] : findKubeconfigFiles()
-    const reload: ContextSource['reload'] = (name) => loadContext(files, name, profile)
-    return { context: loadContext(files, contextName, profile), profile, reload }
+    return { context: loadContext(files, contextName, profile), profile, files }
   }
   const parsed = parseInlineKubeconfig('connect', config, isTrusted)
   const context = resolveContext(parsed, contextName || parsed.currentContext, INLINE_SOURCE)

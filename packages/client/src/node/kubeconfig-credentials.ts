@@ -7,16 +7,18 @@ import type { CredentialSource, Credentials } from './authenticated-client.ts'
 import { baseUrlOf, isLoopback } from './http/address.ts'
 import { basicAuth, basicAuthOf } from './http/basic-auth.ts'
 import type { NetworkSettings } from './http/http-client.ts'
+import { filesVersion, loadContext } from './kubeconfig/load.ts'
+import { PemFiles } from './kubeconfig/pem-files.ts'
 import { credentialProblem, describeProblem, missingKeyProblem, tlsProblem } from './kubeconfig/problems.ts'
 import { readPem } from './kubeconfig/read.ts'
-import type { ResolvedContext } from './kubeconfig/types.ts'
+import type { ResolvedContext, User } from './kubeconfig/types.ts'
 import type { ConnectionProfile } from './profile.ts'
 
 export interface ContextSource {
   readonly context: ResolvedContext
   readonly profile: ConnectionProfile
-  /** Reads a context from the files again. An inline kubeconfig has none. */
-  readonly reload?: (name: string) => ResolvedContext
+  /** The files that `context` was loaded from. An inline kubeconfig has none. */
+  readonly files?: readonly string[]
 }
 
 interface LoadedContext {
@@ -33,7 +35,10 @@ export class KubeconfigCredentials implements CredentialSource {
   readonly isShared = true
   readonly #source: ContextSource
   readonly #warn: Warn
+  readonly #pemFiles: PemFiles
   #loaded: LoadedContext
+  /** The state of the files when a client without credentials last read them. */
+  #filesVersion: string | undefined
   #wasRejected = false
   #reportedProblem: string | undefined
 
@@ -43,12 +48,14 @@ export class KubeconfigCredentials implements CredentialSource {
     this.namespace = context.namespace
     this.#source = source
     this.#warn = warn
+    this.#pemFiles = new PemFiles(warn)
     this.#loaded = prepareContext(context, warn)
   }
 
   async load(signal?: AbortSignal): Promise<Credentials> {
     const wasRejected = this.#wasRejected
     if (wasRejected) this.#reload()
+    else if (isAnonymous(this.#loaded.context.user.value)) this.#checkForLogin()
     this.#wasRejected = false
     const { context, headers, cache } = this.#loaded
     const credential = await cache.get(signal)
@@ -85,7 +92,7 @@ export class KubeconfigCredentials implements CredentialSource {
 
   #network(context: ResolvedContext, credential: Credential): NetworkSettings {
     return {
-      tls: tlsOptions(context, credential),
+      tls: tlsOptions(context, credential, this.#pemFiles),
       proxyUrl: context.cluster['proxy-url'],
       profile: this.#source.profile,
     }
@@ -93,16 +100,9 @@ export class KubeconfigCredentials implements CredentialSource {
 
   /** A login command may have written a new token or certificate into the file itself. */
   #reload(): void {
-    const { reload } = this.#source
-    if (!reload) return
     const previous = this.#loaded.context
-    let context: ResolvedContext
-    try {
-      context = reload(previous.name)
-    } catch {
-      // The file was temporary or is being rewritten. The loaded plugin or token file may still work.
-      return
-    }
+    const context = this.#readContext()
+    if (!context) return
     if (baseUrlOf(context.url) !== this.server) {
       throw codedError(
         'ERR_KUBECONFIG_INVALID',
@@ -110,6 +110,26 @@ export class KubeconfigCredentials implements CredentialSource {
       )
     }
     if (JSON.stringify(context) !== JSON.stringify(previous)) this.#loaded = prepareContext(context, this.#warn)
+  }
+
+  /** Anonymous requests usually get a 403, so no 401 would prompt a reload after the user logs in. */
+  #checkForLogin(): void {
+    const version = filesVersion(this.#source.files ?? [])
+    if (version === this.#filesVersion) return
+    this.#filesVersion = version
+    const context = this.#readContext()
+    if (!context || baseUrlOf(context.url) !== this.server || isAnonymous(context.user.value)) return
+    this.#loaded = prepareContext(context, this.#warn)
+  }
+
+  #readContext(): ResolvedContext | undefined {
+    const { files, profile } = this.#source
+    try {
+      return files && loadContext(files, this.#loaded.context.name, profile)
+    } catch {
+      // The file was temporary or is being rewritten. The loaded plugin or token file may still work.
+      return undefined
+    }
   }
 }
 
@@ -146,6 +166,12 @@ function bearerHeader({ user }: ResolvedContext, { token, tokenSource = 'the tok
   throw codedError('ERR_KUBECONFIG_INVALID', describeProblem('user', user, problem))
 }
 
+function isAnonymous(user: User): boolean {
+  const hasCertificate = (user['client-certificate'] || user['client-certificate-data']) && !missingKeyProblem(user)
+  const hasToken = user.token || user.tokenFile || user['token-file'] || user.exec || user['auth-provider']
+  return !hasCertificate && !hasToken && !user.password
+}
+
 function withoutUser(context: ResolvedContext): ResolvedContext {
   return { ...context, user: { ...context.user, value: {} } }
 }
@@ -162,14 +188,14 @@ function maySendCredentials({ url, cluster }: ResolvedContext): boolean {
   return isLoopback(url) || cluster['insecure-skip-tls-verify'] === true || !!cluster['proxy-url']
 }
 
-/** Reads certificate files on each call, so that a rotation takes effect at once. */
 function tlsOptions(
   { url, cluster, user: { value: user } }: ResolvedContext,
   credential: Credential,
+  { read }: PemFiles,
 ): ConnectionOptions {
-  const ca = readPem(cluster, 'certificate-authority')
-  const cert = credential.cert || readPem(user, 'client-certificate')
-  const key = cert && (credential.key || readPem(user, 'client-key'))
+  const ca = readPem(cluster, 'certificate-authority', read)
+  const cert = credential.cert || readPem(user, 'client-certificate', read)
+  const key = cert && (credential.key || readPem(user, 'client-key', read))
   const servername = cluster['tls-server-name']
   return {
     // Buffers, because Node would take an empty string to mean the system's CAs, or no certificate.

@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs'
+import { existsSync, statSync } from 'node:fs'
 import { delimiter, join, resolve } from 'node:path'
 import { codedError } from '../../lib/coded-error.ts'
 import { parseAddress } from '../http/address.ts'
@@ -54,6 +54,19 @@ export function loadContext(
   const inCluster = resolveContext(pod, (!context && name) || pod.currentContext, 'the in-cluster configuration')
   const variable = profile.usePodNamespaceVariable ? process.env['POD_NAMESPACE']?.trim() : undefined
   return { ...inCluster, name: name ?? '', namespace: context?.namespace || variable || inCluster.namespace }
+}
+
+/** A value that changes whenever one of the files does. */
+export function filesVersion(files: readonly string[]): string {
+  const versionOf = (file: string): string => {
+    try {
+      const { ctimeMs, size } = statSync(file)
+      return `${ctimeMs} ${size}`
+    } catch {
+      return 'unreadable'
+    }
+  }
+  return files.map(versionOf).join()
 }
 
 /** Merges files. Lookups return the first match, so the first file wins. */

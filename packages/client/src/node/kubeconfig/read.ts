@@ -100,9 +100,13 @@ export type PemFields<Field extends string> = {
 }
 
 /** The PEM text in the file that `field` names, or in the base64 of `field-data`. */
-export function readPem<Field extends string>(entry: PemFields<Field>, field: Field): string | undefined {
+export function readPem<Field extends string>(
+  entry: PemFields<Field>,
+  field: Field,
+  read: typeof readReferencedFile = readReferencedFile,
+): string | undefined {
   const [path, data] = [entry[field], entry[`${field}-data`]]
-  if (path) return readReferencedFile(field, path)
+  if (path) return read(field, path)
   // Go also reads bytes from a list of numbers.
   if (Array.isArray(data)) return Buffer.from(data.map(Number)).toString()
   return data ? Buffer.from(String(data), 'base64').toString() : undefined

@@ -1,0 +1,57 @@
+import { describePath, readReferencedFile } from './read.ts'
+
+/**
+ * Reads certificate and key files on each call, so that a rotation takes effect at once. During a rotation a file may
+ * be missing, empty or half written, and its last complete content is used instead.
+ */
+export class PemFiles {
+  readonly #warn: (message: string) => void
+  /** By path. */
+  readonly #lastComplete = new Map<string, string>()
+  /** The paths whose previous content is in use. */
+  readonly #incomplete = new Set<string>()
+
+  constructor(warn: (message: string) => void) {
+    this.#warn = warn
+  }
+
+  /** @throws if the file cannot be read, and has never been complete */
+  readonly read = (field: string, path: string): string => {
+    const previous = this.#lastComplete.get(path)
+    let text = ''
+    try {
+      text = readReferencedFile(field, path)
+    } catch (error) {
+      if (previous === undefined) throw error
+    }
+    if (text === previous || isComplete(text)) {
+      this.#lastComplete.set(path, text)
+      this.#incomplete.delete(path)
+      return text
+    }
+    if (previous === undefined) return text
+    if (!this.#incomplete.has(path)) {
+      this.#incomplete.add(path)
+      this.#warn(
+        `FreshRead: the ${field} ${describePath(path)} is unreadable, empty or incomplete; using its previous content until it is restored`,
+      )
+    }
+    return previous
+  }
+
+  /** For a library that reads the file itself. Returns `undefined` unless the previous content must replace the file. */
+  replacementFor(field: string, path: string): string | undefined {
+    try {
+      const text = this.read(field, path)
+      return this.#incomplete.has(path) ? text : undefined
+    } catch {
+      // The library reports the error.
+      return undefined
+    }
+  }
+}
+
+/** Whether the text has a PEM block, and its last one has ended. */
+function isComplete(text: string): boolean {
+  return /-----END [^-]+-----(?![^]*-----)/.test(text)
+}
