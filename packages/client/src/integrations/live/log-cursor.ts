@@ -2,14 +2,18 @@ import type { LogOptions } from '../../api/pods/pod-logs.ts'
 
 const TIMESTAMP = /^\d{4}-\d\d-\d\dT\S+ /
 
-/** A position in a timestamped log. `sinceTime` has whole seconds, so a resumed stream repeats some lines. */
+/** A line can have an earlier time than its predecessor, because stdout and stderr are timestamped separately. */
+const OVERLAP_MS = 60_000
+
+/** A position in a timestamped log. A resumed stream overlaps the lines that have been read, and these are skipped. */
 export class LogCursor {
   readonly #tailLines: number
-  #time = -Infinity
-  /** The lines that have been read with exactly that time. */
-  #latest: string[] = []
-  /** Those that the current stream may still repeat. */
-  #repeats: string[] = []
+  /** The time of the last line. */
+  #time: number | undefined
+  /** The lines that have been read, with their timestamps. At least the last `tailLines` are kept. */
+  #lines: string[] = []
+  /** The index of the first of them that the current stream may still repeat. */
+  #next = 0
 
   constructor(tailLines: number) {
     this.#tailLines = tailLines
@@ -17,8 +21,8 @@ export class LogCursor {
 
   /** Prepares for a new stream, and returns the options that request it. */
   resume(): LogOptions {
-    this.#repeats = [...this.#latest]
-    const since = this.#latest.length > 0 && { sinceTime: new Date(this.#time) }
+    this.#next = 0
+    const since = this.#time !== undefined && { sinceTime: new Date(this.#time - OVERLAP_MS) }
     return { timestamps: true, tailLines: this.#tailLines, ...since }
   }
 
@@ -28,12 +32,13 @@ export class LogCursor {
     const time = Date.parse(prefix.trim())
     // The kubelet's own messages have no timestamp.
     if (Number.isNaN(time)) return line
-    if (this.#repeats.length > 0 && time < this.#time) return undefined
-    const repeated = this.#repeats.indexOf(line)
-    this.#repeats = repeated < 0 ? [] : this.#repeats.slice(repeated + 1)
-    if (repeated >= 0) return undefined
-    if (time !== this.#time) this.#latest = []
-    if (this.#latest.push(line) > this.#tailLines) this.#latest.shift()
+    const repeated = this.#lines.indexOf(line, this.#next)
+    if (repeated >= 0) {
+      this.#next = repeated + 1
+      return undefined
+    }
+    if (this.#lines.push(line) >= 2 * this.#tailLines) this.#lines = this.#lines.slice(-this.#tailLines)
+    this.#next = this.#lines.length
     this.#time = time
     return line.slice(prefix.length)
   }
