@@ -1,6 +1,7 @@
 // Tests createKubeProxy() here, because the client package does not depend on Express.
 import { once } from 'node:events'
 import { type IncomingMessage, type RequestListener, createServer, request as httpRequest } from 'node:http'
+import { connect as connectHttp2, createServer as createHttp2Server } from 'node:http2'
 import { registerHooks } from 'node:module'
 import type { AddressInfo } from 'node:net'
 import { text } from 'node:stream/consumers'
@@ -151,9 +152,21 @@ describe.each(Object.entries(HOSTS))('from %s', (hostName, host) => {
     expect(Object.keys(secrets).filter((name) => response.headers.has(name))).toEqual([])
     expect(Object.fromEntries(response.headers)).toMatchObject({
       warning: '299 - "old"',
-      'cache-control': 'no-store, no-transform',
+      'cache-control': 'no-store',
       'x-content-type-options': 'nosniff',
     })
+  })
+
+  it.each([
+    [`${SETTINGS}?watch=1`, 'no-store, no-transform'],
+    [`${SETTINGS}?labelSelector=a?b&watch`, 'no-store, no-transform'],
+    [`${SETTINGS}?watch=false`, 'no-store'],
+    ['/kube/api/v1/namespaces/default/pods/web/log?follow=true', 'no-store, no-transform'],
+    ['/kube/api/v1/namespaces/default/pods/web/log', 'no-store'],
+  ])('allows compression unless %s is a stream', async (target, cacheControl) => {
+    const { send, upstream } = await setUp(host)
+    upstream.mockResolvedValueOnce(new Response('{}'))
+    expect((await send(target, { headers: JANE })).headers.get('cache-control')).toBe(cacheControl)
   })
 
   it('serves the listed resources and their discovery documents', async () => {
@@ -353,4 +366,23 @@ it.each([
   ...['kube', '/a/../b', '//a', '/a?b'].map((pathPrefix) => [{ pathPrefix }, '"pathPrefix" must be']),
 ] as [object, string][])('rejects the options %j', (options, message) => {
   expect(() => createKubeProxy({ client: () => undefined, resources: ['pods'], ...options })).toThrow(message)
+})
+
+it('opens no watch for a page that has left over HTTP/2 while earlier middleware ran', async () => {
+  let proxy: Proxy
+  const { upstream, watches } = await setUp((created) => HOSTS['fetch']!((proxy = created)))
+  const server = createHttp2Server().listen(0, '127.0.0.1')
+  await once(server, 'listening')
+  const session = connectHttp2(`http://127.0.0.1:${(server.address() as AddressInfo).port}`)
+  onTestFinished(() => {
+    session.destroy()
+    server.close()
+  })
+  const page = session.request({ ':path': `${SETTINGS}?watch=1`, ...JANE }).on('error', () => {})
+  const [request, response] = await once(server, 'request')
+  page.destroy()
+  await once(response, 'close')
+  await proxy!(request, response)
+  expect(upstream.mock.calls.filter(([, { signal }]) => !signal?.aborted)).toEqual([])
+  expect(await watches()).toBe(0)
 })

@@ -2,6 +2,7 @@ import type { KubeClient } from '../../api/kube-client.ts'
 import { sendRawRequest } from '../../api/transport/raw-request.ts'
 import { transportOf } from '../../api/transport/transport.ts'
 import { messageOf } from '../../lib/platform.ts'
+import { isTrue } from '../../protocol/request-path.ts'
 import { Refusal } from './refusal.ts'
 
 /** No other header passes, so none can carry a credential, a cookie, an impersonation or the server's address. */
@@ -9,13 +10,15 @@ const REQUEST_HEADERS: readonly string[] = ['accept', 'content-type']
 const RESPONSE_HEADERS: readonly string[] = ['content-type', 'retry-after', 'warning', 'audit-id']
 
 const FIXED_HEADERS = {
-  // Each response belongs to one user, and compression or buffering would hold back a stream's events.
-  'cache-control': 'no-store, no-transform',
-  'x-accel-buffering': 'no',
+  // Each response belongs to one user.
+  'cache-control': 'no-store',
   // A log is a stranger's text, served from the application's origin.
   'x-content-type-options': 'nosniff',
   'content-security-policy': "sandbox; default-src 'none'",
 } as const
+
+/** Compression or buffering would hold back a stream's events. */
+const STREAM_HEADERS = { 'cache-control': 'no-store, no-transform', 'x-accel-buffering': 'no' } as const
 
 /** Sends a checked request once, as the client's user. Pins and retries are left to the page's session. */
 export async function forward(
@@ -38,8 +41,17 @@ export async function forward(
     response.body?.cancel().catch(() => {})
     throw fail(`the server responded with ${status}, and redirects are not followed`)
   }
-  const responseHeaders = { ...pick(response.headers, RESPONSE_HEADERS), ...FIXED_HEADERS }
+  const responseHeaders = {
+    ...pick(response.headers, RESPONSE_HEADERS),
+    ...FIXED_HEADERS,
+    ...(isStream(target) && STREAM_HEADERS),
+  }
   return new Response(response.body && relay(response.body, signal), { status, headers: responseHeaders })
+}
+
+function isStream(target: string): boolean {
+  const query = new URLSearchParams(target.replace(/^[^?]*/, ''))
+  return isTrue(query.get('watch')) || isTrue(query.get('follow'))
 }
 
 function pick(headers: Headers, names: readonly string[]): Record<string, string> {

@@ -17,7 +17,9 @@ export interface IncomingRequest extends NodeRequest {
 
 /** The parts of a response of `node:http` or Express that the proxy uses. */
 export interface OutgoingResponse {
-  readonly destroyed: boolean
+  readonly destroyed?: boolean
+  /** A response of `node:http2` has this instead of `destroyed`. */
+  readonly stream?: { readonly destroyed: boolean }
   writeHead(status: number, headers: Record<string, string>): unknown
   flushHeaders(): void
   write(chunk: Uint8Array): boolean
@@ -38,7 +40,7 @@ export function toFetchRequest(request: IncomingRequest, response: OutgoingRespo
   const url =
     (URL.canParse(origin) ? new URL(origin).origin : 'http://localhost') + (request.originalUrl ?? request.url)
   const closed = new AbortController()
-  if (response.destroyed) closed.abort()
+  if (isClosed(response)) closed.abort()
   response.on('close', () => closed.abort())
   return new Request(url, { method: request.method ?? 'GET', headers, signal: closed.signal })
 }
@@ -59,7 +61,7 @@ export async function writeResponse({ status, headers, body }: Response, respons
     reader?.cancel().catch(() => {})
     resume?.()
   }
-  if (response.destroyed) return onClose()
+  if (isClosed(response)) return onClose()
   response.on('close', onClose)
   response.on('drain', () => resume?.())
   response.writeHead(status, Object.fromEntries(headers))
@@ -67,11 +69,15 @@ export async function writeResponse({ status, headers, body }: Response, respons
   response.flushHeaders()
   try {
     for (let next = await reader?.read(); next && !next.done; next = await reader?.read()) {
-      if (!response.write(next.value) && !response.destroyed) await new Promise<void>((resolve) => (resume = resolve))
+      if (!response.write(next.value) && !isClosed(response)) await new Promise<void>((resolve) => (resume = resolve))
     }
     response.end()
   } catch {
     // The page must see a broken stream, not one that ended.
     response.destroy()
   }
+}
+
+function isClosed({ destroyed, stream }: OutgoingResponse): boolean {
+  return Boolean(destroyed || stream?.destroyed)
 }
