@@ -3,8 +3,10 @@ import { widgetDefinition } from '../../../../mock-server/test/widgets.ts'
 import { type Cluster, settle, startCluster } from '../../../test/cluster.ts'
 import { clientOf } from '../../../test/kube.ts'
 import { waitForDeletion } from '../../cache/wait/wait-for.ts'
+import { sharedState } from '../../lib/shared-state.ts'
 import type { KubeClient } from '../kube-client.ts'
 import { isNotFound } from '../kube-error.ts'
+import { transportOf } from '../transport/transport.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 
 let cluster: Cluster
@@ -35,6 +37,13 @@ it('says what there is when a kind or a version does not exist', async () => {
   expect(isNotFound(error)).toBe(true)
   expect(String(error)).toMatch(/no kind Deploymentt in apps\/v1: available kinds: .*\bDeployment\b/)
   await expect(run(kube.kind('apps/v7', 'Deployment'))).rejects.toThrow('does not serve this API version')
+})
+
+it('keeps nothing of a version that does not exist', async () => {
+  await run(kube.kind('apps/v1', 'Deployment'))
+  await expect(run(kube.kind('apps/v7', 'Deployment'))).rejects.toThrow('does not serve')
+  const caches = sharedState('discovery', () => new WeakMap<object, Map<string, unknown>>())
+  expect([...caches.get(transportOf(kube).link)!.keys()]).toEqual(['apps/v1'])
 })
 
 it('finds a custom resource that came later, and fills in what its objects lack', async () => {

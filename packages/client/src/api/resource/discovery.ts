@@ -71,7 +71,9 @@ export class Discovery {
     const known = this.#known.get(apiVersion)?.find(matches)
     if (known) return known
     const resources = await this.#fetch(apiVersion, options)
-    this.#known.set(apiVersion, resources ?? [])
+    // A caller may pass on any version that its users request, so only those that exist are kept.
+    if (resources?.length) this.#known.set(apiVersion, resources)
+    else this.#known.delete(apiVersion)
     const found = resources?.find(matches)
     if (found) return found
     const has = resources
