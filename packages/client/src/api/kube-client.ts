@@ -4,6 +4,7 @@ import {
   type Rule,
   type Rules,
   checkOption,
+  checkOptionName,
   describeSecret,
   ofType,
   oneOf,
@@ -159,8 +160,9 @@ export class KubeClient implements KubeSender {
    * The new client never falls back to this client's identity. A custom `fetch`, WebSocket factory or dispatcher must
    * therefore add no credentials of its own to a request that has an `Authorization` header.
    *
-   * @throws TypeError if `token` or `impersonate` is present but empty or `undefined`, or if the transport cannot
-   * express the identity. Only `connect()` and `makeKubeClient()` can send several groups, or values of an extra key
+   * @throws TypeError for an unknown option, if `token` or `impersonate` is present but empty or `undefined`, or if the
+   * transport cannot express the identity. Only `connect()` and `makeKubeClient()` can send several groups, or values of
+   * an extra key
    * @example
    * ```ts
    * const jane = kube.with({ impersonate: { user: 'jane', groups: ['dev'] } })
@@ -188,6 +190,8 @@ export class KubeClient implements KubeSender {
     if (Object.prototype.toString.call(options) !== '[object Object]' || TRANSPORT in options) {
       throw new TypeError(`KubeClient.with: expected options such as { token }, got ${describeSecret(options)}`)
     }
+    // So would a misspelled "token" whose lookup has failed.
+    for (const name in options) checkOptionName('KubeClient.with', name, WITH_RULES)
     const { session = this.session, namespace = this.namespace } = validateOptions(
       'KubeClient.with',
       options,

@@ -46,12 +46,16 @@ export function validateOptions<T extends object>(owner: string, options: T | un
   }
   const given = Object.entries(options ?? {}).filter(([, value]) => value !== undefined)
   for (const [name, value] of given) {
-    if (!Object.hasOwn(rules, name)) {
-      throw new TypeError(`${owner}: unknown option "${name}"; ${suggest(name, Object.keys(rules))}`)
-    }
+    checkOptionName(owner, name, rules)
     checkOption(owner, name, value, rules[name as keyof T])
   }
   return Object.fromEntries(given) as T
+}
+
+/** Throws a TypeError unless there is a rule for `name`. */
+export function checkOptionName(owner: string, name: string, rules: object): void {
+  if (Object.hasOwn(rules, name)) return
+  throw new TypeError(`${owner}: unknown option "${name}"; ${suggest(name, Object.keys(rules))}`)
 }
 
 /** Throws a TypeError unless `value` is `undefined` or satisfies `rule`. */

@@ -43,6 +43,13 @@ describe('with()', () => {
     expect(() => stubClient(ok).kube.with(options as never)).toThrow(message)
   })
 
+  it.each([{ accessToken: undefined }, { namespace: 'a', user: undefined }, Object.create({ bearer: undefined })])(
+    'refuses an unknown option even if it is undefined (%#)',
+    (options) => {
+      expect(() => stubClient(ok).kube.with(options)).toThrow('unknown option')
+    },
+  )
+
   it("replaces the parent's credential headers, and keeps the others", async () => {
     const kept = { 'backstage-kubernetes-cluster': 'prod', 'proxy-authorization': 'p' }
     const credentials = {
@@ -50,6 +57,8 @@ describe('with()', () => {
       cookie: 'b',
       'x-remote-user': 'c',
       'backstage-kubernetes-authorization': 'd',
+      'backstage-kubernetes-authorization-google': 'g',
+      'backstage-kubernetes-authorization-oidc-okta': 'o',
     }
     const headers = { ...kept, ...credentials, 'Impersonate-User': 'e', 'Impersonate-Group': 'f' }
     const { kube, requests } = stubClient(ok, { headers })
