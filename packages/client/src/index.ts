@@ -93,6 +93,7 @@ export type { IndexFunction } from './cache/store/indexes.ts'
 export type { ReadonlyStore } from './cache/store/store.ts'
 
 // Controllers: the reconcile loop, and the changes that trigger it.
+export type { Logger } from './lib/logger.ts'
 export { Controller } from './controller/controller.ts'
 export type { ControllerEvents, ReconcileOutcome } from './controller/events.ts'
 export type {

@@ -10,7 +10,7 @@ import { abortable } from '../lib/deadline.ts'
 import type { Emitter } from '../lib/emitter.ts'
 import type { FreshReadSession } from '../session/fresh-read-session.ts'
 import { Debouncer } from './queue/debouncer.ts'
-import { type ControllerEvents, reportError } from './events.ts'
+import { type ControllerEvents, emitError } from './events.ts'
 import type { ControllerRunOptions, ControllerSettings } from './options.ts'
 import { Pacer } from './queue/pacer.ts'
 import type { PrimaryObjects } from './sources/primary-objects.ts'
@@ -260,7 +260,9 @@ export class ControllerRun implements SupervisedRun {
       // It timed out in an earlier run.
       queue.add(key)
     } else {
-      const result = await reconciles.attempt(key, { signal, failures: queue.failuresOf(key) }, this.#timeoutMs)
+      const logger = this.#supervision?.log.loggerFor(key)
+      const context = { signal, failures: queue.failuresOf(key), ...(logger && { logger }) }
+      const result = await reconciles.attempt(key, context, this.#timeoutMs)
       if (!signal.aborted) this.#conclude(key, result)
     }
     const release = (): void => {
@@ -294,7 +296,10 @@ export class ControllerRun implements SupervisedRun {
 
   #report(error: unknown, key: string, warning: string | undefined): void {
     const { events, session } = this.#state
-    if (!this.#signal.aborted) reportError(events, session.options.warn, { error, key, warning })
+    if (this.#signal.aborted) return
+    const warn = emitError(events, error, key) ? undefined : session.options.warn
+    if (this.#supervision) this.#supervision.log.onFailure({ error, key, warning }, warn)
+    else if (warning) warn?.(`FreshRead: ${warning}`)
   }
 
   #warnOfStall(): void {

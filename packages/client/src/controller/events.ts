@@ -28,14 +28,10 @@ interface DiagnosticsChannels {
   channel(name: string): { publish(message: unknown): void }
 }
 
-/** Emits `error`, or passes `warning` to `warn` if nobody listens. */
-export function reportError(
-  events: Emitter<ControllerEvents>,
-  warn: (message: string) => void,
-  { error, key, warning }: { readonly error: unknown; readonly key: string; readonly warning: string | undefined },
-): void {
+/** Emits `error`, and returns whether there was a listener. */
+export function emitError(events: Emitter<ControllerEvents>, error: unknown, key: string): boolean {
   // For tools that cannot reach the controller, such as the mock server's `explore()`. Does nothing in a browser.
   const diagnostics = nodeModule<DiagnosticsChannels>('node:diagnostics_channel')
   if (key) diagnostics?.channel('freshread:reconcile:error').publish({ key, error })
-  if (!events.emit('error', error, key) && warning) warn(`FreshRead: ${warning}`)
+  return events.emit('error', error, key)
 }

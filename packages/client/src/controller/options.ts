@@ -1,3 +1,4 @@
+import type { Logger } from '../lib/logger.ts'
 import { type Rule, type Rules, atLeast, duration, ofType, validateOptions, withMethods } from '../lib/validate.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
 import { resolveKind } from './objects/object-kind.ts'
@@ -13,6 +14,8 @@ export interface ReconcileContext {
   readonly signal: AbortSignal
   /** The key's consecutive failures. */
   readonly failures: number
+  /** A child of `runOperator`'s `logger`, with the fields `controller` and `key`. It is absent without that option. */
+  readonly logger?: Logger | undefined
 }
 
 /** The optional result of `reconcile`. */

@@ -1,4 +1,5 @@
 // How `runOperator` controls a controller. None of this is public.
+import type { Logger } from '../lib/logger.ts'
 import { BUILD_ID } from '../lib/shared-state.ts'
 import type { FreshReadSession } from '../session/fresh-read-session.ts'
 import type { Priority, QueueObserver } from './queue/work-queue.ts'
@@ -23,11 +24,28 @@ export interface RunObserver extends QueueObserver {
   onSkipped(): void
 }
 
+/** An error of a reconcile, predicate, mapping or source. */
+export interface Failure {
+  readonly error: unknown
+  /** `''` for a source. */
+  readonly key: string
+  /** Missing if an informer warns by itself. */
+  readonly warning: string | undefined
+}
+
+export interface ControllerLog {
+  /** The `logger` for a reconcile of `key`. */
+  loggerFor(key: string): Logger | undefined
+  /** @param warn the session's, unless an `error` listener has received the error */
+  onFailure(failure: Failure, warn: ((message: string) => void) | undefined): void
+}
+
 /** What an operator imposes on one run of a controller. */
 export interface Supervision {
   /** For the options that the controller does not set. */
   readonly defaults: { readonly timeoutMs: number; readonly retriesPerSecond: number; readonly resyncMs: number }
   readonly observer: RunObserver | undefined
+  readonly log: ControllerLog
   /** Aborts when the operator begins to shut down. The run continues until its reconciles have drained. */
   readonly shutdown: AbortSignal
   /** Returns the signal for a reconcile of `key`, or `undefined` if this replica may not reconcile it now. */

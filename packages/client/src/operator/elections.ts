@@ -7,6 +7,7 @@ import { startTimer } from '../lib/clock.ts'
 import { codedError } from '../lib/coded-error.ts'
 import { messageOf } from '../lib/platform.ts'
 import { onAbort } from '../lib/signal.ts'
+import type { OperatorSettings } from './options.ts'
 import { Transitions } from './transitions.ts'
 
 /** The time for which a replica holds a Lease. */
@@ -35,14 +36,13 @@ export class Elections {
   /** A candidacy's first attempt, and the start of each term's work. */
   readonly transitions: Transitions = new Transitions()
   readonly #kube: KubeClient
-  readonly #refusedForMs: number
+  readonly #settings: OperatorSettings
   /** The error of each running election's last attempt. */
   readonly #errors = new Map<string, unknown>()
 
-  /** @param refusedForMs how long the server may refuse a candidate, as while its Role is being created */
-  constructor(kube: KubeClient, refusedForMs: number) {
+  constructor(kube: KubeClient, settings: OperatorSettings) {
     this.#kube = kube
-    this.#refusedForMs = refusedForMs
+    this.#settings = settings
   }
 
   problems(): Problem[] {
@@ -63,6 +63,7 @@ export class Elections {
     { name, identity, members, signal, onHolder }: Candidacy,
     work: (term: Term) => Promise<void>,
   ): Promise<unknown> {
+    const { logger, syncTimeoutMs } = this.#settings
     const candidacy = new AbortController()
     const lost = new AbortController()
     const removeAbortListener = onAbort(signal, () => candidacy.abort())
@@ -79,7 +80,8 @@ export class Elections {
       if (error === undefined) this.#errors.delete(name)
       else this.#errors.set(name, error)
       if (isPermanent(error) && !this.isHeld.get(name)) {
-        cancelTimer ??= startTimer(this.#kube.session.options.clock, giveUp, this.#refusedForMs)
+        // The candidate's Role may not have been created yet.
+        cancelTimer ??= startTimer(this.#kube.session.options.clock, giveUp, syncTimeoutMs)
       } else cancelTimer = void cancelTimer?.()
     }
     const elector = this.#createElector(name, identity, { members, mayRelease: () => mayRelease, onAttempt })
@@ -98,11 +100,16 @@ export class Elections {
       settleCandidacy()
       const stopFollowing = onAbort(leading, () => lost.abort(leading.reason))
       this.isHeld.set(name, true)
+      logger?.info({ lease: name }, 'Acquired the Lease')
       mayRelease = false
       await work({ lost: lost.signal, isValid, settle }).finally(stopFollowing)
       mayRelease = !lost.signal.aborted
+      if (mayRelease) logger?.info({ lease: name }, 'Releasing the Lease')
     }
-    if (onHolder) elector.on('new-leader', onHolder)
+    elector.on('new-leader', (holder) => {
+      if (holder && holder !== identity) logger?.info({ lease: name, holder }, 'Another replica holds the Lease')
+      onHolder?.(holder)
+    })
     this.isHeld.set(name, false)
     try {
       await elector.run(hold, { signal: candidacy.signal })
@@ -118,10 +125,9 @@ export class Elections {
   }
 
   #createElector(name: string, identity: string, hooks: ElectionHooks): LeaderElector {
-    const leases = this.#kube.resource<Lease>('coordination.k8s.io/v1', 'leases', {
-      namespace: this.#kube.namespace || 'default',
-    })
-    const options = { name, identity, releaseOnCancel: true, [ELECTION_HOOKS]: hooks }
+    const { namespace = this.#kube.namespace || 'default', ...durations } = this.#settings.leaderElection ?? {}
+    const leases = this.#kube.resource<Lease>('coordination.k8s.io/v1', 'leases', { namespace })
+    const options = { ...durations, name, identity, releaseOnCancel: true, [ELECTION_HOOKS]: hooks }
     return new LeaderElector(leases, options)
   }
 }

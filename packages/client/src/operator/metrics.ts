@@ -38,7 +38,7 @@ const RESULTS: Record<ReconcileEnding, string> = {
 
 /** The Prometheus metrics of one operator. */
 export class OperatorMetrics {
-  readonly registry: Registry = new Registry()
+  readonly #registry = new Registry()
   readonly #options: MetricsOptions
   readonly #reconciles = this.#counter('controller_runtime_reconcile_total', 'Reconciles.', [...CONTROLLER, 'result'])
   readonly #errors = this.#counter('controller_runtime_reconcile_errors_total', 'Failed reconciles.', CONTROLLER)
@@ -58,10 +58,22 @@ export class OperatorMetrics {
 
   constructor(options: MetricsOptions) {
     this.#options = options
-    collectDefaultMetrics({ register: this.registry })
+    collectDefaultMetrics({ register: this.#registry })
     this.#addGauges()
     this.#addCacheMetrics()
     options.kube.session.on('response', this.#onResponse)
+  }
+
+  get contentType(): string {
+    return this.#registry.contentType
+  }
+
+  /** The operator's metrics, followed by the user's. A name must not appear twice, so the user's metric wins. */
+  async text(usersText: string): Promise<string> {
+    const replaced = new Set(Array.from(usersText.matchAll(/^# TYPE (\S+)/gm), ([, name]) => name))
+    const kept = this.#registry.getMetricsAsArray().filter(({ name }) => !replaced.has(name))
+    const texts = await Promise.all(kept.map(({ name }) => this.#registry.getSingleMetricAsString(name)))
+    return `${[...texts, usersText].join('\n\n').trimEnd()}\n`
   }
 
   close(): void {
@@ -139,7 +151,7 @@ export class OperatorMetrics {
         this.inc(EventWriter.of(kube.session).dropped)
       },
     })
-    this.registry.registerMetric(dropped)
+    this.#registry.registerMetric(dropped)
   }
 
   #addCacheMetrics(): void {
@@ -164,11 +176,11 @@ export class OperatorMetrics {
   }
 
   #counter(name: string, help: string, labelNames: readonly string[]): Counter {
-    return new Counter({ name, help, labelNames, registers: [this.registry] })
+    return new Counter({ name, help, labelNames, registers: [this.#registry] })
   }
 
   #histogram(name: string, help: string, labelNames: readonly string[], buckets: number[]): Histogram {
-    return new Histogram({ name, help, labelNames, buckets, registers: [this.registry] })
+    return new Histogram({ name, help, labelNames, buckets, registers: [this.#registry] })
   }
 
   #gauge(name: string, help: string, labelNames: readonly string[], samples: () => Sample[]): void {
@@ -181,6 +193,6 @@ export class OperatorMetrics {
         for (const [labels, value] of samples()) this.set(labels, value)
       },
     })
-    this.registry.registerMetric(gauge)
+    this.#registry.registerMetric(gauge)
   }
 }

@@ -1,14 +1,17 @@
-import { hostname } from 'node:os'
 import type { KubeClient } from '../api/kube-client.ts'
 import { KubeCache } from '../cache/views/kube-cache.ts'
+import { isCausedByAbort } from '../controller/election/leader-election.ts'
 import { type Problem, SUPERVISE, type SupervisedRun, type Supervision } from '../controller/supervision.ts'
+import { systemClock } from '../lib/clock.ts'
 import { abortable, withDeadline } from '../lib/deadline.ts'
 import { followDeniedKeys } from './denied-keys.ts'
 import { Elections } from './elections.ts'
+import { lead } from './leadership.ts'
+import { controllerLog, logFailure } from './logging.ts'
 import type { OperatorMetrics } from './metrics.ts'
 import { type OperatorSettings, nameControllers } from './options.ts'
+import { ProbeCallbacks } from './probe-callbacks.ts'
 import { serveProbes } from './probe-server.ts'
-import { Shards, groupIdentity, isGroupIdentity } from './shards.ts'
 import { Workload } from './workload.ts'
 
 const CONTROLLER_DEFAULTS: Supervision['defaults'] = {
@@ -34,15 +37,23 @@ export class Operator {
   #hasSynced = false
 
   constructor(settings: OperatorSettings, kube: KubeClient) {
-    const { shards = 1, gracePeriodMs, syncTimeoutMs } = settings
+    const { shards = 1, gracePeriodMs } = settings
     this.#settings = settings
     this.#kube = kube
-    this.#elections = new Elections(kube, syncTimeoutMs)
-    this.#workload = new Workload({ kube, shards, gracePeriodMs, runs: this.#runs, shutdown: this.#shutdown.signal })
+    this.#elections = new Elections(kube, settings)
+    this.#workload = new Workload({
+      kube,
+      shards,
+      gracePeriodMs,
+      runs: this.#runs,
+      shutdown: this.#shutdown.signal,
+      leaderWork: (signal) => this.#runLeaderWork(signal),
+    })
   }
 
   /** Begins a graceful shutdown. */
   stop(): void {
+    if (!this.#shutdown.signal.aborted) this.#settings.logger?.info({}, 'Shutting down')
     this.#shutdown.abort()
   }
 
@@ -52,10 +63,17 @@ export class Operator {
     const settle = this.#elections.transitions.begin()
     let closeServer: (() => Promise<void>) | undefined
     try {
-      if (metrics) closeServer = await serveProbes(port!, () => this.#problems(), metrics)
+      if (metrics) closeServer = await this.#serveProbes(port!, metrics)
       await this.#startControllers(metrics)
       await this.#waitForSync()
-      const leading = this.#lead()
+      const leading = lead({
+        settings: this.#settings,
+        kube: this.#kube,
+        elections: this.#elections,
+        workload: this.#workload,
+        shutdown: this.#shutdown.signal,
+        onFailure: (error) => this.#fail(error),
+      })
       settle()
       const loss = await leading
       if (loss) this.#fail(loss)
@@ -89,6 +107,19 @@ export class Operator {
     })
   }
 
+  async #serveProbes(port: number, metrics: OperatorMetrics): Promise<() => Promise<void>> {
+    const { host, logger } = this.#settings
+    const callbacks = new ProbeCallbacks({
+      ...this.#settings,
+      // The kubelet and Prometheus wait in real time, whatever the session's clock.
+      clock: systemClock,
+      onFailure: (message, error) => logFailure(logger, this.#kube.session.options.warn, message, error),
+    })
+    const close = await serveProbes({ port, host, metrics, callbacks, problems: () => this.#problems() })
+    logger?.info({ host, port }, 'Serving probes and metrics')
+    return close
+  }
+
   async #startControllers(metrics: OperatorMetrics | undefined): Promise<void> {
     const { signal } = this.#shutdown
     signal.throwIfAborted()
@@ -97,7 +128,8 @@ export class Operator {
     const transitions = (): Promise<void>[] => this.#elections.transitions.pending()
     for (const [name, controller] of nameControllers(await abortable(created, signal))) {
       const observer = metrics?.observerOf(name)
-      const supervision = { defaults: CONTROLLER_DEFAULTS, observer, shutdown: signal, admit, transitions }
+      const log = controllerLog(name, this.#settings.logger)
+      const supervision = { defaults: CONTROLLER_DEFAULTS, observer, log, shutdown: signal, admit, transitions }
       const run = controller[SUPERVISE](supervision, this.#runsEnded.signal)
       const deniedKeys = followDeniedKeys(controller, (key) => admit(key) !== undefined)
       run.ended.catch((error: unknown) => this.#fail(error))
@@ -130,39 +162,15 @@ export class Operator {
       throw problems[0]?.cause ? Object.assign(error as Error, { cause: problems[0].cause }) : error
     }
     this.#hasSynced = true
+    this.#settings.logger?.info({ controllers: [...this.#runs.keys()] }, 'The sources have synced')
   }
 
-  /** Returns the cause if the operator's Lease is lost. */
-  #lead(): Promise<unknown> {
-    const { name, shards: count } = this.#settings
-    const { signal: shutdown } = this.#shutdown
-    const id = crypto.randomUUID()
-    const identity = `${hostname()}_${id}`
-    const onHolder = (holder: string): void => this.#warnOfOtherMode(holder)
-    if (count === undefined) {
-      const candidacy = { name, identity, signal: shutdown, onHolder }
-      return this.#elections.lead(candidacy, (term) => this.#workload.serve(0, term, shutdown))
+  async #runLeaderWork(signal: AbortSignal): Promise<void> {
+    try {
+      await this.#settings.onLeader?.(signal, { kube: this.#kube, cache: this.#cache })
+    } catch (error) {
+      if (!isCausedByAbort(error, signal)) this.#fail(error)
     }
-    return new Shards({
-      name,
-      id,
-      identity,
-      count,
-      clock: this.#kube.session.options.clock,
-      elections: this.#elections,
-      workload: this.#workload,
-      shutdown,
-      onHolder,
-      onFailure: (error) => this.#fail(error),
-    }).run()
-  }
-
-  #warnOfOtherMode(holder: string): void {
-    const { name, shards } = this.#settings
-    if (shards === undefined ? !isGroupIdentity(holder) : holder === groupIdentity(shards)) return
-    this.#kube.session.options.warn(
-      `FreshRead: Lease ${name} is held by ${JSON.stringify(holder)}, whose "shards" option differs; this replica waits until all such replicas have stopped`,
-    )
   }
 
   #problems(): Problem[] {

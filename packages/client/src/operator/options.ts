@@ -1,7 +1,9 @@
 import type { KubeClient } from '../api/kube-client.ts'
 import type { KubeCache } from '../cache/views/kube-cache.ts'
 import type { Controller } from '../controller/controller.ts'
+import { DEFAULT_DURATIONS, DURATION_RULES, type Durations, checkDurations } from '../controller/election/durations.ts'
 import { SUPERVISE, type Supervisable } from '../controller/supervision.ts'
+import type { Logger } from '../lib/logger.ts'
 import {
   type Rule,
   type Rules,
@@ -11,21 +13,76 @@ import {
   validateOptions,
   withMethods,
 } from '../lib/validate.ts'
+import { LOG_LEVELS } from './logging.ts'
 
 /** A `Controller`. Naming the generic class here would make `KubeObject` the inferred type of each controller's objects. */
 type AnyController = Pick<Controller, 'run' | 'inspect' | 'isReady'>
 
 /** Options of {@link runOperator}. */
 export interface OperatorOptions {
-  /** The name of the Lease, in the client's namespace. Replicas with the same name take turns, or share the shards. */
+  /** The name of the Lease. Replicas with the same name take turns, or share the shards. */
   readonly name: string
   /** Creates the controllers. `runOperator` runs them, and closes the cache when it ends. */
   readonly controllers: (context: {
     readonly kube: KubeClient
     readonly cache: KubeCache
   }) => readonly AnyController[] | Promise<readonly AnyController[]>
-  /** Serves `/healthz`, `/readyz` and `/metrics` on all interfaces, without authentication. Default: no server. */
+  /** Serves the probes and `/metrics`, without authentication. Default: no server. */
   readonly port?: number | undefined
+  /** The address on which `port` is opened, such as `127.0.0.1`. Default: all interfaces. */
+  readonly host?: string | undefined
+  /**
+   * Receives the lifecycle, the client's warnings, and each failure with the fields `err`, `controller` and `key`. A
+   * reconcile gets a child of it. While the operator runs, it replaces the `warn` function of the client's session.
+   *
+   * Default: only warnings are logged, through `warn`. Those about your own code include the stack.
+   */
+  readonly logger?: Logger | undefined
+  /**
+   * Returns text in Prometheus's format, which is added to `/metrics`. A metric in it replaces the operator's metric of
+   * the same name. If the function throws or takes over three seconds, the failure is logged and its text is left out.
+   *
+   * @example
+   * ```ts
+   * metrics: () => register.metrics()
+   * ```
+   */
+  readonly metrics?: (() => string | Promise<string>) | undefined
+  /**
+   * Functions that run for each request of `/readyz`. A check fails that probe if it throws, returns `false` or takes
+   * over a second, after which its signal aborts. The response includes the check's name and the error's message.
+   */
+  readonly readyChecks?: Readonly<Record<string, (signal: AbortSignal) => unknown>> | undefined
+  /**
+   * The timing and namespace of the Leases. To outlast a restart of the API server, raise `renewDeadlineMs` above its
+   * duration, and `leaseDurationMs` further. A killed replica's work then also takes that long to move.
+   *
+   * `false` is for development: this process uses no Lease, ignores `shards`, and does all the work at once.
+   */
+  readonly leaderElection?:
+    | false
+    | {
+        /** Milliseconds that other replicas wait after the last renewal. Default 15,000. */
+        readonly leaseDurationMs?: number | undefined
+        /** Milliseconds for which a replica retries a renewal. Default 10,000. */
+        readonly renewDeadlineMs?: number | undefined
+        /** Milliseconds between attempts. Default 2,000. */
+        readonly retryPeriodMs?: number | undefined
+        /** Default: the client's namespace. */
+        readonly namespace?: string | undefined
+      }
+    | undefined
+  /**
+   * Work that runs on only one replica at a time. It starts when this replica has become the leader and has caught up.
+   * Its signal aborts when the shutdown begins or the Lease is lost. It then has `gracePeriodMs` to end, and the Lease
+   * is not released before it has. If it returns early, the operator continues. If it throws, `runOperator` rejects.
+   *
+   * With `shards`, the leader is the replica that holds shard 0. The signal also aborts when that shard moves, so one
+   * process may call the function several times.
+   */
+  readonly onLeader?:
+    | ((signal: AbortSignal, context: { readonly kube: KubeClient; readonly cache: KubeCache }) => unknown)
+    | undefined
   /** Default: `connect()`. */
   readonly client?: KubeClient | undefined
   /** Stops the operator, as SIGINT and SIGTERM do. */
@@ -45,7 +102,11 @@ export interface OperatorOptions {
   readonly shards?: number | undefined
 }
 
+type ElectionOptions = Exclude<OperatorOptions['leaderElection'], false | undefined>
+
 export interface OperatorSettings extends OperatorOptions {
+  /** `undefined` if the election is turned off. */
+  readonly leaderElection: (Durations & Pick<ElectionOptions, 'namespace'>) | undefined
   readonly syncTimeoutMs: number
   readonly gracePeriodMs: number
 }
@@ -66,11 +127,28 @@ const RULES: Rules<OperatorOptions> = {
   },
   controllers: ofType('function'),
   port: wholeNumber(0, 65_535),
+  host: { expected: 'an address such as "127.0.0.1"', test: (value) => typeof value === 'string' && value !== '' },
+  logger: withMethods(...LOG_LEVELS, 'child'),
+  metrics: ofType('function'),
+  readyChecks: {
+    expected: 'an object of named functions, such as { database: () => pool.query("SELECT 1") }',
+    test: (value) => isRecord(value) && Object.values(value).every((check) => typeof check === 'function'),
+  },
+  leaderElection: { expected: 'an object or false', test: (value) => value === false || isRecord(value) },
+  onLeader: ofType('function'),
   client: { ...withMethods('resource', 'request'), expected: 'a KubeClient' },
   signal: withMethods('addEventListener'),
   syncTimeoutMs: duration,
   gracePeriodMs: duration,
   shards: wholeNumber(1, MAX_SHARDS),
+}
+
+const ELECTION_RULES: Rules<ElectionOptions> = {
+  ...DURATION_RULES,
+  namespace: {
+    expected: 'the name of a namespace',
+    test: (value) => typeof value === 'string' && DNS_LABEL.test(value),
+  },
 }
 
 /** @throws TypeError for a missing, unknown or invalid option */
@@ -79,7 +157,15 @@ export function resolveOperatorSettings(given: OperatorOptions): OperatorSetting
   const missing = ['name', 'controllers'].find((name) => !(name in options))
   if (missing) throw new TypeError(`runOperator: option "${missing}" is required`)
   const { syncTimeoutMs = 120_000, gracePeriodMs = 20_000 } = options
-  return { ...options, syncTimeoutMs, gracePeriodMs }
+  const leaderElection = options.leaderElection === false ? undefined : resolveElection(options.leaderElection)
+  return { ...options, syncTimeoutMs, gracePeriodMs, leaderElection, shards: leaderElection && options.shards }
+}
+
+function resolveElection(given: ElectionOptions | undefined): OperatorSettings['leaderElection'] {
+  const owner = 'runOperator: leaderElection'
+  const election = { ...DEFAULT_DURATIONS, ...(validateOptions(owner, given, ELECTION_RULES) as Partial<Durations>) }
+  checkDurations(owner, election)
+  return election
 }
 
 /** Checks the result of `controllers`, and gives each controller a name of its own for metrics and messages. */
@@ -99,6 +185,10 @@ export function nameControllers(controllers: readonly AnyController[]): Map<stri
     named.set(unique, controller)
   }
   return named
+}
+
+function isRecord(value: unknown): value is object {
+  return Object.prototype.toString.call(value) === '[object Object]'
 }
 
 function wholeNumber(minimum: number, maximum: number): Rule {

@@ -3,6 +3,15 @@ import { type IncomingMessage, createServer } from 'node:http'
 import type { Problem } from '../controller/supervision.ts'
 import { messageOf } from '../lib/platform.ts'
 import type { OperatorMetrics } from './metrics.ts'
+import type { ProbeCallbacks } from './probe-callbacks.ts'
+
+interface ProbeServerOptions {
+  readonly port: number
+  readonly host: string | undefined
+  readonly metrics: OperatorMetrics
+  readonly callbacks: ProbeCallbacks
+  problems(): readonly Problem[]
+}
 
 interface ProbeResponse {
   readonly status: number
@@ -11,19 +20,20 @@ interface ProbeResponse {
 }
 
 /** Serves `/healthz`, `/readyz` and `/metrics`. Returns a function that closes the server. */
-export async function serveProbes(
-  port: number,
-  problems: () => readonly Problem[],
-  metrics: OperatorMetrics,
-): Promise<() => Promise<void>> {
+export async function serveProbes(options: ProbeServerOptions): Promise<() => Promise<void>> {
+  const { port, host, metrics, callbacks, problems } = options
   const respond = async ({ url = '' }: IncomingMessage): Promise<ProbeResponse> => {
     switch (url.replace(/\?.*/, '')) {
       case '/healthz':
         return probe(problems(), ['liveness'])
       case '/readyz':
-        return probe(problems(), ['liveness', 'readiness'])
+        return probe([...(await callbacks.failedChecks()), ...problems()], ['liveness', 'readiness'])
       case '/metrics':
-        return { status: 200, body: await metrics.registry.metrics(), contentType: metrics.registry.contentType }
+        return {
+          status: 200,
+          body: await metrics.text(await callbacks.metricsText()),
+          contentType: metrics.contentType,
+        }
       default:
         return { status: 404, body: 'The paths are /healthz, /readyz and /metrics\n' }
     }
@@ -36,9 +46,10 @@ export async function serveProbes(
       )
   })
   try {
-    await once(server.listen(port), 'listening')
+    await once(server.listen(port, host), 'listening')
   } catch (cause) {
-    throw new Error(`runOperator: cannot listen on port ${port} (${messageOf(cause)}); pass another "port"`, { cause })
+    const [address, remedy] = host ? [`port ${port} of ${host}`, '"port" or "host"'] : [`port ${port}`, '"port"']
+    throw new Error(`runOperator: cannot listen on ${address} (${messageOf(cause)}); pass another ${remedy}`, { cause })
   }
   return async () => {
     const closed = once(server.close(), 'close')

@@ -1,36 +1,25 @@
 import { once } from 'node:events'
-import { createServer } from 'node:net'
+import { Server, createServer } from 'node:net'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { breakConnection } from '../../test/cluster.ts'
-import { forbid, mapsOf, operatorCluster, secretsOf, widgetsOf } from '../../test/operator-cluster.ts'
-import { freePort, startReplica } from '../../test/operator-replica.ts'
-import { Controller, EventRecorder, type KubeObject, type ObjectControllerOptions } from '../index.ts'
+import { type Process, forbid, mapsOf, operatorCluster, secretsOf, widgetsOf } from '../../test/operator-cluster.ts'
+import {
+  type Context,
+  type Options,
+  controllerOf,
+  serveReplica,
+  startReplica,
+  withOptions,
+} from '../../test/operator-replica.ts'
+import { EventRecorder } from '../index.ts'
 import { type OperatorOptions, runOperator } from '../node.ts'
-
-type Context = Parameters<OperatorOptions['controllers']>[0]
-type Options = Partial<ObjectControllerOptions<KubeObject>>
-
-const controllerOf = ({ kube, cache }: Context, options: Options = {}) =>
-  new Controller({ for: cache.of(mapsOf(kube)), reconcile: async () => {}, ...options })
-const withOptions = (options: Options = {}) => ({ controllers: (context: Context) => [controllerOf(context, options)] })
 
 function setUp() {
   const cluster = operatorCluster()
   const leases = cluster.admin.resource('coordination.k8s.io/v1', 'leases', { namespace: 'default' })
   const holder = async () => (await cluster.run(leases.get('op', { consistent: true }))).spec?.holderIdentity
   const sleep = (ms: number) => new Promise<void>((resolve) => cluster.clock.setTimeout(resolve, ms))
-  /** Starts a replica with a port, and returns a function that requests one of its paths. */
-  const serve = async (options: Omit<OperatorOptions, 'name'>, process = cluster.connect()) => {
-    const port = await freePort()
-    const replica = startReplica(cluster, { port, ...options }, process)
-    const get = async (path: string) => {
-      const response = await fetch(`http://127.0.0.1:${port}${path}`)
-      return `${response.status} ${await response.text()}`
-    }
-    await vi.waitFor(() => get('/healthz'), { timeout: 10_000 })
-    await cluster.clock.step(1000)
-    return { replica, get }
-  }
+  const serve = (options: Omit<OperatorOptions, 'name'>, process?: Process) => serveReplica(cluster, options, process)
   return { ...cluster, cluster, leases, holder, sleep, serve }
 }
 
@@ -253,6 +242,16 @@ describe('rejects', () => {
       [{ port: '8080' }, 'option "port" must be a whole number from 0 to 65535, got "8080"'],
       [{ port: (taken.address() as { port: number }).port }, 'EADDRINUSE'],
       [{ shards: 1.5 }, 'option "shards" must be a whole number from 1 to 128'],
+      [{ host: '' }, 'option "host" must be an address'],
+      [{ logger: console }, 'option "logger" must be an object with the methods debug, info, warn, error, child'],
+      [{ metrics: 'up 1' }, 'option "metrics" must be a function'],
+      [{ readyChecks: [() => {}] }, 'option "readyChecks" must be an object of named functions'],
+      [{ readyChecks: { database: true } }, 'option "readyChecks" must be an object of named functions'],
+      [{ onLeader: {} }, 'option "onLeader" must be a function'],
+      [{ leaderElection: 'false' }, 'option "leaderElection" must be an object or false'],
+      [{ leaderElection: { leaseDuration: 1 } }, 'did you mean "leaseDurationMs"?'],
+      [{ leaderElection: { namespace: 'a/b' } }, 'option "namespace" must be the name of a namespace'],
+      [{ leaderElection: { renewDeadlineMs: 60_000 } }, 'leaseDurationMs must be greater than renewDeadlineMs'],
       [{ shard: 2 }, 'did you mean "shards"?'],
     ]
     for (const [options, message] of cases) {
@@ -274,6 +273,14 @@ describe('probes', () => {
       '503 failed\nthe sources have not synced yet\n',
     ])
     expect(await replicas[0]!.get('/')).toMatch(/^404/)
+  })
+
+  it('listen only on the host', async () => {
+    const { serve } = setUp()
+    const listen = vi.spyOn(Server.prototype, 'listen')
+    onTestFinished(() => listen.mockRestore())
+    await serve({ host: '127.0.0.1', ...withOptions() })
+    expect((listen.mock.contexts.at(-1) as Server).address()).toMatchObject({ address: '127.0.0.1' })
   })
 
   it('fail while a watch is refused', async () => {

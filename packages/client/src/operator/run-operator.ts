@@ -1,5 +1,7 @@
 import { onAbort } from '../lib/signal.ts'
 import { connect } from '../node/connect.ts'
+import { FreshReadSession } from '../session/fresh-read-session.ts'
+import { guardLogger, redirectWarnings } from './logging.ts'
 import { Operator } from './operator.ts'
 import { type OperatorOptions, resolveOperatorSettings } from './options.ts'
 
@@ -13,7 +15,7 @@ const SIGNALS = ['SIGINT', 'SIGTERM'] as const
  * resolves. A second SIGINT or SIGTERM ends the process at once.
  *
  * @throws with the code `ERR_LEADERSHIP_LOST` if the Lease is lost, a TimeoutError if a source does not sync in time,
- * or an Error if a reconcile ignores its signal. Let the process exit then
+ * an Error if a reconcile ignores its signal, or the error of `onLeader`. Let the process exit then
  * @example
  * ```ts
  * await runOperator({
@@ -25,7 +27,25 @@ const SIGNALS = ['SIGINT', 'SIGTERM'] as const
  */
 export async function runOperator(options: OperatorOptions): Promise<void> {
   const settings = resolveOperatorSettings(options)
-  const operator = new Operator(settings, settings.client ?? connect())
+  const session = settings.client?.session ?? new FreshReadSession()
+  const logger = settings.logger && guardLogger(settings.logger, session.options.warn)
+  const restoreWarnings = logger && redirectWarnings(session, logger)
+  try {
+    logger?.info({ operator: settings.name, shards: settings.shards }, 'Starting the operator')
+    await runUntilSignal(
+      new Operator({ ...settings, logger }, settings.client ?? connect({ session })),
+      settings.signal,
+    )
+    logger?.info({}, 'The operator has stopped')
+  } catch (error) {
+    logger?.error({ err: error }, 'The operator has failed')
+    throw error
+  } finally {
+    restoreWarnings?.()
+  }
+}
+
+async function runUntilSignal(operator: Operator, signal: AbortSignal | undefined): Promise<void> {
   const removeHandlers = (): void => {
     for (const name of SIGNALS) process.off(name, onSignal)
   }
@@ -34,7 +54,7 @@ export async function runOperator(options: OperatorOptions): Promise<void> {
     operator.stop()
   }
   for (const name of SIGNALS) process.on(name, onSignal)
-  const removeAbortListener = onAbort(settings.signal, () => operator.stop())
+  const removeAbortListener = onAbort(signal, () => operator.stop())
   try {
     await operator.run()
   } finally {

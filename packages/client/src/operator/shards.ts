@@ -6,6 +6,7 @@
 //
 // Each shard has a Lease of its own, for which only the assigned replica stands. Only these Leases keep two replicas
 // apart, so replicas that briefly disagree about the assignment cause a delay and nothing worse.
+import type { Durations } from '../controller/election/durations.ts'
 import type { Clock } from '../lib/clock.ts'
 import { onAbort } from '../lib/signal.ts'
 import type { Elections, Term } from './elections.ts'
@@ -21,6 +22,7 @@ interface ShardsOptions {
   readonly identity: string
   readonly count: number
   readonly clock: Clock
+  readonly durations: Durations
   readonly elections: Elections
   readonly workload: Workload
   readonly shutdown: AbortSignal
@@ -47,10 +49,10 @@ export class Shards {
   #term: Term | undefined
 
   constructor(options: ShardsOptions) {
-    const { count, id, clock } = options
+    const { count, id, clock, durations } = options
     const onObserved = (): void => this.#rebalance()
     this.#options = options
-    this.#group = new ReplicaGroup({ holder: groupIdentity(count), self: id, clock, onObserved })
+    this.#group = new ReplicaGroup({ holder: groupIdentity(count), self: id, clock, durations, onObserved })
   }
 
   /** Works until the shutdown, and returns the cause if the operator's own Lease is lost first. */

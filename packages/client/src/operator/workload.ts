@@ -18,6 +18,15 @@ import { shardOf } from './shard-assignment.ts'
 const ABORT_MS = 2000
 /** For the Events of the last reconciles. */
 const FLUSH_MS = 5000
+/** Its holder also runs `onLeader`. */
+const LEADER_SHARD = 0
+
+/** Work that must end before its shard can move. */
+interface Task {
+  readonly description: string
+  /** Never rejects. */
+  readonly ended: Promise<void>
+}
 
 interface WorkloadOptions {
   readonly kube: KubeClient
@@ -25,6 +34,8 @@ interface WorkloadOptions {
   readonly gracePeriodMs: number
   readonly runs: ReadonlyMap<string, SupervisedRun>
   readonly shutdown: AbortSignal
+  /** Runs `onLeader`. Never rejects. */
+  leaderWork(signal: AbortSignal): Promise<void>
 }
 
 export class Workload {
@@ -32,8 +43,9 @@ export class Workload {
   readonly #clock: Clock
   /** The shards whose keys are admitted, each with the signal of its reconciles. */
   readonly #serving = new Map<number, { readonly term: Term; readonly signal: AbortSignal }>()
-  /** The shards that cannot be handed over, because a reconcile ignores its signal. */
+  /** The shards that cannot be handed over, because a task ignores its signal. */
   readonly #blocked = new Set<number>()
+  #leaderTask: Task | undefined
 
   constructor(options: WorkloadOptions) {
     this.#options = options
@@ -47,17 +59,18 @@ export class Workload {
   }
 
   problems(): Problem[] {
-    const { shards } = this.#options
-    return this.#active((key) => this.#blocked.has(shardOf(key, shards))).map(({ key }) => ({
-      message: `shard ${shardOf(key, shards)} has stopped, because the reconcile of ${key} ignores its signal`,
-      fails: 'liveness',
-    }))
+    return [...this.#blocked].flatMap((shard) =>
+      this.#tasks(shard).map(({ description }) => ({
+        message: `shard ${shard} has stopped, because ${description} ignores its signal`,
+        fails: 'liveness',
+      })),
+    )
   }
 
   /**
-   * Reconciles a shard until `handOver` aborts or the term is lost, and resolves when its last reconcile has ended.
+   * Reconciles a shard until `handOver` aborts or the term is lost, and resolves when its last task has ended.
    *
-   * @throws if a reconcile ignores its signal, so that only the end of the process can stop it
+   * @throws if a task ignores its signal, so that only the end of the process can stop it
    */
   async serve(shard: number, term: Term, handOver: AbortSignal): Promise<void> {
     const { kube, shards, runs, gracePeriodMs, shutdown } = this.#options
@@ -69,14 +82,15 @@ export class Workload {
     if (!ending.aborted) {
       this.#serving.set(shard, { term, signal: work.signal })
       for (const run of runs.values()) run.revisit(isInShard)
+      if (shard === LEADER_SHARD) this.#startLeaderTask(ending)
       term.settle()
       await delay(this.#clock, Infinity, ending).catch(() => {})
       this.#serving.delete(shard)
     }
 
-    const drained = Promise.all(this.#active(isInShard).map(({ ended }) => ended))
+    const drained = Promise.all(this.#tasks(shard).map(({ ended }) => ended))
     await this.#until(drained, term.lost, gracePeriodMs)
-    const late = this.#active(isInShard).map(({ key }) => key)
+    const late = this.#reconciles(shard).map(({ key }) => key)
     if (late.length > 0 && !term.lost.aborted) {
       kube.session.options.warn(`FreshRead: aborting ${late.join(', ')} after a grace period of ${gracePeriodMs} ms`)
     }
@@ -86,9 +100,9 @@ export class Workload {
     this.#blocked.add(shard)
     await this.#until(drained, AbortSignal.any([shutdown, term.lost]))
     this.#blocked.delete(shard)
-    const [stuck] = this.#active(isInShard)
+    const [stuck] = this.#tasks(shard)
     if (stuck) {
-      const message = `The reconcile of ${stuck.key} ignores its signal; pass the signal to whatever it awaits`
+      const message = `${stuck.description.replace(/^the/, 'The')} ignores its signal; pass the signal to whatever it awaits`
       throw term.lost.reason ?? new Error(message)
     }
     if (shutdown.aborted && !term.lost.aborted) {
@@ -105,8 +119,19 @@ export class Workload {
     await Promise.all(runs.map((run) => run.catchUp()))
   }
 
-  #active(filter: KeyFilter): ActiveReconcile[] {
-    return [...this.#options.runs.values()].flatMap((run) => run.active()).filter(({ key }) => filter(key))
+  #startLeaderTask(signal: AbortSignal): void {
+    const ended = this.#options.leaderWork(signal).then(() => (this.#leaderTask = undefined))
+    this.#leaderTask = { description: 'the "onLeader" function', ended }
+  }
+
+  #tasks(shard: number): Task[] {
+    const tasks = this.#reconciles(shard).map(({ key, ended }) => ({ description: `the reconcile of ${key}`, ended }))
+    return shard === LEADER_SHARD && this.#leaderTask ? [...tasks, this.#leaderTask] : tasks
+  }
+
+  #reconciles(shard: number): ActiveReconcile[] {
+    const { runs, shards } = this.#options
+    return [...runs.values()].flatMap((run) => run.active()).filter(({ key }) => shardOf(key, shards) === shard)
   }
 
   /** Resolves when a promise that never rejects does, the signal aborts, or the time is up. */

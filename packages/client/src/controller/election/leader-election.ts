@@ -8,9 +8,10 @@ import { withDeadline } from '../../lib/deadline.ts'
 import { Emitter } from '../../lib/emitter.ts'
 import { messageOf } from '../../lib/platform.ts'
 import { onAbort } from '../../lib/signal.ts'
-import { type Rules, duration, ofType, validateOptions } from '../../lib/validate.ts'
+import { type Rules, ofType, validateOptions } from '../../lib/validate.ts'
 import { retryWithBackoff } from '../../retry/with-backoff.ts'
 import type { ResolvedOptions } from '../../session/options.ts'
+import { DEFAULT_DURATIONS, DURATION_RULES, JITTER, checkDurations } from './durations.ts'
 import { type Lease, LeaseLock, type LeaseMembers } from './lease-lock.ts'
 
 export type { Lease } from './lease-lock.ts'
@@ -52,26 +53,14 @@ export interface ElectionHooks {
   onAttempt(error: unknown): void
 }
 
-/** client-go's `JitterFactor`. */
-const JITTER = 1.2
-/** `leaseDurationSeconds` is an int32. */
-const MAX_LEASE_MS = (2 ** 31 - 1) * 1000
 const RELEASE_RETRY_MS = 50
 
-export const LEASE_DURATION_MS = 15_000
-const DEFAULTS = {
-  leaseDurationMs: LEASE_DURATION_MS,
-  renewDeadlineMs: 10_000,
-  retryPeriodMs: 2000,
-  releaseOnCancel: false,
-}
+const DEFAULTS = { ...DEFAULT_DURATIONS, releaseOnCancel: false }
 
 const RULES: Rules<LeaderElectionOptions> = {
   name: ofType('string'),
   identity: ofType('string'),
-  leaseDurationMs: duration,
-  renewDeadlineMs: duration,
-  retryPeriodMs: duration,
+  ...DURATION_RULES,
   releaseOnCancel: ofType('boolean'),
 }
 
@@ -179,9 +168,7 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
     try {
       await work(leading.signal)
     } catch (error) {
-      // Rejecting with the signal's reason is a normal way to stop. Node's APIs wrap it as the cause.
-      const { aborted, reason } = leading.signal
-      if (!aborted || (error !== reason && (error as Error | undefined)?.cause !== reason)) throw error
+      if (!isCausedByAbort(error, leading.signal)) throw error
     } finally {
       removeAbortListener()
       workEnded.abort(new Error('the work has ended'))
@@ -261,6 +248,11 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
   }
 }
 
+/** Rejecting with the signal's reason is a normal way for work to stop. Node's APIs wrap the reason as the cause. */
+export function isCausedByAbort(error: unknown, { aborted, reason }: AbortSignal): boolean {
+  return aborted && (error === reason || (error as Error | undefined)?.cause === reason)
+}
+
 function isLostRace(error: unknown): boolean {
   return error instanceof KubeError && error.code === 409
 }
@@ -271,17 +263,14 @@ function resolveOptions(
 ): Required<LeaderElectionOptions> {
   const given = Object.entries(options ?? {}).filter(([, value]) => value !== undefined)
   const resolved = { ...DEFAULTS, ...Object.fromEntries(given) } as Required<LeaderElectionOptions>
-  const { name, identity, leaseDurationMs, renewDeadlineMs, retryPeriodMs } = resolved
+  const { name, identity } = resolved
   const check = (isValid: unknown, problem: string): void => {
     if (!isValid) throw new TypeError(`LeaderElector: ${problem}`)
   }
   check(name, 'option name is missing; pass the name of the Lease')
   check(identity, 'option identity is missing; pass a unique string, such as the pod name')
   pathSegment('name', name)
-  check(leaseDurationMs <= MAX_LEASE_MS, `leaseDurationMs must be a number up to ${MAX_LEASE_MS}`)
-  check(retryPeriodMs > 0, 'retryPeriodMs must be greater than 0')
-  check(leaseDurationMs > renewDeadlineMs, 'leaseDurationMs must be greater than renewDeadlineMs')
-  check(renewDeadlineMs > retryPeriodMs * JITTER, `renewDeadlineMs must be greater than ${JITTER} times retryPeriodMs`)
+  checkDurations('LeaderElector', resolved)
   for (const [option, value] of given) {
     try {
       validateOptions<Partial<LeaderElectionOptions>>('LeaderElector', { [option]: value }, RULES)

@@ -124,7 +124,7 @@ export class LeaseLock {
     const sentAt = monotonicNow(this.#clock)
     this.#mayHold = true
     await this.#request(signal, (call) => {
-      if (isJoining) return this.#leases.patch(name, this.#memberRenewal(members), 'json', call)
+      if (isJoining) return this.#leases.patch(name, this.#memberRenewal(current, members), 'json', call)
       const lease = this.#claimed(current)
       return current ? this.#leases.update(lease, call) : this.#leases.create(lease, call)
     })
@@ -132,7 +132,7 @@ export class LeaseLock {
   }
 
   #claimed(current: Lease | undefined): Lease {
-    const { name, identity, leaseDurationMs, members } = this.#options
+    const { name, identity, members } = this.#options
     const now = this.#timestamp()
     const { holderIdentity, acquireTime = now, leaseTransitions = 0 } = current?.spec ?? {}
     const isTransition = current !== undefined && holderIdentity !== identity
@@ -145,7 +145,7 @@ export class LeaseLock {
       spec: {
         ...current?.spec,
         holderIdentity: identity,
-        leaseDurationSeconds: Math.ceil(leaseDurationMs / 1000),
+        leaseDurationSeconds: this.#durationSeconds,
         acquireTime: isTransition ? now : acquireTime,
         renewTime: now,
         leaseTransitions: isTransition ? leaseTransitions + 1 : leaseTransitions,
@@ -154,12 +154,15 @@ export class LeaseLock {
   }
 
   /** A JSON patch without a resourceVersion. With updates, the members' renewals would conflict and starve some. */
-  #memberRenewal(members: LeaseMembers): object[] {
+  #memberRenewal(current: Lease, members: LeaseMembers): object[] {
     const { value, expired } = members.nextChange()
+    // Outsiders must wait for the member with the longest term.
+    const isTooShort = (current.spec?.leaseDurationSeconds ?? 0) < this.#durationSeconds
     const pathOf = (annotation: string): string => `/metadata/annotations/${annotation.replace('/', '~1')}`
     return [
       { op: 'test', path: '/spec/holderIdentity', value: this.#options.identity },
       { op: 'add', path: '/spec/renewTime', value: this.#timestamp() },
+      ...(isTooShort ? [{ op: 'add', path: '/spec/leaseDurationSeconds', value: this.#durationSeconds }] : []),
       { op: 'add', path: pathOf(members.annotation), value },
       ...[...expired].flatMap(([annotation, last]) => [
         { op: 'test', path: pathOf(annotation), value: last },
@@ -184,6 +187,10 @@ export class LeaseLock {
     this.#observed = lease
     this.#options.members?.observe(lease)
     return lease
+  }
+
+  get #durationSeconds(): number {
+    return Math.ceil(this.#options.leaseDurationMs / 1000)
   }
 
   #isExpired(): boolean {

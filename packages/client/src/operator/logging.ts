@@ -1,0 +1,92 @@
+import type { ControllerLog } from '../controller/supervision.ts'
+import type { Logger } from '../lib/logger.ts'
+import { messageOf } from '../lib/platform.ts'
+import type { FreshReadSession } from '../session/fresh-read-session.ts'
+import type { SessionEvents } from '../session/session-events.ts'
+
+type Warn = (message: string) => void
+
+export const LOG_LEVELS = ['debug', 'info', 'warn', 'error'] as const
+
+/** Returns a logger that never throws, and neither do its children. The first failure goes to `warn`. */
+export function guardLogger(root: Logger, warn: Warn): Logger {
+  let hasFailed = false
+  const onFailure = (error: unknown): void => {
+    if (!hasFailed)
+      warn(`FreshRead: the logger failed, so entries may be missing: ${messageOf(error)}${stackOf(error)}`)
+    hasFailed = true
+  }
+  const guard = (logger: Logger): Logger => {
+    const log = (level: (typeof LOG_LEVELS)[number], args: Parameters<Logger['info']>): void => {
+      try {
+        // A hand-written logger may be asynchronous.
+        Promise.resolve(logger[level](...args)).catch(onFailure)
+      } catch (error) {
+        onFailure(error)
+      }
+    }
+    const child = (...args: Parameters<Logger['child']>): Logger => {
+      try {
+        return guard(logger.child(...args))
+      } catch (error) {
+        onFailure(error)
+        return guarded
+      }
+    }
+    const guarded: Logger = {
+      debug: (...args) => log('debug', args),
+      info: (...args) => log('info', args),
+      warn: (...args) => log('warn', args),
+      error: (...args) => log('error', args),
+      child,
+    }
+    // Keeps the logger's other members, such as pino's `trace` and `level`.
+    return Object.setPrototypeOf(guarded, logger) as Logger
+  }
+  return guard(root)
+}
+
+/** Sends a session's warnings to `logger` instead of its `warn` function. Returns a function that undoes this. */
+export function redirectWarnings(session: FreshReadSession, logger: Logger): () => void {
+  const options: { warn: Warn } = session.options
+  const original = options.warn
+  let isActive = true
+  // An elector or another operator may keep this function for longer.
+  const warn: Warn = (message) => (isActive ? logger.warn({}, message) : original(message))
+  const onServerWarning: SessionEvents['warning'] = ({ request: { verb, resource }, message }) =>
+    logger.warn({ verb, resource }, `Kubernetes warning: ${message}`)
+  options.warn = warn
+  session.on('warning', onServerWarning)
+  return () => {
+    isActive = false
+    if (options.warn === warn) options.warn = original
+    session.off('warning', onServerWarning)
+  }
+}
+
+/** Where one controller's reconciles and failures are logged. */
+export function controllerLog(controller: string, logger: Logger | undefined): ControllerLog {
+  return {
+    loggerFor: (key) => logger?.child({ controller, key }),
+    onFailure({ error, key, warning }, warn) {
+      if (logger) {
+        logger.error({ err: error, controller, ...(key && { key }) }, warning ?? `a watch fails: ${messageOf(error)}`)
+      } else if (warning) {
+        // A failure without a key concerns a source, not the user's code.
+        warn?.(`FreshRead: ${warning}${key && ` (controller ${controller})${stackOf(error)}`}`)
+      }
+    },
+  }
+}
+
+/** Logs the failure of a function that the user passed as an option. */
+export function logFailure(logger: Logger | undefined, warn: Warn, message: string, error: unknown): void {
+  if (logger) logger.error({ err: error }, message)
+  else warn(`FreshRead: ${message}${stackOf(error)}`)
+}
+
+/** The frames of an error's stack, each after a line break. */
+function stackOf(error: unknown): string {
+  const { stack } = Object(error) as { stack?: unknown }
+  return typeof stack === 'string' ? (/\n\s+at .*/s.exec(stack)?.[0] ?? '') : ''
+}

@@ -1,0 +1,70 @@
+// Calls the options `readyChecks` and `metrics`, so that neither can break or delay the probe server.
+import type { Problem } from '../controller/supervision.ts'
+import type { Clock } from '../lib/clock.ts'
+import { abortable, withDeadline } from '../lib/deadline.ts'
+import { messageOf } from '../lib/platform.ts'
+import { describeValue } from '../lib/validate.ts'
+import type { OperatorOptions } from './options.ts'
+
+/** The default timeout of a kubelet's probe. */
+const CHECK_TIMEOUT_MS = 1000
+/** Well within Prometheus's default of ten seconds. */
+const METRICS_TIMEOUT_MS = 3000
+
+interface ProbeCallbacksOptions extends Pick<OperatorOptions, 'readyChecks' | 'metrics'> {
+  readonly clock: Clock
+  /** Receives the first of a function's consecutive failures. */
+  onFailure(message: string, error: unknown): void
+}
+
+export class ProbeCallbacks {
+  readonly #options: ProbeCallbacksOptions
+  /** The descriptions of the functions whose last call failed. */
+  readonly #failing = new Set<string>()
+
+  constructor(options: ProbeCallbacksOptions) {
+    this.#options = options
+  }
+
+  /** Runs all checks concurrently. */
+  async failedChecks(): Promise<Problem[]> {
+    const results = Object.entries(this.#options.readyChecks ?? {}).map(([name, check]) =>
+      this.#call(`the ready check ${JSON.stringify(name)}`, CHECK_TIMEOUT_MS, async (signal) => {
+        if ((await check(signal)) === false) throw new Error('it returned false')
+      }),
+    )
+    return (await Promise.all(results)).flatMap(({ failure }) =>
+      failure ? [{ message: failure, fails: 'readiness' }] : [],
+    )
+  }
+
+  /** Returns `''` if the function fails, so that the operator's own metrics are still served. */
+  async metricsText(): Promise<string> {
+    const { metrics } = this.#options
+    if (!metrics) return ''
+    const { value = '' } = await this.#call('the "metrics" function', METRICS_TIMEOUT_MS, async () => {
+      const text: unknown = await metrics()
+      if (typeof text === 'string') return text
+      throw new TypeError(`expected text in Prometheus's format, got ${describeValue(text)}`)
+    })
+    return value
+  }
+
+  async #call<T>(
+    description: string,
+    timeoutMs: number,
+    callback: (signal: AbortSignal) => Promise<T>,
+  ): Promise<{ readonly value?: T; readonly failure?: string }> {
+    const { clock, onFailure } = this.#options
+    try {
+      const value = await withDeadline(clock, { timeoutMs }, (signal) => abortable(callback(signal!), signal))
+      this.#failing.delete(description)
+      return { value }
+    } catch (error) {
+      const failure = `${description} failed: ${messageOf(error)}`
+      if (!this.#failing.has(description)) onFailure(failure, error)
+      this.#failing.add(description)
+      return { failure }
+    }
+  }
+}
