@@ -1,7 +1,7 @@
 import type { KubeClient } from '../api/kube-client.ts'
 import { isPermanent } from '../cache/watch/watch-status.ts'
 import { ELECTION_HOOKS, type ElectionHooks, LeaderElector } from '../controller/election/leader-election.ts'
-import type { Lease, LeaseMembers } from '../controller/election/lease-lock.ts'
+import type { Lease } from '../controller/election/lease-lock.ts'
 import type { Problem } from '../controller/supervision.ts'
 import { startTimer } from '../lib/clock.ts'
 import { codedError } from '../lib/coded-error.ts'
@@ -20,10 +20,9 @@ export interface Term {
   settle(): void
 }
 
-interface Candidacy {
+interface Candidacy extends Pick<ElectionHooks, 'members' | 'mayBeHeld'> {
   readonly name: string
   readonly identity: string
-  readonly members?: LeaseMembers
   /** Ends the wait for the Lease. Once `work` has begun, only `work` ends the term. */
   readonly signal: AbortSignal
   onHolder?(identity: string): void
@@ -60,7 +59,7 @@ export class Elections {
    * @throws if `work` rejects, or the server keeps refusing the candidate
    */
   async lead(
-    { name, identity, members, signal, onHolder }: Candidacy,
+    { name, identity, signal, onHolder, ...hooks }: Candidacy,
     work: (term: Term) => Promise<void>,
   ): Promise<unknown> {
     const { logger, syncTimeoutMs } = this.#settings
@@ -84,7 +83,7 @@ export class Elections {
         cancelTimer ??= startTimer(this.#kube.session.options.clock, giveUp, syncTimeoutMs)
       } else cancelTimer = void cancelTimer?.()
     }
-    const elector = this.#createElector(name, identity, { members, mayRelease: () => mayRelease, onAttempt })
+    const elector = this.#createElector(name, identity, { ...hooks, mayRelease: () => mayRelease, onAttempt })
     const isValid = (): boolean => {
       if (!elector.isLeader && !lost.signal.aborted) {
         const message = `Lease ${name} was not renewed in time; the process was paused, or its event loop blocked`

@@ -1,8 +1,8 @@
 import { once } from 'node:events'
 import { describe, expect, it, vi } from 'vitest'
 import { breakConnection } from '../../test/cluster.ts'
-import { operatorCluster } from '../../test/operator-cluster.ts'
-import { startReplica, withOptions } from '../../test/operator-replica.ts'
+import { operatorCluster, secretsOf } from '../../test/operator-cluster.ts'
+import { type Options, startReplica, withOptions } from '../../test/operator-replica.ts'
 import { delay } from '../lib/clock.ts'
 
 function setUp() {
@@ -10,6 +10,22 @@ function setUp() {
   const specs = async () => (await cluster.server.dump('leases')).map((lease) => lease['spec'])
   return { ...cluster, cluster, specs }
 }
+
+it.each([undefined, 4])('a reconcile that resumes after its term writes nothing (shards: %s)', async (shards) => {
+  const { cluster, clock, server, create, connect } = setUp()
+  const process = connect()
+  const reconcile: Options['reconcile'] = async (_, { signal }) => {
+    // Blocks the event loop: time passes, and no timer fires.
+    const { now } = clock
+    clock.now = () => now.call(clock) + 20_000
+    await secretsOf(process.kube).create({ metadata: { name: 'child' } }, { signal })
+  }
+  await create('a')
+  const replica = startReplica(cluster, { shards, ...withOptions({ reconcile }) }, process)
+  await clock.step(100)
+  expect(await server.dump('secrets')).toEqual([])
+  expect(replica.outcome).toMatchObject({ code: 'ERR_LEADERSHIP_LOST' })
+})
 
 describe('leaderElection', () => {
   it.each([undefined, 4])('false reconciles every key without a Lease (shards: %s)', async (shards) => {

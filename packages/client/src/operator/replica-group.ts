@@ -18,12 +18,22 @@ interface ReplicaGroupOptions {
   onObserved(): void
 }
 
+/** Another replica, as its annotation was last seen. */
+interface Member {
+  readonly counter: string
+  /** When the counter last changed, by this process's clock. */
+  readonly changedAt: number
+  /** The uid of the Lease that had the annotation. */
+  readonly leaseUid: string | undefined
+}
+
 /** The replicas of a sharded operator, as they record themselves in the Lease that they hold together. */
 export class ReplicaGroup implements LeaseMembers {
   readonly annotation: string
   readonly #options: ReplicaGroupOptions
-  /** The annotations of the other replicas, and when each last changed by this process's clock. */
-  #others = new Map<string, { readonly counter: string; readonly changedAt: number }>()
+  /** By annotation. */
+  readonly #others = new Map<string, Member>()
+  #leaseUid: string | undefined
   #counter = 0
   /** The longest lease duration of any replica. */
   #expiresAfterMs = 0
@@ -35,38 +45,49 @@ export class ReplicaGroup implements LeaseMembers {
 
   /** The ids of this replica, and of the others that are renewing. */
   live(): string[] {
-    const suspects = this.#silentFor(SUSPECT_AFTER_RENEWALS * this.#options.durations.retryPeriodMs)
-    const annotations = [this.annotation, ...this.#others.keys()].filter((name) => !suspects.has(name))
-    return annotations.map((name) => name.slice(PREFIX.length))
+    const suspectAfterMs = SUSPECT_AFTER_RENEWALS * this.#options.durations.retryPeriodMs
+    const others = [...this.#others].filter(([, member]) => this.#silenceOf(member) < suspectAfterMs)
+    return [this.#options.self, ...others.map(([name]) => name.slice(PREFIX.length))]
   }
 
   observe(lease: Lease): void {
     const { holder, clock, durations, onObserved } = this.#options
     this.#expiresAfterMs = Math.max(durations.leaseDurationMs, (lease.spec?.leaseDurationSeconds ?? 0) * 1000)
-    const previous = this.#others
-    this.#others = new Map()
-    for (const [name, counter] of Object.entries(lease.metadata?.annotations ?? {})) {
+    const leaseUid = lease.metadata?.uid
+    const annotations = lease.metadata?.annotations ?? {}
+    this.#leaseUid = leaseUid
+    for (const [name, member] of this.#others) {
+      // A Lease that was deleted and created again lacks the annotations of replicas that are still working.
+      const isGone = member.leaseUid === leaseUid || this.#hasExpired(member)
+      if (isGone && !(name in annotations)) this.#others.delete(name)
+    }
+    // Under another holder, the annotations are left over from replicas that have stopped.
+    const now = lease.spec?.holderIdentity === holder ? monotonicNow(clock) : -Infinity
+    for (const [name, counter] of Object.entries(annotations)) {
       if (!name.startsWith(PREFIX) || name === this.annotation) continue
-      // Under another holder, the annotations are left over from replicas that have stopped.
-      const changedAt = lease.spec?.holderIdentity === holder ? monotonicNow(clock) : -Infinity
-      const known = previous.get(name)
-      this.#others.set(name, known?.counter === counter ? known : { counter, changedAt })
+      const known = this.#others.get(name)
+      this.#others.set(name, { counter, changedAt: known?.counter === counter ? known.changedAt : now, leaseUid })
     }
     onObserved()
   }
 
   nextChange(): MemberChange {
-    return { value: String(++this.#counter), expired: this.#silentFor(this.#expiresAfterMs) }
+    const expired = [...this.#others]
+      .filter(([, member]) => member.leaseUid === this.#leaseUid && this.#hasExpired(member))
+      .map(([name, { counter }]) => [name, counter] as const)
+    return { value: String(++this.#counter), expired: new Map(expired) }
   }
 
-  /** A replica that has not renewed for the Lease's duration has stopped working, so it does not count. */
   hasOthers(): boolean {
-    return this.#others.size > this.#silentFor(this.#expiresAfterMs).size
+    return [...this.#others.values()].some((member) => !this.#hasExpired(member))
   }
 
-  #silentFor(ms: number): Map<string, string> {
-    const since = monotonicNow(this.#options.clock) - ms
-    const silent = [...this.#others].filter(([, { changedAt }]) => changedAt <= since)
-    return new Map(silent.map(([name, { counter }]) => [name, counter]))
+  /** A replica that has not renewed for the Lease's duration has stopped working. */
+  #hasExpired(member: Member): boolean {
+    return this.#silenceOf(member) >= this.#expiresAfterMs
+  }
+
+  #silenceOf({ changedAt }: Member): number {
+    return monotonicNow(this.#options.clock) - changedAt
   }
 }

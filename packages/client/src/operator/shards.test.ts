@@ -122,6 +122,39 @@ it('rebalances when a replica joins, leaves or is killed', async () => {
   expect([violations, await owners()]).toEqual([[], names])
 })
 
+describe('if every Lease is deleted', () => {
+  async function startWorking() {
+    const context = setUp(60_000)
+    const { admin, clock, start, create, run } = context
+    const replicas = [start(4), start(4)]
+    await clock.step(10_500)
+    for (const name of ['a', 'b', 'c', 'd', 'e', 'f']) await create(name)
+    const leases = admin.resource('coordination.k8s.io/v1', 'leases', { namespace: 'default' })
+    const deleteAll = () => run(leases.deleteCollection({ labelSelector: '!absent' }))
+    return { ...context, replicas, deleteAll }
+  }
+
+  it('the replicas keep their shards', async () => {
+    const { clock, replicas, deleteAll, violations, loads } = await startWorking()
+    await deleteAll()
+    await clock.step(3000)
+    expect(await loads()).toEqual([2, 2])
+    await clock.step(40_000)
+    expect(violations).toEqual([])
+    expect(replicas.flatMap(({ process }) => process.warnings)).toEqual([])
+  })
+
+  it('a replica waits for the shards of one that is cut off', async () => {
+    const { clock, replicas, kill, deleteAll, loads } = await startWorking()
+    kill(replicas[1]!)
+    await deleteAll()
+    await clock.step(12_000)
+    expect(await loads()).toEqual([2])
+    await clock.step(12_000)
+    expect(await loads()).toEqual([4])
+  })
+})
+
 it('drains a shard before it releases it', async () => {
   const { clock, start, create, finished, violations } = setUp(10_000)
   const names = ['a', 'b', 'c', 'd', 'e'].filter(

@@ -89,9 +89,11 @@ export class Shards {
     const handOver = new AbortController()
     const { signal } = handOver
     const serve = (term: Term): Promise<void> => workload.serve(shard, bothOf(groupTerm, term), signal)
+    // If the shard's Lease has been deleted, another replica may still be working under it.
+    const mayBeHeld = (): boolean => this.#group.hasOthers()
     // After a loss or a handover, the next renewal of the group's Lease decides whether to stand again.
     const ended = elections
-      .lead({ name: `${name}.${shard}-of-${count}`, identity, signal }, serve)
+      .lead({ name: `${name}.${shard}-of-${count}`, identity, signal, mayBeHeld }, serve)
       .then(() => void this.#candidacies.delete(shard))
     ended.catch(onFailure)
     this.#candidacies.set(shard, { handOver, ended })

@@ -8,11 +8,12 @@ import { withDeadline } from '../../lib/deadline.ts'
 import { Emitter } from '../../lib/emitter.ts'
 import { messageOf } from '../../lib/platform.ts'
 import { onAbort } from '../../lib/signal.ts'
+import { registerTerm } from '../../lib/terms.ts'
 import { type Rules, ofType, validateOptions } from '../../lib/validate.ts'
 import { retryWithBackoff } from '../../retry/with-backoff.ts'
 import type { ResolvedOptions } from '../../session/options.ts'
 import { DEFAULT_DURATIONS, DURATION_RULES, JITTER, checkDurations } from './durations.ts'
-import { type Lease, LeaseLock, type LeaseMembers } from './lease-lock.ts'
+import { type Lease, LeaseLock, type LeaseMembers, isLostRace } from './lease-lock.ts'
 
 export type { Lease } from './lease-lock.ts'
 
@@ -47,6 +48,8 @@ export const ELECTION_HOOKS: unique symbol = Symbol('election hooks')
 
 export interface ElectionHooks {
   readonly members?: LeaseMembers | undefined
+  /** Whether the Lease may have had a holder, although this candidate has never seen it. */
+  readonly mayBeHeld?: (() => boolean) | undefined
   /** False leaves the lease to expire. */
   mayRelease(): boolean
   /** @param error `undefined` if the attempt succeeded, or only lost a race */
@@ -67,6 +70,9 @@ const RULES: Rules<LeaderElectionOptions> = {
 /**
  * A candidate in a leader election over a Lease, compatible with client-go. At most one candidate leads, provided that
  * their monotonic clocks run at about the same rate. Wall clocks do not matter.
+ *
+ * If the Lease is deleted, its holder creates it again. A candidate that knows that it existed waits for the lease
+ * duration first. One that has just started cannot know, and may overlap with the holder until that next renews.
  *
  * @example
  * ```ts
@@ -108,6 +114,7 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
       ...this.#options,
       requestTimeoutMs: renewDeadlineMs / 2,
       members: this.#hooks?.members,
+      mayBeHeld: this.#hooks?.mayBeHeld,
     })
   }
 
@@ -127,6 +134,7 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
    * again to rejoin the election.
    *
    * If leadership is lost, the signal's reason has the code `ERR_LEADERSHIP_LOST`, and goes to the session's `warn`.
+   * Each attempt of a write checks the term's deadline first, if it has that signal or one derived from it.
    */
   async run(work: (signal: AbortSignal) => unknown, { signal }: { readonly signal?: AbortSignal } = {}): Promise<void> {
     if (typeof work !== 'function') throw new TypeError('LeaderElector.run: expected a function to run while leading')
@@ -155,23 +163,30 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
 
   async #lead(work: (signal: AbortSignal) => unknown, signal: AbortSignal | undefined): Promise<void> {
     const leading = new AbortController()
-    const workEnded = new AbortController()
-    const removeAbortListener = onAbort(signal, () => leading.abort(signal!.reason))
-    const renewing = this.#keepRenewing(workEnded.signal).catch((cause: unknown) => {
+    const renewals = new AbortController()
+    const endTerm = (cause: unknown): void => {
       this.#termEndsAt = -Infinity
       const detail = this.#lastError === undefined ? '' : ` (last error: ${messageOf(this.#lastError)})`
       const message = `${this.#options.identity} is no longer the leader: ${messageOf(cause)}${detail}`
-      if (workEnded.signal.aborted) return leading.abort(new Error(message, { cause }))
+      // Either the work has ended, or the loss has been reported.
+      if (renewals.signal.aborted) return leading.abort(new Error(message, { cause }))
+      renewals.abort(cause)
       leading.abort(codedError('ERR_LEADERSHIP_LOST', message, { cause }))
       this.#environment.warn(`FreshRead: lost Lease ${this.#options.name}; ${message}`)
+    }
+    const removeAbortListener = onAbort(signal, () => leading.abort(signal!.reason))
+    const unregisterTerm = registerTerm(() => {
+      if (!this.isLeader) endTerm(this.#causeOfLoss())
     })
+    const renewing = this.#keepRenewing(renewals.signal).catch(endTerm)
     try {
       await work(leading.signal)
     } catch (error) {
       if (!isCausedByAbort(error, leading.signal)) throw error
     } finally {
       removeAbortListener()
-      workEnded.abort(new Error('the work has ended'))
+      unregisterTerm()
+      renewals.abort(new Error('the work has ended'))
       await renewing
     }
   }
@@ -179,23 +194,28 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
   /** Rejects when the term runs out, another candidate holds the lease, or `stop` aborts. */
   async #keepRenewing(stop: AbortSignal): Promise<never> {
     const { clock } = this.#environment
-    const { name, identity, retryPeriodMs } = this.#options
+    const { name, retryPeriodMs } = this.#options
     // After a long pause, a timer or a response can arrive before the overdue deadline fires.
     const checkTerm = (): void => {
-      if (!this.isLeader) throw new Error(`Lease ${name} was not renewed in time`)
+      if (!this.isLeader) throw this.#causeOfLoss()
     }
     const renew = async (signal: AbortSignal | undefined): Promise<void> => {
       await delay(clock, retryPeriodMs, signal)
       checkTerm()
       await this.#attempt(signal, signal)
       signal?.throwIfAborted()
-      if (this.leader && this.leader !== identity) throw new Error(`${this.leader} has taken the lease`)
     }
     for (;;) {
       checkTerm()
       const limits = { signal: stop, timeoutMs: Math.floor(this.#remainingTermMs()) }
       await withDeadline(clock, limits, renew, () => `a renewal of Lease ${name}`)
     }
+  }
+
+  #causeOfLoss(): Error {
+    const { name, identity } = this.#options
+    const isTaken = this.leader && this.leader !== identity
+    return new Error(isTaken ? `${this.leader} has taken the lease` : `Lease ${name} was not renewed in time`)
   }
 
   /** Tries once to acquire or renew the lease, and updates the term. */
@@ -251,10 +271,6 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
 /** Rejecting with the signal's reason is a normal way for work to stop. Node's APIs wrap the reason as the cause. */
 export function isCausedByAbort(error: unknown, { aborted, reason }: AbortSignal): boolean {
   return aborted && (error === reason || (error as Error | undefined)?.cause === reason)
-}
-
-function isLostRace(error: unknown): boolean {
-  return error instanceof KubeError && error.code === 409
 }
 
 function resolveOptions(

@@ -29,7 +29,7 @@ function setUp(options: Partial<LeaderElectionOptions> = {}, lease?: Lease) {
     await clock.step(stepMs)
   }
   const takeMethods = () => requests.splice(0).map(({ method }) => method)
-  return { server, clock, warnings, elector, lost, untilLost, start, stop, takeMethods }
+  return { leases, server, clock, warnings, elector, lost, untilLost, start, stop, takeMethods }
 }
 
 const heldBy = (holderIdentity: string): Lease => ({
@@ -85,6 +85,72 @@ describe('losing the lease', () => {
       'FreshRead: a request for Lease l failed: Timed out after 5000 ms waiting for Lease default/l',
       expect.stringMatching(/^FreshRead: lost Lease l; a is no longer the leader: .* \(last error: Timed out/),
     ])
+  })
+})
+
+describe('a candidate that finds the Lease missing waits for the lease duration', () => {
+  const released: Lease = { metadata: { name: 'l' }, spec: { holderIdentity: '', leaseDurationSeconds: 1 } }
+
+  it.each([
+    ['it lost the race to create it', undefined],
+    ['it lost the race for a released Lease', released],
+    ['it has seen a holder, who may have renewed since', heldBy('b')],
+  ])('if %s', async (_, lease) => {
+    const { server, clock, elector, start, takeMethods } = setUp({ retryPeriodMs: 500 }, lease)
+    server.fail = (method) => (method === 'GET' ? undefined : statusResponse(409))
+    await start()
+    await clock.step(5000)
+    server.fail = () => undefined
+    server.lease = undefined
+    takeMethods()
+    await clock.step(lease ? 15_000 : 10_000)
+    expect(takeMethods()).not.toContain('POST')
+    await clock.step(3000)
+    expect(elector.isLeader).toBe(true)
+  })
+})
+
+describe('after a pause that outlasts the term', () => {
+  /** Starts leading. `pause` moves the clock without firing a timer. */
+  async function lead() {
+    const context = setUp()
+    const { clock, start, untilLost, takeMethods } = context
+    let signal!: AbortSignal
+    await start((given) => untilLost((signal = given)))
+    takeMethods()
+    const { now } = clock
+    const pause = (ms: number) => void (clock.now = () => now.call(clock) + ms)
+    return { ...context, signal, pause }
+  }
+  const child = { kind: 'Lease', metadata: { name: 'child' } }
+
+  it.each<[string, (signal: AbortSignal) => object]>([
+    ["the leader's signal", (signal) => ({ signal })],
+    ['a derived signal', (signal) => ({ signal: AbortSignal.any([signal, new AbortController().signal]) })],
+    ['a timeout', (signal) => ({ signal, timeoutMs: 60_000 })],
+  ])('a write with %s is not sent', async (_, limits) => {
+    const { leases, signal, pause, takeMethods, warnings } = await lead()
+    pause(12_000)
+    await expect(leases.create(child, limits(signal))).rejects.toMatchObject({ code: 'ERR_LEADERSHIP_LOST' })
+    expect(takeMethods()).toEqual([])
+    expect(warnings).toEqual([expect.stringContaining('Lease l was not renewed in time')])
+  })
+
+  it('a retry is not sent', async () => {
+    const { server, clock, leases, signal, pause, takeMethods } = await lead()
+    server.fail = () => new Response('', { status: 429, headers: { 'retry-after': '1' } })
+    leases.client.session.on('retry', () => pause(12_000))
+    const write = track(leases.create(child, { signal }))
+    await clock.step(1900)
+    expect(write.state).toContain('no longer the leader')
+    expect(takeMethods()).toEqual(['POST'])
+  })
+
+  it('a write with an unrelated signal is sent', async () => {
+    const { leases, pause, takeMethods } = await lead()
+    pause(12_000)
+    await leases.create(child, { signal: new AbortController().signal })
+    expect(takeMethods()).toEqual(['POST'])
   })
 })
 

@@ -1,4 +1,4 @@
-import { isNotFound } from '../../api/kube-error.ts'
+import { KubeError, isNotFound } from '../../api/kube-error.ts'
 import type { CallOptions } from '../../api/transport/kube-request.ts'
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import { type Clock, monotonicNow } from '../../lib/clock.ts'
@@ -38,10 +38,16 @@ export interface MemberChange {
 
 interface LeaseLockOptions {
   readonly members?: LeaseMembers | undefined
+  readonly mayBeHeld?: (() => boolean) | undefined
   readonly name: string
   readonly identity: string
   readonly leaseDurationMs: number
   readonly requestTimeoutMs: number
+}
+
+/** Whether another candidate created or changed the Lease first. */
+export function isLostRace(error: unknown): boolean {
+  return error instanceof KubeError && error.code === 409
 }
 
 /** Single attempts to acquire, renew and release a Lease, compatible with client-go's `leaderelection`. */
@@ -52,6 +58,10 @@ export class LeaseLock {
   #observed: Lease | undefined
   /** When the spec was last seen to change. The Lease's own timestamps come from other clocks and are never used. */
   #observedAt = 0
+  /** The server has returned the Lease, or refused a write because of it. */
+  #hasExisted = false
+  /** When a read first found the Lease missing, since it was last known to exist. */
+  #missingSince: number | undefined
   /** A write that names this candidate was sent. It may have been stored even if it failed. */
   #mayHold = false
 
@@ -68,7 +78,7 @@ export class LeaseLock {
 
   /**
    * Returns the monotonic time at which the successful write was sent, which is the earliest that others can have seen
-   * it. Returns `undefined` if another candidate holds the lease.
+   * it. Returns `undefined` if another candidate may hold the lease.
    *
    * @param writeSignal aborts the write; `signal` only prevents it from starting
    */
@@ -77,7 +87,7 @@ export class LeaseLock {
     writeSignal: AbortSignal | undefined,
   ): Promise<number | undefined> {
     const { identity } = this.#options
-    if (this.holder === identity && !this.#isExpired()) {
+    if (this.#isOwn()) {
       try {
         return await this.#claim(this.#observed, writeSignal)
       } catch {
@@ -85,8 +95,8 @@ export class LeaseLock {
       }
     }
     const lease = await this.#read(signal)
-    // This also waits out a deleted Lease, whose holder may still be working.
-    if (this.holder && this.holder !== identity && !this.#isExpired()) return undefined
+    const isTaken = lease ? this.holder && this.holder !== identity && !this.#isExpired() : this.#mayOutliveDeletion()
+    if (isTaken) return undefined
     signal?.throwIfAborted()
     return this.#claim(lease, writeSignal)
   }
@@ -113,8 +123,9 @@ export class LeaseLock {
     try {
       return await this.#request(signal, (call) => this.#leases.get(this.#options.name, { ...call, consistent: true }))
     } catch (error) {
-      if (isNotFound(error)) return undefined
-      throw error
+      if (!isNotFound(error)) throw error
+      this.#missingSince ??= monotonicNow(this.#clock)
+      return undefined
     }
   }
 
@@ -127,6 +138,9 @@ export class LeaseLock {
       if (isJoining) return this.#leases.patch(name, this.#memberRenewal(current, members), 'json', call)
       const lease = this.#claimed(current)
       return current ? this.#leases.update(lease, call) : this.#leases.create(lease, call)
+    }).catch((error: unknown) => {
+      if (isLostRace(error)) this.#recordExistence()
+      throw error
     })
     return sentAt
   }
@@ -185,12 +199,33 @@ export class LeaseLock {
     if (JSON.stringify(lease.spec) !== JSON.stringify(this.#observed?.spec))
       this.#observedAt = monotonicNow(this.#clock)
     this.#observed = lease
+    this.#recordExistence()
     this.#options.members?.observe(lease)
     return lease
   }
 
   get #durationSeconds(): number {
     return Math.ceil(this.#options.leaseDurationMs / 1000)
+  }
+
+  #recordExistence(): void {
+    this.#hasExisted = true
+    this.#missingSince = undefined
+  }
+
+  /**
+   * Whether another candidate may still be working under a Lease that is now missing. Anyone could have acquired or
+   * renewed it just before its deletion, so the wait counts from the read that found it missing.
+   */
+  #mayOutliveDeletion(): boolean {
+    const { leaseDurationMs, mayBeHeld } = this.#options
+    if (this.#isOwn() || !(this.#hasExisted || mayBeHeld?.())) return false
+    const waitMs = Math.max(leaseDurationMs, (this.#observed?.spec?.leaseDurationSeconds ?? 0) * 1000)
+    return monotonicNow(this.#clock) < this.#missingSince! + waitMs
+  }
+
+  #isOwn(): boolean {
+    return this.holder === this.#options.identity && !this.#isExpired()
   }
 
   #isExpired(): boolean {

@@ -1,6 +1,7 @@
 import { jsonOf } from '../../lib/platform.ts'
+import { checkTerms } from '../../lib/terms.ts'
 import { hasFiniteBody } from '../../protocol/headers.ts'
-import { type RequestInfo, isPassedOn } from '../../protocol/request-path.ts'
+import { type RequestInfo, isPassedOn, isRead } from '../../protocol/request-path.ts'
 import { type Outcome, classify } from '../../retry/classify.ts'
 import type { Answered, Exchange } from '../exchange.ts'
 import { sendOutgoing } from './nested-requests.ts'
@@ -27,16 +28,18 @@ export interface Attempt<A> extends Received<A> {
 interface AttemptInput<A extends Answered> extends PlanInput {
   readonly session: object
   readonly exchange: Exchange<A>
+  readonly signal: AbortSignal | undefined
 }
 
 /** Sends one attempt and classifies its result. Never rejects. */
 export async function sendAttempt<A extends Answered>(
-  { session, exchange, request, settings: { clock } }: AttemptInput<A>,
+  { session, exchange, signal, request, settings: { clock } }: AttemptInput<A>,
   plan: Plan,
 ): Promise<Received<A>> {
   const { method, customTransport } = exchange
   const outgoing = { session, method, url: plan.url, headers: exchange.headers, body: exchange.body, customTransport }
   try {
+    if (!isRead(request)) checkTerms(signal)
     const reply = await sendOutgoing(outgoing, () => exchange.send(plan.url))
     const { status, headers } = reply.response
     const isSuccess = status < 400
