@@ -93,10 +93,7 @@ export class LegacyKnowledge {
   }
 
   wasBehind(request: RequestInfo, version: string): boolean {
-    const address = addressOf(request)
-    const isListVersion = this.#tracker.isListVersion(address, version)
-    if (isListVersion) this.#tracker.clustersWithIdleCaches.set(address.cluster, true)
-    return isListVersion
+    return this.#tracker.recordFailedPin(addressOf(request), version)
   }
 
   lagOf(request: RequestInfo): Lag {

@@ -61,7 +61,7 @@ export class ReadPinning {
     if (this.#state.name !== 'rejected') return
     // The same read succeeded without the pin, so the pin caused the rejection.
     this.#resource.rejectsPins = true
-    this.#disableIfListVersion(this.#state.pin)
+    this.#tracker.recordFailedPin(this.#address, this.#state.pin)
   }
 
   /** Records a failed attempt. Returns its outcome, or `storage-behind` if waiting for the cache would be pointless. */
@@ -70,14 +70,7 @@ export class ReadPinning {
     const { lag } = this.#resource
     const othersHaveWaited = isFirstAttempt && lag.isBehind(pin)
     lag.recordTimeout(pin, baseline.sentAt.monotonic, monotonicNow(this.#input.settings.clock), outcome.hintMs ?? 0)
-    return this.#disableIfListVersion(pin) || othersHaveWaited ? { kind: 'storage-behind' } : outcome
-  }
-
-  /** If a failed pin came from a list, stops using list versions on this cluster and returns true. */
-  #disableIfListVersion(pin: string | undefined): boolean {
-    const isListVersion = pin !== undefined && this.#tracker.isListVersion(this.#address, pin)
-    if (isListVersion) this.#tracker.clustersWithIdleCaches.set(this.#address.cluster, true)
-    return isListVersion
+    return this.#tracker.recordFailedPin(this.#address, pin) || othersHaveWaited ? { kind: 'storage-behind' } : outcome
   }
 
   get #resource(): ResourceScope {

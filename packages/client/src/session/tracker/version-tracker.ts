@@ -3,7 +3,7 @@ import { LruMap } from '../../lib/lru-map.ts'
 import { nextSequence } from '../../lib/sequence.ts'
 import { sharedState } from '../../lib/shared-state.ts'
 import type { RequestInfo } from '../../protocol/request-path.ts'
-import { isComparable, isNewer, isOlder, newerOf } from '../../protocol/resource-version.ts'
+import { compareResourceVersions, isComparable, isNewer, isOlder, newerOf } from '../../protocol/resource-version.ts'
 import { CHANGED, type Fact, type State, createFact } from './facts.ts'
 import type { Metadata } from '../observe-stream.ts'
 import {
@@ -87,8 +87,13 @@ export class VersionTracker {
   readonly scopes: ScopeTree
   /** By resource. */
   readonly followers: Map<string, Set<Follower>> = new Map()
-  /** Clusters that failed to serve a list's version. Before Kubernetes 1.31, an idle cache never reaches it. */
+  /**
+   * Clusters that failed to serve a list's version which their storage had reached. Before Kubernetes 1.31, an idle
+   * cache never reaches such a version. Sessions may share this map.
+   */
   clustersWithIdleCaches: LruMap<true> = new LruMap(MAX_CLUSTERS)
+  /** By cluster, the last list version that was not served. It may be forged, so it affects only this session. */
+  readonly #unservedVersions = new LruMap<string>(MAX_CLUSTERS)
   readonly #events: SessionEmitter
 
   constructor(maxObjects: number, session: SessionEmitter) {
@@ -105,7 +110,8 @@ export class VersionTracker {
     if (address.name && all.some((scope) => isNewer(scope.filteredVersion, version))) return CONSISTENT
     if (version === undefined) return { kind: 'any' }
     if (resource.rejectsPins) return CONSISTENT
-    if (this.clustersWithIdleCaches.get(address.cluster) && this.isListVersion(address, version)) return CONSISTENT
+    const mayBeIdle = this.clustersWithIdleCaches.get(address.cluster) ?? this.#unservedVersions.get(address.cluster)
+    if (mayBeIdle && this.#isListVersion(address, version)) return CONSISTENT
     const write = [target.ownWrite, resource.ownWrite].find((candidate) => candidate?.version === version)
     return {
       kind: 'at-least',
@@ -115,9 +121,11 @@ export class VersionTracker {
     }
   }
 
-  /** Whether `version` is newer than every object seen of the resource, so that its cache may never reach it. */
-  isListVersion(address: Address, version: string): boolean {
-    return isNewer(version, this.scopes.resolve(address).resource.newestObjectVersion)
+  /** If a failed pin came from a list, stops using list versions on this cluster and returns true. */
+  recordFailedPin(address: Address, pin: string | undefined): boolean {
+    if (!pin || !this.#isListVersion(address, pin)) return false
+    this.#unservedVersions.set(address.cluster, pin)
+    return true
   }
 
   baseline(address: Address, sentAt: Instant, isConsistent: boolean): Baseline {
@@ -247,8 +255,12 @@ export class VersionTracker {
    * is the only place that decides that storage was restored. Code that suspects a restore sends a consistent list.
    */
   detectRewind(request: RequestInfo, { version: expected }: Baseline, found: string): boolean {
-    if (expected === undefined || !isOlder(found, expected)) return false
     const address = addressOf(request)
+    // If storage has reached a version that was not served, the cache was at fault and not the version.
+    const unserved = this.#unservedVersions.get(address.cluster)
+    if (unserved && compareResourceVersions(found, unserved)! >= 0)
+      this.clustersWithIdleCaches.set(address.cluster, true)
+    if (expected === undefined || !isOlder(found, expected)) return false
     // Any other group may be an aggregated API with its own storage.
     const scope = storageGroup(address.resource) === CORE_GROUP ? 'cluster' : 'group'
     const rewound = this.scopes.resolve(address)[scope]
@@ -257,6 +269,11 @@ export class VersionTracker {
     this.scopes.markChanged(rewound, createFact({}, CHANGED))
     this.#events.emit('rewind', { request, expected, found, scope })
     return true
+  }
+
+  /** Whether `version` is newer than every object seen of the resource, so that its cache may never reach it. */
+  #isListVersion(address: Address, version: string): boolean {
+    return isNewer(version, this.scopes.resolve(address).resource.newestObjectVersion)
   }
 
   /** If the scope was reset while the request was in flight, its version is unusable and counts as a change. */
