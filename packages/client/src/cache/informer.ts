@@ -145,7 +145,6 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
       connection: this.#connection,
       repair: this.#repair,
       observers: this.#observers,
-      keeps: { labels: !transform || isView, fields: !transform && !metadataOnly },
       hasTransform: transform !== undefined,
       reflector: () => this.#reflector,
       stopReason: () => this.#stopReason,

@@ -91,12 +91,13 @@ export class Freshness<T extends KubeObject> {
   }
 }
 
-/** Returns a function that gives the attributes of a stored object, unless a transform may have removed them. */
+/** Returns a function that gives the attributes of a stored object, unless a transform may have changed them. */
 function describer<T extends KubeObject>({
   resource,
-  keeps,
+  listWatch,
+  hasTransform,
 }: FreshnessOptions<T>): (stored: KubeObject) => Attributes | undefined {
   const resourceKey = addressOfCollection(resource).resource
-  if (keeps.fields) return (stored) => attributesOf(stored, resourceKey)
-  return (stored) => (keeps.labels ? { ...stored.metadata?.labels } : undefined)
+  if (!hasTransform && !listWatch.metadataOnly) return (stored) => attributesOf(stored, resourceKey)
+  return (stored) => (listWatch.keepsLabels ? { ...stored.metadata?.labels } : undefined)
 }

@@ -24,8 +24,6 @@ export interface FreshnessOptions<T extends KubeObject> {
   readonly repair: WatchRepair
   /** Called after each batch of events, error and change of the connection state. */
   readonly observers: Set<() => void>
-  /** The parts of an object that the store keeps as the server sent them. */
-  readonly keeps: { readonly labels: boolean; readonly fields: boolean }
   readonly hasTransform: boolean
   /** Present while the informer runs. */
   reflector(): Reflector<T> | undefined

@@ -2,6 +2,7 @@ import { KubeError, isGone, watchError } from '../../api/kube-error.ts'
 import { collectPages } from '../../api/resource/pager.ts'
 import type { ListOptions, ResourceClient, Selection } from '../../api/resource/resource-client.ts'
 import { messageOf } from '../../lib/platform.ts'
+import { isEqualJson } from '../../protocol/json.ts'
 import type { KubeList, KubeObject, ObjectMeta, WatchEvent } from '../../protocol/kube-types.ts'
 import { isVersionTooLarge } from '../../retry/classify.ts'
 import { displayName } from '../store/indexes.ts'
@@ -45,6 +46,8 @@ interface WatchRequest {
 
 /** The requests of a reflector. Objects are returned in the form in which the store keeps them. */
 export class ListWatch<T extends KubeObject> {
+  /** Whether every object so far has exactly the labels that the server sent. */
+  keepsLabels: boolean
   readonly #resource: ResourceClient<T>
   readonly #query: Selection & { readonly metadataOnly?: boolean }
   readonly #options: ListWatchOptions<T>
@@ -54,6 +57,7 @@ export class ListWatch<T extends KubeObject> {
     this.#resource = resource
     this.#query = { ...selection, ...(metadataOnly && { metadataOnly }) }
     this.#options = options
+    this.keepsLabels = options.isView || !options.transform
   }
 
   get metadataOnly(): boolean {
@@ -65,7 +69,14 @@ export class ListWatch<T extends KubeObject> {
     const object = metadataOnly ? toPartialMetadata(received) : received
     if (!transform) return object
     if (!isView) return applyTransform(object, transform, IDENTITY_FIELDS)
-    return protectAdditions(object, () => applyTransform(object, transform, VIEW_FIELDS))
+    const sent = { ...object.metadata?.labels }
+    const result = protectAdditions(object, () => applyTransform(object, transform, VIEW_FIELDS))
+    // The result has the original labels object, which the transform may have edited in place.
+    const labels = result.metadata?.labels ?? {}
+    if (isEqualJson(labels, sent)) return result
+    const restored = { ...sent, ...labels }
+    this.keepsLabels &&= isEqualJson(restored, sent)
+    return protectAdditions(result, () => ({ ...result, metadata: { ...result.metadata, labels: restored } }))
   }
 
   /** Lists at `resourceVersion` or later; `''` for the most recent state. Each object passes through `load` on arrival. */
