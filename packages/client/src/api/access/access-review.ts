@@ -53,8 +53,19 @@ export async function authorize(
   user: KubeSender,
   owner: KubeSender,
   read: ReadAttributes,
-  callerSignal?: AbortSignal,
+  signal?: AbortSignal,
 ): Promise<void> {
+  const denial = await findDenial(user, owner, read, signal)
+  if (denial) throw denial
+}
+
+/** Like {@link authorize}, but returns the error of a denial. The server has then authenticated the user. */
+export async function findDenial(
+  user: KubeSender,
+  owner: KubeSender,
+  read: ReadAttributes,
+  callerSignal?: AbortSignal,
+): Promise<KubeError | undefined> {
   const transport = transportOf(user)
   const signal = standardSignal(callerSignal)
   signal?.throwIfAborted()
@@ -76,7 +87,7 @@ export async function authorize(
       `Option "as" is a client of ${clusterKey(user)}, but the data is from ${clusterKey(owner)}; derive it from the same client with with()`,
     )
   }
-  if (!decision.allowed) throw forbidden(read, decision.reason)
+  return decision.allowed ? undefined : forbidden(read, decision.reason)
 }
 
 function isSameCluster(user: KubeSender, headers: Record<string, string>, owner: KubeSender): boolean {

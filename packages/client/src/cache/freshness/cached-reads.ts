@@ -4,14 +4,15 @@ import { nextSequence } from '../../lib/sequence.ts'
 import { onAbort } from '../../lib/signal.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { isComparable } from '../../protocol/resource-version.ts'
+import type { Fact } from '../../session/tracker/facts.ts'
 import type { VersionTracker } from '../../session/tracker/version-tracker.ts'
 import { Departures } from './departures.ts'
 import { Fallbacks } from './fallbacks.ts'
-import { DUE, type Finding, type Goal, MAX_RECHECKED } from './goal.ts'
+import { DUE, type Finding, type Goal, MAX_RECHECKED, type ShownListener } from './goal.ts'
 import type { Parts } from './parts.ts'
 import { type Outcome, reach } from './reach.ts'
 import type { FallbackReason, ReadTrace } from './read-trace.ts'
-import type { ReadScope } from './server-reads.ts'
+import type { ReadScope } from './read-scope.ts'
 
 export interface ReadPolicy {
   readonly waitMs: number
@@ -23,6 +24,10 @@ export interface ReadContext {
   readonly tracker: VersionTracker | undefined
   readonly signal: AbortSignal | undefined
   readonly trace: ReadTrace
+  /** Facts that the read must reflect, besides those of the sessions. */
+  readonly facts?: readonly Fact[] | undefined
+  /** Replaces the recording in the reader's session, for a reader who may not see the whole view. */
+  readonly onShown?: ShownListener | undefined
 }
 
 export interface ReadRequest<T, R> extends ReadContext {
@@ -60,9 +65,10 @@ export class CachedReads<T extends KubeObject> {
     })
   }
 
-  read<R>({ scope, policy, tracker, signal, trace, fromStore, fromServer }: ReadRequest<T, R>): Promise<R> {
+  read<R>(request: ReadRequest<T, R>): Promise<R> {
+    const { policy, tracker, signal, trace, fromStore, fromServer } = request
     const { goals, reflector, stopReason } = this.#parts
-    const goal = this.#goalOf(scope, tracker)
+    const goal = this.#goalOf(request)
     const read: Read = { goal, policy, tracker, signal, trace, waitedMs: 0 }
     const fallBack = async (reason: FallbackReason | undefined): Promise<Outcome<R>> => {
       if (!reason || !reflector()) return undefined
@@ -85,10 +91,13 @@ export class CachedReads<T extends KubeObject> {
   }
 
   /** Everything that the informer's session and the reader's know. */
-  #goalOf(scope: ReadScope, tracker: VersionTracker = this.#parts.feed.tracker): Goal {
-    const { feed } = this.#parts
+  #goalOf(request: ReadRequest<T, unknown>): Goal {
+    const { feed, judge } = this.#parts
     const { address } = feed
-    const facts = feed.pending.select(scope)
+    const { scope, tracker = feed.tracker, onShown } = request
+    const own = feed.pending.select(scope)
+    const guest = onShown && { onShown, hidden: new Set(tracker === feed.tracker ? [] : own) }
+    const facts = own.concat(request.facts ?? [])
     let sentAfter = feed.tracker.lastFactAt(address)
     if (tracker !== feed.tracker) {
       for (const fact of tracker.scopes.factsAbout({ ...address, ...scope })) facts.push(fact)
@@ -96,7 +105,8 @@ export class CachedReads<T extends KubeObject> {
     }
     for (const fact of this.#departures.factsFor({ scope, facts, tracker })) facts.push(fact)
     sentAfter = facts.reduce((latest, fact) => Math.max(latest, fact.sequence), sentAfter)
-    return { scope, facts, tracker, isLasting: false, startedAt: nextSequence(), sentAfter }
+    if (!scope.name && facts.length > 0) judge.rememberScope(scope)
+    return { scope, facts, tracker, guest, isLasting: false, startedAt: nextSequence(), sentAfter }
   }
 
   /** Why the store cannot serve any read, unless it is complete and followed, or about to be. */
@@ -167,13 +177,12 @@ export class CachedReads<T extends KubeObject> {
       if (isDecided || monotonicNow(this.#clock) > startedAt) trace.recordWait(monotonicNow(this.#clock) - startedAt)
       if (isDecided) return undefined
       const plan = lookups.plan(goal)
-      if (goal.scope.name && !plan.isWorthListing()) {
-        plan.countGet()
+      if (!goal.scope.name && (repair.isStalled || connection.state === 'reconnecting')) return 'lookup'
+      // A lookup may be followed by a wait and a second request, which only the view's own session should risk.
+      if ((goal.scope.name || plan.needsListOfItsOwn()) && !plan.isWorthListing()) {
+        plan.countFallback()
         return 'lookup'
       }
-      const isBehind = repair.isStalled || connection.state === 'reconnecting'
-      // A lookup may be followed by a wait and a second request, which only the view's own session should risk.
-      if (!goal.scope.name && (isBehind || plan.needsListOfItsOwn())) return 'lookup'
       trace.recordFallback('lookup')
       await lookups.send(plan, signal)
       return undefined

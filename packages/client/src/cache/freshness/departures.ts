@@ -18,7 +18,7 @@ import { subjectOf } from '../store/object-key.ts'
 import type { Departure } from './departure.ts'
 import { type Judge, isInPage, overlaps, uidHash } from './judge.ts'
 import { Selector } from './selector.ts'
-import type { ReadScope } from './server-reads.ts'
+import type { ReadScope } from './read-scope.ts'
 import type { SessionFeed } from './session-feed.ts'
 import type { ViewHistory } from './view-history.ts'
 

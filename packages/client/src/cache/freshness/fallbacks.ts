@@ -48,8 +48,11 @@ export class Fallbacks<T extends KubeObject> {
       if (!result) return undefined
       const use = this.#resultUses.get(result) ?? { reportedTo: new Set() }
       this.#resultUses.set(result, use)
-      if (!use.reportedTo.has(goal.tracker)) feed.report(goal.tracker, result.fact, result.objects)
-      use.reportedTo.add(goal.tracker)
+      if (goal.guest) goal.guest.onShown(result.fact, result.objects)
+      else if (!use.reportedTo.has(goal.tracker)) {
+        feed.report(goal.tracker, result.fact, result.objects)
+        use.reportedTo.add(goal.tracker)
+      }
       repair.onServerReached()
       use.isDue ??= goals.isDue([result.fact], goal.scope)
       if (use.isDue) repair.expectEvent(waitMs, 0)

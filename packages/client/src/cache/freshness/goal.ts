@@ -1,8 +1,8 @@
-import { type Fact, type Subject, keyOf } from '../../session/tracker/facts.ts'
+import { type Fact, type Subject, keyOf, versionOf } from '../../session/tracker/facts.ts'
 import type { VersionTracker } from '../../session/tracker/version-tracker.ts'
 import { type Judge, uidHash } from './judge.ts'
 import type { LookupResults } from './lookup-results.ts'
-import type { ReadScope } from './server-reads.ts'
+import type { ReadScope } from './read-scope.ts'
 import { subjectOf } from '../store/object-key.ts'
 import { type Verdict, isFresh, worstOf } from './verdict.ts'
 
@@ -18,7 +18,12 @@ export interface Goal {
   readonly startedAt: number
   /** A request sent after this sequence number reflects everything that the session knew. */
   readonly sentAfter: number
+  /** Present if the reader may not see everything that the informer's session sees. */
+  readonly guest?: { readonly onShown: ShownListener; readonly hidden: ReadonlySet<Fact> } | undefined
 }
+
+/** Receives a fact that describes a read's result, and the objects if the server sent them. */
+export type ShownListener = (fact: Fact, objects?: readonly unknown[]) => void
 
 /** A fact's verdict, and the fact or lookup result that it rests on. */
 export interface Finding {
@@ -99,7 +104,7 @@ export class GoalJudge {
     const seenAt = verdict === 'undecided' || fact.id ? results.sighting(fact).seenAt : fact.sequence
     if (seenAt < this.currentAt) return { fact, verdict: 'met', basis: fact }
     const object = this.objectOf(fact, access.scope)
-    const covering = results.covering(object ?? (fact.name ? fact : undefined), access.scope, seenAt)
+    const covering = results.covering(object ?? (fact.name ? fact : undefined), access.scope, seenAt, versionOf(fact))
     for (const result of covering) {
       const byResult = this.#verdict(result, object ?? access.scope, access, fact)
       if (isFresh(byResult)) return { fact, verdict: byResult, basis: result }

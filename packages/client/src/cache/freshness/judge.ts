@@ -1,20 +1,25 @@
 import { digest } from '../../lib/digest.ts'
+import { LruMap } from '../../lib/lru-map.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
+import { labelRequirements, meetsRequirement } from '../../protocol/label-selector.ts'
 import { newerOf } from '../../protocol/resource-version.ts'
 import type { Attributes } from '../../session/tracker/attributes.ts'
 import {
+  type ChangedState,
   type Fact,
   type GoneState,
   type ListingState,
   type ObjectState,
   type Selectors,
   type Subject,
+  fingerprintOf,
   keyOf,
   selectorIdOf,
   subjectOfKey,
   versionOf,
 } from '../../session/tracker/facts.ts'
 import { listedName, objectState } from '../../session/request/response-state.ts'
+import { type ReadScope, selectorsOf } from './read-scope.ts'
 import { type Match, Selector } from './selector.ts'
 import { subjectOf } from '../store/object-key.ts'
 import type { Store } from '../store/store.ts'
@@ -26,7 +31,7 @@ interface JudgeOptions {
   readonly namespace: string
   readonly selectors: Selectors
   readonly store: Store<KubeObject>
-  /** The attributes of a stored object, unless a transform may have removed them. */
+  /** The attributes of a stored object, unless a transform may have changed them. */
   describe(object: KubeObject): Attributes | undefined
 }
 
@@ -36,6 +41,8 @@ interface SelectorDifference {
   /** Missing if only its id is known. */
   readonly theirs: Selector | undefined
 }
+
+const MAX_READ_SCOPES = 1000
 
 /** Decides whether a store reflects a fact, without a request. docs/internals/freshness.md explains each rule. */
 export class Judge {
@@ -48,6 +55,8 @@ export class Judge {
   history: ViewHistory
   readonly #options: JudgeOptions
   readonly #differences = new WeakMap<ListingState, SelectorDifference>()
+  /** The scopes of recent lists, by the hashes that a token has for their selection. */
+  readonly #readScopes = new LruMap<ReadScope>(MAX_READ_SCOPES)
   /** Results that took a scan to find. They hold until the store changes. */
   #scanned = { revision: -1, listings: new WeakMap<ListingState, Verdict>(), histories: new WeakMap<object, string>() }
 
@@ -67,6 +76,11 @@ export class Judge {
     this.history = new ViewHistory(this.subject, this.#options.selectors)
   }
 
+  /** From now on, a token's listing of this scope can be judged without a request. */
+  rememberScope(scope: ReadScope): void {
+    this.#readScopes.set(selectionKey(scope, selectorIdOf(selectorsOf(scope, this.#options.selectors))), scope)
+  }
+
   /** @param scope the part of the store that will be read */
   judge(fact: Fact, scope: Subject): Verdict {
     const { state } = fact
@@ -80,7 +94,7 @@ export class Judge {
       case 'listing':
         return this.#judgeListing(fact, state, scope)
       case 'changed':
-        return 'undecided'
+        return this.#judgeChange(fact, state, scope)
     }
   }
 
@@ -118,6 +132,13 @@ export class Judge {
     // The stored object has the same name, and is either an earlier or a later one.
     if (lastVersion === undefined) return 'undecided'
     return isPastCreation ? 'met' : 'due'
+  }
+
+  #judgeChange(fact: Subject, { fingerprints, isAddition }: ChangedState, scope: Subject): Verdict {
+    const fingerprint = fingerprints && fingerprintOf(scope, fact)
+    if (fingerprint && !fingerprints.includes(fingerprint)) return 'met'
+    // The stored object may be an earlier one, whose removal is still to come.
+    return isAddition && this.store.find(fact.name ? fact : scope) ? 'met-for-now' : 'undecided'
   }
 
   #judgeListing(fact: Fact, state: ListingState, scope: Subject): Verdict {
@@ -174,26 +195,34 @@ export class Judge {
   #judgeSummary(fact: Fact, state: ListingState, scope: Subject): Verdict {
     if (state.source === this.history) return 'met'
     if (state.page) return 'undecided'
-    if (this.#hasSameSelection(fact, state)) {
-      const verdict = this.#judgeByCount(state)
+    const key = selectionKey(fact, state.selectorId)
+    if (key === selectionKey(this.subject, this.selectorId)) {
+      const verdict = this.#judgeByCount(state, this.store.size)
       // A `get` need not wait for the changes of other objects.
       const isUnaffected = (): boolean =>
         this.#judgeByHistory(state.source as ViewHistory, state.version, scope) === 'met-for-now'
       return verdict === 'due' && scope.name && state.source && isUnaffected() ? 'met-for-now' : verdict
     }
-    return state.source ? this.#judgeByHistory(state.source as ViewHistory, state.version, scope) : 'undecided'
+    if (state.source) return this.#judgeByHistory(state.source as ViewHistory, state.version, scope)
+    const listed = this.#readScopes.get(key)
+    const size = listed && this.#countIn(listed)
+    return size === undefined ? 'undecided' : this.#judgeByCount(state, size)
   }
 
-  #hasSameSelection({ namespace, isHashed }: Subject, { selectorId }: ListingState): boolean {
-    const own = this.subject.namespace
-    return selectorId === this.selectorId && namespace === (isHashed ? digest(own) : own)
+  /** The number of stored objects in a scope, unless a transform has changed their labels. */
+  #countIn({ namespace, labelSelector = '' }: ReadScope): number | undefined {
+    if (!this.describe({})) return undefined
+    const requirements = labelRequirements(labelSelector)
+    return this.store
+      .candidates(namespace === this.subject.namespace ? '' : namespace, requirements)
+      .filter(({ metadata }) => requirements.every((each) => meetsRequirement(metadata?.labels, each))).length
   }
 
   /** Once the newest listed version has arrived, the store has every listed object. Only removals can be missing. */
-  #judgeByCount({ newest, count }: ListingState): Verdict {
+  #judgeByCount({ newest, count }: ListingState, size: number): Verdict {
     if (!this.store.hasReached(newest)) return 'due'
     if (count === undefined) return 'undecided'
-    return this.store.size > count || this.store.exclusions.isHiding() ? 'due' : 'met-for-now'
+    return size > count || this.store.exclusions.isHiding() ? 'due' : 'met-for-now'
   }
 
   #judgeByHistory(history: ViewHistory, version: string, scope: Subject): Verdict {
@@ -235,6 +264,10 @@ export class Judge {
     }
     return difference
   }
+}
+
+function selectionKey({ namespace, isHashed }: Subject, selectorId: string): string {
+  return `${isHashed ? namespace : digest(namespace)} ${selectorId}`
 }
 
 export function isInPage({ page }: ListingState, key: string): boolean {

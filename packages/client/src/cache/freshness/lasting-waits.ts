@@ -7,8 +7,17 @@ import type { Parts } from './parts.ts'
 import { MAX_PENDING_OBJECTS } from './pending-facts.ts'
 import { reach } from './reach.ts'
 
-/** The session's writes, every client's writes so far, or every change up to a version. */
-export type WaitTarget = 'session' | 'server' | { readonly resourceVersion: string }
+/** The session's writes, every client's writes so far, every change up to a version, or the given facts. */
+export type WaitTarget =
+  | 'session'
+  | 'server'
+  | { readonly resourceVersion: string }
+  | { readonly facts: readonly Fact[] }
+
+/** Whether `waitForSession()` covers a fact. It omits lists and watches, which a reconciler may run without writing. */
+export function isAwaited({ state, name, isWrite }: Fact): boolean {
+  return Boolean(isWrite || (name && (state.kind === 'object' ? state.attributes : state.version === undefined)))
+}
 
 /** The waits of one informer. The caller reads the store at any later time, so they cannot fall back to the server. */
 export class LastingWaits<T extends KubeObject> {
@@ -20,9 +29,10 @@ export class LastingWaits<T extends KubeObject> {
 
   async wait(target: WaitTarget, signal: AbortSignal | undefined): Promise<void> {
     signal?.throwIfAborted()
-    if (typeof target === 'object') return this.#waitForVersion(target.resourceVersion, signal)
+    if (typeof target === 'object' && 'resourceVersion' in target)
+      return this.#waitForVersion(target.resourceVersion, signal)
     const { goals, lookups, waiters, reflector, stopReason } = this.#parts
-    const goal = target === 'session' ? this.#sessionGoal() : this.#serverGoal()
+    const goal = this.#goalOf(this.#factsOf(target))
     return reach({
       judge: () => goals.judge(goal),
       onFresh: (findings) => this.#makeLasting(findings),
@@ -44,23 +54,18 @@ export class LastingWaits<T extends KubeObject> {
     // No event may carry that version, but the store can skip to a checkpoint.
     const requestCheckpoint = async (): Promise<void> => {
       if (goals.checkpoints().some(({ state }) => !isOlder(state.version, version))) return
-      await lookups.send(lookups.plan(this.#serverGoal()), undefined)
+      await lookups.send(lookups.plan(this.#goalOf(this.#factsOf('server'))), undefined)
     }
     const onSlow = (waitedMs: number): void => void reflector()?.catchUp(version, waitedMs, requestCheckpoint)
     return waiters.until(() => hasReached(version), signal, onSlow)
   }
 
-  /** It omits lists and watches, which a reconciler may run without writing. */
-  #sessionGoal(): Goal {
-    const isIncluded = ({ state, name, isWrite }: Fact): boolean =>
-      Boolean(isWrite || (name && (state.kind === 'object' ? state.attributes : state.version === undefined)))
+  #factsOf(target: Exclude<WaitTarget, { resourceVersion: string }>): readonly Fact[] {
+    if (target === 'server') return [createFact({}, CHANGED)]
+    if (target !== 'session') return target.facts
     const { pending, newestSelected, judge } = this.#parts.feed
-    const facts = pending.select(judge.subject).filter(isIncluded)
-    return this.#goalOf(newestSelected ? [...facts, newestSelected] : facts)
-  }
-
-  #serverGoal(): Goal {
-    return this.#goalOf([createFact({}, CHANGED)])
+    const facts = pending.select(judge.subject).filter(isAwaited)
+    return newestSelected ? [...facts, newestSelected] : facts
   }
 
   #goalOf(facts: readonly Fact[]): Goal {

@@ -1,7 +1,8 @@
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { type Fact, keyOf } from '../../session/tracker/facts.ts'
 import type { Finding, Goal, GoalJudge } from './goal.ts'
-import { type ReadScope, type RequestNeeds, type ServerReads, scopeKey } from './server-reads.ts'
+import { type ReadScope, scopeKey } from './read-scope.ts'
+import type { RequestNeeds, ServerReads } from './server-reads.ts'
 import type { SessionFeed } from './session-feed.ts'
 import type { Sighting } from './view-group.ts'
 
@@ -11,6 +12,8 @@ const MAX_CONCURRENT_LOOKUPS = 32
 const MAX_LOOKUPS = 500
 /** A list of this many objects takes about as long as a GET. */
 const SMALL_STORE = 500
+/** In GETs. The server tests every object of the namespace, however few it returns. */
+const LABEL_LIST_COST = 50
 
 export interface LookupSources<T extends KubeObject> {
   readonly feed: SessionFeed<T>
@@ -35,25 +38,28 @@ export class LookupPlan<T extends KubeObject> {
     this.#sources = sources
   }
 
-  /** For a `get`: whether to list the whole collection, because GETs for the same fact have already cost as much. */
+  /** Whether a narrow read should list the whole selection, because requests for the same fact have cost as much. */
   isWorthListing(): boolean {
     const { feed, server } = this.#sources
     const { store, subject } = feed.judge
+    if (!this.goal.scope.name && this.#isWhole) return false
     const sightings = this.#undecided.flatMap(({ fact }) => (fact.name ? [] : this.#sighting(fact)))
     if (sightings.length === 0) return false
-    if (sightings.some(({ gets }) => gets >= Math.max(FEW_LOOKUPS, store.size))) return true
+    if (sightings.some(({ cost }) => cost >= Math.max(FEW_LOOKUPS, store.size))) return true
     const needs = { sentAfter: Math.max(...sightings.map(({ seenAt }) => seenAt)), metadataOnly: true }
     return store.size <= SMALL_STORE && server.canJoin(subject, needs)
   }
 
-  countGet(): void {
-    for (const { fact } of this.#undecided) this.#sighting(fact).gets++
+  /** Charges the undecided facts for a request of the read's own scope. */
+  countFallback(): void {
+    const { namespace, labelSelector } = this.goal.scope
+    const scansAll = labelSelector && namespace === this.#sources.feed.judge.subject.namespace
+    for (const { fact } of this.#undecided) this.#sighting(fact).cost += scansAll ? LABEL_LIST_COST : 1
   }
 
   /** Whether a list needs a request for its whole scope, and is narrower than the view or made for another session. */
   needsListOfItsOwn(): boolean {
-    const { tracker, judge } = this.#sources.feed
-    const isOwnWhole = this.goal.tracker === tracker && scopeKey(this.goal.scope) === scopeKey(judge.subject)
+    const isOwnWhole = this.goal.tracker === this.#sources.feed.tracker && this.#isWhole
     return !isOwnWhole && !this.#objectLookups()
   }
 
@@ -95,6 +101,10 @@ export class LookupPlan<T extends KubeObject> {
     // One round of GETs costs their bytes. Beyond that, the time of each request counts too.
     const limit = Math.max(FEW_LOOKUPS, Math.min(MAX_CONCURRENT_LOOKUPS, size - 1), Math.min(MAX_LOOKUPS, size / 10))
     return lookups.size > limit ? undefined : [...lookups.values()]
+  }
+
+  get #isWhole(): boolean {
+    return scopeKey(this.goal.scope) === scopeKey(this.#sources.feed.judge.subject)
   }
 
   #sighting(fact: Fact): Sighting {

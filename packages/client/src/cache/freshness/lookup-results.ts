@@ -1,8 +1,9 @@
 import { LruMap } from '../../lib/lru-map.ts'
+import { compareResourceVersions } from '../../protocol/resource-version.ts'
 import { type Fact, type ListingState, type Subject, hashedKeyOf, idOf } from '../../session/tracker/facts.ts'
 import type { Follower } from '../../session/tracker/version-tracker.ts'
 import type { Judge } from './judge.ts'
-import { type ReadScope, scopeKey } from './server-reads.ts'
+import { type ReadScope, scopeKey } from './read-scope.ts'
 import { isFresh } from './verdict.ts'
 import type { Sighting, ViewGroup } from './view-group.ts'
 
@@ -31,7 +32,7 @@ export class LookupResults {
   sighting(fact: Fact): Sighting {
     const { sightings } = this.#group
     const key = `${this.#follower.address.cluster} ${idOf(fact)}`
-    return sightings.get(key) ?? sightings.set(key, { seenAt: fact.sequence, gets: 0 })
+    return sightings.get(key) ?? sightings.set(key, { seenAt: fact.sequence, cost: 0 })
   }
 
   add(scope: ReadScope, result: Fact): void {
@@ -53,8 +54,11 @@ export class LookupResults {
     results.set(key, [...retained, kept])
   }
 
-  /** The results that cover an object or, without one, the whole of a read's scope. */
-  covering(object: Subject | undefined, scope: ReadScope, seenAt: number): Fact[] {
+  /**
+   * The results that cover an object or, without one, the whole of a read's scope. Each was requested after `seenAt`,
+   * or has at least `version`.
+   */
+  covering(object: Subject | undefined, scope: ReadScope, seenAt: number, version?: string): Fact[] {
     const scopes = [
       object?.isHashed ? undefined : object,
       scope,
@@ -64,7 +68,7 @@ export class LookupResults {
     const keys = new Set(scopes.flatMap((each) => (each ? scopeKey(each) : [])))
     const gets = (object && this.#group.objects.get(this.#objectKey(object))) ?? []
     return [...gets, ...[...keys].flatMap((key) => this.#listings.get(key) ?? [])].filter(
-      ({ sentAt }) => sentAt! > seenAt,
+      ({ sentAt, state }) => sentAt! > seenAt || compareResourceVersions(state.version, version)! >= 0,
     )
   }
 

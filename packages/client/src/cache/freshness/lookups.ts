@@ -21,7 +21,7 @@ export class Lookups<T extends KubeObject> {
   /** Gives the watch a moment if it is likely to decide an undecided goal. Returns whether it did. */
   async waitBriefly(goal: Goal, findings: readonly Finding[], signal: AbortSignal | undefined): Promise<boolean> {
     const { goals, waiters } = this.#sources
-    if (!findings.every(isLikelyToBeDecided)) return false
+    if (!findings.every((finding) => this.#isLikelyToBeDecided(finding))) return false
     const isDecided = (): boolean => goals.judge(goal).verdict !== 'undecided'
     await waiters.untilTimeout(isDecided, GRACE_MS, signal)
     return isDecided()
@@ -37,9 +37,11 @@ export class Lookups<T extends KubeObject> {
     const { goals, waiters } = this.#sources
     return waiters.untilSettled(() => isFresh(goals.judge(plan.goal).verdict), plan.send(signal), signal)
   }
-}
 
-function isLikelyToBeDecided({ fact, verdict, needsVersion }: Finding): boolean {
-  if (verdict !== 'undecided') return true
-  return Boolean(fact.isWrite && (versionOf(fact) ?? fact.state.kind === 'gone') && !needsVersion)
+  #isLikelyToBeDecided({ fact, verdict, needsVersion }: Finding): boolean {
+    if (verdict !== 'undecided') return true
+    if (!fact.isWrite || needsVersion || !(versionOf(fact) ?? fact.state.kind === 'gone')) return false
+    // An earlier read has already waited for it in vain.
+    return this.#sources.feed.results.sighting(fact).cost === 0
+  }
 }

@@ -30,21 +30,22 @@ export class Reporter<T extends KubeObject> {
   }
 
   /** Records in the reader's session what a read of the store is about to return. */
-  onRead({ scope, tracker }: Goal, findings: readonly Finding[]): void {
+  onRead({ scope, tracker, guest }: Goal, findings: readonly Finding[]): void {
     const feed = this.#feed
     const { judge } = feed
+    const report = guest?.onShown ?? ((fact: Fact): void => feed.report(tracker, fact))
     for (const { fact, verdict, basis } of findings) {
       // The store's own version does not show that it has been compared with this result.
-      if (basis !== fact && verdict === 'met-for-now') feed.report(tracker, basis)
+      if (basis !== fact && verdict === 'met-for-now' && !guest?.hidden.has(fact)) report(basis)
     }
-    for (const fact of judge.store.exclusions.hiding(scope)) feed.report(tracker, fact)
+    for (const fact of judge.store.exclusions.hiding(scope)) report(fact)
     const { latest } = judge.history
-    const isOwn = tracker === feed.tracker
+    const isOwn = !guest && tracker === feed.tracker
     if (!latest || (isOwn && latest === this.#reported)) return
-    if (!scope.name) return isOwn ? this.#reportLatest() : feed.report(tracker, latest)
+    if (!scope.name) return isOwn ? this.#reportLatest() : report(latest)
     const stored = judge.store.find(scope)
     const state = stored ? judge.stateOf(stored) : stateOfAbsence(latest.state.version!, this.#selectors)
-    feed.report(tracker, createFact(scope, state))
+    report(createFact(scope, state))
   }
 
   #reportLatest(): void {

@@ -10,18 +10,9 @@ import { type Fact, type State, type Subject, createFact, keyOf } from '../../se
 import { objectState, stateOfListing } from '../../session/request/response-state.ts'
 import { selectionOf } from '../informer-options.ts'
 import type { Judge } from './judge.ts'
+import { type ReadScope, scopeKey, selectorsOf } from './read-scope.ts'
 import { REQUEST_TIMEOUT_MS, listAll, toPartialMetadata } from '../watch/list-watch.ts'
 import { storeKey } from '../store/object-key.ts'
-
-/** The part of a view that one read covers. */
-export interface ReadScope extends Subject {
-  /** In addition to the view's own. */
-  readonly labelSelector?: string | undefined
-}
-
-export function scopeKey(scope: ReadScope): string {
-  return `${keyOf(scope)}?${scope.labelSelector ?? ''}`
-}
 
 /** What a caller needs from a request. */
 export interface RequestNeeds {
@@ -127,8 +118,7 @@ export class ServerReads<T extends KubeObject> {
     const { resource, selection, judge } = this.#options
     const byName = scope.name && scope.name !== judge.subject.name && matchFields({ 'metadata.name': scope.name })
     const selectors = selectionOf({
-      ...selection,
-      labelSelector: [selection.labelSelector, scope.labelSelector].filter(Boolean).join(),
+      ...selectorsOf(scope, selection),
       fieldSelector: [byName, selection.fieldSelector].filter(Boolean).join(),
     })
     const options = { ...CALL_OPTIONS, ...selectors, metadataOnly, signal }

@@ -13,7 +13,7 @@ import {
 import { subjectOf } from '../store/object-key.ts'
 import type { StoreEvent } from '../store/store.ts'
 import type { Parts } from './parts.ts'
-import type { ReadScope } from './server-reads.ts'
+import type { ReadScope } from './read-scope.ts'
 import { isFresh } from './verdict.ts'
 
 /** Follows a store through its loads, events and checkpoints. It keeps the store's history, and wakes the waits. */

@@ -8,8 +8,8 @@ import type { Departure } from './departure.ts'
 export interface Sighting {
   /** The fact was true before this sequence number, so any later consistent request covers it. */
   readonly seenAt: number
-  /** How many reads of one object it has sent to the server. */
-  gets: number
+  /** The cost of the narrow requests that it has caused, where a GET costs 1. */
+  cost: number
 }
 
 const MAX_REMEMBERED = 10_000

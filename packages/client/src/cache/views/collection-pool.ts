@@ -2,6 +2,7 @@ import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import { isClientClosed } from '../../api/transport/lifetime.ts'
 import { Emitter } from '../../lib/emitter.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
+import { newerOf } from '../../protocol/resource-version.ts'
 import { type ReadPolicy, closedError } from '../freshness/cached-reads.ts'
 import { CachedCollection } from './cached-collection.ts'
 import type { InformerOptions } from '../informer.ts'
@@ -14,6 +15,8 @@ export interface CollectionSpec<T extends KubeObject> {
   readonly sourceId: string | undefined
   /** For `namespaceSelector`: the id of the collection of Namespaces that has to include this one's namespace. */
   readonly namespacesId: string | undefined
+  /** A version at which the Namespace matched, if a read may have found that out before the watch. */
+  readonly matchedAt: string | undefined
   readonly resource: ResourceClient<T>
   readonly options: InformerOptions<T>
 }
@@ -29,6 +32,8 @@ export interface PooledCollection<T extends KubeObject> {
 interface Entry<T extends KubeObject> extends PooledCollection<T> {
   readonly spec: CollectionSpec<T>
   users: number
+  /** The newest `matchedAt` of any user. */
+  matchedAt?: string | undefined
   idleTimer?: IdleTimer | undefined
 }
 
@@ -68,7 +73,20 @@ export class CollectionPool {
     if (this.isClosed) throw closedError()
     const entry = this.#entry<T>(spec.id) ?? this.#start(spec)
     entry.users++
+    entry.matchedAt = newerOf(entry.matchedAt, spec.matchedAt)
     return entry
+  }
+
+  async use<T extends KubeObject, R>(
+    spec: CollectionSpec<T>,
+    use: (collection: CachedCollection<T>) => Promise<R>,
+  ): Promise<R> {
+    const { collection, release } = this.acquire(spec)
+    try {
+      return await use(collection)
+    } finally {
+      release()
+    }
   }
 
   close(): void {
@@ -125,16 +143,16 @@ export class CollectionPool {
   #stopIfUseless(id: string): boolean {
     const entry = this.#entry(id)
     if (entry?.users !== 0) return false
-    if (!isClientClosed(entry.collection.informer.lastError) && !this.#hasNamespaceLeft(entry.spec)) return false
+    if (!isClientClosed(entry.collection.informer.lastError) && !this.#hasNamespaceLeft(entry)) return false
     this.#stop(id)
     return true
   }
 
   /** Whether a collection's namespace no longer matches its view's `namespaceSelector`. */
-  #hasNamespaceLeft({ namespacesId, resource }: CollectionSpec<KubeObject>): boolean {
+  #hasNamespaceLeft({ spec: { namespacesId, resource }, matchedAt }: Entry<KubeObject>): boolean {
     const informer = namespacesId ? this.#entry(namespacesId)?.collection.informer : undefined
-    // While that watch is down, reads get the namespaces from the server, and the store may lack some.
-    return informer?.connection === 'live' && !informer.store.get(resource.namespace)
+    // While that watch is down or behind, reads get the namespaces from the server, and the store may lack some.
+    return informer?.connection === 'live' && informer.hasReached(matchedAt) && !informer.store.get(resource.namespace)
   }
 
   #stop(id: string): void {

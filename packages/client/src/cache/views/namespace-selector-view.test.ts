@@ -2,7 +2,10 @@ import { describe, expect, it } from 'vitest'
 import { labelled, namesOf, setUpCache } from '../../../test/cache-setup.ts'
 import { BASE } from '../../../test/cluster.ts'
 import type { ConfigMap } from '../../../test/kube.ts'
+import { statusResponse } from '../../../test/stub-client.ts'
 import { Controller, FreshReadSession, type KubeCacheOptions, KubeClient } from '../../index.ts'
+import { digest } from '../../lib/digest.ts'
+import { decodeToken } from '../../session/token/token.ts'
 import { trackerOf } from '../../session/tracker/version-tracker.ts'
 import type { Sibling } from '../freshness/session-feed.ts'
 import type { Informer } from '../informer.ts'
@@ -220,7 +223,171 @@ describe('namespaceSelector', () => {
   })
 })
 
+describe('namespaceSelector while the watch of the Namespaces lags', () => {
+  async function setUpLagging() {
+    const setup = await setUp()
+    await setup.run(setup.view.list())
+    setup.control.lag(60_000, { resource: 'namespaces' })
+    const namespaces = setup.admin.resource('v1', 'namespaces')
+    const create = (name: string) => setup.run(namespaces.create({ metadata: { name, labels: { managed: 'yes' } } }))
+    return { ...setup, create }
+  }
+  type Setup = Awaited<ReturnType<typeof setUpLagging>>
+
+  /** Each makes another client add a namespace to the view, and returns its name. */
+  const JOINS: Record<string, (setup: Setup) => Promise<string>> = {
+    created: ({ create }) => create('d').then(() => 'd'),
+    labelled: ({ label, admin }) => label('c', 'yes', admin).then(() => 'c'),
+  }
+
+  describe.each(Object.entries(JOINS))('in a namespace that another client has %s', (_, join) => {
+    it('lists an own write', async () => {
+      const setup = await setUpLagging()
+      const { view, maps, run } = setup
+      await run(maps.in(await join(setup)).create(labelled('mine')))
+      expect(namesOf(await run(view.list()))).toContain('mine')
+    })
+
+    it('gets an own write', async () => {
+      const setup = await setUpLagging()
+      const { view, maps, run } = setup
+      const namespace = await join(setup)
+      await run(maps.in(namespace).create(labelled('mine')))
+      expect(await run(view.get('mine', { namespace }))).toHaveProperty('metadata.name', 'mine')
+    })
+
+    it('waits for an own write', async () => {
+      const setup = await setUpLagging()
+      const { view, maps, run } = setup
+      view.subscribe(() => {})
+      await run(maps.in(await join(setup)).create(labelled('mine')))
+      await run(view.waitForSession())
+      expect(namesOf(view.getSnapshot().items)).toContain('mine')
+    })
+
+    it.each([0, 40])("reflects a token's write, followed by %i others", async (count) => {
+      const setup = await setUpLagging()
+      const { view, run, others } = setup
+      const namespace = await join(setup)
+      await run(others.in(namespace).create(labelled('mine')))
+      for (let index = 0; index < count; index++) await run(others.in('a').create(labelled(`later-${index}`)))
+      const read = () => ({ session: new FreshReadSession().fromToken(others.client.session.toToken()) })
+      expect(await run(view.get('mine', { namespace, ...read() }))).toHaveProperty('metadata.name', 'mine')
+      expect(namesOf(await run(view.list(read())))).toContain('mine')
+    })
+
+    it.each(['get', 'list', 'view', 'conflict'])('lists an object that a %s has shown', async (kind) => {
+      const setup = await setUpLagging()
+      const { view, cache, maps, others, run } = setup
+      const namespace = await join(setup)
+      await run(others.in(namespace).create(labelled('theirs')))
+      if (kind === 'get') await run(maps.in(namespace).get('theirs'))
+      else if (kind === 'list') await run(maps.in('').list().all())
+      else if (kind === 'view') await run(cache.of(maps.in('')).list())
+      else await expect(run(maps.in(namespace).create(labelled('theirs')))).rejects.toMatchObject({ code: 409 })
+      expect(namesOf(await run(view.list()))).toContain('theirs')
+    })
+  })
+
+  it('keeps showing an own write when an earlier removal of its namespace arrives', async () => {
+    const { view, maps, admin, run, label, pass, control } = await setUp()
+    await run(view.list())
+    control.lag(5000, { resource: 'namespaces' })
+    await label('a', null, admin)
+    await pass(3000)
+    await label('a', 'yes', admin)
+    await run(maps.in('a').create(labelled('mine')))
+    expect(namesOf(await run(view.list()))).toContain('mine')
+    await pass(2100)
+    expect(namesOf(await run(view.list()))).toContain('mine')
+  })
+
+  it('looks up a namespace that does not match only once, and not for an object that is not selected', async () => {
+    const { view, maps, cluster, run } = await setUpLagging()
+    const requestsAfter = async (namespace: string, object: ConfigMap) => {
+      await run(maps.in(namespace).create(object))
+      cluster.sent.length = 0
+      for (const _ of [1, 2, 3]) await run(view.list())
+      return [...cluster.sent]
+    }
+    expect(await requestsAfter('a', labelled('member'))).toEqual([])
+    expect(await requestsAfter('c', labelled('db', 'db'))).toEqual([])
+    expect(await requestsAfter('c', labelled('web'))).toEqual(['/api/v1/namespaces/c'])
+  })
+
+  it("sends no request for another view's events in its members", async () => {
+    const { view, cache, maps, others, cluster, run, pass } = await setUpLagging()
+    cache.of(maps.in('')).subscribe(() => {})
+    await run(others.in('a').create(labelled('theirs')))
+    await pass(100)
+    cluster.sent.length = 0
+    await run(view.list())
+    expect(cluster.sent).toEqual([])
+  })
+
+  it('loads a namespace once after an own label, and stops its watch after it has left', async () => {
+    const { view, cluster, run, label, pass, watched } = await setUpLagging()
+    await label('c', 'yes')
+    cluster.sent.length = 0
+    for (let count = 0; count < 20; count++) await run(view.get('in-c', { namespace: 'c' }))
+    expect(cluster.sent.filter((url) => url.includes('/c/configmaps'))).toHaveLength(1)
+    await label('c', null)
+    await pass(61_000)
+    expect(watched()).toEqual(['a', 'b', 'namespaces'])
+  })
+})
+
 describe('namespaceSelector with "as"', () => {
+  it.each(['managed', 'nothing'])('reads nothing for an invalid token: %s', async (namespaceSelector) => {
+    const { cache, maps, cluster, run, clientOf } = await setUp()
+    const as = clientOf('jane')
+    cluster.sent.length = 0
+    cluster.instead.push(() => statusResponse(401))
+    const read = cache.of(maps, { namespaceSelector }).list({ as })
+    await expect(run(read)).rejects.toMatchObject({ ...FORBIDDEN, cause: { code: 401 } })
+    expect(cluster.sent).toEqual(['POST /apis/authorization.k8s.io/v1/selfsubjectaccessreviews'])
+    expect(as.session.toToken()).toBe(new FreshReadSession().toToken())
+  })
+
+  it('records nothing for a user who is denied', async () => {
+    const { view, run, clientOf } = await setUp()
+    const as = clientOf('jane')
+    await expect(run(view.list({ as }))).rejects.toMatchObject(FORBIDDEN)
+    expect(as.session.toToken()).toBe(new FreshReadSession().toToken())
+  })
+
+  it("does not show the service's own error to a user who is denied", async () => {
+    const { cache, run, clientOf } = await setUp()
+    const view = cache.of(clientOf('nobody').resource('v1', 'configmaps'), MANAGED)
+    await expect(run(view.list({ as: clientOf('jane') }))).rejects.toThrow(/^configmaps is forbidden: the user/)
+  })
+
+  it('names in the token only the namespaces of the returned objects', async () => {
+    const { view, maps, run, grant, clientOf } = await setUp()
+    for (const namespace of ['a', 'b']) await grant('jane', namespace)
+    await run(maps.in('b').delete('in-b'))
+    const as = clientOf('jane')
+    await run(view.list({ as }))
+    await run(view.get('missing', { namespace: 'b', as }))
+    const pins = decodeToken(as.session.toToken(), 0)
+    expect(pins).toMatchObject([{ resource: 'configmaps', facts: [{ namespace: digest('a') }] }])
+  })
+
+  it.each(['view', 'live list'])('does not return an object again that was seen through a %s', async (source) => {
+    const { view, cache, admin, others, run, control } = await setUp()
+    const as = admin.with({ session: new FreshReadSession({ clock: admin.session.options.clock }) })
+    await run(source === 'view' ? view.list({ as }) : as.resource('v1', 'configmaps').list().all())
+    await run(view.list())
+    control.lag(500, { resource: 'configmaps' })
+    await run(others.in('a').delete('in-a'))
+    // This replica loads after the delete, while the first still has the object.
+    const ahead = cache.of(others, { ...MANAGED, watchList: false })
+    await run(others.in('a').deleteCollection())
+    expect(namesOf(await run(ahead.list({ as })))).toEqual(['in-b'])
+    const next = as.with({ session: new FreshReadSession().fromToken(as.session.toToken()) })
+    expect(namesOf(await run(view.list({ as: next })))).toEqual(['in-b'])
+  })
+
   it('denies alike whether or not a namespace matches or exists', async () => {
     const { view, run, grant, clientOf } = await setUp()
     await grant('jane', 'a')

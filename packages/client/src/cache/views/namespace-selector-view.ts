@@ -1,17 +1,28 @@
 // A view with `namespaceSelector` is two views: one of the metadata of the matching Namespaces, and one with a watch
 // in each of them. Every read and wait uses the first and then the second, so the guarantees of both apply.
-import { authorize } from '../../api/access/access-review.ts'
+import { authorize, findDenial } from '../../api/access/access-review.ts'
 import { Discovery } from '../../api/resource/discovery.ts'
+import { addressOfCollection } from '../../api/resource/observe-listing.ts'
+import type { KubeSender } from '../../api/transport/kube-request.ts'
 import { pathSegment } from '../../api/transport/paths.ts'
 import { ResourceClient } from '../../api/resource/resource-client.ts'
 import { type CallLimits, withDeadline } from '../../lib/deadline.ts'
 import { Emitter } from '../../lib/emitter.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
-import { internalsOf } from '../informer.ts'
+import type { Fact, Subject } from '../../session/tracker/facts.ts'
+import { privateAddress } from '../../session/tracker/scope-tree.ts'
+import { type VersionTracker, trackerOf } from '../../session/tracker/version-tracker.ts'
+import { type ReadContext, closedError } from '../freshness/cached-reads.ts'
+import { isAwaited } from '../freshness/lasting-waits.ts'
+import type { ReadScope } from '../freshness/read-scope.ts'
+import { Selector } from '../freshness/selector.ts'
+import type { Sibling } from '../freshness/session-feed.ts'
+import { type Informer, internalsOf } from '../informer.ts'
 import { waitUnless } from '../watch/waiters.ts'
 import type { CacheView } from './cache-view.ts'
 import { type CachedCollection, DISCOVERY_LIMITS } from './cached-collection.ts'
 import type { CollectionPool, CollectionSpec } from './collection-pool.ts'
+import { namespaceFacts } from './namespace-facts.ts'
 import { PooledView } from './pooled-view.ts'
 import type { ReadMonitor, ReadTracer } from './read-monitor.ts'
 import { Snapshots, type ViewSnapshot, connectionOf } from './snapshot.ts'
@@ -35,6 +46,10 @@ import {
 import { type ConnectionState, isPermanent } from '../watch/watch-status.ts'
 
 type Wait = 'waitForSession' | 'waitForServer'
+type InformerWait = <T extends KubeObject>(informer: Informer<T>, signal: AbortSignal) => Promise<void>
+
+/** The versions of the matching Namespaces, by name. */
+type Members = ReadonlyMap<string, string | undefined>
 
 /** Called when a namespace joins. Returns a function that is called when it leaves, or the subscription ends. */
 type MemberListener<T extends KubeObject> = (member: PooledView<T>) => (hasLeft: boolean) => void
@@ -47,6 +62,7 @@ export class NamespaceSelectorView<T extends KubeObject> implements CacheView<T>
   readonly #pool: CollectionPool
   readonly #monitor: ReadMonitor
   readonly #namespaces: PooledView<KubeObject>
+  readonly #selector: Selector
   readonly #snapshots = new Snapshots<T>()
   /** The members' specs, and the snapshot of the Namespaces that they were built from. */
   #members: { readonly items?: readonly KubeObject[]; readonly specs: readonly CollectionSpec<T>[] } = { specs: [] }
@@ -62,6 +78,7 @@ export class NamespaceSelectorView<T extends KubeObject> implements CacheView<T>
     this.#pool = pool
     this.#monitor = monitor
     this.#namespaces = new PooledView(pool, monitor, namespaces, selection)
+    this.#selector = Selector.parse(resource.apiVersion, options)
     this.id = this.#viewOf([]).id
   }
 
@@ -134,27 +151,23 @@ export class NamespaceSelectorView<T extends KubeObject> implements CacheView<T>
   /** @param name empty for a list */
   async #read<R>(
     name: string,
-    { as: user, session = user?.session, namespace, signal: callerSignal, timeoutMs, ...selectors }: CachedListOptions,
+    { namespace = '', signal: callerSignal, timeoutMs, ...options }: CachedListOptions,
     read: (members: PooledView<T>, options: CachedListOptions) => Promise<R>,
   ): Promise<R> {
     const { client } = this.resource
+    const { as: user, session = user?.session, labelSelector } = options
     if (callerSignal?.aborted) throw callerSignal.reason
     if (namespace) pathSegment('namespace', namespace)
+    const scope = { namespace, name, labelSelector }
+    const tracker = session && trackerOf(session)
     const trace = this.#monitor.trace(this)
     // Both steps count as one read.
     const tracer: ReadTracer = { trace: () => ({ ...trace, finish() {} }) }
     const run = async (signal: AbortSignal | undefined): Promise<R> => {
-      const review = async (scope: string): Promise<void> => {
-        const attributes = readAttributes(this, { namespace: scope, name, labelSelector: selectors.labelSelector })
-        if (user) await authorize(user, client, attributes, signal)
-      }
-      // First, so that a denial does not reveal whether the namespace is a member.
-      if (namespace) await review(namespace)
-      const names = await this.#readMembers(tracer, namespace, { session, signal })
-      // A member's denial would name it. The denial at the cluster scope names none.
-      if (user && !namespace) await Promise.all(names.map(review)).catch(() => review(''))
-      const result = read(this.#viewOf(names, tracer), { ...selectors, session, signal })
-      return this.#checkingScope(result, !namespace && names.length === 0, signal)
+      const readMembers = (): Promise<Members> => this.#readMembers(scope, { tracker, signal, trace }, Boolean(user))
+      const members = await (user ? this.#reviewMembers(user, scope, readMembers, signal) : readMembers())
+      const result = read(this.#viewOf([...members.keys()], tracer, members), { ...options, signal })
+      return this.#checkingScope(result, !namespace && members.size === 0, signal)
     }
     const limits = { signal: callerSignal, timeoutMs }
     const result = await withDeadline(
@@ -167,21 +180,79 @@ export class NamespaceSelectorView<T extends KubeObject> implements CacheView<T>
     return result
   }
 
-  /** The members' names, or only `namespace` if it is one. */
-  async #readMembers(tracer: ReadTracer, namespace: string | undefined, options: CachedReadOptions): Promise<string[]> {
-    const view = new PooledView(this.#pool, tracer, this.#namespaces.resource, this.#namespaces.options)
-    if (namespace) return (await view.get(namespace, options)) ? [namespace] : []
-    return (await view.list(options)).map(nameOf)
+  /** Reads the members once the user has been authenticated, and returns them if the user may read each. */
+  async #reviewMembers(
+    user: KubeSender,
+    scope: ReadScope,
+    readMembers: () => Promise<Members>,
+    signal: AbortSignal | undefined,
+  ): Promise<Members> {
+    const { client } = this.resource
+    const denial = await findDenial(user, client, readAttributes(this, scope), signal)
+    if (!denial) return readMembers()
+    if (scope.namespace) throw denial
+    try {
+      const members = await readMembers()
+      const review = (namespace: string): Promise<void> =>
+        authorize(user, client, readAttributes(this, { ...scope, namespace }), signal)
+      await Promise.all([...members.keys()].map(review))
+      return members
+    } catch {
+      signal?.throwIfAborted()
+      // The denial at the cluster scope names neither a member nor the view's own identity.
+      throw this.#pool.isClosed ? closedError() : denial
+    }
+  }
+
+  /** The members, or only the namespace of `scope` if it is one. */
+  #readMembers(scope: ReadScope, given: ReadContext, isForUser: boolean): Promise<Members> {
+    const { tracker } = given
+    const subject = { namespace: '', name: scope.namespace }
+    return this.#pool.use(this.#namespaces.specs[0]!, async (collection) => {
+      const facts = this.#namespaceFacts(collection.informer, scope, tracker)
+      let context: ReadContext = { ...given, facts }
+      if (isForUser && tracker) {
+        // The user may have no permission to see Namespaces.
+        const address = privateAddress({ ...addressOfCollection(this.#namespaces.resource), ...subject })
+        facts.push(...tracker.scopes.factsAbout(address))
+        context = { ...context, onShown: (fact) => tracker.recordFact(address, fact) }
+      }
+      const found = subject.name
+        ? [(await collection.get(subject, context)) ?? []].flat()
+        : await collection.list(subject, { requirements: [] }, context)
+      return new Map(found.map((each) => [nameOf(each), each.metadata?.resourceVersion]))
+    })
+  }
+
+  /** What the view's session and the reader's know about Namespaces from their objects. */
+  #namespaceFacts(
+    namespaces: Pick<Informer, 'hasReached'>,
+    scope: Subject,
+    reader: VersionTracker | undefined,
+    isIncluded: (fact: Fact) => boolean = () => true,
+  ): Fact[] {
+    const own = trackerOf(this.resource.client.session)
+    const address = { ...addressOfCollection(this.resource), namespace: scope.namespace, name: scope.name }
+    const known = [...new Set([own, reader ?? own])].flatMap(({ scopes }) => scopes.factsAbout(address))
+    const siblings = [...(own.followers.get(address.resource) ?? [])].map((follower) => (follower as Sibling).judge)
+    const hasReached = (version: string): boolean => namespaces.hasReached(version)
+    return namespaceFacts(known.filter(isIncluded), { scope, selector: this.#selector, siblings, hasReached })
   }
 
   #wait(method: Wait, limits: CallLimits): Promise<void> {
     const { client, name } = this.resource
+    const waitForMember: InformerWait = (informer, signal) => informer[method]({ signal })
+    const waitForNamespaces: InformerWait = async (informer, signal) => {
+      const facts = this.#namespaceFacts(informer, { namespace: '', name: '' }, undefined, isAwaited)
+      await informer[method]({ signal })
+      await internalsOf(informer).freshness.wait({ facts }, signal)
+    }
     const run = async (signal: AbortSignal | undefined): Promise<void> => {
-      await waitUnlessRefused(this.#pool, this.#namespaces.specs, method, signal)
+      await waitUnlessRefused(this.#pool, this.#namespaces.specs, waitForNamespaces, signal)
       const specs = [
         ...new Map([...this.#memberSpecs(), ...this.#runningSpecs()].map((spec) => [spec.id, spec])).values(),
       ]
-      await this.#checkingScope(waitUnlessRefused(this.#pool, specs, method, signal), specs.length === 0, signal)
+      await this.#checkingScope(waitUnlessRefused(this.#pool, specs, waitForMember, signal), specs.length === 0, signal)
       this.#hasLoaded = true
     }
     return withDeadline(client.session.options.clock, limits, run, () => `${method}() of a view of ${name}`)
@@ -261,9 +332,10 @@ export class NamespaceSelectorView<T extends KubeObject> implements CacheView<T>
     })
   }
 
-  #viewOf(namespaces: readonly string[], tracer: ReadTracer = this.#monitor): PooledView<T> {
+  #viewOf(namespaces: readonly string[], tracer: ReadTracer = this.#monitor, versions?: Members): PooledView<T> {
     const { namespaceSelector: _, ...options } = this.options
-    return new PooledView(this.#pool, tracer, this.resource, { ...options, namespaces }, this.#namespaces.specs[0]!.id)
+    const membership = { namespacesId: this.#namespaces.specs[0]!.id, versions }
+    return new PooledView(this.#pool, tracer, this.resource, { ...options, namespaces }, membership)
   }
 }
 
@@ -271,34 +343,25 @@ export class NamespaceSelectorView<T extends KubeObject> implements CacheView<T>
 async function waitUnlessRefused<T extends KubeObject>(
   pool: CollectionPool,
   specs: readonly CollectionSpec<T>[],
-  method: Wait,
+  wait: InformerWait,
   signal: AbortSignal | undefined,
 ): Promise<void> {
   const failed = new AbortController()
   const anyFailed = signal ? AbortSignal.any([signal, failed.signal]) : failed.signal
-  const wait = async (spec: CollectionSpec<T>): Promise<void> => {
-    const { collection, release } = pool.acquire(spec)
-    const { informer } = collection
+  const waitFor = async ({ informer }: CachedCollection<T>): Promise<void> => {
     const earlier = informer.lastError
     const isRefused = (): boolean => informer.lastError !== earlier && isPermanent(informer.lastError)
     // The permission may have been granted since.
     if (isPermanent(earlier)) informer.retryNow()
     try {
-      await waitUnless(
-        internalsOf(informer).observers,
-        isRefused,
-        (ended) => informer[method]({ signal: ended }),
-        anyFailed,
-      )
+      await waitUnless(internalsOf(informer).observers, isRefused, (ended) => wait(informer, ended), anyFailed)
       if (isRefused()) throw informer.lastError
     } catch (error) {
       failed.abort(error)
       throw error
-    } finally {
-      release()
     }
   }
-  await Promise.all(specs.map(wait))
+  await Promise.all(specs.map((spec) => pool.use(spec, waitFor)))
 }
 
 function isLoadedOrRefused<T extends KubeObject>(member: CachedCollection<T> | undefined): boolean {

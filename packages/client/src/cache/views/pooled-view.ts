@@ -1,4 +1,5 @@
-import { authorize } from '../../api/access/access-review.ts'
+import { authorize, findDenial } from '../../api/access/access-review.ts'
+import type { KubeSender } from '../../api/transport/kube-request.ts'
 import { pathSegment } from '../../api/transport/paths.ts'
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import { type CallLimits, withDeadline } from '../../lib/deadline.ts'
@@ -21,10 +22,11 @@ import {
   acceptsSharedParts,
 } from './view-of-informers.ts'
 import type { ReadTracer } from './read-monitor.ts'
-import type { ReadScope } from '../freshness/server-reads.ts'
+import type { ReadScope } from '../freshness/read-scope.ts'
 import { expose } from '../store/sharing.ts'
 import { Snapshots, type ViewSnapshot, connectionOf } from './snapshot.ts'
 import { concat } from '../store/sorted-map.ts'
+import { UserRead } from './user-read.ts'
 import {
   type CachedListOptions,
   type CachedReadOptions,
@@ -40,6 +42,13 @@ import {
 /** One collection of a view, and the scope that a read covers in it. */
 type Part<T extends KubeObject> = readonly [CollectionSpec<T>, ReadScope]
 
+/** Marks a view as covering members of a `NamespaceSelectorView`, which reviews each read before passing it on. */
+interface Membership {
+  readonly namespacesId: string
+  /** By namespace, a version at which it matched. */
+  readonly versions?: ReadonlyMap<string, string | undefined> | undefined
+}
+
 /** A view that borrows one collection per namespace from the pool for each use. */
 export class PooledView<T extends KubeObject> implements CacheView<T>, ViewOfInformers {
   readonly id: string
@@ -49,6 +58,7 @@ export class PooledView<T extends KubeObject> implements CacheView<T>, ViewOfInf
   readonly specs: readonly CollectionSpec<T>[]
   readonly #pool: CollectionPool
   readonly #monitor: ReadTracer
+  readonly #isOfMembers: boolean
   readonly #snapshots = new Snapshots<T>()
 
   constructor(
@@ -56,8 +66,9 @@ export class PooledView<T extends KubeObject> implements CacheView<T>, ViewOfInf
     monitor: ReadTracer,
     resource: ResourceClient<T>,
     options: ViewOptions<T>,
-    namespacesId?: string,
+    membership?: Membership,
   ) {
+    const namespacesId = membership?.namespacesId
     const { namespaces = [resource.namespace], ...shared } = options
     const id = collectionId(pool, resource, shared, (func) => func) + (namespacesId ?? '')
     const sourceId = (shared.transform ?? shared.indexes) && collectionId(pool, resource, shared, String)
@@ -67,10 +78,12 @@ export class PooledView<T extends KubeObject> implements CacheView<T>, ViewOfInf
     this.options = options
     this.#pool = pool
     this.#monitor = monitor
+    this.#isOfMembers = membership !== undefined
     this.specs = ordered.map((namespace) => ({
       id: id + namespace,
       sourceId: sourceId && sourceId + namespace,
       namespacesId,
+      matchedAt: membership?.versions?.get(namespace),
       resource: resource.in(namespace),
       options: shared,
     }))
@@ -89,9 +102,9 @@ export class PooledView<T extends KubeObject> implements CacheView<T>, ViewOfInf
     const [found] = await this.#read([[spec, subject]], checked, async (collection, _, context) => {
       const object = await collection.get(subject, context)
       if (!subject.namespace && (await collection.isNamespaced(context.signal))) throw namespaceRequired(this, name)
-      return object
+      return object ? [object] : []
     })
-    return copyJson(found)
+    return found
   }
 
   async list(options?: CachedListOptions): Promise<T[]> {
@@ -108,11 +121,11 @@ export class PooledView<T extends KubeObject> implements CacheView<T>, ViewOfInf
   }
 
   async waitForSession(limits: CallLimits = {}): Promise<void> {
-    await Promise.all(this.specs.map((spec) => this.#use(spec, ({ informer }) => informer.waitForSession(limits))))
+    await Promise.all(this.specs.map((spec) => this.#pool.use(spec, ({ informer }) => informer.waitForSession(limits))))
   }
 
   async waitForServer(limits: CallLimits = {}): Promise<void> {
-    await Promise.all(this.specs.map((spec) => this.#use(spec, ({ informer }) => informer.waitForServer(limits))))
+    await Promise.all(this.specs.map((spec) => this.#pool.use(spec, ({ informer }) => informer.waitForServer(limits))))
   }
 
   readonly getSnapshot = (): ViewSnapshot<T> =>
@@ -159,44 +172,45 @@ export class PooledView<T extends KubeObject> implements CacheView<T>, ViewOfInf
       const scope = { name: '', namespace: namespace || spec.resource.namespace, labelSelector: labelSelector?.trim() }
       return [spec, scope]
     })
-    const lists = await this.#read(parts, options, (collection, scope, context) =>
-      collection.list(scope, { requirements, indexed }, context),
-    )
-    return concat(lists)
-      .filter(isSelected)
-      .map((object) => copyJson(object))
+    return this.#read(parts, options, async (collection, scope, context) => {
+      const candidates = await collection.list(scope, { requirements, indexed }, context)
+      return candidates.filter(isSelected)
+    })
   }
 
-  async #read<R>(
+  /** Returns copies of the objects that `read` finds in each part. */
+  async #read(
     parts: readonly Part<T>[],
     options: CachedReadOptions,
-    read: (collection: CachedCollection<T>, scope: ReadScope, context: ReadContext) => Promise<R>,
-  ): Promise<R[]> {
+    read: (collection: CachedCollection<T>, scope: ReadScope, context: ReadContext) => Promise<readonly T[]>,
+  ): Promise<T[]> {
     const { client, name } = this.resource
     const { as: user, session = user?.session } = options
     if (options.signal?.aborted) throw options.signal.reason
     const tracker = session && trackerOf(session)
     const trace = this.#monitor.trace(this)
-    const run = async (signal: AbortSignal | undefined): Promise<R[]> => {
-      if (user)
-        await Promise.all(parts.map(([, scope]) => authorize(user, client, readAttributes(this, scope), signal)))
-      const context = { tracker, signal, trace }
-      return Promise.all(
-        parts.map(([spec, scope]) => this.#use(spec, (collection) => read(collection, scope, context))),
-      )
+    const run = async (signal: AbortSignal | undefined): Promise<(readonly T[])[]> => {
+      if (user && !this.#isOfMembers) await this.#review(user, parts, signal)
+      const readPart = async ([spec, scope]: Part<T>): Promise<readonly T[]> => {
+        const userRead = user && new UserRead(tracker!, spec, scope)
+        const context = { tracker, signal, trace, onShown: userRead?.onShown }
+        const objects = await this.#pool.use(spec, (collection) => read(collection, scope, context))
+        if (this.#isOfMembers && objects.length === 0) userRead?.recordWithoutNamespace()
+        else userRead?.record()
+        return objects
+      }
+      return Promise.all(parts.map(readPart))
     }
     const results = await withDeadline(client.session.options.clock, options, run, () => `a cached read of ${name}`)
     trace.finish()
-    return results
+    return concat(results).map((object) => copyJson(object))
   }
 
-  async #use<R>(spec: CollectionSpec<T>, use: (collection: CachedCollection<T>) => Promise<R>): Promise<R> {
-    const { collection, release } = this.#pool.acquire(spec)
-    try {
-      return await use(collection)
-    } finally {
-      release()
-    }
+  async #review(user: KubeSender, parts: readonly Part<T>[], signal: AbortSignal | undefined): Promise<void> {
+    const { client } = this.resource
+    // A view without namespaces needs no permission, but it still authenticates the user.
+    if (parts.length === 0) await findDenial(user, client, readAttributes(this, { namespace: '', name: '' }), signal)
+    await Promise.all(parts.map(([, scope]) => authorize(user, client, readAttributes(this, scope), signal)))
   }
 
   #hold(attach: (pooled: PooledCollection<T>) => () => unknown): () => void {

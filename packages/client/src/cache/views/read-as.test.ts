@@ -4,6 +4,7 @@ import type { ConfigMap } from '../../../test/kube.ts'
 import { statusResponse } from '../../../test/stub-client.ts'
 import { ALLOW_TTL_MS } from '../../api/access/decision-cache.ts'
 import { type CachedReadOptions, FreshReadSession } from '../../index.ts'
+import { decodeToken } from '../../session/token/token.ts'
 
 const RBAC = 'rbac.authorization.k8s.io'
 const FORBIDDEN = { name: 'KubeError', code: 403 }
@@ -78,6 +79,35 @@ describe.each(Object.entries(READS))('%s with "as"', (_, read) => {
     await cluster.clock.step(50)
     control.thaw()
     expect(await run(fresh)).toMatchObject([{ data: { by: 'bob' } }])
+  })
+})
+
+it('authenticates the user of a view without namespaces', async () => {
+  const { cache, maps, jane, clientOf, cluster, run } = await setUp()
+  const view = cache.of(maps, { namespaces: [] })
+  expect(await run(view.list({ as: jane }))).toEqual([])
+  cluster.instead.push(() => statusResponse(401))
+  await expect(run(view.list({ as: clientOf('bob') }))).rejects.toMatchObject({ ...FORBIDDEN, cause: { code: 401 } })
+})
+
+describe.each(Object.entries(READS))("the user's token after %s", (_, read) => {
+  const factsOf = ({ session }: { session: FreshReadSession }) =>
+    decodeToken(session.toToken(), 0).flatMap(({ facts = [] }) => facts)
+
+  it('does not count the objects of other namespaces', async () => {
+    const { view, jane, run } = await setUp()
+    await run(read(view, { namespace: 'a', as: jane }))
+    expect(factsOf(jane)).toHaveLength(1)
+    expect(factsOf(jane)[0]!.state).not.toHaveProperty('count', expect.any(Number))
+  })
+
+  it('does not describe an object that only the service has asked for', async () => {
+    const { view, maps, jane, cluster, run } = await setUp()
+    await run(view.list())
+    cluster.instead.push(() => statusResponse(409))
+    await expect(run(maps.in('a').patch('hidden', {}))).rejects.toMatchObject({ code: 409 })
+    await run(read(view, { namespace: 'a', as: jane }))
+    expect(factsOf(jane)).toHaveLength(1)
   })
 })
 

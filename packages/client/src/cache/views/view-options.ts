@@ -5,8 +5,9 @@ import type { CallLimits } from '../../lib/deadline.ts'
 import { type Rules, atLeast, describeValue, ofType, validateOptions, withMethods } from '../../lib/validate.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { parseLabelSelector } from '../../protocol/label-selector.ts'
-import type { Selectors, Subject } from '../../session/tracker/facts.ts'
+import type { Selectors } from '../../session/tracker/facts.ts'
 import type { FreshReadSession } from '../../session/fresh-read-session.ts'
+import { type ReadScope, selectorsOf } from '../freshness/read-scope.ts'
 import { COLLECTION_RULES, type InformerOptions, selectorRule } from '../informer-options.ts'
 
 /** Options of `KubeCache.of`. Views share an informer only if their functions are the same objects. */
@@ -122,11 +123,12 @@ export function namespaceRequired({ resource }: ViewScope, name: string): TypeEr
 /** The live read that would return the same objects as a cached read. */
 export function readAttributes(
   { resource, options }: { readonly resource: { apiVersion: string; name: string }; readonly options: Selectors },
-  { namespace, name, labelSelector: narrower }: Subject & Selectors,
+  scope: ReadScope,
 ): ReadAttributes {
+  const { namespace, name } = scope
   const [version = '', group = ''] = resource.apiVersion.split('/').toReversed()
   const target = { group, version, resource: resource.name, namespace }
   if (name) return { ...target, verb: 'get', name }
-  const labelSelector = [options.labelSelector, narrower].filter(Boolean).join()
-  return { ...target, verb: 'list', labelSelector, fieldSelector: options.fieldSelector }
+  const { labelSelector, fieldSelector } = selectorsOf(scope, options)
+  return { ...target, verb: 'list', labelSelector, fieldSelector }
 }

@@ -3,28 +3,39 @@
  *
  *   o.ID.NAMESPACE.NAME.VERSION.ATTRIBUTES              an object; `_` and pairs of hashes, if they are known
  *   g.ID.NAMESPACE.NAME.PRECEDES.UID.LAST_VERSION       a deletion or a 404
- *   c.ID.NAMESPACE.NAME.PRECEDES.VERSION                a change
+ *   c.ID.NAMESPACE.NAME.PRECEDES.VERSION.FINGERPRINTS   a change
  *   l.ID.NAMESPACE.NAME.VERSION.SELECTORS.NEWEST.COUNT  a listing
  *
- * Names, uids, labels and selectors appear only as hashes.
+ * Names, uids, labels and selectors appear only as hashes. A reader ignores further fields, so those may only narrow a fact.
  */
 import { digest } from '../../lib/digest.ts'
 import { isComparable } from '../../protocol/resource-version.ts'
 import { ATTRIBUTE_HASH_LENGTH, type Attributes, hashAttribute } from '../tracker/attributes.ts'
-import { type Fact, type State, createFact, foldFacts, idOf, mergeFact, slotOf, versionOf } from '../tracker/facts.ts'
+import {
+  type ChangedState,
+  FINGERPRINT_LENGTH,
+  type Fact,
+  type State,
+  createFact,
+  fingerprintOf,
+  foldFacts,
+  foldGroup,
+  idOf,
+  mergeFacts,
+  versionOf,
+} from '../tracker/facts.ts'
 
 const PAIR = new RegExp(`(.{${ATTRIBUTE_HASH_LENGTH}})(.{${ATTRIBUTE_HASH_LENGTH}})`, 'g')
 /** This many fill almost half of a token. */
 const MAX_ATTRIBUTES = 32
+const FINGERPRINT = new RegExp(`.{${FINGERPRINT_LENGTH}}`, 'g')
+/** Per resource. They take as much room as two objects. */
+const MAX_FINGERPRINTS = 64
 
 /** Hashes and merges facts, and sorts them so that those that lose the least by being folded come first. */
 export function factsForToken(facts: readonly Fact[]): Fact[] {
-  const slots = new Map<string, readonly Fact[]>()
-  for (const fact of facts.toSorted((a, b) => a.sequence - b.sequence).map(hashFact)) {
-    slots.set(slotOf(fact), mergeFact(slots.get(slotOf(fact)) ?? [], fact))
-  }
   const rank = (fact: Fact): number => (versionOf(fact) && fact.state.kind !== 'listing' ? 0 : 1)
-  return [...slots.values()].flat().sort((a, b) => rank(a) - rank(b) || a.sequence - b.sequence)
+  return mergeFacts(facts.map(hashFact)).sort((a, b) => rank(a) - rank(b) || a.sequence - b.sequence)
 }
 
 /** Drops an object's attributes if they would displace the other facts. Only views with a selector need them. */
@@ -34,11 +45,38 @@ export function withFewAttributes(fact: Fact): Fact {
   return { ...fact, state: { ...state, attributes: undefined } }
 }
 
-/** Encodes the last `kept` facts, and folds the others. */
+/** Encodes the last `kept` facts, and folds the others. The folds have details only if several facts are kept. */
 export function encodeFacts(facts: readonly Fact[], kept: number): string {
   const cut = Math.max(0, facts.length - kept)
-  const encoded = [...foldFacts(facts.slice(0, cut)), ...facts.slice(cut)]
+  const older = facts.slice(0, cut)
+  const encoded = [...(kept > 1 ? foldByNamespace(older, kept) : foldFacts(older)), ...facts.slice(cut)]
   return encoded.map((fact) => fieldsOf(fact).join('.').replace(/\.+$/, '')).join()
+}
+
+/**
+ * Folds the facts of each of the last `count` namespaces separately, and all others together. A quiet watch never
+ * reaches a fold's version, so each read that a fold concerns costs a request. Fingerprints rule out most other reads.
+ */
+function foldByNamespace(facts: readonly Fact[], count: number): Fact[] {
+  const separate = [...new Set(facts.map(({ namespace }) => namespace).toReversed())].filter(Boolean).slice(0, count)
+  const groups = [
+    facts.filter(({ namespace }) => !separate.includes(namespace)),
+    ...separate.toReversed().map((namespace) => facts.filter((fact) => fact.namespace === namespace)),
+  ]
+  let room = MAX_FINGERPRINTS
+  const withFingerprints = (group: readonly Fact[]): Fact => {
+    const fold = foldGroup(group)
+    const fingerprints = [...new Set(group.flatMap((fact) => fingerprintsIn(fact, fold)))]
+    if (fold.name || fingerprints.includes('') || fingerprints.length > room) return fold
+    room -= fingerprints.length
+    return { ...fold, state: { ...(fold.state as ChangedState), fingerprints } }
+  }
+  return groups.flatMap((group) => foldFacts(group, withFingerprints))
+}
+
+function fingerprintsIn(fact: Fact, fold: Fact): readonly string[] {
+  const own = fact.namespace === fold.namespace ? (fact.state as ChangedState).fingerprints : undefined
+  return own ?? [fingerprintOf(fact, fold)]
 }
 
 /** Returns `undefined` if any fact is malformed or of an unknown kind. */
@@ -87,7 +125,7 @@ function fieldsOf({ state, id, namespace, name, precedes }: Fact): unknown[] {
     case 'gone':
       return [...subject, precedes, state.uid, state.lastVersion]
     case 'changed':
-      return [...subject, precedes, state.version]
+      return [...subject, precedes, state.version, state.fingerprints?.join('')]
     case 'listing':
       return [...subject, state.version, state.selectorId, state.newest, state.count]
   }
@@ -107,7 +145,8 @@ function decodeState(
   version: string | undefined,
   [first = '', second, third]: readonly string[],
 ): State | undefined {
-  if (kind === 'c') return { kind: 'changed', version: versionIn(first) }
+  if (kind === 'c')
+    return { kind: 'changed', version: versionIn(first), fingerprints: second?.match(FINGERPRINT) ?? undefined }
   if (kind === 'g' && isNamed) return { kind: 'gone', uid: first || undefined, lastVersion: versionIn(second) }
   if (kind === 'o' && isNamed && version) {
     const pairs = [...first.slice(1).matchAll(PAIR)].map(([, key, value]) => [key!, value!] as const)

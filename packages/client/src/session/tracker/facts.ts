@@ -42,6 +42,10 @@ export interface GoneState {
 export interface ChangedState {
   readonly kind: 'changed'
   readonly version?: string | undefined
+  /** For a collection: only its members with these fingerprints may have changed. See {@link fingerprintOf}. */
+  readonly fingerprints?: readonly string[] | undefined
+  /** All that matters is whether a selection has gained the subject. */
+  readonly isAddition?: boolean | undefined
 }
 
 /** A list, or a cached read, showed which objects matched its selectors at `version`. */
@@ -110,6 +114,18 @@ export function hashedKeyOf({ namespace, name, isHashed }: Subject): string {
   return keyOf(isHashed ? { namespace, name } : { namespace: digest(namespace), name: digest(name) })
 }
 
+/** Characters of a fingerprint: 12 bits. A collision only costs a request. */
+export const FINGERPRINT_LENGTH = 2
+
+/**
+ * A short hash of the member of `collection` that contains `subject`. The members are namespaces if the collection spans
+ * several, and objects otherwise. Returns `''` for the whole collection.
+ */
+export function fingerprintOf({ namespace, name, isHashed }: Subject, collection: Subject): string {
+  const member = (!collection.namespace && namespace) || name
+  return (isHashed ? member : digest(member)).slice(0, FINGERPRINT_LENGTH)
+}
+
 /** A store that has reached this version reflects the fact. */
 export function versionOf(fact: Fact): string | undefined {
   return fact.state.version ?? fact.precedes
@@ -152,13 +168,23 @@ export function mergeFact(facts: readonly Fact[], added: Fact): readonly Fact[] 
   return kept.length < MAX_FACTS_PER_SLOT ? [...kept, merged] : [...foldFacts(kept), merged]
 }
 
-/** Replaces facts with at most two that cover them all: one for those with a version, and one for the others. */
-export function foldFacts(facts: readonly Fact[]): Fact[] {
-  const groups = [facts.filter((fact) => versionOf(fact)), facts.filter((fact) => !versionOf(fact))]
-  return groups.filter((group) => group.length > 0).map(foldGroup)
+/** Merges the facts of each slot, in the order in which they were learned. */
+export function mergeFacts(facts: readonly Fact[]): Fact[] {
+  const slots = new Map<string, readonly Fact[]>()
+  for (const fact of facts.toSorted((a, b) => a.sequence - b.sequence)) {
+    slots.set(slotOf(fact), mergeFact(slots.get(slotOf(fact)) ?? [], fact))
+  }
+  return [...slots.values()].flat()
 }
 
-function foldGroup(facts: readonly Fact[]): Fact {
+/** Replaces facts with at most two that cover them all: one for those with a version, and one for the others. */
+export function foldFacts(facts: readonly Fact[], fold: (group: readonly Fact[]) => Fact = foldGroup): Fact[] {
+  const groups = [facts.filter((fact) => versionOf(fact)), facts.filter((fact) => !versionOf(fact))]
+  return groups.filter((group) => group.length > 0).map(fold)
+}
+
+/** Replaces facts with one that covers them all. Either all of them have a version, or none. */
+export function foldGroup(facts: readonly Fact[]): Fact {
   const { namespace, name, isHashed } = facts[0]!
   const isOneNamespace = facts.every((fact) => fact.namespace === namespace && fact.isHashed === isHashed)
   const isOneObject = isOneNamespace && facts.every((fact) => fact.name === name)
@@ -178,6 +204,7 @@ function foldGroup(facts: readonly Fact[]): Fact {
 /** Whether every store that reflects `a` reflects `b`, and `a` needs no request that `b` would not. */
 function implies(a: Fact, b: Fact): boolean {
   if (a.id !== undefined && a.id === b.id) return true
+  if ((a.state as ChangedState).fingerprints) return false
   // waitForSession() covers every write, but only the reads that a watch can decide.
   if (!isDecidable(a.state) && (isDecidable(b.state) || (b.isWrite && !a.isWrite))) return false
   if (a.state.kind === 'listing' || b.state.kind === 'listing') {

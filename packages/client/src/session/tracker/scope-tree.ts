@@ -19,6 +19,13 @@ export function addressOf(request: RequestInfo): Address {
   return { cluster: clusterKey(request), resource: resourceKey(request), namespace, name }
 }
 
+const PRIVATE_PREFIX = '#'
+
+/** Where a session keeps the facts about an address that its tokens must not reveal. */
+export function privateAddress(address: Address): Address {
+  return { ...address, resource: PRIVATE_PREFIX + address.resource }
+}
+
 /** A version that the session wrote. A read pinned at it reflects every change to its scope before `at`. */
 export interface OwnWrite {
   readonly version: string
@@ -107,11 +114,12 @@ export class ScopeTree {
     return { cluster, group, resource, target, all }
   }
 
-  /** The address of every tracked resource. */
+  /** The address of every tracked resource, except the private ones. */
   resources(): Address[] {
-    return [...this.#root.children].flatMap(([cluster, { children: groups }]) =>
+    const addresses = [...this.#root.children].flatMap(([cluster, { children: groups }]) =>
       [...groups.values()].flatMap((group) => [...group.children.keys()].map((resource) => ({ cluster, resource }))),
     )
+    return addresses.filter(({ resource }) => !resource.startsWith(PRIVATE_PREFIX))
   }
 
   /** The facts that may concern an address. They can include others of the same resource. */

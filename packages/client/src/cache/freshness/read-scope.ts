@@ -1,0 +1,16 @@
+import { type Selectors, type Subject, keyOf } from '../../session/tracker/facts.ts'
+
+/** The part of a view that one read covers. */
+export interface ReadScope extends Subject {
+  /** In addition to the view's own. */
+  readonly labelSelector?: string | undefined
+}
+
+export function scopeKey(scope: ReadScope): string {
+  return `${keyOf(scope)}?${scope.labelSelector ?? ''}`
+}
+
+/** The selectors of the live list that returns the same objects as a read of the view. */
+export function selectorsOf(scope: ReadScope, { labelSelector, fieldSelector, shardSelector }: Selectors): Selectors {
+  return { labelSelector: [labelSelector, scope.labelSelector].filter(Boolean).join(), fieldSelector, shardSelector }
+}

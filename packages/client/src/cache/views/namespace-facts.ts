@@ -1,0 +1,71 @@
+// A session that has written or read an object knows that its Namespace existed at that version, but not which labels
+// it had. Until the watch of the Namespaces has caught up, a view with `namespaceSelector` must not assume a mismatch.
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import {
+  type ChangedState,
+  type Fact,
+  type Subject,
+  createFact,
+  idOf,
+  mergeFacts,
+  subjectOfKey,
+  versionOf,
+} from '../../session/tracker/facts.ts'
+import { type Judge, overlaps } from '../freshness/judge.ts'
+import type { Selector } from '../freshness/selector.ts'
+import { subjectOf } from '../store/object-key.ts'
+
+interface Context {
+  /** The objects that will be read. */
+  readonly scope: Subject
+  /** The view's own. Objects that do not match it stay hidden, whatever labels their Namespace has. */
+  readonly selector: Selector
+  /** The running informers of the view's resource. */
+  readonly siblings: readonly Judge[]
+  /** Whether the watch of the Namespaces has reached a version. */
+  hasReached(version: string): boolean
+}
+
+/** Derives facts about Namespaces from facts about their objects. */
+export function namespaceFacts(facts: readonly Fact[], context: Context): Fact[] {
+  const mayBeHidden = (fact: Fact): boolean => {
+    const { state } = fact
+    const version = versionOf(fact)
+    if (state.kind === 'gone' || (version && context.hasReached(version)) || !overlaps(fact, context.scope))
+      return false
+    return state.kind !== 'object' || context.selector.matches(fact, state.attributes, state.uid) !== false
+  }
+  const objects = facts.filter(mayBeHidden).flatMap((fact) => expandListing(fact, context))
+  return mergeFacts(objects.filter(mayBeHidden).map(toNamespaceFact)).map((fact) => ({
+    ...fact,
+    state: { ...(fact.state as ChangedState), isAddition: true },
+  }))
+}
+
+/** Replaces a listing with facts about the objects that it has shown, as far as those are known. */
+function expandListing(fact: Fact, { scope, siblings, hasReached }: Context): Fact[] {
+  const { state } = fact
+  if (state.kind !== 'listing') return [fact]
+  if (state.count === 0) return []
+  const id = idOf(fact)
+  if (state.items) return [...state.items].map(([key, item]) => ({ ...fact, ...subjectOfKey(key), id, state: item }))
+  // Otherwise, each event of an informer of all namespaces would cost a list of the Namespaces.
+  const source = fact.namespace ? undefined : siblings.find(({ history }) => history === state.source)
+  if (!source) return [{ ...fact, state: { kind: 'changed', version: state.newest ?? state.version } }]
+  const stored = scope.name ? [source.store.find(scope)] : source.store.list()
+  return stored
+    .filter(
+      (object): object is KubeObject => object !== undefined && !hasReached(object.metadata?.resourceVersion ?? ''),
+    )
+    .map((object) => ({ ...fact, ...subjectOf(object), id, state: source.stateOf(object) }))
+}
+
+function toNamespaceFact(fact: Fact): Fact {
+  const { state, namespace, isHashed, sequence } = fact
+  const version = versionOf(fact)
+  // The fingerprints of a fact that spans namespaces are those of their names.
+  const fingerprints = state.kind === 'changed' && !namespace ? state.fingerprints : undefined
+  // The objects of a listing have one id, but different versions.
+  const id = `${idOf(fact)} ${version}`
+  return { ...createFact({ name: namespace, isHashed }, { kind: 'changed', version, fingerprints }), sequence, id }
+}

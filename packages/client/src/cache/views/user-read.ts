@@ -1,0 +1,70 @@
+import { addressOfCollection } from '../../api/resource/observe-listing.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import { stateAtVersion } from '../../session/request/response-state.ts'
+import { type Fact, type Subject, createFact, idOf, selectorIdOf } from '../../session/tracker/facts.ts'
+import type { Address } from '../../session/tracker/scope-tree.ts'
+import type { VersionTracker } from '../../session/tracker/version-tracker.ts'
+import type { ShownListener } from '../freshness/goal.ts'
+import { overlaps } from '../freshness/judge.ts'
+import { type ReadScope, selectorsOf } from '../freshness/read-scope.ts'
+import type { CollectionSpec } from './collection-pool.ts'
+
+/**
+ * Records a read with `as` in the user's session. The user receives that session's token, so it must not describe
+ * anything outside the scope that was reviewed, apart from resource versions.
+ */
+export class UserRead<T extends KubeObject> {
+  readonly #tracker: VersionTracker
+  readonly #address: Address
+  readonly #scope: ReadScope
+  readonly #selectorId: string
+  readonly #shown: Parameters<ShownListener>[] = []
+
+  constructor(tracker: VersionTracker, { resource, options }: CollectionSpec<T>, scope: ReadScope) {
+    this.#tracker = tracker
+    this.#address = addressOfCollection(resource)
+    this.#scope = scope
+    this.#selectorId = selectorIdOf(selectorsOf(scope, options))
+  }
+
+  readonly onShown: ShownListener = (fact, objects) => {
+    if (overlaps(fact, this.#scope)) this.#shown.push([fact, objects])
+  }
+
+  record(): void {
+    for (const [fact, objects] of this.#shown) this.#add(this.#redact(fact), objects)
+  }
+
+  /**
+   * Records an empty result without revealing that its namespace exists or matches a `namespaceSelector`. No later read
+   * can contradict that result unless the session has seen something in the namespace before.
+   */
+  recordWithoutNamespace(): void {
+    const known = this.#tracker.scopes.factsAbout(this.#address).filter((fact) => overlaps(fact, this.#scope))
+    if (known.some(({ namespace }) => namespace)) this.record()
+    else if (known.length > 0) for (const [fact] of this.#shown) this.#add(versionOnly(fact, {}))
+  }
+
+  #redact(fact: Fact): Fact {
+    const scope = this.#scope
+    const { state } = fact
+    if (scope.name) return fact.name ? fact : versionOnly(fact, scope)
+    // The object may be outside the selectors that were reviewed.
+    if (state.kind === 'object') return { ...fact, id: idOf(fact), state: { ...state, attributes: undefined } }
+    if (state.kind !== 'listing') return fact
+    if (fact.name) return versionOnly(fact, fact)
+    if (fact.namespace === scope.namespace && state.selectorId === this.#selectorId) return fact
+    const newest = state.newest === state.version ? state.version : undefined
+    return { ...fact, id: idOf(fact), state: { ...state, count: undefined, newest } }
+  }
+
+  #add(fact: Fact, objects?: readonly unknown[]): void {
+    const address = { ...this.#address, namespace: fact.namespace, name: fact.name }
+    this.#tracker.recordCachedRead(address, fact.state)
+    this.#tracker.recordFact(address, fact, objects)
+  }
+}
+
+function versionOnly({ state }: Fact, subject: Partial<Subject>): Fact {
+  return createFact(subject, stateAtVersion(state.version))
+}
