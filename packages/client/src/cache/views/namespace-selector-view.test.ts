@@ -376,7 +376,7 @@ describe('namespaceSelector with "as"', () => {
   it.each(['view', 'live list'])('does not return an object again that was seen through a %s', async (source) => {
     const { view, cache, admin, others, run, control } = await setUp()
     const as = admin.with({ session: new FreshReadSession({ clock: admin.session.options.clock }) })
-    await run(source === 'view' ? view.list({ as }) : as.resource('v1', 'configmaps').list().all())
+    await run<unknown>(source === 'view' ? view.list({ as }) : as.resource('v1', 'configmaps').list().all())
     await run(view.list())
     control.lag(500, { resource: 'configmaps' })
     await run(others.in('a').delete('in-a'))

@@ -59,12 +59,12 @@ describe('a token with a live list', () => {
   })
 
   it.each(['addition', 'removal'])('waits for the %s that the list has shown', async (change) => {
-    const { cache, maps, others, control, run, caller } = await setUp()
+    const { cache, kube, maps, others, control, run, caller } = await setUp()
     await run(maps.create(labelled('a')))
     const view = cache.of(maps)
     await run(view.list())
     control.lag(300)
-    const writer = others.client.with({ session: new FreshReadSession() })
+    const writer = kube.with({ session: new FreshReadSession() })
     const writable = writer.resource('v1', 'configmaps', { namespace: 'default' })
     await run<unknown>(
       change === 'addition' ? writable.create(labelled('b')) : writable.patch('a', labelled('a', 'db')),
@@ -120,12 +120,12 @@ describe('a token of creates that the view does not select', () => {
   })
 
   it('still covers an earlier write to a selected object', async () => {
-    const { view, others, control, run, open } = await setUpCreates(0)
+    const { view, kube, others, control, run, open } = await setUpCreates(0)
     control.freeze()
     await run(others.patch('web-0', { data: { changed: 'yes' } }))
     let token = others.client.session.toToken()
     for (let index = 0; index < 40; index++) {
-      const client = others.client.with({ session: open(token) })
+      const client = kube.with({ session: open(token) })
       await run(client.resource('v1', 'configmaps', { namespace: 'default' }).create(labelled(`db-${index}`, 'db')))
       token = client.session.toToken()
     }

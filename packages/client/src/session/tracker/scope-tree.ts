@@ -60,6 +60,8 @@ export class ResourceScope extends Scope {
   pin: string | undefined
   /** The newest version of an object. Unlike a list's version, every healthy cache reaches it. */
   newestObjectVersion: string | undefined
+  /** The newest version of a list that this session has received. Unlike a token's version, it cannot be forged. */
+  listedVersion: string | undefined
   /** The newest version from a token that may lack its holder's latest write. */
   outdatedVersion: string | undefined
   /** The server rejected a pinned read and accepted the same read without the pin. */

@@ -1,20 +1,31 @@
 import { describe, expect, it } from 'vitest'
 import { NOT_YET, type Scripted, configMap, configMapList } from '../../../test/scripted.ts'
 import { LIST, OBJECT, after, setup } from '../../../test/scripted-session.ts'
+import { delay } from '../../lib/clock.ts'
 import { FreshReadSession } from '../fresh-read-session.ts'
 
 /** Storage is at version 9, and the watch cache at 7. */
-const server: Scripted = ({ searchParams, pathname }) => {
+function server({ searchParams, pathname }: URL): Scripted {
   if (Number(searchParams.get('resourceVersion')) > 7) return NOT_YET
   return pathname.endsWith('configmaps') ? configMapList('9') : configMap('a', '7')
 }
 
 /** Reads `url` with a token of `version` in a new session, and returns the query of its first attempt. */
-async function readWith(shared: FreshReadSession, url: string, version: string): Promise<string | undefined> {
-  const { fetch, session, clock, queries } = setup([server])
+async function readWith(
+  shared: FreshReadSession,
+  url: string,
+  version: string,
+  startTimes = [0],
+): Promise<string | undefined> {
+  const { fetch, session, clock, queries } = setup([server], { share: false })
   session.shareCapabilitiesWith(shared)
   session.fromToken(`v2_${btoa(JSON.stringify({ [new URL(url).origin]: { configmaps: version } }))}`)
-  await after(clock, 10_000, fetch(`${url}?resourceVersion=0`))
+  const reads = startTimes.map((ms) =>
+    delay(clock, ms)
+      .then(() => fetch(`${url}?resourceVersion=0`))
+      .then((response) => response.text()),
+  )
+  await after(clock, 10_000, Promise.all(reads))
   return queries()[0]
 }
 
@@ -23,6 +34,12 @@ describe.each([LIST, OBJECT])('after a pinned read of %s has timed out', (url) =
     const shared = new FreshReadSession()
     await readWith(shared, url, '9')
     expect(await readWith(shared, url, '7')).toBe('')
+  })
+
+  it('other sessions keep pinning if a concurrent read has already discarded the forged version', async () => {
+    const shared = new FreshReadSession()
+    await readWith(shared, url, '999999', [0, 1000])
+    expect(await readWith(shared, url, '7')).toContain('resourceVersion=7')
   })
 
   it('other sessions keep pinning if the version is from the future', async () => {

@@ -92,7 +92,7 @@ export class VersionTracker {
    * cache never reaches such a version. Sessions may share this map.
    */
   clustersWithIdleCaches: LruMap<true> = new LruMap(MAX_CLUSTERS)
-  /** By cluster, the last list version that was not served. It may be forged, so it affects only this session. */
+  /** By cluster, the last imported version that was not served. It may be forged, so it affects only this session. */
   readonly #unservedVersions = new LruMap<string>(MAX_CLUSTERS)
   readonly #events: SessionEmitter
 
@@ -124,7 +124,9 @@ export class VersionTracker {
   /** If a failed pin came from a list, stops using list versions on this cluster and returns true. */
   recordFailedPin(address: Address, pin: string | undefined): boolean {
     if (!pin || !this.#isListVersion(address, pin)) return false
-    this.#unservedVersions.set(address.cluster, pin)
+    const { listedVersion } = this.scopes.resolve(address).resource
+    if (isNewer(pin, listedVersion)) this.#unservedVersions.set(address.cluster, pin)
+    else this.clustersWithIdleCaches.set(address.cluster, true)
     return true
   }
 
@@ -312,6 +314,7 @@ function recordObject({ resource, target }: ScopePath, version: string, uid: unk
 }
 
 function recordList({ resource, target }: ScopePath, version: string, isFiltered: boolean, baseline?: Baseline): void {
+  resource.listedVersion = newerOf(resource.listedVersion, version)
   if (isFiltered) target.filteredVersion = newerOf(target.filteredVersion, version)
   else target.version = newerOf(target.version, version)
   if (!baseline?.isConsistent) return
