@@ -8,6 +8,7 @@ import { codedError } from '../lib/coded-error.ts'
 import { messageOf } from '../lib/platform.ts'
 import { onAbort } from '../lib/signal.ts'
 import type { OperatorSettings } from './options.ts'
+import { Rounds } from './rounds.ts'
 import { Transitions } from './transitions.ts'
 
 /** The time for which a replica holds a Lease. */
@@ -20,7 +21,7 @@ export interface Term {
   settle(): void
 }
 
-interface Candidacy extends Pick<ElectionHooks, 'members' | 'mayBeHeld'> {
+interface Candidacy extends Pick<ElectionHooks, 'members' | 'mayBeHeld' | 'labels'> {
   readonly name: string
   readonly identity: string
   /** Ends the wait for the Lease. Once `work` has begun, only `work` ends the term. */
@@ -32,8 +33,9 @@ interface Candidacy extends Pick<ElectionHooks, 'members' | 'mayBeHeld'> {
 export class Elections {
   /** Whether this replica holds each Lease for which it has stood, by name. */
   readonly isHeld: Map<string, boolean> = new Map()
-  /** A candidacy's first attempt, and the start of each term's work. */
+  /** A candidacy's first attempt, and the start of each term's work. `whenIdle()` waits for them. */
   readonly transitions: Transitions = new Transitions()
+  readonly rounds: Rounds
   readonly #kube: KubeClient
   readonly #settings: OperatorSettings
   /** The error of each running election's last attempt. */
@@ -42,6 +44,7 @@ export class Elections {
   constructor(kube: KubeClient, settings: OperatorSettings) {
     this.#kube = kube
     this.#settings = settings
+    this.rounds = new Rounds(kube.session.options.clock)
   }
 
   problems(): Problem[] {
@@ -70,12 +73,18 @@ export class Elections {
     let cancelTimer: (() => void) | undefined
     let mayRelease = true
     let settle = this.transitions.begin()
+    let endAttempt = this.rounds.attempts.begin()
+    const waitToRetry: ElectionHooks['waitToRetry'] = async (ms, stop) => {
+      settle()
+      endAttempt()
+      await this.rounds.next(ms, stop)
+      endAttempt = this.rounds.attempts.begin()
+    }
     const giveUp = (): void => {
       refusal = this.#errors.get(name)
       candidacy.abort()
     }
     const onAttempt = (error: unknown): void => {
-      if (!elector.isLeader) settle()
       if (error === undefined) this.#errors.delete(name)
       else this.#errors.set(name, error)
       if (isPermanent(error) && !this.isHeld.get(name)) {
@@ -83,7 +92,12 @@ export class Elections {
         cancelTimer ??= startTimer(this.#kube.session.options.clock, giveUp, syncTimeoutMs)
       } else cancelTimer = void cancelTimer?.()
     }
-    const elector = this.#createElector(name, identity, { ...hooks, mayRelease: () => mayRelease, onAttempt })
+    const elector = this.#createElector(name, identity, {
+      ...hooks,
+      mayRelease: () => mayRelease,
+      onAttempt,
+      waitToRetry,
+    })
     const isValid = (): boolean => {
       if (!elector.isLeader && !lost.signal.aborted) {
         const message = `Lease ${name} was not renewed in time; the process was paused, or its event loop blocked`
@@ -97,6 +111,7 @@ export class Elections {
       const settleCandidacy = settle
       settle = this.transitions.begin()
       settleCandidacy()
+      endAttempt()
       const stopFollowing = onAbort(leading, () => lost.abort(leading.reason))
       this.isHeld.set(name, true)
       logger?.info({ lease: name }, 'Acquired the Lease')
@@ -116,6 +131,7 @@ export class Elections {
       removeAbortListener()
       cancelTimer?.()
       settle()
+      endAttempt()
       this.#errors.delete(name)
       this.isHeld.set(name, false)
     }

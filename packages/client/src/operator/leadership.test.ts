@@ -27,6 +27,36 @@ it.each([undefined, 4])('a reconcile that resumes after its term writes nothing 
   expect(replica.outcome).toMatchObject({ code: 'ERR_LEADERSHIP_LOST' })
 })
 
+describe('labels', () => {
+  it('select the Leases of an operator, and those of one number of shards', async () => {
+    const { cluster, clock, server } = setUp()
+    startReplica(cluster, { shards: 2, ...withOptions() })
+    await clock.step(100)
+    const shard = { 'freshread.dev/operator': 'op', 'freshread.dev/shards': '2' }
+    const labels = (await server.dump('leases')).map(({ metadata }) => metadata.labels)
+    expect(labels).toEqual([{ 'freshread.dev/operator': 'op' }, shard, shard])
+  })
+
+  it.each([undefined, 2])("are added to a Lease's other labels (shards: %s)", async (shards) => {
+    const { cluster, clock, server, admin, run } = setUp()
+    startReplica(cluster, { shards, ...withOptions() })
+    await clock.step(100)
+    const leases = admin.resource('coordination.k8s.io/v1', 'leases', { namespace: 'default' })
+    await run(leases.patch('op', { metadata: { labels: { team: 'a', 'freshread.dev/operator': null } } }))
+    await clock.step(5000)
+    expect((await server.dump('leases'))[0]!.metadata.labels).toEqual({ team: 'a', 'freshread.dev/operator': 'op' })
+  })
+
+  it('shorten a long name', async () => {
+    const { cluster, clock, server } = setUp()
+    const options = { name: `${'a'.repeat(53)}.${'b'.repeat(100)}`, ...withOptions() }
+    startReplica(cluster, options)
+    await clock.step(100)
+    const [lease] = await server.dump('leases')
+    expect(lease!.metadata.labels!['freshread.dev/operator']).toMatch(/^a{53}\.-[\da-f]{8}$/)
+  })
+})
+
 describe('leaderElection', () => {
   it.each([undefined, 4])('false reconciles every key without a Lease (shards: %s)', async (shards) => {
     const { cluster, clock, server, create } = setUp()

@@ -1,6 +1,7 @@
 import { hostname } from 'node:os'
 import type { KubeClient } from '../api/kube-client.ts'
 import type { Elections, Term } from './elections.ts'
+import { leaseLabels } from './lease-labels.ts'
 import type { OperatorSettings } from './options.ts'
 import { Shards, groupIdentity, isGroupIdentity } from './shards.ts'
 import type { Workload } from './workload.ts'
@@ -38,7 +39,8 @@ export function lead(options: LeadershipOptions): Promise<unknown> {
     )
   }
   logger?.info({ lease: name, identity }, 'Joining the leader election')
-  if (count === undefined) return elections.lead({ name, identity, signal: shutdown, onHolder }, serveAll)
+  if (count === undefined)
+    return elections.lead({ name, identity, labels: leaseLabels(name), signal: shutdown, onHolder }, serveAll)
   const replica = { name, id, identity, count, clock, durations: leaderElection }
   return new Shards({ ...replica, elections, workload, shutdown, onHolder, onFailure }).run()
 }

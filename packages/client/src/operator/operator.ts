@@ -46,6 +46,7 @@ export class Operator {
       shards,
       gracePeriodMs,
       runs: this.#runs,
+      rounds: this.#elections.rounds,
       shutdown: this.#shutdown.signal,
       leaderWork: (signal) => this.#runLeaderWork(signal),
     })

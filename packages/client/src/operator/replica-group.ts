@@ -4,6 +4,8 @@ import { type Clock, monotonicNow } from '../lib/clock.ts'
 
 /** Each replica has an annotation with a counter, which it increases whenever it renews the Lease. */
 const PREFIX = 'replica.freshread.dev/'
+/** Precedes the counter of a replica that is draining. Earlier releases treat it as live, which only delays a move. */
+const LEAVING = 'leaving-'
 /** After this many missed renewals, others stand for a replica's shards, whose own Leases still protect them. */
 const SUSPECT_AFTER_RENEWALS = 3
 
@@ -35,6 +37,7 @@ export class ReplicaGroup implements LeaseMembers {
   readonly #others = new Map<string, Member>()
   #leaseUid: string | undefined
   #counter = 0
+  #isLeaving = false
   /** The longest lease duration of any replica. */
   #expiresAfterMs = 0
 
@@ -43,11 +46,18 @@ export class ReplicaGroup implements LeaseMembers {
     this.#options = options
   }
 
-  /** The ids of this replica, and of the others that are renewing. */
+  /** The ids of this replica, and of the others that are renewing and not leaving. */
   live(): string[] {
     const suspectAfterMs = SUSPECT_AFTER_RENEWALS * this.#options.durations.retryPeriodMs
-    const others = [...this.#others].filter(([, member]) => this.#silenceOf(member) < suspectAfterMs)
+    const others = [...this.#others].filter(
+      ([, member]) => !member.counter.startsWith(LEAVING) && this.#silenceOf(member) < suspectAfterMs,
+    )
     return [this.#options.self, ...others.map(([name]) => name.slice(PREFIX.length))]
+  }
+
+  /** Lets the others stand for this replica's shards. It remains a member, so that the group keeps the Lease. */
+  leave(): void {
+    this.#isLeaving = true
   }
 
   observe(lease: Lease): void {
@@ -75,7 +85,7 @@ export class ReplicaGroup implements LeaseMembers {
     const expired = [...this.#others]
       .filter(([, member]) => member.leaseUid === this.#leaseUid && this.#hasExpired(member))
       .map(([name, { counter }]) => [name, counter] as const)
-    return { value: String(++this.#counter), expired: new Map(expired) }
+    return { value: `${this.#isLeaving ? LEAVING : ''}${++this.#counter}`, expired: new Map(expired) }
   }
 
   hasOthers(): boolean {

@@ -169,6 +169,22 @@ it('drains a shard before it releases it', async () => {
   expect([finished.map(([replica]) => replica), violations]).toEqual([[first, first], []])
 })
 
+it('moves the other shards of a stopping replica while one reconcile drains', async () => {
+  const { clock, start, create, loads, violations } = setUp(18_000)
+  const first = start(4)
+  await clock.step(1000)
+  await create('a')
+  await clock.step(100)
+  first.stop()
+  start(4)
+  await clock.step(8000)
+  expect(first.outcome).toBe('running')
+  expect(await loads()).toEqual([1, 3])
+  await clock.step(15_000)
+  expect(await loads()).toEqual([4])
+  expect(violations).toEqual([])
+})
+
 it("aborts a shard's work if its lease is taken, and stands for it again", async () => {
   const { admin, clock, start, create, finished, run } = setUp(5000)
   await create('a')

@@ -10,6 +10,7 @@ import type { Durations } from '../controller/election/durations.ts'
 import type { Clock } from '../lib/clock.ts'
 import { onAbort } from '../lib/signal.ts'
 import type { Elections, Term } from './elections.ts'
+import { leaseLabels } from './lease-labels.ts'
 import { ReplicaGroup } from './replica-group.ts'
 import { assignShards } from './shard-assignment.ts'
 import type { Workload } from './workload.ts'
@@ -58,13 +59,21 @@ export class Shards {
   /** Works until the shutdown, and returns the cause if the operator's own Lease is lost first. */
   run(): Promise<unknown> {
     const { name, count, elections, shutdown, onHolder } = this.#options
-    const candidacy = { name, identity: groupIdentity(count), members: this.#group, signal: shutdown, onHolder }
+    const candidacy = {
+      name,
+      identity: groupIdentity(count),
+      labels: leaseLabels(name),
+      members: this.#group,
+      signal: shutdown,
+      onHolder,
+    }
     return elections.lead(candidacy, async (term) => {
       this.#term = term
       this.#rebalance()
       term.settle()
       await new Promise<void>((resolve) => onAbort(AbortSignal.any([shutdown, term.lost]), resolve))
       this.#term = undefined
+      this.#group.leave()
       const candidacies = [...this.#candidacies.values()]
       for (const { handOver } of candidacies) handOver.abort()
       const results = await Promise.allSettled(candidacies.map(({ ended }) => ended))
@@ -93,7 +102,10 @@ export class Shards {
     const mayBeHeld = (): boolean => this.#group.hasOthers()
     // After a loss or a handover, the next renewal of the group's Lease decides whether to stand again.
     const ended = elections
-      .lead({ name: `${name}.${shard}-of-${count}`, identity, signal, mayBeHeld }, serve)
+      .lead(
+        { name: `${name}.${shard}-of-${count}`, identity, labels: leaseLabels(name, count), signal, mayBeHeld },
+        serve,
+      )
       .then(() => void this.#candidacies.delete(shard))
     ended.catch(onFailure)
     this.#candidacies.set(shard, { handOver, ended })

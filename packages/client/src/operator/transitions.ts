@@ -1,4 +1,4 @@
-/** Counts the steps after which a replica may reconcile more keys, so that `whenIdle()` does not resolve before them. */
+/** Tracks steps after which a replica may reconcile more keys, so that others can wait for them. */
 export class Transitions {
   readonly #pending = new Set<Promise<void>>()
 

@@ -3,16 +3,14 @@
 //   lease acquired -> catch up -> admit keys and revisit them -> stop admitting -> drain -> lease released
 //
 // The controllers run all the time, so that a standby has a warm cache and fails early if it lacks a permission.
-import type { KubeClient } from '../api/kube-client.ts'
 import { EventWriter } from '../controller/recorder/event-writer.ts'
-import type { ActiveReconcile, KeyFilter, Problem, SupervisedRun } from '../controller/supervision.ts'
+import type { ActiveReconcile, Problem } from '../controller/supervision.ts'
 import { type Clock, delay } from '../lib/clock.ts'
 import { abortable, withDeadline } from '../lib/deadline.ts'
 import { onAbort } from '../lib/signal.ts'
-import { CHANGED, createFact } from '../session/tracker/facts.ts'
-import { trackerOf } from '../session/tracker/version-tracker.ts'
 import type { Term } from './elections.ts'
 import { shardOf } from './shard-assignment.ts'
+import { type TakeoverOptions, Takeovers } from './takeovers.ts'
 
 /** For a reconcile to react to its signal. */
 const ABORT_MS = 2000
@@ -28,11 +26,8 @@ interface Task {
   readonly ended: Promise<void>
 }
 
-interface WorkloadOptions {
-  readonly kube: KubeClient
-  readonly shards: number
+interface WorkloadOptions extends TakeoverOptions {
   readonly gracePeriodMs: number
-  readonly runs: ReadonlyMap<string, SupervisedRun>
   readonly shutdown: AbortSignal
   /** Runs `onLeader`. Never rejects. */
   leaderWork(signal: AbortSignal): Promise<void>
@@ -41,6 +36,7 @@ interface WorkloadOptions {
 export class Workload {
   readonly #options: WorkloadOptions
   readonly #clock: Clock
+  readonly #takeovers: Takeovers
   /** The shards whose keys are admitted, each with the signal of its reconciles. */
   readonly #serving = new Map<number, { readonly term: Term; readonly signal: AbortSignal }>()
   /** The shards that cannot be handed over, because a task ignores its signal. */
@@ -50,6 +46,7 @@ export class Workload {
   constructor(options: WorkloadOptions) {
     this.#options = options
     this.#clock = options.kube.session.options.clock
+    this.#takeovers = new Takeovers(options)
   }
 
   /** Returns the signal for a reconcile of `key`, or `undefined` if this replica may not start one. */
@@ -73,20 +70,20 @@ export class Workload {
    * @throws if a task ignores its signal, so that only the end of the process can stop it
    */
   async serve(shard: number, term: Term, handOver: AbortSignal): Promise<void> {
-    const { kube, shards, runs, gracePeriodMs, shutdown } = this.#options
-    const isInShard: KeyFilter = (key) => shardOf(key, shards) === shard
+    const { kube, gracePeriodMs, shutdown } = this.#options
     const work = new AbortController()
     const ending = AbortSignal.any([handOver, term.lost])
     onAbort(term.lost, () => work.abort(term.lost.reason))
-    await this.#until(this.#catchUp(), ending)
-    if (!ending.aborted) {
+    const admit = (): boolean => {
+      if (ending.aborted) return false
       this.#serving.set(shard, { term, signal: work.signal })
-      for (const run of runs.values()) run.revisit(isInShard)
       if (shard === LEADER_SHARD) this.#startLeaderTask(ending)
-      term.settle()
-      await delay(this.#clock, Infinity, ending).catch(() => {})
-      this.#serving.delete(shard)
+      return true
     }
+    await this.#until(this.#takeovers.add(shard, admit), ending)
+    term.settle()
+    await delay(this.#clock, Infinity, ending).catch(() => {})
+    this.#serving.delete(shard)
 
     const drained = Promise.all(this.#tasks(shard).map(({ ended }) => ended))
     await this.#until(drained, term.lost, gracePeriodMs)
@@ -108,15 +105,6 @@ export class Workload {
     if (shutdown.aborted && !term.lost.aborted) {
       await withDeadline(this.#clock, { timeoutMs: FLUSH_MS }, (signal) => EventWriter.drain(kube, signal))
     }
-  }
-
-  /** Makes every later read reflect the predecessor's writes, whether it uses a source, another view or the server. */
-  async #catchUp(): Promise<void> {
-    const runs = [...this.#options.runs.values()]
-    for (const session of new Set([this.#options.kube.session, ...runs.flatMap((run) => run.sessions())])) {
-      trackerOf(session).recordClustersChanged(new Set(), createFact({}, CHANGED, { isWrite: true }))
-    }
-    await Promise.all(runs.map((run) => run.catchUp()))
   }
 
   #startLeaderTask(signal: AbortSignal): void {

@@ -13,7 +13,7 @@ import { type Rules, ofType, validateOptions } from '../../lib/validate.ts'
 import { retryWithBackoff } from '../../retry/with-backoff.ts'
 import type { ResolvedOptions } from '../../session/options.ts'
 import { DEFAULT_DURATIONS, DURATION_RULES, JITTER, checkDurations } from './durations.ts'
-import { type Lease, LeaseLock, type LeaseMembers, isLostRace } from './lease-lock.ts'
+import { type Lease, LeaseLock, type LockHooks, isLostRace } from './lease-lock.ts'
 
 export type { Lease } from './lease-lock.ts'
 
@@ -46,14 +46,13 @@ export interface LeaderElectionEvents {
 /** The key of an option that only `runOperator` passes. */
 export const ELECTION_HOOKS: unique symbol = Symbol('election hooks')
 
-export interface ElectionHooks {
-  readonly members?: LeaseMembers | undefined
-  /** Whether the Lease may have had a holder, although this candidate has never seen it. */
-  readonly mayBeHeld?: (() => boolean) | undefined
+export interface ElectionHooks extends LockHooks {
   /** False leaves the lease to expire. */
   mayRelease(): boolean
   /** @param error `undefined` if the attempt succeeded, or only lost a race */
   onAttempt(error: unknown): void
+  /** Replaces the delay between a candidate's attempts. */
+  waitToRetry(ms: number, signal: AbortSignal | undefined): Promise<void>
 }
 
 const RELEASE_RETRY_MS = 50
@@ -110,11 +109,13 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
     // One retry period plus the renew deadline, as in client-go, but always ending before others may take over.
     this.#termMs = renewDeadlineMs + Math.min(retryPeriodMs, (leaseDurationMs - renewDeadlineMs) / 2)
     this.#hooks = Reflect.get(options, ELECTION_HOOKS) as ElectionHooks | undefined
+    const { members, mayBeHeld, labels } = this.#hooks ?? {}
     this.#lock = new LeaseLock(leases.in(requireNamespace(leases)), {
       ...this.#options,
       requestTimeoutMs: renewDeadlineMs / 2,
-      members: this.#hooks?.members,
-      mayBeHeld: this.#hooks?.mayBeHeld,
+      members,
+      mayBeHeld,
+      labels,
     })
   }
 
@@ -157,7 +158,8 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
       // An aborted write could be stored after the release has looked, so let it finish.
       await this.#attempt(signal, releaseOnCancel ? undefined : signal)
       if (this.isLeader) return
-      await delay(clock, retryPeriodMs * (1 + JITTER * random()), signal).catch(() => {})
+      const ms = retryPeriodMs * (1 + JITTER * random())
+      await (this.#hooks?.waitToRetry(ms, signal) ?? delay(clock, ms, signal)).catch(() => {})
     }
   }
 

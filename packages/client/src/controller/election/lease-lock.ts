@@ -36,9 +36,16 @@ export interface MemberChange {
   readonly expired: ReadonlyMap<string, string>
 }
 
-interface LeaseLockOptions {
+/** What only `runOperator` passes to a lock. */
+export interface LockHooks {
   readonly members?: LeaseMembers | undefined
+  /** Whether a missing Lease may have had a holder, although this candidate has never seen it. */
   readonly mayBeHeld?: (() => boolean) | undefined
+  /** Added to the Lease's other labels. */
+  readonly labels?: Readonly<Record<string, string>> | undefined
+}
+
+interface LeaseLockOptions extends LockHooks {
   readonly name: string
   readonly identity: string
   readonly leaseDurationMs: number
@@ -151,11 +158,12 @@ export class LeaseLock {
     const { holderIdentity, acquireTime = now, leaseTransitions = 0 } = current?.spec ?? {}
     const isTransition = current !== undefined && holderIdentity !== identity
     const metadata = current?.metadata ?? { name }
+    const labels = this.#updatedLabels(current)
     const annotations = members && { ...metadata.annotations, [members.annotation]: members.nextChange().value }
     return {
       kind: 'Lease',
       ...current,
-      metadata: { ...metadata, ...(annotations && { annotations }) },
+      metadata: { ...metadata, ...(labels && { labels }), ...(annotations && { annotations }) },
       spec: {
         ...current?.spec,
         holderIdentity: identity,
@@ -172,17 +180,26 @@ export class LeaseLock {
     const { value, expired } = members.nextChange()
     // Outsiders must wait for the member with the longest term.
     const isTooShort = (current.spec?.leaseDurationSeconds ?? 0) < this.#durationSeconds
+    const labels = this.#updatedLabels(current)
     const pathOf = (annotation: string): string => `/metadata/annotations/${annotation.replace('/', '~1')}`
     return [
       { op: 'test', path: '/spec/holderIdentity', value: this.#options.identity },
       { op: 'add', path: '/spec/renewTime', value: this.#timestamp() },
       ...(isTooShort ? [{ op: 'add', path: '/spec/leaseDurationSeconds', value: this.#durationSeconds }] : []),
+      ...(labels ? [{ op: 'add', path: '/metadata/labels', value: labels }] : []),
       { op: 'add', path: pathOf(members.annotation), value },
       ...[...expired].flatMap(([annotation, last]) => [
         { op: 'test', path: pathOf(annotation), value: last },
         { op: 'remove', path: pathOf(annotation) },
       ]),
     ]
+  }
+
+  /** Returns `undefined` if the Lease already has this lock's labels. */
+  #updatedLabels(current: Lease | undefined): Record<string, string> | undefined {
+    const { labels = {} } = this.#options
+    const stored = current?.metadata?.labels
+    return Object.entries(labels).some(([key, value]) => stored?.[key] !== value) ? { ...stored, ...labels } : undefined
   }
 
   /** Sends a request with a deadline, and records the Lease that it returns. */

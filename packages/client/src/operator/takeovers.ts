@@ -1,0 +1,66 @@
+import type { KubeClient } from '../api/kube-client.ts'
+import type { SupervisedRun } from '../controller/supervision.ts'
+import { abortable, withDeadline } from '../lib/deadline.ts'
+import { CHANGED, createFact } from '../session/tracker/facts.ts'
+import { findTracker } from '../session/tracker/version-tracker.ts'
+import type { Rounds } from './rounds.ts'
+import { shardOf } from './shard-assignment.ts'
+
+/** One slow request for a Lease must not hold up the shards that have been acquired. */
+const MAX_GATHER_MS = 2000
+
+export interface TakeoverOptions {
+  readonly kube: KubeClient
+  readonly shards: number
+  readonly runs: ReadonlyMap<string, SupervisedRun>
+  readonly rounds: Rounds
+}
+
+/** By shard, the function that admits its keys. It returns false if the replica has given the shard up again. */
+type Admissions = Map<number, () => boolean>
+
+/**
+ * Starts the work on newly acquired shards. That costs a list of each source and a pass over all keys, so the shards
+ * of one round share both.
+ */
+export class Takeovers {
+  readonly #options: TakeoverOptions
+  /** The batch that has not begun to catch up. A later shard needs another, to see its predecessor's last writes. */
+  #open: { readonly admissions: Admissions; readonly done: Promise<void> } | undefined
+
+  constructor(options: TakeoverOptions) {
+    this.#options = options
+  }
+
+  /** Catches up with the server, calls `admit`, and queues the shard's keys. */
+  add(shard: number, admit: () => boolean): Promise<void> {
+    if (!this.#open) {
+      const admissions: Admissions = new Map()
+      this.#open = { admissions, done: this.#takeOver(admissions) }
+    }
+    this.#open.admissions.set(shard, admit)
+    return this.#open.done
+  }
+
+  async #takeOver(admissions: Admissions): Promise<void> {
+    const { kube, shards, runs, rounds } = this.#options
+    const gather = (signal: AbortSignal | undefined): Promise<unknown> =>
+      abortable(Promise.all(rounds.attempts.pending()), signal)
+    await withDeadline(kube.session.options.clock, { timeoutMs: MAX_GATHER_MS }, gather).catch(() => {})
+    this.#open = undefined
+    await this.#catchUp()
+    for (const [shard, admit] of admissions) if (!admit()) admissions.delete(shard)
+    if (admissions.size === 0) return
+    for (const run of runs.values()) run.revisit((key) => admissions.has(shardOf(key, shards)))
+  }
+
+  /** Makes every later read reflect the predecessor's writes, whether it uses a source, another view or the server. */
+  async #catchUp(): Promise<void> {
+    const runs = [...this.#options.runs.values()]
+    for (const session of new Set([this.#options.kube.session, ...runs.flatMap((run) => run.sessions())])) {
+      // A hand-written source may have a session without a tracker.
+      findTracker(session)?.recordClustersChanged(new Set(), createFact({}, CHANGED, { isWrite: true }))
+    }
+    await Promise.all(runs.map((run) => run.catchUp()))
+  }
+}
