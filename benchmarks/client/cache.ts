@@ -1,4 +1,4 @@
-// Cached reads on a real kube-apiserver, beside live reads and controller-runtime's consistent client.
+// Cached reads on a real kube-apiserver, beside controller-runtime's consistent client.
 //   pnpm oracle build && node --conditions=@freshread/source benchmarks/client/cache.ts
 import { execFile } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
@@ -17,7 +17,6 @@ const WRITES = 1000
 
 /** `cachebench` prints the same fields. */
 interface Figures {
-  readonly liveGetMicroseconds: number
   readonly cachedGetMicroseconds: number
   /** Total milliseconds of the writes, and of the cached reads that follow each. */
   readonly writeMs: number
@@ -34,7 +33,6 @@ async function measureFreshRead(kubeconfig: string): Promise<Figures> {
   const cache = new KubeCache()
   const view = cache.of(maps)
   await view.waitForSession()
-  const liveGetMicroseconds = await cpuMicroseconds(() => maps.get('map-0'), 3000)
   const sentBefore = kube.session.stats().sent
   const cachedGetMicroseconds = await cpuMicroseconds(() => view.get('map-0'), 300_000)
   const totals = { writeMs: 0, readMs: 0, staleReads: 0 }
@@ -49,14 +47,12 @@ async function measureFreshRead(kubeconfig: string): Promise<Figures> {
   }
   console.log(`Requests for cached reads: ${kube.session.stats().sent - sentBefore - WRITES}`)
   await cache.close()
-  return { liveGetMicroseconds, cachedGetMicroseconds, ...totals }
+  return { cachedGetMicroseconds, ...totals }
 }
 
-function row({ liveGetMicroseconds, cachedGetMicroseconds, writeMs, readMs, staleReads }: Figures): object {
+function row({ cachedGetMicroseconds, writeMs, readMs, staleReads }: Figures): object {
   return {
-    'live GET, µs': Math.round(liveGetMicroseconds),
     'cached get, µs': cachedGetMicroseconds.toFixed(1),
-    'live / cached': Math.round(liveGetMicroseconds / cachedGetMicroseconds),
     'write, ms': (writeMs / WRITES).toFixed(2),
     'write and read / write': (1 + readMs / writeMs).toFixed(2),
     'stale reads': staleReads,

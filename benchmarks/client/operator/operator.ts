@@ -1,7 +1,7 @@
 // Gives each Website a ConfigMap and a Ready condition. Keep it equivalent to go/main.go.
 import { Controller, setCondition, setControllerReference } from '@freshread/client'
 import { runOperator } from '@freshread/client/node'
-import type {} from '../../../examples/controller/crds.ts'
+import type { WebsiteV1 } from '../../../examples/controller/crds.ts'
 
 await runOperator({
   name: 'benchmark',
@@ -13,7 +13,7 @@ await runOperator({
     const controller = new Controller({
       for: cache.of(websites),
       concurrency: Number(process.argv[2]),
-      async reconcile(website, { signal }) {
+      async reconcile(website: WebsiteV1, { signal }) {
         const { name = '', namespace = '', generation } = website.metadata ?? {}
         if (!(await children.get(name, { namespace, signal }))) {
           const child = { metadata: { name, namespace }, data: { image: website.spec.image } }

@@ -32,13 +32,11 @@ func main() {
 	informers := must(cache.New(config, cache.Options{}))
 	go func() { check(informers.Start(ctx)) }()
 	informers.WaitForCacheSync(ctx)
-	live := must(client.New(config, client.Options{}))
 	cached := must(client.New(config, client.Options{
 		Cache: &client.CacheOptions{Reader: informers, EnableReadYourWritesConsistency: new(true)},
 	}))
 
 	figures := map[string]float64{
-		"liveGetMicroseconds":   cpuMicroseconds(func() { get(ctx, live) }, 3000),
 		"cachedGetMicroseconds": cpuMicroseconds(func() { get(ctx, cached) }, 300_000),
 		"staleReads":            0,
 	}
