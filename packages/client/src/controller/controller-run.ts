@@ -19,7 +19,15 @@ import { Resyncs } from './sources/resyncs.ts'
 import type { RunningSource } from './sources/running-source.ts'
 import { SeenKeys } from './sources/seen-keys.ts'
 import { describeSource } from './source.ts'
-import type { ActiveReconcile, KeyFilter, Problem, SupervisedRun, Supervision } from './supervision.ts'
+import {
+  type ActiveReconcile,
+  type KeyFilter,
+  NEEDS_RESTART,
+  type Problem,
+  type SupervisedRun,
+  type Supervision,
+  UNHEALTHY,
+} from './supervision.ts'
 import { type Trigger, Triggers } from './sources/triggers.ts'
 import type { Priority, WorkQueue } from './queue/work-queue.ts'
 import { WriteBarrier } from './sources/write-barrier.ts'
@@ -119,13 +127,14 @@ export class ControllerRun implements SupervisedRun {
 
   problems(): Problem[] {
     const problems = this.triggers.sources().flatMap((source) => source.problems())
-    const stalled = (message: string): void => void problems.push({ message, fails: 'liveness' })
     if (this.#barrier.waitedMs >= STALLED_AFTER_MS) {
-      stalled(`reconciles have waited ${Math.round(this.#barrier.waitedMs / 1000)} s for ${this.#describeBehind()}`)
+      const message = `reconciles have waited ${Math.round(this.#barrier.waitedMs / 1000)} s for ${this.#describeBehind()}`
+      problems.push({ message, fails: UNHEALTHY })
     }
     for (const { key, startedAt } of this.active()) {
       if (monotonicNow(this.#clock) - startedAt < this.#timeoutMs) continue
-      stalled(`the reconcile of ${key} has timed out and is still running; pass its signal to whatever it awaits`)
+      const message = `the reconcile of ${key} has timed out and is still running; pass its signal to whatever it awaits`
+      problems.push({ message, fails: NEEDS_RESTART })
     }
     return problems
   }

@@ -87,7 +87,7 @@ export class Controller<T extends KubeObject = KubeObject> extends Emitter<Contr
    * stopped, no watch is failing, and no work has stalled. For a readiness probe.
    */
   isReady(): boolean {
-    return Boolean(this.#run?.isRunning && this.#run.problems().every(({ fails }) => fails === 'nothing'))
+    return Boolean(this.#run?.isRunning && this.#run.problems().every(({ fails }) => fails.length === 0))
   }
 
   /** The controller's name and current load. `queueDepth` counts the keys that wait for a worker. */

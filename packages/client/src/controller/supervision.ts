@@ -7,11 +7,17 @@ import type { Priority, QueueObserver } from './queue/work-queue.ts'
 /** The key of a controller's method that starts a supervised run. It works across copies of one build. */
 export const SUPERVISE: unique symbol = /* @__PURE__ */ Symbol.for(`freshread.supervise.${BUILD_ID}`)
 
-/** Something that keeps a controller from working, and the strictest probe that it fails. */
+export type Probe = 'livez' | 'healthz' | 'readyz'
+
+/** For a problem within the process, which a restart solves. */
+export const NEEDS_RESTART: readonly Probe[] = ['livez', 'healthz', 'readyz']
+/** For a problem that a new process would have too. */
+export const UNHEALTHY: readonly Probe[] = ['healthz', 'readyz']
+
+/** Something that keeps a controller from working, and the probes that it fails. */
 export interface Problem {
   readonly message: string
-  /** A failed liveness probe also fails readiness. */
-  readonly fails: 'liveness' | 'readiness' | 'nothing'
+  readonly fails: readonly Probe[]
   readonly cause?: unknown
 }
 

@@ -50,7 +50,7 @@ export class Elections {
   problems(): Problem[] {
     return Array.from(this.#errors, ([name, cause]) => ({
       message: `requests for Lease ${name} fail: ${messageOf(cause)}`,
-      fails: 'readiness',
+      fails: ['readyz'],
     }))
   }
 

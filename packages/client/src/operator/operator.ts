@@ -4,7 +4,8 @@ import { isCausedByAbort } from '../controller/election/leader-election.ts'
 import { type Problem, SUPERVISE, type SupervisedRun, type Supervision } from '../controller/supervision.ts'
 import { systemClock } from '../lib/clock.ts'
 import { abortable, withDeadline } from '../lib/deadline.ts'
-import { followDeniedKeys } from './denied-keys.ts'
+import { problemsOf } from './controller-health.ts'
+import { DeniedKeys } from './denied-keys.ts'
 import { Elections } from './elections.ts'
 import { lead } from './leadership.ts'
 import { controllerLog, logFailure } from './logging.ts'
@@ -126,21 +127,18 @@ export class Operator {
     signal.throwIfAborted()
     const created = Promise.resolve(this.#settings.controllers({ kube: this.#kube, cache: this.#cache }))
     const admit = (key: string): AbortSignal | undefined => this.#workload.admit(key)
+    const isOurs = (key: string): boolean => admit(key) !== undefined
     const transitions = (): Promise<void>[] => this.#elections.transitions.pending()
     for (const [name, controller] of nameControllers(await abortable(created, signal))) {
       const observer = metrics?.observerOf(name)
       const log = controllerLog(name, this.#settings.logger)
       const supervision = { defaults: CONTROLLER_DEFAULTS, observer, log, shutdown: signal, admit, transitions }
       const run = controller[SUPERVISE](supervision, this.#runsEnded.signal)
-      const deniedKeys = followDeniedKeys(controller, (key) => admit(key) !== undefined)
+      // Only the probes need this.
+      const deniedKeys = metrics && new DeniedKeys({ controller, kube: this.#kube, isOurs, shutdown: signal })
       run.ended.catch((error: unknown) => this.#fail(error))
       this.#runs.set(name, run)
-      this.#problemsOfControllers.push(() =>
-        [...run.problems(), ...deniedKeys()].map((problem) => ({
-          ...problem,
-          message: `controller ${name}: ${problem.message}`,
-        })),
-      )
+      this.#problemsOfControllers.push(() => problemsOf({ name, run, deniedKeys }, this.#kube))
     }
   }
 
@@ -180,8 +178,8 @@ export class Operator {
       ...this.#elections.problems(),
       ...this.#workload.problems(),
     ]
-    if (this.#shutdown.signal.aborted) problems.push({ message: 'shutting down', fails: 'readiness' })
-    else if (!this.#hasSynced) problems.push({ message: 'the sources have not synced yet', fails: 'readiness' })
+    if (this.#shutdown.signal.aborted) problems.push({ message: 'shutting down', fails: ['readyz'] })
+    else if (!this.#hasSynced) problems.push({ message: 'the sources have not synced yet', fails: ['readyz'] })
     return problems
   }
 }

@@ -27,7 +27,7 @@ export interface OperatorOptions {
     readonly kube: KubeClient
     readonly cache: KubeCache
   }) => readonly AnyController[] | Promise<readonly AnyController[]>
-  /** Serves the probes and `/metrics`, without authentication. Default: no server. */
+  /** Serves `/livez`, `/readyz`, `/healthz` and `/metrics`, without authentication. Default: no server. */
   readonly port?: number | undefined
   /** The address on which `port` is opened, such as `127.0.0.1`. Default: all interfaces. */
   readonly host?: string | undefined

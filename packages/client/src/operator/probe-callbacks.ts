@@ -34,7 +34,7 @@ export class ProbeCallbacks {
       }),
     )
     return (await Promise.all(results)).flatMap(({ failure }) =>
-      failure ? [{ message: failure, fails: 'readiness' }] : [],
+      failure ? [{ message: failure, fails: ['readyz'] }] : [],
     )
   }
 

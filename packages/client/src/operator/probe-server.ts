@@ -1,6 +1,6 @@
 import { once } from 'node:events'
 import { type IncomingMessage, createServer } from 'node:http'
-import type { Problem } from '../controller/supervision.ts'
+import type { Probe, Problem } from '../controller/supervision.ts'
 import { messageOf } from '../lib/platform.ts'
 import type { OperatorMetrics } from './metrics.ts'
 import type { ProbeCallbacks } from './probe-callbacks.ts'
@@ -19,15 +19,17 @@ interface ProbeResponse {
   readonly contentType?: string
 }
 
-/** Serves `/healthz`, `/readyz` and `/metrics`. Returns a function that closes the server. */
+/** Serves `/livez`, `/healthz`, `/readyz` and `/metrics`. Returns a function that closes the server. */
 export async function serveProbes(options: ProbeServerOptions): Promise<() => Promise<void>> {
   const { port, host, metrics, callbacks, problems } = options
   const respond = async ({ url = '' }: IncomingMessage): Promise<ProbeResponse> => {
     switch (url.replace(/\?.*/, '')) {
+      case '/livez':
+        return probe('livez', problems())
       case '/healthz':
-        return probe(problems(), ['liveness'])
+        return probe('healthz', problems())
       case '/readyz':
-        return probe([...(await callbacks.failedChecks()), ...problems()], ['liveness', 'readiness'])
+        return probe('readyz', [...(await callbacks.failedChecks()), ...problems()])
       case '/metrics':
         return {
           status: 200,
@@ -35,7 +37,7 @@ export async function serveProbes(options: ProbeServerOptions): Promise<() => Pr
           contentType: metrics.contentType,
         }
       default:
-        return { status: 404, body: 'The paths are /healthz, /readyz and /metrics\n' }
+        return { status: 404, body: 'The paths are /livez, /healthz, /readyz and /metrics\n' }
     }
   }
   const server = createServer((request, response) => {
@@ -59,8 +61,8 @@ export async function serveProbes(options: ProbeServerOptions): Promise<() => Pr
 }
 
 /** Lists every problem, including those that do not fail this probe. */
-function probe(problems: readonly Problem[], failing: readonly Problem['fails'][]): ProbeResponse {
-  const isOk = !problems.some(({ fails }) => failing.includes(fails))
+function probe(name: Probe, problems: readonly Problem[]): ProbeResponse {
+  const isOk = !problems.some(({ fails }) => fails.includes(name))
   const lines = [isOk ? 'ok' : 'failed', ...problems.map(({ message }) => message.replace(/\p{Cc}+/gu, ' '))]
   return { status: isOk ? 200 : 503, body: `${lines.join('\n')}\n` }
 }

@@ -294,6 +294,7 @@ describe('probes', () => {
         /^503 failed\ncontroller configmaps: the watch of configmaps .* cannot watch resource/,
       )
     }
+    expect(await get('/livez')).toMatch(/^200 ok\n.*cannot watch resource/)
     replica.process.intercept = undefined
     await clock.step(40_000)
     expect(await get('/readyz')).toBe('200 ok\n')
@@ -306,6 +307,7 @@ describe('probes', () => {
     expect(await get('/healthz')).toBe('200 ok\n')
     await clock.step(300_000)
     expect(await get('/healthz')).toMatch(/^503 .*the reconcile of default\/a has timed out/s)
+    expect(await get('/livez')).toMatch(/^503/)
     expect(await get('/metrics')).toContain('controller_runtime_reconcile_timeouts_total{controller="configmaps"} 1')
   })
 
@@ -321,6 +323,7 @@ describe('probes', () => {
     server.control.deliver(1, { resource: 'configmaps' })
     await clock.step(31_000)
     expect(await get('/healthz')).toMatch(/^503 .*reconciles have waited 31 s for the session's writes/s)
+    expect(await get('/livez')).toMatch(/^200/)
   })
 
   it('fail while a reconcile that ignores its signal keeps a shard from moving', async () => {
@@ -335,6 +338,27 @@ describe('probes', () => {
     expect(await get('/healthz')).toBe('200 ok\n')
     await clock.step(6000)
     expect(await get('/healthz')).toMatch(/^503 failed\nshard \d has stopped, because the reconcile of default/)
+    expect(await get('/livez')).toMatch(/^503/)
+  })
+
+  it('keep a standby alive during an outage', async () => {
+    const { cluster, server, clock, serve } = setUp()
+    startReplica(cluster, withOptions())
+    await clock.step(1000)
+    const { replica, get } = await serve(withOptions())
+    replica.process.intercept = breakConnection
+    server.control.dropWatches()
+    await clock.step(60_000)
+    expect(await get('/healthz')).toMatch(/^503/)
+    expect(await get('/livez')).toMatch(/^200/)
+  })
+
+  it('fail liveness if a source has stopped', async () => {
+    const { serve } = setUp()
+    const controllers = vi.fn(withOptions().controllers)
+    const { get } = await serve({ controllers })
+    await controllers.mock.calls[0]![0].cache.close()
+    expect(await get('/livez')).toMatch(/^503 .*has stopped/s)
   })
 
   it('fail only readiness while a reconcile lacks a permission', async () => {

@@ -4,7 +4,7 @@
 //
 // The controllers run all the time, so that a standby has a warm cache and fails early if it lacks a permission.
 import { EventWriter } from '../controller/recorder/event-writer.ts'
-import type { ActiveReconcile, Problem } from '../controller/supervision.ts'
+import { type ActiveReconcile, NEEDS_RESTART, type Problem } from '../controller/supervision.ts'
 import { type Clock, delay } from '../lib/clock.ts'
 import { abortable, withDeadline } from '../lib/deadline.ts'
 import { onAbort } from '../lib/signal.ts'
@@ -59,7 +59,7 @@ export class Workload {
     return [...this.#blocked].flatMap((shard) =>
       this.#tasks(shard).map(({ description }) => ({
         message: `shard ${shard} has stopped, because ${description} ignores its signal`,
-        fails: 'liveness',
+        fails: NEEDS_RESTART,
       })),
     )
   }

@@ -7,7 +7,7 @@ import type { KubeObject } from '../../protocol/kube-types.ts'
 import { retryWithBackoff } from '../../retry/with-backoff.ts'
 import type { ControllerRunOptions } from '../options.ts'
 import { type ControllerSource, type Source, describeSource } from '../source.ts'
-import type { Problem } from '../supervision.ts'
+import { NEEDS_RESTART, type Problem, UNHEALTHY } from '../supervision.ts'
 import { WatchMonitor } from './watch-monitor.ts'
 
 interface RunningSourceOptions {
@@ -82,12 +82,12 @@ export class RunningSource {
 
   problems(): Problem[] {
     const { original } = this.source
-    if (this.source.isStopped()) return [{ message: stoppedMessage(original), fails: 'liveness' }]
+    if (this.source.isStopped()) return [{ message: stoppedMessage(original), fails: NEEDS_RESTART }]
     return [...this.#required, ...this.#members]
       .filter((monitor) => monitor.failure !== undefined && !this.#isExpected(monitor.failure))
       .map((monitor) => ({
         message: `the watch of ${describeSource(monitor.informer)} fails: ${messageOf(monitor.failure)}${isNotFound(monitor.failure) ? MISSING_REMEDY : ''}`,
-        fails: this.#required.has(monitor) ? 'liveness' : 'nothing',
+        fails: this.#required.has(monitor) ? UNHEALTHY : [],
         cause: monitor.failure,
       }))
   }

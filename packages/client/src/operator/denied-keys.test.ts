@@ -1,0 +1,69 @@
+import { describe, expect, it, vi } from 'vitest'
+import { type Process, forbid, operatorCluster, secretsOf } from '../../test/operator-cluster.ts'
+import { controllerOf, serveReplica, withOptions } from '../../test/operator-replica.ts'
+import { KubeClient } from '../index.ts'
+
+const unauthorized = () => Response.json({ kind: 'Status', code: 401, reason: 'Unauthorized' }, { status: 401 })
+const child = { kind: 'Secret', metadata: { generateName: 'child-' } }
+
+it('is ready within five seconds of a permission returning, and retries every key then', async () => {
+  const cluster = operatorCluster()
+  const { clock, server, connect, create } = cluster
+  const process = connect()
+  const reconcile = vi.fn(async () => void (await secretsOf(process.kube).create(child)))
+  process.intercept = forbid('create', 'secrets')
+  for (const name of ['a', 'b', 'c']) await create(name)
+  const { get } = await serveReplica(cluster, withOptions({ reconcile, baseDelayMs: 600_000 }), process)
+  await clock.step(30_000)
+  expect(reconcile).toHaveBeenCalledTimes(3 + 6)
+  expect(await get('/readyz')).toMatch(/^503 .*and 2 more/s)
+  process.intercept = undefined
+  await clock.step(5000)
+  expect(await get('/readyz')).toBe('200 ok\n')
+  expect(await server.dump('secrets')).toHaveLength(3)
+})
+
+describe.each([
+  [401, (request: Request) => (request.url.includes('secrets') ? unauthorized() : undefined)],
+  [403, (request: Request) => forbid('create', 'secrets')(request) ?? forbid('watch', 'secrets')(request)],
+])('a %i', (_, refuse) => {
+  const tenantOf = ({ kube }: Process, fetch: (request: Request) => Promise<Response>) =>
+    new KubeClient({
+      baseURL: 'https://tenant.test',
+      session: kube.session,
+      fetch: (url, init) => fetch(new Request(url, init)),
+    })
+
+  it.each<[string, number, (process: Process) => KubeClient]>([
+    ['the operator', 503, ({ kube }) => kube],
+    ['the operator in another namespace', 503, ({ kube }) => kube.with({ namespace: 'other' })],
+    ["a tenant's cluster", 200, (process) => tenantOf(process, async (request) => refuse(request)!)],
+  ])('in a reconcile, for %s, makes /readyz return %i', async (_who, status, clientOf) => {
+    const cluster = operatorCluster()
+    const process = cluster.connect()
+    const reconcile = async () => void (await secretsOf(clientOf(process)).create(child))
+    process.intercept = refuse
+    await cluster.create('a')
+    const { get } = await serveReplica(cluster, withOptions({ reconcile }), process)
+    expect(process.warnings[0]).toContain('failed to reconcile')
+    expect(await get('/readyz')).toMatch(new RegExp(`^${status}`))
+  })
+
+  it("for the watch of a tenant's cluster fails only /healthz", async () => {
+    const cluster = operatorCluster()
+    const { clock, server, connect } = cluster
+    const process = connect()
+    let isRefused = false
+    const tenant = tenantOf(process, async (request) => (isRefused && refuse(request)) || server.fetch(request))
+    const { get } = await serveReplica(
+      cluster,
+      { controllers: (context) => [controllerOf(context).owns(context.cache.of(secretsOf(tenant)))] },
+      process,
+    )
+    isRefused = true
+    server.control.dropWatches()
+    await clock.step(3000)
+    expect(await get('/healthz')).toMatch(/^503/)
+    expect(await get('/readyz')).toMatch(/^200 ok\n.*the watch of secrets/)
+  })
+})
