@@ -16,7 +16,8 @@ export interface ViewOptions<T> extends Omit<InformerOptions<T>, 'signal'> {
   readonly namespaces?: readonly string[]
   /**
    * Watches each namespace whose labels match this selector, for as long as they do. It replaces the resource's
-   * namespace, and needs the verbs `list` and `watch` on namespaces. Not for a cluster-scoped resource.
+   * namespace, and needs the verbs `list` and `watch` on namespaces. For a cluster-scoped resource, reads reject with a
+   * `TypeError`.
    *
    * The objects of other namespaces count as absent. If a matching namespace is forbidden, reads and waits that cover
    * it reject, and the snapshot has the other namespaces' objects and an `error`.
