@@ -1,7 +1,21 @@
+import { setTimeout as sleep } from 'node:timers/promises'
 import type { Actor, Difference } from './differences.ts'
 
 /** A Lease lasts 15 s, and a candidate checks it every 2 to 4.4 s. The rest is for a busy machine. */
 const FAILOVER_MS = 30_000
+const WAIT_MS = 120_000
+
+/** What variant.ts or many-keys.ts printed. */
+export interface Line {
+  readonly what: string
+  readonly at: number
+  readonly subject: string
+}
+
+export function parseLine(line: string): Line {
+  const [what = '', time, subject = ''] = line.split(' ')
+  return { what, at: Number(time), subject }
+}
 
 interface Reconcile {
   readonly pod: string
@@ -10,12 +24,16 @@ interface Reconcile {
   end: number
   /** Its process was stopped while it ran. No Lease can hold back the write that it may send on waking. */
   wasPaused: boolean
+  /** It was paused before it called the client, which must therefore refuse the write. */
+  wasBlocked: boolean
 }
 
 /** Judges what the operators print, what their probes report, and the work that they leave undone. */
 export class Checker {
   readonly violations: string[] = []
   readonly #report: (message: string) => void
+  /** The beginnings of the alarms that have been printed since the last fault began. */
+  readonly #noted = new Set<string>()
   readonly #reconciles: Reconcile[] = []
   readonly #duplicates: { readonly key: string; readonly at: number }[] = []
   /** When each operator last finished a reconcile or raised an alarm. */
@@ -29,6 +47,35 @@ export class Checker {
     this.#report = report
   }
 
+  beginFault(name: string): void {
+    this.#noted.clear()
+    this.#report(name)
+  }
+
+  note(message: string): void {
+    this.#report(`  ${message}`)
+  }
+
+  /** Prints a message, unless a similar one has been printed during this fault. */
+  noteOnce(message: string): void {
+    const kind = message.slice(0, 40)
+    if (!this.#noted.has(kind)) this.note(message.slice(0, 190))
+    this.#noted.add(kind)
+  }
+
+  /**
+   * Polls until `find` returns a truthy value, and returns that.
+   *
+   * @throws after two minutes
+   */
+  async waitFor<T>(what: string, find: () => T | Promise<T>): Promise<NonNullable<T>> {
+    for (const deadline = Date.now() + WAIT_MS; Date.now() < deadline; await sleep(250)) {
+      const found = await find()
+      if (found) return found
+    }
+    throw new Error(`${what} took over ${WAIT_MS} ms`)
+  }
+
   violate(message: string): void {
     if (this.violations.includes(message)) return
     this.violations.push(message)
@@ -37,12 +84,14 @@ export class Checker {
 
   /** Receives a line that an operator printed. */
   onLine(pod: string, line: string): void {
-    const [what, time, key = ''] = line.split(' ')
-    const at = Number(time)
-    if (what === 'Reconciled') this.#heardAt.set('guide', Date.now())
+    const { what, at, subject: key } = parseLine(line)
+    if (line.includes('Reconciled')) this.#heardAt.set('guide', Date.now())
     if (what === 'Revised') this.#heardAt.set('variant', Date.now())
-    if (what === 'start') this.#reconciles.push({ pod, key, start: at, end: Infinity, wasPaused: false })
+    if (what === 'start') {
+      this.#reconciles.push({ pod, key, start: at, end: Infinity, wasPaused: false, wasBlocked: false })
+    }
     if (what === 'end') for (const one of this.#runningIn(pod)) if (one.key === key) one.end = at
+    if (what === 'blocked') for (const one of this.#runningIn(pod)) if (one.key === key) one.wasBlocked = true
     if (what === 'duplicate') this.#duplicates.push({ key, at })
   }
 
@@ -91,7 +140,7 @@ export class Checker {
     }
     for (const { key, at } of this.#duplicates) {
       const isExcused = this.#reconciles.some(
-        (one) => one.wasPaused && one.key === key && one.start < at && at < one.end + FAILOVER_MS,
+        (one) => one.wasPaused && !one.wasBlocked && one.key === key && one.start < at && at < one.end + FAILOVER_MS,
       )
       if (isExcused) this.#excusedDuplicates++
       else this.violate(`${key} had a duplicate child at ${new Date(at).toISOString()}`)

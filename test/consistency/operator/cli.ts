@@ -1,89 +1,47 @@
 // Runs the guide's operator and variant.ts as real processes on the real server, under faults. See ../README.md.
-//   pnpm suite operator [--minutes 10] [--seed 1] [--shards 16] [--only FAULT]
+//   pnpm suite operator [--minutes N] [--seed 1] [--shards 16] [--only FAULT]...
 // It needs `pnpm oracle build --controllers`, and uses ten ports from $ORACLE_PORT.
-import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { readOptions } from '../../../scripts/options.ts'
 import { Checker } from './checker.ts'
-import { Cluster, GUIDE } from './cluster.ts'
-import { type Actor, findDifferences } from './differences.ts'
-import { FAULTS, type Fault } from './faults.ts'
-import { Pod } from './pod.ts'
+import { Cluster } from './cluster.ts'
+import { findDifferences } from './differences.ts'
+import { ELECTION_FAULTS } from './election-faults.ts'
+import { FAULTS } from './faults.ts'
+import { Replicas } from './replicas.ts'
+import { SHARD_FAULTS } from './shard-faults.ts'
 import { changeWebsite } from './users.ts'
-
-const RECOVERY_MS = 120_000
 
 const { values } = readOptions({
   options: {
-    minutes: { type: 'string', default: '10' },
+    minutes: { type: 'string' },
     seed: { type: 'string', default: '1' },
     shards: { type: 'string' },
-    only: { type: 'string', default: '' },
+    only: { type: 'string', multiple: true, default: [''] },
   },
 })
 for (const flag of ['minutes', 'seed', 'shards'] as const) {
   if (!(Number(values[flag] ?? 1) > 0)) throw new TypeError(`--${flag} must be a positive number; got ${values[flag]}`)
 }
 
-const report = (message: string): void => console.log(`${new Date().toISOString().slice(11, 19)} ${message}`)
-const cluster = new Cluster(values.shards !== undefined)
-const checker = new Checker(report)
-const pods = { guide: [] as Pod[], variant: [] as Pod[] }
-const allPods = (): Pod[] => [...pods.guide, ...pods.variant]
-/** The kinds of alarm that have been printed since the last fault began. */
-const printed = new Set<string>()
 const finished = new AbortController()
-let podCount = 0
+const report = (message: string): void => {
+  if (!finished.signal.aborted) console.log(`${new Date().toISOString().slice(11, 19)} ${message}`)
+}
+const shards = Number(values.shards) || undefined
+const cluster = new Cluster(shards !== undefined)
+const checker = new Checker(report)
+const replicas = new Replicas(cluster, checker, shards)
 let observedAt = 0
 
-const faults: Record<string, Fault> = { ...FAULTS }
-if (values.shards) {
-  faults['a replica joins, and another leaves'] = async ({ victims: [victim] }) => {
-    startPod('variant')
-    await sleep(10_000)
-    pods.variant = pods.variant.filter((pod) => pod !== victim)
-    await victim!.delete('SIGTERM')
-  }
-}
-const names = Object.keys(faults).filter((name) => name.includes(values.only))
-if (names.length === 0) throw new TypeError(`--only must be part of one of: ${Object.keys(faults).join('; ')}`)
+const faults = { ...FAULTS, ...ELECTION_FAULTS, ...(shards && SHARD_FAULTS) }
+const names = Object.keys(faults).filter((name) => values.only.some((part) => name.includes(part)))
+const unknown = values.only.find((part) => !names.some((name) => name.includes(part)))
+if (unknown) throw new TypeError(`--only ${unknown} must be part of one of: ${Object.keys(faults).join('; ')}`)
 
 function randomOf(seed: number): () => number {
   let state = seed
   return () => (state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0) / 2 ** 32
-}
-
-function raiseAlarm(operator: keyof typeof pods): void {
-  const actors: Actor[] = values.shards ? ['guide', 'variant'] : [operator]
-  for (const actor of actors) checker.onAlarm(actor)
-}
-
-/** One replica that is starting is routine, but an operator without a ready replica has said that it is not working. */
-async function checkReadiness(): Promise<void> {
-  for (const operator of ['guide', 'variant'] as const) {
-    const areReady = await Promise.all(pods[operator].map((pod) => pod.isReady()))
-    if (areReady.length > 0 && !areReady.includes(true)) raiseAlarm(operator)
-  }
-}
-
-function startPod(operator: keyof typeof pods): void {
-  const slot = [0, 1, 2, 3].find((free) => !allPods().some((pod) => pod.slot === free))!
-  const name = `${operator}-${++podCount}`
-  const pod = new Pod(cluster, {
-    name,
-    slot,
-    bundle: join(cluster.folder, `${operator}.mjs`),
-    env: { SHARDS: values.shards ?? '' },
-    onLine: (line) => checker.onLine(name, line),
-    onExit: () => checker.onExit(name),
-    onAlarm(message) {
-      raiseAlarm(operator)
-      const kind = `${name} ${message.slice(0, 30)}`
-      if (!printed.has(kind) && !finished.signal.aborted) report(`  ${name} ${message.slice(0, 180)}`)
-      printed.add(kind)
-    },
-  })
-  pods[operator].push(pod)
 }
 
 /** Returns the number of successful steps. A step may fail, because the faults affect the admin's requests too. */
@@ -97,41 +55,27 @@ async function repeat(everyMs: number, signal: AbortSignal, step: () => Promise<
   return count
 }
 
-async function waitFor(what: string, isDone: () => boolean | Promise<boolean>): Promise<void> {
-  for (const deadline = Date.now() + RECOVERY_MS; !(await isDone()); await sleep(500)) {
-    if (Date.now() > deadline) return checker.violate(`${what} took over ${RECOVERY_MS} ms`)
-  }
+/** A step that fails is a violation. The run continues, so that the checks of the whole history still run. */
+async function attempt(step: Promise<unknown>): Promise<void> {
+  await step.catch((error: unknown) => checker.violate(String(error)))
 }
 
 /** Each fault starts from a healthy cluster, so that an earlier alarm cannot cover for it. */
 async function recover(what: string): Promise<void> {
   await sleep(3000)
   const since = Date.now()
-  await waitFor(what, async () => {
-    const areReady = await Promise.all(allPods().map((pod) => pod.isReady()))
+  await checker.waitFor(what, async () => {
+    const areReady = await Promise.all(replicas.pods().map((pod) => pod.isReady()))
     return areReady.every(Boolean) && observedAt > since && checker.hasRecoveredFrom(since)
   })
 }
 
-async function chooseVictims(draw: number): Promise<Pod[]> {
-  const victims: Pod[] = []
-  for (const replicas of Object.values(pods)) {
-    const leases = await Promise.all(replicas.map((pod) => pod.leases()))
-    const working = replicas.filter((_, index) => leases[index]! > 0)
-    const candidates = working.length > 0 ? working : replicas
-    if (candidates.length > 0) victims.push(candidates[Math.floor(draw * candidates.length)]!)
-  }
-  return victims
-}
-
 async function run(): Promise<void> {
   await cluster.start({ withControllers: true })
-  cluster.bundle('guide', join(GUIDE, 'main.ts'))
-  cluster.bundle('variant', join(import.meta.dirname, 'variant.ts'))
-  if (values.shards) for (let count = 0; count < 3; count++) startPod('variant')
-  else for (const operator of ['guide', 'guide', 'variant', 'variant'] as const) startPod(operator)
+  replicas.build()
+  replicas.replenish()
 
-  void repeat(1000, finished.signal, checkReadiness)
+  void repeat(1000, finished.signal, () => replicas.checkReadiness())
   let undone = 0
   void repeat(2000, finished.signal, async () => {
     const at = Date.now()
@@ -149,25 +93,24 @@ async function run(): Promise<void> {
   const end = Date.now() + Number(values.minutes) * 60_000
   let faultCount = 0
   // Every fault occurs once before any occurs again.
-  for (let deck: string[] = []; Date.now() < end; faultCount++) {
+  for (let deck: string[] = []; values.minutes ? Date.now() < end : faultCount < names.length; faultCount++) {
     if (deck.length === 0) deck = [...names]
     const [name = ''] = deck.splice(Math.floor(random() * deck.length), 1)
-    const victims = await chooseVictims(random())
-    printed.clear()
-    report(name)
-    await faults[name]!({ cluster, checker, victims })
-    await recover(`the recovery from "${name}"`)
+    const victims = await replicas.chooseVictims(random())
+    checker.beginFault(name)
+    await attempt(faults[name]!({ cluster, checker, replicas, victims }))
+    await attempt(recover(`the recovery from "${name}"`))
   }
   usersLeft.abort()
   const changeCount = await changes
   const lastChange = Date.now()
-  await waitFor('the last work', () => observedAt > lastChange && undone === 0)
+  await attempt(checker.waitFor('the last work', () => observedAt > lastChange && undone === 0))
   console.table({ faults: faultCount, 'changes to Websites': changeCount, ...checker.finish() })
 }
 
 async function stop(): Promise<void> {
   finished.abort()
-  await Promise.all(allPods().map((pod) => pod.delete('SIGKILL')))
+  await replicas.delete(replicas.pods(), 'SIGKILL')
   await cluster.stop()
 }
 

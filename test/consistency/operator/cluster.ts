@@ -1,12 +1,11 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { KubeClient, type KubeObject } from '@freshread/client'
-import { buildSync } from 'esbuild'
+import { KubeClient, type KubeObject, type Lease, type ResourceClient } from '@freshread/client'
+import type { Container } from '@freshread/client/types'
 import { startControllers, stopControllers } from '../../conformance/oracle/controllers.ts'
-import { repository, runFolder } from '../../conformance/oracle/files.ts'
+import { runFolder } from '../../conformance/oracle/files.ts'
 import { RealServer, defaultPort } from '../../conformance/oracle/real-server.ts'
-
-export const GUIDE: string = join(repository, 'examples/controller')
+import { GUIDE } from './guide.ts'
 
 /** The oracle with RBAC, on which the guide's manifests are installed. */
 export class Cluster {
@@ -15,10 +14,14 @@ export class Cluster {
     admissionPlugins: { OwnerReferencesPermissionEnforcement: true },
   })
   readonly admin: KubeClient = new KubeClient({ baseURL: this.server.base })
+  readonly leases: ResourceClient<Lease> = this.admin.resource<Lease>('coordination.k8s.io/v1', 'leases').in('ops')
   /** Holds the bundles and every process's log. */
   readonly folder: string = runFolder(defaultPort)
+  readonly caFile: string = join(this.folder, 'certs/apiserver.crt')
   /** Of the guide's service account. */
   token = ''
+  /** Of the guide's Deployment, with the server's defaults. */
+  container!: Container
   readonly #isSharded: boolean
 
   /** @param isSharded adds the verb that shards need to the guide's Role */
@@ -31,6 +34,8 @@ export class Cluster {
     if (withControllers) await startControllers(this.server.base, join(this.folder, 'controllers'))
     for (const file of ['website.yaml', 'rbac.yaml', 'deployment.yaml']) await this.install(join(GUIDE, file))
     await this.install(join(import.meta.dirname, 'sites.yaml'))
+    const { spec } = await this.admin.resource('apps/v1', 'deployments').in('ops').get('website-controller')
+    this.container = spec.template.spec!.containers[0]!
     const response = await fetch(`${this.server.base}/api/v1/namespaces/ops/serviceaccounts/website-controller/token`, {
       method: 'POST',
       headers: { 'content-type': 'application/json' },
@@ -44,13 +49,6 @@ export class Cluster {
     const text = readFileSync(file, 'utf8')
     const manifest = this.#isSharded ? text.replace('[leases], verbs: [', '$&patch, ') : text
     return this.admin.apply(manifest, { fieldManager: 'suite', force: true })
-  }
-
-  /** Bundles a program with the built client, as the guide does, and returns the file. */
-  bundle(name: string, entry: string): string {
-    const outfile = join(this.folder, `${name}.mjs`)
-    buildSync({ entryPoints: [entry], bundle: true, platform: 'node', format: 'esm', outfile })
-    return outfile
   }
 
   async stop(): Promise<void> {

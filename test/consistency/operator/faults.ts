@@ -1,13 +1,16 @@
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Checker } from './checker.ts'
-import { type Cluster, GUIDE } from './cluster.ts'
+import type { Cluster } from './cluster.ts'
+import { GUIDE } from './guide.ts'
 import type { Pod } from './pod.ts'
+import type { Replicas } from './replicas.ts'
 import { exists } from './users.ts'
 
-export interface Scene {
+interface Scene {
   readonly cluster: Cluster
   readonly checker: Checker
+  readonly replicas: Replicas
   /** One working pod of each operator. */
   readonly victims: readonly Pod[]
 }

@@ -5,11 +5,10 @@ import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { defaultPort } from '../../conformance/oracle/real-server.ts'
+import { type Line, parseLine } from './checker.ts'
 import type { Cluster } from './cluster.ts'
 import { Relay } from './relay.ts'
 
-/** As in the guide's Deployment: three failed probes, ten seconds apart, each with a timeout of five. */
-const LIVENESS_MS = 30_000
 const PROBE_TIMEOUT_MS = 5000
 const RESTART_MS = 2000
 /** Every start and shutdown reports these, so they say nothing about a fault. */
@@ -27,11 +26,13 @@ export interface PodOptions {
   onAlarm?(message: string): void
 }
 
-/** Runs an operator as a kubelet would: under its service account, with probes, and again after it exits. */
+/** Runs an operator as a kubelet runs the guide's Deployment: with its account, variables and probes, and after each exit. */
 export class Pod {
   readonly name: string
   readonly slot: number
   readonly relay: Relay
+  /** The output of all its processes, and their exits. */
+  readonly log: string[] = []
   readonly #cluster: Cluster
   readonly #options: PodOptions
   readonly #port: number
@@ -64,19 +65,30 @@ export class Pod {
     return (await this.#get('/readyz'))?.ok ?? false
   }
 
-  /** The number of Leases that the process holds, by its metrics. */
-  async leases(): Promise<number> {
-    return (await this.#get('/metrics'))?.text.match(/^leader_election_master_status\S+ 1$/gm)?.length ?? 0
+  /** The names of the Leases that the process holds, by its metrics. */
+  async leases(): Promise<string[]> {
+    const metrics = (await this.#get('/metrics'))?.text ?? ''
+    return Array.from(metrics.matchAll(/^leader_election_master_status\{name="(.+)"\} 1$/gm), ([, name]) => name!)
+  }
+
+  /** The lines of one kind that its processes have printed, optionally only those about one subject. */
+  printed(what: string, subject?: string): Line[] {
+    return this.log.map(parseLine).filter((line) => line.what === what && line.subject === (subject ?? line.subject))
   }
 
   async #run(): Promise<void> {
-    const { bundle, env, onLine, onExit, onAlarm } = this.#options
+    const { bundle, onLine, onExit, onAlarm } = this.#options
     const file = join(this.#cluster.folder, `${this.name}.log`)
-    const log = (line: string): void => appendFileSync(file, `${new Date().toISOString()} ${line}\n`)
+    const log = (line: string): void => {
+      this.log.push(line)
+      appendFileSync(file, `${new Date().toISOString()} ${line}\n`)
+    }
     const KUBECONFIG = this.#writeKubeconfig(await this.relay.listen())
+    const variables = Object.fromEntries(this.#cluster.container.env?.map(({ name, value }) => [name, value]) ?? [])
+    const env = { ...variables, ...this.#options.env, KUBECONFIG, PORT: String(this.#port) }
     writeFileSync(file, '')
     while (!this.#isDeleted) {
-      const child = spawn(process.execPath, [bundle], { env: { ...env, KUBECONFIG, PORT: String(this.#port) } })
+      const child = spawn(process.execPath, [bundle], { env })
       this.#process = child
       createInterface(child.stderr).on('line', log)
       createInterface(child.stdout).on('line', (line) => {
@@ -95,18 +107,20 @@ export class Pod {
 
   async #probe(child: ChildProcess): Promise<void> {
     const isRunning = (): boolean => child.exitCode === null && child.signalCode === null
+    const { httpGet, failureThreshold, periodSeconds } = this.#cluster.container.livenessProbe!
+    const livePath = httpGet!.path!
     let liveAt = Date.now()
     for (; isRunning(); await sleep(1000)) {
       const sentAt = Date.now()
-      const [live, ready] = await Promise.all([this.#get('/healthz'), this.#get('/readyz')])
+      const [live, ready] = await Promise.all([this.#get(livePath), this.#get('/readyz')])
       if (!isRunning()) return
       if (live?.ok) liveAt = Date.now()
-      else if (Date.now() - liveAt > LIVENESS_MS) child.kill('SIGKILL')
+      else if (Date.now() - liveAt > failureThreshold! * periodSeconds! * 1000) child.kill('SIGKILL')
       if (ready?.ok) continue
       // A process that is starting or exiting refuses the connection at once, which says nothing about a fault.
       const hasTimedOut = Date.now() - sentAt >= PROBE_TIMEOUT_MS
       const problem = ready ? ready.text.split('\n').find((line) => !ROUTINE.has(line)) : hasTimedOut && 'timed out'
-      if (problem) this.#options.onAlarm?.(`${live?.ok ? '/readyz' : '/healthz'}: ${problem}`)
+      if (problem) this.#options.onAlarm?.(`${live?.ok ? '/readyz' : livePath}: ${problem}`)
     }
   }
 
@@ -122,11 +136,11 @@ export class Pod {
   }
 
   #writeKubeconfig(port: number): string {
-    const { folder, token } = this.#cluster
+    const { folder, caFile, token } = this.#cluster
     const { name } = this
     const cluster = {
       server: `https://127.0.0.1:${port}`,
-      'certificate-authority': join(folder, 'certs/apiserver.crt'),
+      'certificate-authority': caFile,
     }
     const config = {
       'current-context': name,

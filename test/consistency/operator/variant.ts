@@ -1,10 +1,51 @@
 // An operator whose mistakes are visible. It keeps one Secret with a generated name for each Website's generation, so a
-// stale read creates a duplicate. It prints "start", "end" and "duplicate" with the time and the key.
-import { setTimeout as sleep } from 'node:timers/promises'
-import { Controller, type KubeCache, type KubeClient, isNotFound, setControllerReference } from '@freshread/client'
-import { runOperator } from '@freshread/client/node'
+// stale read creates a duplicate. It prints what it does as a word, the time and a subject, such as the key.
+//
+// Two annotations of a Website hold a time. Until "slow-until", its reconcile waits. Until "block-until", its reconcile
+// blocks the event loop just before the create.
+import { access } from 'node:fs/promises'
+import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises'
+import { Controller, type KubeCache, KubeClient, isNotFound, setControllerReference } from '@freshread/client'
+import { connect, runOperator } from '@freshread/client/node'
 import type { WebsiteV1 } from '../../../examples/controller/crds.ts'
 import { websiteController } from '../../../examples/controller/website-controller.ts'
+
+const print = (what: string, subject = ''): void => console.log(`${what} ${Date.now()} ${subject}`)
+
+/** Blocks in the middle of a task, as a long computation does, until the suite sends SIGCONT. */
+function block(subject: string): void {
+  print('blocked', subject)
+  process.kill(process.pid, 'SIGSTOP')
+}
+
+/**
+ * Blocks, and returns a client whose next write can be sent before the overdue timers run. It uses the platform's
+ * `fetch`, because the connections of `connect()` give the event loop a few turns before each request.
+ */
+async function blockBeforeWrite({ session }: KubeClient, key: string): Promise<KubeClient> {
+  const headers = { authorization: `Bearer ${process.env['TOKEN']}` }
+  const kube = new KubeClient({ baseURL: process.env['SERVER']!, session, headers })
+  await kube.resource('example.com/v1', 'websites').in('sites').get(key)
+  await nextTurn()
+  // Continues in the I/O phase, with an idle connection.
+  await access('.')
+  block(key)
+  // Lets the server store the write, if it is sent, before a timer aborts it.
+  setImmediate(() => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1000))
+  return kube
+}
+
+function observeRequests({ session }: KubeClient): void {
+  session.on('response', ({ request: { verb, resource }, status }) => {
+    if (verb === 'list') print('list', resource)
+    if (resource !== 'leases') return
+    if (verb === 'create' && status === 409) print('lost-race')
+    if (status === 404 && process.env['BLOCK_AT_MISSING_LEASE']) {
+      delete process.env['BLOCK_AT_MISSING_LEASE']
+      block(resource)
+    }
+  })
+}
 
 function revisionController(kube: KubeClient, cache: KubeCache): Controller<WebsiteV1> {
   const secrets = kube.resource('v1', 'secrets', { namespace: 'sites' })
@@ -12,41 +53,49 @@ function revisionController(kube: KubeClient, cache: KubeCache): Controller<Webs
   return new Controller({
     name: 'revisions',
     for: cache.of(kube.resource('example.com/v1', 'websites')),
-    concurrency: 4,
+    // Leaves workers for the other keys while a fault keeps 16 reconciles waiting.
+    concurrency: 20,
     // Keeps it writing while the watches lag, so that a successor has writes to catch up with.
     independentKeys: true,
     async reconcile(website, { signal }) {
-      const { name, uid, generation, deletionTimestamp } = website.metadata!
-      const log = (what: string): void => console.log(`${what} ${Date.now()} ${name}`)
-      log('start')
+      const { name, uid, generation, deletionTimestamp, annotations } = website.metadata!
+      const remainingMs = (annotation: string): number => Number(annotations?.[annotation] ?? 0) - Date.now()
+      print('start', name)
       try {
         const labels = { owner: uid!, generation: String(generation) }
         const owned = await children.list({ labelSelector: `owner=${uid}`, signal })
         const [current, duplicate] = owned.filter(
           (child) => child.metadata?.labels?.['generation'] === labels.generation,
         )
-        if (duplicate) log('duplicate')
+        if (duplicate) print('duplicate', name)
         // Gives faults a chance to fall between the read and the write.
-        await sleep(200, undefined, { signal })
+        await sleep(Math.max(200, remainingMs('slow-until')), undefined, { signal })
         if (deletionTimestamp) return
         const child = { metadata: { generateName: `${name}-`, namespace: 'sites', labels } }
-        if (!current) await secrets.create(setControllerReference(website, child), { signal })
+        if (!current) {
+          const writer = remainingMs('block-until') > 0 ? await blockBeforeWrite(kube, name!) : kube
+          await writer.resource('v1', 'secrets').create(setControllerReference(website, child), { signal })
+          print('created', name)
+        }
         for (const { metadata } of owned.filter((other) => other !== current)) {
           await secrets.delete(metadata!.name!, { signal }).catch((error: unknown) => {
             if (!isNotFound(error)) throw error
           })
         }
       } finally {
-        log('end')
+        print('end', name)
       }
     },
   }).owns(children)
 }
 
 const shards = Number(process.env['SHARDS']) || undefined
+const client = connect()
+observeRequests(client)
 await runOperator({
   name: 'variant',
   port: Number(process.env['PORT']),
+  client,
   shards,
   // The guide's own program has no shards, so its controller joins this one.
   controllers: ({ kube, cache }) => [

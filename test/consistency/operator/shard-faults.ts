@@ -1,0 +1,63 @@
+// Faults that move shards, and limits on what a move may cost.
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { Fault } from './faults.ts'
+import type { Pod } from './pod.ts'
+import { withWebsites } from './users.ts'
+
+/** The first list and a catch-up, and room for shards that their holders release later than the others. */
+const MAX_LISTS = 4
+/** Shards move within about seven seconds. The rest is for a busy machine. */
+const MOVE_MS = 12_000
+const MANY = { keys: 150_000, shards: 128 }
+
+async function countShards(pods: readonly Pod[]): Promise<number> {
+  const leases = await Promise.all(pods.map((pod) => pod.leases()))
+  return leases.flat().filter((name) => name.includes('-of-')).length
+}
+
+export const SHARD_FAULTS: Readonly<Record<string, Fault>> = {
+  async 'two replicas leave, and join again'({ checker, replicas }) {
+    const shards = replicas.shards!
+    await replicas.delete(replicas.pods('variant').slice(0, -1), 'SIGTERM')
+    await checker.waitFor('the move to the last replica', async () => (await countShards(replicas.pods())) === shards)
+    const joiner = replicas.start('variant')
+    const share = Math.floor(shards / 2)
+    await checker.waitFor('the move to the new replica', async () => (await countShards([joiner])) >= share)
+    await sleep(3000)
+    for (const [resource, { length }] of Map.groupBy(joiner.printed('list'), ({ subject }) => subject)) {
+      checker.note(`${joiner.name} listed ${resource} ${length} times`)
+      if (length > MAX_LISTS) checker.violate(`${joiner.name} listed ${resource} over ${MAX_LISTS} times to join`)
+    }
+    replicas.replenish()
+  },
+
+  async 'many keys'({ checker, replicas }) {
+    const pod = replicas.start('many-keys', { KEYS: String(MANY.keys), SHARDS: String(MANY.shards) })
+    const hasLostLease = (): boolean => pod.log.some((line) => /lost Lease|not renewed in time|^exited/.test(line))
+    await checker.waitFor(`${MANY.keys} keys`, () => pod.printed('reconciled-all').length > 0 || hasLostLease())
+    const [done] = pod.printed('reconciled-all')
+    if (done) checker.note(`${pod.name} blocked its event loop for ${done.subject} ms at most`)
+    if (hasLostLease() || (await countShards([pod])) < MANY.shards) {
+      checker.violate(`${pod.name} lost a Lease while it took ${MANY.keys} keys`)
+    }
+    await replicas.delete([pod], 'SIGTERM')
+  },
+
+  // The reconcile ends within the grace period of 20 s, so its shard must wait for it.
+  async 'SIGTERM with one slow reconcile'({ cluster, checker, replicas }) {
+    const shards = replicas.shards!
+    const until = Date.now() + 19_000
+    await withWebsites(cluster.admin, 1, { 'slow-until': until }, async ([key]) => {
+      const victim = await checker.waitFor('the slow reconcile', () => replicas.printerOf('start', key))
+      const others = replicas.pods('variant').filter((pod) => pod !== victim)
+      const sentAt = Date.now()
+      victim.kill('SIGTERM')
+      await checker.waitFor('the move of the other shards', async () => (await countShards(others)) >= shards - 1)
+      const movedMs = Date.now() - sentAt
+      checker.note(`the other shards of ${victim.name} moved in ${movedMs} ms`)
+      if (movedMs > MOVE_MS) checker.violate(`one slow reconcile kept the other shards of ${victim.name} idle`)
+      await checker.waitFor('the end of the slow reconcile', () => victim.printed('end', key).length > 0)
+      if (victim.printed('created', key).length === 0) checker.violate(`${victim.name} did not finish ${key}`)
+    })
+  },
+}
