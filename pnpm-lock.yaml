@@ -222,6 +222,9 @@ importers:
       msw:
         specifier: 3.0.5
         version: 3.0.5(@types/node@24.19.4)(graphql@16.15.0)(supports-color@7.2.0)(typescript@7.0.2)(vite@8.4.0(@types/node@24.19.4)(esbuild@0.28.2)(jiti@2.7.0)(yaml@2.9.1))
+      pino:
+        specifier: ^10.4.0
+        version: 10.4.0
       react:
         specifier: 19.3.1
         version: 19.3.1

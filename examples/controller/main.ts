@@ -1,12 +1,16 @@
 // Uses the pod's service account, or your kubeconfig's current context. Of several copies, one is elected to work.
 import { runOperator } from '@freshread/client/node'
+import { pino } from 'pino'
 import { MANAGER } from './manifests.ts'
 import { websiteController } from './website-controller.ts'
+
+const logger = pino()
 
 await runOperator({
   name: MANAGER,
   port: Number(process.env['PORT'] ?? 8080),
+  logger,
   controllers: ({ kube, cache }) => [
-    websiteController(kube, cache).on('reconciled', (key) => console.log(`Reconciled ${key}`)),
+    websiteController(kube, cache).on('reconciled', (key) => logger.info({ key }, 'Reconciled')),
   ],
 })

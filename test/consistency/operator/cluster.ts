@@ -5,7 +5,7 @@ import type { Container } from '@freshread/client/types'
 import { startControllers, stopControllers } from '../../conformance/oracle/controllers.ts'
 import { runFolder } from '../../conformance/oracle/files.ts'
 import { RealServer, defaultPort } from '../../conformance/oracle/real-server.ts'
-import { GUIDE } from './guide.ts'
+import { GUIDE, containerOf } from './guide.ts'
 
 /** The oracle with RBAC, on which the guide's manifests are installed. */
 export class Cluster {
@@ -20,7 +20,7 @@ export class Cluster {
   readonly caFile: string = join(this.folder, 'certs/apiserver.crt')
   /** Of the guide's service account. */
   token = ''
-  /** Of the guide's Deployment, with the server's defaults. */
+  /** Of the guide's Deployment. */
   container!: Container
   readonly #isSharded: boolean
 
@@ -34,8 +34,7 @@ export class Cluster {
     if (withControllers) await startControllers(this.server.base, join(this.folder, 'controllers'))
     for (const file of ['website.yaml', 'rbac.yaml', 'deployment.yaml']) await this.install(join(GUIDE, file))
     await this.install(join(import.meta.dirname, 'sites.yaml'))
-    const { spec } = await this.admin.resource('apps/v1', 'deployments').in('ops').get('website-controller')
-    this.container = spec.template.spec!.containers[0]!
+    this.container = await containerOf(this.admin)
     const response = await fetch(`${this.server.base}/api/v1/namespaces/ops/serviceaccounts/website-controller/token`, {
       method: 'POST',
       headers: { 'content-type': 'application/json' },

@@ -7,6 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { defaultPort } from '../../conformance/oracle/real-server.ts'
 import { type Line, parseLine } from './checker.ts'
 import type { Cluster } from './cluster.ts'
+import { variablesOf } from './guide.ts'
 import { Relay } from './relay.ts'
 
 const PROBE_TIMEOUT_MS = 5000
@@ -50,6 +51,10 @@ export class Pod {
     this.#running = this.#run()
   }
 
+  get pid(): number | undefined {
+    return this.#process?.pid
+  }
+
   kill(signal: NodeJS.Signals): void {
     this.#process?.kill(signal)
   }
@@ -84,8 +89,7 @@ export class Pod {
       appendFileSync(file, `${new Date().toISOString()} ${line}\n`)
     }
     const KUBECONFIG = this.#writeKubeconfig(await this.relay.listen())
-    const variables = Object.fromEntries(this.#cluster.container.env?.map(({ name, value }) => [name, value]) ?? [])
-    const env = { ...variables, ...this.#options.env, KUBECONFIG, PORT: String(this.#port) }
+    const env = { ...variablesOf(this.#cluster.container), ...this.#options.env, KUBECONFIG, PORT: String(this.#port) }
     writeFileSync(file, '')
     while (!this.#isDeleted) {
       const child = spawn(process.execPath, [bundle], { env })
