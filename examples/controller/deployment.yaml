@@ -19,7 +19,7 @@ spec:
           image: registry.example.com/website-controller:1
           ports: [{ name: http, containerPort: 8080 }]
           livenessProbe:
-            httpGet: { path: /healthz, port: http }
+            httpGet: { path: /livez, port: http }
             timeoutSeconds: 5
             failureThreshold: 6
           readinessProbe:

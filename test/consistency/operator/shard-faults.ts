@@ -4,8 +4,8 @@ import type { Fault } from './faults.ts'
 import type { Pod } from './pod.ts'
 import { withWebsites } from './users.ts'
 
-/** The first list and a catch-up, and room for shards that their holders release later than the others. */
-const MAX_LISTS = 4
+/** One catch-up, and room for shards that are released later than the others. The first sync uses a watch instead. */
+const MAX_LISTS = 3
 /** Shards move within about seven seconds. The rest is for a busy machine. */
 const MOVE_MS = 12_000
 const MANY = { keys: 150_000, shards: 128 }
@@ -23,9 +23,10 @@ export const SHARD_FAULTS: Readonly<Record<string, Fault>> = {
     const joiner = replicas.start('variant')
     const share = Math.floor(shards / 2)
     await checker.waitFor('the move to the new replica', async () => (await countShards([joiner])) >= share)
+    await checker.waitFor("the new replica's first reconcile", () => joiner.printed('start').length > 0)
     await sleep(3000)
     for (const [resource, { length }] of Map.groupBy(joiner.printed('list'), ({ subject }) => subject)) {
-      checker.note(`${joiner.name} listed ${resource} ${length} times`)
+      checker.note(`${joiner.name}'s lists of ${resource}: ${length}`)
       if (length > MAX_LISTS) checker.violate(`${joiner.name} listed ${resource} over ${MAX_LISTS} times to join`)
     }
     replicas.replenish()
