@@ -1,0 +1,76 @@
+// Client CPU and allocation for a GET of a 1 kB ConfigMap, a merge patch and a watch event over TLS: connect() against
+// node:http2 with JSON.parse. `--against` adds another checkout, and `--profile` writes the clients' CPU profiles.
+//   node --conditions=@freshread/source benchmarks/client/request/main.ts
+//     [--rounds 21] [--requests 500] [--only get] [--against DIRECTORY] [--profile DIRECTORY]
+import { type ChildProcess, fork } from 'node:child_process'
+import { once } from 'node:events'
+import { resolve } from 'node:path'
+import { readOptions } from '../../../scripts/options.ts'
+import type { Batch, Cost, Operation, Setup } from './client.ts'
+
+const OPERATIONS: readonly Operation[] = ['get', 'patch', 'watch']
+const WARM_UP_ROUNDS = 10
+/** An event costs much less than a request. */
+const EVENTS_PER_REQUEST = 5
+
+const { values } = readOptions({
+  options: {
+    rounds: { type: 'string', default: '21' },
+    requests: { type: 'string', default: '500' },
+    only: { type: 'string', default: '' },
+    against: { type: 'string' },
+    profile: { type: 'string' },
+  },
+})
+const server = fork(new URL('server.ts', import.meta.url))
+const [address] = (await once(server, 'message')) as [Setup]
+const clients = [
+  await startClient('node:http2'),
+  await startClient('FreshRead', resolve(import.meta.dirname, '../../..')),
+  ...(values.against ? [await startClient('other checkout', resolve(values.against))] : []),
+]
+
+for (const operation of OPERATIONS.filter((name) => name.includes(values.only))) {
+  const count = Number(values.requests) * (operation === 'watch' ? EVENTS_PER_REQUEST : 1)
+  const rounds: Cost[][] = []
+  for (let round = -WARM_UP_ROUNDS; round < Number(values.rounds); round++) {
+    // The clients take turns, so that each ratio compares batches that ran under the same load.
+    const costs: Cost[] = []
+    for (const { child } of clients) costs.push(await run(child, { operation, count }))
+    if (round >= 0) rounds.push(costs)
+  }
+  report(operation, rounds)
+}
+for (const child of [...clients.map((client) => client.child), server]) child.disconnect()
+
+async function startClient(name: string, checkout?: string): Promise<{ name: string; child: ChildProcess }> {
+  const profiling = values.profile
+    ? ['--cpu-prof', `--cpu-prof-dir=${values.profile}`, `--cpu-prof-name=${name.replace(/\W/, '-')}.cpuprofile`]
+    : []
+  const child = fork(new URL('client.ts', import.meta.url), [JSON.stringify({ ...address, checkout })], {
+    execArgv: [...process.execArgv, ...profiling],
+  })
+  child.on('exit', (code) => code && process.exit(code))
+  await once(child, 'message')
+  return { name, child }
+}
+
+async function run(child: ChildProcess, batch: Batch): Promise<Cost> {
+  child.send(batch)
+  const [cost] = (await once(child, 'message')) as [Cost]
+  return cost
+}
+
+function report(operation: Operation, rounds: readonly Cost[][]): void {
+  const quantile = (fraction: number, select: (costs: Cost[]) => number): number =>
+    rounds.map(select).toSorted((a, b) => a - b)[Math.round((rounds.length - 1) * fraction)]!
+  for (const [index, { name }] of clients.entries()) {
+    const cpu = quantile(0.5, (costs) => costs[index]!.cpuMicroseconds).toFixed(0)
+    const allocated = (quantile(0.5, (costs) => costs[index]!.allocatedBytes) / 1000).toFixed(1)
+    const [low, median, high] = [0.25, 0.5, 0.75].map((fraction) =>
+      quantile(fraction, (costs) => costs[index]!.cpuMicroseconds / costs[0]!.cpuMicroseconds).toFixed(2),
+    )
+    const ratio = index === 0 ? '' : `; CPU ${median}x (quartiles ${low}, ${high})`
+    console.log(`${operation}, ${name}: ${cpu} µs, ${allocated} kB allocated${ratio}`)
+  }
+}

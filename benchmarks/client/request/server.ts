@@ -1,0 +1,52 @@
+// An HTTP/2 server that returns a 1 kB ConfigMap, or a watch of it. It sends its URL and CA to its parent.
+import { type ServerHttp2Stream, createSecureServer } from 'node:http2'
+import type { AddressInfo } from 'node:net'
+import { setImmediate } from 'node:timers/promises'
+import { makeCertificate } from '../../../packages/mock-server/src/hosts/node/certificate.ts'
+
+const uid = crypto.randomUUID()
+const data = Object.fromEntries(Array.from({ length: 17 }, (_, i) => [`key-${i}`, crypto.randomUUID()]))
+let version = 1000
+
+const certificate = await makeCertificate(['127.0.0.1'])
+const server = createSecureServer(certificate)
+server.on('stream', (stream: ServerHttp2Stream, { ':method': method, ':path': path = '' }) => {
+  // A client ends its watch with a reset.
+  stream.on('error', () => {}).resume()
+  stream.once('end', () => {
+    stream.respond(responseHeaders())
+    if (path.includes('watch=')) return void sendEvents(stream)
+    if (method === 'PATCH') version++
+    stream.end(`${JSON.stringify(configMap())}\n`)
+  })
+})
+server.listen(0, '127.0.0.1', () => {
+  process.send!({ url: `https://127.0.0.1:${(server.address() as AddressInfo).port}`, ca: certificate.cert })
+})
+process.on('disconnect', () => process.exit())
+
+function configMap(): object {
+  const metadata = { name: 'settings', namespace: 'default', uid, resourceVersion: String(version) }
+  return { kind: 'ConfigMap', apiVersion: 'v1', metadata: { ...metadata, labels: { app: 'benchmark' } }, data }
+}
+
+/** Those of kube-apiserver. */
+function responseHeaders(): Record<string, string> {
+  return {
+    'audit-id': crypto.randomUUID(),
+    'cache-control': 'no-cache, private',
+    'content-type': 'application/json',
+    'x-kubernetes-pf-flowschema-uid': uid,
+    'x-kubernetes-pf-prioritylevel-uid': uid,
+  }
+}
+
+/** Like kube-apiserver, it writes each event in a frame of its own. */
+async function sendEvents(stream: ServerHttp2Stream): Promise<void> {
+  while (!stream.destroyed) {
+    version++
+    const line = `${JSON.stringify({ type: 'MODIFIED', object: configMap() })}\n`
+    await new Promise((resolve) => stream.write(line, resolve))
+    await setImmediate()
+  }
+}
