@@ -58,7 +58,13 @@ async function measure({ operation, count }: Batch): Promise<Cost> {
 async function freshRead(checkout: string): Promise<Client> {
   const entry = pathToFileURL(`${checkout}/packages/client/src/node.ts`).href
   const { connect } = (await import(entry)) as typeof import('@freshread/client/node')
-  const kube = connect({ server: setup.url, ca: setup.ca, token: TOKEN })
+  const cluster = { server: setup.url, 'certificate-authority-data': btoa(setup.ca) }
+  const config = JSON.stringify({
+    clusters: [{ name: 'benchmark', cluster }],
+    users: [{ name: 'benchmark', user: { token: TOKEN } }],
+    contexts: [{ name: 'benchmark', context: { cluster: 'benchmark', user: 'benchmark' } }],
+  })
+  const kube = connect({ config, context: 'benchmark' })
   const configMaps = kube.resource('v1', 'configmaps', { namespace: 'default' })
   return {
     get: () => configMaps.get('settings'),

@@ -1,7 +1,7 @@
 import axios, { type CreateAxiosDefaults, type InternalAxiosRequestConfig } from 'axios'
 import { expect, it } from 'vitest'
 import { MAX_BODY_SIZE } from '../protocol/body.ts'
-import { fetchOfAxios } from './axios-fetch.ts'
+import { axiosTransport } from './axios-fetch.ts'
 
 const BASE = 'http://kube.test'
 const PODS = `${BASE}/api/v1/pods`
@@ -13,7 +13,7 @@ async function send(url: string, defaults: CreateAxiosDefaults, data: unknown = 
     config = sent
     return { data, status: 200, statusText: 'OK', headers: {}, config }
   }
-  const response = await fetchOfAxios(axios.create({ ...defaults, adapter }))(url, {})
+  const response = await axiosTransport(axios.create({ ...defaults, adapter })).fetch(url, {})
   return { response, config, url: axios.getUri(config) }
 }
 
@@ -53,7 +53,7 @@ it("lifts the instance's limits for a watch", async () => {
 
 it("reports axios's refusal of an oversized body with the remedy", async () => {
   const adapter = () => Promise.reject(new Error(`maxContentLength size of ${MAX_BODY_SIZE} exceeded`))
-  await expect(fetchOfAxios(axios.create({ adapter }))(PODS, {})).rejects.toThrow(/500 MiB; page lists/)
+  await expect(axiosTransport(axios.create({ adapter })).fetch(PODS, {})).rejects.toThrow(/500 MiB; page lists/)
 })
 
 it.each([

@@ -4,8 +4,8 @@ import { onAbort } from '../lib/signal.ts'
 import { MAX_BODY_SIZE, bodyTooLarge } from '../protocol/body.ts'
 import { type ByteStream, textOf } from '../protocol/json-lines.ts'
 import { isPassedOn, parseRequest } from '../protocol/request-path.ts'
-import { type ResponseHead, createResponse } from './fetch-response.ts'
-import { describeTransport } from './fetch.ts'
+import type { ResponseHead } from './fetch-response.ts'
+import { type HttpTransport, RawResponse, type TransportRequest, rawTransport } from './http-transport.ts'
 import { isNetworkFailure } from './network-error.ts'
 import { isStream, toWebStream } from './streams.ts'
 
@@ -20,16 +20,16 @@ export interface AxiosLike {
   request(config: object): Promise<unknown>
 }
 
-interface RawResponse extends ResponseHead {
+interface AxiosResponse extends ResponseHead {
   readonly data: unknown
 }
 
 /**
- * Returns a `fetch` that uses an axios instance's interceptors, agents and defaults. It does not change the instance,
+ * Returns a transport that uses an axios instance's interceptors, agents and defaults. It does not change the instance,
  * and bypasses a session attached to it.
  */
-export function fetchOfAxios(instance: AxiosLike): (url: string, init: RequestInit) => Promise<Response> {
-  const fetch = async (url: string, { method = 'GET', headers, body, signal }: RequestInit): Promise<Response> => {
+export function axiosTransport(instance: AxiosLike): HttpTransport {
+  const send = async (url: string, { method, headers, body, signal }: TransportRequest): Promise<RawResponse> => {
     const isStreamed = isLongRunning(method, url)
     // axios would add a listener per request to a signal that many calls may share. A stream outlives this function.
     const own = signal && !isStreamed ? new AbortController() : undefined
@@ -38,7 +38,7 @@ export function fetchOfAxios(instance: AxiosLike): (url: string, init: RequestIn
       ...urlConfig(instance, url),
       ...(isStreamed ? streamConfig(instance) : bufferConfig(instance)),
       method,
-      headers: Object.fromEntries(new Headers(headers)),
+      headers: { ...headers },
       data: body ?? undefined,
       ...(signal && { signal: own?.signal ?? signal }),
       freshRead: false,
@@ -47,28 +47,28 @@ export function fetchOfAxios(instance: AxiosLike): (url: string, init: RequestIn
       removeAbortListener?.()
       signal?.throwIfAborted()
     })
-    return createResponse(toBody(await response.data), response)
+    return new RawResponse(headOf(response), toBody(await response.data))
   }
-  return describeTransport(fetch, { defaultHeader: (name) => defaultHeader(instance, name) })
+  return rawTransport(send, { defaultHeader: (name) => defaultHeader(instance, name) })
 }
 
 /** Returns the server's last response, even if interceptors unwrap it or replace its error with their own. */
-async function requestRaw(instance: AxiosLike, config: object): Promise<RawResponse> {
-  let last: RawResponse | undefined
-  const transformResponse = (body: unknown, headers: RawResponse['headers'], status: number): unknown => {
+async function requestRaw(instance: AxiosLike, config: object): Promise<AxiosResponse> {
+  let last: AxiosResponse | undefined
+  const transformResponse = (body: unknown, headers: AxiosResponse['headers'], status: number): unknown => {
     // An interceptor that resends the request would leave an unread stream holding its connection.
     const data = status >= 400 && isStream(body) ? textOf(body as ByteStream).catch(() => '') : body
     if (status) last = { status, headers, data }
     return jsonOf(data) ?? data
   }
   try {
-    const result = (await instance.request({ ...config, transformResponse })) as RawResponse
+    const result = (await instance.request({ ...config, transformResponse })) as AxiosResponse
     // An interceptor may have recovered from an error with a response from elsewhere.
     const isReplacement = typeof result?.status === 'number' && result.headers && result.status !== last?.status
     return isReplacement || !last ? result : last
   } catch (error) {
     if (messageOf(error) === `maxContentLength size of ${MAX_BODY_SIZE} exceeded`) throw bodyTooLarge()
-    const response = last ?? (Object(error) as { response?: RawResponse }).response
+    const response = last ?? (Object(error) as { response?: AxiosResponse }).response
     if (!response || response.status < 300 || isNetworkFailure(error)) throw error
     return response
   }
@@ -110,9 +110,16 @@ function defaultHeader({ defaults }: AxiosLike, name: string): unknown {
   return Object.entries({ ...common, ...own }).findLast(([key]) => key.toLowerCase() === name)?.[1]
 }
 
-/** Converts Node streams, and the parsed objects that custom adapters return. */
-function toBody(data: unknown): BodyInit | null {
-  if (data === undefined || data === null) return null
-  if (typeof data !== 'object' || isWebStream(data) || isBlob(data) || isBytes(data)) return data as BodyInit
-  return isStream(data) ? toWebStream(data as AsyncIterable<Uint8Array>) : toJsonText(data)
+/** A custom adapter may spell the names of headers in any case. */
+function headOf({ status, statusText, headers }: AxiosResponse): ResponseHead {
+  const entries = Object.entries(headers).map(([name, value]) => [name.toLowerCase(), value] as const)
+  return { status, statusText, headers: Object.fromEntries(entries) }
+}
+
+/** Converts Node streams, and whatever custom adapters return. */
+function toBody(data: unknown): RawResponse['body'] {
+  if (isWebStream(data)) return data
+  if (isStream(data)) return toWebStream(data as AsyncIterable<Uint8Array>)
+  if (isBlob(data) || isBytes(data)) return new Response(data).body!
+  return new TextEncoder().encode(typeof data === 'object' && data !== null ? toJsonText(data) : String(data ?? ''))
 }

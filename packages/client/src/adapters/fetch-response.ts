@@ -8,8 +8,8 @@ import { isNodeStream, isStream, observeNodeStream, observeWebStream } from './s
 /** A response, with its body if the session has read it, or a listener if the session needs to observe it. */
 export interface FetchResult {
   readonly response: Response
-  bytes?: ArrayBuffer
-  readonly listener?: Listener
+  bytes?: ArrayBuffer | Uint8Array<ArrayBuffer> | undefined
+  readonly listener?: Listener | undefined
 }
 
 /** The status line and headers of a response from another HTTP client. */
@@ -31,7 +31,7 @@ export function createResponse(body: BodyInit | null, head: ResponseHead): Respo
   return new Response(NULL_BODY_STATUSES.includes(status) ? null : body, { status, statusText, headers })
 }
 
-export async function readBytes(result: FetchResult): Promise<ArrayBuffer | undefined> {
+export async function readBytes(result: FetchResult): Promise<FetchResult['bytes']> {
   const { response } = result
   const { body, headers } = response
   if (!body) return undefined

@@ -13,8 +13,8 @@ export type { FreshRequestInit }
 /** `fetch`, with a `freshRead` option. */
 export type Fetch = (input: string | URL | Request, init?: FreshRequestInit) => Promise<Response>
 
-/** What a session may assume about a fetch function that this package created. */
-interface TransportTraits {
+/** What a session may assume about a transport. */
+export interface TransportTraits {
   /** It sends every caller's request with the same credentials. */
   readonly shareable?: boolean
   /** Looks up a header that it adds, which may select the cluster. */
@@ -26,6 +26,10 @@ const transports = sharedState('transports', () => new WeakMap<object, Transport
 export function describeTransport<F extends object>(fetch: F, traits: TransportTraits): F {
   transports.set(fetch, traits)
   return fetch
+}
+
+export function traitsOf(fetch: Fetch): TransportTraits {
+  return transports.get(fetch) ?? { shareable: fetch === globalFetch || fetch === globalThis.fetch }
 }
 
 /** The global `fetch`, looked up on each call so that mocks installed later take effect. */
@@ -65,7 +69,7 @@ export function wrapFetch<Input, Init, Result extends { readonly status: number 
 export function wrapFetch(fetch: Fetch, session: Requester): Fetch {
   if (typeof fetch !== 'function') throw new TypeError('wrapFetch: the first argument must be a fetch function')
   checkSession('wrapFetch', session)
-  const { shareable = fetch === globalFetch || fetch === globalThis.fetch, defaultHeader } = transports.get(fetch) ?? {}
+  const { shareable = false, defaultHeader } = traitsOf(fetch)
   return async (input, given) => {
     const options = given?.freshRead
     if (options === false) {

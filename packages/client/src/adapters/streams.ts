@@ -1,5 +1,5 @@
 import { isWebStream } from '../lib/platform.ts'
-import { textOf } from '../protocol/json-lines.ts'
+import { type ChunkReader, textOf } from '../protocol/json-lines.ts'
 import type { Listener } from '../session/observe-stream.ts'
 
 /** The part of Node's `Readable` that is used here, so that browser bundles need not import it. */
@@ -24,9 +24,9 @@ export function responseText(response: Response): Promise<string> {
 }
 
 /** Cancels the source of an unreachable stream. fetch does that for an unread body, but not for one that has a reader. */
-let abandoned: FinalizationRegistry<ReadableStreamDefaultReader> | undefined
+let abandoned: FinalizationRegistry<ChunkReader> | undefined
 
-function cancelWhenCollected(stream: ReadableStream, reader: ReadableStreamDefaultReader): void {
+function cancelWhenCollected(stream: ReadableStream, reader: ChunkReader): void {
   // Some edge runtimes and React Native have no finalizers.
   if (typeof FinalizationRegistry !== 'function') return
   abandoned ??= new FinalizationRegistry(cancelQuietly)
@@ -34,15 +34,19 @@ function cancelWhenCollected(stream: ReadableStream, reader: ReadableStreamDefau
 }
 
 /** Cancelling a broken stream rejects, and its owner is gone. */
-function cancelQuietly(reader: ReadableStreamDefaultReader): void {
+function cancelQuietly(reader: ChunkReader): void {
   reader.cancel().catch(() => {})
 }
 
 /** Returns an equivalent stream that reports each chunk to `listener` when the caller reads it. */
 export function observeWebStream(source: ReadableStream<Uint8Array>, listener: Listener): ReadableStream {
   const ownsChunks = isByteStream(source)
-  const reader = source.getReader()
-  const observed = new ReadableStream({
+  return observeReader(source.getReader(), listener, ownsChunks)
+}
+
+/** Returns a stream that takes a chunk from `reader` only when it is read, and reports it to `listener`. */
+export function observeReader(reader: ChunkReader, listener: Listener, ownsChunks = false): ReadableStream {
+  const source: UnderlyingByteSource = {
     // A fetch body supports BYOB readers wherever the platform has byte streams.
     type: ('ReadableByteStreamController' in globalThis ? 'bytes' : undefined) as 'bytes',
     async pull(controller: ReadableByteStreamController) {
@@ -60,7 +64,8 @@ export function observeWebStream(source: ReadableStream<Uint8Array>, listener: L
       }
     },
     cancel: (reason) => reader.cancel(reason),
-  })
+  }
+  const observed = new ReadableStream(source, { highWaterMark: 0 })
   cancelWhenCollected(observed, reader)
   return observed
 }

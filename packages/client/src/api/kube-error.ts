@@ -59,17 +59,21 @@ export class KubeError extends Error {
 
 export async function responseError(
   response: Response,
-  { method, url }: NonNullable<KubeError['request']>,
+  request: NonNullable<KubeError['request']>,
 ): Promise<KubeError> {
   const text = await responseText(response)
-  const status = asStatus(jsonOf(text)) as Status | undefined
-  return new KubeError(
-    response.status,
-    status,
-    response,
-    { method, url: withoutUserInfo(url).replace(/\?.*/, '') },
-    text,
-  )
+  return errorFromBody(response, request, text, jsonOf(text))
+}
+
+/** The error for a response whose body has been read and parsed. */
+export function errorFromBody(
+  response: Response,
+  { method, url }: NonNullable<KubeError['request']>,
+  text: string,
+  json: unknown,
+): KubeError {
+  const request = { method, url: withoutUserInfo(url).replace(/\?.*/, '') }
+  return new KubeError(response.status, asStatus(json) as Status | undefined, response, request, text)
 }
 
 const MAX_EXCERPT_LENGTH = 500

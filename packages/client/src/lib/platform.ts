@@ -9,7 +9,7 @@ export function isBlob(value: unknown): value is Blob {
 }
 
 export function isBytes(value: unknown): value is ArrayBuffer | ArrayBufferView<ArrayBuffer> {
-  return 'byteLength' in Object(value)
+  return ArrayBuffer.isView(value) || Object.prototype.toString.call(value).endsWith('ArrayBuffer]')
 }
 
 /** Whether `fetch` is a browser's, which does not allow setting Accept-Encoding. */
@@ -25,10 +25,14 @@ export function nodeModule<Module>(name: `node:${string}`): Module | undefined {
 
 let decoder: InstanceType<typeof TextDecoder> | undefined
 
+export function textOfBytes(bytes: ArrayBuffer | ArrayBufferView<ArrayBuffer>): string {
+  return (decoder ??= new TextDecoder()).decode(bytes)
+}
+
 /** Parses a string or bytes as JSON, or returns `undefined` if that fails. Other values count as already parsed. */
 export function jsonOf(data: unknown): unknown {
   try {
-    const text = isBytes(data) ? (decoder ??= new TextDecoder()).decode(data) : data
+    const text = isBytes(data) ? textOfBytes(data) : data
     return typeof text === 'string' ? (JSON.parse(text) as unknown) : text
   } catch {
     return undefined

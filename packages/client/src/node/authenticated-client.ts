@@ -1,6 +1,6 @@
 import { createSecureContext } from 'node:tls'
 import { isDeepStrictEqual } from 'node:util'
-import { describeTransport } from '../adapters/fetch.ts'
+import { type RawResponse, type TransportRequest, rawTransport } from '../adapters/http-transport.ts'
 import { isNetworkFailure } from '../adapters/network-error.ts'
 import { KubeconfigHeaders } from '../api/transport/header-source.ts'
 import { isImpersonationHeader, valuesOf } from '../api/transport/identity-headers.ts'
@@ -47,13 +47,14 @@ export function connectedOptions(source: CredentialSource, options: ClientOption
   const { isShared } = source
   checkOption('KubeClient', 'headers', options.headers, CLIENT_RULES.headers)
   const headers = options.headers && new KubeconfigHeaders(options.headers, () => source.impersonation())
-  const transport = { webSocket, isShared, refresh: () => client.refresh(), close: () => client.close() }
+  const http = rawTransport(client.send.bind(client), { shareable: isShared })
+  const transport = { http, webSocket, isShared, refresh: () => client.refresh(), close: () => client.close() }
   return {
     ...options,
     // The public type of the option does not include this class.
     ...(headers && { headers: headers as never }),
     baseURL: source.server,
-    fetch: describeTransport(client.fetch.bind(client), { shareable: isShared }),
+    fetch: http.fetch,
     webSocket: options.webSocket ?? webSocket,
     [NODE_TRANSPORT]: transport,
   }
@@ -73,20 +74,11 @@ class AuthenticatedClient {
     this.#clock = clock
   }
 
-  async fetch(url: string, { method = 'GET', headers, body, signal, redirect }: RequestInit): Promise<Response> {
-    const own = new Headers(headers)
-    const credentials = await this.#credentialsFor(own, signal ?? undefined)
+  async send(url: string, { method, headers: own, body, signal, redirect }: TransportRequest): Promise<RawResponse> {
+    const credentials = await this.#credentialsFor(own, signal)
+    const request = { url: new URL(url), method: method.toUpperCase(), headers: withCredentials(own, credentials), body, signal }
     const response = await this.#clientFor(credentials.network)
-      .fetch(
-        {
-          url: new URL(url),
-          method: method.toUpperCase(),
-          headers: withCredentials(own, credentials),
-          body: (body ?? undefined) as HttpRequest['body'],
-          signal: signal ?? undefined,
-        },
-        { omitCertificate: own.has('authorization'), followRedirects: redirect !== 'manual' },
-      )
+      .send(request, { omitCertificate: 'authorization' in own, followRedirects: redirect !== 'manual' })
       .catch((cause: unknown) => {
         const problem = !signal?.aborted && !isNetworkFailure(cause) && credentials.findProblem?.(cause)
         throw problem ? codedError('ERR_KUBECONFIG_INVALID', problem, { cause }) : cause
@@ -111,15 +103,15 @@ class AuthenticatedClient {
     headers: HeadersInit,
     signal?: AbortSignal,
   ): Promise<WebSocketLike> {
-    const own = new Headers(headers)
+    const own = Object.fromEntries(new Headers(headers))
     const credentials = await this.#credentialsFor(own, signal)
-    const options = { omitCertificate: own.has('authorization') }
+    const options = { omitCertificate: 'authorization' in own }
     return this.#clientFor(credentials.network).webSocket(url, protocols, withCredentials(own, credentials), options)
   }
 
   /** A caller's own credentials replace all of the source's, because the server prefers a certificate to a token. */
-  #credentialsFor(own: Headers, signal: AbortSignal | undefined): Promise<Credentials> {
-    return own.has('authorization') ? this.#source.loadAnonymous() : this.#source.load(signal)
+  #credentialsFor(own: TransportRequest['headers'], signal: AbortSignal | undefined): Promise<Credentials> {
+    return 'authorization' in own ? this.#source.loadAnonymous() : this.#source.load(signal)
   }
 
   /** Replaces the connections when the certificates or the proxy have changed. */
@@ -146,11 +138,12 @@ class AuthenticatedClient {
 }
 
 /** As in client-go, the caller's headers take precedence, and its impersonated user inherits no groups. */
-function withCredentials(own: Headers, credentials: Credentials): HeaderRecord {
-  const impersonates = own.has('impersonate-user')
-  const defaults = Object.entries(credentials.headers).filter(
-    ([name]) => !(impersonates && isImpersonationHeader(name)),
-  )
-  const headers = Object.entries(Object.fromEntries([...defaults, ...own]))
-  return Object.fromEntries(headers.map(([name, value]) => [name, valuesOf(name, value)]))
+function withCredentials(own: TransportRequest['headers'], credentials: Credentials): HeaderRecord {
+  const impersonates = 'impersonate-user' in own
+  const headers: Record<string, string | string[]> = {}
+  for (const [name, value] of Object.entries(credentials.headers)) {
+    if (!(impersonates && isImpersonationHeader(name))) headers[name] = valuesOf(name, value)
+  }
+  for (const [name, value] of Object.entries(own)) headers[name] = valuesOf(name, value)
+  return headers
 }

@@ -1,16 +1,27 @@
 import { MAX_BODY_SIZE, bodyTooLarge } from './body.ts'
 import { parseJson } from './json.ts'
+import { Utf8Decoder } from './utf8.ts'
 
 /** A streamed body: a web stream, or a Node stream. */
 export type ByteStream = ReadableStream<Uint8Array> | AsyncIterable<Uint8Array | string>
+
+/** The part of a web stream that this package reads. Our HTTP client implements only this, which costs much less. */
+export interface ChunkSource {
+  getReader(): ChunkReader
+}
+
+export interface ChunkReader {
+  read(): Promise<{ done: false; value: Uint8Array } | { done: true; value?: Uint8Array | undefined }>
+  cancel(reason?: unknown): Promise<void>
+}
 
 /** In characters. etcd stores objects of up to 1.5 MiB by default. */
 const MAX_LINE_LENGTH = 64 * 2 ** 20
 
 /** Iterates over a stream and cancels it when the iteration ends. Safari's streams are not async iterable. */
-export async function* chunksOf(stream: ByteStream): AsyncGenerator<Uint8Array | string> {
+export async function* chunksOf(stream: ByteStream | ChunkSource): AsyncGenerator<Uint8Array | string> {
   if (!('getReader' in stream)) return yield* stream
-  const reader = stream.getReader()
+  const reader: ChunkReader = stream.getReader()
   try {
     for (;;) {
       const { done, value } = await reader.read()
@@ -23,12 +34,10 @@ export async function* chunksOf(stream: ByteStream): AsyncGenerator<Uint8Array |
   }
 }
 
-async function* decodeUtf8(stream: ByteStream): AsyncGenerator<string> {
-  const decoder = new TextDecoder()
-  for await (const chunk of chunksOf(stream)) {
-    yield typeof chunk === 'string' ? chunk : decoder.decode(chunk, { stream: true })
-  }
-  yield decoder.decode()
+async function* decodeUtf8(stream: ByteStream | ChunkSource): AsyncGenerator<string> {
+  const decoder = new Utf8Decoder()
+  for await (const chunk of chunksOf(stream)) yield decoder.write(chunk)
+  yield decoder.end()
 }
 
 /** Splits streamed text into lines in linear time. */
@@ -59,12 +68,21 @@ export async function* textLines(stream: ByteStream): AsyncGenerator<string> {
   if (splitter.rest) yield splitter.rest
 }
 
-/** Newline-delimited JSON values, batched by chunk so that a reader can process them in one turn. */
-export async function* jsonLines<T>(stream: ByteStream): AsyncGenerator<T[]> {
+/**
+ * Newline-delimited JSON values, batched by chunk so that a reader can process them in one turn.
+ *
+ * @param observe receives each value before the reader does
+ */
+export async function* jsonLines<T>(
+  stream: ByteStream | ChunkSource,
+  observe?: (value: unknown) => void,
+): AsyncGenerator<T[]> {
   const splitter = new LineSplitter()
   for await (const text of decodeUtf8(stream)) {
     const lines = splitter.push(text).filter((line) => line.trim() !== '')
-    if (lines.length) yield lines.map((line) => parseJson(line) as T)
+    const values = lines.map((line) => parseJson(line) as T)
+    for (const value of values) observe?.(value)
+    if (values.length) yield values
   }
   let last: T
   try {
@@ -73,6 +91,7 @@ export async function* jsonLines<T>(stream: ByteStream): AsyncGenerator<T[]> {
     // The stream ended after a newline, or in the middle of a value.
     return
   }
+  observe?.(last)
   yield [last]
 }
 

@@ -25,6 +25,14 @@ import { type VersionTracker, trackerOf } from './tracker/version-tracker.ts'
 /** How long kube-apiserver waits for its cache before it reports ResourceVersionTooLarge. */
 const SERVER_WAIT_MS = 3000
 
+/** The `fetch` of each session that is not of a subclass, as its constructor set it. */
+const ownFetches = new WeakMap<FreshReadSession, Fetch>()
+
+/** Whether a session is of a subclass or of another copy of this package, or its `fetch` or `request` was replaced. */
+export function isCustomized(session: FreshReadSession): boolean {
+  return ownFetches.get(session) !== session.fetch || Object.hasOwn(session, 'request')
+}
+
 /**
  * One reader's view of Kubernetes: a page, a job or a controller. No read through a session is older than what the
  * session has already written or seen, and transient failures are retried as the server asks.
@@ -66,6 +74,7 @@ export class FreshReadSession extends Emitter<SessionEvents> implements Requeste
     this.#core = new.target === FreshReadSession ? new SessionCore(this, settings) : new HookedCore(this, settings)
     this.#tracker = this.#core.context.tracker
     if (this.#core instanceof HookedCore && !Reflect.has(this, 'knowledge')) this.knowledge = this.#core.knowledge
+    if (new.target === FreshReadSession) ownFetches.set(this, this.fetch)
     markInstances(FreshReadSession, 'FreshReadSession')
   }
 

@@ -27,6 +27,15 @@ export interface Listener {
   flush(): void
 }
 
+/** Observes a watch. A reader that parses the events passes them to `observe`, instead of its chunks to `transform`. */
+export interface WatchListener extends Listener {
+  readonly observe: (event: unknown) => void
+}
+
+export function isWatchListener(listener: Listener | undefined): listener is WatchListener {
+  return 'observe' in Object(listener)
+}
+
 /** Characters kept from each end of a list. The longest part of its metadata is the continue token. */
 const LIST_EDGE_LENGTH = 4096
 /** Characters kept from the start of a watch event. etcd limits an object to 1.5 MiB by default. */
@@ -69,12 +78,12 @@ function sliceAsText(chunk: Chunk, start: number, end?: number): string {
  *
  * @param onUnreadable called for an event that is not JSON, or whose metadata lies beyond the length limit
  */
-export function observeWatch(onMetadata: (metadata: Metadata) => void, onUnreadable: () => void): Listener {
+export function observeWatch(onMetadata: (metadata: Metadata) => void, onUnreadable: () => void): WatchListener {
   let line = ''
   const endLine = (): void => {
-    const metadata = eventMetadata(parseUpToVersion(line, 3)) ?? eventMetadata(jsonOf(line))
+    const metadata = eventMetadata(parseUpToVersion(line, 3))
     if (metadata) onMetadata(metadata)
-    else if (line.trim()) onUnreadable()
+    else if (line.trim()) observe(jsonOf(line))
     line = ''
   }
   const onText = (text: string): void => {
@@ -83,7 +92,12 @@ export function observeWatch(onMetadata: (metadata: Metadata) => void, onUnreada
       line += part.slice(0, MAX_EVENT_LENGTH - line.length)
     }
   }
-  return textListener(onText)
+  const observe = (event: unknown): void => {
+    const metadata = eventMetadata(event)
+    if (metadata) onMetadata(metadata)
+    else onUnreadable()
+  }
+  return { ...textListener(onText), observe }
 }
 
 function textListener(onText: (text: string) => void): Listener {

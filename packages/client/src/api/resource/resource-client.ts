@@ -1,5 +1,4 @@
 import { checkOption, ofType } from '../../lib/validate.ts'
-import { jsonLines } from '../../protocol/json-lines.ts'
 import type { KubeList, KubeObject, Status, WatchEvent } from '../../protocol/kube-types.ts'
 import { createOrUpdate } from './create-or-update.ts'
 import { deleteShard } from './delete-shard.ts'
@@ -10,6 +9,7 @@ import { isOfAnotherKind } from './object-type.ts'
 import { type Listing, paginate, withItemTypes } from './pager.ts'
 import { collectionPath, objectPath } from '../transport/paths.ts'
 import { readStream } from '../transport/read-stream.ts'
+import { watchEvents } from '../transport/reply.ts'
 import { ShardFilter } from './shard-filter.ts'
 import type { Applicable, Writable } from '../types/inference.ts'
 import { misaddressedResource } from '../kube-error.ts'
@@ -255,7 +255,7 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
     const filter = ShardFilter.of(this, shardSelector)
     const batches = readStream(this.client, { method: 'GET', path: this.#path(), query, accept }, call, (body) => {
       onOpen?.()
-      return jsonLines<WatchEvent<T>>(body)
+      return watchEvents<WatchEvent<T>>(body)
     })
     yield* filter?.batches(batches) ?? batches
   }

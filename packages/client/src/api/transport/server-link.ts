@@ -1,5 +1,6 @@
-import { type AxiosLike, fetchOfAxios } from '../../adapters/axios-fetch.ts'
+import { type AxiosLike, axiosTransport } from '../../adapters/axios-fetch.ts'
 import type { Fetch } from '../../adapters/fetch.ts'
+import { type HttpTransport, fetchTransport } from '../../adapters/http-transport.ts'
 import type { FreshReadSession } from '../../session/fresh-read-session.ts'
 import { axiosAs } from './axios-identity.ts'
 import { HeaderSource, type HeaderValues, type HeadersProvider } from './header-source.ts'
@@ -10,8 +11,10 @@ import { type WebSocketFactory, globalWebSocket } from './websocket.ts'
 /** The key of a client option that only `connect()` and `makeKubeClient()` set. */
 export const NODE_TRANSPORT: unique symbol = Symbol('NodeTransport')
 
-/** Describes this package's own `fetch` for Node, which can send a header several times. */
+/** Describes this package's own HTTP client for Node, which can send a header several times. */
 export interface NodeTransport {
+  /** The transport behind the `fetch` option, unless that has been wrapped. */
+  readonly http?: HttpTransport
   /** Its WebSocket factory, which can do so too. */
   readonly webSocket: WebSocketFactory
   /** Whether it sends every caller's request with the same credentials. */
@@ -45,7 +48,7 @@ export class ServerLink {
   /** Whether the transport may add credentials that differ between callers. */
   readonly hasHiddenCredentials: boolean
   readonly #node: NodeTransport | undefined
-  readonly #fetch: Fetch | undefined
+  readonly #http: HttpTransport | undefined
   readonly #axios: AxiosLike | undefined
   /** The name of the HTTP transport, if it joins repeated headers. */
   readonly #joiningTransport: string | undefined
@@ -62,7 +65,8 @@ export class ServerLink {
     this.timeoutMs = options.timeoutMs
     this.#node = node
     this.hasHiddenCredentials = node ? !node.isShared : Boolean(fetch ?? axios)
-    this.#fetch = (fetch ?? (axios && fetchOfAxios(axios))) as Fetch | undefined
+    if (fetch) this.#http = fetch === node?.http?.fetch ? node.http : fetchTransport(fetch as Fetch)
+    else this.#http = axios && axiosTransport(axios)
     this.#axios = fetch ? undefined : axios
     this.#joiningTransport = node ? undefined : this.#axios ? 'axios' : 'fetch'
   }
@@ -77,14 +81,19 @@ export class ServerLink {
   }
 
   /**
-   * The function that sends one attempt, or `undefined` for the global `fetch`.
+   * The transport that sends each attempt, or `undefined` for the global `fetch`.
    *
    * @throws TypeError if the transport cannot express the identity
    */
-  fetchFor(identity: Identity | undefined): Fetch | undefined {
-    if (!identity) return this.#fetch
+  transportFor(identity: Identity | undefined): HttpTransport | undefined {
+    if (!identity) return this.#http
     this.checkHeaders(identity.headers)
-    return this.#axios ? (fetchOfAxios(axiosAs(this.#axios, identity)) as Fetch) : this.#fetch
+    return this.#axios ? axiosTransport(axiosAs(this.#axios, identity)) : this.#http
+  }
+
+  /** The same as a function. Other copies of this package call this too. */
+  fetchFor(identity: Identity | undefined): Fetch | undefined {
+    return this.transportFor(identity)?.fetch
   }
 
   /** Throws a TypeError if the transport would change the identity in these headers. */

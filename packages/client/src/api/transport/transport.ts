@@ -1,23 +1,26 @@
-import { type Fetch, wrapFetch } from '../../adapters/fetch.ts'
-import { responseText } from '../../adapters/streams.ts'
+import { type Fetch, globalFetch, wrapFetch } from '../../adapters/fetch.ts'
+import { type HttpTransport, type TransportRequest, fetchTransport } from '../../adapters/http-transport.ts'
 import { withoutBodyTimeout } from '../../adapters/undici-internals.ts'
 import { abortable, withDeadline } from '../../lib/deadline.ts'
 import { messageOf } from '../../lib/platform.ts'
 import { describeSecret } from '../../lib/validate.ts'
 import { selectCluster } from '../../protocol/cluster.ts'
 import type { ByteStream } from '../../protocol/json-lines.ts'
-import { parseJson, stringifyJson } from '../../protocol/json.ts'
+import { stringifyJson } from '../../protocol/json.ts'
 import { baseUrl } from '../../protocol/request-path.ts'
 import type { RetryBudget } from '../../retry/budget.ts'
-import type { FreshReadSession } from '../../session/fresh-read-session.ts'
+import { type FreshReadSession, isCustomized } from '../../session/fresh-read-session.ts'
+import type { RequestOptions } from '../../session/options.ts'
 import { shareLoggedWarnings } from '../../session/warnings.ts'
 import { sessionOptions } from './call-options.ts'
 import { trackStream } from './connection-limit.ts'
+import { exchange } from './exchange.ts'
 import type { Identity } from './identity.ts'
 import { KubeError, excerpt, isNotFound, responseError } from '../kube-error.ts'
 import type { CallOptions, KubeRequest, KubeSender } from './kube-request.ts'
 import { Lifetime } from './lifetime.ts'
 import { requestTarget } from './paths.ts'
+import { type Reply, contentOf, errorOf, streamOf } from './reply.ts'
 import type { ServerLink } from './server-link.ts'
 import { webSocketLogFetch, webSocketWatchFetch } from './websocket-fetch.ts'
 import { HandshakeError, type WebSocketConnection, connectWebSocket } from './websocket.ts'
@@ -49,19 +52,21 @@ export class Transport {
   readonly session: FreshReadSession
   /** `undefined` for the original client's own identity. */
   readonly identity: Identity | undefined
-  /** Sends through the session. */
+  /** Sends through the session, for code that needs a `Response`. Other copies of this package call this too. */
   readonly fetch: Fetch
   readonly lifetime: Lifetime
+  readonly #http: HttpTransport
 
   /** @throws TypeError if the link cannot express the identity */
   constructor(link: ServerLink, session: FreshReadSession, identity?: Identity, parent?: Lifetime) {
-    const fetch = link.fetchFor(identity)
+    const http = link.transportFor(identity)
     this.link = link
     this.session = session
     this.identity = identity
     this.lifetime = new Lifetime(parent)
     if (session !== link.session) shareLoggedWarnings(session, link.session)
-    this.fetch = fetch ? wrapFetch(fetch, session) : session.fetch
+    this.#http = http ?? fetchTransport(globalFetch)
+    this.fetch = http ? wrapFetch(http.fetch, session) : session.fetch
   }
 
   get cluster(): string | undefined {
@@ -97,30 +102,25 @@ export class Transport {
   }
 
   request(request: KubeRequest, options: CallOptions): Promise<object> {
-    const read = async (response: Response): Promise<object> => {
-      const text = await responseText(response)
-      // Some aggregated APIs acknowledge a delete without a body.
-      if (!text && request.method === 'DELETE') return { kind: 'Status', status: 'Success', code: response.status }
-      return parseObject(text, request)
-    }
+    const read = (reply: Reply): Promise<object> => readObject(reply, request)
     // An application's `fetch` must get the caller's signal or none: it may add its own only if there is none.
-    if (!this.link.ownsConnections) return this.#send(this.fetch, request, options, read)
+    if (!this.link.ownsConnections) return this.#send(this.#http, request, options, read)
     const { signal, release } = this.lifetime.follow(options.signal)
-    return this.#send(this.fetch, request, { ...options, signal }, read).finally(release)
+    return this.#send(this.#http, request, { ...options, signal }, read).finally(release)
   }
 
   async stream(request: KubeRequest, options: CallOptions): Promise<ByteStream> {
-    const { link, session, fetch: httpFetch } = this
+    const { link, session } = this
     const { watch, follow } = request.query ?? {}
-    let fetch = httpFetch
-    if (watch) fetch = this.#streamFetch(webSocketWatchFetch)
-    else if (follow && request.path.endsWith('/log')) fetch = this.#streamFetch(webSocketLogFetch)
-    if ((watch || follow) && fetch === httpFetch && options.signal) {
+    let http = this.#http
+    if (watch) http = this.#streamTransport(webSocketWatchFetch)
+    else if (follow && request.path.endsWith('/log')) http = this.#streamTransport(webSocketLogFetch)
+    if ((watch || follow) && http === this.#http && options.signal) {
       trackStream(new URL(link.baseURL, baseUrl()).origin, options.signal, session.options.warn)
     }
     const open = (call: CallOptions): Promise<ByteStream> =>
       withoutBodyTimeout(request.path, () =>
-        this.#send(fetch, request, call, async ({ body }) => body ?? new Blob([]).stream()),
+        this.#send(http, request, call, streamOf),
       )
     if (!(watch || follow) || !options.signal) return open(options)
     // A reader aborts its signal when it is done, which also releases this one.
@@ -173,21 +173,21 @@ export class Transport {
     return this.identity?.applyTo(headers) ?? headers
   }
 
-  #streamFetch(overWebSocket: typeof webSocketWatchFetch): Fetch {
+  #streamTransport(overWebSocket: typeof webSocketWatchFetch): HttpTransport {
     const { link, session, fetch } = this
-    if (link.watchTransport === 'fetch') return fetch
-    return wrapFetch(overWebSocket(link.webSocket, fetch, session.options.clock), session)
+    if (link.watchTransport === 'fetch') return this.#http
+    return fetchTransport(overWebSocket(link.webSocket, fetch, session.options.clock))
   }
 
   async #send<T>(
-    fetch: Fetch,
+    http: HttpTransport,
     request: KubeRequest,
     options: CallOptions,
-    read: (response: Response) => Promise<T>,
+    read: (reply: Reply) => T | Promise<T>,
   ): Promise<T> {
     const { session } = this
     const { baseURL } = this.link
-    const { method, path, accept = 'application/json', contentType = 'application/json' } = request
+    const { method, path } = request
     const url = baseURL + requestTarget(request)
     const freshRead = { ...this.sharedOptions, ...sessionOptions(options) }
     // The default timeout deserves one warning, not one for each derived client's session.
@@ -197,27 +197,32 @@ export class Transport {
     if (misplaced)
       session.options.warn(`FreshRead: ignoring "${misplaced}" in ${method} ${path}; pass it in the second argument`)
 
-    const exchange = async (signal: AbortSignal | undefined): Promise<T> => {
+    const send = async (signal: AbortSignal | undefined): Promise<T> => {
       const body = request.body === undefined ? undefined : await this.#encodeBody(request, signal)
-      return this.withHeaders(signal, async (headers) => {
-        const response = await fetch(url, {
-          method,
-          headers: { ...headers, accept, ...(body !== undefined && { 'content-type': contentType }) },
-          ...(body !== undefined && { body }),
-          ...(signal && { signal }),
-          freshRead,
-        })
-        if (!response.ok) throw await responseError(response, { method, url: baseURL + path })
-        return read(response)
+      return this.withHeaders(signal, async (given) => {
+        const headers: Record<string, string> = { ...given, accept: mediaType(request.accept) }
+        if (body !== undefined) headers['content-type'] = mediaType(request.contentType)
+        const message = { method, headers, ...(body !== undefined && { body }), ...(signal && { signal }) }
+        const reply = await this.#exchange(http, url, message, freshRead)
+        if (!reply.response.ok) throw await errorOf(reply, { method, url: baseURL + path })
+        return read(reply)
       })
     }
     // A custom fetch may ignore its signal.
     return withDeadline(
       session.options.clock,
       options,
-      (signal) => abortable(exchange(signal), signal),
+      (signal) => abortable(send(signal), signal),
       () => `${method} ${path}`,
     )
+  }
+
+  async #exchange(http: HttpTransport, url: string, request: TransportRequest, options: RequestOptions): Promise<Reply> {
+    const { session } = this
+    if (!isCustomized(session)) return exchange(session, http, url, request, options)
+    // An override may use any member of a `Response`, return its own, or change the parsed body that its hooks receive.
+    const fetch = http === this.#http ? this.fetch : wrapFetch(http.fetch, session)
+    return { response: await fetch(url, { ...request, freshRead: options }) }
   }
 
   async #encodeBody(
@@ -253,13 +258,16 @@ export class Transport {
   }
 }
 
-function parseObject(text: string, { method, path }: KubeRequest): object {
-  try {
-    const value = parseJson(text)
-    if (typeof value === 'object' && value !== null) return value
-  } catch {
-    // Reported below. The parser's message could quote a Secret.
-  }
+/** Trims a caller's value, or throws a TypeError for an invalid one, as `fetch` does. */
+function mediaType(given = 'application/json'): string {
+  return /^[!-~]+$/.test(given) ? given : new Headers({ accept: given }).get('accept')!
+}
+
+async function readObject(reply: Reply, { method, path }: KubeRequest): Promise<object> {
+  const { text, json } = await contentOf(reply)
+  if (json) return json
+  // Some aggregated APIs acknowledge a delete without a body.
+  if (!text && method === 'DELETE') return { kind: 'Status', status: 'Success', code: reply.response.status }
   const found = /^\s*\{/.test(text) ? 'invalid or truncated JSON' : `"${excerpt(text)}"`
   throw new TypeError(
     `The response to ${method} ${path} is not a Kubernetes object; check baseURL and any proxy. Received ${found}`,

@@ -1,11 +1,13 @@
 // An application can set a proxy, a CA or a mock for its whole process with undici's `setGlobalDispatcher()`.
+import type { Readable } from 'node:stream'
 import type { ConnectionOptions } from 'node:tls'
 import { globalDispatcher, plainAgentOptions } from '../../adapters/undici-internals.ts'
 import { type WebSocketLike, globalWebSocket } from '../../api/transport/websocket.ts'
+import { BodyReader } from './body-reader.ts'
 import type { HeaderRecord, HttpResponse, Pool } from './types.ts'
 
 interface Dispatcher {
-  request(options: object): Promise<Omit<HttpResponse, 'status'> & { readonly statusCode: number }>
+  request(options: object): Promise<{ statusCode: number; headers: HttpResponse['headers']; body: Readable }>
 }
 
 /** The TLS options that fully describe the global dispatcher, or `undefined` if requests have to go through it. */
@@ -45,7 +47,7 @@ export const globalDispatcherPool: Pool = {
       ...(isRepeated && { allowH2: false }),
     }
     const { statusCode: status, headers, body } = await (globalDispatcher() as Dispatcher).request(options)
-    return { status, headers, body }
+    return { status, headers, body: new BodyReader(body, request.signal) }
   },
   // The application owns the dispatcher.
   close() {},

@@ -1,5 +1,6 @@
 import { validateHeaderValue } from 'node:http'
 import type { ConnectionOptions } from 'node:tls'
+import type { RawResponse } from '../../adapters/http-transport.ts'
 import { isIdentityHeader, isImpersonationHeader } from '../../api/transport/identity-headers.ts'
 import type { WebSocketLike } from '../../api/transport/websocket.ts'
 import type { Clock } from '../../lib/clock.ts'
@@ -10,7 +11,7 @@ import { globalDispatcherPool, globalTlsOptions, openGlobalWebSocket } from './g
 import { isIntercepted } from './interception.ts'
 import type { OpenSockets } from './open-sockets.ts'
 import { parseProxy, proxyFromEnvironment } from './proxy.ts'
-import { toFetchResponse } from './response.ts'
+import { decodeResponse } from './response.ts'
 import { SocketPool } from './socket-pool.ts'
 import type { HeaderRecord, HttpRequest, HttpResponse, Pool, Route } from './types.ts'
 import { openWebSocket } from './websocket.ts'
@@ -57,7 +58,11 @@ export class HttpClient {
     this.#userAgent = userAgent ? { 'user-agent': userAgent } : {}
   }
 
-  async fetch(first: HttpRequest, options: SendOptions = {}): Promise<Response> {
+  async fetch(request: HttpRequest, options?: SendOptions): Promise<Response> {
+    return (await this.send(request, options)).toFetchResponse()
+  }
+
+  async send(first: HttpRequest, options: SendOptions = {}): Promise<RawResponse> {
     let request: HttpRequest = {
       ...first,
       headers: { 'accept-encoding': 'gzip', ...this.#userAgent, ...first.headers },
@@ -68,9 +73,9 @@ export class HttpClient {
       const response = await send(destination, request)
       const { location } = response.headers
       if (!REDIRECTS.includes(response.status) || typeof location !== 'string' || options.followRedirects === false) {
-        return toFetchResponse(response, destination.route, request.signal)
+        return decodeResponse(response, destination.route, request.signal)
       }
-      response.body.on('error', () => {}).destroy()
+      void response.body.cancel()
       request = redirected(request, response.status, new URL(location, request.url))
       hasLeftOrigin ||= request.url.origin !== first.url.origin
       if (hasLeftOrigin && options.followRedirects === 'same-origin') {

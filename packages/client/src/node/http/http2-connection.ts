@@ -1,8 +1,8 @@
 import http2, { type ClientHttp2Session, type ClientHttp2Stream } from 'node:http2'
 import type { Socket } from 'node:net'
-import { PassThrough, type Readable } from 'node:stream'
 import { codedError } from '../../lib/coded-error.ts'
 import { onAbort } from '../../lib/signal.ts'
+import { BodyReader, closedEarly } from './body-reader.ts'
 import { Http2Health } from './http2-health.ts'
 import { announceHttp2Request } from './interception.ts'
 import { MAX_REQUEST_HEADER_BYTES, MAX_RESPONSE_HEADER_BYTES } from './limits.ts'
@@ -113,7 +113,7 @@ export class Http2Connection {
         resolve({
           status: Number(status),
           headers,
-          body: bodyOf(stream, hasBody ? Number(headers['content-length']) : 0),
+          body: bodyOf(stream, hasBody ? Number(headers['content-length']) : 0, signal),
         })
       })
     })
@@ -182,15 +182,11 @@ function sizeOf(headers: HeaderRecord): number {
  * Node ends a stream normally when its connection is lost, which would make a truncated body look complete. After a
  * reset with the code NO_ERROR, only the length shows it.
  */
-function bodyOf(stream: ClientHttp2Stream, contentLength: number): Readable {
-  let length = 0
-  stream.on('data', (chunk: Buffer) => (length += chunk.length))
-  const body = new PassThrough().on('error', () => {})
-  stream.on('error', (error) => body.destroy(error))
-  stream.on('end', () => (stream.rstCode || length < contentLength ? body.destroy(closedEarly()) : body.end()))
-  stream.on('close', () => body.writableEnded || body.destroy(closedEarly()))
-  body.on('close', () => cancel(stream))
-  return stream.pipe(body, { end: false })
+function bodyOf(stream: ClientHttp2Stream, contentLength: number, signal: AbortSignal | undefined): BodyReader {
+  return new BodyReader(stream, signal, {
+    isComplete: (length) => !stream.rstCode && !(length < contentLength),
+    cancel: () => cancel(stream),
+  })
 }
 
 /** Releases the stream at once, even if its connection is dead or its data is unread. */
@@ -202,8 +198,4 @@ function cancel(stream: ClientHttp2Stream): void {
 
 function streamLimitError(limit: number): Error {
   return codedError('ECONNREFUSED', `the server has limited the connection to ${limit} concurrent requests`)
-}
-
-function closedEarly(): Error {
-  return codedError('ECONNRESET', 'it was closed before the response was complete')
 }

@@ -1,13 +1,15 @@
 import { PassThrough } from 'node:stream'
 import { brotliCompressSync, deflateSync, gzipSync } from 'node:zlib'
 import { expect, it } from 'vitest'
-import { toFetchResponse } from './response.ts'
+import { BodyReader } from './body-reader.ts'
+import { decodeResponse } from './response.ts'
 
 const ROUTE = { origin: new URL('https://kube.test'), tls: {}, proxy: undefined }
 
 function setUp(headers: Record<string, string> = {}, signal?: AbortSignal) {
   const body = new PassThrough()
-  return { body, response: toFetchResponse({ status: 200, headers, body }, ROUTE, signal) }
+  const response = decodeResponse({ status: 200, headers, body: new BodyReader(body, signal) }, ROUTE, signal)
+  return { body, response: response.toFetchResponse() }
 }
 
 it.each([

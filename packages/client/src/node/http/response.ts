@@ -1,7 +1,8 @@
-import { type Readable, type Transform, pipeline } from 'node:stream'
+import { type Transform, pipeline } from 'node:stream'
 import { createBrotliDecompress, createUnzip } from 'node:zlib'
-import { createResponse } from '../../adapters/fetch-response.ts'
-import { onAbort } from '../../lib/signal.ts'
+import { RawResponse } from '../../adapters/http-transport.ts'
+import { type ChunkReader, chunksOf } from '../../protocol/json-lines.ts'
+import { BodyReader } from './body-reader.ts'
 import { connectionError } from './errors.ts'
 import type { HttpResponse, Route } from './types.ts'
 
@@ -13,21 +14,20 @@ const DECODERS = new Map<unknown, () => Transform>([
 ])
 
 /** As with fetch, the body is decompressed, and reading it fails with the signal's reason after an abort. */
-export function toFetchResponse(response: HttpResponse, route: Route, signal: AbortSignal | undefined): Response {
+export function decodeResponse(response: HttpResponse, route: Route, signal: AbortSignal | undefined): RawResponse {
   const decoder = DECODERS.get(response.headers['content-encoding'])
-  const body: Readable = decoder ? pipeline(response.body, decoder(), () => {}) : response.body
-  const cancel = (): void => void body.destroy()
-  body.on('error', () => {}).on('close', onAbort(signal, cancel))
-
-  const chunks = body[Symbol.asyncIterator]()
-  const pull = async (controller: ReadableStreamDefaultController<Uint8Array>): Promise<void> => {
-    try {
-      const { done, value } = await chunks.next()
-      if (done) controller.close()
-      else controller.enqueue(value as Uint8Array)
-    } catch (error) {
-      controller.error(signal?.aborted ? signal.reason : connectionError(error, route))
-    }
+  const body = decoder ? decompress(response.body, decoder(), signal) : response.body
+  const fail = (error: unknown): never => {
+    throw signal?.aborted ? signal.reason : connectionError(error, route)
   }
-  return createResponse(new ReadableStream({ pull, cancel }), response)
+  const reader: ChunkReader = { read: () => body.read().catch(fail), cancel: () => body.cancel() }
+  return new RawResponse(response, { getReader: () => reader })
+}
+
+function decompress(body: BodyReader, decoder: Transform, signal: AbortSignal | undefined): BodyReader {
+  // The decoder receives the error, and its reader reports it.
+  pipeline(chunksOf({ getReader: () => body }), decoder, () => {})
+  // The pipeline alone would keep the connection until the next chunk arrives.
+  decoder.on('close', () => void body.cancel())
+  return new BodyReader(decoder, signal)
 }

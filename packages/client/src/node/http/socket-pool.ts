@@ -6,6 +6,7 @@ import type { Clock } from '../../lib/clock.ts'
 import { codedError } from '../../lib/coded-error.ts'
 import { abortable } from '../../lib/deadline.ts'
 import { onAbort } from '../../lib/signal.ts'
+import { BodyReader } from './body-reader.ts'
 import { expectResponse } from './dead-connection.ts'
 import { dial, dialProxy, register } from './dial.ts'
 import { pollNetwork } from './event-loop.ts'
@@ -154,7 +155,7 @@ export class SocketPool implements Pool {
           status: message.statusCode!,
           statusText: message.statusMessage,
           headers: message.headers,
-          body: message,
+          body: new BodyReader(message, signal, { isComplete: () => message.complete || message.readableEnded }),
         })
       })
       // With a string, Node would encode the headers as UTF-8 too.

@@ -1,5 +1,5 @@
-import type { Readable } from 'node:stream'
 import type { ConnectionOptions } from 'node:tls'
+import type { BodyReader } from './body-reader.ts'
 import type { OpenSockets } from './open-sockets.ts'
 
 /** Lower-cased names. Each value of an array is sent as a header of its own. */
@@ -17,8 +17,8 @@ export interface HttpResponse {
   readonly status: number
   readonly statusText?: string | undefined
   readonly headers: Readonly<Record<string, string | string[] | undefined>>
-  /** Not yet decompressed. Destroying it cancels the request. */
-  readonly body: Readable
+  /** Not yet decompressed. */
+  readonly body: BodyReader
 }
 
 /** How connections to one origin are opened. */

@@ -1,0 +1,24 @@
+const LAST_ASCII = 0x7f
+
+/** Decodes a stream of UTF-8, whose chunks may split a character. */
+export class Utf8Decoder {
+  /** By default, each call that does not stream would drop a leading U+FEFF. */
+  readonly #decoder = new TextDecoder('utf-8', { ignoreBOM: true })
+  #isAtStart = true
+
+  /** Returns the characters that `chunk` completes. */
+  write(chunk: Uint8Array | string): string {
+    if (typeof chunk === 'string') return chunk
+    if (chunk.length === 0) return ''
+    // Node decodes several times as fast until it is first asked to stream, and most chunks end with ASCII.
+    const text = this.#decoder.decode(chunk, { stream: chunk.at(-1)! > LAST_ASCII })
+    if (!this.#isAtStart || !text) return text
+    this.#isAtStart = false
+    return text.replace(/^\ufeff/, '')
+  }
+
+  /** Returns a replacement character if the stream has ended within a character. */
+  end(): string {
+    return this.#decoder.decode()
+  }
+}
