@@ -11,6 +11,11 @@ import { attachFreshRead } from '../src/adapters/axios.ts'
 import { freshReadHttpLibrary } from '../src/adapters/client-node/http-library.ts'
 import { wrapFetch } from '../src/adapters/fetch.ts'
 import { freshReadInterceptor } from '../src/adapters/undici.ts'
+import { KubeClient } from '../src/api/kube-client.ts'
+import { KubeError } from '../src/api/kube-error.ts'
+import { readStream } from '../src/api/transport/read-stream.ts'
+import { watchEvents } from '../src/api/transport/reply.ts'
+import { textOf } from '../src/protocol/json-lines.ts'
 import type { FreshReadSession } from '../src/session/fresh-read-session.ts'
 import { BASE, type Cluster } from './cluster.ts'
 import { listen } from './http-front.ts'
@@ -21,6 +26,8 @@ export interface Call {
   readonly path: string
   readonly body?: unknown
   readonly signal?: AbortSignal
+  /** The response may not be JSON, so a client that would parse it must stream it instead. */
+  readonly isRaw?: boolean
 }
 
 /** What came of it. */
@@ -51,6 +58,17 @@ const bodyOf = (body: unknown): string | undefined => (body === undefined ? unde
 
 /** These run only in Node, so the suite does not repeat them in DOM environments. */
 const nodeAdapters: readonly Adapter[] = [
+  { name: 'connect() over HTTP/1.1', realMs: 2, make: (cluster) => connectSubject(cluster, { http2: false }) },
+  { name: 'connect() over HTTP/2', realMs: 2, make: (cluster) => connectSubject(cluster, { http2: true }) },
+  {
+    name: 'KubeClient with axios',
+    realMs: 2,
+    make: async (cluster) => {
+      const { url, close } = await listen(cluster.fetch)
+      const axios = create({ baseURL: url, adapter: 'http' })
+      return kubeClientSubject((session) => new KubeClient({ axios, session }), close)
+    },
+  },
   {
     name: 'undici',
     realMs: 2,
@@ -101,6 +119,14 @@ export const adapters: readonly Adapter[] = [
       fetchSubject(BASE, (session) => wrapFetch((input, init) => cluster.fetch(new Request(input, init)), session)),
   },
   {
+    name: 'KubeClient with fetch',
+    realMs: 0,
+    make: async (cluster) => {
+      const fetch = (url: string, init: RequestInit): Promise<Response> => cluster.fetch(new Request(url, init))
+      return kubeClientSubject((session) => new KubeClient({ baseURL: BASE, fetch, session }))
+    },
+  },
+  {
     name: 'axios (fetch)',
     realMs: 0,
     make: async (cluster) =>
@@ -144,6 +170,46 @@ export const adapters: readonly Adapter[] = [
     },
   },
 ]
+
+async function connectSubject(cluster: Cluster, { http2 }: { http2: boolean }): Promise<Subject> {
+  const { connect } = await import('../src/node/connect.ts')
+  const { makeCertificate } = await import('../../mock-server/src/hosts/node/certificate.ts')
+  const certificate = http2 ? await makeCertificate(['127.0.0.1']) : undefined
+  const { url, close } = await listen(cluster.fetch, certificate)
+  const kube = connect({ server: url, ...(certificate && { ca: certificate.cert }) })
+  return kubeClientSubject(
+    (session) => kube.with({ session }),
+    () => kube.close().then(close),
+  )
+}
+
+function kubeClientSubject(
+  makeClient: (session: FreshReadSession) => KubeClient,
+  close: () => Promise<void> = async () => {},
+): Subject {
+  // A KubeClient does not return the status of a success.
+  let lastStatus = 0
+  const clientOf = perSession((session) => makeClient(session.on('response', ({ status }) => (lastStatus = status))))
+  return {
+    async call(session, { method = 'GET', path, body, signal, isRaw }) {
+      const kube = clientOf(session)
+      try {
+        const text = isRaw
+          ? await textOf(await kube.stream({ method, path, body }, { signal }))
+          : JSON.stringify(await kube.request({ method, path, body }, { signal }))
+        return { status: lastStatus, text, holder: undefined }
+      } catch (error) {
+        if (!(error instanceof KubeError)) throw error
+        return { status: error.code, text: JSON.stringify(error.status), holder: error }
+      }
+    },
+    async firstEvent(session, path) {
+      for await (const [event] of readStream(clientOf(session), { method: 'GET', path }, {}, watchEvents)) return event
+      return undefined
+    },
+    close,
+  }
+}
 
 function fetchSubject(baseURL: string, connect: (session: FreshReadSession) => typeof fetch): Subject {
   const through = perSession(connect)

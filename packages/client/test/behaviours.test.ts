@@ -29,7 +29,7 @@ const list = (query = ''): Call => ({ path: CONFIG_MAPS + query })
 const remove = (name: string): Call => ({ method: 'DELETE', path: `${CONFIG_MAPS}/${name}` })
 
 /** What the clients call a broken connection. */
-const BROKEN = /fetch failed|Network Error|socket hang up|ECONNRESET|aborted/
+const BROKEN = /fetch failed|Network Error|socket hang up|ECONNRESET|aborted|The connection to .* failed/
 
 /** For tests that restart, restore, replicate or reconfigure the server, which `pnpm suite real-client` cannot do. */
 const mockOnly = { skip: usesRealServer }
@@ -265,11 +265,11 @@ describe.each(matrix)('through $adapter.name on $emulatedVersion (429 gate: $ski
   ])('%s from a proxy is handed on unchanged and pins nothing', async (_, type, body, status) => {
     const { call, cluster, session } = await start()
     cluster.instead.push(() => new Response(body, { status, headers: { 'content-type': type } }))
-    const result = await call(create('a'))
+    const result = await call({ ...create('a'), isRaw: true })
     expect([result.status, result.text]).toEqual([status, body])
     expect(Object.values(session.exportPins().servers)).not.toContainEqual(expect.stringMatching(/^\d/))
     cluster.instead.push(() => new Response(body, { status: 200, headers: { 'content-type': type } }))
-    expect((await call(get('a'))).text).toBe(body)
+    expect((await call({ ...get('a'), isRaw: true })).text).toBe(body)
   })
 
   it('a broken connection is retried on a read and surfaced on a write', async () => {

@@ -65,7 +65,13 @@ export function rawTransport(
 ): HttpTransport {
   const fetch: Fetch = async (url, init) => {
     const headers = Object.fromEntries(new Headers(init?.headers))
-    const request = { ...init, method: init?.method ?? 'GET', headers, body: init?.body ?? undefined, signal: init?.signal ?? undefined }
+    const request = {
+      ...init,
+      method: init?.method ?? 'GET',
+      headers,
+      body: init?.body ?? undefined,
+      signal: init?.signal ?? undefined,
+    }
     return (await send(String(url), request as TransportRequest)).toFetchResponse()
   }
   return { ...traits, send, fetch: describeTransport(fetch, traits) }

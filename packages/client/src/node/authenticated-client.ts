@@ -76,7 +76,13 @@ class AuthenticatedClient {
 
   async send(url: string, { method, headers: own, body, signal, redirect }: TransportRequest): Promise<RawResponse> {
     const credentials = await this.#credentialsFor(own, signal)
-    const request = { url: new URL(url), method: method.toUpperCase(), headers: withCredentials(own, credentials), body, signal }
+    const request = {
+      url: new URL(url),
+      method: method.toUpperCase(),
+      headers: withCredentials(own, credentials),
+      body,
+      signal,
+    }
     const response = await this.#clientFor(credentials.network)
       .send(request, { omitCertificate: 'authorization' in own, followRedirects: redirect !== 'manual' })
       .catch((cause: unknown) => {

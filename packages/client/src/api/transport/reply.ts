@@ -68,7 +68,9 @@ export function streamOf(reply: Reply): ByteStream {
     return stream
   }
   // A status such as 204 cannot have even an empty body.
-  const body = buffered?.bytes.length !== 0 && responseForCaller({ response: fetchResponseOf(reply), bytes: buffered?.bytes, listener }).body
+  const body =
+    buffered?.bytes.length !== 0 &&
+    responseForCaller({ response: fetchResponseOf(reply), bytes: buffered?.bytes, listener }).body
   return body || new Blob([]).stream()
 }
 
@@ -88,7 +90,9 @@ async function readBytes(response: TransportResponse): Promise<Uint8Array<ArrayB
   const { body, headers } = response
   if (isStream(body)) return bytesOf(chunksOf(body as ByteStream), headers)
   // A Response of node-fetch may hold a Buffer too, and a test double may have only text().
-  return isBytes(body) ? (body as Uint8Array<ArrayBuffer>) : new TextEncoder().encode(await (response as Response).text())
+  return isBytes(body)
+    ? (body as Uint8Array<ArrayBuffer>)
+    : new TextEncoder().encode(await (response as Response).text())
 }
 
 /** Decoding a list as it arrives avoids holding its bytes too. */

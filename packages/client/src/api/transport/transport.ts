@@ -119,9 +119,7 @@ export class Transport {
       trackStream(new URL(link.baseURL, baseUrl()).origin, options.signal, session.options.warn)
     }
     const open = (call: CallOptions): Promise<ByteStream> =>
-      withoutBodyTimeout(request.path, () =>
-        this.#send(http, request, call, streamOf),
-      )
+      withoutBodyTimeout(request.path, () => this.#send(http, request, call, streamOf))
     if (!(watch || follow) || !options.signal) return open(options)
     // A reader aborts its signal when it is done, which also releases this one.
     const { signal, release } = this.lifetime.follow(options.signal)
@@ -217,7 +215,12 @@ export class Transport {
     )
   }
 
-  async #exchange(http: HttpTransport, url: string, request: TransportRequest, options: RequestOptions): Promise<Reply> {
+  async #exchange(
+    http: HttpTransport,
+    url: string,
+    request: TransportRequest,
+    options: RequestOptions,
+  ): Promise<Reply> {
     const { session } = this
     if (!isCustomized(session)) return exchange(session, http, url, request, options)
     // An override may use any member of a `Response`, return its own, or change the parsed body that its hooks receive.

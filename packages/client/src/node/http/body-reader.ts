@@ -3,11 +3,13 @@ import { codedError } from '../../lib/coded-error.ts'
 import { onAbort } from '../../lib/signal.ts'
 import type { ChunkReader } from '../../protocol/json-lines.ts'
 
-/** Beyond this many unread bytes, the stream is paused, so that the server has to wait for the reader. */
-const HIGH_WATER_MARK = 64 * 2 ** 10
+/** Chunks that are waiting are joined until they reach this size. */
+const BATCH_BYTES = 64 * 2 ** 10
 
 /** The parts of reading a response that depend on its protocol. */
 interface Protocol {
+  /** At this many unread bytes the stream is paused, so that the server waits for the reader. Default: one batch. */
+  readonly readAheadBytes?: number
   /** Whether the `length` bytes that have arrived are the whole body. Default: whether the stream has ended. */
   readonly isComplete?: (length: number) => boolean
   /** Stops the response, and releases its connection. Default: destroys the stream. */
@@ -48,15 +50,9 @@ export class BodyReader implements ChunkReader {
   async read(): Promise<ReadResult> {
     if (this.#chunks.length === 0 && !this.#end) await new Promise<void>((resolve) => (this.#wake = resolve))
     this.#signal?.throwIfAborted()
-    const chunks = this.#chunks
-    if (chunks.length === 0) {
-      if (this.#end!.error) throw this.#end!.error
-      return { done: true }
-    }
-    this.#chunks = []
-    if (this.#unreadBytes >= HIGH_WATER_MARK) this.#stream.resume()
-    this.#unreadBytes = 0
-    return { done: false, value: chunks.length === 1 ? chunks[0]! : Buffer.concat(chunks) }
+    if (this.#chunks.length > 0) return { done: false, value: this.#takeBatch() }
+    if (this.#end?.error) throw this.#end.error
+    return { done: true }
   }
 
   async cancel(): Promise<void> {
@@ -72,8 +68,21 @@ export class BodyReader implements ChunkReader {
     this.#chunks.push(chunk)
     this.#length += chunk.length
     this.#unreadBytes += chunk.length
-    if (this.#unreadBytes >= HIGH_WATER_MARK) this.#stream.pause()
+    if (this.#isFull) this.#stream.pause()
     this.#wake?.()
+  }
+
+  get #isFull(): boolean {
+    return this.#unreadBytes >= (this.#protocol.readAheadBytes ?? BATCH_BYTES)
+  }
+
+  #takeBatch(): Buffer {
+    let [count, size] = [0, 0]
+    while (count < this.#chunks.length && size < BATCH_BYTES) size += this.#chunks[count++]!.length
+    const batch = this.#chunks.splice(0, count)
+    this.#unreadBytes -= size
+    if (!this.#isFull) this.#stream.resume()
+    return batch.length === 1 ? batch[0]! : Buffer.concat(batch)
   }
 
   #finish(error: Error | undefined): void {

@@ -5,13 +5,12 @@ import { onAbort } from '../../lib/signal.ts'
 import { BodyReader, closedEarly } from './body-reader.ts'
 import { Http2Health } from './http2-health.ts'
 import { announceHttp2Request } from './interception.ts'
-import { MAX_REQUEST_HEADER_BYTES, MAX_RESPONSE_HEADER_BYTES } from './limits.ts'
+import { MAX_REQUEST_HEADER_BYTES, MAX_RESPONSE_HEADER_BYTES, READ_AHEAD_BYTES } from './limits.ts'
 import type { HeaderRecord, HttpRequest, HttpResponse } from './types.ts'
 
 const { NGHTTP2_CANCEL, NGHTTP2_REFUSED_STREAM, NGHTTP2_STREAM_STATE_IDLE } = http2.constants
 
-// Go's values. With the protocol's 64 KiB windows, a large list needs many round trips.
-const STREAM_WINDOW_BYTES = 4 * 2 ** 20
+/** Go's value. With the protocol's 64 KiB windows, a large list needs many round trips. */
 const CONNECTION_WINDOW_BYTES = 2 ** 30
 
 /** Node resets new streams while more than this is queued, and its default is only three large objects. */
@@ -58,7 +57,7 @@ export class Http2Connection {
       maxHeaderListPairs: MAX_RESPONSE_HEADER_BYTES / HEADER_OVERHEAD_BYTES,
       settings: {
         enablePush: false,
-        initialWindowSize: STREAM_WINDOW_BYTES,
+        initialWindowSize: READ_AHEAD_BYTES,
         maxHeaderListSize: MAX_RESPONSE_HEADER_BYTES,
       },
     })
@@ -76,6 +75,8 @@ export class Http2Connection {
       session.once('error', reject).once('close', () => reject(closedEarly()))
     })
     session.on('goaway', (code, lastStreamId) => (this.#goaway = { code, lastStreamId }))
+    // After a GOAWAY, Node ignores a reset of the connection, and would end its truncated streams normally.
+    socket.prependListener('error', (error) => session.destroy(error))
     // Each stream receives the error too.
     session.on('error', () => {})
     session.on('close', () => {

@@ -1,4 +1,5 @@
 import { PassThrough } from 'node:stream'
+import { setImmediate } from 'node:timers/promises'
 import { brotliCompressSync, deflateSync, gzipSync } from 'node:zlib'
 import { expect, it } from 'vitest'
 import { BodyReader } from './body-reader.ts'
@@ -40,5 +41,21 @@ it("fails with the signal's reason after an abort", async () => {
 it('releases the connection when the body is cancelled', async () => {
   const { body, response } = setUp()
   await response.body!.cancel()
+  expect(body.destroyed).toBe(true)
+})
+
+it('stops reading from the connection while nobody reads the body', async () => {
+  const { body } = setUp()
+  for (let chunk = 0; chunk < 100; chunk++) {
+    body.write(Buffer.alloc(2 ** 14))
+    await setImmediate()
+  }
+  expect(body.writableNeedDrain).toBe(true)
+})
+
+it('releases an idle connection when a compressed body is cancelled', async () => {
+  const { body, response } = setUp({ 'content-encoding': 'gzip' })
+  await response.body!.cancel()
+  await setImmediate()
   expect(body.destroyed).toBe(true)
 })

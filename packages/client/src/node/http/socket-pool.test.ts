@@ -1,9 +1,11 @@
+import { createHash } from 'node:crypto'
 import { once } from 'node:events'
 import { stat } from 'node:fs/promises'
 import type { RequestListener, Server, ServerResponse } from 'node:http'
 import { type ServerHttp2Session, createSecureServer } from 'node:http2'
 import { createServer } from 'node:https'
 import { type AddressInfo, type LookupFunction, type Socket, createServer as createTcpServer } from 'node:net'
+import { buffer } from 'node:stream/consumers'
 import { setImmediate } from 'node:timers/promises'
 import { type SecureContextOptions, createServer as createTlsServer } from 'node:tls'
 import { gzipSync } from 'node:zlib'
@@ -14,12 +16,26 @@ import { startRelay } from '../../../test/tcp-relay.ts'
 import { isNetworkFailure } from '../../adapters/network-error.ts'
 import { systemClock } from '../../lib/clock.ts'
 import { KUBECTL_PROFILE } from '../profile.ts'
+import { pollNetwork } from './event-loop.ts'
 import { HttpClient } from './http-client.ts'
 import type { HttpRequest } from './types.ts'
 
 const certificate = await makeCertificate(['127.0.0.1', 'cluster.test'])
 /** About the most that kube-apiserver sends. */
 const WARNINGS = Array.from({ length: 2500 }, (_, index) => `299 - "unknown field ${index}"`)
+/** More than the streams above a connection buffer, even when it is compressed. */
+const LOG = createHash('shake256', { outputLength: 600_000 }).digest()
+
+const CLOSINGS = (['end', 'resetAndDestroy'] as const).flatMap((close) => [
+  { close, goaway: false },
+  { close, goaway: true },
+])
+type Closing = (typeof CLOSINGS)[number]
+
+/** Lets the relay and the client read what has been written on loopback. */
+async function deliver(): Promise<void> {
+  for (let round = 0; round < 30; round++) await pollNetwork()
+}
 
 function clientOf(port: number, lookup?: LookupFunction) {
   const url = new URL(`https://${lookup ? 'cluster.test' : '127.0.0.1'}:${port}`)
@@ -99,6 +115,45 @@ describe.each(['HTTP/1.1', 'HTTP/2'])('over %s', (protocol) => {
       }
       await expect(body).rejects.toThrow('The connection to')
     }
+  })
+
+  describe.each([
+    ['of unknown length', {}],
+    ['of known length', { 'content-length': LOG.length }],
+    ['that is compressed', { 'content-encoding': 'gzip' }],
+  ])('a body %s, when its connection closes before it is read', (_, headers) => {
+    const bytes = 'content-encoding' in headers ? gzipSync(LOG) : LOG
+
+    async function readAfterClose(isComplete: boolean, { close, goaway }: Closing): Promise<Buffer> {
+      let sent!: Promise<void>
+      const { send, relay, sessions } = await start(protocol, (_request, response) => {
+        response.writeHead(200, headers)
+        sent = new Promise((resolve) =>
+          isComplete ? response.end(bytes, resolve) : response.write(bytes.subarray(0, -20), () => resolve()),
+        )
+      })
+      const { body } = await send()
+      await sent
+      const [session] = sessions
+      // The reply to a ping shows that the client has received everything before it.
+      if (session) await new Promise((resolve) => session.ping(resolve))
+      if (goaway) session!.goaway()
+      await deliver()
+      relay.connections[0]![close]()
+      await deliver()
+      return buffer(body!)
+    }
+
+    const closings = CLOSINGS.filter(({ goaway }) => !goaway || protocol === 'HTTP/2')
+
+    it.each(closings)('arrives whole if it was complete ($close, GOAWAY: $goaway)', async (closing) => {
+      expect((await readAfterClose(true, closing)).equals(LOG)).toBe(true)
+    })
+
+    it.each(closings)('fails if it was truncated ($close, GOAWAY: $goaway)', async (closing) => {
+      const length = readAfterClose(false, closing).then((body) => body.length)
+      await expect(length).rejects.toThrow('The connection to')
+    })
   })
 
   it("connects to the host's next address if the first refuses", async () => {

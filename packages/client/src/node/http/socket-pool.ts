@@ -11,7 +11,7 @@ import { expectResponse } from './dead-connection.ts'
 import { dial, dialProxy, register } from './dial.ts'
 import { pollNetwork } from './event-loop.ts'
 import { Http2Connection } from './http2-connection.ts'
-import { MAX_RESPONSE_HEADER_BYTES } from './limits.ts'
+import { MAX_RESPONSE_HEADER_BYTES, READ_AHEAD_BYTES } from './limits.ts'
 import { isSocks, proxyHeaders } from './proxy.ts'
 import type { HttpRequest, HttpResponse, Pool, Route } from './types.ts'
 
@@ -155,7 +155,11 @@ export class SocketPool implements Pool {
           status: message.statusCode!,
           statusText: message.statusMessage,
           headers: message.headers,
-          body: new BodyReader(message, signal, { isComplete: () => message.complete || message.readableEnded }),
+          body: new BodyReader(message, signal, {
+            // A reset of the connection discards whatever is still in the socket's buffers.
+            readAheadBytes: READ_AHEAD_BYTES,
+            isComplete: () => message.complete || message.readableEnded,
+          }),
         })
       })
       // With a string, Node would encode the headers as UTF-8 too.

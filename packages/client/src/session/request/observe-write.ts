@@ -39,7 +39,11 @@ export function observeWrite({ tracker, events }: CallContext, call: Call<Answer
   // Before 1.38, removing the last finalizer returns the version from before the deletion.
   const resourceVersion = version && (request.verb === 'delete' || !isFinalized(body)) ? version : ''
   if (!resourceVersion) tracker.recordChange(address)
-  tracker.recordResponse(address, state, { baseline, isWrite: true, objects: objectsForFollowers(tracker, address, body) })
+  tracker.recordResponse(address, state, {
+    baseline,
+    isWrite: true,
+    objects: objectsForFollowers(tracker, address, body),
+  })
   events.emit('write', { request, resourceVersion })
 }
 
