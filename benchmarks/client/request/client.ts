@@ -3,6 +3,7 @@ import { once } from 'node:events'
 import http2 from 'node:http2'
 import { pathToFileURL } from 'node:url'
 import { GCProfiler, getHeapStatistics } from 'node:v8'
+import type * as NodeEntry from '@freshread/client/node'
 
 export type Operation = 'get' | 'patch' | 'watch'
 
@@ -57,7 +58,7 @@ async function measure({ operation, count }: Batch): Promise<Cost> {
 
 async function freshRead(checkout: string): Promise<Client> {
   const entry = pathToFileURL(`${checkout}/packages/client/src/node.ts`).href
-  const { connect } = (await import(entry)) as typeof import('@freshread/client/node')
+  const { connect } = (await import(entry)) as typeof NodeEntry
   const cluster = { server: setup.url, 'certificate-authority-data': btoa(setup.ca) }
   const config = JSON.stringify({
     clusters: [{ name: 'benchmark', cluster }],

@@ -13,7 +13,7 @@ import { checkOption } from '../lib/validate.ts'
 import { hasCertificate } from './http/client-certificate.ts'
 import { HttpClient, type NetworkSettings } from './http/http-client.ts'
 import { OpenSockets } from './http/open-sockets.ts'
-import type { HeaderRecord, HttpRequest } from './http/types.ts'
+import type { HeaderRecord } from './http/types.ts'
 
 export type ClientOptions = Omit<KubeClientOptions, 'baseURL' | 'axios' | 'fetch'>
 export type ConnectedOptions = KubeClientOptions &
