@@ -3,7 +3,6 @@ import { RawResponse, rawTransport } from '../../adapters/http-transport.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import type { Answered, Exchange } from '../../session/exchange.ts'
 import { FreshReadSession } from '../../session/fresh-read-session.ts'
-import { type Follower, trackerOf } from '../../session/tracker/version-tracker.ts'
 import { KubeClient, type KubeClientOptions } from '../kube-client.ts'
 import type { KubeError } from '../kube-error.ts'
 import { NODE_TRANSPORT } from './server-link.ts'
@@ -66,16 +65,6 @@ it('gives each caller of a shared read its own object, with the digits of large 
     expect.stringContaining('9007199254740993'),
     expect.stringContaining('9007199254740993'),
   ])
-})
-
-it.each(['GET', 'PATCH'])('gives an informer a copy of the object that a %s returns to its caller', async (method) => {
-  const { kube, session } = setUp(SMALL)
-  const kept: unknown[] = []
-  const onFact: Follower['onFact'] = (_, objects = []) => void kept.push(...objects)
-  trackerOf(session).followers.set('configmaps', new Set([{ address: { cluster: BASE }, onFact } as Follower]))
-  const object = await kube.request<{ metadata: { name: string } }>({ method, path: PATH })
-  object.metadata.name = 'changed'
-  expect(kept).toEqual([JSON.parse(SMALL)])
 })
 
 it('pins an object that has a field named byteLength', async () => {

@@ -1,4 +1,5 @@
 import { digest } from '../../lib/digest.ts'
+import { copyJson } from '../../protocol/json.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { isOlder } from '../../protocol/resource-version.ts'
 import { MAX_PENDING_OBJECTS } from './pending-facts.ts'
@@ -26,7 +27,8 @@ export class MissedObjects {
   /** @param object a selected version, which the watch should deliver */
   expect(object: KubeObject): void {
     this.#expected.delete(storeKey(object))
-    this.#expected.set(storeKey(object), object)
+    // The request's caller has the object too, and may change it.
+    this.#expected.set(storeKey(object), copyJson(object))
   }
 
   /** Reports the expected objects that the watch has passed without delivering them. */

@@ -6,7 +6,7 @@ import type { Call } from './call.ts'
 import type { Answered } from '../exchange.ts'
 import { CHANGED, type State } from '../tracker/facts.ts'
 import { type Listener, type Metadata, metadataOf, observeList, observeWatch } from '../observe-stream.ts'
-import { listedName, objectsForFollowers, stateAtVersion, stateOfNotFound, stateOfObject } from './response-state.ts'
+import { listedName, stateAtVersion, stateOfNotFound, stateOfObject } from './response-state.ts'
 import { type Address, addressOf } from '../tracker/scope-tree.ts'
 import { type Baseline, type VersionTracker, addressIn } from '../tracker/version-tracker.ts'
 
@@ -86,7 +86,6 @@ class ReadObserver {
 
   #publish(subject: Address, state: State, object?: unknown): void {
     if (this.#call.settings.background) return
-    const objects = objectsForFollowers(this.#tracker, subject, object)
-    this.#tracker.recordResponse(subject, state, { baseline: this.#baseline, objects })
+    this.#tracker.recordResponse(subject, state, { baseline: this.#baseline, objects: object ? [object] : [] })
   }
 }

@@ -9,7 +9,7 @@ import type { Call, CallContext } from './call.ts'
 import type { Answered } from '../exchange.ts'
 import { CHANGED, type State } from '../tracker/facts.ts'
 import { type Metadata, metadataOf } from '../observe-stream.ts'
-import { objectsForFollowers, stateOfNotFound, stateOfObject } from './response-state.ts'
+import { stateOfNotFound, stateOfObject } from './response-state.ts'
 import { type Address, addressOf } from '../tracker/scope-tree.ts'
 import { addressIn } from '../tracker/version-tracker.ts'
 
@@ -39,11 +39,7 @@ export function observeWrite({ tracker, events }: CallContext, call: Call<Answer
   // Before 1.38, removing the last finalizer returns the version from before the deletion.
   const resourceVersion = version && (request.verb === 'delete' || !isFinalized(body)) ? version : ''
   if (!resourceVersion) tracker.recordChange(address)
-  tracker.recordResponse(address, state, {
-    baseline,
-    isWrite: true,
-    objects: objectsForFollowers(tracker, address, body),
-  })
+  tracker.recordResponse(address, state, { baseline, isWrite: true, objects: [body] })
   events.emit('write', { request, resourceVersion })
 }
 

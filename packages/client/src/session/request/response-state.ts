@@ -1,5 +1,4 @@
 // Derives the state of a fact from a response.
-import { copyJson } from '../../protocol/json.ts'
 import type { KubeObject, Status } from '../../protocol/kube-types.ts'
 import type { RequestInfo } from '../../protocol/request-path.ts'
 import { isComparable, newerOf } from '../../protocol/resource-version.ts'
@@ -15,8 +14,6 @@ import {
   selectorIdOf,
 } from '../tracker/facts.ts'
 import { metadataOf } from '../observe-stream.ts'
-import type { Address } from '../tracker/scope-tree.ts'
-import type { VersionTracker } from '../tracker/version-tracker.ts'
 
 /** Responses of these kinds carry an object's version, but not its labels. */
 const KINDS_WITHOUT_LABELS: readonly unknown[] = ['Scale', 'Table', 'Status']
@@ -25,11 +22,6 @@ export function stateOfObject(body: unknown, resource: string): ObjectState | Ch
   if (!isComparable(metadataOf(body)?.resourceVersion)) return CHANGED
   const object = body as KubeObject
   return objectState(object, KINDS_WITHOUT_LABELS.includes(object.kind) ? undefined : attributesOf(object, resource))
-}
-
-/** An informer may keep a response's object, which the caller receives too and may change. */
-export function objectsForFollowers(tracker: VersionTracker, { resource }: Address, body: unknown): unknown[] {
-  return body && tracker.followers.has(resource) ? [copyJson(body)] : []
 }
 
 export function objectState({ metadata }: KubeObject, attributes: Attributes | undefined): ObjectState {
