@@ -134,9 +134,8 @@ export class Judge {
     return isPastCreation ? 'met' : 'due'
   }
 
-  #judgeChange(fact: Subject, { fingerprints, isAddition }: ChangedState, scope: Subject): Verdict {
-    const fingerprint = fingerprints && fingerprintOf(scope, fact)
-    if (fingerprint && !fingerprints.includes(fingerprint)) return 'met'
+  #judgeChange(fact: Fact, { isAddition }: ChangedState, scope: Subject): Verdict {
+    if (!mayApply(fact, scope)) return 'met'
     // The stored object may be an earlier one, whose removal is still to come.
     return isAddition && this.store.find(fact.name ? fact : scope) ? 'met-for-now' : 'undecided'
   }
@@ -283,6 +282,13 @@ export function overlaps({ namespace, name, isHashed }: Subject, scope: Subject)
   const isSame = (given: string, plain: string): boolean => given === (isHashed ? digest(plain) : plain)
   if (name && scope.name) return isSame(name, scope.name) && isSame(namespace, scope.namespace)
   return !scope.namespace || (!namespace && !name) || isSame(namespace, scope.namespace)
+}
+
+/** Like {@link overlaps}, but also uses the fingerprints of a folded fact. */
+export function mayApply(fact: Fact, scope: Subject): boolean {
+  const { fingerprints } = fact.state as ChangedState
+  const fingerprint = fingerprints && fingerprintOf(scope, fact)
+  return overlaps(fact, scope) && (!fingerprint || fingerprints.includes(fingerprint))
 }
 
 /** The verdict for an object that the store has wrong exactly if it matches. */

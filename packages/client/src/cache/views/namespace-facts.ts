@@ -11,7 +11,7 @@ import {
   subjectOfKey,
   versionOf,
 } from '../../session/tracker/facts.ts'
-import { type Judge, overlaps } from '../freshness/judge.ts'
+import { type Judge, mayApply } from '../freshness/judge.ts'
 import type { Selector } from '../freshness/selector.ts'
 import { subjectOf } from '../store/object-key.ts'
 
@@ -31,7 +31,7 @@ export function namespaceFacts(facts: readonly Fact[], context: Context): Fact[]
   const mayBeHidden = (fact: Fact): boolean => {
     const { state } = fact
     const version = versionOf(fact)
-    if (state.kind === 'gone' || (version && context.hasReached(version)) || !overlaps(fact, context.scope))
+    if (state.kind === 'gone' || (version && context.hasReached(version)) || !mayApply(fact, context.scope))
       return false
     return state.kind !== 'object' || context.selector.matches(fact, state.attributes, state.uid) !== false
   }
@@ -61,11 +61,9 @@ function expandListing(fact: Fact, { scope, siblings, hasReached }: Context): Fa
 }
 
 function toNamespaceFact(fact: Fact): Fact {
-  const { state, namespace, isHashed, sequence } = fact
+  const { namespace, isHashed, sequence } = fact
   const version = versionOf(fact)
-  // The fingerprints of a fact that spans namespaces are those of their names.
-  const fingerprints = state.kind === 'changed' && !namespace ? state.fingerprints : undefined
   // The objects of a listing have one id, but different versions.
   const id = `${idOf(fact)} ${version}`
-  return { ...createFact({ name: namespace, isHashed }, { kind: 'changed', version, fingerprints }), sequence, id }
+  return { ...createFact({ name: namespace, isHashed }, { kind: 'changed', version }), sequence, id }
 }

@@ -315,6 +315,15 @@ describe('namespaceSelector while the watch of the Namespaces lags', () => {
     expect(await requestsAfter('c', labelled('web'))).toEqual(['/api/v1/namespaces/c'])
   })
 
+  it("does not look up a namespace for a get that a token's summary rules out", async () => {
+    const { view, others, cluster, run } = await setUpLagging()
+    for (let index = 0; index < 30; index++) await run(others.in('c').create(labelled(`m${index}`)))
+    const session = new FreshReadSession().fromToken(others.client.session.toToken())
+    cluster.sent.length = 0
+    await run(view.get('in-c', { namespace: 'c', session }))
+    expect(cluster.sent).toEqual([])
+  })
+
   it("sends no request for another view's events in its members", async () => {
     const { view, cache, maps, others, cluster, run, pass } = await setUpLagging()
     cache.of(maps.in('')).subscribe(() => {})

@@ -5,7 +5,7 @@ import { type Fact, type Subject, createFact, idOf, selectorIdOf } from '../../s
 import type { Address } from '../../session/tracker/scope-tree.ts'
 import type { VersionTracker } from '../../session/tracker/version-tracker.ts'
 import type { ShownListener } from '../freshness/goal.ts'
-import { overlaps } from '../freshness/judge.ts'
+import { mayApply, overlaps } from '../freshness/judge.ts'
 import { type ReadScope, selectorsOf } from '../freshness/read-scope.ts'
 import type { CollectionSpec } from './collection-pool.ts'
 
@@ -40,7 +40,7 @@ export class UserRead<T extends KubeObject> {
    * can contradict that result unless the session has seen something in the namespace before.
    */
   recordWithoutNamespace(): void {
-    const known = this.#tracker.scopes.factsAbout(this.#address).filter((fact) => overlaps(fact, this.#scope))
+    const known = this.#tracker.scopes.factsAbout(this.#address).filter((fact) => mayApply(fact, this.#scope))
     if (known.some(({ namespace }) => namespace)) this.record()
     else if (known.length > 0) for (const [fact] of this.#shown) this.#add(versionOnly(fact, {}))
   }
