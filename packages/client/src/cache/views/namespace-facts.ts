@@ -49,8 +49,8 @@ function expandListing(fact: Fact, { scope, siblings, hasReached }: Context): Fa
   if (state.count === 0) return []
   const id = idOf(fact)
   if (state.items) return [...state.items].map(([key, item]) => ({ ...fact, ...subjectOfKey(key), id, state: item }))
-  // Otherwise, each event of an informer of all namespaces would cost a list of the Namespaces.
-  const source = fact.namespace ? undefined : siblings.find(({ history }) => history === state.source)
+  // A sibling's store shows which objects its events concerned. A list needs only their namespaces.
+  const source = fact.namespace && !scope.name ? undefined : siblings.find(({ history }) => history === state.source)
   if (!source) return [{ ...fact, state: { kind: 'changed', version: state.newest ?? state.version } }]
   const stored = scope.name ? [source.store.find(scope)] : source.store.list()
   return stored

@@ -334,6 +334,15 @@ describe('namespaceSelector while the watch of the Namespaces lags', () => {
     expect(cluster.sent).toEqual([])
   })
 
+  it('sends no request for a get because another view has shown a different object', async () => {
+    const { view, cache, maps, others, cluster, run } = await setUpLagging()
+    await run(others.in('c').create(labelled('theirs')))
+    await run(cache.of(maps.in('c')).list())
+    cluster.sent.length = 0
+    await run(view.get('in-c', { namespace: 'c' }))
+    expect(cluster.sent).toEqual([])
+  })
+
   it('loads a namespace once after an own label, and stops its watch after it has left', async () => {
     const { view, cluster, run, label, pass, watched } = await setUpLagging()
     await label('c', 'yes')
