@@ -111,7 +111,7 @@ export interface OperatorSettings extends OperatorOptions {
   readonly gracePeriodMs: number
 }
 
-/** Each shard costs a write every two seconds. */
+/** Each shard costs a write in every retry period. */
 const MAX_SHARDS = 128
 /** Leaves room for a shard's suffix within the 253 characters of a name. */
 const MAX_NAME_LENGTH = 240

@@ -108,7 +108,7 @@ export class Workload {
   }
 
   #startLeaderTask(signal: AbortSignal): void {
-    const ended = this.#options.leaderWork(signal).then(() => (this.#leaderTask = undefined))
+    const ended = this.#options.leaderWork(signal).finally(() => (this.#leaderTask = undefined))
     this.#leaderTask = { description: 'the "onLeader" function', ended }
   }
 
