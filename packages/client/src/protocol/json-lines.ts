@@ -34,7 +34,7 @@ export async function* chunksOf(stream: ByteStream | ChunkSource): AsyncGenerato
   }
 }
 
-async function* decodeUtf8(stream: ByteStream | ChunkSource): AsyncGenerator<string> {
+async function* decodeUtf8(stream: ByteStream): AsyncGenerator<string> {
   const decoder = new Utf8Decoder()
   for await (const chunk of chunksOf(stream)) yield decoder.write(chunk)
   yield decoder.end()
@@ -78,15 +78,16 @@ export async function* jsonLines<T>(
   observe?: (value: unknown) => void,
 ): AsyncGenerator<T[]> {
   const splitter = new LineSplitter()
-  for await (const text of decodeUtf8(stream)) {
-    const lines = splitter.push(text).filter((line) => line.trim() !== '')
-    const values = lines.map((line) => parseJson(line) as T)
-    for (const value of values) observe?.(value)
+  const decoder = new Utf8Decoder()
+  for await (const chunk of chunksOf(stream)) {
+    const values: T[] = []
+    for (const line of splitter.push(decoder.write(chunk))) if (line.trim()) values.push(parseJson(line) as T)
+    if (observe) values.forEach(observe)
     if (values.length) yield values
   }
   let last: T
   try {
-    last = parseJson(splitter.rest) as T
+    last = parseJson(splitter.rest + decoder.end()) as T
   } catch {
     // The stream ended after a newline, or in the middle of a value.
     return

@@ -3,41 +3,50 @@ import { onAbort, standardSignal } from '../../lib/signal.ts'
 
 /** Whether a client is open. Closing a client also closes the clients derived from it, but not its parent. */
 export class Lifetime {
-  readonly #closed = new AbortController()
-  /** This client's signal and its ancestors'. A parent holds no reference to its children, so they need no closing. */
-  readonly #signals: readonly AbortSignal[]
+  /** This client's and its ancestors'. A parent holds no reference to its children, so they need no closing. */
+  readonly #chain: readonly Lifetime[]
+  /** Each aborts a call of this client, or of one derived from it. */
+  readonly #calls = new Set<(reason: unknown) => void>()
+  #isClosed = false
 
   constructor(parent?: Lifetime) {
-    this.#signals = [this.#closed.signal, ...(parent ? parent.#signals : [])]
+    this.#chain = [this, ...(parent ? parent.#chain : [])]
   }
 
   get isOriginal(): boolean {
-    return this.#signals.length === 1
+    return this.#chain.length === 1
   }
 
   close(): void {
-    this.#closed.abort()
+    this.#isClosed = true
+    for (const abort of this.#calls) abort(closedError())
   }
 
   throwIfClosed(): void {
-    if (this.#signals.some(({ aborted }) => aborted)) throw closedError()
+    if (this.#isEnded) throw closedError()
   }
 
   /** Returns a signal that aborts with the caller's or when the client closes, until `release` is called. */
   follow(callerSignal: AbortSignal | undefined): { readonly signal: AbortSignal; readonly release: () => void } {
     const controller = new AbortController()
     const given = standardSignal(callerSignal)
-    const removers: (() => void)[] = []
-    const release = (): void => removers.forEach((remove) => remove())
+    let removeAbortListener: (() => void) | undefined
+    const release = (): void => {
+      removeAbortListener?.()
+      for (const lifetime of this.#chain) lifetime.#calls.delete(abort)
+    }
     const abort = (reason: unknown): void => {
       release()
       controller.abort(reason)
     }
-    removers.push(
-      onAbort(given, () => abort(given?.reason)),
-      ...this.#signals.map((signal) => onAbort(signal, () => abort(closedError()))),
-    )
+    for (const lifetime of this.#chain) lifetime.#calls.add(abort)
+    removeAbortListener = onAbort(given, () => abort(given?.reason))
+    if (this.#isEnded) abort(closedError())
     return { signal: controller.signal, release }
+  }
+
+  get #isEnded(): boolean {
+    return this.#chain.some((lifetime) => lifetime.#isClosed)
   }
 }
 

@@ -8,6 +8,9 @@ const TURNS = 3
 export const networkClock: Clock = { now: Date.now, setTimeout, clearTimeout }
 
 /** Resolves when Node has processed the network events that arrived while the event loop was busy, as in `execSync`. */
-export async function pollNetwork(): Promise<void> {
-  for (let turn = 0; turn < TURNS; turn++) await new Promise<void>((resolve) => nextTask(resolve))
+export function pollNetwork(): Promise<void> {
+  return new Promise((resolve) => {
+    const wait = (turns: number): void => (turns === 0 ? resolve() : nextTask(() => wait(turns - 1)))
+    wait(TURNS)
+  })
 }

@@ -130,12 +130,13 @@ export class HttpClient {
 }
 
 async function send({ pool, route }: Destination, request: HttpRequest): Promise<HttpResponse> {
-  // Node sends the body of a DELETE without a length unless it is given one.
-  const length = request.body === undefined ? {} : { 'content-length': String(Buffer.byteLength(request.body)) }
+  const { headers, body } = request
   try {
     // Over HTTP/2 an invalid header can be dropped silently, which would change the caller's identity.
-    for (const [name, value] of Object.entries(request.headers)) validateHeaderValue(name, String(value))
-    return await pool.send({ ...request, headers: { ...request.headers, ...length } })
+    for (const name in headers) validateHeaderValue(name, String(headers[name]))
+    if (body === undefined) return await pool.send(request)
+    // Node sends the body of a DELETE without a length unless it is given one.
+    return await pool.send({ ...request, headers: { ...headers, 'content-length': String(Buffer.byteLength(body)) } })
   } catch (error) {
     request.signal?.throwIfAborted()
     throw connectionError(error, route)

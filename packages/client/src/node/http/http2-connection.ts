@@ -106,13 +106,15 @@ export class Http2Connection {
         else reject(error ?? closedEarly())
       }
       stream.on('error', onFailure).on('close', onFailure).on('close', removeAbortListener)
-      stream.on('response', ({ ':status': status, ...headers }) => {
+      stream.on('response', (headers) => {
+        const status = Number(headers[':status'])
+        delete headers[':status']
         // An abort is the normal end of a watch or a followed log.
-        if (url.searchParams.has('watch') || url.searchParams.has('follow')) removeAbortListener()
+        if (/[?&](watch|follow)(=|&|$)/.test(url.search)) removeAbortListener()
         stream.off('error', onFailure).off('close', onFailure)
         const hasBody = method !== 'HEAD' && status !== 304 && status !== 204
         resolve({
-          status: Number(status),
+          status,
           headers,
           body: bodyOf(stream, hasBody ? Number(headers['content-length']) : 0, signal),
         })
@@ -130,8 +132,12 @@ export class Http2Connection {
   #openStream({ url, method, headers, body }: HttpRequest): ClientHttp2Stream {
     const path = url.pathname + url.search
     announceHttp2Request({ origin: url.origin, method, path }, this.#socket)
-    const fields = Object.fromEntries(Object.entries(headers).filter(([name]) => !HTTP1_HEADERS.has(name)))
-    const block = { ':method': method, ':authority': headers['host'] ?? url.host, ':path': path, ...fields }
+    const block: Record<string, string | string[]> = {
+      ':method': method,
+      ':authority': headers['host'] ?? url.host,
+      ':path': path,
+    }
+    for (const name in headers) if (!HTTP1_HEADERS.has(name)) block[name] = headers[name]!
     // Node or the server would close the connection, which other users share.
     if (sizeOf(block) > this.#maxHeaderBytes) {
       throw codedError('HEADERS_TOO_LARGE', `the URL and headers exceed the limit of ${this.#maxHeaderBytes} bytes`)
@@ -173,8 +179,10 @@ export class Http2Connection {
 /** RFC 9113, section 6.5.2. */
 function sizeOf(headers: HeaderRecord): number {
   let size = 0
-  for (const [name, values] of Object.entries(headers)) {
-    for (const value of [values].flat()) size += name.length + String(value).length + HEADER_OVERHEAD_BYTES
+  for (const name in headers) {
+    const values = headers[name]!
+    for (const value of Array.isArray(values) ? values : [values])
+      size += name.length + String(value).length + HEADER_OVERHEAD_BYTES
   }
   return size
 }
