@@ -23,6 +23,9 @@ export type { ConnectOptions }
  *
  * Over HTTP/2, a request's URL and headers are limited to 1 MiB, or to the server's limit if that is lower.
  *
+ * A response arrives up to 4 MiB ahead of its reader. If the connection is lost after the whole body has arrived, the
+ * reader still gets the rest.
+ *
  * A credential plugin's output is limited to 16 MiB. Over HTTP/1.1, Deno garbles non-ASCII `as` values in requests with
  * a body.
  *

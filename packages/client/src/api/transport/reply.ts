@@ -67,11 +67,11 @@ export function streamOf(reply: Reply): ByteStream {
     watches.set(stream, { reader, listener })
     return stream
   }
-  // A status such as 204 cannot have even an empty body.
+  const bytes = buffered?.bytes
+  // The Response constructor refuses even an empty body for a status such as 204.
   const body =
-    buffered?.bytes.length !== 0 &&
-    responseForCaller({ response: fetchResponseOf(reply), bytes: buffered?.bytes, listener }).body
-  return body || new Blob([]).stream()
+    bytes?.length === 0 ? null : responseForCaller({ response: fetchResponseOf(reply), bytes, listener }).body
+  return body ?? new Blob([]).stream()
 }
 
 /**
