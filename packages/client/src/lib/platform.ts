@@ -9,7 +9,8 @@ export function isBlob(value: unknown): value is Blob {
 }
 
 export function isBytes(value: unknown): value is ArrayBuffer | ArrayBufferView<ArrayBuffer> {
-  return ArrayBuffer.isView(value) || Object.prototype.toString.call(value).endsWith('ArrayBuffer]')
+  // Parsed JSON may have a "byteLength" too, but no symbol.
+  return 'byteLength' in Object(value) && Symbol.toStringTag in Object(value)
 }
 
 /** Whether `fetch` is a browser's, which does not allow setting Accept-Encoding. */

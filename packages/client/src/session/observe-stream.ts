@@ -79,32 +79,26 @@ function sliceAsText(chunk: Chunk, start: number, end?: number): string {
  * @param onUnreadable called for an event that is not JSON, or whose metadata lies beyond the length limit
  */
 export function observeWatch(onMetadata: (metadata: Metadata) => void, onUnreadable: () => void): WatchListener {
-  let line = ''
-  const endLine = (): void => {
-    const metadata = eventMetadata(parseUpToVersion(line, 3))
-    if (metadata) onMetadata(metadata)
-    else if (line.trim()) observe(jsonOf(line))
-    line = ''
-  }
-  const onText = (text: string): void => {
-    for (const [index, part] of text.split('\n').entries()) {
-      if (index > 0) endLine()
-      line += part.slice(0, MAX_EVENT_LENGTH - line.length)
-    }
-  }
   const observe = (event: unknown): void => {
     const metadata = eventMetadata(event)
     if (metadata) onMetadata(metadata)
     else onUnreadable()
   }
-  return { ...textListener(onText), observe }
-}
-
-function textListener(onText: (text: string) => void): Listener {
+  let line = ''
+  const endLine = (): void => {
+    const start = parseUpToVersion(line, 3)
+    if (line.trim()) observe(eventMetadata(start) ? start : jsonOf(line))
+    line = ''
+  }
   const decoder = new TextDecoder()
   return {
+    observe,
     transform(chunk, stream) {
-      onText(typeof chunk === 'string' ? chunk : decoder.decode(chunk, { stream: true }))
+      const text = typeof chunk === 'string' ? chunk : decoder.decode(chunk, { stream: true })
+      for (const [index, part] of text.split('\n').entries()) {
+        if (index > 0) endLine()
+        line += part.slice(0, MAX_EVENT_LENGTH - line.length)
+      }
       stream?.enqueue(chunk)
     },
     flush() {},
