@@ -10,6 +10,8 @@ import { plansOf } from './stress/plan.ts'
 import { Stress } from './stress/stress.ts'
 
 const SEED = 1000
+/** Its history also has views of several namespaces. */
+const WIDE_SEED = 1004
 
 it(`sessions keep their guarantees with seed ${SEED}`, async () => {
   const { violations, counts } = await play(scriptOf(SEED, 500))
@@ -17,9 +19,9 @@ it(`sessions keep their guarantees with seed ${SEED}`, async () => {
   expect(counts.reads).toBeGreaterThan(50)
 })
 
-it(`cached reads keep their guarantees and cost rules with seed ${SEED}`, async () => {
-  const { story } = await playCache(cacheScriptOf(SEED, 200))
-  expect(describeViolations(SEED, story).join('\n\n')).toBe('')
+it(`cached reads keep their guarantees and cost rules with seed ${WIDE_SEED}`, async () => {
+  const { story } = await playCache(cacheScriptOf(WIDE_SEED, 200))
+  expect(describeViolations(WIDE_SEED, story).join('\n\n')).toBe('')
   expect(story.counts.reads).toBeGreaterThan(50)
 })
 

@@ -1,9 +1,19 @@
-import { type CallLimits, type FreshReadSession, type ResourceClient, isNotFound } from '@freshread/client'
+import { type CallLimits, type FreshReadSession, ResourceClient, isNotFound } from '@freshread/client'
 import type { Cluster } from './cluster.ts'
 import type { CacheUse, Journal, Operation, Read } from './journal.ts'
 import type { Model } from './model.ts'
-import { EVERYTHING, type Part, type Subject, describePart, keyOf, keysIn } from './objects.ts'
-import type { Replica } from './replica.ts'
+import {
+  EVERYTHING,
+  type Part,
+  type Subject,
+  describePart,
+  keyOf,
+  keysIn,
+  namespaceKeyOf,
+  namespacesOf,
+  withApp,
+} from './objects.ts'
+import type { Replica, Ticket } from './replica.ts'
 import type { ReadStep, WriteStep } from './script.ts'
 import { outcomeOf, send } from './writes.ts'
 
@@ -22,8 +32,8 @@ export class Caller {
   known: readonly Operation[] = []
   /** The finished calls of this session, without those that came in a token. */
   readonly calls: Operation[] = []
-  /** Whether its session came from a forged token. */
-  isForged = false
+  /** The token that its session came from. */
+  ticket: Ticket | undefined
   readonly #name: string
   readonly #process: string
   readonly #resource: ResourceClient<Subject>
@@ -52,9 +62,13 @@ export class Caller {
     const keys = how === 'delete collection' ? keysIn(target) : [keyOf(target)]
     const end = journal.begin(this.#process, `${this.#name}: ${how} ${keyOf(target)} (${selected ? 'web' : 'db'})`)
     const common = { kind: 'write', how, keys, revisionBefore: model.revision } as const
+    const { client } = this.#resource
+    const resource = target.namespace
+      ? this.#resource.in(target.namespace)
+      : new ResourceClient<Subject>(client, 'v1', 'namespaces', '')
     let results: Subject[]
     try {
-      results = [await send(this.#resource.in(target.namespace), step, this.#limits(step))].flat()
+      results = [await send(resource, step, this.#limits(step))].flat()
     } catch (error) {
       const outcome = outcomeOf(error, step)
       this.#learn({ ...common, ...end(String(error)), outcome, results: [] })
@@ -66,30 +80,40 @@ export class Caller {
   async readCached(step: ReadStep, part: Part, replica: Replica): Promise<void> {
     const isOwn = replica.caller === this
     const isGet = step.do === 'cached get'
-    const namespace = part.namespace || step.target.namespace
+    const namespace = namespaceFor(step, part)
+    const selection = isGet ? part : filtered(part, step, namespace)
     const options = { ...this.#limits(step), ...(!isOwn && { session: this.session }) }
-    const token = this.isForged ? 'forged' : 'token'
+    const token = this.ticket?.forgery ? 'forged' : 'token'
     const guest = this.#process === replica.name ? token : 'other cache'
-    const cache: CacheUse = { isGet, session: isOwn ? 'own' : guest, knownToReplica: replica.caller.known }
-    const keys = isGet ? [keyOf({ ...step.target, namespace })] : keysIn(part)
-    const description = `${step.do} ${isGet ? `${keys[0]} in ` : ''}${describePart(part)} of ${replica.name}`
+    const session = isOwn ? 'own' : guest
+    const cache: CacheUse = { isGet, session, token: this.ticket?.token, knownToReplica: replica.caller.known }
+    const objects = isGet ? [keyOf({ ...step.target, namespace })] : keysIn(selection)
+    const keys = part.members ? [...objects, ...new Set(objects.map(namespaceKeyOf))] : objects
+    const subject = isGet ? keys[0] : selection !== part && describePart(selection)
+    const description = `${step.do} ${subject ? `${subject} in ` : ''}${describePart(part)} of ${replica.name}`
     const read = async (): Promise<Subject[]> => {
-      if (!isGet) return replica.view(part).list(options)
-      const object = await replica.view(part).get(step.target.name, { ...options, namespace })
+      const view = replica.view(part)
+      const { inNamespace, app } = step.filter ?? {}
+      if (!isGet)
+        return view.list({ ...options, ...(inNamespace && { namespace }), ...(app && { labelSelector: `app=${app}` }) })
+      const object = await view.get(step.target.name, { ...options, namespace })
       return object ? [object] : []
     }
-    await this.#read(description, { kind: 'cached', part, keys, cache }, read, replica.name)
+    await this.#read(description, { kind: 'cached', part, selection, keys, cache }, read, replica.name)
   }
 
-  async readLive({ do: verb, target }: ReadStep, part: Part): Promise<void> {
+  async readLive(step: ReadStep, { namespace, options, matches }: Part): Promise<void> {
+    const { do: verb, target } = step
     if (verb === 'live list') {
-      return this.#read(`${verb} ${describePart(part)}`, { kind: 'live', part, keys: keysIn(part) }, async () => {
+      const part = filtered({ namespace, options, matches }, step, target.namespace)
+      const fields = { kind: 'live', part, selection: part, keys: keysIn(part) } as const
+      return this.#read(`${verb} ${describePart(part)}`, fields, async () => {
         return (await this.#resource.in(part.namespace).list(part.options).all()).items
       })
     }
     await this.#read(
       `${verb} ${keyOf(target)}`,
-      { kind: 'live', part: EVERYTHING, keys: [keyOf(target)] },
+      { kind: 'live', part: EVERYTHING, selection: EVERYTHING, keys: [keyOf(target)] },
       async () => {
         try {
           return [await this.#resource.in(target.namespace).get(target.name, { resourceVersion: '0' })]
@@ -103,7 +127,7 @@ export class Caller {
 
   async #read(
     description: string,
-    fields: Pick<Read, 'kind' | 'part' | 'keys' | 'cache'>,
+    fields: Pick<Read, 'kind' | 'part' | 'selection' | 'keys' | 'cache'>,
     read: () => Promise<Subject[]>,
     process: string = this.#process,
   ): Promise<void> {
@@ -112,9 +136,9 @@ export class Caller {
     const end = journal.begin(process, `${this.#name}: ${description}`)
     try {
       const items = await read()
-      this.#learn({ ...fields, ...end(describeItems(items)), known, items })
+      this.#learn({ ...fields, ...end(describeItems(items)), caller: this.#name, known, items })
     } catch (error) {
-      journal.add({ ...fields, ...end(String(error)), known, items: undefined })
+      journal.add({ ...fields, ...end(String(error)), caller: this.#name, known, items: undefined })
       throw error
     }
   }
@@ -131,6 +155,17 @@ export class Caller {
     this.#context.cluster.clock.setTimeout(() => controller.abort(), INTERRUPT_MS)
     return { signal: controller.signal }
   }
+}
+
+function filtered(part: Part, { filter: { inNamespace, app } = {} }: ReadStep, namespace: string): Part {
+  const narrowed = inNamespace ? { ...part, namespace } : part
+  return app ? withApp(narrowed, app) : narrowed
+}
+
+/** The target's namespace, unless the part cannot have objects there. */
+function namespaceFor({ target }: ReadStep, part: Part): string {
+  const namespaces = namespacesOf(part)
+  return namespaces.includes(target.namespace) ? target.namespace : namespaces[0]!
 }
 
 export function describeItems(items: readonly Subject[]): string {

@@ -30,7 +30,9 @@ export async function mockCluster(
   const shared = new MemoryKV({ clock })
   const featureGates = skipFallback ? { ConsistentListFromCacheSkipTimeoutFallback: true } : {}
   const servers = [0, 1].map(() => {
-    const storage = connect(shared, (key) => key.startsWith(`/registry/${resource}/`))
+    const storage = connect(shared, (key) =>
+      [resource, 'namespaces'].some((each) => key.startsWith(`/registry/${each}/`)),
+    )
     return createKubeServer({ clock, storage, emulatedVersion, featureGates, journalLimit: 1 })
   })
   const history = new StorageHistory()
@@ -45,7 +47,8 @@ export async function mockCluster(
     pass: (ms) => clock.step(ms),
     async inject(fault) {
       const { control } = servers[fault.server]!
-      await (fault.do === 'lag' ? control.lag(fault.ms, { resource }) : control[fault.do]())
+      if ('ms' in fault) control.lag(fault.ms, { resource: fault.do === 'lag' ? resource : 'namespaces' })
+      else await control[fault.do]()
     },
     async [Symbol.asyncDispose]() {
       for (const server of servers) await server.close()

@@ -1,26 +1,22 @@
 import type { Story } from '../sessions/story.ts'
+import { type Doubt, type DoubtContext, doubtsOf, isDoubtfulCall } from './doubts.ts'
 import { areIncomparable, departuresBefore, isAmbiguousDeletion, isUnseenDeletion } from './exceptions.ts'
-import { type CachedRead, type Journal, type Operation, type Read, isCachedRead, knownTo } from './journal.ts'
-import { type MeteredRequest, isSameScope } from './meter.ts'
-import type { Model } from './model.ts'
-import { type Part, covers, keyOf, keysIn } from './objects.ts'
-import type { CacheScript } from './script.ts'
+import { type CachedRead, type Operation, type Read, isCachedRead, knownTo, mayHaveUsed } from './journal.ts'
+import { allowedLoads } from './loads.ts'
+import { type MeteredRequest, type Scope, isSameScope } from './meter.ts'
+import { type Part, covers, isInScope, isWide, keyOf, keysIn, namespacesOf } from './objects.ts'
+import { type CacheScript, SHORT_LAG_MS } from './script.ts'
 
 export type CostRule = `cost rule ${1 | 2 | 3 | 4 | 5}`
 
 type Breach = readonly [rule: CostRule, reason: string]
 
-export interface CostCheck {
+export interface CostCheck extends DoubtContext {
   readonly script: CacheScript
-  readonly journal: Journal
-  readonly model: Model
-  readonly parts: readonly Part[]
   readonly story: Story
   /** The cache or the informers of a replica, and the requests that they sent after they had loaded. */
   readonly sender: string
   readonly requests: readonly MeteredRequest[]
-  /** Those of every replica, whose results may arrive in a token. */
-  readonly allRequests: readonly MeteredRequest[]
   /** The calls that the sender's `waitForSession()` covers. Controllers wait at times that the journal does not show. */
   readonly awaited: readonly Operation[]
 }
@@ -29,15 +25,16 @@ export interface CostResult {
   readonly breaches: readonly (readonly [CostRule, MeteredRequest])[]
   /** The reads that may have waited for a request which an exception to rule 1 allows. */
   readonly excused: readonly Read[]
+  /** The requests that loaded a namespace which had started to match. */
+  readonly loads: readonly MeteredRequest[]
 }
 
-/**
- * Judges the requests of one sender. While its watches work, each request needs a read in progress that has an
- * unsettled _doubt_: something its session knows that no watch event is certain to confirm.
- */
+/** Judges the requests of one sender. While its watches work, each request needs a read that has an unsettled doubt. */
 export function checkCosts(check: CostCheck): CostResult {
-  const judge = new CostJudge(check)
-  const breaches = check.requests.flatMap((request) =>
+  const loads = allowedLoads(check.requests, check)
+  const requests = check.requests.filter((request) => !loads.includes(request))
+  const judge = new CostJudge({ ...check, requests })
+  const breaches = requests.flatMap((request) =>
     judge.breaches(request).map(([rule, reason]) => {
       const last = check.journal.operations.findLast(({ began }) => began.order < request.sent.order)
       const line = judge.readsDuring(request).at(-1)?.line ?? last?.line ?? 1
@@ -45,15 +42,18 @@ export function checkCosts(check: CostCheck): CostResult {
       return [rule, request] as const
     }),
   )
-  return { breaches, excused: judge.excused }
+  return { breaches, excused: judge.excused, loads }
 }
 
 class CostJudge {
   readonly excused: Read[] = []
   readonly #check: CostCheck
   readonly #reads: readonly CachedRead[]
-  /** The forged reads, and the revisions of the departures, that have had their request. */
-  readonly #spent = new Set<Read | number>()
+  readonly #doubts = new Map<CachedRead, Doubt[]>()
+  /** The requests that each read has had to pay for with its doubts or its forged token. */
+  readonly #paid: (readonly [Read, MeteredRequest])[] = []
+  /** The revisions of the departures that have had their request. */
+  readonly #spentDepartures = new Set<number>()
 
   constructor(check: CostCheck) {
     this.#check = check
@@ -62,7 +62,9 @@ class CostJudge {
 
   breaches(request: MeteredRequest): Breach[] {
     // A broken watch causes reloads and fallbacks. Only a read asks for one object, and it must still share that request.
-    if (this.#check.script.profile === 'faults') {
+    const { profile, namespaceLagMs } = this.#check.script
+    const isOfSlowWatch = request.scope.resource === 'namespaces' && namespaceLagMs > SHORT_LAG_MS
+    if (profile === 'faults' || (isOfSlowWatch && request.kind !== 'watch')) {
       const isOfRead = request.kind === 'get' && !request.scope.fieldSelector
       return [isOfRead && this.#unshared(request)].filter((each) => !!each)
     }
@@ -81,31 +83,54 @@ class CostJudge {
     if (reads.some((read) => this.#isException(read, request))) return this.#excuse(request)
     const forged = reads.filter(({ cache }) => cache.session === 'forged')
     // The read that ends first has the fewest other requests to pay for.
-    const unpaid = forged.filter((read) => !this.#spent.has(read))
+    const unpaid = forged.filter((read) => this.#paidBy(read, request) === 0)
     const forgedGet = request.kind === 'get' && unpaid.find(({ cache }) => cache.isGet)
-    if (forgedGet) return void this.#spent.add(forgedGet)
-    const doubtful = reads.filter((read) => doubtsOf(read).length > 0)
-    if (doubtful.some((read) => doubtsOf(read).some((doubt) => !this.#isSettled(doubt, read)))) return undefined
+    if (forgedGet) return void this.#paid.push([forgedGet, request])
+    const doubtful = reads.filter((read) => this.#doubtsAbout(request.scope, read).length > 0)
+    const unsettled = doubtful.filter((read) =>
+      this.#doubtsAbout(request.scope, read).some((doubt) => !this.#isSettled(doubt, read, request)),
+    )
+    // Among concurrent reads, it is unknown which one has sent the request.
+    if (unsettled.length > 0 && (reads.length > 1 || this.#payWithDoubts(reads[0]!, request))) return undefined
     if (this.#mayServeWait(request) || this.#spendDeparture(request)) return this.#excuse(request)
     const forgedList = unpaid.find(({ cache }) => !cache.isGet)
-    if (forgedList) return void this.#spent.add(forgedList)
+    if (forgedList) return void this.#paid.push([forgedList, request])
     if (forged.length > 0) return ['cost rule 4', 'which is more than an uncached read for each forged token']
+    if (unsettled.length > 0) return ['cost rule 3', 'although this read has had a request for each of its doubts']
     if (doubtful.length > 0) return ['cost rule 3', 'although an earlier request has settled all that its reads know']
     const isForGuest = reads.length > 0 && reads.every(({ cache }) => cache.session !== 'own')
     return ['cost rule 1', `although the watch can confirm all that ${isForGuest ? 'the token' : 'the session'} knows`]
   }
 
-  /** A read that began while the request was in flight may have joined it. */
-  #excuse({ sent, ended, scope }: MeteredRequest): undefined {
-    const isDuring = (read: Read): boolean =>
-      read.began.order < (ended?.order ?? Infinity) && read.ended.order > sent.order
-    this.excused.push(...this.#reads.filter((read) => isDuring(read) && covers(scope, read)))
+  /** How many requests a read has paid for in the namespace of this one. */
+  #paidBy(read: Read, request: MeteredRequest): number {
+    return this.#paid.filter(([payer, paid]) => payer === read && countTogether(read.part, paid, request)).length
+  }
+
+  /** Rule 3. Each doubt pays for one request in each namespace that it concerns. */
+  #payWithDoubts(read: CachedRead, request: MeteredRequest): boolean {
+    const isAllowed = this.#paidBy(read, request) < this.#doubtsAbout(wholeNamespaceOf(request), read).length
+    if (isAllowed) this.#paid.push([read, request])
+    return isAllowed
+  }
+
+  #doubtsOf(read: CachedRead): Doubt[] {
+    if (!this.#doubts.has(read)) this.#doubts.set(read, doubtsOf(read, this.#check))
+    return this.#doubts.get(read)!
+  }
+
+  #doubtsAbout(scope: Scope, read: CachedRead): Doubt[] {
+    return this.#doubtsOf(read).filter(({ keys }) => covers(scope, { part: read.part, keys }))
+  }
+
+  #excuse(request: MeteredRequest): undefined {
+    this.excused.push(...this.#reads.filter((read) => mayHaveUsed(read, request)))
   }
 
   #isException(read: CachedRead, request: MeteredRequest): boolean {
     // The session's own informers have shown it objects, which this cache cannot look up in their history.
     if (read.cache.session === 'other cache') return true
-    if (this.#check.parts.some((part) => areIncomparable([part, read.part]))) return true
+    if (this.#check.parts.some((part) => areIncomparable([part, read.part], request))) return true
     return request.kind === 'get' && (this.#followsNotFound(request) || this.#mayLookUpDeletion(read, request))
   }
 
@@ -145,15 +170,21 @@ class CostJudge {
     )
   }
 
-  /** Each departure of an object from a view allows one GET, for all the other views together. */
+  /** Each departure of an object from a view allows one request, for all the other views together. */
   #spendDeparture(request: MeteredRequest): boolean {
     const { parts, model } = this.#check
-    if (request.kind !== 'get') return false
-    const departure = this.readsDuring(request)
-      .flatMap((read) => departuresBefore(read, keyOf(request.scope), parts, model))
-      .find((revision) => !this.#spent.has(revision))
-    if (departure !== undefined) this.#spent.add(departure)
-    return departure !== undefined
+    const departures = this.readsDuring(request)
+      .flatMap((read) =>
+        read.keys
+          .filter((key) => isInScope(request.scope, key))
+          .flatMap((key) => departuresBefore(read, key, parts, model)),
+      )
+      .filter((revision) => !this.#spentDepartures.has(revision))
+    // By rule 2, a list must not cost more than the GETs that it replaces.
+    const isAllowed =
+      departures.length > 0 && (request.kind === 'get' || new Set(departures).size >= this.#costOfList(request))
+    if (isAllowed) this.#spentDepartures.add(departures[0]!)
+    return isAllowed
   }
 
   /**
@@ -163,7 +194,7 @@ class CostJudge {
   #mayServeWait(request: MeteredRequest): boolean {
     const { journal, parts, awaited, requests } = this.#check
     const { sent, kind, scope } = request
-    if (awaited.length > 0 && (areIncomparable(parts) || this.#followsNotFound(request))) return true
+    if (awaited.length > 0 && (areIncomparable(parts, request) || this.#followsNotFound(request))) return true
     const isLookedUp = (call: Operation): boolean =>
       kind === 'get' && parts.some((part) => isUnseenDeletion(journal, call, part, sent.ms))
     const isOfView = kind === 'list' || parts.some(({ options }) => options.fieldSelector === scope.fieldSelector)
@@ -173,67 +204,90 @@ class CostJudge {
     return awaited.some(
       (call) =>
         call.began.order < sent.order &&
-        (isOfView || call.keys.includes(keyOf(scope))) &&
+        call.keys.some((key) => isInScope(isOfView ? { ...scope, name: '' } : scope, key)) &&
         (isDoubtfulCall(call) || isLookedUp(call)) &&
         !isSettled(call),
     )
   }
 
-  /** Rule 2. A list costs as much as a GET for each name that it covers. */
-  #tooWide(request: MeteredRequest): Breach | undefined {
-    const { requests } = this.#check
-    if (request.kind !== 'list' || this.#mayServeWait(request)) return undefined
-    const reads = this.readsDuring(request)
-    if (reads.length === 0 || reads.some(({ cache }) => !cache.isGet)) return undefined
-    const earlier = requests.slice(0, requests.indexOf(request))
-    const sinceLastList = earlier.slice(earlier.findLastIndex((each) => isSameScope(each, request)) + 1)
-    if (sinceLastList.filter(({ kind }) => kind === 'get').length >= keysIn(request.scope).length) return undefined
-    return ['cost rule 2', 'for reads of single objects, before narrower requests had cost as much']
+  /** A list for a read costs as much as a narrower request for each object that it returns, and more than one. */
+  #costOfList(request: MeteredRequest): number {
+    const [{ part, revisionAfter }] = this.readsDuring(request) as [CachedRead]
+    const { model } = this.#check
+    const objects = keysIn(part).filter(
+      (key) => isInScope(request.scope, key) && model.versionIn(part, key, revisionAfter),
+    )
+    return Math.max(2, objects.length)
   }
 
-  /** Rule 5. Each view may ask for the same object, because rule 4 keeps views apart. */
+  /** Rule 2. */
+  #tooWide(request: MeteredRequest): Breach | undefined {
+    const { requests } = this.#check
+    const { kind, scope } = request
+    if (kind !== 'list' || this.#mayServeWait(request)) return undefined
+    const reads = this.readsDuring(request)
+    const isNarrower = ({ cache, selection }: CachedRead): boolean =>
+      cache.isGet || (!!selection.namespace && !scope.namespace)
+    if (reads.length === 0 || !reads.every(isNarrower)) return undefined
+    const earlier = requests.slice(0, requests.indexOf(request))
+    const sinceLastList = earlier.slice(earlier.findLastIndex((each) => isSameScope(each, request)) + 1)
+    const narrower = sinceLastList.filter((each) => each.kind === 'get' || (each.scope.namespace && !scope.namespace))
+    if (narrower.length >= this.#costOfList(request)) return undefined
+    return ['cost rule 2', 'for reads of less than that, before narrower requests had cost as much']
+  }
+
+  /** Rule 5. Each view may ask for the same objects, because rule 4 keeps views apart. */
   #unshared(request: MeteredRequest): Breach | undefined {
-    const { requests, script } = this.#check
-    const { order } = request.sent
+    const { requests, parts } = this.#check
+    const { kind, scope, sent } = request
     const inFlight = requests.filter(
-      (each) => isSameScope(each, request) && each.sent.order < order && (each.ended?.order ?? Infinity) > order,
+      (each) =>
+        isSameScope(each, request) && each.sent.order < sent.order && (each.ended?.order ?? Infinity) > sent.order,
     )
-    const limit = request.kind === 'get' ? script.selections.length : 1
-    return inFlight.length < limit ? undefined : ['cost rule 5', `with ${inFlight.length} in flight for that scope`]
+    const views = kind === 'get' ? parts : parts.filter((part) => mayList(part, scope))
+    if (inFlight.length < Math.max(1, views.length)) return undefined
+    return ['cost rule 5', `with ${inFlight.length} in flight for that scope`]
   }
 
   /** Whether an earlier read of the same view and objects knew the doubt, and had a request of its own. */
-  #isSettled(doubt: Operation, read: CachedRead): boolean {
+  #isSettled({ source }: Doubt, read: CachedRead, request: MeteredRequest): boolean {
+    const isOwnRequest = (earlier: CachedRead, each: MeteredRequest): boolean =>
+      mayHaveSent(earlier, each) && countTogether(read.part, each, request) && this.readsDuring(each).length === 1
     return this.#reads.some(
       (earlier) =>
         earlier.items !== undefined &&
         earlier.ended.order < read.began.order &&
         earlier.part === read.part &&
+        [read.part, read.selection].some(
+          ({ options }) => options.labelSelector === earlier.selection.options.labelSelector,
+        ) &&
         read.keys.every((key) => earlier.keys.includes(key)) &&
-        knownTo(earlier).includes(doubt) &&
-        this.#check.requests.some((request) => mayHaveSent(earlier, request) && this.readsDuring(request).length === 1),
+        (typeof source === 'string' ? earlier.cache.token === source : knownTo(earlier).includes(source)) &&
+        this.#check.requests.some((each) => isOwnRequest(earlier, each)),
     )
   }
 }
 
-function doubtsOf(read: CachedRead): Operation[] {
-  return knownTo(read).filter((earlier) => {
-    if (!isCachedRead(earlier)) return isDoubtfulCall(earlier) && earlier.keys.some((key) => read.keys.includes(key))
-    const isSameCache = earlier.process === read.process
-    if (earlier.part === read.part && isSameCache) return false
-    // A result from the server may have a list's version, and a token cannot name every object that a view returned.
-    if (earlier.known.some(isDoubtfulCall)) return true
-    return earlier.part !== read.part && !(isSameCache && earlier.cache.session === 'own')
-  })
-}
-
-/** Rule 1 promises nothing about live lists, 404s, conflicts, lost responses and writes that return no version. */
-function isDoubtfulCall(call: Operation): boolean {
-  if (call.kind !== 'write') return call.kind === 'live' && (call.keys.length > 1 || call.items?.length === 0)
-  if (call.outcome === 'ok') return call.how === 'evict' || call.how === 'delete collection'
-  return call.outcome !== 'harmless'
-}
-
 function mayHaveSent(read: Read, { sent, scope }: MeteredRequest): boolean {
   return read.began.order < sent.order && sent.order < read.ended.order && covers(scope, read)
+}
+
+/** Everything in the namespace of a request. A request for a Namespace concerns only that one. */
+function wholeNamespaceOf({ scope }: MeteredRequest): Scope {
+  return scope.resource === 'namespaces' ? scope : { ...scope, name: '' }
+}
+
+/** The cost rules count the requests of a view with several namespaces separately for each. */
+function countTogether(view: Part, ...requests: [MeteredRequest, MeteredRequest]): boolean {
+  const [a, b] = requests.map(wholeNamespaceOf) as [Scope, Scope]
+  return !isWide(view) || (a.resource === b.resource && keyOf(a) === keyOf(b))
+}
+
+/** Whether a view may send a list with this scope, for itself or for a read with a filter. */
+function mayList(view: Part, { resource, namespace, labelSelector, fieldSelector }: Scope): boolean {
+  const part = resource === 'namespaces' ? view.members : view
+  if (!part || (namespace ? !namespacesOf(part).includes(namespace) : part.namespace || isWide(part))) return false
+  return (
+    fieldSelector === (part.options.fieldSelector ?? '') && labelSelector.includes(part.options.labelSelector ?? '')
+  )
 }

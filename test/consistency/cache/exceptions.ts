@@ -2,8 +2,9 @@
 // docs/client/cache.md must state each of them. See the table in ../README.md.
 import type { Status } from '@freshread/client'
 import type { Journal, Operation, Read } from './journal.ts'
+import type { MeteredRequest } from './meter.ts'
 import type { Model } from './model.ts'
-import { type Part, type Subject, hasSelector } from './objects.ts'
+import { type Part, type Subject, hasSelector, isNamespaceKey } from './objects.ts'
 import { SHORT_LAG_MS } from './script.ts'
 
 /**
@@ -28,10 +29,13 @@ export function isAmbiguousDeletion(journal: Journal, model: Model, call: Operat
   return (model.firstRevision(key, 0, isOther) ?? Infinity) <= read.revisionAfter
 }
 
-/** Metadata does not show whether an object matches a selector of its status. */
-export function areIncomparable(parts: readonly Part[]): boolean {
-  const options = parts.map((part) => part.options)
-  return options.some((each) => each.metadataOnly) && options.some((each) => each.fieldSelector?.startsWith('status.'))
+/** Metadata, or the result of a transform, does not show whether an object matches a selector of its status. */
+export function areIncomparable(parts: readonly Part[], { scope }: MeteredRequest): boolean {
+  return (
+    scope.resource !== 'namespaces' &&
+    parts.some(({ options, viewOptions }) => options.metadataOnly ?? viewOptions?.transform) &&
+    parts.some(({ options }) => options.fieldSelector?.startsWith('status.'))
+  )
 }
 
 /**
@@ -40,7 +44,9 @@ export function areIncomparable(parts: readonly Part[]): boolean {
  */
 export function departuresBefore(read: Read, key: string, parts: readonly Part[], model: Model): number[] {
   return parts
-    .filter((part) => part !== read.part && hasSelector(part))
+    .filter((part) => part !== read.part)
+    .flatMap((part) => (isNamespaceKey(key) ? (part.members ?? []) : part))
+    .filter(hasSelector)
     .flatMap((part) => model.departures(part, key))
     .filter((revision) => revision <= read.revisionAfter)
 }

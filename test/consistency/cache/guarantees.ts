@@ -1,8 +1,9 @@
+import { isDeepStrictEqual } from 'node:util'
 import type { Status } from '@freshread/client'
 import type { Story } from '../sessions/story.ts'
 import type { Journal, Operation, Read, Write } from './journal.ts'
 import type { Model } from './model.ts'
-import { type Part, type Subject, hasSelector, keyOf } from './objects.ts'
+import { type Part, type Subject, hasSelector, isNamespaceKey, keyOf, namespaceKeyOf, namespaceOf } from './objects.ts'
 
 /** The oldest storage revision whose state a read may show for one object. */
 interface Bound {
@@ -22,53 +23,129 @@ export function checkResults({ operations }: Journal, model: Model, story: Story
     if (operation.kind === 'write') bounds.set(operation, boundsOfWrite(operation, model))
     else {
       const required = operation.known.flatMap((earlier) => bounds.get(earlier)!)
-      bounds.set(operation, checkRead(operation, required, model, story))
+      bounds.set(operation, new ReadCheck(operation, required, model, story).run())
     }
   }
 }
 
-function checkRead(read: Read, required: readonly Bound[], model: Model, story: Story): Bound[] {
-  const { part, items, keys, endLine } = read
-  if (!items) return []
-  return keys.flatMap((key): Bound[] => {
-    const item = items.find(({ metadata }) => keyOf(metadata) === key)
-    const shown = item && Number(item.metadata?.resourceVersion)
-    let bound: Bound | undefined
-    for (const each of required) {
-      if (each.process && (each.process !== read.process || read.kind !== 'cached')) continue
-      if (each.key === key && (item || !each.allowsAbsence) && each.revision > (bound?.revision ?? 0)) bound = each
+/** Checks the result of one read, and finds the bounds that it sets. */
+class ReadCheck {
+  readonly #read: Read
+  readonly #required: ReadonlyMap<string, readonly Bound[]>
+  readonly #model: Model
+  readonly #story: Story
+
+  constructor(read: Read, required: readonly Bound[], model: Model, story: Story) {
+    const applies = ({ process }: Bound): boolean => !process || (process === read.process && read.kind === 'cached')
+    this.#read = read
+    this.#required = Map.groupBy(required.filter(applies), ({ key }) => key)
+    this.#model = model
+    this.#story = story
+  }
+
+  run(): Bound[] {
+    const { items, keys } = this.#read
+    if (!items) return []
+    const byKey = new Map(items.map((item) => [keyOf(item.metadata), item]))
+    return keys
+      .filter((key) => !isNamespaceKey(key))
+      .flatMap((key) => (byKey.has(key) ? this.#checkPresent(key, byKey.get(key)!) : this.#checkAbsent(key)))
+  }
+
+  #checkPresent(key: string, { metadata }: Subject): Bound[] {
+    const { selection, endLine } = this.#read
+    const { members } = selection
+    const version = Number(metadata?.resourceVersion)
+    const bound = this.#newest(this.#required.get(key))
+    const revision = this.#firstRevision(key, bound, (at) => this.#model.versionIn(selection, key, at) === version)
+    if (revision === undefined) return this.#fail(`${key} is at version ${version}`, bound)
+    if (!isDeepStrictEqual(metadata?.labels, this.#model.labelsAt(key, version))) {
+      const labels = JSON.stringify(metadata?.labels)
+      this.#story.fail('guarantee 6', endLine, `${key} has the labels ${labels}, unlike its version ${version}`)
     }
-    const isShown = (object: Subject | undefined, version: number): boolean =>
-      shown === (object && part.matches(object) ? version : undefined)
-    const revision = model.firstRevision(key, bound?.revision ?? 0, isShown)
-    if (revision !== undefined && (revision <= read.revisionAfter || !model.isCurrent)) {
-      const allowsAbsence = !item && hasSelector(part)
-      return [
-        { key, revision, allowsAbsence, source: read },
-        ...(allowsAbsence ? departureBound(read, key, model) : []),
-      ]
+    if (!members) return [this.#bound(key, revision)]
+    const namespace = namespaceKeyOf(key)
+    const namespaceBound = this.#newest(this.#required.get(namespace))
+    const matchedAt = this.#firstRevision(
+      namespace,
+      namespaceBound,
+      (at) => !!this.#model.versionIn(members, namespace, at),
+    )
+    if (matchedAt === undefined) return this.#fail(`the namespace of ${key} matches`, namespaceBound)
+    return [this.#bound(key, revision), this.#bound(namespace, matchedAt)]
+  }
+
+  /**
+   * Either the object or its Namespace is not selected. A Namespace that is older than the required state of the object
+   * is no reason, because that would hide the session's writes.
+   */
+  #checkAbsent(key: string): Bound[] {
+    const { selection } = this.#read
+    const { members } = selection
+    const namespace = namespaceKeyOf(key)
+    const boundOf = (...keys: string[]): Bound | undefined =>
+      this.#newest(keys.flatMap((each) => this.#required.get(each) ?? []).filter(({ allowsAbsence }) => !allowsAbsence))
+    const absentAt = this.#firstRevision(key, boundOf(key), (at) => !this.#model.versionIn(selection, key, at))
+    const namespaceBound = members && boundOf(key, namespace)
+    const outsideAt =
+      members && this.#firstRevision(namespace, namespaceBound, (at) => !this.#model.versionIn(members, namespace, at))
+    if (outsideAt === undefined) {
+      if (absentAt === undefined) return this.#fail(`${key} is absent`, namespaceBound ?? boundOf(key))
+      return this.#absenceBounds(selection, key, absentAt)
     }
-    const state = `${key} is ${item ? `at version ${shown}` : 'absent'}`
-    if (!bound) story.fail('guarantee 6', endLine, `${state}, which the server never had in this view`)
+    // If both reasons are possible, the read has shown neither.
+    return absentAt === undefined ? this.#absenceBounds(members!, namespace, outsideAt) : []
+  }
+
+  /** If the process had seen a missing object in the selection, its other views must not miss the object where it went. */
+  #absenceBounds(part: Part, key: string, revision: number): Bound[] {
+    // Most objects never exist.
+    if (revision === 0) return []
+    if (!hasSelector(part)) return [this.#bound(key, revision)]
+    const { process } = this.#read
+    const seen = (this.#required.get(key) ?? [])
+      .filter(({ source }) => source.process === process && hasShown(source, key))
+      .map((bound) => bound.revision)
+      .filter((at) => this.#model.versionIn(part, key, at))
+    const leftAt = seen.length > 0 && this.#model.departures(part, key).find((at) => at > Math.max(...seen))
+    const absence = { ...this.#bound(key, revision), allowsAbsence: true }
+    return leftAt ? [absence, { ...this.#bound(key, leftAt), process }] : [absence]
+  }
+
+  /** The first revision that the bound allows and that passes `test`, unless the read had ended by then. */
+  #firstRevision(key: string, bound: Bound | undefined, test: (revision: number) => boolean): number | undefined {
+    const revision = this.#model.firstRevision(key, bound?.revision ?? 0, (_, version) => test(version))
+    return revision !== undefined && (revision <= this.#read.revisionAfter || !this.#model.isCurrent)
+      ? revision
+      : undefined
+  }
+
+  #newest(bounds: readonly Bound[] = []): Bound | undefined {
+    return bounds.reduce<Bound | undefined>(
+      (newest, each) => (each.revision > (newest?.revision ?? 0) ? each : newest),
+      undefined,
+    )
+  }
+
+  #bound(key: string, revision: number): Bound {
+    return { key, revision, allowsAbsence: false, source: this.#read }
+  }
+
+  #fail(state: string, bound: Bound | undefined): Bound[] {
+    const { endLine } = this.#read
+    if (!bound) this.#story.fail('guarantee 6', endLine, `${state}, which the server never had in this view`)
     else {
       const text = `${state}, but line ${bound.source.endLine} requires revision ${bound.revision} or later`
-      story.fail(guaranteeOf(bound.source), endLine, text, bound.source.line)
+      this.#story.fail(guaranteeOf(bound.source), endLine, text, bound.source.line)
     }
     return []
-  })
+  }
 }
 
-/** If the process had seen a missing object in the selection, its other views must not miss the object where it went. */
-function departureBound(read: Read, key: string, model: Model): Bound[] {
-  const { part, process } = read
-  const seen = read.known
-    .filter((call) => call.process === process)
-    .flatMap(objectsShownBy)
-    .filter(({ metadata }) => keyOf(metadata) === key)
-    .map(({ metadata }) => Number(metadata?.resourceVersion))
-    .filter((version) => model.versionIn(part, key, version) === version)
-  const revision = model.departures(part, key).find((at) => at > Math.max(...seen))
-  return seen.length > 0 && revision ? [{ key, revision, allowsAbsence: false, process, source: read }] : []
+/** Whether a call returned an object. A view with `namespaceSelector` also shows that the object's Namespace matches. */
+function hasShown(call: Operation, key: string): boolean {
+  const keys = objectsShownBy(call).map(({ metadata }) => keyOf(metadata))
+  return keys.includes(key) || (call.kind === 'cached' && keys.map(namespaceKeyOf).includes(key))
 }
 
 function objectsShownBy(operation: Operation): readonly Subject[] {
@@ -117,14 +194,20 @@ export function checkWakeUps(
   model: Model,
   story: Story,
 ): void {
+  // With `namespaceSelector`, a controller watches a namespace only once the view has reported its objects.
+  const isWatched = (key: string, at: number): boolean =>
+    !watched.members ||
+    (model.departures(watched.members, namespaceKeyOf(key)).length === 0 &&
+      wakeUps.some((each) => namespaceOf(each.key) === namespaceOf(key) && each.revision < at))
   const reported = new Set<string>()
   for (const operation of known) {
     for (const { metadata } of objectsShownBy(operation)) {
       const key = keyOf(metadata)
       const version = Number(metadata?.resourceVersion)
-      if (reported.has(key) || model.versionIn(watched, key, version) !== version) continue
+      if (reported.has(key) || isNamespaceKey(key) || model.versionIn(watched, key, version) !== version) continue
       const changedAt = model.firstRevision(key, version, (_, current) => current !== version)
       if (changedAt === undefined || wakeUps.some((each) => each.key === key && each.revision >= changedAt)) continue
+      if (!isWatched(key, changedAt)) continue
       reported.add(key)
       const text = `${key} changed at revision ${changedAt}, after version ${version}, and was not reconciled afterwards`
       story.fail('guarantee 5', operation.endLine, text, operation.line)

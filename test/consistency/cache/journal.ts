@@ -1,7 +1,7 @@
 import type { Story } from '../sessions/story.ts'
-import type { Meter, Moment } from './meter.ts'
+import type { Meter, MeteredRequest, Moment } from './meter.ts'
 import type { Model } from './model.ts'
-import type { Part, Subject } from './objects.ts'
+import { type Part, type Subject, covers } from './objects.ts'
 import type { WriteStep } from './script.ts'
 
 interface Call {
@@ -14,7 +14,7 @@ interface Call {
   readonly endLine: number
   /** The storage's revision when it ended. On real servers, the history may have been behind. */
   readonly revisionAfter: number
-  /** The objects that it covered, whether they exist or not. */
+  /** The objects that it covered, whether they exist or not. With `namespaceSelector`, also their Namespaces. */
   readonly keys: readonly string[]
 }
 
@@ -30,7 +30,10 @@ export interface Write extends Call {
 export interface Read extends Call {
   /** `store` is a look at an informer's store or one of its events. */
   readonly kind: 'cached' | 'live' | 'store'
+  readonly caller: string
   readonly part: Part
+  /** The part, narrowed by the filter of a list. */
+  readonly selection: Part
   /** `undefined` if it failed. */
   readonly items: readonly Subject[] | undefined
   /** The finished calls that it must reflect. */
@@ -43,6 +46,8 @@ export interface CacheUse {
   readonly isGet: boolean
   /** `own` is the session of the cache's client, and `other cache` that of the other replica. The rest come from tokens. */
   readonly session: 'own' | 'other cache' | 'token' | 'forged'
+  /** The token that the session came from. */
+  readonly token: string | undefined
   /** What the cache's own session knew, which the read may wait for too. */
   readonly knownToReplica: readonly Operation[]
 }
@@ -57,6 +62,12 @@ export function isCachedRead(operation: Operation): operation is CachedRead {
 /** The calls that a read may wait for. */
 export function knownTo(read: CachedRead): Operation[] {
   return [...read.known, ...read.cache.knownToReplica]
+}
+
+/** Whether a read may have sent a GET or a list, or joined it while it was in flight. */
+export function mayHaveUsed(read: Read, { kind, sent, ended, scope }: MeteredRequest): boolean {
+  const isDuring = read.began.order < (ended?.order ?? Infinity) && read.ended.order > sent.order
+  return kind !== 'watch' && isDuring && covers(scope, read)
 }
 
 /** The calls of a run. They are judged afterwards, when the storage's history is complete. */

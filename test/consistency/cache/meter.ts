@@ -10,6 +10,7 @@ export interface Moment {
 
 /** The objects that a read request asks for. Empty strings do not narrow it. */
 export interface Scope {
+  readonly resource: string
   readonly namespace: string
   /** From the path or from a `metadata.name` selector. */
   readonly name: string
@@ -37,7 +38,8 @@ export interface Cost {
   readonly bytes: number
 }
 
-const RESOURCE_PATH = /^\/(?:api|apis\/[^/]+)\/[^/]+(?:\/namespaces\/(?<namespace>[^/]+))?\/[^/]+(?:\/(?<name>[^/]+))?$/
+const RESOURCE_PATH =
+  /^\/(?:api|apis\/[^/]+)\/[^/]+(?:\/namespaces\/(?<namespace>[^/]+))?\/(?<resource>[^/]+)(?:\/(?<name>[^/]+))?$/
 
 /** Records the requests that clients send, and the sizes of the responses. */
 export class Meter {
@@ -98,6 +100,7 @@ function describe(url: string, { method = 'GET' }: RequestInit): Pick<MeteredReq
   const path = RESOURCE_PATH.exec(pathname)?.groups
   const fieldSelector = searchParams.get('fieldSelector') ?? ''
   const scope = {
+    resource: path?.['resource'] ?? '',
     namespace: path?.['namespace'] ?? '',
     name: path?.['name'] ?? /metadata\.name==?([^,]+)/.exec(fieldSelector)?.[1] ?? '',
     labelSelector: searchParams.get('labelSelector') ?? '',

@@ -1,7 +1,7 @@
 import type { StorageHistory } from '../history/storage-history.ts'
-import type { Part, Subject } from './objects.ts'
+import { type Part, type Subject, isNamespaceKey, namespaceKeyOf, namespaceOf, namespacesOf } from './objects.ts'
 
-/** The storage's history of one resource, by `namespace/name`. */
+/** The storage's history of one resource by `namespace/name`, and of the Namespaces by `/name`. */
 export class Model {
   /** Whether the history has each change before any client does. */
   readonly isCurrent: boolean
@@ -19,21 +19,31 @@ export class Model {
   }
 
   exists(key: string): boolean {
-    return this.#history.at(this.#prefix + key, Infinity).object !== undefined
+    return this.#history.at(this.#pathOf(key), Infinity).object !== undefined
   }
 
-  /** The version of an object that a part holds at a revision, if it holds one. */
+  labelsAt(key: string, revision: number): object | undefined {
+    return this.#history.at(this.#pathOf(key), revision).object?.metadata?.labels
+  }
+
+  /** The version of an object that a part holds at a revision, if it holds one. It ignores `namespaceSelector`. */
   versionIn(part: Part, key: string, at: number = Infinity): number | undefined {
-    const { object, revision } = this.#history.at(this.#prefix + key, at)
-    const isInNamespace = !part.namespace || key.startsWith(`${part.namespace}/`)
+    const { object, revision } = this.#history.at(this.#pathOf(key), at)
+    const isInNamespace = isNamespaceKey(key) || namespacesOf(part).includes(namespaceOf(key))
     return object && isInNamespace && part.matches(object as Subject) ? revision : undefined
+  }
+
+  /** Whether an object's namespace has matched the part's `namespaceSelector`, if it has one, ever since a revision. */
+  isMemberSince({ members }: Part, key: string, since: number): boolean {
+    const isOutside = (namespace: Subject | undefined): boolean => !namespace || !members?.matches(namespace)
+    return !members || this.firstRevision(namespaceKeyOf(key), since, isOutside) === undefined
   }
 
   /** The revisions at which an object was deleted from a part, or stopped matching it. */
   departures(part: Part, key: string): number[] {
     const revisions: number[] = []
     const next = (after: number): number | undefined =>
-      this.#history.firstChange(this.#prefix + key, after, Infinity)?.revision
+      this.#history.firstChange(this.#pathOf(key), after, Infinity)?.revision
     for (let at = next(0); at !== undefined; at = next(at)) {
       if (this.versionIn(part, key, at - 1) && !this.versionIn(part, key, at)) revisions.push(at)
     }
@@ -46,12 +56,16 @@ export class Model {
     from: number,
     test: (object: Subject | undefined, version: number) => boolean,
   ): number | undefined {
-    const path = this.#prefix + key
+    const path = this.#pathOf(key)
     for (let at: number | undefined = from; at !== undefined;) {
       const { object, revision } = this.#history.at(path, at)
       if (test(object as Subject | undefined, revision)) return at
       at = this.#history.firstChange(path, at, Infinity)?.revision
     }
     return undefined
+  }
+
+  #pathOf(key: string): string {
+    return isNamespaceKey(key) ? `/registry/namespaces${key}` : this.#prefix + key
   }
 }

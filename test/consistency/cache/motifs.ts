@@ -9,6 +9,7 @@ export interface MotifChoices {
   readonly server: number
   readonly selection: number
   readonly lagMs: number
+  readonly namespaceLagMs: number
 }
 
 export type Motif = (choices: MotifChoices) => Step[]
@@ -90,11 +91,11 @@ export const shortLivedObject: Motif = (choices) => {
   ]
 }
 
-function serviceOf(replica: number): CallerName {
+export function serviceOf(replica: number): CallerName {
   return replica === 0 ? 'service 0' : 'service 1'
 }
 
-function wait(ms: number): Step {
+export function wait(ms: number): Step {
   return { do: 'wait', ms }
 }
 
@@ -105,10 +106,14 @@ function lagOnly(server: number, ms: number): Step[] {
   ]
 }
 
-function listBy(caller: CallerName, { replica, target, selection }: MotifChoices): ReadStep {
+export function listBy(caller: CallerName, { replica, target, selection }: MotifChoices): ReadStep {
   return { do: 'cached list', caller, replica, target, selection, copies: 1 }
 }
 
-function writeBy(caller: CallerName, how: WriteStep['how'], { replica, target, selected }: MotifChoices): WriteStep {
+export function writeBy(
+  caller: CallerName,
+  how: WriteStep['how'],
+  { replica, target, selected }: MotifChoices,
+): WriteStep {
   return { do: 'write', how, caller, replica, target, selected, mustSucceed: true }
 }

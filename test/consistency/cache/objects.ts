@@ -1,14 +1,30 @@
-import type { KubeObject, Selection } from '@freshread/client'
+import type { KubeObject, Selection, ViewOptions } from '@freshread/client'
 import type { Scope } from './meter.ts'
 
+/** These exist from the start. */
 export const NAMESPACES: readonly string[] = ['default', 'kube-public']
+/** Namespaces that a history may create. */
+export const TENANTS: readonly string[] = Array.from({ length: 10 }, (_, index) => `tenant-${index}`)
+export const ALL_NAMESPACES: readonly string[] = [...NAMESPACES, ...TENANTS]
 /** Few names, so that they are often deleted and created again. */
 export const NAMES: readonly string[] = ['a', 'b']
 
+/** An object or, if `namespace` is empty, a Namespace. */
 export interface Target {
   readonly namespace: string
   readonly name: string
 }
+
+/** More objects than a token can describe. */
+export const BATCH: readonly Target[] = Array.from({ length: 20 }, (_, index) => ({
+  namespace: NAMESPACES[index % NAMESPACES.length]!,
+  name: `batch-${index}`,
+}))
+
+const OBJECT_KEYS = [
+  ...ALL_NAMESPACES.flatMap((namespace) => NAMES.map((name) => ({ namespace, name }))),
+  ...BATCH,
+].map(keyOf)
 
 export interface Subject extends KubeObject {
   spec?: object
@@ -17,9 +33,13 @@ export interface Subject extends KubeObject {
 
 /** A part of a collection, with its own implementation of the selectors. */
 export interface Part {
-  /** `''` for all. */
+  /** `''` for all, or for those that `viewOptions` select. */
   readonly namespace: string
   readonly options: Selection & { readonly metadataOnly?: boolean }
+  /** The options that a live list or an informer does not get. */
+  readonly viewOptions?: Pick<ViewOptions<Subject>, 'namespaces' | 'namespaceSelector' | 'transform'>
+  /** The Namespaces that `namespaceSelector` matches. */
+  readonly members?: Part
   matches(object: Subject): boolean
 }
 
@@ -27,7 +47,33 @@ const isWeb = ({ metadata }: Subject): boolean => metadata?.labels?.['app'] === 
 
 export const EVERYTHING: Part = { namespace: '', options: {}, matches: () => true }
 
-export const SELECTIONS: readonly ((resource: string) => Part)[] = [
+/** The objects of a part that have the label `app` with this value. */
+export function withApp(part: Part, app: string): Part {
+  const labelSelector = [part.options.labelSelector, `app=${app}`].filter(Boolean).join()
+  return {
+    ...part,
+    options: { ...part.options, labelSelector },
+    matches: (object) => part.matches(object) && object.metadata?.labels?.['app'] === app,
+  }
+}
+
+function inNamespacesWithApp(part: Part, app: string): Part {
+  return {
+    ...part,
+    viewOptions: { ...part.viewOptions, namespaceSelector: `app=${app}` },
+    members: withApp(EVERYTHING, app),
+  }
+}
+
+const WITH_TRANSFORM: Part = {
+  ...EVERYTHING,
+  viewOptions: { transform: ({ metadata }) => void delete metadata?.labels?.['app'] },
+}
+
+export type PartOf = (resource: string) => Part
+
+/** Views with one watch. */
+export const SELECTIONS: readonly PartOf[] = [
   () => EVERYTHING,
   () => ({ ...EVERYTHING, namespace: 'default' }),
   () => ({ namespace: 'default', options: { labelSelector: 'app=web' }, matches: isWeb }),
@@ -43,24 +89,67 @@ export const SELECTIONS: readonly ((resource: string) => Part)[] = [
   }),
 ]
 
-export function keyOf({ namespace, name }: Partial<Target> = {}): string {
+/** Views with a watch in each of their namespaces. Objects and Namespaces move between `app=web` and `app=db`. */
+export const WIDE_SELECTIONS: readonly PartOf[] = [
+  () => ({ ...EVERYTHING, viewOptions: { namespaces: ALL_NAMESPACES } }),
+  () => withApp({ ...EVERYTHING, viewOptions: { namespaces: ALL_NAMESPACES.slice(0, 5) } }, 'web'),
+  () => withApp({ ...EVERYTHING, viewOptions: { ...WITH_TRANSFORM.viewOptions, namespaces: NAMESPACES } }, 'db'),
+  () => inNamespacesWithApp(EVERYTHING, 'web'),
+  () => inNamespacesWithApp(WITH_TRANSFORM, 'db'),
+  () => inNamespacesWithApp(withApp(EVERYTHING, 'db'), 'web'),
+]
+
+export function keyOf({ namespace = '', name }: Partial<Target> = {}): string {
   return `${namespace}/${name}`
 }
 
-export function keysIn({ namespace }: Pick<Part, 'namespace'>): string[] {
-  return (namespace ? [namespace] : NAMESPACES).flatMap((each) => NAMES.map((name) => `${each}/${name}`))
+export function namespaceOf(key: string): string {
+  return key.slice(0, key.indexOf('/'))
+}
+
+/** The key of the Namespace that an object is in. */
+export function namespaceKeyOf(key: string): string {
+  return keyOf({ name: namespaceOf(key) })
+}
+
+export function isNamespaceKey(key: string): boolean {
+  return key.startsWith('/')
+}
+
+/** The namespaces in which a part may have objects. */
+export function namespacesOf({ namespace, viewOptions }: Pick<Part, 'namespace' | 'viewOptions'>): readonly string[] {
+  return namespace ? [namespace] : (viewOptions?.namespaces ?? ALL_NAMESPACES)
+}
+
+export function keysIn(part: Pick<Part, 'namespace' | 'viewOptions'>): string[] {
+  const namespaces = namespacesOf(part)
+  return OBJECT_KEYS.filter((key) => namespaces.includes(namespaceOf(key)))
 }
 
 export function hasSelector({ options }: Part): boolean {
   return Boolean(options.labelSelector || options.fieldSelector)
 }
 
-/** Whether a request asks for any object of a read. A view of one name has to list that name, whichever object is read. */
-export function covers(scope: Scope, read: { readonly part: Part; readonly keys: readonly string[] }): boolean {
-  const keys = keysIn(scope).filter((key) => !scope.name || key.endsWith(`/${scope.name}`))
-  return keys.some((key) => read.keys.includes(key)) || scope.fieldSelector === read.part.options.fieldSelector
+/** Whether a view of the part has a watch in each of its namespaces. */
+export function isWide({ viewOptions, members }: Part): boolean {
+  return Boolean(viewOptions?.namespaces ?? members)
 }
 
-export function describePart({ namespace, options }: Part): string {
-  return `[${[namespace || 'all', options.labelSelector, options.fieldSelector].filter(Boolean).join(' ')}]`
+export function isInScope({ resource, namespace, name }: Scope, key: string): boolean {
+  if (isNamespaceKey(key) !== (resource === 'namespaces')) return false
+  return (!namespace || namespaceOf(key) === namespace) && (!name || key.endsWith(`/${name}`))
+}
+
+/** Whether a request asks for any object of a read. A view of one name has to list that name, whichever object is read. */
+export function covers(scope: Scope, read: { readonly part: Part; readonly keys: readonly string[] }): boolean {
+  return read.keys.some((key) => isInScope(scope, key)) || scope.fieldSelector === read.part.options.fieldSelector
+}
+
+export function describePart({ namespace, options, viewOptions = {} }: Part): string {
+  const { namespaces, namespaceSelector, transform } = viewOptions
+  const several = namespaces
+    ? `${namespaces.length} namespaces`
+    : namespaceSelector && `namespaces(${namespaceSelector})`
+  const words = [namespace || several || 'all', options.labelSelector, options.fieldSelector, transform && 'transform']
+  return `[${words.filter(Boolean).join(' ')}]`
 }

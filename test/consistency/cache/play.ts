@@ -6,10 +6,22 @@ import { type Cluster, mockCluster } from './cluster.ts'
 import { type CostRule, checkCosts } from './costs.ts'
 import { forge } from './forgeries.ts'
 import { checkResults, checkWakeUps } from './guarantees.ts'
-import { Journal, isCachedRead } from './journal.ts'
+import { Journal } from './journal.ts'
 import { Meter, type MeteredRequest } from './meter.ts'
 import { Model } from './model.ts'
-import { EVERYTHING, type Part, SELECTIONS, describePart, keyOf, keysIn } from './objects.ts'
+import {
+  EVERYTHING,
+  type Part,
+  SELECTIONS,
+  TENANTS,
+  WIDE_SELECTIONS,
+  describePart,
+  isWide,
+  keyOf,
+  keysIn,
+  namespaceKeyOf,
+} from './objects.ts'
+import { checkPins, isUser } from './pins.ts'
 import { Replica, type ReplicaContext, type Ticket } from './replica.ts'
 import type { CacheScript, CallerName, ReadStep, Step, WriteStep } from './script.ts'
 import { checkWaitLimit, checkWaits } from './waits.ts'
@@ -63,9 +75,13 @@ class Run implements AsyncDisposable {
     const { clock, history, servers } = cluster
     this.#script = script
     this.#cluster = cluster
-    this.#parts = script.selections.map((index) => SELECTIONS[index]!(script.resource))
+    this.#parts = [
+      ...script.wideSelections.map((index) => WIDE_SELECTIONS[index]!(script.resource)),
+      ...script.selections.map((index) => SELECTIONS[index]!(script.resource)),
+    ]
     this.#story = new Story(clock)
-    this.#story.tell(JSON.stringify({ ...script, steps: undefined, selections: this.#parts.map(describePart) }))
+    const selections = this.#parts.map(describePart)
+    this.#story.tell(JSON.stringify({ ...script, steps: undefined, wideSelections: undefined, selections }))
     this.#network = new Network(clock, history, servers, history, this.#story)
     this.#meter = new Meter(clock)
     this.#model = new Model(history, script.resource, cluster.hasFakeTime)
@@ -82,8 +98,13 @@ class Run implements AsyncDisposable {
     for (const server of [0, 1]) {
       await this.#cluster.inject({ do: 'thaw', server })
       await this.#cluster.inject({ do: 'lag', server, ms: 0 })
+      await this.#cluster.inject({ do: 'lag namespaces', server, ms: 0 })
     }
     await this.#finishCalls()
+    // Without a read or a subscriber, a view does not load a namespace that starts to match.
+    for (const replica of this.#replicas) {
+      for (const part of this.#parts) if (part.members) replica.view(part).subscribe(() => {})
+    }
     await this.#until(() => this.#differences().length === 0)
     await this.#cluster.pass(RECONCILE_MS)
     await this.#until(() => this.#differences().length === 0)
@@ -91,7 +112,9 @@ class Run implements AsyncDisposable {
 
   judge(): Outcome {
     const [story, journal, script] = [this.#story, this.#journal, this.#script]
-    const requests = this.#meter.requests.slice(this.#loadingRequests).filter(({ kind }) => kind !== 'other')
+    const sent = this.#meter.requests.slice(this.#loadingRequests).filter(({ kind }) => kind !== 'other')
+    const requests = sent.filter(({ sender }) => !isUser(sender))
+    if (script.profile !== 'faults') checkPins(journal, sent, story)
     checkResults(journal, this.#model, story)
     checkWakeUps(journal, this.#parts[0]!, this.#replicas[1].caller.calls, this.#model, story)
     for (const difference of this.#differences()) story.fail('guarantee 6', story.lines.length, difference)
@@ -108,10 +131,11 @@ class Run implements AsyncDisposable {
       checkCosts({ ...run, sender, awaited, requests: requests.filter((each) => each.sender === sender) }),
     )
     if (this.#cluster.hasFakeTime) {
-      const loads = journal.operations.filter(isCachedRead).filter(({ process }) => !(process in awaitedBySender))
-      const excused = [...loads, ...costs.flatMap((each) => each.excused)]
+      const excused = costs.flatMap((each) => each.excused)
+      const loads = costs.flatMap((each) => each.loads)
       checkWaitLimit(journal, requests, story)
-      if (['calm', 'forged'].includes(script.profile)) checkWaits(journal, requests, excused, this.#model, story)
+      if (['calm', 'forged'].includes(script.profile))
+        checkWaits({ ...run, excused, loads, replicas: [first.name, second.name] })
     }
     const breaches = costs.flatMap((each) => each.breaches)
     return { story, requests: requests.filter(({ sender }) => sender in awaitedBySender), breaches }
@@ -126,21 +150,25 @@ class Run implements AsyncDisposable {
     const { signal } = this.#stopped
     const { steps } = this.#script
     const [first, second] = this.#replicas
-    const watched = this.#parts[0]!
+    const informed = this.#parts.find((part) => !isWide(part))!
     for (const part of this.#parts) {
       this.#start('load', () =>
-        Promise.all([first.view(part).list(), second.view(part).list(), first.startInformer(part, signal)]),
+        Promise.all([
+          first.view(part).list(),
+          second.view(part).list(),
+          isWide(part) || first.startInformer(part, signal),
+        ]),
       )
     }
-    this.#start('load', () => second.startInformer(watched, signal))
+    this.#start('load', () => second.startInformer(informed, signal))
     await this.#finishCalls()
     const writes = steps.filter((step) => step.do === 'write').slice(0, steps.length / 20)
     const writeNext = async (): Promise<void> => {
       const step = writes.pop()
       if (step) await this.#write({ ...step, interruption: undefined }, second.caller, second)
     }
-    void second.runWritingController(watched, writeNext, signal)
-    void second.runWatchingController(watched, signal)
+    void second.runWritingController(informed, writeNext, signal)
+    void second.runWatchingController(this.#parts[0]!, signal)
     await this.#cluster.pass(200)
     this.#loadingRequests = this.#meter.requests.length
   }
@@ -148,6 +176,7 @@ class Run implements AsyncDisposable {
   async #step(step: Step): Promise<void> {
     if (step.do === 'wait') return this.#cluster.pass(step.ms)
     if (step.do === 'next request') return void this.#network.ways.push(step.way)
+    if (step.do === 'new visitor') return void this.#tickets.delete('visitor')
     if ('server' in step) {
       this.#story.counts.faults++
       this.#story.tell(`API server ${step.server + 1}: ${step.do} ${'ms' in step ? `${step.ms} ms` : ''}`)
@@ -186,8 +215,9 @@ class Run implements AsyncDisposable {
     const owner = this.#replicas.find(({ name }) => name === step.caller)
     if (owner) return perform(owner.caller)
     if ('forgery' in step) {
-      const ticket = { token: forge(step.forgery, this.#script.resource), known: [], isForged: true }
-      return void (await replica.serve(`forger (${step.forgery})`, ticket, perform))
+      const { forgery } = step
+      const ticket = { token: forge(forgery, this.#script.resource), known: [], forgery }
+      return void (await replica.serve('forger', ticket, perform))
     }
     const next = await replica.serve(step.caller, this.#tickets.get(step.caller) ?? NO_TICKET, perform)
     if (step.caller !== 'outsider' && !('keepsToken' in step)) this.#tickets.set(step.caller, next)
@@ -197,6 +227,7 @@ class Run implements AsyncDisposable {
     const key = keyOf(step.target)
     if (!step.mustSucceed) return caller.write(step)
     if (this.#keysBeingWritten.has(key)) return
+    if (TENANTS.includes(step.target.namespace) && !this.#model.exists(namespaceKeyOf(key))) return
     const readBack = (): Promise<void> =>
       this.#read({ ...step, do: 'cached get', selection: 0, copies: 1, interruption: undefined }, caller, replica)
     if (step.interruption) this.#network.ways.unshift({ backMs: 4 * INTERRUPT_MS })
@@ -242,7 +273,9 @@ class Run implements AsyncDisposable {
       .flatMap((replica) => replica.stores(this.#parts))
       .flatMap(([description, part, items]) => {
         const versions = new Map(items.map(({ metadata }) => [keyOf(metadata), Number(metadata?.resourceVersion)]))
-        const wrong = keysIn(EVERYTHING).filter((key) => versions.get(key) !== this.#model.versionIn(part, key))
+        const expected = (key: string): number | undefined =>
+          this.#model.isMemberSince(part, key, Infinity) ? this.#model.versionIn(part, key) : undefined
+        const wrong = keysIn(EVERYTHING).filter((key) => versions.get(key) !== expected(key))
         return wrong.map((key) => `${description} never converged on ${key}; it holds ${describeItems(items)}`)
       })
   }

@@ -4,11 +4,19 @@ import { RealServer, defaultPort } from '../../conformance/oracle/real-server.ts
 import { linesOf } from '../history/lines.ts'
 import { StorageHistory } from '../history/storage-history.ts'
 import type { Cluster } from './cluster.ts'
-import { NAMESPACES } from './objects.ts'
+import { lagging } from './lagging.ts'
+import { ALL_NAMESPACES, TENANTS } from './objects.ts'
 
-interface EtcdEvent {
-  readonly type?: 'DELETE'
-  readonly kv: { readonly key: string; readonly value?: string; readonly mod_revision: string }
+interface EtcdEntry {
+  readonly key: string
+  /** Absent after a deletion. */
+  readonly value?: string
+  readonly mod_revision: string
+}
+
+interface EtcdResponse {
+  readonly header: { readonly revision: string }
+  readonly kvs?: readonly EtcdEntry[]
 }
 
 /** How many ports each `RealServer` takes. */
@@ -43,8 +51,12 @@ export class RealServers implements AsyncDisposable {
   async cluster(resource: string): Promise<Cluster> {
     const stopped = new AbortController()
     const history = new StorageHistory()
-    for (const namespace of NAMESPACES) await this.#callEtcd('kv/deleterange', rangeOf(`${resource}/${namespace}`))
-    const request = { create_request: { ...rangeOf(resource), start_revision: (await this.#revision()) + 1 } }
+    for (const namespace of ALL_NAMESPACES) await this.#callEtcd('kv/deleterange', rangeOf(`${resource}/${namespace}/`))
+    for (const name of TENANTS) await this.#callEtcd('kv/deleterange', { key: btoa(`/registry/namespaces/${name}`) })
+    // The other namespaces keep their labels.
+    const { header, kvs = [] } = await this.#callEtcd('kv/range', rangeOf('namespaces/'))
+    for (const kv of kvs.toSorted((a, b) => Number(a.mod_revision) - Number(b.mod_revision))) addTo(history, kv)
+    const request = { create_request: { ...rangeOf(''), start_revision: Number(header.revision) + 1 } }
     const recording = record(await this.#postToEtcd('watch', request, stopped.signal), history, stopped.signal)
     // The servers' caches must not show the removed objects, which the history lacks.
     await sleep(1000)
@@ -59,6 +71,7 @@ export class RealServers implements AsyncDisposable {
       inject: async (fault) => {
         const index = fault.server % proxies.length
         if (fault.do === 'lag') await this.#servers[index]!.control('lag', { ms: String(fault.ms) })
+        else if (fault.do === 'lag namespaces') proxies[index]!.namespaceLag.ms = fault.ms
         else if (fault.do === 'freeze' || fault.do === 'thaw') await this.#servers[index]!.control(fault.do, {})
         // A real restart takes longer than a history, so it and compaction only end the watches.
         else proxies[index]!.dropWatches()
@@ -74,8 +87,8 @@ export class RealServers implements AsyncDisposable {
     return Number((await this.#callEtcd('kv/range', { key: btoa('/') })).header.revision)
   }
 
-  async #callEtcd(method: string, body: object): Promise<{ header: { revision: string } }> {
-    return (await this.#postToEtcd(method, body)).json() as Promise<{ header: { revision: string } }>
+  async #callEtcd(method: string, body: object): Promise<EtcdResponse> {
+    return (await this.#postToEtcd(method, body)).json() as Promise<EtcdResponse>
   }
 
   async #postToEtcd(method: string, body: object, signal: AbortSignal | null = null): Promise<Response> {
@@ -88,6 +101,8 @@ export class RealServers implements AsyncDisposable {
 
 /** Sends requests for any host to one server. */
 class ServerProxy {
+  /** The server's own lag applies to every resource. */
+  readonly namespaceLag = { ms: 0 }
   readonly #base: string
   #watches = new AbortController()
 
@@ -102,7 +117,11 @@ class ServerProxy {
     const body = request.body && (await request.arrayBuffer())
     const response = await fetch(this.#base + pathname + search, { method, headers, body, signal })
     // The headers of a fetched response are immutable.
-    return new Response(response.body, response)
+    const isLagging = pathname.endsWith('/namespaces') && searchParams.has('watch')
+    return new Response(
+      isLagging ? response.body?.pipeThrough(lagging(systemClock, this.namespaceLag)) : response.body,
+      response,
+    )
   }
 
   dropWatches(): void {
@@ -112,21 +131,25 @@ class ServerProxy {
   }
 }
 
+/** @param directory ends with `/`, unless it is empty */
 function rangeOf(directory: string): { key: string; range_end: string } {
+  const key = `/registry/${directory}`
   // `0` is the character after `/`.
-  return { key: btoa(`/registry/${directory}/`), range_end: btoa(`/registry/${directory}0`) }
+  return { key: btoa(key), range_end: btoa(`${key.slice(0, -1)}0`) }
+}
+
+function addTo(history: StorageHistory, { key, value, mod_revision }: EtcdEntry): void {
+  const object = value ? (JSON.parse(Buffer.from(value, 'base64').toString()) as KubeObject) : undefined
+  history.record(atob(key), { revision: Number(mod_revision), object })
 }
 
 async function record(watch: Response, history: StorageHistory, signal: AbortSignal): Promise<void> {
   try {
     for await (const lines of linesOf(watch.body!)) {
       const events = lines.flatMap(
-        (line) => (JSON.parse(line) as { result: { events?: EtcdEvent[] } }).result.events ?? [],
+        (line) => (JSON.parse(line) as { result: { events?: { kv: EtcdEntry }[] } }).result.events ?? [],
       )
-      for (const { kv } of events) {
-        const object = kv.value ? (JSON.parse(Buffer.from(kv.value, 'base64').toString()) as KubeObject) : undefined
-        history.record(atob(kv.key), { revision: Number(kv.mod_revision), object })
-      }
+      for (const { kv } of events) addTo(history, kv)
     }
   } catch (error) {
     if (!signal.aborted) throw error

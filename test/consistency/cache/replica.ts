@@ -14,13 +14,14 @@ import { Caller, type Context, describeItems } from './caller.ts'
 import type { Operation } from './journal.ts'
 import type { Fetch, Meter } from './meter.ts'
 import { type Part, type Subject, describePart, keyOf, keysIn } from './objects.ts'
-import type { CacheScript } from './script.ts'
+import { userSender } from './pins.ts'
+import type { CacheScript, Forgery } from './script.ts'
 
 /** A token, and the calls that it stands for. */
 export interface Ticket {
   readonly token: string
   readonly known: readonly Operation[]
-  readonly isForged?: boolean
+  readonly forgery?: Forgery
 }
 
 export interface ReplicaContext extends Context {
@@ -65,7 +66,7 @@ export class Replica {
   }
 
   view(part: Part): CacheView<Subject> {
-    return this.cache.of(this.#cached.in(part.namespace), part.options)
+    return this.cache.of(this.#cached.in(part.namespace), { ...part.options, ...part.viewOptions })
   }
 
   /** The contents of each view and informer, by description. */
@@ -86,9 +87,10 @@ export class Replica {
     const request = new Request('http://service.test', { headers: { [TOKEN_HEADER]: ticket.token } })
     let { known } = ticket
     const response = await this.#withSession(request, async (session) => {
-      const caller = new Caller(user, this.name, this.#resource(session, 'application'), this.#context)
+      const name = ticket.forgery ? `forger (${ticket.forgery})` : user
+      const caller = new Caller(name, this.name, this.#resource(session, userSender(user)), this.#context)
       caller.known = known
-      caller.isForged = ticket.isForged ?? false
+      caller.ticket = ticket
       await handle(caller)
       known = caller.known
       return new Response()
@@ -147,7 +149,7 @@ export class Replica {
       this.name,
       `${this.name}: ${what} of informer ${describePart(part)} → ${describeItems(items)}`,
     )
-    journal.add({ kind: 'store', ...call, part, keys, items, known })
+    journal.add({ kind: 'store', ...call, caller: this.name, part, selection: part, keys, items, known })
   }
 
   #newSession(): FreshReadSession {

@@ -20,7 +20,15 @@ import {
   repeatedToken,
   shortLivedObject,
 } from './motifs.ts'
-import { NAMES, NAMESPACES, SELECTIONS, type Target } from './objects.ts'
+import { ALL_NAMESPACES, NAMES, NAMESPACES, SELECTIONS, type Target, WIDE_SELECTIONS } from './objects.ts'
+import {
+  largeToken,
+  listsAfterLiveList,
+  namespaceBetweenViews,
+  objectInNewNamespace,
+  pinAfterFutureVersion,
+  readsAfterOwnLabel,
+} from './wide-motifs.ts'
 
 /**
  * What may happen in a history. Each profile makes other rules decidable:
@@ -35,6 +43,8 @@ export type Profile = (typeof PROFILES)[number]
 
 /** The longest lag of a server's cache, except in `faults`. */
 export const SHORT_LAG_MS = 150
+/** Longer than `waitMs`, but too short for the cache to replace the watch. */
+const LONG_LAG_MS = 3000
 
 /** The response to these has the object's version or uid. */
 const PLAIN_WRITES = [
@@ -52,7 +62,7 @@ export const FORGERIES = ['future version', 'mark', 'marked future version', 'ev
 export type Forgery = (typeof FORGERIES)[number]
 
 /** The replicas of the service use their own long-lived session. Users get a session per request from their token. */
-export type CallerName = 'service 0' | 'service 1' | 'alice' | 'bob' | 'outsider'
+export type CallerName = 'service 0' | 'service 1' | 'alice' | 'bob' | 'visitor' | 'outsider'
 
 export interface WriteStep {
   readonly do: 'write'
@@ -75,6 +85,8 @@ export interface ReadStep {
   readonly replica: number
   readonly target: Target
   readonly selection: number
+  /** Narrows a list to the target's namespace, or to a value of the label `app`. */
+  readonly filter?: { readonly inNamespace?: boolean; readonly app?: string | undefined }
   /** How many equal reads start together. */
   readonly copies: number
   readonly interruption?: 'timeout' | 'abort' | undefined
@@ -87,7 +99,7 @@ export interface ReadStep {
 }
 
 export type ServerFault =
-  | { readonly do: 'lag'; readonly server: number; readonly ms: number }
+  | { readonly do: 'lag' | 'lag namespaces'; readonly server: number; readonly ms: number }
   | { readonly do: 'freeze' | 'thaw' | 'restart' | 'dropWatches' | 'compact'; readonly server: number }
 
 export type Step =
@@ -95,6 +107,8 @@ export type Step =
   | ReadStep
   | ServerFault
   | { readonly do: 'import token'; readonly replica: number }
+  /** Drops the token of the user `visitor`. */
+  | { readonly do: 'new visitor' }
   | { readonly do: 'wait'; readonly ms: number }
   | { readonly do: 'next request'; readonly way: Way }
 
@@ -106,6 +120,10 @@ export interface CacheScript extends ServerVersion {
   readonly maxObjects: number
   /** The indexes in `SELECTIONS` of the views that each replica has. */
   readonly selections: readonly number[]
+  /** Those in `WIDE_SELECTIONS`, whose views come first. */
+  readonly wideSelections: readonly number[]
+  /** The longest lag of the Namespaces. */
+  readonly namespaceLagMs: number
   readonly steps: readonly Step[]
 }
 
@@ -139,7 +157,7 @@ const readFields = {
   copies: constantFrom(1, 1, 1, 1, 3),
 }
 /** A session that moves between views or caches may know versions that the next watch never delivers. */
-const plainRead: Arbitrary<Step> = record(readFields).map((step) =>
+const plainRead: Arbitrary<ReadStep> = record(readFields).map((step) =>
   step.caller.startsWith('service')
     ? { ...step, replica: Number(step.caller.at(-1)) }
     : { ...step, selection: step.caller === 'alice' ? 0 : 1 },
@@ -174,18 +192,18 @@ const fault: Arbitrary<Step> = oneof(
   }),
 )
 
-function motif(...motifs: Motif[]): Arbitrary<Step[]> {
+function motif(motifs: Motif[], targets: Arbitrary<Target> = target, namespaceLagMs = 0): Arbitrary<Step[]> {
   const { selected } = writeFields
   const { selection } = readFields
   const choices = record({
-    target,
+    target: targets,
     selected,
     selection,
     replica: zeroOrOne,
     server: zeroOrOne,
     lagMs: constant(SHORT_LAG_MS),
   })
-  return tuple(constantFrom(...motifs), choices).map(([stepsOf, chosen]) => stepsOf(chosen))
+  return tuple(constantFrom(...motifs), choices).map(([stepsOf, chosen]) => stepsOf({ ...chosen, namespaceLagMs }))
 }
 
 function steps(profile: Profile): Arbitrary<Step | Step[]> {
@@ -200,29 +218,63 @@ function steps(profile: Profile): Arbitrary<Step | Step[]> {
     { weight: 35 - weights.doubts, arbitrary: plainRead },
     { weight: weights.doubts, arbitrary: doubtfulWrite },
     { weight: weights.doubts, arbitrary: doubtfulRead },
-    { weight: weights.doubts && 2, arbitrary: motif(repeatedToken) },
+    { weight: weights.doubts && 2, arbitrary: motif([repeatedToken]) },
     { weight: weights.forgeries, arbitrary: forgedRead },
     { weight: 16, arbitrary: record({ do: constant('wait'), ms: constantFrom(10, 10, 40, 200) }) },
     { weight: 10, arbitrary: delay },
-    { weight: 4, arbitrary: motif(deletionBeforeLoad, moveBetweenViews, overtakenEvent) },
+    { weight: 4, arbitrary: motif([deletionBeforeLoad, moveBetweenViews, overtakenEvent]) },
     { weight: weights.faults, arbitrary: fault },
     { weight: weights.faults && 1, arbitrary: record({ do: constant('import token'), replica: zeroOrOne }) },
   )
 }
 
-/** The history of a seed. Consecutive seeds cycle through the profiles, and through the server versions. */
+/** Also writes to Namespaces, objects in more of them, lists with filters, and large tokens. */
+function wideSteps(profile: Profile, namespaceLagMs: number): Arbitrary<Step | Step[]> {
+  const namespace = constantFrom(...NAMESPACES, ...NAMESPACES, ...ALL_NAMESPACES)
+  const anyTarget = record({ namespace, name: constantFrom(...NAMES) })
+  const namespaceTarget = record({ namespace: constant(''), name: namespace })
+  const filter = record({ inNamespace: constantFrom(true, false), app: constantFrom('web', 'db', undefined) })
+  const read = tuple(plainRead, anyTarget, filter).map(([step, target, filter]) => ({ ...step, target, filter }))
+  const lag = record({ do: constant('lag namespaces'), server: zeroOrOne, ms: constantFrom(0, namespaceLagMs) })
+  const motifs = [objectInNewNamespace, readsAfterOwnLabel, namespaceBetweenViews, moveBetweenViews, largeToken]
+  const motifsOfProfile = {
+    calm: [],
+    forged: [pinAfterFutureVersion],
+    doubts: [listsAfterLiveList, listsAfterLiveList],
+    faults: [],
+  }[profile]
+  return oneof(
+    { weight: 60, arbitrary: steps(profile) },
+    { weight: 6, arbitrary: record({ ...writeFields, target: anyTarget }) },
+    { weight: 6, arbitrary: record({ ...writeFields, how: constant('relabel'), target: namespaceTarget }) },
+    { weight: 16, arbitrary: read },
+    { weight: 2, arbitrary: lag },
+    { weight: 10, arbitrary: motif([...motifs, ...motifsOfProfile], anyTarget, namespaceLagMs) },
+  )
+}
+
+/**
+ * The history of a seed. Consecutive seeds cycle through the profiles, and through the server versions. Every second
+ * cycle of the profiles is _wide_: two of its three views cover several namespaces.
+ */
 export function cacheScriptOf(seed: number, length: number): CacheScript {
   const profile = PROFILES[seed % PROFILES.length]!
+  const isWide = Math.floor(seed / PROFILES.length) % 2 === 1
+  const namespaceLagMs = isWide && ['doubts', 'faults'].includes(profile) ? LONG_LAG_MS : SHORT_LAG_MS
+  const indexesIn = (all: readonly unknown[], minLength: number, maxLength: number): Arbitrary<number[]> =>
+    uniqueArray(integer({ min: 0, max: all.length - 1 }), { minLength, maxLength })
+  const step = isWide ? wideSteps(profile, namespaceLagMs) : steps(profile)
   const scripts = record({
     resource: constantFrom('pods', 'configmaps'),
     maxObjects: profile === 'faults' ? constantFrom(3, 1000) : constant(1000),
-    selections: uniqueArray(integer({ min: 0, max: SELECTIONS.length - 1 }), { minLength: 1, maxLength: 3 }),
-    steps: array(steps(profile), { minLength: length, maxLength: length, size: 'max' }),
-    ending: profile === 'faults' ? motif(shortLivedObject) : constant([]),
+    selections: indexesIn(SELECTIONS, 1, isWide ? 1 : 3),
+    steps: array(step, { minLength: length, maxLength: length, size: 'max' }),
+    ending: profile === 'faults' ? motif([shortLivedObject]) : constant([]),
+    wideSelections: isWide ? indexesIn(WIDE_SELECTIONS, 2, 2) : constant([]),
   })
   const { ending, ...drawn } = sample(scripts, { seed, numRuns: 1, unbiased: true })[0]!
   const script = { ...drawn, steps: [...drawn.steps.flat().slice(0, length), ...ending] }
   // The offset gives each version every profile, even if their counts have a common divisor.
   const offset = Math.floor(seed / (serverVersions.length * PROFILES.length))
-  return { seed, profile, ...script, ...serverVersions[(seed + offset) % serverVersions.length]! }
+  return { seed, profile, namespaceLagMs, ...script, ...serverVersions[(seed + offset) % serverVersions.length]! }
 }

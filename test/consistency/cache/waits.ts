@@ -1,9 +1,10 @@
 import type { Story } from '../sessions/story.ts'
+import type { CostResult } from './costs.ts'
+import { type DoubtContext, doubtsOf, isLostDetail } from './doubts.ts'
 import { isAmbiguousDeletion } from './exceptions.ts'
-import { type Journal, type Read, isCachedRead, knownTo } from './journal.ts'
+import { type CachedRead, type Journal, type Operation, isCachedRead, knownTo, mayHaveUsed } from './journal.ts'
 import type { MeteredRequest } from './meter.ts'
-import type { Model } from './model.ts'
-import { covers } from './objects.ts'
+import { covers, isNamespaceKey } from './objects.ts'
 import { SHORT_LAG_MS } from './script.ts'
 
 /** The default of `waitMs`. */
@@ -11,47 +12,70 @@ const WAIT_MS = 1000
 /** Before a lookup, a read may wait this long for an event that would make it unnecessary. */
 const GRACE_MS = 100
 
+export interface WaitCheck extends DoubtContext, Pick<CostResult, 'excused' | 'loads'> {
+  /** The processes whose views have loaded. */
+  readonly replicas: readonly string[]
+  readonly story: Story
+}
+
 /**
  * Guarantee 4, and the waits of cost rule 4, for histories whose writes all succeed. A read must end once the watch has
- * had time to deliver the earlier writes to its objects, and whatever its session has returned.
- *
- * @param excused the reads that were allowed a request
+ * had time to deliver the earlier writes to its objects, and whatever its session has returned about them.
  */
-export function checkWaits(
-  journal: Journal,
-  requests: readonly MeteredRequest[],
-  excused: readonly Read[],
-  model: Model,
-  story: Story,
-): void {
-  const { operations } = journal
-  const reads = operations.filter(isCachedRead)
+export function checkWaits(check: WaitCheck): void {
+  const { journal, allRequests: requests, excused, replicas, model, story } = check
+  const reads = journal.operations.filter(isCachedRead)
   const forged = reads.filter(({ cache }) => cache.session === 'forged')
   for (const read of reads) {
-    if (forged.includes(read) || excused.includes(read)) continue
-    const writes = operations.filter(
-      ({ kind, began, keys }) =>
-        kind === 'write' && began.order < read.began.order && keys.some((key) => read.keys.includes(key)),
-    )
-    const known = knownTo(read)
-    const returned = known.filter(({ kind }) => kind !== 'write')
-    const deadline = Math.max(read.began.ms, ...[...writes, ...returned].map(({ ended }) => ended.ms + SHORT_LAG_MS))
+    // A new replica has to load the view first.
+    if (forged.includes(read) || !replicas.includes(read.process)) continue
+    const deadline = deadlineOf(read, check)
     if (read.ended.ms <= deadline) continue
-    if (known.some((call) => isAmbiguousDeletion(journal, model, call, read))) continue
-    // After a 404, a later object of that name gets the grace period before its lookup.
+    // A read that may go to the server stops waiting when it does.
+    const doubts = doubtsOf(read, check)
+    const lookup = requests.find((each) => each.sender === read.process && mayHaveUsed(read, each))
+    const waitedUntil = lookup && (doubts.length > 0 || excused.includes(read)) ? lookup.sent.ms : read.ended.ms
     const isAfterNotFound = ({ status, sent, scope }: MeteredRequest): boolean =>
       status === 404 && sent.order < read.began.order && covers(scope, read)
-    if (read.ended.ms <= deadline + GRACE_MS && requests.some(isAfterNotFound)) continue
+    const hasGrace =
+      doubts.some(isLostDetail) ||
+      requests.some(isAfterNotFound) ||
+      knownTo(read).some((call) => isAmbiguousDeletion(journal, model, call, read))
+    if (waitedUntil <= deadline + (hasGrace ? GRACE_MS : 0)) continue
     const meetsForgery = forged.some(({ began, ended }) => began.ms <= read.ended.ms && ended.ms >= read.began.ms)
-    const text = `took ${read.ended.ms - read.began.ms} ms, but needed at most ${deadline - read.began.ms} ms`
+    const text = `waited ${waitedUntil - read.began.ms} ms, but needed at most ${deadline - read.began.ms} ms`
     story.fail(meetsForgery ? 'cost rule 4' : 'guarantee 4', read.endLine, text, read.line)
   }
+}
+
+/** With `namespaceSelector`, a read has two steps. The second may load a namespace, and waits for writes during the first. */
+function deadlineOf(read: CachedRead, { journal, loads }: WaitCheck): number {
+  const returned = knownTo(read).filter(({ kind }) => kind !== 'write')
+  const endOfStep = (keys: readonly string[], start: number, isEarlier: (write: Operation) => boolean): number => {
+    const writes = journal.operations.filter((call) => call.kind === 'write' && isEarlier(call))
+    const awaited = [...writes, ...returned].filter((call) => call.keys.some((key) => keys.includes(key)))
+    return Math.max(start, ...awaited.map(({ ended }) => ended.ms + SHORT_LAG_MS))
+  }
+  const isBeforeRead = ({ began }: Operation): boolean => began.order < read.began.order
+  if (!read.part.members) return endOfStep(read.keys, read.began.ms, isBeforeRead)
+  const second = endOfStep(read.keys.filter(isNamespaceKey), read.began.ms, isBeforeRead)
+  const loaded = loads
+    .filter(
+      ({ sender, sent, scope }) => sender === read.process && sent.order < read.ended.order && covers(scope, read),
+    )
+    .map(({ ended = read.ended }) => ended.ms + SHORT_LAG_MS)
+  const objects = read.keys.filter((key) => !isNamespaceKey(key))
+  return Math.max(
+    endOfStep(objects, second, ({ began }) => began.ms <= second),
+    ...loaded,
+  )
 }
 
 /** In any history, a read that has waited for `waitMs` must have sent a request, or joined one. */
 export function checkWaitLimit({ operations }: Journal, requests: readonly MeteredRequest[], story: Story): void {
   for (const read of operations.filter(isCachedRead)) {
-    const deadline = read.began.ms + WAIT_MS + GRACE_MS
+    const steps = read.part.members ? 2 : 1
+    const deadline = read.began.ms + steps * (WAIT_MS + GRACE_MS)
     if (read.ended.ms <= deadline) continue
     const sent = requests.filter(
       (each) =>

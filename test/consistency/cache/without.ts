@@ -8,6 +8,7 @@ import { SessionFeed } from '../../../packages/client/src/cache/freshness/sessio
 import { Exclusions } from '../../../packages/client/src/cache/store/exclusions.ts'
 import { Waiters } from '../../../packages/client/src/cache/watch/waiters.ts'
 import { Store } from '../../../packages/client/src/cache/store/store.ts'
+import { CollectionPool } from '../../../packages/client/src/cache/views/collection-pool.ts'
 import { SingleFlight } from '../../../packages/client/src/lib/single-flight.ts'
 import type { Fact } from '../../../packages/client/src/session/tracker/facts.ts'
 import type { Violation } from '../sessions/story.ts'
@@ -49,7 +50,7 @@ function ignoreFacts(isIgnored: (fact: Fact) => boolean): Disposable {
 export const PLANTED_BUGS: Readonly<Record<string, PlantedBug>> = {
   deletions: {
     rule: 'guarantee 1',
-    seed: 4,
+    seed: 8,
     plant: () => ignoreFacts(({ state }) => state.kind === 'gone'),
   },
   exclusions: {
@@ -64,7 +65,7 @@ export const PLANTED_BUGS: Readonly<Record<string, PlantedBug>> = {
   },
   'the count of a listing': {
     rule: 'guarantee 2',
-    seed: 4,
+    seed: 8,
     plant: () =>
       replaceMethod(Judge, 'judge', (judge, fact, scope) => {
         const { state } = fact
@@ -74,7 +75,7 @@ export const PLANTED_BUGS: Readonly<Record<string, PlantedBug>> = {
   },
   'objects that move between views': {
     rule: 'guarantee 2',
-    seed: 5,
+    seed: 29,
     plant: () => replaceMethod(Departures, 'factsFor', () => []),
   },
   'conflicts and lost responses': {
@@ -126,6 +127,26 @@ export const PLANTED_BUGS: Readonly<Record<string, PlantedBug>> = {
     rule: 'cost rule 5',
     seed: 2,
     plant: () => replaceMethod(SingleFlight, 'find', () => undefined),
+  },
+  'the Namespaces of its objects': {
+    rule: 'guarantee 1',
+    seed: 29,
+    plant: () => ignoreFacts(({ state, namespace }) => state.kind === 'changed' && !!state.isAddition && !namespace),
+  },
+  'watches for namespaces that a read has found': {
+    rule: 'cost rule 1',
+    seed: 14,
+    plant: () =>
+      replaceMethod(CollectionPool, 'acquire', (acquire, spec) => acquire({ ...spec, matchedAt: undefined })),
+  },
+  'summaries that spare other objects': {
+    rule: 'cost rule 1',
+    seed: 28,
+    plant: () =>
+      replaceMethod(Judge, 'judge', (judge, fact, scope) => {
+        const { state } = fact
+        return judge(state.kind === 'changed' ? { ...fact, state: { ...state, fingerprints: undefined } } : fact, scope)
+      }),
   },
   'a limit to its waits': {
     rule: 'availability',

@@ -1,4 +1,5 @@
 import { delay } from '@freshread/core'
+import { lagging } from '../lagging.ts'
 import type { Fetch } from '../meter.ts'
 import type { Lab } from './lab.ts'
 
@@ -19,18 +20,7 @@ export function withLaggingWatches(lab: Lab, lag: { ms: number }): Fetch {
   return async (url, init) => {
     const response = await lab.fetch(url, init)
     if (!isWatch(url)) return response
-    let delivered = Promise.resolve()
-    const delayer = new TransformStream<Uint8Array, Uint8Array>({
-      transform(chunk, controller) {
-        const due = lag.ms > 0 && delay(lab.clock, lag.ms)
-        // It fails only if the client has closed the watch.
-        delivered = Promise.all([delivered, due])
-          .then(() => controller.enqueue(chunk))
-          .catch(() => {})
-      },
-      flush: () => delivered,
-    })
-    return new Response(response.body!.pipeThrough(delayer), response)
+    return new Response(response.body!.pipeThrough(lagging(lab.clock, lag)), response)
   }
 }
 

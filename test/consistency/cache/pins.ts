@@ -1,0 +1,37 @@
+import type { Story } from '../sessions/story.ts'
+import type { Journal, Operation } from './journal.ts'
+import type { MeteredRequest } from './meter.ts'
+
+/** The sender of the requests that a user's session makes. */
+export function userSender(user: string): string {
+  return `user ${user}`
+}
+
+export function isUser(sender: string): boolean {
+  return sender.startsWith(userSender(''))
+}
+
+/**
+ * Cost rule 4 for live reads. A user who knows only versions of existing objects must get pinned reads, whatever other
+ * users have sent. A read without a version would have to wait for the storage.
+ */
+export function checkPins({ operations }: Journal, requests: readonly MeteredRequest[], story: Story): void {
+  for (const read of operations) {
+    if (read.kind !== 'live' || read.keys.length > 1 || !read.known.every(hasVersion)) continue
+    const unpinned = requests.find(
+      ({ sender, kind, sent, text }) =>
+        sender === userSender(read.caller) &&
+        kind === 'get' &&
+        sent.order > read.began.order &&
+        sent.order < read.ended.order &&
+        !text.includes('resourceVersion='),
+    )
+    if (unpinned)
+      story.fail('cost rule 4', read.endLine, `${read.caller} sent ${unpinned.text} without a pin`, read.line)
+  }
+}
+
+function hasVersion(call: Operation): boolean {
+  if (call.kind === 'write') return call.outcome === 'ok' && !/delete|evict|remove/.test(call.how)
+  return call.kind === 'live' && call.keys.length === 1 && call.items?.length === 1
+}

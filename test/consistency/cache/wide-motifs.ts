@@ -1,0 +1,118 @@
+// Motifs of the wide histories. Their first two views have a watch in each of their namespaces.
+import { type Motif, type MotifChoices, listBy, serviceOf, wait, writeBy } from './motifs.ts'
+import { BATCH } from './objects.ts'
+import type { CallerName, ReadStep, Step } from './script.ts'
+
+/** The index of the view that has one watch. */
+const NARROW_VIEW = 2
+/** The default of `waitMs`, and a little more. */
+const FALLBACK_MS = 1100
+/** A server waits three seconds for its cache to reach a version. */
+const PIN_TIMEOUT_MS = 3500
+
+/** Another client creates or relabels a namespace. The session uses an object in it before the Namespaces' watch knows. */
+export const objectInNewNamespace: Motif = (choices) => {
+  const caller = callerOf(choices)
+  const write = writeBy(choices.selection % 3 ? caller : 'outsider', 'relabel', { ...choices, selected: false })
+  return [
+    { do: 'new visitor' },
+    ...lagNamespaces(choices.namespaceLagMs),
+    labelNamespace('outsider', choices),
+    wait(10),
+    write,
+    wait(10),
+    { ...getBy(caller, choices), selection: NARROW_VIEW },
+    wait(10),
+    ...inWideViews(getBy(caller, choices), listBy(caller, choices)),
+  ]
+}
+
+/** The session labels a namespace, and reads from it several times before the Namespaces' watch delivers the label. */
+export const readsAfterOwnLabel: Motif = (choices) => {
+  const caller = callerOf(choices)
+  const gets = inWideViews(getBy(caller, choices))
+  return [
+    { do: 'new visitor' },
+    ...lagNamespaces(choices.namespaceLagMs),
+    labelNamespace(caller, choices),
+    ...[10, Math.min(choices.namespaceLagMs, FALLBACK_MS), 200].flatMap((ms) => [wait(ms), ...gets]),
+  ]
+}
+
+/** Another client relabels a namespace while one server lags, so its objects may leave one view before they enter the next. */
+export const namespaceBetweenViews: Motif = (choices) => {
+  const { server, lagMs, replica, selected } = choices
+  const lists = inWideViews(listBy(serviceOf(replica), choices))
+  return [
+    ...lagNamespaces(0),
+    labelNamespace('outsider', { ...choices, selected: !selected }),
+    writeBy('outsider', 'relabel', choices),
+    { do: 'lag namespaces', server, ms: lagMs },
+    wait(lagMs),
+    ...lists,
+    labelNamespace('outsider', choices),
+    ...[10, 10].flatMap((ms) => [wait(ms), ...lists]),
+  ]
+}
+
+/** A visitor writes more objects than a token can describe, and then reads. */
+export const largeToken: Motif = (choices) => {
+  const [get, list] = [getBy('visitor', choices), listBy('visitor', choices)]
+  return [
+    { do: 'new visitor' },
+    ...BATCH.map((target) => writeBy('visitor', 'create', { ...choices, target })),
+    ...oneByOne(choices, get, { ...get, target: BATCH[0]! }, list, list),
+  ]
+}
+
+/** A visitor's token has a live list that is newer than the watches. The visitor then repeats a list with a selector. */
+export const listsAfterLiveList: Motif = (choices) => {
+  const list = listBy('visitor', choices.replica ? choices : { ...choices, selection: NARROW_VIEW })
+  const filtered = { ...list, filter: { app: choices.selected ? 'web' : 'db' } }
+  return [
+    { do: 'new visitor' },
+    labelNamespace('outsider', choices),
+    { ...filtered, do: 'live list', selection: choices.server },
+    ...oneByOne(choices, filtered, filtered, filtered),
+  ]
+}
+
+/** A server fails to reach the version in a forged token, between two pinned reads of a visitor. */
+export const pinAfterFutureVersion: Motif = (choices) => {
+  const get: ReadStep = { ...getBy('visitor', choices), do: 'live get' }
+  return [
+    { do: 'new visitor' },
+    writeBy('outsider', 'relabel', choices),
+    wait(2 * choices.lagMs),
+    get,
+    { ...get, caller: 'outsider', forgery: 'future version' },
+    wait(PIN_TIMEOUT_MS),
+    get,
+  ]
+}
+
+function callerOf({ server, replica }: MotifChoices): CallerName {
+  return server === 0 ? serviceOf(replica) : 'visitor'
+}
+
+function getBy(caller: CallerName, choices: MotifChoices): ReadStep {
+  return { ...listBy(caller, choices), do: 'cached get' }
+}
+
+function inWideViews(...reads: ReadStep[]): ReadStep[] {
+  return reads.flatMap((read) => [0, 1].map((selection) => ({ ...read, selection })))
+}
+
+/** The visitor sends either the token of the last response with each read, or always the same one, like a cookie. */
+function oneByOne({ lagMs, selection }: MotifChoices, ...reads: ReadStep[]): Step[] {
+  return reads.flatMap((read) => [wait(2 * lagMs), selection < 3 ? read : { ...read, keepsToken: true }])
+}
+
+function lagNamespaces(ms: number): Step[] {
+  return [0, 1].map((server) => ({ do: 'lag namespaces', server, ms }))
+}
+
+/** Creates the target's namespace if it does not exist. */
+function labelNamespace(caller: CallerName, choices: MotifChoices): Step {
+  return writeBy(caller, 'relabel', { ...choices, target: { namespace: '', name: choices.target.namespace } })
+}
