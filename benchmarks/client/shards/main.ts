@@ -6,6 +6,7 @@ import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { readOptions } from '../../../scripts/options.ts'
 import { Cluster } from '../../../test/consistency/operator/cluster.ts'
+import { bundle } from '../../../test/consistency/operator/guide.ts'
 import { Pod } from '../../../test/consistency/operator/pod.ts'
 import { KEYS, SHARDS } from './settings.ts'
 
@@ -21,14 +22,16 @@ async function waitFor(what: string, everyMs: number, isDone: () => boolean | Pr
   }
 }
 
-async function scaleTo(replicas: number, bundle: string): Promise<void> {
+async function scaleTo(replicas: number, program: string): Promise<void> {
   for (let slot = pods.length; slot < replicas; slot++) {
     const name = `replica-${slot}`
-    pods.push(new Pod(cluster, { name, slot, bundle, onLine: (line) => void done.set(line, name) }))
+    pods.push(new Pod(cluster, { name, slot, bundle: program, onLine: (line) => void done.set(line, name) }))
   }
   await waitFor('the shards to balance', 500, async () => {
     // Each replica also holds the operator's own Lease.
-    return (await Promise.all(pods.map((pod) => pod.leases()))).every((leases) => leases === SHARDS / replicas + 1)
+    return (await Promise.all(pods.map((pod) => pod.leases()))).every(
+      (leases) => leases.length === SHARDS / replicas + 1,
+    )
   })
   // A new holder passes over its keys once. Without a round, that is no work.
   await sleep(3000)
@@ -49,13 +52,14 @@ async function measure(round: string): Promise<{ readonly perSecond: number; rea
 
 try {
   await cluster.start({ withControllers: false })
-  const bundle = cluster.bundle('benchmark', join(import.meta.dirname, 'operator.ts'))
+  const program = join(cluster.folder, 'benchmark.mjs')
+  bundle(join(import.meta.dirname, 'operator.ts'), program)
   const websites = cluster.admin.resource('example.com/v1', 'websites', { namespace: 'sites' })
   for (const name of KEYS) await websites.create({ metadata: { name }, spec: { image: 'web' } })
   const rows = []
   let baseline: number | undefined
   for (const replicas of [1, 2, 4]) {
-    await scaleTo(replicas, bundle)
+    await scaleTo(replicas, program)
     const { perSecond, largestShare } = await measure(`of-${replicas}`)
     baseline ??= perSecond
     rows.push({
