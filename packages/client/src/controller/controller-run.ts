@@ -5,7 +5,7 @@
 // A key is "processing" in the queue from the moment that a worker takes it until its reconcile has ended and the
 // sources reflect its writes. Its worker is free sooner: when the reconcile ends or times out.
 import { storeKey } from '../cache/store/object-key.ts'
-import { type Clock, delay, monotonicNow } from '../lib/clock.ts'
+import { type Clock, delay, monotonicNow, nextTask } from '../lib/clock.ts'
 import { abortable } from '../lib/deadline.ts'
 import type { Emitter } from '../lib/emitter.ts'
 import type { FreshReadSession } from '../session/fresh-read-session.ts'
@@ -50,6 +50,8 @@ export interface ControllerState {
 
 /** A stalled watch is reloaded long before this. */
 const STALLED_AFTER_MS = 30_000
+/** A pass over all keys must not hold up the renewals of the Leases. */
+const KEYS_PER_TURN = 2000
 
 export class ControllerRun implements SupervisedRun {
   readonly ended: Promise<void>
@@ -152,8 +154,13 @@ export class ControllerRun implements SupervisedRun {
     return this.#barrier.wait()
   }
 
-  revisit(filter: KeyFilter): void {
-    for (const key of this.#seen.select(filter)) this.#state.queue.add(key, 'low')
+  async revisit(filter: KeyFilter): Promise<void> {
+    for (const [index, key] of this.#seen.keys().entries()) {
+      if (filter(key)) this.#state.queue.add(key, 'low')
+      if ((index + 1) % KEYS_PER_TURN > 0) continue
+      await new Promise<void>((resolve) => nextTask(resolve))
+      if (this.#signal.aborted) return
+    }
   }
 
   active(): ActiveReconcile[] {

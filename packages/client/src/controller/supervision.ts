@@ -75,7 +75,7 @@ export interface SupervisedRun {
   /** Resolves once the sources reflect everything that their sessions know. */
   catchUp(): Promise<void>
   /** Queues the matching keys that the run has seen, whether they were admitted then or not. */
-  revisit(filter: KeyFilter): void
+  revisit(filter: KeyFilter): Promise<void>
   /** The reconciles that have not ended, including those that have timed out. */
   active(): readonly ActiveReconcile[]
   depthOf(priority: Priority): number

@@ -1,7 +1,8 @@
+import { setImmediate } from 'node:timers/promises'
 import { expect, it, vi } from 'vitest'
-import { operatorCluster } from '../../test/operator-cluster.ts'
-import { startReplica, withOptions } from '../../test/operator-replica.ts'
-import { FreshReadSession } from '../index.ts'
+import { mapsOf, operatorCluster } from '../../test/operator-cluster.ts'
+import { type Context, controllerOf, startReplica, withOptions } from '../../test/operator-replica.ts'
+import { type Controller, FreshReadSession } from '../index.ts'
 import { delay } from '../lib/clock.ts'
 
 it('a joining replica catches up once for all its shards, despite jitter and latency', async () => {
@@ -40,4 +41,24 @@ it('a request for one Lease that hangs delays the other shards by two seconds', 
   process.intercept = ({ url }) => (url.includes('op.3-of-4') ? new Promise(() => {}) : undefined)
   await clock.step(2100)
   expect(reconcile).toHaveBeenCalled()
+})
+
+it('lets the event loop run while it queues the keys of its new shards', async () => {
+  const cluster = operatorCluster()
+  const keys = Array.from({ length: 5000 }, (_, index) => `default/k${index}`)
+  await cluster.create('a')
+  let controller: Controller | undefined
+  const controllers = (context: Context) => {
+    controller = controllerOf(context, { reconcile: (_, { signal }) => delay(cluster.clock, Infinity, signal) })
+    return [controller.watches(context.cache.of(mapsOf(context.kube)), () => keys)]
+  }
+  startReplica(cluster, { shards: 4, controllers })
+  const depths = new Set<number>()
+  const stepping = cluster.clock.step(1000)
+  for (let turn = 0; turn < 2000 && !depths.has(keys.length); turn++) {
+    await setImmediate()
+    depths.add(controller?.inspect().queueDepth ?? 0)
+  }
+  await stepping
+  expect([...depths].filter((depth) => depth > 0)).toEqual([1999, 3999, 5000])
 })

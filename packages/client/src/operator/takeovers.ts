@@ -51,7 +51,8 @@ export class Takeovers {
     await this.#catchUp()
     for (const [shard, admit] of admissions) if (!admit()) admissions.delete(shard)
     if (admissions.size === 0) return
-    for (const run of runs.values()) run.revisit((key) => admissions.has(shardOf(key, shards)))
+    const isTaken = (key: string): boolean => admissions.has(shardOf(key, shards))
+    await Promise.all([...runs.values()].map((run) => run.revisit(isTaken)))
   }
 
   /** Makes every later read reflect the predecessor's writes, whether it uses a source, another view or the server. */

@@ -1,5 +1,4 @@
 import type { PrimaryObjects } from './primary-objects.ts'
-import type { KeyFilter } from '../supervision.ts'
 
 /** Keys without an object, such as those of deleted objects, would otherwise accumulate. */
 const KEPT_WITHOUT_OBJECT = 10_000
@@ -18,11 +17,11 @@ export class SeenKeys {
     this.#keys.delete(key)
     this.#keys.add(key)
     if (this.#keys.size <= this.#primary.size + 2 * KEPT_WITHOUT_OBJECT) return
-    const withoutObject = this.select((seen) => !this.#primary.has(seen))
+    const withoutObject = this.keys().filter((seen) => !this.#primary.has(seen))
     for (const old of withoutObject.slice(0, -KEPT_WITHOUT_OBJECT)) this.#keys.delete(old)
   }
 
-  select(filter: KeyFilter): string[] {
-    return [...this.#keys].filter(filter)
+  keys(): string[] {
+    return [...this.#keys]
   }
 }
