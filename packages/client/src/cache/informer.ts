@@ -4,7 +4,7 @@ import { isClientClosed } from '../api/transport/lifetime.ts'
 import { type Clock, startTimer } from '../lib/clock.ts'
 import { type CallLimits, withDeadline } from '../lib/deadline.ts'
 import { Emitter } from '../lib/emitter.ts'
-import { isBrowserFetch, messageOf } from '../lib/platform.ts'
+import { isBrowserFetch, messageOf, stackOf } from '../lib/platform.ts'
 import { sharedState } from '../lib/shared-state.ts'
 import { onAbort } from '../lib/signal.ts'
 import { describeValue, validateOptions } from '../lib/validate.ts'
@@ -357,7 +357,9 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
     if (this.emit('error', error) || warnings.has(error.message) || warnings.size === MAX_INDEX_WARNINGS) return
     const { client, apiVersion, name } = this.resource
     const suffix = warnings.add(error.message).size === MAX_INDEX_WARNINGS ? '. Further failures are not logged' : ''
-    client.session.options.warn(`FreshRead: the Informer of ${name} (${apiVersion}): ${error.message}${suffix}`)
+    client.session.options.warn(
+      `FreshRead: the Informer of ${name} (${apiVersion}): ${error.message}${suffix}${stackOf(error.cause)}`,
+    )
   }
 
   /** Warns once per run of failures. */

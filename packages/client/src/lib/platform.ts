@@ -45,3 +45,9 @@ export function messageOf(thrown: unknown): string {
   const { message } = Object(thrown) as { message?: unknown }
   return typeof message === 'string' ? message : String(thrown)
 }
+
+/** The frames of an error's stack, each after a line break. */
+export function stackOf(error: unknown): string {
+  const { stack } = Object(error) as { stack?: unknown }
+  return typeof stack === 'string' ? (/\n\s+at .*/s.exec(stack)?.[0] ?? '') : ''
+}

@@ -1,6 +1,6 @@
 import type { ControllerLog } from '../controller/supervision.ts'
 import type { Logger } from '../lib/logger.ts'
-import { messageOf } from '../lib/platform.ts'
+import { messageOf, stackOf } from '../lib/platform.ts'
 import type { FreshReadSession } from '../session/fresh-read-session.ts'
 import type { SessionEvents } from '../session/session-events.ts'
 
@@ -83,10 +83,4 @@ export function controllerLog(controller: string, logger: Logger | undefined): C
 export function logFailure(logger: Logger | undefined, warn: Warn, message: string, error: unknown): void {
   if (logger) logger.error({ err: error }, message)
   else warn(`FreshRead: ${message}${stackOf(error)}`)
-}
-
-/** The frames of an error's stack, each after a line break. */
-function stackOf(error: unknown): string {
-  const { stack } = Object(error) as { stack?: unknown }
-  return typeof stack === 'string' ? (/\n\s+at .*/s.exec(stack)?.[0] ?? '') : ''
 }

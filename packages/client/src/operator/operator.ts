@@ -109,7 +109,7 @@ export class Operator {
     })
   }
 
-  async #serveProbes(port: number, metrics: OperatorMetrics): Promise<() => Promise<void>> {
+  #serveProbes(port: number, metrics: OperatorMetrics): Promise<() => Promise<void>> {
     const { host, logger } = this.#settings
     const callbacks = new ProbeCallbacks({
       ...this.#settings,
@@ -117,9 +117,7 @@ export class Operator {
       clock: systemClock,
       onFailure: (message, error) => logFailure(logger, this.#kube.session.options.warn, message, error),
     })
-    const close = await serveProbes({ port, host, metrics, callbacks, problems: () => this.#problems() })
-    logger?.info({ host, port }, 'Serving probes and metrics')
-    return close
+    return serveProbes({ port, host, logger, metrics, callbacks, problems: () => this.#problems() })
   }
 
   async #startControllers(metrics: OperatorMetrics | undefined): Promise<void> {

@@ -1,6 +1,8 @@
 import { once } from 'node:events'
 import { type IncomingMessage, createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
 import type { Probe, Problem } from '../controller/supervision.ts'
+import type { Logger } from '../lib/logger.ts'
 import { messageOf } from '../lib/platform.ts'
 import type { OperatorMetrics } from './metrics.ts'
 import type { ProbeCallbacks } from './probe-callbacks.ts'
@@ -8,6 +10,7 @@ import type { ProbeCallbacks } from './probe-callbacks.ts'
 interface ProbeServerOptions {
   readonly port: number
   readonly host: string | undefined
+  readonly logger: Logger | undefined
   readonly metrics: OperatorMetrics
   readonly callbacks: ProbeCallbacks
   problems(): readonly Problem[]
@@ -21,7 +24,7 @@ interface ProbeResponse {
 
 /** Serves `/livez`, `/healthz`, `/readyz` and `/metrics`. Returns a function that closes the server. */
 export async function serveProbes(options: ProbeServerOptions): Promise<() => Promise<void>> {
-  const { port, host, metrics, callbacks, problems } = options
+  const { port, host, logger, metrics, callbacks, problems } = options
   const respond = async ({ url = '' }: IncomingMessage): Promise<ProbeResponse> => {
     switch (url.replace(/\?.*/, '')) {
       case '/livez':
@@ -53,6 +56,7 @@ export async function serveProbes(options: ProbeServerOptions): Promise<() => Pr
     const [address, remedy] = host ? [`port ${port} of ${host}`, '"port" or "host"'] : [`port ${port}`, '"port"']
     throw new Error(`runOperator: cannot listen on ${address} (${messageOf(cause)}); pass another ${remedy}`, { cause })
   }
+  logger?.info({ host, port: (server.address() as AddressInfo).port }, 'Serving probes and metrics')
   return async () => {
     const closed = once(server.close(), 'close')
     server.closeAllConnections()

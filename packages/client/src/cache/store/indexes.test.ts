@@ -43,6 +43,7 @@ describe.each<[string, (object: KubeObject) => unknown, string]>([
     await server.clock.step(0)
     expect(names(await reading)).toEqual(['b'])
     expect(server.warnings).toContainEqual(expect.stringContaining('Index "app" failed for default/a'))
+    expect(server.warnings).toContainEqual(expect.stringMatching(/\n +at /))
     expect(cache.stats().fromServer).toBe(source === 'memory' ? 0 : 1)
   })
 })
