@@ -37,6 +37,8 @@ describe.each([
   it.each<[string, number, (process: Process) => KubeClient]>([
     ['the operator', 503, ({ kube }) => kube],
     ['the operator in another namespace', 503, ({ kube }) => kube.with({ namespace: 'other' })],
+    ['an impersonated user', 200, ({ kube }) => kube.with({ impersonate: { user: 'jane' } })],
+    ["a user's token", 200, ({ kube }) => kube.with({ token: 'jane' })],
     ["a tenant's cluster", 200, (process) => tenantOf(process, async (request) => refuse(request)!)],
   ])('in a reconcile, for %s, makes /readyz return %i', async (_who, status, clientOf) => {
     const cluster = operatorCluster()

@@ -1,7 +1,7 @@
 import type { KubeClient } from '../api/kube-client.ts'
 import { KubeError } from '../api/kube-error.ts'
+import { hasOtherSender } from '../api/transport/error-sender.ts'
 import { findTransport } from '../api/transport/transport.ts'
-import { withoutUserInfo } from '../protocol/user-info.ts'
 
 /** Distinguishes a missing permission from the other causes of a 403, such as a quota, which concern one object. */
 const DENIED = /\bcannot \w+ resource\b( "[^"]*")?/
@@ -13,9 +13,9 @@ export function missingPermission(error: unknown): string | undefined {
   return error.code === 403 ? DENIED.exec(error.message)?.[0] : undefined
 }
 
-/** Whether the error is a 401 or 403 for another identity than that of `kube`, such as one in a tenant's cluster. */
+/** Whether the error is a 401 or 403 for another identity than that of `kube`, such as an impersonated user. */
 export function isRefusalOfOther(error: unknown, kube: KubeClient): boolean {
-  if (!(error instanceof KubeError && [401, 403].includes(error.code) && error.request)) return false
+  if (!(error instanceof KubeError && [401, 403].includes(error.code))) return false
   const own = findTransport(kube)
-  return own !== undefined && !error.request.url.startsWith(`${withoutUserInfo(own.link.baseURL)}/`)
+  return own !== undefined && hasOtherSender(error, own)
 }

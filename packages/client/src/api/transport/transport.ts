@@ -14,6 +14,7 @@ import type { RequestOptions } from '../../session/options.ts'
 import { shareLoggedWarnings } from '../../session/warnings.ts'
 import { sessionOptions } from './call-options.ts'
 import { trackStream } from './connection-limit.ts'
+import { withSender } from './error-sender.ts'
 import { exchange } from './exchange.ts'
 import type { Identity } from './identity.ts'
 import { KubeError, excerpt, isNotFound, responseError } from '../kube-error.ts'
@@ -162,7 +163,7 @@ export class Transport {
         // Without the upgrade the server runs nothing, but makes the same checks and reports their result.
         const response = await fetch(url, { method: 'GET', headers, freshRead: false, signal })
         const refusal = await responseError(response, { method: 'GET', url: baseURL + request.path })
-        throw response.ok || /upgrade request required/i.test(refusal.message) ? error : refusal
+        throw response.ok || /upgrade request required/i.test(refusal.message) ? error : withSender(refusal, this)
       }
     })
   }
@@ -202,7 +203,7 @@ export class Transport {
         if (body !== undefined) headers['content-type'] = mediaType(request.contentType)
         const message = { method, headers, ...(body !== undefined && { body }), ...(signal && { signal }) }
         const reply = await this.#exchange(http, url, message, freshRead)
-        if (!reply.response.ok) throw await errorOf(reply, { method, url: baseURL + path })
+        if (!reply.response.ok) throw withSender(await errorOf(reply, { method, url: baseURL + path }), this)
         return read(reply)
       })
     }

@@ -1,0 +1,24 @@
+import { sharedState } from '../../lib/shared-state.ts'
+import type { KubeError } from '../kube-error.ts'
+import type { Identity } from './identity.ts'
+import type { ServerLink } from './server-link.ts'
+
+/** The connection and identity with which a request was sent. */
+interface Sender {
+  readonly link: ServerLink
+  readonly identity: Identity | undefined
+}
+
+const senders = sharedState('errorSenders', () => new WeakMap<KubeError, Sender>())
+
+/** Records the sender of the request that caused `error`, and returns the error. */
+export function withSender(error: KubeError, sender: Sender): KubeError {
+  senders.set(error, sender)
+  return error
+}
+
+/** Whether `error` is known to concern another connection or identity than that of `own`. */
+export function hasOtherSender(error: KubeError, own: Sender): boolean {
+  const { link, identity } = senders.get(error) ?? own
+  return link !== own.link || identity?.key !== own.identity?.key
+}
