@@ -148,6 +148,8 @@ export class Http2Connection {
     this.#lastStreamId = stream.id ?? 0
     if (this.#streams.add(stream).size === 1) this.#session.ref()
     return stream.once('close', () => {
+      // Node 24 keeps each stream until the next full garbage collection, and its listeners refer to the whole request.
+      stream.removeAllListeners()
       this.#streams.delete(stream)
       if (this.#streams.size > 0) return
       this.#session.unref()

@@ -2,14 +2,19 @@ import { createHash } from 'node:crypto'
 import { once } from 'node:events'
 import { stat } from 'node:fs/promises'
 import type { RequestListener, Server, ServerResponse } from 'node:http'
-import { type ServerHttp2Session, createSecureServer } from 'node:http2'
+import http2, {
+  type ClientHttp2Session,
+  type ClientHttp2Stream,
+  type ServerHttp2Session,
+  createSecureServer,
+} from 'node:http2'
 import { createServer } from 'node:https'
 import { type AddressInfo, type LookupFunction, type Socket, createServer as createTcpServer } from 'node:net'
 import { buffer } from 'node:stream/consumers'
 import { setImmediate } from 'node:timers/promises'
 import { type SecureContextOptions, createServer as createTlsServer } from 'node:tls'
 import { gzipSync } from 'node:zlib'
-import { describe, expect, it, onTestFinished } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { type WebSocket, WebSocketServer } from 'ws'
 import { makeCertificate } from '../../../../mock-server/src/hosts/node/certificate.ts'
 import { startRelay } from '../../../test/tcp-relay.ts'
@@ -200,6 +205,17 @@ it.each([
     expect(sessions).toHaveLength(watches / maxConcurrentStreams)
   },
 )
+
+it('leaves no listener on a closed HTTP/2 stream, which would keep the request in memory', async () => {
+  const { send } = await start('HTTP/2', (_, response) => response.end('done'))
+  const connect = vi.spyOn(http2, 'connect')
+  onTestFinished(() => connect.mockRestore())
+  await send()
+  const request = vi.spyOn(connect.mock.results[0]!.value as ClientHttp2Session, 'request')
+  await send()
+  await deliver()
+  expect((request.mock.results[0]!.value as ClientHttp2Stream).eventNames()).toEqual([])
+})
 
 it('fails every request if the server allows no streams', async () => {
   const { send, sessions } = await start('HTTP/2', keepOpen, { maxConcurrentStreams: 0 })
