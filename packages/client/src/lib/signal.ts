@@ -1,5 +1,10 @@
+/** Keeps two registrations of one function apart. */
+interface Registration {
+  listener: (() => void) | undefined
+}
+
 interface ListenerGroup {
-  readonly listeners: Set<() => void>
+  readonly listeners: Set<Registration>
   readonly notify: () => void
 }
 
@@ -27,22 +32,23 @@ export function onAbort(signal: AbortSignal | null | undefined, listener: () => 
   if (signal?.aborted) listener()
   if (!signal || signal.aborted) return () => {}
   const group = groups.get(signal) ?? createGroup(signal)
-  // The wrapper keeps two registrations of one function apart.
-  const entry = (): void => listener()
+  const entry: Registration = { listener }
   if (group.listeners.add(entry).size === 1) signal.addEventListener('abort', group.notify, { once: true })
   return () => {
+    // V8 keeps the deleted members of a long-lived Set until its next full garbage collection.
+    entry.listener = undefined
     group.listeners.delete(entry)
     if (group.listeners.size === 0) signal.removeEventListener('abort', group.notify)
   }
 }
 
 function createGroup(signal: AbortSignal): ListenerGroup {
-  const listeners = new Set<() => void>()
+  const listeners = new Set<Registration>()
   const notify = (): void => {
-    for (const listener of listeners) {
-      listeners.delete(listener)
+    for (const entry of listeners) {
+      listeners.delete(entry)
       try {
-        listener()
+        entry.listener?.()
       } catch (error) {
         // As with an EventTarget, the error is uncaught and the other listeners still run.
         queueMicrotask(() => {
