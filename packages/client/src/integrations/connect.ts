@@ -30,7 +30,7 @@ export function makeKubeClient(kubeConfig: KubeConfig, options: ClientOptions = 
 export function connectionOptions(kubeConfig: KubeConfig, options: ClientOptions): ConnectedOptions {
   const cluster = kubeConfig.getCurrentCluster()
   if (!cluster) throw new TypeError('The KubeConfig has no active cluster; load it and set its current context first')
-  const warn = options.session?.options?.warn ?? ((message: string) => console.warn(message))
+  const warn = (message: string): void => (options.session?.options ?? console).warn(message)
   const credentials = new ClientNodeCredentials(kubeConfig, cluster.server, clientNodeProfile(kubeConfig), warn)
   return connectedOptions(credentials, options)
 }

@@ -20,6 +20,7 @@ import { type TlsServer, startTlsServer } from '../../test/tls-server.ts'
 import { makeApi } from '../adapters/client-node/api-client.ts'
 import type { KubeClient } from '../api/kube-client.ts'
 import { execInPod } from '../api/pods/pod-exec.ts'
+import { registerTerm } from '../lib/terms.ts'
 import { FreshReadSession } from '../session/fresh-read-session.ts'
 import { CredentialCache } from '../node/auth/credential-cache.ts'
 import { connect } from '../node/connect.ts'
@@ -452,4 +453,18 @@ describe('connect', () => {
     expect(() => connect('config' as never)).toThrow('{ kubeconfig: path }')
     expect(() => connect({ baseURL: tls.url } as never)).toThrow('unknown option "baseURL"')
   })
+})
+
+it('does not send a write whose term has ended while its credentials loaded', async () => {
+  const term = new AbortController()
+  let isOverdue = false
+  onTestFinished(registerTerm(() => isOverdue && term.abort(new Error('lost'))))
+  const token = () => {
+    isOverdue = true
+    return 't'
+  }
+  const kube = connect({ server: tls.url, ca: serving.cert, token })
+  const write = kube.resource('v1', 'namespaces').create({ metadata: { name: 'a' } }, { signal: term.signal })
+  await expect(write).rejects.toThrow('lost')
+  expect(tls.tokens).toEqual([])
 })

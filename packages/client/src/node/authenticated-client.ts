@@ -9,6 +9,7 @@ import { NODE_TRANSPORT, type NodeTransport } from '../api/transport/server-link
 import { type WebSocketLike, withHandshakeSignal } from '../api/transport/websocket.ts'
 import { type Clock, systemClock } from '../lib/clock.ts'
 import { codedError } from '../lib/coded-error.ts'
+import { checkTerms } from '../lib/terms.ts'
 import { checkOption } from '../lib/validate.ts'
 import { hasCertificate } from './http/client-certificate.ts'
 import { HttpClient, type NetworkSettings } from './http/http-client.ts'
@@ -76,6 +77,8 @@ class AuthenticatedClient {
 
   async send(url: string, { method, headers: own, body, signal, redirect }: TransportRequest): Promise<RawResponse> {
     const credentials = await this.#credentialsFor(own, signal)
+    // The process may have been paused while the credentials loaded.
+    if (method !== 'GET') checkTerms(signal)
     const request = {
       url: new URL(url),
       method: method.toUpperCase(),

@@ -51,7 +51,8 @@ export function connectWithProfile(options: ConnectOptions, profile: ConnectionP
     server === undefined
       ? new KubeconfigCredentials(
           contextSource({ kubeconfig, config, trusted, context }, profile),
-          session.options.warn,
+          // runOperator() replaces this function while it has a logger.
+          (message) => session.options.warn(message),
         )
       : new ServerCredentials({ server, ca, token, cert, key }, isolatedProfile(profile, { isTrusted: true }))
   const namespace = options.namespace ?? credentials.namespace
