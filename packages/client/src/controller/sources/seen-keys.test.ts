@@ -11,14 +11,18 @@ function seenKeys(existing: readonly string[], added: readonly string[]): SeenKe
 }
 
 it("selects only a shard's keys", () => {
-  expect(seenKeys([], ['a/1', 'b/1', 'a/2', 'a/1']).select((key) => key.startsWith('a/'))).toEqual(['a/2', 'a/1'])
+  expect(
+    seenKeys([], ['a/1', 'b/1', 'a/2', 'a/1'])
+      .keys()
+      .filter((key) => key.startsWith('a/')),
+  ).toEqual(['a/2', 'a/1'])
 })
 
 it('keeps 20,000 keys that have no object', () => {
-  expect(seenKeys(['a/1'], ['a/1', ...keysOf(20_000)]).select(() => true)).toHaveLength(20_001)
+  expect(seenKeys(['a/1'], ['a/1', ...keysOf(20_000)]).keys()).toHaveLength(20_001)
 })
 
 it('then forgets the older half, but no key of an existing object', () => {
   const deleted = keysOf(20_001)
-  expect(seenKeys(['a/1'], ['a/1', ...deleted]).select(() => true)).toEqual(['a/1', ...deleted.slice(-10_000)])
+  expect(seenKeys(['a/1'], ['a/1', ...deleted]).keys()).toEqual(['a/1', ...deleted.slice(-10_000)])
 })
