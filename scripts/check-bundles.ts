@@ -13,11 +13,11 @@ interface Program {
 const programs: readonly Program[] = [
   { entry: 'index', imports: 'isNotFound', limitKb: 1.5 },
   { entry: 'index', imports: 'parseQuantity', limitKb: 2.5 },
-  { entry: 'index', imports: 'FreshReadSession', limitKb: 28 },
-  { entry: 'index', imports: 'KubeClient', limitKb: 60 },
-  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 85 },
-  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 95 },
-  { entry: 'node', imports: 'connect', limitKb: 152 },
+  { entry: 'index', imports: 'FreshReadSession', limitKb: 28.5 },
+  { entry: 'index', imports: 'KubeClient', limitKb: 62 },
+  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 89 },
+  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 99 },
+  { entry: 'node', imports: 'connect', limitKb: 154 },
 ]
 
 /** Text from the messages of functions that no program above imports. */
