@@ -141,7 +141,7 @@ class CostJudge {
     )
   }
 
-  /** A 404 has no version, so only another GET shows whether a later object of that name is newer. */
+  /** A 404 has no version, so only another GET shows whether an object that a view holds is newer. */
   #followsNotFound(request: MeteredRequest): boolean {
     const writes = this.#check.journal.operations.filter(
       ({ kind, keys }) => kind === 'write' && keys.includes(keyOf(request.scope)),
@@ -153,7 +153,7 @@ class CostJudge {
       ({ status, sent, sender }, index) =>
         status === 404 &&
         (isLastOf(sender, index) || isLastOf(request.sender, index)) &&
-        writes.some(({ ended }) => ended.order > sent.order),
+        writes.some(({ ended }) => ended.ms + SHORT_LAG_MS >= sent.ms),
     )
   }
 
