@@ -18,6 +18,7 @@ spec:
         - name: operator
           image: registry.example.com/website-controller:1
           ports: [{ name: http, containerPort: 8080 }]
+          env: [{ name: NODE_OPTIONS, value: --max-semi-space-size=4 --max-old-space-size=192 }]
           livenessProbe:
             httpGet: { path: /livez, port: http }
             timeoutSeconds: 5
@@ -26,8 +27,8 @@ spec:
             httpGet: { path: /readyz, port: http }
             timeoutSeconds: 5
           resources:
-            requests: { cpu: 100m, memory: 128Mi }
-            limits: { memory: 512Mi }
+            requests: { cpu: 100m, memory: 160Mi }
+            limits: { memory: 320Mi }
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

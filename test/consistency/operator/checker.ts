@@ -5,7 +5,7 @@ import type { Actor, Difference } from './differences.ts'
 const FAILOVER_MS = 30_000
 const WAIT_MS = 120_000
 
-/** What variant.ts or many-keys.ts printed. */
+/** A line of variant.ts. */
 export interface Line {
   readonly what: string
   readonly at: number

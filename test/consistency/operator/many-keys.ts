@@ -1,7 +1,5 @@
 // An operator that takes many keys with the most shards. Its Leases are on the real server. Its objects are generated in
-// the process, because storing and deleting them would take minutes. It prints "reconciled-all" with the time and the
-// longest block of its event loop in milliseconds.
-import { monitorEventLoopDelay } from 'node:perf_hooks'
+// the process, because storing and deleting them would take minutes. At the end, it prints "reconciled-all".
 import { Controller, KubeClient } from '@freshread/client'
 import { runOperator } from '@freshread/client/node'
 
@@ -9,10 +7,11 @@ const KEYS = Number(process.env['KEYS'])
 const PAGE = 500
 
 /** Serves a list that never changes, and a watch without events. */
-async function fetchObjects(input: string | URL | Request): Promise<Response> {
-  const query = new URL(input instanceof Request ? input.url : input).searchParams
+async function fetchObjects(url: string | URL | Request, init?: RequestInit): Promise<Response> {
+  const query = new URL(String(url)).searchParams
   if (query.has('sendInitialEvents')) return Response.json({ kind: 'Status', code: 422 }, { status: 422 })
-  if (query.has('watch')) return new Response(new ReadableStream())
+  if (query.has('watch'))
+    return new Response(new ReadableStream().pipeThrough(new TransformStream(), { signal: init!.signal! }))
   const first = Number(query.get('continue'))
   const end = Math.min(first + PAGE, KEYS)
   const items = Array.from({ length: end - first }, (_, index) => {
@@ -25,8 +24,6 @@ async function fetchObjects(input: string | URL | Request): Promise<Response> {
 
 const objects = new KubeClient({ baseURL: 'https://generated.test', fetch: fetchObjects }).resource('v1', 'configmaps')
 const reconciled = new Set<string | undefined>()
-const blocks = monitorEventLoopDelay()
-blocks.enable()
 
 await runOperator({
   name: 'many-keys',
@@ -37,7 +34,7 @@ await runOperator({
       for: cache.of(objects),
       async reconcile({ metadata }) {
         reconciled.add(metadata?.name)
-        if (reconciled.size === KEYS) console.log(`reconciled-all ${Date.now()} ${Math.round(blocks.max / 1e6)}`)
+        if (reconciled.size === KEYS) console.log('reconciled-all')
       },
     }),
   ],

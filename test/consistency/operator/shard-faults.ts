@@ -33,15 +33,15 @@ export const SHARD_FAULTS: Readonly<Record<string, Fault>> = {
   },
 
   async 'many keys'({ checker, replicas }) {
-    const pod = replicas.start('many-keys', { KEYS: String(MANY.keys), SHARDS: String(MANY.shards) })
+    // The guide's heap limit is for far fewer objects.
+    const pod = replicas.start('many-keys', { NODE_OPTIONS: '', KEYS: String(MANY.keys), SHARDS: String(MANY.shards) })
     const hasLostLease = (): boolean => pod.log.some((line) => /lost Lease|not renewed in time|^exited/.test(line))
     await checker.waitFor(`${MANY.keys} keys`, () => pod.printed('reconciled-all').length > 0 || hasLostLease())
-    const [done] = pod.printed('reconciled-all')
-    if (done) checker.note(`${pod.name} blocked its event loop for ${done.subject} ms at most`)
     if (hasLostLease() || (await countShards([pod])) < MANY.shards) {
       checker.violate(`${pod.name} lost a Lease while it took ${MANY.keys} keys`)
     }
     await replicas.delete([pod], 'SIGTERM')
+    if (pod.log.at(-1) !== 'exited with 0') checker.violate(`${pod.name} ${pod.log.at(-1)}`)
   },
 
   // The reconcile ends within the grace period of 20 s, so its shard must wait for it.
