@@ -37,9 +37,8 @@ export const SHARD_FAULTS: Readonly<Record<string, Fault>> = {
     const pod = replicas.start('many-keys', { NODE_OPTIONS: '', KEYS: String(MANY.keys), SHARDS: String(MANY.shards) })
     const hasLostLease = (): boolean => pod.log.some((line) => /lost Lease|not renewed in time|^exited/.test(line))
     await checker.waitFor(`${MANY.keys} keys`, () => pod.printed('reconciled-all').length > 0 || hasLostLease())
-    if (hasLostLease() || (await countShards([pod])) < MANY.shards) {
-      checker.violate(`${pod.name} lost a Lease while it took ${MANY.keys} keys`)
-    }
+    if (hasLostLease()) checker.violate(`${pod.name} lost a Lease while it took ${MANY.keys} keys`)
+    else await checker.waitFor('all shards in the metrics', async () => (await countShards([pod])) === MANY.shards)
     await replicas.delete([pod], 'SIGTERM')
     if (pod.log.at(-1) !== 'exited with 0') checker.violate(`${pod.name} ${pod.log.at(-1)}`)
   },

@@ -128,10 +128,14 @@ const RULES: Rules<OperatorOptions> = {
   controllers: ofType('function'),
   port: wholeNumber(0, 65_535),
   host: { expected: 'an address such as "127.0.0.1"', test: (value) => typeof value === 'string' && value !== '' },
-  logger: withMethods(...LOG_LEVELS, 'child'),
+  logger: {
+    expected: `an object with the methods ${LOG_LEVELS.join(', ')} and child, which take (fields, message) as pino's do; wrap winston or console`,
+    // winston has the same methods, but would drop each message.
+    test: (value) => withMethods(...LOG_LEVELS, 'child').test(value) && !('transports' in (value as object)),
+  },
   metrics: ofType('function'),
   readyChecks: {
-    expected: 'an object of named functions, such as { database: () => pool.query("SELECT 1") }',
+    expected: 'an object whose every value is a function, such as { database: () => pool.query("SELECT 1") }',
     test: (value) => isRecord(value) && Object.values(value).every((check) => typeof check === 'function'),
   },
   leaderElection: { expected: 'an object or false', test: (value) => value === false || isRecord(value) },
