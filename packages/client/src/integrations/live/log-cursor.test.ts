@@ -42,3 +42,10 @@ it('returns each line once of a log that outgrows the tail', () => {
   })
   fc.assert(holds)
 })
+
+it('repeats nothing if the tail begins within a long line', () => {
+  const cursor = new LogCursor(100)
+  const log = logOf([0, 5, 5, 5], (index) => (index === 0 ? 'start and end' : `line ${index}`))
+  readStream(cursor, log.slice(0, 3))
+  expect(readStream(cursor, [{ time: START + 1, text: ' and end' }, ...log.slice(1)])).toEqual(['line 3'])
+})

@@ -10,9 +10,12 @@ export class LogCursor {
   readonly #tailLines: number
   /** The time of the last line. */
   #time: number | undefined
+  #resumedAt = -Infinity
   /** The lines that have been read, with their timestamps. At least the last `tailLines` are kept. */
   #lines: string[] = []
-  /** The index of the first of them that the current stream may still repeat. */
+  /** Those that were read before the current stream. */
+  #earlier: readonly string[] = []
+  /** The index of the first of those that it may still repeat. */
   #next = 0
 
   constructor(tailLines: number) {
@@ -21,7 +24,9 @@ export class LogCursor {
 
   /** Prepares for a new stream, and returns the options that request it. */
   resume(): LogOptions {
+    this.#earlier = [...this.#lines]
     this.#next = 0
+    this.#resumedAt = this.#time ?? -Infinity
     const since = this.#time !== undefined && { sinceTime: new Date(this.#time - OVERLAP_MS) }
     return { timestamps: true, tailLines: this.#tailLines, ...since }
   }
@@ -32,14 +37,17 @@ export class LogCursor {
     const time = Date.parse(prefix.trim())
     // The kubelet's own messages have no timestamp.
     if (Number.isNaN(time)) return line
-    const repeated = this.#lines.indexOf(line, this.#next)
+    const repeated = this.#earlier.indexOf(line, this.#next)
     if (repeated >= 0) {
       this.#next = repeated + 1
       return undefined
     }
+    const text = line.slice(prefix.length)
+    // The kubelet splits long lines into records, and a tail can begin at any record.
+    const isBeforeOverlap = this.#next === 0 && time <= this.#resumedAt
+    if (isBeforeOverlap && text && this.#earlier.some((earlier) => earlier.endsWith(text))) return undefined
     if (this.#lines.push(line) >= 2 * this.#tailLines) this.#lines = this.#lines.slice(-this.#tailLines)
-    this.#next = this.#lines.length
     this.#time = time
-    return line.slice(prefix.length)
+    return text
   }
 }
