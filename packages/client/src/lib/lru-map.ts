@@ -12,6 +12,10 @@ export class LruMap<Value> {
     return value === undefined ? undefined : this.set(key, value)
   }
 
+  delete(key: string): void {
+    this.#entries.delete(key)
+  }
+
   /** Stores and returns `value`. */
   set(key: string, value: Value): Value {
     this.#entries.delete(key)

@@ -3,7 +3,7 @@ import { LruMap } from '../../lib/lru-map.ts'
 import { nextSequence } from '../../lib/sequence.ts'
 import { sharedState } from '../../lib/shared-state.ts'
 import type { RequestInfo } from '../../protocol/request-path.ts'
-import { compareResourceVersions, isComparable, isNewer, isOlder, newerOf } from '../../protocol/resource-version.ts'
+import { isComparable, isNewer, isOlder, newerOf } from '../../protocol/resource-version.ts'
 import { CHANGED, type Fact, type State, createFact } from './facts.ts'
 import type { Metadata } from '../observe-stream.ts'
 import {
@@ -260,8 +260,8 @@ export class VersionTracker {
     const address = addressOf(request)
     // If storage has reached a version that was not served, the cache was at fault and not the version.
     const unserved = this.#unservedVersions.get(address.cluster)
-    if (unserved && compareResourceVersions(found, unserved)! >= 0)
-      this.clustersWithIdleCaches.set(address.cluster, true)
+    if (isOlder(found, unserved)) this.#unservedVersions.delete(address.cluster)
+    else if (unserved) this.clustersWithIdleCaches.set(address.cluster, true)
     if (expected === undefined || !isOlder(found, expected)) return false
     // Any other group may be an aggregated API with its own storage.
     const scope = storageGroup(address.resource) === CORE_GROUP ? 'cluster' : 'group'
