@@ -391,6 +391,25 @@ describe('namespaceSelector with "as"', () => {
     expect(pins).toMatchObject([{ resource: 'configmaps', facts: [{ namespace: digest('a') }] }])
   })
 
+  it('does not show in the token that a namespace matches, after a 404 in it', async () => {
+    const { view, run, grant, clientOf } = await setUp()
+    await grant('jane', 'a')
+    const as = clientOf('jane')
+    const live = as.resource('v1', 'configmaps', { namespace: 'a' }).get('missing')
+    await expect(run(live)).rejects.toMatchObject({ code: 404 })
+    const before = as.session.toToken()
+    await run(view.get('missing', { namespace: 'a', as }))
+    expect(as.session.toToken()).toBe(before)
+  })
+
+  it('does not report an outage as a denial', async () => {
+    const { view, cluster, run, grant, clientOf } = await setUp()
+    for (const namespace of ['a', 'b']) await grant('jane', namespace)
+    const denial = () => Response.json({ status: { allowed: false } })
+    cluster.instead.push(denial, ...Array.from({ length: 20 }, () => () => statusResponse(500)))
+    await expect(run(view.list({ as: clientOf('jane') }))).rejects.toMatchObject({ code: 500 })
+  })
+
   it.each(['view', 'live list'])('does not return an object again that was seen through a %s', async (source) => {
     const { view, cache, admin, others, run, control } = await setUp()
     const as = admin.with({ session: new FreshReadSession({ clock: admin.session.options.clock }) })

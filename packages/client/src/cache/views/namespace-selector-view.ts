@@ -11,8 +11,9 @@ import { Emitter } from '../../lib/emitter.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import type { Fact, Subject } from '../../session/tracker/facts.ts'
 import { privateAddress } from '../../session/tracker/scope-tree.ts'
+import { KubeError } from '../../api/kube-error.ts'
 import { type VersionTracker, trackerOf } from '../../session/tracker/version-tracker.ts'
-import { type ReadContext, closedError } from '../freshness/cached-reads.ts'
+import type { ReadContext } from '../freshness/cached-reads.ts'
 import { isAwaited } from '../freshness/lasting-waits.ts'
 import type { ReadScope } from '../freshness/read-scope.ts'
 import { Selector } from '../freshness/selector.ts'
@@ -197,10 +198,10 @@ export class NamespaceSelectorView<T extends KubeObject> implements CacheView<T>
         authorize(user, client, readAttributes(this, { ...scope, namespace }), signal)
       await Promise.all([...members.keys()].map(review))
       return members
-    } catch {
-      signal?.throwIfAborted()
+    } catch (error) {
+      if (!(error instanceof KubeError && [401, 403].includes(error.code))) throw error
       // The denial at the cluster scope names neither a member nor the view's own identity.
-      throw this.#pool.isClosed ? closedError() : denial
+      throw denial
     }
   }
 

@@ -195,7 +195,7 @@ export class PooledView<T extends KubeObject> implements CacheView<T>, ViewOfInf
         const userRead = user && new UserRead(tracker!, spec, scope)
         const context = { tracker, signal, trace, onShown: userRead?.onShown }
         const objects = await this.#pool.use(spec, (collection) => read(collection, scope, context))
-        if (this.#isOfMembers && objects.length === 0) userRead?.recordWithoutNamespace()
+        if (this.#isOfMembers && objects.length === 0) userRead?.recordEmptyResult()
         else userRead?.record()
         return objects
       }

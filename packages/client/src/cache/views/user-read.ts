@@ -36,13 +36,13 @@ export class UserRead<T extends KubeObject> {
   }
 
   /**
-   * Records an empty result without revealing that its namespace exists or matches a `namespaceSelector`. No later read
-   * can contradict that result unless the session has seen something in the namespace before.
+   * Records an empty result only if the session has seen an object in that namespace, which a later read could bring
+   * back. Any other record would reveal that the namespace matches a `namespaceSelector`.
    */
-  recordWithoutNamespace(): void {
-    const known = this.#tracker.scopes.factsAbout(this.#address).filter((fact) => mayApply(fact, this.#scope))
-    if (known.some(({ namespace }) => namespace)) this.record()
-    else if (known.length > 0) for (const [fact] of this.#shown) this.#add(versionOnly(fact, {}))
+  recordEmptyResult(): void {
+    const isSighting = (fact: Fact): boolean =>
+      Boolean(fact.namespace) && mayShowObjects(fact.state) && mayApply(fact, this.#scope)
+    if (this.#tracker.scopes.factsAbout(this.#address).some(isSighting)) this.record()
   }
 
   #redact(fact: Fact): Fact {
@@ -63,6 +63,10 @@ export class UserRead<T extends KubeObject> {
     this.#tracker.recordCachedRead(address, fact.state)
     this.#tracker.recordFact(address, fact, objects)
   }
+}
+
+function mayShowObjects(state: Fact['state']): boolean {
+  return state.kind !== 'gone' && !(state.kind === 'listing' && state.count === 0)
 }
 
 function versionOnly({ state }: Fact, subject: Partial<Subject>): Fact {
