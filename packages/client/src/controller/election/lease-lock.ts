@@ -65,8 +65,8 @@ export class LeaseLock {
   #observed: Lease | undefined
   /** When the spec was last seen to change. The Lease's own timestamps come from other clocks and are never used. */
   #observedAt = 0
-  /** The server has returned the Lease, or refused a write because of it. */
-  #hasExisted = false
+  /** The Lease was last seen with a holder, or the server has since refused a write because of it. */
+  #mayHaveHolder = false
   /** When a read first found the Lease missing, since it was last known to exist. */
   #missingSince: number | undefined
   /** A write that names this candidate was sent. It may have been stored even if it failed. */
@@ -146,7 +146,7 @@ export class LeaseLock {
       const lease = this.#claimed(current)
       return current ? this.#leases.update(lease, call) : this.#leases.create(lease, call)
     }).catch((error: unknown) => {
-      if (isLostRace(error)) this.#recordExistence()
+      if (isLostRace(error)) this.#recordExistence(true)
       throw error
     })
     return sentAt
@@ -216,7 +216,7 @@ export class LeaseLock {
     if (JSON.stringify(lease.spec) !== JSON.stringify(this.#observed?.spec))
       this.#observedAt = monotonicNow(this.#clock)
     this.#observed = lease
-    this.#recordExistence()
+    this.#recordExistence(Boolean(this.holder))
     this.#options.members?.observe(lease)
     return lease
   }
@@ -225,8 +225,8 @@ export class LeaseLock {
     return Math.ceil(this.#options.leaseDurationMs / 1000)
   }
 
-  #recordExistence(): void {
-    this.#hasExisted = true
+  #recordExistence(mayHaveHolder: boolean): void {
+    this.#mayHaveHolder = mayHaveHolder
     this.#missingSince = undefined
   }
 
@@ -236,7 +236,7 @@ export class LeaseLock {
    */
   #mayOutliveDeletion(): boolean {
     const { leaseDurationMs, mayBeHeld } = this.#options
-    if (this.#isOwn() || !(this.#hasExisted || mayBeHeld?.())) return false
+    if (this.#isOwn() || !(this.#mayHaveHolder || mayBeHeld?.())) return false
     const waitMs = Math.max(leaseDurationMs, (this.#observed?.spec?.leaseDurationSeconds ?? 0) * 1000)
     return monotonicNow(this.#clock) < this.#missingSince! + waitMs
   }
