@@ -19,7 +19,7 @@ export interface ResponseHead {
   readonly headers: Readonly<Record<string, unknown>>
 }
 
-const NULL_BODY_STATUSES = [204, 205, 304]
+export const NULL_BODY_STATUSES: readonly number[] = [204, 205, 304]
 
 /** Converts another client's response to that of fetch. */
 export function createResponse(body: BodyInit | null, head: ResponseHead): Response {

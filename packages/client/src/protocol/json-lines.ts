@@ -22,15 +22,16 @@ const MAX_LINE_LENGTH = 64 * 2 ** 20
 export async function* chunksOf(stream: ByteStream | ChunkSource): AsyncGenerator<Uint8Array | string> {
   if (!('getReader' in stream)) return yield* stream
   const reader: ChunkReader = stream.getReader()
+  let isDone = false
   try {
-    for (;;) {
-      const { done, value } = await reader.read()
-      if (done) return
-      yield value
+    for (let next = await reader.read(); !next.done; next = await reader.read()) {
+      // A test double may return ArrayBuffers.
+      yield typeof next.value === 'string' || ArrayBuffer.isView(next.value) ? next.value : new Uint8Array(next.value)
     }
+    isDone = true
   } finally {
     // Not awaited: the source's cancel() may never settle.
-    reader.cancel().catch(() => {})
+    if (!isDone) reader.cancel().catch(() => {})
   }
 }
 

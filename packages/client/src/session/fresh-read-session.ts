@@ -30,7 +30,7 @@ const ownFetches = new WeakMap<FreshReadSession, Fetch>()
 
 /** Whether a session is of a subclass or of another copy of this package, or its `fetch` or `request` was replaced. */
 export function isCustomized(session: FreshReadSession): boolean {
-  return ownFetches.get(session) !== session.fetch || Object.hasOwn(session, 'request')
+  return ownFetches.get(session) !== session.fetch || session.request !== ORIGINAL_REQUEST
 }
 
 /**
@@ -182,3 +182,5 @@ export class FreshReadSession extends Emitter<SessionEvents> implements Requeste
     return (this.#core as HookedCore).inheritedPlan(call, needed)
   }
 }
+
+const ORIGINAL_REQUEST = /* @__PURE__ */ (() => FreshReadSession.prototype.request)()

@@ -132,3 +132,34 @@ describe('a customized session', () => {
     expect(await kube.request({ method: 'GET', path: PATH })).toEqual(JSON.parse(SMALL))
   })
 })
+
+describe('a test double of a Response', () => {
+  const LIST = `{"metadata":{"resourceVersion":"7"},"items":[${SMALL}]}`
+  const bytesOf = (text: string) => new TextEncoder().encode(text)
+  const readerOf = (chunks: unknown[]) => ({ read: async () => ({ done: chunks.length === 0, value: chunks.shift() }) })
+
+  it.each<[string, (text: string) => object]>([
+    ['without ok', (text) => ({ ok: undefined, body: new Response(text).body })],
+    ['whose reader cannot be cancelled', (text) => ({ body: { getReader: () => readerOf([bytesOf(text)]) } })],
+    ['with ArrayBuffers as chunks', (text) => ({ body: { getReader: () => readerOf([bytesOf(text).buffer]) } })],
+    ['with only arrayBuffer()', (text) => ({ body: {}, arrayBuffer: async () => bytesOf(text).buffer })],
+  ])('%s is read', async (_, create) => {
+    const fetch = async (url: string) =>
+      ({ ok: true, status: 200, headers: new Headers(), ...create(url.endsWith('/a') ? SMALL : LIST) }) as Response
+    const maps = new KubeClient({ baseURL: BASE, fetch }).resource('v1', 'configmaps', { namespace: 'default' })
+    expect(await maps.get('a')).toHaveProperty('metadata.name', 'a')
+    expect((await maps.list().all()).items).toHaveLength(1)
+  })
+})
+
+it("gives a Response to a spy on the session's prototype", async () => {
+  const spy = vi.spyOn(FreshReadSession.prototype, 'request')
+  await setUp(SMALL).kube.request({ method: 'GET', path: PATH })
+  expect(await spy.mock.results[0]!.value).toHaveProperty('response', expect.any(Response))
+})
+
+it('sends a GET if a JavaScript caller omits the method', async () => {
+  const fetch = vi.fn(async (_url: string, _init: RequestInit) => new Response(SMALL))
+  await new KubeClient({ baseURL: BASE, fetch }).request({ path: PATH } as never)
+  expect(fetch.mock.calls[0]![1].method).toBe('GET')
+})

@@ -89,10 +89,12 @@ export function watchEvents<T>(stream: ByteStream): AsyncGenerator<T[]> {
 async function readBytes(response: TransportResponse): Promise<Uint8Array<ArrayBuffer>> {
   const { body, headers } = response
   if (isStream(body)) return bytesOf(chunksOf(body as ByteStream), headers)
-  // A Response of node-fetch may hold a Buffer too, and a test double may have only text().
-  return isBytes(body)
-    ? (body as Uint8Array<ArrayBuffer>)
-    : new TextEncoder().encode(await (response as Response).text())
+  if (isBytes(body)) return body as Uint8Array<ArrayBuffer>
+  // A test double may have only one of these methods.
+  const double = response as Response
+  return 'text' in (double as object)
+    ? new TextEncoder().encode(await double.text())
+    : new Uint8Array(await double.arrayBuffer())
 }
 
 /** Decoding a list as it arrives avoids holding its bytes too. */

@@ -186,7 +186,8 @@ export class Transport {
   ): Promise<T> {
     const { session } = this
     const { baseURL } = this.link
-    const { method, path } = request
+    // JavaScript callers may omit the method.
+    const { method = 'GET', path } = request
     const url = baseURL + requestTarget(request)
     const freshRead = { ...this.sharedOptions, ...sessionOptions(options) }
     // The default timeout deserves one warning, not one for each derived client's session.
@@ -203,7 +204,9 @@ export class Transport {
         if (body !== undefined) headers['content-type'] = mediaType(request.contentType)
         const message = { method, headers, ...(body !== undefined && { body }), ...(signal && { signal }) }
         const reply = await this.#exchange(http, url, message, freshRead)
-        if (!reply.response.ok) throw withSender(await errorOf(reply, { method, url: baseURL + path }), this)
+        // A test double may lack `ok`.
+        const { status, ok = status >= 200 && status < 300 } = reply.response
+        if (!ok) throw withSender(await errorOf(reply, { method, url: baseURL + path }), this)
         return read(reply)
       })
     }

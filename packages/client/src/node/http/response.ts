@@ -1,5 +1,6 @@
 import { type Transform, pipeline } from 'node:stream'
 import { createBrotliDecompress, createUnzip } from 'node:zlib'
+import { NULL_BODY_STATUSES } from '../../adapters/fetch-response.ts'
 import { RawResponse } from '../../adapters/http-transport.ts'
 import { type ChunkReader, chunksOf } from '../../protocol/json-lines.ts'
 import { BodyReader } from './body-reader.ts'
@@ -15,7 +16,7 @@ const DECODERS = new Map<unknown, () => Transform>([
 
 /** As with fetch, the body is decompressed, and reading it fails with the signal's reason after an abort. */
 export function decodeResponse(response: HttpResponse, route: Route, signal: AbortSignal | undefined): RawResponse {
-  const decoder = DECODERS.get(response.headers['content-encoding'])
+  const decoder = !NULL_BODY_STATUSES.includes(response.status) && DECODERS.get(response.headers['content-encoding'])
   const body = decoder ? decompress(response.body, decoder(), signal) : response.body
   const fail = (error: unknown): never => {
     throw signal?.aborted ? signal.reason : connectionError(error, route)

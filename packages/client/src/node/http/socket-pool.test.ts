@@ -20,6 +20,7 @@ import { makeCertificate } from '../../../../mock-server/src/hosts/node/certific
 import { startRelay } from '../../../test/tcp-relay.ts'
 import { isNetworkFailure } from '../../adapters/network-error.ts'
 import { systemClock } from '../../lib/clock.ts'
+import type { ChunkSource } from '../../protocol/json-lines.ts'
 import { KUBECTL_PROFILE } from '../profile.ts'
 import { pollNetwork } from './event-loop.ts'
 import { HttpClient } from './http-client.ts'
@@ -91,6 +92,14 @@ describe.each(['HTTP/1.1', 'HTTP/2'])('over %s', (protocol) => {
       }
     },
   )
+
+  it('does not decompress the absent body of a 204', async () => {
+    const { client, url } = await start(protocol, (_, response) =>
+      response.writeHead(204, { 'content-encoding': 'gzip' }).end(),
+    )
+    const { body } = await client.send({ url, method: 'DELETE', headers: {} })
+    expect(await (body as ChunkSource).getReader().read()).toEqual({ done: true })
+  })
 
   it('accepts a response to HEAD with a length and no body', async () => {
     const { send } = await start(protocol, (_, response) => response.writeHead(200, { 'content-length': 8 }).end())
