@@ -14,7 +14,8 @@ export interface Impersonation {
 const VALUE_SEPARATOR = '\x1f'
 
 /** Those of HTTP and of authenticating proxies, and those in which Backstage and Busola take a cluster's credentials. */
-const CREDENTIAL_HEADER = /^(?!proxy-)(.*authorization(-.+)?|cookie|x-remote-.+|x-client-(certificate|key)-data)$/
+const CREDENTIAL_HEADER =
+  /^(?!proxy-)(.*authorization|backstage-kubernetes-authorization-.+|cookie|x-remote-.+|x-client-(certificate|key)-data)$/
 
 export function isImpersonationHeader(name: string): boolean {
   return name.startsWith('impersonate-')

@@ -12,13 +12,14 @@ const RESPONSE_HEADERS: readonly string[] = ['content-type', 'retry-after', 'war
 const FIXED_HEADERS = {
   // Each response belongs to one user.
   'cache-control': 'no-store',
+  'x-accel-buffering': 'no',
   // A log is a stranger's text, served from the application's origin.
   'x-content-type-options': 'nosniff',
   'content-security-policy': "sandbox; default-src 'none'",
 } as const
 
-/** Compression or buffering would hold back a stream's events. */
-const STREAM_HEADERS = { 'cache-control': 'no-store, no-transform', 'x-accel-buffering': 'no' } as const
+/** Compression would hold back a stream's events. */
+const STREAM_HEADERS = { 'cache-control': 'no-store, no-transform' } as const
 
 /** Sends a checked request once, as the client's user. Pins and retries are left to the page's session. */
 export async function forward(
