@@ -19,6 +19,8 @@ export interface Problem {
   readonly message: string
   readonly fails: readonly Probe[]
   readonly cause?: unknown
+  /** Repeats the failed request now, instead of after its backoff. */
+  readonly retry?: () => void
 }
 
 /** How a reconcile ended. `requeue` is a success with `requeueAfterMs`. */

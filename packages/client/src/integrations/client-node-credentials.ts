@@ -56,6 +56,10 @@ export class ClientNodeCredentials implements CredentialSource {
     return impersonationHeaders({ user: String(this.#configForServer().getCurrentUser()?.impersonateUser ?? '') })
   }
 
+  user(): unknown {
+    return this.#kubeConfig.getCurrentUser()
+  }
+
   async #read(config: KubeConfig): Promise<Credentials> {
     return readCredentials(withoutIncompleteFiles(config, this.#pemFiles), this.#profile)
   }

@@ -25,6 +25,7 @@ import { FreshReadSession } from '../session/fresh-read-session.ts'
 import { CredentialCache } from '../node/auth/credential-cache.ts'
 import { connect } from '../node/connect.ts'
 import * as inCluster from '../node/kubeconfig/in-cluster.ts'
+import { isRefusalOfOther } from '../operator/refusals.ts'
 import { connectionOptions, makeKubeClient } from './connect.ts'
 
 const serving = await makeCertificate(['127.0.0.1'])
@@ -453,6 +454,15 @@ describe('connect', () => {
     expect(() => connect('config' as never)).toThrow('{ kubeconfig: path }')
     expect(() => connect({ baseURL: tls.url } as never)).toThrow('unknown option "baseURL"')
   })
+})
+
+it.each([
+  ['the same', false, 'revoked'],
+  ['other', true, 'valid'],
+])("an operator counts a second client with %s credentials as another's: %s", async (_, isOther, token) => {
+  tls.revoked.add('revoked')
+  const error = await whoAmI(connect({ kubeconfig: writeKubeconfig({ token: 'revoked' }) })).catch((thrown) => thrown)
+  expect(isRefusalOfOther(error, connect({ kubeconfig: writeKubeconfig({ token }) }))).toBe(isOther)
 })
 
 it('does not send a write whose term has ended while its credentials loaded', async () => {

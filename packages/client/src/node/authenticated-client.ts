@@ -39,6 +39,8 @@ export interface CredentialSource {
   loadAnonymous(): Promise<Credentials>
   /** The user's impersonation headers, which `load()` includes. It runs no credential plugin. */
   impersonation(): Readonly<Record<string, string>>
+  /** The settings that select the user. Two sources of one user have deeply equal ones. */
+  user(): unknown
 }
 
 /** The options of a `KubeClient` that authenticates with `source`. */
@@ -49,7 +51,14 @@ export function connectedOptions(source: CredentialSource, options: ClientOption
   checkOption('KubeClient', 'headers', options.headers, CLIENT_RULES.headers)
   const headers = options.headers && new KubeconfigHeaders(options.headers, () => source.impersonation())
   const http = rawTransport(client.send.bind(client), { shareable: isShared })
-  const transport = { http, webSocket, isShared, refresh: () => client.refresh(), close: () => client.close() }
+  const transport = {
+    http,
+    webSocket,
+    isShared,
+    user: () => source.user(),
+    refresh: () => client.refresh(),
+    close: () => client.close(),
+  }
   return {
     ...options,
     // The public type of the option does not include this class.

@@ -84,6 +84,10 @@ export class KubeconfigCredentials implements CredentialSource {
     return this.#loaded.impersonation
   }
 
+  user(): User {
+    return this.#loaded.context.user.value
+  }
+
   /** The error of a 401 must stay the server's, so its likely cause is a warning. */
   #report(problem: string | undefined): void {
     if (problem && problem !== this.#reportedProblem) this.#warn(`FreshRead: the server returned 401. ${problem}`)

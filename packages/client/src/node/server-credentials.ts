@@ -77,6 +77,10 @@ export class ServerCredentials implements CredentialSource {
     return {}
   }
 
+  user(): unknown {
+    return [this.#token, this.#network.tls.cert]
+  }
+
   async #currentToken(provider: TokenProvider, signal: AbortSignal | undefined): Promise<string> {
     const call: TokenProvider = async (context) => checkToken(await provider(context), 'must return')
     const token = await call({ refresh: false, signal })

@@ -11,10 +11,10 @@ interface WatchedController {
 
 /** A controller's problems, as they count for the operator whose client is `kube`. */
 export function problemsOf({ name, run, deniedKeys }: WatchedController, kube: KubeClient): Problem[] {
-  return [...run.problems(), ...(deniedKeys?.problems() ?? [])].map(({ message, fails, cause }) => ({
-    message: `controller ${name}: ${message}`,
+  return [...run.problems(), ...(deniedKeys?.problems() ?? [])].map((problem) => ({
+    ...problem,
+    message: `controller ${name}: ${problem.message}`,
     // One tenant's credentials must not take the operator out of service for the others.
-    fails: isRefusalOfOther(cause, kube) ? fails.filter((probe) => probe !== 'readyz') : fails,
-    cause,
+    fails: problem.fails.filter((probe) => probe !== 'readyz' || !isRefusalOfOther(problem.cause, kube)),
   }))
 }

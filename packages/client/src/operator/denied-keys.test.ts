@@ -1,4 +1,5 @@
 import { describe, expect, it, vi } from 'vitest'
+import { BASE } from '../../test/cluster.ts'
 import { type Process, forbid, operatorCluster, secretsOf } from '../../test/operator-cluster.ts'
 import { controllerOf, serveReplica, withOptions } from '../../test/operator-replica.ts'
 import { KubeClient } from '../index.ts'
@@ -11,11 +12,22 @@ it('is ready within five seconds of a permission returning, and retries every ke
   const { clock, server, connect, create } = cluster
   const process = connect()
   const reconcile = vi.fn(async () => void (await secretsOf(process.kube).create(child)))
-  process.intercept = forbid('create', 'secrets')
+  const reviews: unknown[] = []
+  const review = async (request: Request) => {
+    reviews.push((await request.json()).spec.resourceAttributes)
+    return Response.json({ status: { allowed: false } })
+  }
+  const message = 'User "operator" cannot create resource "secrets" in API group "" in the namespace "default"'
+  process.intercept = (request) => {
+    if (request.url.includes('accessreviews')) return review(request)
+    return request.url.includes('secrets') ? Response.json({ kind: 'Status', message }, { status: 403 }) : undefined
+  }
   for (const name of ['a', 'b', 'c']) await create(name)
   const { get } = await serveReplica(cluster, withOptions({ reconcile, baseDelayMs: 600_000 }), process)
   await clock.step(30_000)
-  expect(reconcile).toHaveBeenCalledTimes(3 + 6)
+  expect(reconcile).toHaveBeenCalledTimes(3)
+  const attributes = { verb: 'create', group: '', resource: 'secrets', subresource: '', namespace: 'default', name: '' }
+  expect(reviews).toEqual(Array.from({ length: 6 }, () => attributes))
   expect(await get('/readyz')).toMatch(/^503 .*and 2 more/s)
   process.intercept = undefined
   await clock.step(5000)
@@ -27,9 +39,11 @@ describe.each([
   [401, (request: Request) => (request.url.includes('secrets') ? unauthorized() : undefined)],
   [403, (request: Request) => forbid('create', 'secrets')(request) ?? forbid('watch', 'secrets')(request)],
 ])('a %i', (_, refuse) => {
-  const tenantOf = ({ kube }: Process, fetch: (request: Request) => Promise<Response>) =>
+  const alwaysRefuse = async (request: Request) => refuse(request)!
+  const tenantOf = ({ kube }: Process, fetch: (request: Request) => Promise<Response>, options = {}) =>
     new KubeClient({
       baseURL: 'https://tenant.test',
+      ...options,
       session: kube.session,
       fetch: (url, init) => fetch(new Request(url, init)),
     })
@@ -37,9 +51,15 @@ describe.each([
   it.each<[string, number, (process: Process) => KubeClient]>([
     ['the operator', 503, ({ kube }) => kube],
     ['the operator in another namespace', 503, ({ kube }) => kube.with({ namespace: 'other' })],
+    ['a second client of the operator', 503, (process) => tenantOf(process, alwaysRefuse, { baseURL: BASE })],
+    [
+      'a client with other credentials',
+      200,
+      (process) => tenantOf(process, alwaysRefuse, { baseURL: BASE, headers: { authorization: 'Bearer other' } }),
+    ],
     ['an impersonated user', 200, ({ kube }) => kube.with({ impersonate: { user: 'jane' } })],
     ["a user's token", 200, ({ kube }) => kube.with({ token: 'jane' })],
-    ["a tenant's cluster", 200, (process) => tenantOf(process, async (request) => refuse(request)!)],
+    ["a tenant's cluster", 200, (process) => tenantOf(process, alwaysRefuse)],
   ])('in a reconcile, for %s, makes /readyz return %i', async (_who, status, clientOf) => {
     const cluster = operatorCluster()
     const process = cluster.connect()
@@ -68,4 +88,23 @@ describe.each([
     expect(await get('/healthz')).toMatch(/^503/)
     expect(await get('/readyz')).toMatch(/^200 ok\n.*the watch of secrets/)
   })
+})
+
+it.each([80, 100])("is ready within seconds of a watch's permission returning after %i s", async (seconds) => {
+  const cluster = operatorCluster()
+  const { clock, server } = cluster
+  const process = cluster.connect()
+  const { get } = await serveReplica(cluster, withOptions(), process)
+  const allowReview = { allowed: false }
+  const refuse = forbid('watch', 'configmaps')
+  process.intercept = (request) => {
+    if (request.url.includes('accessreviews')) return Response.json({ status: allowReview })
+    return allowReview.allowed ? undefined : refuse(request)
+  }
+  server.control.dropWatches()
+  await clock.step(seconds * 1000)
+  expect(await get('/readyz')).toMatch(/^503/)
+  allowReview.allowed = true
+  await clock.step(6500)
+  expect(await get('/readyz')).toBe('200 ok\n')
 })

@@ -2,7 +2,7 @@ import type { KubeClient } from '../api/kube-client.ts'
 import { KubeCache } from '../cache/views/kube-cache.ts'
 import { isCausedByAbort } from '../controller/election/leader-election.ts'
 import { type Problem, SUPERVISE, type SupervisedRun, type Supervision } from '../controller/supervision.ts'
-import { systemClock } from '../lib/clock.ts'
+import { startTimer, systemClock } from '../lib/clock.ts'
 import { abortable, withDeadline } from '../lib/deadline.ts'
 import { problemsOf } from './controller-health.ts'
 import { DeniedKeys } from './denied-keys.ts'
@@ -11,6 +11,7 @@ import { lead } from './leadership.ts'
 import { controllerLog, logFailure } from './logging.ts'
 import type { OperatorMetrics } from './metrics.ts'
 import { type OperatorSettings, nameControllers } from './options.ts'
+import { keepRechecking } from './permission-rechecks.ts'
 import { ProbeCallbacks } from './probe-callbacks.ts'
 import { serveProbes } from './probe-server.ts'
 import { Workload } from './workload.ts'
@@ -36,6 +37,8 @@ export class Operator {
   /** The first error that ended the operator. */
   #failure: { readonly error: unknown } | undefined
   #hasSynced = false
+  /** The `controllers` function has not returned within `syncTimeoutMs`. */
+  #isStartStuck = false
 
   constructor(settings: OperatorSettings, kube: KubeClient) {
     const { shards = 1, gracePeriodMs } = settings
@@ -67,6 +70,7 @@ export class Operator {
     try {
       if (metrics) closeServer = await this.#serveProbes(port!, metrics)
       await this.#startControllers(metrics)
+      if (metrics) void keepRechecking(this.#kube, () => this.#problems(), this.#shutdown.signal)
       await this.#waitForSync()
       const leading = lead({
         settings: this.#settings,
@@ -127,13 +131,17 @@ export class Operator {
     const admit = (key: string): AbortSignal | undefined => this.#workload.admit(key)
     const isOurs = (key: string): boolean => admit(key) !== undefined
     const transitions = (): Promise<void>[] => this.#elections.transitions.pending()
-    for (const [name, controller] of nameControllers(await abortable(created, signal))) {
+    const { syncTimeoutMs } = this.#settings
+    const cancelTimer = startTimer(this.#kube.session.options.clock, () => (this.#isStartStuck = true), syncTimeoutMs)
+    const controllers = await abortable(created, signal).finally(cancelTimer)
+    this.#isStartStuck = false
+    for (const [name, controller] of nameControllers(controllers)) {
       const observer = metrics?.observerOf(name)
       const log = controllerLog(name, this.#settings.logger)
       const supervision = { defaults: CONTROLLER_DEFAULTS, observer, log, shutdown: signal, admit, transitions }
       const run = controller[SUPERVISE](supervision, this.#runsEnded.signal)
       // Only the probes need this.
-      const deniedKeys = metrics && new DeniedKeys({ controller, kube: this.#kube, isOurs, shutdown: signal })
+      const deniedKeys = metrics && new DeniedKeys({ controller, kube: this.#kube, isOurs })
       run.ended.catch((error: unknown) => this.#fail(error))
       this.#runs.set(name, run)
       this.#problemsOfControllers.push(() => problemsOf({ name, run, deniedKeys }, this.#kube))
@@ -176,6 +184,7 @@ export class Operator {
       ...this.#elections.problems(),
       ...this.#workload.problems(),
     ]
+    if (this.#isStartStuck) problems.push({ message: 'the "controllers" function hangs', fails: ['livez'] })
     if (this.#shutdown.signal.aborted) problems.push({ message: 'shutting down', fails: ['readyz'] })
     else if (!this.#hasSynced) problems.push({ message: 'the sources have not synced yet', fails: ['readyz'] })
     return problems

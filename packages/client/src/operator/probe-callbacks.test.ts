@@ -64,3 +64,11 @@ describe('metrics', () => {
     expect(await text).toBe('')
   })
 })
+
+it('fails /livez if the controllers function hangs', async () => {
+  const cluster = operatorCluster()
+  const { get } = await serveReplica(cluster, { syncTimeoutMs: 5000, controllers: () => new Promise(() => {}) })
+  expect(await get('/livez')).toMatch(/^200/)
+  await cluster.clock.step(5000)
+  expect(await get('/livez')).toMatch(/^503 failed\nthe "controllers" function hangs/)
+})

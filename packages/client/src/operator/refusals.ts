@@ -1,10 +1,13 @@
+import { isDeepStrictEqual } from 'node:util'
 import type { KubeClient } from '../api/kube-client.ts'
 import { KubeError } from '../api/kube-error.ts'
-import { hasOtherSender } from '../api/transport/error-sender.ts'
+import { type Sender, senderOf } from '../api/transport/error-sender.ts'
+import { isIdentityHeader } from '../api/transport/identity-headers.ts'
 import { findTransport } from '../api/transport/transport.ts'
 
 /** Distinguishes a missing permission from the other causes of a 403, such as a quota, which concern one object. */
-const DENIED = /\bcannot \w+ resource\b( "[^"]*")?/
+const DENIED = /\bcannot (?<verb>\w+) resource\b(?: "(?<resource>[^"/]*)\/?(?<subresource>[^"]*)")?/
+const SCOPE = /\bin API group "(?<group>[^"]*)"(?: in the namespace "(?<namespace>[^"]*)")?/
 
 /** Identifies the permission that a request lacked, whatever its namespace. Returns `undefined` for any other error. */
 export function missingPermission(error: unknown): string | undefined {
@@ -13,9 +16,29 @@ export function missingPermission(error: unknown): string | undefined {
   return error.code === 403 ? DENIED.exec(error.message)?.[0] : undefined
 }
 
+/** Asks the server whether it would now accept the request that it refused with `error`. */
+export async function isAllowedAgain(kube: KubeClient, error: KubeError, signal: AbortSignal): Promise<boolean> {
+  const { message, status } = error
+  const resourceAttributes = {
+    ...DENIED.exec(message)?.groups,
+    ...SCOPE.exec(message)?.groups,
+    name: status?.details?.name ?? '',
+  }
+  const review = await kube
+    .resource('authorization.k8s.io/v1', 'selfsubjectaccessreviews')
+    .create({ spec: { resourceAttributes } }, { signal })
+  return error.code === 401 || review.status?.allowed === true
+}
+
 /** Whether the error is a 401 or 403 for another identity than that of `kube`, such as an impersonated user. */
 export function isRefusalOfOther(error: unknown, kube: KubeClient): boolean {
   if (!(error instanceof KubeError && [401, 403].includes(error.code))) return false
-  const own = findTransport(kube)
-  return own !== undefined && hasOtherSender(error, own)
+  const [sender, own] = [senderOf(error), findTransport(kube)]
+  return sender !== undefined && own !== undefined && !isDeepStrictEqual(userOf(sender), userOf(own))
+}
+
+/** Equal for clients with the same cluster and credentials, such as those from two calls of `connect()`. */
+function userOf({ link, identity, cluster }: Sender): unknown {
+  const headers = Object.entries(link.headerSource.current).filter(([name]) => isIdentityHeader(name))
+  return [link.baseURL, cluster, link.user, Object.fromEntries(headers), identity?.key]
 }

@@ -4,9 +4,10 @@ import type { Identity } from './identity.ts'
 import type { ServerLink } from './server-link.ts'
 
 /** The connection and identity with which a request was sent. */
-interface Sender {
+export interface Sender {
   readonly link: ServerLink
   readonly identity: Identity | undefined
+  readonly cluster: string | undefined
 }
 
 const senders = sharedState('errorSenders', () => new WeakMap<KubeError, Sender>())
@@ -17,8 +18,6 @@ export function withSender(error: KubeError, sender: Sender): KubeError {
   return error
 }
 
-/** Whether `error` is known to concern another connection or identity than that of `own`. */
-export function hasOtherSender(error: KubeError, own: Sender): boolean {
-  const { link, identity } = senders.get(error) ?? own
-  return link !== own.link || identity?.key !== own.identity?.key
+export function senderOf(error: KubeError): Sender | undefined {
+  return senders.get(error)
 }

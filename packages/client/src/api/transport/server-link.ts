@@ -19,6 +19,8 @@ export interface NodeTransport {
   readonly webSocket: WebSocketFactory
   /** Whether it sends every caller's request with the same credentials. */
   readonly isShared: boolean
+  /** The settings that select its user. They are only compared. */
+  user?(): unknown
   /** Discards the credentials that got a 401. */
   refresh(): void
   /** Destroys its connections, including those in use. Called once, after the client has aborted its calls. */
@@ -74,6 +76,11 @@ export class ServerLink {
   /** False if the connections belong to the runtime, or to the application's `fetch` or axios instance. */
   get ownsConnections(): boolean {
     return this.#node !== undefined
+  }
+
+  /** The settings with which the transport authenticates, if they are known. */
+  get user(): unknown {
+    return this.#node?.user?.()
   }
 
   async close(): Promise<void> {

@@ -89,6 +89,7 @@ export class RunningSource {
         message: `the watch of ${describeSource(monitor.informer)} fails: ${messageOf(monitor.failure)}${isNotFound(monitor.failure) ? MISSING_REMEDY : ''}`,
         fails: this.#required.has(monitor) ? UNHEALTHY : [],
         cause: monitor.failure,
+        retry: () => monitor.informer.retryNow(),
       }))
   }
 

@@ -1,0 +1,33 @@
+import type { KubeClient } from '../api/kube-client.ts'
+import type { KubeError } from '../api/kube-error.ts'
+import type { Problem } from '../controller/supervision.ts'
+import { delay } from '../lib/clock.ts'
+import { withDeadline } from '../lib/deadline.ts'
+import { FreshReadSession } from '../session/fresh-read-session.ts'
+import { isAllowedAgain, missingPermission } from './refusals.ts'
+
+const RECHECK_MS = 5000
+
+/**
+ * The backoff of a refused watch or reconcile grows long, and would keep the operator unready after it has got the
+ * permission. Until `shutdown`, this reviews each missing permission, and retries its problems once it is allowed.
+ */
+export async function keepRechecking(
+  kube: KubeClient,
+  problems: () => readonly Problem[],
+  shutdown: AbortSignal,
+): Promise<void> {
+  const { clock, warn } = kube.session.options
+  const recheck = async ({ cause, retry, fails }: Problem): Promise<void> => {
+    if (!retry || !fails.includes('readyz') || !missingPermission(cause)) return
+    // A session of its own keeps the review out of the application's events and counters.
+    const reviewer = kube.with({ session: new FreshReadSession({ clock, warn, maxWaitMs: 0 }) })
+    const limits = { signal: shutdown, timeoutMs: RECHECK_MS }
+    if (await withDeadline(clock, limits, (signal) => isAllowedAgain(reviewer, cause as KubeError, signal!))) retry()
+  }
+  while (!shutdown.aborted) {
+    // If a review fails, its problem remains until the usual retry.
+    for (const problem of problems()) recheck(problem).catch(() => {})
+    await delay(clock, RECHECK_MS, shutdown).catch(() => {})
+  }
+}
