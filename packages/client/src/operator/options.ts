@@ -55,7 +55,8 @@ export interface OperatorOptions {
   readonly readyChecks?: Readonly<Record<string, (signal: AbortSignal) => unknown>> | undefined
   /**
    * The timing and namespace of the Leases. To outlast a restart of the API server, raise `renewDeadlineMs` above its
-   * duration, and `leaseDurationMs` further. A killed replica's work then also takes that long to move.
+   * duration, and `leaseDurationMs` further. A killed replica's work then also takes that long to move. While
+   * replicas differ in `retryPeriodMs` by a factor of three or more, shards may move back and forth.
    *
    * `false` is for development: this process uses no Lease, ignores `shards`, and does all the work at once.
    */
