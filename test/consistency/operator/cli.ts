@@ -66,7 +66,8 @@ async function recover(what: string): Promise<void> {
   const since = Date.now()
   await checker.waitFor(what, async () => {
     const areReady = await Promise.all(replicas.pods().map((pod) => pod.isReady()))
-    return areReady.every(Boolean) && observedAt > since && checker.hasRecoveredFrom(since)
+    const isHealthy = areReady.every(Boolean) && (await replicas.coverEveryKey())
+    return isHealthy && observedAt > since && checker.hasRecoveredFrom(since)
   })
 }
 

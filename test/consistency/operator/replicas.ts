@@ -44,6 +44,13 @@ export class Replicas {
     return this.pods().find((pod) => pod.printed(what, key).length > 0)
   }
 
+  /** Whether a running pod of the variant holds the Lease of every key. A killed pod's Leases must expire first. */
+  async coverEveryKey(): Promise<boolean> {
+    const held = new Set((await Promise.all(this.pods('variant').map((pod) => pod.leases()))).flat())
+    // Besides those of the shards, there is the operator's own.
+    return held.size > (this.shards ?? 0)
+  }
+
   /** Starts pods until each operator has its usual number. */
   replenish(): void {
     const wanted = this.shards ? { guide: 0, variant: 3 } : { guide: 2, variant: 2 }
