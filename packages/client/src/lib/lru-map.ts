@@ -12,6 +12,10 @@ export class LruMap<Value> {
     return value === undefined ? undefined : this.set(key, value)
   }
 
+  values(): Iterable<Value> {
+    return this.#entries.values()
+  }
+
   delete(key: string): void {
     this.#entries.delete(key)
   }

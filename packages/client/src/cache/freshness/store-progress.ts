@@ -9,6 +9,7 @@ import {
   type ObjectState,
   type Subject,
   createFact,
+  keyOf,
 } from '../../session/tracker/facts.ts'
 import { subjectOf } from '../store/object-key.ts'
 import type { StoreEvent } from '../store/store.ts'
@@ -119,7 +120,9 @@ export class StoreProgress<T extends KubeObject> {
   #recordDeparture(subject: Subject, seen: ObjectState, version: string): void {
     const { feed, judge } = this.#parts
     const { selector, history } = judge
-    if (selector.isEmpty || feed.siblings().length === 0) return
+    if (selector.isEmpty) return
+    history.formerObjects.set(keyOf(subject), { ...subject, version: seen.version })
+    if (feed.siblings().length === 0) return
     history.recordDeparture(feed.departure(version, subject, version, { seen, selector }))
   }
 

@@ -1,3 +1,4 @@
+import { LruMap } from '../../lib/lru-map.ts'
 import { isNewer, isOlder } from '../../protocol/resource-version.ts'
 import {
   type Fact,
@@ -17,7 +18,12 @@ interface Entry {
   readonly from?: string
 }
 
+export interface ShownObject extends Subject {
+  readonly version: string
+}
+
 const MAX_ENTRIES = 10_000
+const MAX_FORMER_OBJECTS = 1000
 
 /**
  * What one store has shown, in the order of versions. A read records only `latest` in its session. Another view of the
@@ -26,6 +32,8 @@ const MAX_ENTRIES = 10_000
 export class ViewHistory {
   /** Describes the store's contents. Present once it has loaded. */
   latest: Fact | undefined
+  /** The objects that have most recently left the selection, at their last version in it. No trim drops these. */
+  readonly formerObjects: LruMap<ShownObject> = new LruMap(MAX_FORMER_OBJECTS)
   readonly #subject: Subject
   readonly #selectors: Selectors
   readonly #selectorId: string

@@ -1,6 +1,6 @@
 // A session that has written or read an object knows that its Namespace existed at that version, but not which labels
 // it had. Until the watch of the Namespaces has caught up, a view with `namespaceSelector` must not assume a mismatch.
-import type { KubeObject } from '../../protocol/kube-types.ts'
+import { isNewer } from '../../protocol/resource-version.ts'
 import {
   type ChangedState,
   type Fact,
@@ -52,12 +52,23 @@ function expandListing(fact: Fact, { scope, siblings, hasReached }: Context): Fa
   // A sibling's store shows which objects its events concerned. A list needs only their namespaces.
   const source = fact.namespace && !scope.name ? undefined : siblings.find(({ history }) => history === state.source)
   if (!source) return [{ ...fact, state: { kind: 'changed', version: state.newest ?? state.version } }]
-  const stored = scope.name ? [source.store.find(scope)] : source.store.list()
-  return stored
-    .filter(
-      (object): object is KubeObject => object !== undefined && !hasReached(object.metadata?.resourceVersion ?? ''),
-    )
-    .map((object) => ({ ...fact, ...subjectOf(object), id, state: source.stateOf(object) }))
+  // The store may have changed since the listing, which cannot have shown a later version than its own.
+  const changed = (subject: Subject, version: string): Fact => ({
+    ...fact,
+    ...subject,
+    id,
+    state: { kind: 'changed', version: isNewer(version, state.version) ? state.version : version },
+  })
+  const stored = (scope.name ? [source.store.find(scope)] : source.store.list()).flatMap((object) => {
+    const version = object?.metadata?.resourceVersion
+    if (!object || !version || hasReached(version)) return []
+    const current = { ...fact, ...subjectOf(object), id, state: source.stateOf(object) }
+    return isNewer(version, state.version) ? changed(subjectOf(object), version) : current
+  })
+  const former = Array.from(source.history.formerObjects.values(), ({ version, ...subject }) =>
+    changed(subject, version),
+  )
+  return [...stored, ...former]
 }
 
 function toNamespaceFact(fact: Fact): Fact {

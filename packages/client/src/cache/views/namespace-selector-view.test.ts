@@ -289,6 +289,28 @@ describe('namespaceSelector while the watch of the Namespaces lags', () => {
     })
   })
 
+  it('lists an object that has left the other view in which it was seen', async () => {
+    const { view, cache, maps, others, create, run, pass } = await setUpLagging()
+    const pending = cache.of(maps.in(''), { labelSelector: 'app=pending' })
+    await create('d')
+    await run(others.in('d').create(labelled('job', 'pending')))
+    expect(namesOf(await run(pending.list()))).toEqual(['job'])
+    await run(others.in('d').patch('job', { metadata: { labels: { app: 'web' } } }))
+    await pass(100)
+    expect(namesOf(await run(view.list()))).toContain('job')
+  })
+
+  it('does not let an earlier listing of another view stand in for an own write', async () => {
+    const { view, cache, maps, label, admin, run, pass } = await setUpLagging()
+    await run(maps.in('c').create(labelled('first')))
+    await run(cache.of(maps.in('c')).list())
+    expect(await run(view.get('first', { namespace: 'c' }))).toBeUndefined()
+    await label('c', 'yes', admin)
+    await run(maps.in('c').create(labelled('mine')))
+    await pass(100)
+    expect(await run(view.get('mine', { namespace: 'c' }))).toHaveProperty('metadata.name', 'mine')
+  })
+
   it('keeps showing an own write when an earlier removal of its namespace arrives', async () => {
     const { view, maps, admin, run, label, pass, control } = await setUp()
     await run(view.list())
