@@ -178,7 +178,9 @@ function revisionOfEffect({ how, revisionBefore }: Write, result: Subject, key: 
     finalizers,
   } = result.metadata ?? {}
   const isFinalized = how !== 'delete collection' && deletionTimestamp && !finalizers?.length
-  if (!isFinalized && !/delete|evict/.test(how)) return Number(resourceVersion)
+  // A delete that waits for finalizers is an update. If it is repeated, it changes nothing.
+  const isUpdate = !/delete|evict/.test(how) || (how === 'delete' && deletionTimestamp)
+  if (!isFinalized && isUpdate) return Number(resourceVersion)
   const isTarget = (object: Subject | undefined): boolean => !!object && (!uid || object.metadata?.uid === uid)
   const isDeleted = (object: Subject | undefined): boolean =>
     !object || Boolean(!isFinalized && object.metadata?.deletionTimestamp && object.metadata.finalizers?.length)
