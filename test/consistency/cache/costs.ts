@@ -109,7 +109,9 @@ class CostJudge {
 
   /** Rule 3. Each doubt pays for one request in each namespace that it concerns. */
   #payWithDoubts(read: CachedRead, request: MeteredRequest): boolean {
-    const isAllowed = this.#paidBy(read, request) < this.#doubtsAbout(wholeNamespaceOf(request), read).length
+    // The doubts must be counted over the same namespaces as the requests.
+    const doubts = isWide(read.part) ? this.#doubtsAbout(wholeNamespaceOf(request), read) : this.#doubtsOf(read)
+    const isAllowed = this.#paidBy(read, request) < doubts.length
     if (isAllowed) this.#paid.push([read, request])
     return isAllowed
   }
