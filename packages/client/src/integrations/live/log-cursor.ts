@@ -45,7 +45,8 @@ export class LogCursor {
     const text = line.slice(prefix.length)
     // The kubelet splits long lines into records, and a tail can begin at any record.
     const isBeforeOverlap = this.#next === 0 && time <= this.#resumedAt
-    if (isBeforeOverlap && text && this.#earlier.some((earlier) => earlier.endsWith(text))) return undefined
+    const isEndOf = (earlier: string): boolean => earlier.endsWith(text) && earlier.replace(TIMESTAMP, '') !== text
+    if (isBeforeOverlap && text && this.#earlier.some(isEndOf)) return undefined
     if (this.#lines.push(line) >= 2 * this.#tailLines) this.#lines = this.#lines.slice(-this.#tailLines)
     this.#time = time
     return text
