@@ -152,7 +152,7 @@ describe.each(Object.entries(HOSTS))('from %s', (hostName, host) => {
     expect(Object.keys(secrets).filter((name) => response.headers.has(name))).toEqual([])
     expect(Object.fromEntries(response.headers)).toMatchObject({
       warning: '299 - "old"',
-      'cache-control': 'no-store',
+      'cache-control': 'no-store, no-transform',
       'x-content-type-options': 'nosniff',
     })
   })
@@ -165,7 +165,7 @@ describe.each(Object.entries(HOSTS))('from %s', (hostName, host) => {
     ['/kube/api/v1/namespaces/default/pods/web/log', 'no-store'],
   ])('allows compression unless %s is a stream', async (target, cacheControl) => {
     const { send, upstream } = await setUp(host)
-    upstream.mockResolvedValueOnce(new Response('{}'))
+    upstream.mockResolvedValueOnce(target.includes('/log') ? new Response('a line') : Response.json({}))
     expect((await send(target, { headers: JANE })).headers.get('cache-control')).toBe(cacheControl)
   })
 

@@ -45,14 +45,16 @@ export async function forward(
   const responseHeaders = {
     ...pick(response.headers, RESPONSE_HEADERS),
     ...FIXED_HEADERS,
-    ...(isStream(target) && STREAM_HEADERS),
+    ...(mayBeStream(target, response) && STREAM_HEADERS),
   }
   return new Response(response.body && relay(response.body, signal), { status, headers: responseHeaders })
 }
 
-function isStream(target: string): boolean {
-  const query = new URLSearchParams(target.replace(/^[^?]*/, ''))
-  return isTrue(query.get('watch')) || isTrue(query.get('follow'))
+/** Only an API object or a whole log is known to end. Anything else may be a stream. */
+function mayBeStream(target: string, { headers }: Response): boolean {
+  const { pathname, searchParams } = new URL(target, 'http://server')
+  if (isTrue(searchParams.get('watch')) || isTrue(searchParams.get('follow'))) return true
+  return !pathname.endsWith('/log') && !headers.get('content-type')?.startsWith('application/')
 }
 
 function pick(headers: Headers, names: readonly string[]): Record<string, string> {
