@@ -6,6 +6,7 @@ import {
   checkOption,
   checkOptionName,
   describeSecret,
+  isRecord,
   ofType,
   oneOf,
   validateOptions,
@@ -187,7 +188,7 @@ export class KubeClient implements KubeSender {
     }
   }): KubeClient {
     // A promise, a client or a missing object has no "token" either, and would select this client's identity.
-    if (Object.prototype.toString.call(options) !== '[object Object]' || TRANSPORT in options) {
+    if (!isRecord(options) || TRANSPORT in options) {
       throw new TypeError(`KubeClient.with: expected options such as { token }, got ${describeSecret(options)}`)
     }
     // So would a misspelled "token" whose lookup has failed.

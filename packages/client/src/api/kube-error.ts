@@ -102,6 +102,11 @@ function statusOf(error: unknown): { readonly code: number | undefined; readonly
   }
 }
 
+/** Whether the server refused a request's credentials or permissions. */
+export function isRefusal(error: unknown): error is KubeError {
+  return error instanceof KubeError && [401, 403].includes(error.code)
+}
+
 /** Whether someone else changed the object since it was read. AlreadyExists is not a conflict. */
 export function isConflict(error: unknown): boolean {
   const { code, reason } = statusOf(error)

@@ -27,6 +27,11 @@ export function oneOf(...values: readonly string[]): Rule {
   return { expected: values.map(describeValue).join(' or '), test: (value) => values.includes(value as string) }
 }
 
+/** False for an array, a promise, a Map and other built-in objects. */
+export function isRecord(value: unknown): value is object {
+  return Object.prototype.toString.call(value) === '[object Object]'
+}
+
 export function withMethods(...methods: readonly string[]): Rule {
   return {
     expected: `an object with the methods ${methods.join(', ')}`,

@@ -3,8 +3,7 @@ import type { Logger } from '../lib/logger.ts'
 import { messageOf, stackOf } from '../lib/platform.ts'
 import type { FreshReadSession } from '../session/fresh-read-session.ts'
 import type { SessionEvents } from '../session/session-events.ts'
-
-type Warn = (message: string) => void
+import type { Warn } from '../session/warnings.ts'
 
 export const LOG_LEVELS = ['debug', 'info', 'warn', 'error'] as const
 

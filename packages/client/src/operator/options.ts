@@ -9,6 +9,7 @@ import {
   type Rules,
   describeValue,
   duration,
+  isRecord,
   ofType,
   validateOptions,
   withMethods,
@@ -190,10 +191,6 @@ export function nameControllers(controllers: readonly AnyController[]): Map<stri
     named.set(unique, controller)
   }
   return named
-}
-
-function isRecord(value: unknown): value is object {
-  return Object.prototype.toString.call(value) === '[object Object]'
 }
 
 function wholeNumber(minimum: number, maximum: number): Rule {

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { KubeClient } from '../api/kube-client.ts'
-import { KubeError } from '../api/kube-error.ts'
+import { KubeError, isRefusal } from '../api/kube-error.ts'
 import { type Sender, senderOf } from '../api/transport/error-sender.ts'
 import { isIdentityHeader } from '../api/transport/identity-headers.ts'
 import { findTransport } from '../api/transport/transport.ts'
@@ -32,7 +32,7 @@ export async function isAllowedAgain(kube: KubeClient, error: KubeError, signal:
 
 /** Whether the error is a 401 or 403 for another identity than that of `kube`, such as an impersonated user. */
 export function isRefusalOfOther(error: unknown, kube: KubeClient): boolean {
-  if (!(error instanceof KubeError && [401, 403].includes(error.code))) return false
+  if (!isRefusal(error)) return false
   const [sender, own] = [senderOf(error), findTransport(kube)]
   return sender !== undefined && own !== undefined && !isDeepStrictEqual(userOf(sender), userOf(own))
 }

@@ -6,7 +6,7 @@ import type { SessionEmitter } from './session-events.ts'
 
 const MAX_REMEMBERED = 256
 
-type Warn = (message: string) => void
+export type Warn = (message: string) => void
 
 /** The warnings that have been logged, by `warn` function and by original session. */
 const logged = new WeakMap<object, LruMap<true>>()

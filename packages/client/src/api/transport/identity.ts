@@ -1,4 +1,4 @@
-import { type Rule, type Rules, describeValue, validateOptions } from '../../lib/validate.ts'
+import { type Rule, type Rules, describeValue, isRecord, validateOptions } from '../../lib/validate.ts'
 import {
   type Impersonation,
   impersonationHeaders,
@@ -94,9 +94,7 @@ const IMPERSONATION_RULES: Rules<Impersonation> = {
   uid: name,
   extra: {
     expected: `a plain object of arrays of non-empty strings ${NAME}`,
-    test: (value) =>
-      Object.prototype.toString.call(value) === '[object Object]' &&
-      Object.entries(value as object).every(([key, values]) => isName(key) && areNames(values)),
+    test: (value) => isRecord(value) && Object.entries(value).every(([key, values]) => isName(key) && areNames(values)),
   },
 }
 

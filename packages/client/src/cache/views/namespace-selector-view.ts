@@ -11,7 +11,7 @@ import { Emitter } from '../../lib/emitter.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import type { Fact, Subject } from '../../session/tracker/facts.ts'
 import { privateAddress } from '../../session/tracker/scope-tree.ts'
-import { KubeError } from '../../api/kube-error.ts'
+import { isRefusal } from '../../api/kube-error.ts'
 import { type VersionTracker, trackerOf } from '../../session/tracker/version-tracker.ts'
 import type { ReadContext } from '../freshness/cached-reads.ts'
 import { isAwaited } from '../freshness/lasting-waits.ts'
@@ -199,7 +199,7 @@ export class NamespaceSelectorView<T extends KubeObject> implements CacheView<T>
       await Promise.all([...members.keys()].map(review))
       return members
     } catch (error) {
-      if (!(error instanceof KubeError && [401, 403].includes(error.code))) throw error
+      if (!isRefusal(error)) throw error
       // The denial at the cluster scope names neither a member nor the view's own identity.
       throw denial
     }

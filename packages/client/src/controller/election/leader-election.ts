@@ -1,4 +1,4 @@
-import { KubeError } from '../../api/kube-error.ts'
+import { isRefusal } from '../../api/kube-error.ts'
 import { requireNamespace } from '../../api/resource/missing-namespace.ts'
 import { pathSegment } from '../../api/transport/paths.ts'
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
@@ -249,7 +249,7 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
     const { name, renewDeadlineMs } = this.#options
     let lastError: unknown = 'no response'
     const delayAfter = (error: unknown, backoffMs: number): number | undefined => {
-      if (error instanceof KubeError && [401, 403].includes(error.code)) return undefined
+      if (isRefusal(error)) return undefined
       lastError = error
       return backoffMs
     }

@@ -2,7 +2,7 @@
 import { isUint8Array } from 'node:util/types'
 import { codedError } from '../../lib/coded-error.ts'
 import { messageOf } from '../../lib/platform.ts'
-import type { Rule } from '../../lib/validate.ts'
+import { type Rule, isRecord } from '../../lib/validate.ts'
 import { describeProblem } from './problems.ts'
 import { kubeconfigOf } from './read.ts'
 import type { Cluster, Entry, Kubeconfig, ResolvedContext, User } from './types.ts'
@@ -14,8 +14,7 @@ export const INLINE_SOURCE = 'the option "config"'
 export const CONFIG_RULE: Rule = {
   isSecret: true,
   expected: "a kubeconfig's text, bytes or object",
-  test: (value) =>
-    typeof value === 'string' || isUint8Array(value) || Object.prototype.toString.call(value) === '[object Object]',
+  test: (value) => typeof value === 'string' || isUint8Array(value) || isRecord(value),
 }
 
 /** What each field would do on this machine. The types list every field, so that a new one needs a decision. */
