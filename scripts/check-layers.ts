@@ -37,6 +37,9 @@ const packages: readonly LayeredPackage[] = [
   {
     root: 'packages/client/src',
     layers: [
+      ['extension.ts'],
+      // Built on the public API, so it lies above the other entry points.
+      ['extension/'],
       // The entry points.
       [''],
       // The old API wraps the new one.

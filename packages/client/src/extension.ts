@@ -1,0 +1,3 @@
+export * from './extension/manifests/exports.ts'
+export * from './extension/resource/exports.ts'
+export * from './extension/webhooks/exports.ts'
