@@ -1,29 +1,40 @@
-import { globSync, readFileSync } from 'node:fs'
+import { globSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { describe, expect, test } from 'vitest'
-import { includedFiles, updateIncludes } from './includes.ts'
+import { describe, expect, onTestFinished, test } from 'vitest'
+import { followGuide } from './follow-guide.ts'
+import { updateIncludes } from './includes.ts'
 
 const root = join(import.meta.dirname, '..')
 const generated = ['**/{node_modules,dist,test-results}', '**/{package-lock.json,crds.ts}']
 
-describe.each([
-  ['docs/guides/service.md', 'examples/service'],
-  ['docs/guides/live-page.md', 'examples/react-query'],
-  ['docs/guides/next.md', 'examples/next-console'],
-  ['docs/guides/operator.md', 'examples/controller'],
-  ['docs/guides/replace-mocks.md', 'examples/replace-mocks'],
-])('%s', (page, example) => {
-  const markdown = readFileSync(join(root, page), 'utf8')
+/** The content of each source file, by its path. */
+function filesOf(directory: string): Record<string, string> {
+  const files = globSync('**/{*.*[a-z],Dockerfile}', { cwd: directory, exclude: ['README.md', ...generated] })
+  return Object.fromEntries(files.map((file) => [file, readFileSync(join(directory, file), 'utf8')]))
+}
 
+describe.each([
+  ['service.md', 'examples/service'],
+  ['live-page.md', 'examples/react-query'],
+  ['next.md', 'examples/next-console'],
+  ['operator.md', 'examples/controller'],
+  ['replace-mocks.md', 'examples/replace-mocks'],
+])('%s', (guide, example) => {
   test('shows the current code of its example (update it with `pnpm generate guides`)', () => {
+    const markdown = readFileSync(join(root, 'docs/guides', guide), 'utf8')
     expect(markdown).toBe(updateIncludes(markdown, root))
   })
 
-  test('shows every file that the reader must write', () => {
-    const files = globSync(`${example}/**/{*.*[a-z],Dockerfile}`, {
-      cwd: root,
-      exclude: ['**/README.md', ...generated],
-    })
-    expect(includedFiles(markdown).sort()).toEqual(files.sort())
+  test('copies or shows every file of its example', () => {
+    const directory = mkdtempSync(join(tmpdir(), 'freshread-guide-'))
+    onTestFinished(() => rmSync(directory, { recursive: true }))
+    followGuide(guide, directory)
+    expect(filesOf(directory)).toEqual(filesOf(join(root, example)))
   })
+})
+
+test('an excerpt that matches no statement is an error', () => {
+  const markdown = '<!-- excerpt: examples/controller/main.ts no such text -->\n<!-- end -->'
+  expect(() => updateIncludes(markdown, root)).toThrow('examples/controller/main.ts has "no such text"')
 })

@@ -3,6 +3,7 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { runEtcd } from '../../../packages/core/src/storage/etcd/run-etcd.ts'
 import { externalTool } from '../../../scripts/external-tool.ts'
+import { followGuide } from '../../../scripts/follow-guide.ts'
 import { ROOT } from '../../../scripts/packaging/workspace.ts'
 import type { Project } from './project.ts'
 
@@ -74,7 +75,7 @@ function verifyGettingStarted(project: Project): void {
 /** Tests examples/service with ts-jest, then with babel-jest, which also runs commonjs.jest.cjs. */
 function verifyJest(project: Project, { tarballs }: Sources): void {
   const path = (name: string): string => join(project.directory, name)
-  cpSync(join(ROOT, 'examples/service'), project.directory, { recursive: true })
+  followGuide('service.md', project.directory)
   project.run('npm', 'install', ...tarballs, '@babel/preset-typescript@7', '@babel/plugin-transform-modules-commonjs@7')
   project.run('jest')
 

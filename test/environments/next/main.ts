@@ -1,11 +1,11 @@
 // Usage: pnpm check next
-// Builds examples/next-console from the tarballs, without a kubeconfig, and runs its Playwright tests.
-import { cpSync, mkdtempSync, rmSync } from 'node:fs'
+// Builds the Next.js guide's console from the tarballs, without a kubeconfig, and runs its Playwright tests.
+import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { requireBrowser } from '../../../scripts/browser/index.ts'
+import { followGuide } from '../../../scripts/follow-guide.ts'
 import { packTarballs } from '../../../scripts/packaging/tarballs.ts'
-import { ROOT } from '../../../scripts/packaging/workspace.ts'
 import { Project } from '../installs/project.ts'
 
 process.env['CHROMIUM'] = (await requireBrowser()).executablePath
@@ -15,7 +15,8 @@ try {
   const project = new Project(directory, dirname(process.execPath))
   // Next.js would type-check the programs of the install checks.
   rmSync(project.directory, { recursive: true })
-  cpSync(join(ROOT, 'examples/next-console'), project.directory, { recursive: true })
+  mkdirSync(project.directory)
+  followGuide('next.md', project.directory)
   project.run('npm', 'install', ...Object.values(packTarballs(directory)))
   project.run('npm', 'test')
   console.log('  ok')

@@ -4,6 +4,7 @@ import { cpSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { requireBrowser } from '../../../scripts/browser/index.ts'
+import { followGuide } from '../../../scripts/follow-guide.ts'
 import { readOptions } from '../../../scripts/options.ts'
 import { packTarballs } from '../../../scripts/packaging/tarballs.ts'
 import { ROOT } from '../../../scripts/packaging/workspace.ts'
@@ -32,7 +33,7 @@ try {
     if (!versions) throw new Error(`Unknown argument ${name}; expected oldest or newest`)
     console.log(name)
     const project = new Project(directory, dirname(process.execPath))
-    cpSync(join(ROOT, 'examples/react-query'), project.directory, { recursive: true })
+    followGuide('live-page.md', project.directory)
     cpSync(join(import.meta.dirname, 'tests'), join(project.directory, 'tests'), { recursive: true })
     cpSync(join(ROOT, 'packages/client/test/react.jsdom.test.ts'), join(project.directory, 'react.test.ts'))
     project.run('npm', 'install', '--save-exact', ...tarballs, ...versions, 'vitest', 'jsdom')
