@@ -1,11 +1,26 @@
+import type { Clock } from '../../index.ts'
 import type { ValidatingWebhook } from '../../types.ts'
+
+/** What the server that hosts a webhook provides to it. */
+export interface WebhookHost {
+  /**
+   * Receives the errors of your functions, which the response leaves out.
+   * @default console.error
+   */
+  readonly onError?: ((error: unknown) => void) | undefined
+  /**
+   * Measures the review's timeout.
+   * @default systemClock
+   */
+  readonly clock?: Clock | undefined
+}
 
 /** An admission or conversion webhook. `runOperator` serves it over TLS, and the mock server calls it in process. */
 export interface Webhook {
   /** The URL path at which the API server calls it. */
   readonly path: string
-  /** Responds to a review. `onError` receives the errors of your functions, whose stacks the response leaves out. */
-  readonly fetch: (request: Request, options?: { readonly onError?: (error: unknown) => void }) => Promise<Response>
+  /** Responds to a review. A request that is not a valid review gets a 4xx response with a Status. */
+  readonly fetch: (request: Request, host?: WebhookHost) => Promise<Response>
   /** The configuration that `operatorManifests` writes for it. */
   readonly registration:
     | { readonly type: 'conversion'; readonly crd: string }

@@ -1,0 +1,119 @@
+// The HTTP exchange that admission and conversion webhooks share.
+
+import { parseJSON, stringifyJSON } from '@freshread/core/apiserver'
+import { type KubeObject, type Status, systemClock } from '../../index.ts'
+import { abortable, withDeadline } from '../../lib/deadline.ts'
+import { messageOf } from '../../lib/platform.ts'
+import { describeValue, isRecord } from '../../lib/validate.ts'
+import type { Webhook } from './webhook.ts'
+
+export interface ReviewHandler<ReviewRequest> {
+  readonly apiVersion: string
+  readonly kind: string
+  readonly maxMebibytes: number
+  /** Applies if the URL has no `?timeout=`. */
+  readonly timeoutSeconds: number
+  /** Describes what is wrong with the review's `request`, if anything. */
+  readonly problemOf: (request: Partial<ReviewRequest>) => string | undefined
+  /** Returns the review's `response`, without its UID. */
+  readonly respond: (request: ReviewRequest, signal: AbortSignal) => Promise<object>
+  /** Returns the `response` for a `respond` that threw or timed out. */
+  readonly fail: (error: unknown, isTimeout: boolean) => object
+}
+
+/** The HTTP request is not a review. */
+class Refusal extends Error {
+  readonly code: number
+
+  constructor(code: number, message: string) {
+    super(message)
+    this.code = code
+  }
+}
+
+export function reviewHandler<ReviewRequest extends { readonly uid: string }>(
+  handler: ReviewHandler<ReviewRequest>,
+): Webhook['fetch'] {
+  const { apiVersion, kind } = handler
+  return async (request, { onError = console.error, clock = systemClock } = {}) => {
+    let review: ReviewRequest | undefined
+    let deadline: AbortSignal | undefined
+    const reply = (response: object): Response =>
+      jsonResponse(200, { apiVersion, kind, response: { uid: review!.uid, ...response } })
+    try {
+      const limits = { signal: request.signal, timeoutMs: timeoutOf(request, handler.timeoutSeconds) }
+      return await withDeadline(clock, limits, async (signal) => {
+        deadline = signal!
+        review = await readReview(request, handler, deadline)
+        return reply(await abortable(handler.respond(review, deadline), deadline))
+      })
+    } catch (error) {
+      if (!review) return refuse(error instanceof Refusal ? error.code : 400, `Invalid ${kind}: ${messageOf(error)}`)
+      // A caller that has disconnected is not a fault of the webhook.
+      if (!request.signal.aborted) onError(error)
+      return reply(handler.fail(error, deadline!.aborted))
+    }
+  }
+}
+
+/** Ends early enough for the response to reach the API server before that gives up. */
+function timeoutOf(request: Request, defaultSeconds: number): number {
+  const seconds = /^(\d+)s$/.exec(new URL(request.url).searchParams.get('timeout') ?? '')?.[1]
+  const timeoutMs = (Number(seconds) || defaultSeconds) * 1000
+  return timeoutMs - Math.min(timeoutMs / 4, 1000)
+}
+
+async function readReview<ReviewRequest extends { readonly uid: string }>(
+  request: Request,
+  { apiVersion, kind, maxMebibytes, problemOf }: ReviewHandler<ReviewRequest>,
+  signal: AbortSignal,
+): Promise<ReviewRequest> {
+  if (request.method !== 'POST') throw new Refusal(405, `the method must be POST, got ${request.method}`)
+  const contentType = request.headers.get('content-type')
+  if (!/^application\/json\s*(;|$)/i.test(contentType ?? '')) {
+    throw new Refusal(415, `the Content-Type must be application/json, got ${describeValue(contentType)}`)
+  }
+  const review = Object(parseJSON(await readText(request, maxMebibytes, signal))) as KubeObject & {
+    request?: Partial<ReviewRequest>
+  }
+  if (review.apiVersion !== apiVersion || review.kind !== kind) {
+    const found = `${describeValue(review.apiVersion)} and ${describeValue(review.kind)}`
+    throw new Refusal(400, `apiVersion and kind must be "${apiVersion}" and "${kind}", got ${found}`)
+  }
+  if (!isRecord(review.request)) throw new Refusal(400, 'request must be an object')
+  const problem = typeof review.request.uid === 'string' ? problemOf(review.request) : 'request.uid must be a string'
+  if (problem) throw new Refusal(400, problem)
+  return review.request as ReviewRequest
+}
+
+async function readText(request: Request, maxMebibytes: number, signal: AbortSignal): Promise<string> {
+  const checkSize = (bytes: number): void => {
+    if (bytes > maxMebibytes * 2 ** 20) throw new Refusal(413, `the body exceeds ${maxMebibytes} MiB`)
+  }
+  checkSize(Number(request.headers.get('content-length')))
+  if (!request.body) return ''
+  const reader: ReadableStreamDefaultReader<Uint8Array> = request.body.getReader()
+  const decoder = new TextDecoder()
+  let text = ''
+  for (let size = 0; ;) {
+    const { done, value } = await abortable(reader.read(), signal)
+    if (done) return text + decoder.decode()
+    checkSize((size += value.byteLength))
+    text += decoder.decode(value, { stream: true })
+  }
+}
+
+function refuse(code: number, message: string): Response {
+  const status: Status & KubeObject = { apiVersion: 'v1', kind: 'Status', status: 'Failure', message, code }
+  return jsonResponse(code, status, code === 405 ? { allow: 'POST' } : {})
+}
+
+function jsonResponse(status: number, body: object, headers?: Record<string, string>): Response {
+  return new Response(stringifyJSON(body), { status, headers: { 'content-type': 'application/json', ...headers } })
+}
+
+/** Names an object in a message, as in "CronJob default/nightly". */
+export function describeObject({ kind, metadata }: KubeObject): string {
+  const name = metadata?.name || metadata?.generateName
+  return `${kind} ${[metadata?.namespace, name].filter(Boolean).join('/')}`.trimEnd()
+}
