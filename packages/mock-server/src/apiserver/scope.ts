@@ -20,7 +20,7 @@ import { alwaysAllow, type Authorizer } from './filters/authorization/authorizer
 import { forbidden } from './filters/authorization/forbidden.ts'
 import type { EscalationCheck } from './filters/authorization/escalation.ts'
 import type { NodeRuntime } from './node-runtime.ts'
-import type { WebhookTarget } from './resources/webhook-target.ts'
+import type { WebhookTargets } from './resources/webhook-target.ts'
 import type { AdmissionObjects } from './resources/admission-objects.ts'
 import type { AdmissionPluginName } from './resources/admission-plugins.ts'
 import type { MutableRegistry } from './resources/mutable-registry.ts'
@@ -62,7 +62,7 @@ export interface VerbHost {
   /** Admission plugins that are on. */
   readonly plugins: ReadonlySet<AdmissionPluginName>
   /** Where webhooks are; undefined when none is to be called. */
-  readonly webhooks: Readonly<Record<string, WebhookTarget>> | undefined
+  readonly webhooks: WebhookTargets | undefined
   /** Whether a controller creates the `default` ServiceAccount of each namespace. */
   readonly createsDefaultAccounts?: boolean
   /** The kubelet; undefined without a simulated cluster. */

@@ -5,7 +5,7 @@ import type { Authorize } from '../apiserver/filters/authorization/authorizer.ts
 import type { KubeRequest } from '../apiserver/endpoints/wire/message.ts'
 import { ADMISSION_PLUGINS, type AdmissionPluginName } from '../apiserver/resources/admission-plugins.ts'
 import type { UserInfo } from '../apiserver/resources/strategy.ts'
-import type { WebhookTarget } from '../apiserver/resources/webhook-target.ts'
+import type { WebhookTargets } from '../apiserver/resources/webhook-target.ts'
 import { validateImages } from '../cluster/kubelet/validate-images.ts'
 import {
   CLUSTER_MODES,
@@ -114,11 +114,20 @@ export interface KubeServerOptions {
   /** Whether to accept requests without credentials when `tokens` is set. Default true. */
   readonly anonymousAuth?: boolean
   /**
-   * Enables admission and conversion webhooks. Maps a service's `namespace/name`, or a URL's origin, to a handler
-   * function or an origin such as `http://127.0.0.1:9443`. Unmapped webhooks with a URL are called at that URL. By
-   * default no webhook is called, and CRD conversion changes only `apiVersion`.
+   * Enables admission and conversion webhooks. Maps a service's `namespace/name`, or a URL's origin, to one of:
+   *
+   * - An array of `{ path, fetch }` handlers, such as the webhooks of `@freshread/client/extension`. Each serves its path.
+   * - One `{ fetch }` handler, which serves every path.
+   * - A function that receives the review and the path, and returns the review with its `response`.
+   * - An origin such as `https://127.0.0.1:9443`, whose certificate is checked against the `caBundle`.
+   *
+   * Handlers and functions run in this process, and need no certificate. A handler's request is aborted at the webhook's
+   * timeout, and its redirects are not followed. Its second argument is `{ onError }`, which logs to `console.error`.
+   *
+   * Unmapped webhooks with a URL are called at that URL. By default no webhook is called, and CRD conversion changes
+   * only `apiVersion`.
    */
-  readonly webhooks?: Readonly<Record<string, WebhookTarget>>
+  readonly webhooks?: WebhookTargets
   /**
    * `'rbac'` enforces the stored Roles and ClusterRoles. A function returns true to allow a request, or a string to
    * deny it with that reason. Default: allow everything.
@@ -227,6 +236,29 @@ const clusterChecks: Readonly<Record<keyof ClusterOptions, Check>> = {
   rootCA: isPem,
 }
 
+const isHandler = (value: unknown): boolean => hasMethods(value, ['fetch'])
+
+function checkHandlers(handlers: readonly { readonly path?: unknown }[], path: string): void {
+  for (const [index, handler] of handlers.entries()) {
+    checkOption(handler, `${path}[${index}]`, () => {
+      if (!isHandler(handler) || !String(handler.path).startsWith('/'))
+        return 'a handler {path, fetch} whose path starts with /'
+      const isFirst = handlers.findIndex((other) => other.path === handler.path) === index
+      return isFirst ? undefined : `the only handler with the path ${String(handler.path)}`
+    })
+  }
+}
+
+const checkWebhooks: Check = (value, path) => {
+  const expected = "an object of functions and origins by service, or of fetch handlers: { 'namespace/name': handlers }"
+  if (!isObject(value) || (Array.isArray(value) && value.some(isObject))) return expected
+  for (const [key, target] of Object.entries(value)) {
+    if (Array.isArray(target)) checkHandlers(target, `${path}['${key}']`)
+    else if (typeof target !== 'function' && !isOrigin(target) && !isHandler(target)) return expected
+  }
+  return undefined
+}
+
 function checkFields(value: unknown, path: string, fields: Readonly<Record<string, Check>>): string | undefined {
   if (!isObject(value)) return 'an object'
   for (const [name, field] of Object.entries(value)) {
@@ -303,10 +335,7 @@ const checks: Readonly<Record<keyof KubeServerOptions, Check>> = {
     const [error] = validatePolicy(value)
     return error && `an audit policy (${error.message})`
   },
-  webhooks: (value) =>
-    isObject(value) && Object.values(value).every((target) => typeof target === 'function' || isOrigin(target))
-      ? undefined
-      : 'an object of functions and origins by service',
+  webhooks: checkWebhooks,
   authorize: (value) => (value === 'rbac' || typeof value === 'function' ? undefined : "'rbac' or a function"),
 }
 

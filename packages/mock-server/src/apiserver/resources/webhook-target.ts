@@ -51,3 +51,14 @@ type Review = AdmissionReview | ConversionReview
 
 /** A function that handles an AdmissionReview or ConversionReview, or an origin such as `http://127.0.0.1:9443`. */
 export type WebhookTarget = string | Webhook['answer']
+
+/** A fetch-style webhook, such as one from `@freshread/client/extension`. The server logs the errors passed to `onError`. */
+export interface WebhookHandler {
+  fetch(request: Request, options: { readonly onError: (error: unknown) => void }): Response | Promise<Response>
+}
+
+/** One handler for every path, or several that each serve their own `path`. */
+export type WebhookHandlers = WebhookHandler | readonly (WebhookHandler & { readonly path: string })[]
+
+/** Webhooks by a Service's `namespace/name`, or by a URL's origin. */
+export type WebhookTargets = Readonly<Record<string, WebhookTarget | WebhookHandlers>>

@@ -1,9 +1,10 @@
 import { goQuote, messageOf, newGenericServerResponse, stringifyJSON } from '@freshread/core/apiserver'
 import { decodeBase64 } from '../../../lib/go/base64.ts'
 import { fieldsAt, numberAt, stringAt, type Fields } from '../../resources/fields.ts'
-import type { AdmissionReview, WebhookTarget } from '../../resources/webhook-target.ts'
+import type { AdmissionReview, WebhookTargets } from '../../resources/webhook-target.ts'
 import type { VerbHost } from '../../scope.ts'
 import { parseBody } from '../../endpoints/wire/decode-body.ts'
+import { postToHandler } from './handlers.ts'
 import { postJson, WebhookFailure, type HttpAnswer } from './network.ts'
 
 /** What is asked of a webhook. */
@@ -41,11 +42,7 @@ export async function callWebhook(
     stop = () => clock.clearTimeout(timer)
   })
   try {
-    const asked =
-      typeof target === 'function'
-        ? Promise.resolve(review).then((given) => target(given, decodeURIComponent(address.pathname)))
-        : post(new URL(address.pathname + address.search, target), client, address.hostname, review, ended.signal)
-    return await Promise.race([asked, timeout])
+    return await Promise.race([send(target, address, { client, review }, ended.signal), timeout])
   } catch (error) {
     if (error instanceof WebhookFailure) throw error
     // Go writes the port even where it is the usual one.
@@ -64,31 +61,33 @@ function serviceUrl(service: Fields): URL {
   return new URL(`https://${host}:${portOf(service)}${stringAt(service, 'path') || '/'}`)
 }
 
-function targetOf(
-  targets: Readonly<Record<string, WebhookTarget>>,
-  service: Fields | undefined,
-  { origin }: URL,
-): WebhookTarget {
+function targetOf(targets: WebhookTargets, service: Fields | undefined, { origin }: URL): WebhookTargets[string] {
   const key = service === undefined ? origin : `${stringAt(service, 'namespace')}/${stringAt(service, 'name')}`
   if (Object.hasOwn(targets, key)) return targets[key]!
   if (service === undefined) return origin
   return () => Promise.reject(new Error(`service ${goQuote(stringAt(service, 'name'))} not found`))
 }
 
-async function post(
+async function send(
+  target: WebhookTargets[string],
   address: URL,
-  client: Fields | undefined,
-  serverName: string,
-  review: AdmissionReview,
+  { client, review }: Omit<WebhookCall, 'seconds'>,
   signal: AbortSignal,
 ): Promise<unknown> {
+  if (typeof target === 'function') return target(review, decodeURIComponent(address.pathname))
+  const body = stringifyJSON(review)
+  if (typeof target === 'object') return reviewOf(await postToHandler(target, address, body, signal))
   const bundle = stringAt(client, 'caBundle')
-  const answer = await postJson(address, stringifyJSON(review), {
+  const answer = await postJson(new URL(address.pathname + address.search, target), body, {
     authorities: bundle === '' ? undefined : decoder.decode(decodeBase64(bundle)),
     // Wherever a service listens, its certificate is for its name in the cluster.
-    serverName: fieldsAt(client, 'service') === undefined ? undefined : serverName,
+    serverName: fieldsAt(client, 'service') === undefined ? undefined : address.hostname,
     signal,
   })
+  return reviewOf(answer)
+}
+
+function reviewOf(answer: HttpAnswer): unknown {
   const { status, headers, body } = answer
   if (status < 200 || status > 206) throw new WebhookFailure(refusalOf(answer))
   if (body.length > 0) return valueOf(body)

@@ -26,6 +26,11 @@ export interface PostOptions {
 
 const MAX_REDIRECTS = 10
 
+export const REQUEST_HEADERS: Readonly<Record<string, string>> = {
+  'content-type': 'application/json',
+  accept: 'application/json, */*',
+}
+
 /**
  * Posts JSON to a port, and follows redirects there; they lead to no other. Pages cannot do this: they have functions for
  * webhooks.
@@ -61,7 +66,7 @@ async function send(address: URL, body: string | undefined, options: PostOptions
         address,
         {
           method: body === undefined ? 'GET' : 'POST',
-          headers: { 'content-type': 'application/json', accept: 'application/json, */*' },
+          headers: REQUEST_HEADERS,
           signal,
           ...(authorities !== undefined && { ca: authorities }),
           ...(serverName !== undefined && { servername: serverName }),

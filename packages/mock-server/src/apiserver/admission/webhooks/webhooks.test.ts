@@ -8,7 +8,12 @@ import { expectWarning } from '../../../../../../test/setup/warnings.ts'
 import { type Answer, ask } from '../../../../test/requests.ts'
 import { authoritiesOf, makeCertificate } from '../../../hosts/node/certificate.ts'
 import { createKubeServer, type KubeServer, type KubeServerOptions } from '../../../server/kube-server.ts'
-import type { AdmissionResponse, AdmissionReview, WebhookTarget } from '../../resources/webhook-target.ts'
+import type {
+  AdmissionResponse,
+  AdmissionReview,
+  WebhookHandler,
+  WebhookTargets,
+} from '../../resources/webhook-target.ts'
 
 const MAPS = '/api/v1/namespaces/default/configmaps'
 
@@ -22,7 +27,7 @@ afterEach(async () => {
 
 const send = (method: string, path: string, body?: object): Promise<Answer> => ask(server!, method, path, body)
 
-const at = (target: WebhookTarget): KubeServerOptions => ({ webhooks: { 'ns/svc': target } })
+const at = (target: WebhookTargets[string]): KubeServerOptions => ({ webhooks: { 'ns/svc': target } })
 
 const rule = { apiGroups: [''], apiVersions: ['v1'], operations: ['*'], resources: ['configmaps'] }
 
@@ -216,4 +221,78 @@ it('calls no webhook without the option', async () => {
   expectWarning('webhooks are disabled')
   await withHooks('Validating', {}, { a: {} })
   expect((await create('a')).code).toBe(201)
+})
+
+describe('a fetch-style handler', () => {
+  const denying = (message: string): WebhookHandler => ({
+    fetch: async (request) =>
+      Response.json(answer((await request.json()) as AdmissionReview, { allowed: false, status: { message } })),
+  })
+
+  it('receives the URL and the headers that the real server sends', async () => {
+    const handler: WebhookHandler = {
+      fetch: (request, options) =>
+        denying(`${request.method} ${request.url} ${request.headers.get('content-type')}`).fetch(request, options),
+    }
+    await withHooks('Validating', at(handler), { a: { timeoutSeconds: 7 } })
+    expect((await create('a')).message).toContain('POST https://svc.ns.svc/a?timeout=7s application/json')
+  })
+
+  it('is chosen from an array by its path', async () => {
+    const handlers = ['/a', '/b'].map((path) => ({ path, ...denying(`from ${path}`) }))
+    await withHooks('Validating', at(handlers), { b: {} })
+    expect((await create('a')).message).toContain('denied the request: from /b')
+  })
+
+  it('fails the call when no handler has the path', async () => {
+    await withHooks('Validating', at([{ path: '/a', ...denying('') }]), { b: {} })
+    expect((await create('a')).message).toContain(
+      'no handler in the option webhooks has the path "/b" (their paths: /a)',
+    )
+  })
+
+  it('is aborted at the timeout', async () => {
+    const clock = new FakeClock()
+    let received: (request: Request) => void
+    const receiving = new Promise<Request>((resolve) => (received = resolve))
+    const fetch = (request: Request): Promise<never> => (received(request), new Promise(() => undefined))
+    await withHooks('Validating', { ...at({ fetch }), clock }, { a: { timeoutSeconds: 3 } })
+    const refused = create('a')
+    const { signal } = await receiving
+    await clock.step(3000)
+    expect(signal.aborted).toBe(true)
+    expect((await refused).message).toContain('context deadline exceeded')
+  })
+
+  it('has the errors that it passes to onError logged, with their stacks', async () => {
+    expectWarning(/the webhook at \/a failed: Error: a bug\n +at .*webhooks\.test\.ts/)
+    const handler: WebhookHandler = {
+      fetch(request, options) {
+        options.onError(new Error('a bug'))
+        return denying('internal error').fetch(request, options)
+      },
+    }
+    await withHooks('Validating', at(handler), { a: {} })
+    expect((await create('a')).message).toContain('denied the request: internal error')
+  })
+
+  it.each([
+    [() => new Response('busy', { status: 503 }), 'the server is currently unable to handle the request'],
+    [() => ({}) as Response, "the webhook's fetch() did not return a Response"],
+    [() => Promise.reject(new Error('a bug')), '?timeout=10s": a bug'],
+  ])('fails the call with a response that is no review: %#', async (fetch, message) => {
+    await withHooks('Validating', at({ fetch }), { a: {} })
+    expect((await create('a')).message).toContain(message)
+  })
+
+  const routed = { path: '/a', ...denying('') }
+  it.each([
+    [[routed], "{ 'namespace/name': handlers }"],
+    [routed, "{ 'namespace/name': handlers }"],
+    [{ 'ns/svc': [routed, undefined] }, "webhooks['ns/svc'][1] must be a handler {path, fetch}"],
+    [{ 'ns/svc': [denying('')] }, "webhooks['ns/svc'][0] must be a handler {path, fetch}"],
+    [{ 'ns/svc': [routed, routed] }, "webhooks['ns/svc'][1] must be the only handler with the path /a"],
+  ])('is refused in an invalid option: %#', (webhooks, message) => {
+    expect(() => createKubeServer({ webhooks } as KubeServerOptions)).toThrow(message)
+  })
 })
