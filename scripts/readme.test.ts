@@ -8,9 +8,10 @@ import { withoutIncludes } from './includes.ts'
 import { SampleOutput } from './sample-output.ts'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
-const pages = globSync(['README.md', 'packages/*/README.md', 'docs/{guides,client,testing,reference}/*.md'], {
-  cwd: root,
-}).sort()
+const pages = globSync(
+  ['README.md', 'packages/*/README.md', 'docs/*.md', 'docs/{guides,client,testing,reference}/*.md'],
+  { cwd: root },
+).sort()
 
 /** A TypeScript code block. */
 interface Sample {

@@ -58,13 +58,22 @@ export default defineConfig({
     socialLinks: repository ? [{ icon: 'github', link: repository }] : [],
     outline: [2, 3],
     nav: [
-      { text: 'Guides', link: '/guides/install' },
+      { text: 'Quick start', link: '/quick-start' },
+      { text: 'Guides', link: '/guides/service' },
       { text: 'Client', link: '/client/connecting' },
       { text: 'Testing', link: '/testing/setup' },
       { text: 'Playground', link: '/playground/index.html', target: '_self' },
       { text: 'API', link: '/api-reference/' },
     ],
     sidebar: [
+      {
+        text: 'Start here',
+        items: [
+          { text: 'Quick start', link: '/quick-start' },
+          { text: 'Concepts', link: '/concepts' },
+          { text: 'Important defaults', link: '/important-defaults' },
+        ],
+      },
       {
         text: 'Guides',
         items: [
@@ -73,6 +82,7 @@ export default defineConfig({
           { text: 'Build a live page', link: '/guides/live-page' },
           { text: 'Build a Next.js console', link: '/guides/next' },
           { text: 'Build an operator', link: '/guides/operator' },
+          { text: 'Build an operator with webhooks', link: '/guides/cronjob' },
           { text: 'Replace client-node mocks', link: '/guides/replace-mocks' },
           { text: 'More examples', link: '/examples' },
         ],
@@ -87,14 +97,21 @@ export default defineConfig({
           { text: 'Types', link: '/client/types' },
           { text: 'Pods and waiting', link: '/client/pods' },
           { text: 'Informers', link: '/client/informers' },
-          { text: 'Controllers', link: '/client/controllers' },
-          { text: 'Running an operator', link: '/client/operators' },
           { text: 'Live pages', link: '/client/live-pages' },
           { text: 'A proxy for pages', link: '/client/proxy' },
           { text: 'Adapters', link: '/client/adapters' },
           { text: 'Consistency', link: '/client/consistency' },
           { text: 'Retries', link: '/client/retries' },
           { text: 'Observability', link: '/client/observability' },
+        ],
+      },
+      {
+        text: 'Operators',
+        items: [
+          { text: 'Controllers', link: '/client/controllers' },
+          { text: 'Custom resources', link: '/client/custom-resources' },
+          { text: 'Webhooks', link: '/client/webhooks' },
+          { text: 'Running an operator', link: '/client/operators' },
         ],
       },
       {
@@ -121,6 +138,7 @@ export default defineConfig({
           { text: 'Conformance', link: '/reference/conformance' },
           { text: 'Alternatives and performance', link: '/reference/performance' },
           { text: 'Compatibility', link: '/reference/compatibility' },
+          { text: 'Upgrading to 0.1.0', link: '/reference/upgrading' },
           { text: 'Server options', link: '/packages/mock-server#options' },
         ],
       },
