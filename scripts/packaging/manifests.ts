@@ -50,6 +50,8 @@ export function rootFields(manifests: readonly Manifest[]): Fields {
   const dependencies = mergeRanges(manifests, 'dependencies')
   const peers = [...mergeRanges(manifests, 'peerDependencies')].filter(([name]) => !dependencies.has(name))
   return {
+    // Changesets gives the public packages one version.
+    version: manifests[0]?.version,
     bin: Object.fromEntries(commands),
     typesVersions: typesVersions(entries),
     exports: { ...publishedExports(entries), ...Object.fromEntries(manifestExports) },
