@@ -33,6 +33,10 @@ describe('rootFields', () => {
     })
   })
 
+  it('has the version of the packages', () => {
+    expect(rootFields([client, server].map((manifest) => ({ ...manifest, version: '1.2.3' }))).version).toBe('1.2.3')
+  })
+
   it('drops peers that the root package contains or depends on', () => {
     const { dependencies, peerDependencies } = rootFields([{ ...client, peerDependencies: { ws: '*' } }, server])
     expect([dependencies, peerDependencies]).toEqual([{ ws: '^8' }, { msw: '*' }])
