@@ -1,5 +1,5 @@
 import type { Clock } from '../../index.ts'
-import type { ValidatingWebhook } from '../../types.ts'
+import type { MutatingWebhook } from '../../types.ts'
 
 /** What the server that hosts a webhook provides to it. */
 export interface WebhookHost {
@@ -24,5 +24,5 @@ export interface Webhook {
   /** The configuration that `operatorManifests` writes for it. */
   readonly registration:
     | { readonly type: 'conversion'; readonly crd: string }
-    | { readonly type: 'mutating' | 'validating'; readonly webhook: Omit<ValidatingWebhook, 'clientConfig'> }
+    | { readonly type: 'mutating' | 'validating'; readonly webhook: Omit<MutatingWebhook, 'clientConfig'> }
 }

@@ -1,0 +1,217 @@
+import type { KubeObject, ResourceType, Scale } from '../../index.ts'
+import { type Rule, type Rules, isRecord, ofType, oneOf, validateOptions } from '../../lib/validate.ts'
+import type { LabelSelector, MatchCondition, MutatingWebhook, UserInfo } from '../../types.ts'
+import type { DefinedResource } from './refinements.ts'
+
+export const OPERATIONS = ['CREATE', 'UPDATE', 'DELETE', 'CONNECT'] as const
+type Operation = (typeof OPERATIONS)[number]
+
+interface NamedResource {
+  readonly apiVersion: string
+  /** The plural, such as `pods`. */
+  readonly resource: string
+}
+
+export type AdmissionTarget = DefinedResource | NamedResource
+
+type ObjectOfTarget<Target> = Target extends NamedResource
+  ? ResourceType<Target['apiVersion'], Target['resource']>
+  : NonNullable<Target['~object' & keyof Target]>
+
+type WithMetadata<T> = T & { metadata: NonNullable<T['metadata' & keyof T]> }
+
+/** The object that the API server sends for a resource or one of its subresources. */
+type Admitted<Target, Subresource> = Subresource extends undefined | 'status' | 'ephemeralcontainers' | 'resize'
+  ? WithMetadata<ObjectOfTarget<Target>>
+  : Subresource extends 'scale'
+    ? WithMetadata<Scale>
+    : KubeObject & Record<string, unknown>
+
+/** A reason to deny a request. */
+export interface AdmissionProblem {
+  /** The path of the invalid field, such as `spec.ports[0].name`. Leave it out if no field is at fault. */
+  readonly field?: string | undefined
+  readonly message: string
+}
+
+/** The request that a `validate` or `mutate` function is called for. */
+export interface AdmissionContext<T = KubeObject> {
+  readonly operation: Operation
+  /** Empty if the API server has yet to generate it. */
+  readonly name: string
+  /** `undefined` for a cluster-scoped object. */
+  readonly namespace: string | undefined
+  /** The stored object, for an UPDATE or DELETE. */
+  readonly oldObject: T | undefined
+  /** The user who sent the request. */
+  readonly userInfo: UserInfo
+  /** Nothing will be stored, so the function must have no side effects. */
+  readonly dryRun: boolean
+  /** Aborts when the time is up or the API server disconnects. */
+  readonly signal: AbortSignal
+  /** Adds a warning, which kubectl prints whether or not the request is admitted. */
+  readonly warn: (message: string) => void
+}
+
+type Callback<T, Result> = (object: T, context: AdmissionContext<T>) => Result | Promise<Result>
+
+/** Options of {@link admissionWebhook}. */
+export interface AdmissionWebhookOptions<
+  Target extends AdmissionTarget = AdmissionTarget,
+  Subresource extends string | undefined = undefined,
+> {
+  /**
+   * A result of `defineResource`, or a resource such as `{ apiVersion: 'apps/v1', resource: 'deployments' }`. Writes to
+   * other versions are converted, so the functions receive only this version, or a defined resource's storage version.
+   */
+  readonly for: Target
+  /** Reviews a subresource instead of the resource itself, such as `status`, `scale` or `exec`. */
+  readonly subresource?: Subresource
+  /**
+   * Returns the reasons to deny the request. An empty array or no value admits it. For a DELETE, it receives the object
+   * that would be deleted. Changes to the object have no effect.
+   *
+   * A new rule must not keep an old object from being deleted. If an update only removes finalizers from an object that
+   * is being deleted, the function is therefore also called with the old object, and problems of both are ignored.
+   */
+  readonly validate?: Callback<Admitted<Target, Subresource>, readonly AdmissionProblem[] | void> | undefined
+  /**
+   * Edits the object in place, and returns nothing. It may receive its own result again, so it must be idempotent. It is
+   * not called for an update that only removes finalizers from an object that is being deleted.
+   */
+  readonly mutate?: Callback<Admitted<Target, Subresource>, void> | undefined
+  /**
+   * Appears in denials, and is also the URL path. Two `validate` or two `mutate` webhooks for one resource need names.
+   * Default: a name such as `validate.deployments.v1.apps`.
+   */
+  readonly name?: string | undefined
+  /** Default: CREATE and UPDATE, or CONNECT for the subresources `exec`, `attach`, `portforward` and `proxy`. */
+  readonly operations?: readonly Operation[] | undefined
+  /**
+   * What the API server does if it cannot reach the webhook. A function that fails denies the request in either case.
+   * @default 'Fail'
+   */
+  readonly failurePolicy?: 'Fail' | 'Ignore' | undefined
+  /**
+   * How long the API server waits, from 1 to 30. The function gets up to a second less, so that a denial arrives in time.
+   * @default 10
+   */
+  readonly timeoutSeconds?: number | undefined
+  /** Limits the webhook to namespaces with these labels. */
+  readonly namespaceSelector?: LabelSelector | undefined
+  /** Limits the webhook to objects with these labels. */
+  readonly objectSelector?: LabelSelector | undefined
+  /** Limits the webhook to requests for which every CEL expression is true. */
+  readonly matchConditions?: MatchCondition[] | undefined
+  /**
+   * `IfNeeded` calls `mutate` again if a later webhook changes the object.
+   * @default 'Never'
+   */
+  readonly reinvocationPolicy?: 'Never' | 'IfNeeded' | undefined
+}
+
+export interface AdmissionSettings {
+  /** The resource whose schemas apply. */
+  readonly defined: DefinedResource | undefined
+  readonly validate: Callback<KubeObject, unknown> | undefined
+  readonly mutate: Callback<KubeObject, unknown> | undefined
+  readonly webhook: Omit<MutatingWebhook, 'clientConfig'> & { readonly timeoutSeconds: number }
+}
+
+type AnyOptions = AdmissionWebhookOptions<AdmissionTarget, string | undefined>
+
+const OWNER = 'admissionWebhook'
+const CONNECT_SUBRESOURCES = new Set<string | undefined>(['exec', 'attach', 'portforward', 'proxy'])
+const LABEL = String.raw`[a-z\d]([a-z\d-]*[a-z\d])?`
+
+function matching(pattern: string, expected: string): Rule {
+  return { expected, test: (value) => typeof value === 'string' && new RegExp(`^${pattern}$`).test(value) }
+}
+
+// The API server would drop any other key, and then select everything.
+const SELECTOR: Rule = {
+  expected: "a label selector, such as { matchLabels: { tier: 'web' } }",
+  test: (value) =>
+    isRecord(value) && Object.keys(value).every((key) => key === 'matchLabels' || key === 'matchExpressions'),
+}
+
+const RULES: Rules<AnyOptions> = {
+  for: {
+    expected: "a result of defineResource, or an object such as { apiVersion: 'v1', resource: 'pods' }",
+    test: isRecord,
+  },
+  subresource: matching(LABEL, 'a name such as "status"'),
+  validate: ofType('function'),
+  mutate: ofType('function'),
+  name: matching(
+    String.raw`(?=.{1,253}$)${LABEL}(\.${LABEL}){2,}`,
+    'a lower-case domain name of at least three segments, such as "limits.example.com"',
+  ),
+  operations: {
+    expected: `an array of one or more of ${OPERATIONS.join(', ')}`,
+    test: (value) => Array.isArray(value) && value.length > 0 && value.every(oneOf(...OPERATIONS).test),
+  },
+  failurePolicy: oneOf('Fail', 'Ignore'),
+  timeoutSeconds: {
+    expected: 'a whole number from 1 to 30',
+    test: (value) => Number.isInteger(value) && (value as number) >= 1 && (value as number) <= 30,
+  },
+  namespaceSelector: SELECTOR,
+  objectSelector: SELECTOR,
+  matchConditions: { expected: 'an array of { name, expression }', test: Array.isArray },
+  reinvocationPolicy: oneOf('Never', 'IfNeeded'),
+}
+
+const RESOURCE_RULES: Rules<NamedResource> = {
+  apiVersion: matching(String.raw`(${LABEL}(\.${LABEL})*/)?${LABEL}`, 'a version such as "v1" or "apps/v1"'),
+  resource: matching(LABEL, 'a lower-case plural such as "pods", with any subresource in the option "subresource"'),
+}
+
+/** @throws TypeError for a missing, unknown or invalid option */
+export function resolveAdmissionSettings(given: object): AdmissionSettings {
+  const {
+    for: target,
+    subresource,
+    validate,
+    mutate,
+    operations,
+    ...rest
+  } = validateOptions(OWNER, given as AnyOptions, RULES)
+  if (!target) throw new TypeError(`${OWNER}: option "for" is required`)
+  const defined = 'versions' in target && (subresource ?? 'status') === 'status' ? target : undefined
+  if (validate && mutate) {
+    throw new TypeError(`${OWNER}: pass either "validate" or "mutate", and create a second webhook for the other`)
+  }
+  if (!validate && !mutate && !defined) throw new TypeError(`${OWNER}: option "validate" or "mutate" is required`)
+  if (!validate && operations?.includes('DELETE')) {
+    throw new TypeError(`${OWNER}: only "validate" can review a DELETE; remove it from "operations"`)
+  }
+  if (!mutate && rest.reinvocationPolicy) throw new TypeError(`${OWNER}: option "reinvocationPolicy" needs "mutate"`)
+
+  const { group, version, plural } = addressOf(target)
+  const rule = {
+    apiGroups: [group],
+    apiVersions: [version],
+    resources: [subresource ? `${plural}/${subresource}` : plural],
+    operations: [...(operations ?? (CONNECT_SUBRESOURCES.has(subresource) ? ['CONNECT'] : ['CREATE', 'UPDATE']))],
+  }
+  const webhook = {
+    name: [mutate ? 'mutate' : 'validate', subresource, plural, version, group || 'core'].filter(Boolean).join('.'),
+    admissionReviewVersions: ['v1'],
+    sideEffects: 'None',
+    matchPolicy: 'Equivalent',
+    failurePolicy: 'Fail',
+    timeoutSeconds: 10,
+    rules: [rule],
+    ...rest,
+  }
+  return { defined, validate, mutate, webhook } as AdmissionSettings
+}
+
+function addressOf(target: AdmissionTarget): Record<'group' | 'version' | 'plural', string> {
+  if ('versions' in target) return { group: target.group, version: target.storage, plural: target.plural }
+  const { apiVersion, resource } = validateOptions(`${OWNER}: for`, target, RESOURCE_RULES)
+  if (!apiVersion || !resource) throw new TypeError(`${OWNER}: option "for" must be ${RULES.for.expected}`)
+  const [version, group = ''] = apiVersion.split('/').toReversed()
+  return { group, version: version!, plural: resource }
+}

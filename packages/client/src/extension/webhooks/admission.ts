@@ -1,0 +1,170 @@
+import { copyJSON, stringifyJSON } from '@freshread/core/apiserver'
+import type { KubeObject, Status } from '../../index.ts'
+import { describeValue, isRecord } from '../../lib/validate.ts'
+import type { UserInfo } from '../../types.ts'
+import {
+  type AdmissionContext,
+  type AdmissionProblem,
+  type AdmissionSettings,
+  type AdmissionTarget,
+  type AdmissionWebhookOptions,
+  OPERATIONS,
+  resolveAdmissionSettings,
+} from './admission-options.ts'
+import { isUnchanged, jsonPatch } from './json-patch.ts'
+import { roundLargeIntegers } from './large-integers.ts'
+import { refinementProblems } from './refinements.ts'
+import { reviewHandler } from './review.ts'
+import type { Webhook } from './webhook.ts'
+
+interface AdmissionRequest {
+  readonly uid: string
+  readonly operation: AdmissionContext['operation']
+  /** The kind that the client wrote, before any conversion. */
+  readonly requestKind?: { readonly version: string }
+  readonly subResource?: string
+  readonly name?: string
+  readonly namespace?: string
+  readonly userInfo?: UserInfo
+  readonly dryRun?: boolean
+  readonly object?: KubeObject | null
+  readonly oldObject?: KubeObject | null
+}
+
+/**
+ * Creates a webhook that validates or mutates a resource. Serve it with `runOperator`, and register it with
+ * `operatorManifests`.
+ *
+ * For a defined resource, a webhook without `mutate` first runs the schemas, which enforces their refinements. It
+ * checks a spec only if the request changes it. To check the status, add a webhook with `subresource: 'status'`.
+ *
+ * A function that throws, times out or returns the wrong type denies the request. The error goes to the operator's log,
+ * and not to the client. An integer beyond 2^53 reaches the function as a nearby number, and keeps its exact value if the
+ * function leaves or moves it. A review may have up to 7 MiB.
+ *
+ * @throws TypeError for a missing, unknown or invalid option
+ * @example
+ * ```ts
+ * const requireTeam = admissionWebhook({
+ *   for: { apiVersion: 'apps/v1', resource: 'deployments' },
+ *   validate: ({ metadata }) => (metadata.labels?.team ? [] : [{ field: 'metadata.labels.team', message: 'is required' }]),
+ * })
+ * ```
+ */
+export function admissionWebhook<
+  const Target extends AdmissionTarget,
+  Subresource extends string | undefined = undefined,
+>(options: AdmissionWebhookOptions<Target, Subresource>): Webhook {
+  const settings = resolveAdmissionSettings(options)
+  const { webhook, mutate } = settings
+  return {
+    path: `/${webhook.name}`,
+    registration: { type: mutate ? 'mutating' : 'validating', webhook },
+    fetch: reviewHandler<AdmissionRequest>({
+      apiVersion: 'admission.k8s.io/v1',
+      kind: 'AdmissionReview',
+      // The new and the old object may each have 3 MiB.
+      maxMebibytes: 7,
+      timeoutSeconds: webhook.timeoutSeconds,
+      problemOf(request) {
+        if (!OPERATIONS.includes(request.operation!)) return `request.operation must be one of ${OPERATIONS.join(', ')}`
+        const field = request.operation === 'DELETE' ? 'oldObject' : 'object'
+        return isRecord(request[field]) ? undefined : `request.${field} must be an object`
+      },
+      respond: (request, signal) => respond(settings, request, signal),
+      fail(_error, isTimeout) {
+        const message = `the webhook ${isTimeout ? 'timed out' : 'failed'}; its log has the details`
+        return { allowed: false, status: { code: 500, reason: 'InternalError', message } }
+      },
+    }),
+  }
+}
+
+async function respond(settings: AdmissionSettings, exact: AdmissionRequest, signal: AbortSignal): Promise<object> {
+  const { value: request, restore } = roundLargeIntegers(exact)
+  const object = (request.object ?? request.oldObject)!
+  const warnings: string[] = []
+  const context: AdmissionContext = {
+    operation: request.operation,
+    name: request.name ?? '',
+    namespace: request.namespace,
+    oldObject: request.oldObject ?? undefined,
+    userInfo: request.userInfo ?? {},
+    dryRun: request.dryRun ?? false,
+    signal,
+    warn: (message) => void warnings.push(String(message)),
+  }
+
+  if (!settings.mutate) {
+    const problems = await findProblems(settings, request, object, context)
+    if (problems.length === 0) return { allowed: true, warnings }
+    return { allowed: false, warnings, status: denial(problems, object.kind, context.name) }
+  }
+
+  if (!request.object || onlyRemovesFinalizers(request)) return { allowed: true }
+  const result = await settings.mutate(object, context)
+  if (result !== undefined && result !== object) {
+    throw new TypeError(
+      `admissionWebhook: "mutate" must edit the object in place and return nothing, got ${describeValue(result)}`,
+    )
+  }
+  const patch = jsonPatch(exact.object, restore(object))
+  return {
+    allowed: true,
+    warnings,
+    ...(patch.length > 0 && { patchType: 'JSONPatch', patch: base64(stringifyJSON(patch)) }),
+  }
+}
+
+async function findProblems(
+  { defined, validate }: AdmissionSettings,
+  request: AdmissionRequest,
+  object: KubeObject,
+  context: AdmissionContext,
+): Promise<readonly AdmissionProblem[]> {
+  const { oldObject } = context
+  if (defined) {
+    const problems = await refinementProblems(defined, { object, oldObject, version: request.requestKind?.version })
+    // The function may rely on the schemas.
+    if (problems.length > 0) return problems
+  }
+  if (!validate) return []
+  const isFinalizing = onlyRemovesFinalizers(request)
+  const problems = checkProblems(await validate(object, context))
+  if (problems.length === 0 || !isFinalizing) return problems
+  const oldProblems = checkProblems(await validate(copyJSON(oldObject!), { ...context, warn: () => {} }))
+  return problems.filter((problem) => !oldProblems.some((old) => isUnchanged(old, problem)))
+}
+
+function checkProblems(result: unknown = []): readonly AdmissionProblem[] {
+  const expected = 'admissionWebhook: "validate" must return nothing or an array of { field, message }'
+  if (!Array.isArray(result)) throw new TypeError(`${expected}, got ${describeValue(result)}`)
+  for (const [index, item] of (result as unknown[]).entries()) {
+    const { field = '', message } = Object(item) as Partial<AdmissionProblem>
+    if (typeof field === 'string' && typeof message === 'string') continue
+    throw new TypeError(`${expected} with string values; item ${index} is ${describeValue(item)}`)
+  }
+  return result as AdmissionProblem[]
+}
+
+/** The API server does not allow adding a finalizer to an object that is being deleted. */
+function onlyRemovesFinalizers({ object, oldObject }: AdmissionRequest): boolean {
+  if (!object || !oldObject?.metadata?.deletionTimestamp) return false
+  return jsonPatch(oldObject, object).every(({ path }) => /^\/metadata\/(finalizers|managedFields)(\/|$)/.test(path))
+}
+
+/** For the reason Invalid, kubectl prints the causes instead of the message, and each of them needs a field. */
+function denial(problems: readonly AdmissionProblem[], kind: string | undefined, name: string): Status {
+  const message = problems.map((problem) => [problem.field, problem.message].filter(Boolean).join(': ')).join('; ')
+  if (!problems.every(({ field }) => field)) return { code: 403, reason: 'Forbidden', message }
+  const causes = problems.map((problem) => ({
+    reason: 'FieldValueInvalid',
+    field: problem.field!,
+    message: problem.message,
+  }))
+  return { code: 422, reason: 'Invalid', message, details: { kind: kind ?? '', name, causes } }
+}
+
+function base64(text: string): string {
+  return btoa(Array.from(new TextEncoder().encode(text), (byte) => String.fromCharCode(byte)).join(''))
+}
