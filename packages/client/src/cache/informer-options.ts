@@ -5,16 +5,64 @@ import { parseShardSelector } from '../protocol/shard-selector.ts'
 import type { Selectors } from '../session/tracker/facts.ts'
 import type { IndexFunction } from './store/indexes.ts'
 
-/** Options of an {@link Informer}. */
+/**
+ * Options of an {@link Informer}.
+ *
+ * **Shards.** Lists, watches, informers, views and `deleteCollection` all accept a `shardSelector`. A selector that
+ * breaks one of these rules throws a `TypeError`:
+ *
+ * - The field is `object.metadata.uid` or `object.metadata.namespace`. Its value is hashed with 64-bit FNV-1a.
+ * - A range includes its start and excludes its end.
+ * - Each bound has 16 lower-case hexadecimal digits. The end may also be `0x10000000000000000`.
+ * - To select several ranges of the same field, join them with `||`.
+ *
+ * If you shard by uid, an object and its owner are usually in different shards. An object that is deleted and created
+ * again may also move to another shard. If you shard by namespace, names that differ only at the end, such as `team-0`
+ * to `team-9`, tend to fall into the same shard.
+ *
+ * Kubernetes 1.38 filters by shard on the server. Versions 1.36 and 1.37 do so with the feature gate
+ * `ShardedListAndWatch`, which the mock server also has. With other servers, a `KubeClient` filters the objects itself,
+ * and warns once for each resource. An adapter and the proxy for pages send a request as it was written. Through them,
+ * such a server returns every object, and applies a collection delete to every shard.
+ *
+ * @example
+ * ```ts
+ * // Divides the 64-bit hashes into `count` equal ranges, and selects one of them.
+ * function shard(index: number, count: number): string {
+ *   const bound = (n: number) => `'0x${((BigInt(n) << 64n) / BigInt(count)).toString(16).padStart(16, '0')}'`
+ *   return `shardRange(object.metadata.uid, ${bound(index)}, ${bound(index + 1)})`
+ * }
+ *
+ * const informer = new Informer(kube.resource('v1', 'pods'), { shardSelector: shard(0, 2) })
+ * ```
+ */
 export interface InformerOptions<T> extends Selection {
-  /** Index functions by name, for `store.byIndex`. */
+  /**
+   * Index functions by name, for `store.byIndex`.
+   *
+   * If a function throws or returns an invalid value, the informer stores the object but leaves it out of that index.
+   * An `error` event names the index and the object. Without a listener, the first ten failures go to the session's
+   * `warn`.
+   *
+   * The next `byIndex` calls the function again for that object. Later calls keep retrying, until ten retries have
+   * failed in one call.
+   */
   readonly indexes?: Readonly<Record<string, IndexFunction<T>>>
   /**
    * Runs on each object before it is stored, usually to drop fields. It changes its argument or returns a replacement.
    * The name, namespace, uid and resourceVersion are always kept.
+   *
+   * If it throws, the informer stops at that object and keeps retrying, so the store receives no later changes.
+   * Skipping the object would look like a deletion, and storing it unchanged could expose the fields that the transform
+   * removes.
    */
   transform?(object: T): T | void
-  /** Requests and stores only each object's metadata, without `managedFields`. Default false. */
+  /**
+   * Requests and stores only each object's metadata, without `managedFields`. Default false.
+   *
+   * If the server or a browser's WebSocket cannot negotiate `PartialObjectMetadata`, the informer receives whole
+   * objects and trims them.
+   */
   readonly metadataOnly?: boolean
   /**
    * Whether to try a watch that streams the initial objects before falling back to a list. Default `auto`: yes, except

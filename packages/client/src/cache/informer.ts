@@ -61,11 +61,21 @@ const WARN_AFTER_FAILURES = 3
 const MAX_INDEX_WARNINGS = 10
 
 /**
- * Keeps a local copy of a collection up to date, and emits each change once, across reconnects and relists.
+ * Keeps a local copy of a collection up to date, and emits each change once, across reconnects and relists. It starts
+ * from the server's most recent state, so a restarted program never misses its earlier writes.
  *
- * It reloads the collection after a 410, and after three rejected, unreadable or empty watches. It also reloads after
- * an etcd restore: when the session notices, or five seconds into a silent resumed watch. No watch outlasts its timeout
- * by more than 30 s. The objects of an API without versions are compared by content.
+ * It retries until you stop it. The delay grows from 100 ms to 30 seconds, with jitter, and honours `Retry-After`. In a
+ * browser, it also reconnects at once on the `online` and `offline` events. No watch outlasts its timeout by more than
+ * 30 s.
+ *
+ * It reloads the collection after a 410, and after three rejected, unreadable or empty watches. A reload emits only the
+ * differences, so an object that was created and deleted in the meantime is never emitted. If an aggregated API has no
+ * watches or no versions, the informer lists it repeatedly, with backoff. Objects without versions are compared by
+ * content.
+ *
+ * It also reloads after an etcd restore: when the session notices, or five seconds into a silent resumed watch. It
+ * recognizes a restore because versions go back. If etcd has already passed its old revision again, the restore goes
+ * unnoticed. To prevent that, restore with the `etcdutl` flags `--bump-revision` and `--mark-compacted`.
  *
  * @example
  * ```ts
@@ -176,7 +186,10 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
     return this.#reflector !== undefined
   }
 
-  /** The state of the watch. */
+  /**
+   * The state of the watch. The server ends every watch after a while, and the state stays `live` during that routine
+   * renewal.
+   */
   get connection(): ConnectionState {
     return this.#connection.state
   }
@@ -254,10 +267,13 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
   }
 
   /**
-   * Resolves once the store reflects the session's writes, deletes and imported tokens so far. After that, the store
-   * never shows an older state. Rejects like {@link waitForFresh}.
+   * Resolves once the store reflects the session's writes, deletes and imported tokens so far. It does not wait for the
+   * results of the session's lists. Rejects like {@link waitForFresh}.
    *
-   * Deleting an object that neither the session nor the informer has seen may cost a lookup.
+   * After that, the store never shows an older state, because the informer drops late events from before the wait. An
+   * object that was created and deleted before the wait may therefore never be emitted.
+   *
+   * Deleting an object that neither the session nor the informer has seen may cost a request.
    */
   waitForSession(limits: CallLimits = {}): Promise<void> {
     return this.#wait("reflect the session's writes", limits, (signal) => this.#freshness.wait('session', signal))

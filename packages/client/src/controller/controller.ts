@@ -29,6 +29,10 @@ const SKIPPED_BACKOFFS = 5
  * Calls `reconcile` for every object that changes, never concurrently for one key. A reconcile starts only when the
  * sources reflect the session's earlier writes, which it would otherwise repeat. See the option `independentKeys`.
  *
+ * A key is in the queue at most once. New changes go ahead of the objects that were queued at start-up or by a resync.
+ * Those objects still get every fifth turn. A change triggers a reconcile at once, even if its key was waiting to be
+ * retried.
+ *
  * @example
  * ```ts
  * const controller = new Controller({
@@ -83,8 +87,12 @@ export class Controller<T extends KubeObject = KubeObject> extends Emitter<Contr
   }
 
   /**
-   * Whether the controller is running, its sources have synced, and nothing keeps it from working: no source has
-   * stopped, no watch is failing, and no work has stalled. For a readiness probe.
+   * For a readiness probe. It is true from the time that all sources have loaded until the controller stops, except in
+   * these cases:
+   *
+   * - A source is failing or has stopped. One failing namespace in a view with `namespaceSelector` does not count.
+   * - A reconcile is still running after its timeout.
+   * - Reconciles have waited 30 seconds for a watch to deliver the session's writes.
    */
   isReady(): boolean {
     return Boolean(this.#run?.isRunning && this.#run.problems().every(({ fails }) => fails.length === 0))
@@ -96,7 +104,10 @@ export class Controller<T extends KubeObject = KubeObject> extends Emitter<Contr
     return { name, queueDepth: queue.depth, activeWorkers: this.#run?.workers.size ?? 0 }
   }
 
-  /** Reconciles the controlling owner of each object that changes in `source`, matched by group, kind and name. */
+  /**
+   * Reconciles the controlling owner of each object that changes in `source`, matched by group, kind and name. You can
+   * call it while the controller is running.
+   */
   owns<O extends KubeObject>(source: ControllerSource<O>, options?: SourceOptions<O>): this
   /** Accepts a union of different kinds, as `KubeObject`. */
   owns(source: ControllerSource, options?: SourceOptions<KubeObject>): this
@@ -176,6 +187,11 @@ export class Controller<T extends KubeObject = KubeObject> extends Emitter<Contr
    * For tests: resolves when the controller has reconciled the server's current state and written its Events, or has
    * stopped. It lists each source, and does not wait for timers. Instead, debounced keys and a key's first five retries
    * run at once, unless `skipDelays` is false.
+   *
+   * An Event's first five retries always run at once. A key that returned `requeueAfterMs` counts as idle.
+   *
+   * The lists appear in the mock server's journal of requests, and injected faults and lag affect them. All of this
+   * also applies to the mock server's `cluster.settled({ controllers })`.
    */
   async whenIdle(options: CallLimits & { readonly skipDelays?: boolean } = {}): Promise<void> {
     const { skipDelays = true, ...limits } = validateOptions('Controller.whenIdle', options, IDLE_RULES)
@@ -202,8 +218,9 @@ export class Controller<T extends KubeObject = KubeObject> extends Emitter<Contr
   }
 
   /**
-   * Starts the sources and reconciles until `signal` aborts. Resolves when the last reconcile has ended or timed out.
-   * Informers that were already running keep running.
+   * Starts the sources and reconciles until `signal` aborts, which also aborts the signals of running reconciles. It
+   * waits until those have ended or timed out, stops the informers that it started, and resolves. Informers that were
+   * already running keep running.
    */
   async run(options: ControllerRunOptions): Promise<void> {
     if (!options?.signal) {

@@ -11,13 +11,30 @@ export interface ReconcileOutcome {
   readonly error: unknown
 }
 
-/** Events of a {@link Controller}. */
+/**
+ * Events of a {@link Controller}.
+ *
+ * After it has emitted an `error`, the controller continues as follows:
+ *
+ * - If a reconcile throws or times out, it retries the key.
+ * - If a mapping function throws or rejects, it skips that change.
+ * - If a predicate throws, it reconciles that change.
+ * - If a view's watch is refused or has been down for ten seconds, it keeps reconciling, because the view reads from
+ *   the server. Changes in that view trigger nothing until the watch is back.
+ * - If the same happens to an informer's watch, it holds reconciles back while the informer lacks one of the session's
+ *   writes. It stops waiting if the resource no longer exists.
+ * - If a source's cache is closed or its informer is stopped, it keeps running, but changes in that source trigger
+ *   nothing. That is not an error if you abort the controller before the next `await`.
+ *
+ * If an index function throws, the informer reports that error instead.
+ */
 export interface ControllerEvents {
   /** A reconcile succeeded. */
   reconciled: (key: string) => void
   /**
    * A reconcile failed and will be retried, a predicate or mapping threw for the object `key`, or a source is failing.
-   * For a source, `key` is `''`. Without a listener, the error goes to the session's `warn`.
+   * For a source, `key` is `''`. Without a listener, the error goes to the session's `warn`. Under `runOperator`, it
+   * goes to the operator's `logger` instead, if there is one.
    */
   error: (error: unknown, key: string) => void
   /** A reconcile succeeded or failed. */

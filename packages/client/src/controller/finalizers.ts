@@ -21,6 +21,11 @@ const MAX_ATTEMPTS = 5
  * Creates a reconciler that stores a finalizer before `apply` runs, and removes it only after `cleanup` has succeeded.
  * Other finalizers are kept, even if they change concurrently.
  *
+ * A predicate of your own must pass creations, deletions and the removal of a finalizer, as the built-in ones do.
+ *
+ * If an object stops matching the source's selector, the controller no longer sees it, so the finalizer stays. Remove
+ * it with {@link removeFinalizer}.
+ *
  * @example
  * ```ts
  * const reconcile = withFinalizer(websites, 'example.com/dns', {

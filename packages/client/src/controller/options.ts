@@ -8,8 +8,8 @@ import { type ControllerSource, SOURCE, type Source, toSource } from './source.t
 /** The second argument of `reconcile`. */
 export interface ReconcileContext {
   /**
-   * Aborts when the controller stops, or the reconcile times out. With `timeoutMs`, it never aborts once the reconcile
-   * has ended.
+   * Aborts when the controller stops, or the reconcile times out. Do not use it for background work that outlives the
+   * reconcile: with `timeoutMs`, it never aborts once the reconcile has ended.
    */
   readonly signal: AbortSignal
   /** The key's consecutive failures. */
@@ -36,14 +36,18 @@ export interface SourceOptions<T> {
   readonly predicate?: Predicate<NotInferred<T>>
   /**
    * The resource may be missing, such as a CRD that is installed later. The controller runs without it, and finds it
-   * within 45 s. Default false.
+   * within 45 s. Until then, reads of its view reject with a 404, which `isNotFound` recognizes. Default false.
    */
   readonly optional?: boolean
   /** Removes the source from the controller. */
   readonly signal?: AbortSignal
 }
 
-/** The options that every controller accepts. */
+/**
+ * The options that every controller accepts.
+ *
+ * To turn off `timeoutMs`, `resyncMs` or `retriesPerSecond` under `runOperator`, set it to `Infinity`.
+ */
 export interface CommonControllerOptions<T> extends Omit<SourceOptions<T>, 'signal'> {
   /** Identifies the controller in metrics and errors. Default: the name of its resource. */
   readonly name?: string

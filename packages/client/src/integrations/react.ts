@@ -61,6 +61,20 @@ const LOADING: ViewSnapshot<never> = { items: undefined, connection: 'connecting
  * Returns a view's objects in the server's order, and renders again when they change, at most once per frame.
  * Unchanged objects keep their identity.
  *
+ * The view's watch closes about a second after the last component that uses it unmounts. Different views have separate
+ * watches, so one view can be ahead of another.
+ *
+ * With `initial`, the server and the browser's first render show the same objects, so hydration matches. The hook keeps
+ * showing them until the view has caught up, so the page never goes back to an older version or a deleted object. If
+ * the list that this needs fails, the hook reports the `error` and retries.
+ *
+ * A later server render may pass different objects. The hook then shows the newer version of each object at once, and
+ * catches up again. It assumes that each render is at least as new as the previous one.
+ *
+ * An array has no resource version of its own. If the view shows an object that the new array lacks, the hook cannot
+ * always tell whether the object is new or has been deleted. An object that appeared between two server renders and was
+ * deleted again may therefore remain until the view has caught up.
+ *
  * @param options `initial` is the same selection as a server read it. The hook returns these objects until the view is
  *   known to be at least as new, which costs one list of the metadata
  * @example
@@ -78,6 +92,8 @@ export function useLiveList<T extends KubeObject>(
 
 /**
  * Returns one object of a view. Changes to other objects cause no render.
+ *
+ * To watch only this object, give the view `fieldSelector: matchFields({ 'metadata.name': name })`.
  *
  * @param options `initial` is the object as a server read it, or `null` if it was absent; see {@link useLiveList}
  * @example
@@ -112,6 +128,8 @@ function asList<T>(object: T | null | undefined): T[] | undefined {
 /**
  * Returns the state of a view's watch. Changes to objects cause no render.
  *
+ * A view that starts offline stays `connecting`, so check `error` too.
+ *
  * @example
  * const { connection, error } = useConnection(cache.of(pods))
  * const isOffline = connection === 'reconnecting' || error !== undefined
@@ -122,7 +140,10 @@ export function useConnection<T extends KubeObject>(view: CacheView<T>): LiveCon
 }
 
 /**
- * Follows the log of a pod in a view. It waits for the container, and resumes after a lost connection or a restart.
+ * Follows the log of a pod in a view. It waits until the view shows that the container has started.
+ *
+ * If the stream is lost, the hook resumes it without repeating lines. If the container restarts, the hook appends the
+ * new output. If a new pod replaces the old one under the same name, the hook starts over.
  *
  * @example
  * const { lines, state } = usePodLogs(cache.of(pods), 'web-0', { maxLines: 200 })

@@ -74,6 +74,8 @@ export function listQuery<T extends KubeObject>(
  *
  * Reads in flight are restarted, so a pending `fetchQuery` includes the write.
  *
+ * The mutation does not wait for queries that are paused because the browser is offline.
+ *
  * @example
  * const remove = useMutation(freshMutation(queryClient, pods, (name: string) => pods.delete(name)))
  */

@@ -1,6 +1,14 @@
 // A job moves from `state=pending` to `state=done`. Once a caller has seen that it is no longer pending, a view of the
 // finished jobs must not miss it. A watch reports such a move as a deletion, and a list just omits the object. Unless a
 // write or another watch shows where the object went, one GET has to find out.
+//
+// No GET is needed in these cases:
+//
+// - The session's own write or delete explains the departure.
+// - A sibling holds the object's new state. That state becomes the fact.
+// - A sibling with a wider selection has passed the departure, and lacks the object.
+//
+// Tokens carry no departures, so the process must have seen the object itself.
 import { digest } from '../../lib/digest.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { isNewer, isOlder } from '../../protocol/resource-version.ts'

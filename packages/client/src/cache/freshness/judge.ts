@@ -1,3 +1,16 @@
+// A cached read records a listing without items. It has only the number of objects and the version of the store's last
+// change. It does not use the version of a bookmark, because another replica's watch is certain to receive the change,
+// but not the bookmark. A plain `Informer` and a view with subscribers record such a listing after each event, because
+// a caller can see their stores without a read.
+//
+// A listing without items is judged as follows:
+//
+// - If it has the selection of the store or of a recent read, it is `due` until the store has reached its newest
+//   change. From then on, only removals can be missing, so it stays `due` while the store has more objects in that
+//   selection.
+// - If it comes from a sibling, that view's recent events show what it has returned beyond this store's position. The
+//   judge checks those events one by one. A view keeps an event in its `ViewHistory` until every sibling has passed it.
+// - Any other is `undecided`.
 import { digest } from '../../lib/digest.ts'
 import { LruMap } from '../../lib/lru-map.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'

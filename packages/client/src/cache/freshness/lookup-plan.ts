@@ -1,3 +1,9 @@
+// A fact about one object costs one GET, unless there are so many such facts that a list is cheaper. Any other fact
+// costs one request for the read's own scope. A narrow read lists the whole view only after the same fact has cost as
+// many GETs as the view has objects.
+//
+// Each scope has at most one request in flight. If that request was sent too early for a read, the read waits for it to
+// end, and is then judged again.
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { type Fact, keyOf } from '../../session/tracker/facts.ts'
 import type { Finding, Goal, GoalJudge } from './goal.ts'

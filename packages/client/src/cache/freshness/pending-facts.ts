@@ -6,7 +6,11 @@ const MAX_PENDING_OTHERS = 1000
 
 type Slots = Map<string, readonly Fact[]>
 
-/** References to the facts of an informer's own session that its store may not reflect yet, in bounded memory. */
+/**
+ * References to the facts of an informer's own session that its store may not reflect yet, in bounded memory.
+ *
+ * The informer keeps its own references, so these facts keep their detail when the session folds its own.
+ */
 export class PendingFacts {
   readonly #isMet: (fact: Fact) => boolean
   readonly #objects: Slots = new Map()

@@ -1,13 +1,4 @@
-/**
- * Why a cached read uses the server.
- * - `lookup`: the session knows of a change that no event may confirm, such as a conflict.
- * - `timeout`: the watch did not deliver a change within `waitMs`.
- * - `stalled`: an earlier read timed out, and the watch has not advanced since.
- * - `loading`: the first load has failed or is slow.
- * - `disconnected`: the watch is down.
- * - `refused`: the server refuses the watch.
- * - `unversioned`: the API has no numeric resource versions.
- */
+/** Why a cached read uses the server. The doc comment of `KubeCacheEvents` explains each reason. */
 export type FallbackReason = 'lookup' | 'timeout' | 'stalled' | 'loading' | 'disconnected' | 'refused' | 'unversioned'
 
 /** Receives the course of one read. */

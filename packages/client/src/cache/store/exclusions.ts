@@ -15,6 +15,10 @@ interface Exclusion {
 /**
  * Versions that must not enter a store, because a finished wait relied on their absence. A watch with a selector sends
  * nothing for an unselected object, so waiting cannot show whether an older, selected version is still in flight.
+ *
+ * If an excluded version does arrive, the watch should soon deliver its removal. Until then, cached reads of that
+ * object are `due`, unless they began before the session learned of the change. If the removal is overdue, the
+ * prediction was wrong, and the informer reloads.
  */
 export class Exclusions {
   /** By hashed key, which both tokens and responses can supply. */

@@ -1,7 +1,8 @@
 /*
  * The stored objects of a view share their equal parts. Similar objects have similar names, such as the pods of one
  * Deployment, so each is compared only with its neighbours and its earlier version. There is no table of parts: the
- * garbage collector frees a part with the last object that has it.
+ * garbage collector frees a part with the last object that has it. Storing JSON text instead would take about twice the
+ * memory, and a snapshot would have to parse the whole view.
  *
  * No caller may receive a shared part, even a frozen one. `structuredClone` keeps the sharing, so editing one object of
  * a cloned list would change the others.

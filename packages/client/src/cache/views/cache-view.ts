@@ -9,6 +9,14 @@ import type { CachedListOptions, CachedReadOptions, ViewOptions } from './view-o
  * A selection of one resource, read from memory. No read is older than what the client's session has written or
  * returned. Created by `KubeCache.of`.
  *
+ * `get`, `list` and `byIndex` return copies. You can pass a copy to `update`, unless `metadataOnly` or `transform` has
+ * removed fields.
+ *
+ * `getSnapshot` and `onChange` return frozen objects that all callers share. To edit one, copy it with
+ * `structuredClone`. A view needs more memory once you use either method. The first such call on a loaded view copies
+ * and freezes all its objects, which blocks the event loop for seconds with 100,000 pods. Subscribe before a large view
+ * loads.
+ *
  * @example
  * ```ts
  * const web = cache.of(pods, { labelSelector: 'app=web' })
@@ -33,7 +41,10 @@ export interface CacheView<T extends KubeObject = KubeObject> {
   list(options?: CachedListOptions): Promise<T[]>
   /** Like {@link list}, for the objects that one of the view's `indexes` files under `value`. */
   byIndex(index: string, value: string, options?: CachedListOptions): Promise<T[]>
-  /** Resolves once the snapshot reflects the session's writes so far. */
+  /**
+   * Resolves once the snapshot reflects the session's writes so far. Without `timeoutMs`, it waits for as long as the
+   * load keeps failing.
+   */
   waitForSession(limits?: CallLimits): Promise<void>
   /** Resolves once the snapshot reflects every client's writes so far. It costs a list of the metadata. */
   waitForServer(limits?: CallLimits): Promise<void>

@@ -1,5 +1,7 @@
 // A session that has written or read an object knows that its Namespace existed at that version, but not which labels
 // it had. Until the watch of the Namespaces has caught up, a view with `namespaceSelector` must not assume a mismatch.
+// Each fact about an object therefore gives the read of the Namespaces a `changed` fact about that object's Namespace.
+// It is `met-for-now` while the store holds the Namespace.
 import { isNewer } from '../../protocol/resource-version.ts'
 import {
   type ChangedState,

@@ -13,7 +13,18 @@ export interface KubeCacheStats {
   readonly fromServer: number
 }
 
-/** The events of a `KubeCache`. */
+/**
+ * The events of a `KubeCache`. A `fallback` has one of these reasons:
+ *
+ * - `lookup`: the session knows of a change that the watch might never confirm, such as a conflict. This also happens
+ *   with a healthy watch.
+ * - `timeout`: the watch did not deliver a change within `waitMs`.
+ * - `stalled`: an earlier read timed out, and the watch has made no progress since.
+ * - `loading`: the first load is slow or has failed.
+ * - `disconnected`: the watch is down.
+ * - `refused`: the server refuses the watch.
+ * - `unversioned`: the API has no numeric resource versions.
+ */
 export interface KubeCacheEvents {
   /** A read is about to use the server. */
   fallback: (event: {

@@ -10,17 +10,44 @@ import type { FreshReadSession } from '../../session/fresh-read-session.ts'
 import { type ReadScope, selectorsOf } from '../freshness/read-scope.ts'
 import { COLLECTION_RULES, type InformerOptions, selectorRule } from '../informer-options.ts'
 
-/** Options of `KubeCache.of`. Views share an informer only if their functions are the same objects. */
+/**
+ * Options of `KubeCache.of`. Views share an informer only if their functions are the same objects.
+ *
+ * **`transform` and `metadataOnly`.** A `transform` should return plain data, because copies lose their class. It
+ * cannot remove a label from a view. Do not select by a label that it adds or changes, because a read may go to the
+ * server.
+ *
+ * A view with either option may not show whether an object matches another view's selector, such as
+ * `status.phase=Running`. While one of the two views is ahead, a read of the other may send a request.
+ *
+ * **`namespaceSelector`.** The view opens one watch for the metadata of the namespaces, and one in each matching
+ * namespace. If you may watch the whole cluster and most namespaces match, a view of all namespaces is cheaper.
+ *
+ * - If you create or change an object in a matching namespace, or read such a change, the next read includes that
+ *   object, whoever set the label. This relies on comparing the versions of objects and Namespaces. If they are in
+ *   different etcd clusters, another client's label may apply only when the watch delivers it.
+ * - When a namespace starts to match, the view loads it and reports its objects as added. A controller watches them
+ *   only from then on. During the load, the snapshot keeps the other objects, and is `connecting`.
+ * - When a namespace stops matching or is deleted, the view reports its objects as deleted and closes that watch. The
+ *   objects may still exist, and they keep their finalizers.
+ * - While a matching namespace is forbidden, the view keeps retrying. Reads and waits that cover it reject with the
+ *   403, so that no result is incomplete. The snapshot has the other namespaces' objects, and the 403 as its `error`. A
+ *   controller reports the error and continues with the other namespaces.
+ * - A read first finds the matching namespaces, and then their objects. Each step may wait for its watch and go to the
+ *   server. The second step also waits for writes that finished during the first.
+ * - Another client may have just labelled a namespace. After the session has written or seen an object outside the
+ *   matching namespaces, a read that covers it therefore sends one request for that Namespace. If a token or a list
+ *   does not name the namespace, the read lists the matching Namespaces.
+ */
 export interface ViewOptions<T> extends Omit<InformerOptions<T>, 'signal'> {
   /** Watches each of these namespaces, for callers that may not watch all. Default: the resource's namespace. */
   readonly namespaces?: readonly string[]
   /**
-   * Watches each namespace whose labels match this selector, for as long as they do. It replaces the resource's
-   * namespace, and needs the verbs `list` and `watch` on namespaces. For a cluster-scoped resource, reads reject with a
-   * `TypeError`.
+   * Watches each namespace whose labels match this selector, for as long as they do. The objects of other namespaces
+   * count as absent. It replaces the resource's namespace, and cannot be combined with `namespaces`.
    *
-   * The objects of other namespaces count as absent. If a matching namespace is forbidden, reads and waits that cover
-   * it reject, and the snapshot has the other namespaces' objects and an `error`.
+   * It needs the verbs `list` and `watch` on namespaces, and on the resource in each matching one. For a cluster-scoped
+   * resource, reads reject with a `TypeError`. {@link ViewOptions} describes how the view follows the namespaces.
    *
    * @example
    * ```ts
@@ -30,7 +57,47 @@ export interface ViewOptions<T> extends Omit<InformerOptions<T>, 'signal'> {
   readonly namespaceSelector?: string
 }
 
-/** Options of a cached read. */
+/**
+ * Options of a cached read.
+ *
+ * **Costs of `session`.** A token describes 5 to 10 recent objects. It summarizes older writes as one version for each
+ * of about five namespaces, and one for the rest. A session that comes from a token therefore costs more in these
+ * cases:
+ *
+ * - The view's watch has not reached the version of a summary. The read waits up to 100 ms and sends a request. It also
+ *   sends one for a summarized delete that no create has followed. Summaries of up to 64 objects rarely affect reads of
+ *   other objects. `exportPins()` has one summary for each resource, so a delete in it causes a request on each import.
+ * - The caller has listed another selection or missed an object in one, or an earlier read went to the server. The read
+ *   may wait up to 100 ms and send a request.
+ * - The caller has listed the same objects at a later version. A `get` may wait for a change to another object.
+ * - The token describes a write that a view with a `shardSelector` lacks. The read may send a request.
+ * - The token describes reads of more than about 10 namespaces. The read may list each that has had no recent change.
+ *
+ * A read may also send a request if `session` belongs to another client that runs views of the same resource.
+ *
+ * **Access reviews of `as`.** The read first sends a SelfSubjectAccessReview as the user. Reviews do not appear in a
+ * session's events or counters.
+ *
+ * - If the review fails or takes 10 seconds, the read is denied. The error's `cause` is the failure, such as a 401 for
+ *   an expired token.
+ * - The client remembers each decision. A revoked permission or token works for up to 5 more seconds, and a new
+ *   permission may be denied for up to 1 second.
+ * - A decision applies only to the same read by the same identity. All clients that derive from one original client
+ *   share the decisions. With tokens of 1 kB, there is room for about 6,000. After that, the oldest are dropped.
+ * - A custom `fetch` or axios instance might choose the user itself. With those transports, decisions are therefore
+ *   cached only for clients that have a `token` or `impersonate`.
+ * - Identical reviews that overlap share one request, which continues even if one caller aborts.
+ * - With constrained impersonation (the verbs `impersonate:user-info` and `impersonate-on:user-info:VERB`), your
+ *   service also needs `impersonate-on:user-info:create` on `selfsubjectaccessreviews` in the API group
+ *   `authorization.k8s.io`. The review checks only the user's permissions, so the read does not apply your service's
+ *   constraint.
+ *
+ * If the view has a `namespaceSelector`, the user needs no permission on the Namespace objects. To list the whole view,
+ * the user needs permission in every matching namespace. A denial does not reveal which namespaces match: a 403 for the
+ * whole view names none, and a read of one namespace is reviewed before the view checks its labels. The user's token
+ * does not name a matching namespace that is empty either, so a lagging replica may still show an object that has left
+ * it.
+ */
 export interface CachedReadOptions extends CallLimits {
   /** One of the view's namespaces. `get` needs it if the view has several or all. */
   readonly namespace?: string | undefined
@@ -42,17 +109,24 @@ export interface CachedReadOptions extends CallLimits {
    */
   readonly session?: FreshReadSession | undefined
   /**
-   * Reads on behalf of a client from `kube.with()`. The read is as fresh as that client's session, and rejects with 403
-   * unless an access review allows its user the same read. A revoked permission lasts up to five seconds.
+   * Reads on behalf of a client from `kube.with()`. The read is as fresh as the sessions of both that client and the
+   * view's. It rejects with 403 unless an access review allows the user the same read. A revoked permission lasts up to
+   * five seconds.
    *
-   * An explicit `undefined` is an error, so that a missing user never reads with the view's own permissions.
+   * An explicit `undefined` causes a `TypeError`, so that a missing user never reads with the view's own permissions. A
+   * client of another cluster causes one too.
    */
   readonly as?: KubeSender
 }
 
 /** Options of a cached list. */
 export interface CachedListOptions extends CachedReadOptions {
-  /** Narrows the view's selection in memory. */
+  /**
+   * Narrows the view's selection in memory.
+   *
+   * The first list with a selector indexes the whole view by that label, and a view keeps 16 such indexes. A selector
+   * without an `=` or `in` term cannot use an index, so it tests every object in the namespace.
+   */
   readonly labelSelector?: string | undefined
   /** Narrows the view's selection in memory. If the read goes to the server, it still requests the view's whole shard. */
   readonly shardSelector?: string | undefined

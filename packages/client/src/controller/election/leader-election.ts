@@ -67,11 +67,28 @@ const RULES: Rules<LeaderElectionOptions> = {
 }
 
 /**
- * A candidate in a leader election over a Lease, compatible with client-go. At most one candidate leads, provided that
- * their monotonic clocks run at about the same rate. Wall clocks do not matter.
+ * A candidate in a leader election over a Lease, compatible with client-go. It measures time on a monotonic clock, so
+ * clock skew and changes to the system time do not matter. The candidates' clocks must run at about the same rate.
  *
- * If the Lease is deleted, its holder creates it again. A candidate that knows that it existed waits for the lease
- * duration first. One that has just started cannot know, and may overlap with the holder until that next renews.
+ * With the default durations, a leader that cannot renew the Lease gives up 12 seconds after it sent its last
+ * successful renewal. Other candidates wait 15 seconds before they take over. If the Lease is deleted, its holder
+ * creates it again, and candidates that know that it existed wait 15 seconds too.
+ *
+ * After a long pause of the process, work can resume before its signal aborts. The client therefore checks the deadline
+ * before each attempt of a write that has this signal, a reconcile's signal, or one derived from them. For other side
+ * effects, check {@link isLeader}.
+ *
+ * The API server does not reject a former leader's writes, so two leaders can still overlap in these cases:
+ *
+ * - A write passes the check, and is then delayed in the process, the network or the server until the Lease has
+ *   expired. With the default durations, that takes at least three seconds.
+ * - The work ends by aborting a write that has been sent, and the Lease is released before the server stores that
+ *   write.
+ * - The work ignores its signal, or writes without it.
+ * - A machine is suspended, and its monotonic clock stops meanwhile.
+ * - The Lease is deleted, and a process that has just started creates it before the leader does. The leader stops at
+ *   its next renewal.
+ * - Something keeps deleting the Lease before any other candidate can read it.
  *
  * @example
  * ```ts

@@ -12,6 +12,12 @@ export type Resource = Pick<ResourceClient, 'client' | 'apiVersion' | 'name' | '
 /**
  * The key that all queries of a resource begin with, to invalidate or remove them.
  *
+ * A query's whole key also includes its namespace and selectors. If the client's `headers` select a cluster, it
+ * includes that too. If `headers` is a function that selects the cluster, use a separate query client and `KubeCache`
+ * for each cluster.
+ *
+ * No key includes the user. When a user signs out, clear the query client and replace the `KubeCache`.
+ *
  * @example
  * ```ts
  * await queryClient.invalidateQueries({ queryKey: resourceKey(pods) })

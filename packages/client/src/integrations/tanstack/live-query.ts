@@ -24,6 +24,9 @@ export interface LiveQuery<Data> extends KubeQuery<Data> {
  * A view with `transform` or `indexes` has a key that is valid only in its own process, so do not persist or hydrate
  * its query.
  *
+ * When its last observer leaves, the query is removed from the query client, so that it never shows outdated rows
+ * later.
+ *
  * @example
  * const { data } = useQuery(liveListQuery(queryClient, cache.of(pods, { labelSelector: 'app=web' })))
  */
