@@ -22,6 +22,10 @@ export async function main(entry: URL): Promise<void> {
         const { typesCommand } = await import('./types-command.ts')
         await typesCommand(paths, flags)
       },
+      async manifests(file) {
+        const { manifestsCommand } = await import('./manifests-command.ts')
+        await manifestsCommand(file)
+      },
     }).parseAsync()
   } catch (error) {
     const isSaid = error instanceof CommanderError

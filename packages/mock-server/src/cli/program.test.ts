@@ -18,6 +18,7 @@ async function read(...args: string[]): Promise<ServerFlags | ExploreFlags | str
     serve: async (given) => void (flags = given),
     run: async (command, given) => void (flags = Object.assign({ command }, given)),
     types: async () => {},
+    manifests: async () => {},
     explore: async (command, given) => void (flags = Object.assign({ command }, given)),
   })
   await program.parseAsync(args, { from: 'user' }).catch(() => undefined)

@@ -16,6 +16,7 @@ export interface Commands {
   run(command: readonly string[], flags: RunFlags): Promise<void>
   explore(command: readonly string[], flags: ExploreFlags): Promise<void>
   types(paths: readonly string[], flags: TypesFlags): Promise<void>
+  manifests(file: string): Promise<void>
 }
 
 /** The command line. Its `parseAsync` rejects with a `CommanderError` for what it cannot read, after it has said so. */
@@ -83,6 +84,11 @@ export function createProgram(commands: Commands): Command {
       'Import name of the client (default: @freshread/client or freshread/client, as installed)',
     )
     .action((paths: readonly string[], flags: TypesFlags) => commands.types(paths, flags))
+  program
+    .command('manifests')
+    .description("Print a module's default export, such as the result of operatorManifests(), as YAML")
+    .argument('<file>', 'TypeScript or JavaScript module; before Node 22.18, TypeScript needs tsx in your project')
+    .action((file: string) => commands.manifests(file))
   addLoadFlags(explore)
   addServerFlags(serve, 8001).version(version)
   addServerFlags(run, 0).version(version)

@@ -1,0 +1,45 @@
+import { deploymentOf } from './deployment.ts'
+import type { OperatorManifest } from './manifest.ts'
+import { type OperatorManifestsOptions, checkOptions } from './options.ts'
+import { rbacOf } from './rbac.ts'
+import { configurationsOf, crdOf } from './registrations.ts'
+import { serviceWithCertificate } from './service.ts'
+
+/**
+ * Returns everything that installs an operator, as plain objects that you can edit. `freshread manifests FILE` prints a
+ * module's default export as YAML.
+ *
+ * The objects are in the order in which to apply them: the Namespace, the CRDs, the ServiceAccount and its roles, the
+ * Service and its cert-manager Issuer and Certificate, the Deployment, and the webhook configurations. Without webhooks,
+ * there is no Service, Issuer or Certificate. The Deployment has two replicas, which meet the `restricted` Pod Security
+ * Standard.
+ *
+ * Deleting these objects deletes the CRDs, and with them every custom resource.
+ *
+ * @throws TypeError for an invalid option, or if `webhooks` lacks the conversion webhook of one of `resources`
+ * @example
+ * ```ts
+ * const manifests = operatorManifests({ name: 'cronjobs', namespace: 'ops', image, resources: [CronJob], webhooks, rules })
+ * for (const object of manifests) if (object.kind === 'Deployment') object.spec.replicas = 3
+ * export default manifests
+ * ```
+ */
+export function operatorManifests(options: OperatorManifestsOptions): OperatorManifest[] {
+  checkOptions(options)
+  const { resources = [], webhooks = [], rules = [] } = options
+  return [
+    ...namespaceOf(options),
+    ...resources.map(({ crd }) => crdOf(options, crd)),
+    ...rbacOf(options, rules),
+    ...(webhooks.length > 0 ? serviceWithCertificate(options) : []),
+    deploymentOf(options),
+    // Last, because they can refuse requests until the operator runs.
+    ...configurationsOf(options),
+  ]
+}
+
+/** It has no labels, because a Pod Security level would also apply to other pods in the namespace. */
+function namespaceOf({ namespace: name, createNamespace = true }: OperatorManifestsOptions): OperatorManifest[] {
+  const isBuiltIn = name === 'default' || name.startsWith('kube-')
+  return createNamespace && !isBuiltIn ? [{ apiVersion: 'v1', kind: 'Namespace', metadata: { name } }] : []
+}

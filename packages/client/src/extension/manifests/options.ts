@@ -1,0 +1,107 @@
+import { type Rules, checkOption, isRecord, ofType, validateOptions } from '../../lib/validate.ts'
+import type { CustomResourceDefinition, PolicyRule } from '../../types.ts'
+import type { Webhook } from '../webhooks/webhook.ts'
+
+/** Options of {@link operatorManifests}. */
+export interface OperatorManifestsOptions {
+  /** The name of the Deployment, the ServiceAccount and the Service. */
+  readonly name: string
+  /** The namespace in which the operator runs. */
+  readonly namespace: string
+  /** The container image. Its program must call `runOperator` with `port: 8080`, and with the same `webhooks`. */
+  readonly image: string
+  /** The results of `defineResource`, whose CRDs are installed. */
+  readonly resources?: readonly { readonly crd: CustomResourceDefinition }[] | undefined
+  /**
+   * The admission and conversion webhooks that the operator serves. They need cert-manager in the cluster. Before
+   * version 1.19, it stops trusting the old certificate before the pods have the new one, so each renewal briefly
+   * fails requests.
+   *
+   * While the operator is down, a webhook could block the objects that it needs to start again. A webhook on a built-in
+   * or cert-manager kind therefore skips `namespace` and `kube-system`, including those two Namespace objects. The
+   * exception is a namespace that the webhook's `namespaceSelector` selects by name. Kubernetes ignores namespace
+   * selectors for other cluster-scoped kinds, so consider `failurePolicy: 'Ignore'` for them.
+   */
+  readonly webhooks?: readonly Webhook[] | undefined
+  /**
+   * The operator's permissions in all namespaces, such as the result of the mock server's `rbacRules`.
+   *
+   * Leader election always gets a Role in `namespace`, so its verbs on Leases (`get`, `create`, `update` and `patch`)
+   * are left out of these rules. `get` stays in a rule that also lists or watches. To write Leases in other
+   * namespaces, add a rule to the returned ClusterRole.
+   */
+  readonly rules?: readonly PolicyRule[] | undefined
+  /**
+   * Includes the Namespace, which `kubectl delete` then removes with everything in it. Pass `false` for a namespace
+   * that the operator shares. `default` and the namespaces that start with `kube-` are never included.
+   * @default true
+   */
+  readonly createNamespace?: boolean | undefined
+}
+
+const OWNER = 'operatorManifests'
+const array = { expected: 'an array', test: Array.isArray }
+
+const RULES: Rules<OperatorManifestsOptions> = {
+  name: {
+    expected: 'up to 63 lower-case letters, digits and "-", starting with a letter, such as "my-operator"',
+    test: matches(/^[a-z]([a-z\d-]{0,61}[a-z\d])?$/),
+  },
+  namespace: {
+    expected: 'up to 63 lower-case letters, digits and "-", such as "ops"',
+    test: matches(/^[a-z\d]([a-z\d-]{0,61}[a-z\d])?$/),
+  },
+  image: { expected: 'an image such as "registry.example.com/my-operator:1"', test: matches(/^\S+$/) },
+  resources: array,
+  webhooks: array,
+  rules: array,
+  createNamespace: ofType('boolean'),
+}
+
+const ITEM_RULES: Rules<Pick<OperatorManifestsOptions, 'resources' | 'webhooks' | 'rules'>> = {
+  resources: { expected: 'a result of defineResource()', test: (value) => isRecord(Object(value).crd) },
+  webhooks: {
+    expected: "a result of admissionWebhook(), or a resource's conversionWebhook",
+    test: (value) => isRecord(Object(value).registration),
+  },
+  rules: {
+    expected: 'a rule with the arrays verbs, apiGroups and resources, or verbs and nonResourceURLs',
+    test(value) {
+      const { verbs, apiGroups, resources, nonResourceURLs } = Object(value) as PolicyRule
+      const lists = nonResourceURLs?.length ? [verbs, nonResourceURLs] : [verbs, apiGroups, resources]
+      return lists.every((list) => Array.isArray(list) && list.length > 0)
+    },
+  },
+}
+
+/** @throws TypeError for a missing, unknown or invalid option */
+export function checkOptions(given: OperatorManifestsOptions): void {
+  const options = validateOptions(OWNER, given, RULES)
+  const missing = ['name', 'namespace', 'image'].find((name) => !(name in options))
+  if (missing) throw new TypeError(`${OWNER}: option "${missing}" is required`)
+  for (const name of ['resources', 'webhooks', 'rules'] as const) {
+    // A resource without conversion functions has no conversionWebhook, and checkOption accepts undefined.
+    options[name]?.forEach((item, index) => checkOption(OWNER, `${name}[${index}]`, item ?? null, ITEM_RULES[name]))
+  }
+
+  const { resources = [], webhooks = [] } = options
+  const crdNames = resources.map(({ crd }) => crd.metadata?.name)
+  const paths = webhooks.map(({ path }) => path)
+  refuseDuplicate(crdNames, (name) => `"resources" has the CRD ${name} twice; define all its versions in one resource`)
+  refuseDuplicate(paths, (path) => `two webhooks have the path ${path}; list each once, and give each its own name`)
+  for (const { registration } of webhooks) {
+    if (registration.type !== 'conversion' || crdNames.includes(registration.crd)) continue
+    throw new TypeError(
+      `${OWNER}: "webhooks" has the conversion webhook of ${registration.crd}; add that resource to "resources"`,
+    )
+  }
+}
+
+function matches(pattern: RegExp): (value: unknown) => boolean {
+  return (value) => typeof value === 'string' && pattern.test(value)
+}
+
+function refuseDuplicate<T>(values: readonly T[], describe: (value: T) => string): void {
+  const duplicate = values.find((value, index) => values.indexOf(value) < index)
+  if (duplicate !== undefined) throw new TypeError(`${OWNER}: ${describe(duplicate)}`)
+}

@@ -1,0 +1,48 @@
+import type { PolicyRule } from '../../types.ts'
+import { type Installation, type OperatorManifest, clusterMetadata, namespacedMetadata } from './manifest.ts'
+
+const RBAC_GROUP = 'rbac.authorization.k8s.io'
+const LEASE_GROUP = 'coordination.k8s.io'
+/** Only shards need `patch`, but it allows nothing that `update` does not. */
+const ELECTION_VERBS = ['get', 'create', 'update', 'patch']
+
+/** The ServiceAccount, a Role for leader election, and a ClusterRole if any other rules remain. */
+export function rbacOf(operator: Installation, rules: readonly PolicyRule[]): OperatorManifest[] {
+  const election = { apiGroups: [LEASE_GROUP], resources: ['leases'], verbs: ELECTION_VERBS }
+  const clusterRules = rules.flatMap(withoutElection)
+  return [
+    { apiVersion: 'v1', kind: 'ServiceAccount', metadata: namespacedMetadata(operator) },
+    ...grant(operator, 'Role', [election]),
+    ...(clusterRules.length > 0 ? grant(operator, 'ClusterRole', clusterRules) : []),
+  ]
+}
+
+function grant(operator: Installation, kind: 'Role' | 'ClusterRole', rules: PolicyRule[]): OperatorManifest[] {
+  const { name, namespace } = operator
+  const apiVersion = `${RBAC_GROUP}/v1`
+  const metadata = kind === 'Role' ? namespacedMetadata(operator, `${name}-election`) : clusterMetadata(operator)
+  return [
+    { apiVersion, kind, metadata, rules: rules.map((rule) => structuredClone(rule)) },
+    {
+      apiVersion,
+      kind: `${kind}Binding`,
+      metadata: structuredClone(metadata),
+      roleRef: { apiGroup: RBAC_GROUP, kind, name: metadata.name },
+      subjects: [{ kind: 'ServiceAccount', name, namespace }],
+    },
+  ]
+}
+
+/** Writing Leases in all namespaces would let the operator take over the control plane's elections. */
+function withoutElection(rule: PolicyRule): PolicyRule[] {
+  const { apiGroups = [], resources = [] } = rule
+  if (!apiGroups.includes(LEASE_GROUP) || !resources.includes('leases')) return [rule]
+  // A view of Leases falls back to `get`.
+  const hasView = rule.verbs.includes('list') || rule.verbs.includes('watch')
+  const verbs = rule.verbs.filter((verb) => !ELECTION_VERBS.includes(verb) || (hasView && verb === 'get'))
+  return [
+    { ...rule, apiGroups: apiGroups.filter((group) => group !== LEASE_GROUP), resources },
+    { ...rule, apiGroups: [LEASE_GROUP], resources: resources.filter((resource) => resource !== 'leases') },
+    { ...rule, apiGroups: [LEASE_GROUP], resources: ['leases'], verbs },
+  ].filter((part) => part.apiGroups.length > 0 && part.resources.length > 0 && part.verbs.length > 0)
+}

@@ -1,0 +1,71 @@
+// The objects that make the API server call the operator's webhooks.
+import type { CustomResourceDefinition, LabelSelector, ValidatingWebhook } from '../../types.ts'
+import { type OperatorManifest, clusterMetadata } from './manifest.ts'
+import type { OperatorManifestsOptions } from './options.ts'
+import { caInjectionOf, clientConfigOf } from './service.ts'
+
+const NAME_LABEL = 'kubernetes.io/metadata.name'
+const CONFIGURATIONS = [
+  ['mutating', 'MutatingWebhookConfiguration'],
+  ['validating', 'ValidatingWebhookConfiguration'],
+] as const
+
+/** A copy of a CRD, whose conversion webhook is the operator's Service. */
+export function crdOf(operator: OperatorManifestsOptions, original: CustomResourceDefinition): OperatorManifest {
+  const { metadata, spec } = structuredClone(original)
+  const name = `${spec.names.plural}.${spec.group}`
+  const crd = {
+    apiVersion: 'apiextensions.k8s.io/v1',
+    kind: 'CustomResourceDefinition',
+    metadata: { ...metadata, name },
+    spec,
+  } satisfies OperatorManifest
+  if (!spec.conversion?.webhook) return crd
+
+  const webhook = operator.webhooks?.find(
+    ({ registration }) => registration.type === 'conversion' && registration.crd === name,
+  )
+  if (!webhook) {
+    throw new TypeError(
+      `operatorManifests: ${name} has conversion functions; add ${spec.names.kind}.conversionWebhook to "webhooks", here and in runOperator`,
+    )
+  }
+  spec.conversion.webhook.clientConfig = clientConfigOf(operator, webhook.path)
+  crd.metadata.annotations = { ...metadata?.annotations, ...caInjectionOf(operator) }
+  return crd
+}
+
+/** One configuration for each type of admission webhook that the operator has. */
+export function configurationsOf(operator: OperatorManifestsOptions): OperatorManifest[] {
+  return CONFIGURATIONS.flatMap(([type, kind]) => {
+    const webhooks = (operator.webhooks ?? []).flatMap(({ path, registration }) => {
+      if (registration.type !== type) return []
+      const webhook = { ...structuredClone(registration.webhook), clientConfig: clientConfigOf(operator, path) }
+      if (canBlockRecovery(webhook, operator)) {
+        webhook.namespaceSelector = excluding([operator.namespace, 'kube-system'], webhook.namespaceSelector)
+      }
+      return [webhook]
+    })
+    const metadata = { ...clusterMetadata(operator), annotations: caInjectionOf(operator) }
+    return webhooks.length > 0 ? [{ apiVersion: 'admissionregistration.k8s.io/v1', kind, metadata, webhooks }] : []
+  })
+}
+
+/** Whether a webhook matches a group of built-in or cert-manager kinds, which the operator may need in order to start. */
+function canBlockRecovery({ rules = [] }: ValidatingWebhook, { resources = [] }: OperatorManifestsOptions): boolean {
+  return rules
+    .flatMap(({ apiGroups = [] }) => apiGroups)
+    .filter((group) => !resources.some(({ crd }) => crd.spec.group === group))
+    .some((group) => !group.includes('.') || group.endsWith('.k8s.io') || group === 'cert-manager.io')
+}
+
+/** Makes a selector skip namespaces, except those that it selects by name. */
+function excluding(namespaces: readonly string[], selector: LabelSelector = {}): LabelSelector {
+  const { matchLabels, matchExpressions = [] } = selector
+  const named = matchExpressions.flatMap(({ key, operator, values = [] }) =>
+    key === NAME_LABEL && operator === 'In' ? values : [],
+  )
+  const values = [...new Set(namespaces)].filter((name) => name !== matchLabels?.[NAME_LABEL] && !named.includes(name))
+  if (values.length === 0) return selector
+  return { ...selector, matchExpressions: [...matchExpressions, { key: NAME_LABEL, operator: 'NotIn', values }] }
+}

@@ -1,0 +1,73 @@
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { realpathSync, statSync } from 'node:fs'
+import { createRequire } from 'node:module'
+import { pathToFileURL } from 'node:url'
+import { toYAML } from '../apiserver/endpoints/wire/yaml.ts'
+
+const TYPESCRIPT = /\.[cm]?ts$/
+const JAVASCRIPT = /\.[cm]?js$/
+const EXAMPLE = 'export default operatorManifests({ ... })'
+
+/** Sends a module's default export to the parent process. It then exits, even if the module has left a timer running. */
+const LOADER = `
+const { default: exported } = await import(process.argv[1])
+// A module that was compiled to CommonJS keeps its default export in a property.
+const value = await (exported?.__esModule ? exported.default : exported)
+process.send({ manifests: value }, () => process.exit())
+`
+
+/** Prints the default export of a module as YAML documents. */
+export async function manifestsCommand(file: string): Promise<void> {
+  const objects = [await importDefault(file)].flat(Infinity)
+  if (objects.length === 0) throw new Error(`manifests: the default export of ${file} is an empty array`)
+  for (const [index, object] of objects.entries()) {
+    const { apiVersion, kind } = Object(object) as Record<string, unknown>
+    if (typeof apiVersion === 'string' && typeof kind === 'string') continue
+    throw new Error(
+      `manifests: item ${index} of the default export of ${file} is not an object with apiVersion and kind; write "${EXAMPLE}"`,
+    )
+  }
+  // Not printOutput: its escapes would change the values of strings. The YAML writer escapes control characters itself.
+  // oxlint-disable-next-line no-console
+  console.log(
+    objects
+      .map((object) => toYAML(object, { keepOrder: true }))
+      .join('---\n')
+      .slice(0, -1),
+  )
+}
+
+/** The module runs in its own process, so that whatever it prints goes to stderr. */
+async function importDefault(file: string): Promise<unknown> {
+  if (!TYPESCRIPT.test(file) && !JAVASCRIPT.test(file)) {
+    throw new Error(`manifests: ${file} must be a TypeScript or JavaScript module, such as manifests.ts`)
+  }
+  if (!statSync(file, { throwIfNoEntry: false })?.isFile()) throw new Error(`manifests: there is no file ${file}`)
+  const url = pathToFileURL(realpathSync(file))
+  const flags = [...process.execArgv, ...(TYPESCRIPT.test(file) ? typeScriptFlags(file, url) : [])]
+  const child = spawn(process.execPath, [...flags, '--input-type=module', '--eval', LOADER, url.href], {
+    stdio: ['inherit', process.stderr.fd, 'inherit', 'ipc'],
+  })
+  let result: { manifests?: unknown } | undefined
+  child.on('message', (message: object) => (result = message))
+  await once(child, 'close')
+  if (!result) throw new Error(`manifests: ${file} failed or exited while it was loading`)
+  if (result.manifests === undefined) {
+    throw new Error(`manifests: ${file} has no objects as its default export; write "${EXAMPLE}"`)
+  }
+  return result.manifests
+}
+
+/** Prefers the project's tsx, because Node's own type stripping lacks enums, path aliases and extensionless imports. */
+function typeScriptFlags(file: string, url: URL): string[] {
+  try {
+    return ['--import', pathToFileURL(createRequire(url).resolve('tsx')).href]
+  } catch (cause) {
+    if (process.features.typescript) return []
+    throw new Error(
+      `manifests: Node ${process.versions.node} cannot load ${file}; run "npm install --save-dev tsx", or use Node 22.18 or later`,
+      { cause },
+    )
+  }
+}
