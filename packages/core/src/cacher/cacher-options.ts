@@ -21,9 +21,15 @@ export interface CacherTuning {
   readonly bookmarkFrequency?: number
   /** How often to check for bookmarks that are due. Default 1 s. */
   readonly bookmarkTick?: number
-  /** How long events are kept. The default and minimum is 75 s. */
+  /**
+   * How long events are kept, as far as the size limits in `history` allow. The default and minimum is 75 s. The
+   * server's minimum request timeout does not affect it.
+   */
   readonly eventsHistoryWindow?: number
-  /** Bounds and initial capacity of the history. */
+  /**
+   * Bounds and initial capacity of the history. The flag `--watch-cache-max-events` sets `upperBoundCapacity`.
+   * kube-apiserver has that flag only from 1.38, but here it works with every version.
+   */
   readonly history?: Omit<HistoryOptions, 'eventFreshDuration' | 'onResize'>
   /** Delay before refilling the cache after its storage watch ends. Default 1 s. */
   readonly restartPause?: number

@@ -7,7 +7,44 @@ import {
   type VersionedFeature,
 } from './known-features.ts'
 
-/** Versions that can be emulated, oldest first. */
+/**
+ * Versions that can be emulated, oldest first.
+ *
+ * A version selects the cache's behaviour and the defaults of the feature gates. In the mock server, it also sets Pod
+ * Security's `latest` level, and `/version` reports it as `emulationMinor`. Versions before 1.37 have the metrics of
+ * 1.37.
+ *
+ * Besides their results under lag, the versions differ in these ways:
+ *
+ * | Topic | Behaviour | Gate |
+ * |---|---|---|
+ * | Idle caches, from 1.31 | While a read waits, its cache asks etcd for the current revision every 100 ms | `ConsistentListFromCache` |
+ * | Idle caches, before 1.31 | Without writes to its resource, a cache learns etcd's revision only every 10 minutes. A read at a list's resourceVersion can therefore get 504 without any lag | |
+ * | Initializing caches, from 1.31 | GETs go to etcd, and so do LISTs that have a limit and no selector. Other LISTs and WATCHes get 429 "storage is (re)initializing". `Retry-After` is 1 s. From 1.33, it grows with the downtime, up to 30 s | `ResilientWatchCacheInitialization` |
+ * | Initializing caches, before 1.31 | GETs and LISTs at `0` go to etcd. Other cache reads and WATCHes block until the cache is ready | |
+ * | Snapshots | From 1.34, the cache keeps snapshots of its past states, and serves exact lists and later pages from them. If the snapshot is gone, the request goes to etcd | `ListFromCacheSnapshot` |
+ * | Future revisions | Before 1.34, an exact LIST at a revision that etcd has not reached gets 500 instead of 504 | |
+ * | Streaming lists | They are on in 1.32 and from 1.34. In 1.38, they cannot be turned off | `WatchList` |
+ * | GETs without a resourceVersion, and writes | From 1.38, they read the current object from the cache | `ConsistentGetFromCache` |
+ * | Slow watchers | Before 1.38, a watch is closed when its buffer fills. From 1.38, it catches up from the cache's history, and gets 410 if the history no longer has its next event | `WatchCacheStallResume` |
+ * | Deletes | From 1.38, the returned Status has a `metadata.resourceVersion`. An update that removes the last finalizer returns the version of the deletion | |
+ * | Sharding | It is on from 1.38. In that version, an invalid `shardSelector` gets 400 instead of 500 | `ShardedListAndWatch` |
+ *
+ * In 1.38, writes start from the cached object, so some of them wait for a lagging cache:
+ *
+ * - A delete begins with a GET, so it waits even if the cached object is current. If that object is stale, the delete
+ *   waits twice.
+ * - An update waits if it is rejected, or if it removes the last finalizer. The server has to confirm that the cached
+ *   object was current.
+ * - The mock server's `load()` and its own controllers skip these waits.
+ *
+ * The emulation has these known limits:
+ *
+ * - A real 1.33 returns 410 for a watch from revision 1.
+ * - A real 1.31 can serve the first LIST of a cold cache.
+ * - Three parts of 1.38 are not emulated: the delay of up to 100 ms before a watch starts or resumes, storage
+ *   compression, and new gates that do not concern the cache.
+ */
 export const emulatedVersions = [
   '1.29',
   '1.30',

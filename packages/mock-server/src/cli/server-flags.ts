@@ -45,7 +45,7 @@ export function addServerFlags(command: Command, defaultPort: number): Command {
     .option('--port <port>', 'TCP port; 0 picks a free one', wholeNumber(0, 65_535), defaultPort)
     .option('--bind <address>', 'Address to listen on; 0.0.0.0 exposes the API to the network', '127.0.0.1')
     .option('--host-name <names>', 'Host names to accept besides localhost and IP addresses', several)
-    .option('--cors <origins>', 'Origins to allow besides local ones; * allows all', several)
+    .option('--cors <origins>', 'Origins to allow besides local ones; * allows all, without cookies', several)
     .option('--feature-gates <gates>', 'Feature gates, such as WatchList=false', featureGates)
     .option('--emulated-version <version>', `Kubernetes version to emulate: ${emulatedVersions.join(', ')}`, version)
     .option('--cold-caches', 'Delay new CRDs as a real server does: 404 until established, 429 for the first LIST')
@@ -73,7 +73,7 @@ export function addServerFlags(command: Command, defaultPort: number): Command {
         .default('AlwaysAllow'),
     )
     .option('--anonymous-auth <boolean>', 'Accept requests without credentials (default: true)', trueOrFalse)
-    .option('--no-control', 'Disable the control routes under /_freshread/')
+    .option('--no-control', 'Disable the control routes and the dashboard under /_freshread/')
     .addOption(
       new Option('--control-from <who>', 'Clients that can use the control routes')
         .choices(['loopback', 'anyone'])

@@ -49,17 +49,31 @@ export interface SettledOptions {
   readonly controllers?: readonly SettledController[]
 }
 
-/** Test controls of the simulated cluster. They reject unless the server has the `cluster` option. */
+/**
+ * Test controls of the simulated cluster. They reject unless the server has the `cluster` option.
+ *
+ * `reset()` and `control.restore()` restart the cluster's components, which then continue from the stored objects.
+ * `control.restart()` leaves the components running. Controllers pause during `load()`, so a dump can list owners and
+ * their dependents in any order.
+ */
 export interface Cluster {
   /**
    * Resolves when the cluster has nothing left to do before its next timer. It never advances a fake clock.
    * It skips the `delays` of the cluster, unless `skipDelays` is false.
    *
+   * It does not wait for a container function's own I/O. It also waits for a garbage collector that runs without the
+   * rest of the cluster.
+   *
+   * Cache lag delays the cluster, because its controllers wait for the cache instead of repeating their writes.
+   *
    * @param options `timeoutMs` is in real time. Default: 60 s, or 3 s without progress while a cache holds back changes
    * @throws Error on timeout, listing what is still busy
    */
   settled(options?: SettledOptions): Promise<void>
-  /** Adds or replaces an image, for containers that start from now on. It stays registered after a reset or restore. */
+  /**
+   * Adds or replaces an image, for containers that start from now on. It stays registered after a reset or restore. To
+   * remove its behaviour, register `{}` under the same name.
+   */
   registerImage(name: string, image: ContainerFunction | ImageDefinition): Promise<void>
   /** Ends a running container at once. The pod's restart policy decides what follows. */
   crashContainer(pod: string, options?: CrashOptions): Promise<void>
@@ -76,12 +90,19 @@ export interface Cluster {
   holdPods(filter?: PodFilter): Promise<void>
   /** Lets matching pods start. Default: all pods. */
   releasePods(filter?: PodFilter): Promise<void>
-  /** Makes a node unreachable. Its pods become unready at once, and are evicted when their tolerations expire. */
+  /**
+   * Makes a node unreachable. Its status becomes `Unknown`, it is tainted, and its pods become unready. This happens at
+   * once, whereas a real cluster takes 50 s to notice.
+   *
+   * The pods are evicted when their toleration expires, by default after 300 s. They stay `Terminating` until you add
+   * the `node.kubernetes.io/out-of-service` taint or call {@link recoverNode}.
+   */
   failNode(name: string): Promise<void>
-  /** Makes a failed node ready again. */
+  /** Makes a failed node and its remaining pods ready again. */
   recoverNode(name: string): Promise<void>
   /**
-   * Sets the usage that `metrics.k8s.io` reports for a container, in place of its requests.
+   * Sets the usage that `metrics.k8s.io` reports for a container. By default, that is its requests, or `1m` of CPU and
+   * `1Mi` of memory if it has none.
    *
    * It writes the pod's annotation `usage.freshread.dev/CONTAINER`, which you can also set yourself, as in
    * `cpu=250m,memory=64Mi`. An invalid one is ignored with a `Warning` header.

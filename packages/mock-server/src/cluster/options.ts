@@ -25,6 +25,14 @@ export type Delay = number | readonly [min: number, max: number]
 /**
  * Changes to the `'realistic'` delays.
  *
+ * On the command line, write `--delays seed=7,start=1000-3000,termination=0`.
+ *
+ * Delays run on the server's clock. With a real clock, their order relative to your requests can vary between runs,
+ * even with the same seed. With a fake clock, it cannot.
+ *
+ * A controller or the scheduler may be waiting out its delay for an object when you PUT that object. In that case it
+ * writes first, so your PUT can get a conflict.
+ *
  * @example
  * ```ts
  * createKubeServer({ cluster: { delays: { seed: 7, start: [1000, 3000] } } })
@@ -33,7 +41,7 @@ export type Delay = number | readonly [min: number, max: number]
 export interface ClusterDelays {
   /** The same seed draws the same sequence of delays. Default 1. */
   readonly seed?: number
-  /** Before each reconcile of a built-in controller. Default `[20, 60]`. */
+  /** Before each reconcile of a workload, endpoint, volume, node or deletion controller. Default `[20, 60]`. */
   readonly controllers?: Delay
   /** Before each attempt to schedule a pod. Default `[20, 60]`. */
   readonly scheduling?: Delay
@@ -43,10 +51,133 @@ export interface ClusterDelays {
   readonly termination?: Delay
 }
 
-/** Options of the simulated cluster. */
+/**
+ * Options of the simulated cluster.
+ *
+ * #### Initial objects
+ *
+ * The cluster creates these objects at start-up and after `reset()`. Your requests wait until they exist.
+ *
+ * - The nodes, as described by {@link NodeOptions}.
+ * - The mirror pod `kube-system/kube-apiserver-node-1`, which counts towards its node's pods. `kubectl drain` skips it.
+ * - The ServiceAccount `default` and the ConfigMap `kube-root-ca.crt` in every namespace.
+ *
+ * The ServiceAccount admission plugin is enabled, so a pod's service account must exist. A Secret of type
+ * `kubernetes.io/service-account-token` receives a working token.
+ *
+ * #### Controllers
+ *
+ * These controllers follow kube-controller-manager 1.37, and run on the server's clock. The cluster also runs all those
+ * that the server option `controllers` can name.
+ *
+ * | Resource | Supported |
+ * |---|---|
+ * | ReplicaSet, ReplicationController | Adoption and release, deletion order and cost, `minReadySeconds`, `ReplicaFailure` |
+ * | Deployment | Rolling update, recreate, pause, undo, proportional scaling, progress deadline, history limit |
+ * | StatefulSet | Ordered and parallel pods, partition, `maxUnavailable`, `OnDelete`, undo, start ordinal, claim templates and retention |
+ * | DaemonSet | Node selection and taints, `maxUnavailable`, `maxSurge`, `OnDelete`, undo |
+ * | Job | Parallel and indexed, backoff (also per index), deadline, suspend, TTL, failure, success and replacement policies, `managedBy` |
+ * | CronJob | Time zones (default UTC), concurrency policies, starting deadline, suspend, history limits |
+ * | Service | Endpoints (up to 1,000 addresses) and EndpointSlices (100 each), named ports, headless Services, mirroring |
+ * | PersistentVolumeClaim | Static binding, provisioning, `WaitForFirstConsumer`, expansion, reclaiming, deletion protection, ephemeral volumes |
+ * | PodDisruptionBudget | The status that evictions check |
+ *
+ * The default StorageClass, `standard`, binds claims immediately. A claim whose provisioner is not
+ * `freshread.dev/memory` stays Pending until a matching PersistentVolume exists.
+ *
+ * | Action | First delay | The delay doubles up to |
+ * |---|---|---|
+ * | A Job replaces a failed or deleted pod | 10 s | 10 minutes |
+ * | A DaemonSet replaces a pod that keeps failing | 1 s | 15 minutes |
+ * | A controller retries a rejected write | 5 ms | 1,000 s |
+ *
+ * A controller that could not create a pod also retries as soon as a ServiceAccount or ResourceQuota changes.
+ *
+ * #### Scheduling
+ *
+ * The scheduler honours resource requests, `nodeSelector`, required node affinity, required pod affinity and
+ * anti-affinity, `DoNotSchedule` spread constraints, taints, cordons, host ports, scheduling gates and volume claims. A
+ * pod that does not fit gets kube-scheduler's `Unschedulable` condition and `FailedScheduling` Event, and is retried
+ * when the cluster changes.
+ *
+ * The scheduler ignores preferred pod affinity, `ScheduleAnyway`, `ReadWriteOncePod`, volume count limits and
+ * ResourceClaims.
+ *
+ * #### Deletion
+ *
+ * The garbage collector supports the policies `Background`, `Foreground` and `Orphan`, for built-in and custom
+ * resources.
+ *
+ * When a namespace is deleted, its pods are deleted first, with their grace periods. Its other objects follow. If
+ * finalizers block the deletion, the namespace's conditions name them. If you delete a Node, its pods are removed after
+ * 40 s.
+ *
+ * #### Stuck pods
+ *
+ * If a pod is still blocked after 3 s on the server's clock, the cluster prints the reason once for each owner, such as
+ * a ReplicaSet. The reasons cover scheduling, mounts, configuration, image pulls, crash loops, probes, readiness gates
+ * and finalizers. An init container that is still running is reported after 48 s.
+ *
+ * #### Guesses
+ *
+ * When a pod depends on something that is not simulated, the result depends on the option `mode`. `ImageDefinition`
+ * describes unknown commands and the shell.
+ *
+ * | Situation | `'guess'` | `'strict'` |
+ * |---|---|---|
+ * | A command or script is unknown | It is assumed to work, except in an exec request | The container exits with 127, or the probe or hook fails |
+ * | A script uses something that the shell does not support | It depends on the feature | As for an unknown command, except for the features that only cause a warning |
+ * | A Job has no command, and its image is not registered (even as `{}`) | It runs until it is stopped | It exits with 127 |
+ * | Linux would refuse to execute a script | It runs | The script exits with 126 |
+ * | A probe uses HTTPS on a `serve` port, is redirected to the same host, or names a `host` outside the pod | The probe sends one plain HTTP request to the pod, and uses that response | The probe fails |
+ * | A probe or hook uses gRPC, or a port that the function or script does not serve | It succeeds | It fails |
+ * | A process uses a directory of the real image | The directory is created | The directory does not exist |
+ * | A volume or variable has a source such as `clusterTrustBundle`, `podCertificate`, `csi`, `nfs` or `fileKeyRef` | It is empty | The container does not start |
+ *
+ * Most Deployments give only an image, so the cluster needs no guess for them in either mode. Outside a Job, a
+ * container without a command runs until it is stopped, and its port probes succeed.
+ *
+ * Such a container's `args` are ignored. That counts as a guess only if the container is expected to exit, because it
+ * is an init container or because its pod's `restartPolicy` is not `Always`.
+ *
+ * #### Chart mode
+ *
+ * `mode: 'chart'` changes these rules:
+ *
+ * - Commands, probes and lifecycle hooks are skipped, unless the image has a `run` function.
+ * - Init containers succeed, as do Jobs and other pods whose `restartPolicy` is not `Always`. All other containers
+ *   become ready.
+ * - A missing Secret, ConfigMap or key only causes a warning.
+ * - A Job's `ttlSecondsAfterFinished` counts as at least 30, so that Helm can see a hook's result.
+ * - `LoadBalancer` Services get an address in 198.18.0.0/15. Nothing listens on it.
+ * - An APIService becomes `Available` once its Service has a ready endpoint, but it adds no API.
+ * - `metrics.k8s.io` works without an APIService, so a chart can create its own.
+ *
+ * #### Large workloads
+ *
+ * When pods start together, the work grows linearly with their number. Some workloads advance one pod at a time, such
+ * as an `OrderedReady` StatefulSet or a rollout with `maxSurge: 1`. Their controller reads all of the workload's pods
+ * at each step, which becomes slow beyond about 1,000 pods. For workloads of that size, use `podManagementPolicy:
+ * Parallel`, and give `maxSurge` and `maxUnavailable` as percentages.
+ *
+ * The cluster is slower with etcd, because controllers list a resource to confirm their writes.
+ *
+ * #### Differences from Kubernetes
+ *
+ * - Template hashes have the same format but different values, so ReplicaSets and ControllerRevisions have different
+ *   names.
+ * - EndpointSlices have no topology hints, and the `last-change-trigger-time` annotation is not written.
+ * - The `Recycle` reclaim policy leaves a volume Released. Data sources and VolumeAttributesClasses are ignored.
+ * - CronJobs record no `MissSchedule`, `TooManyMissedTimes` or `UnexpectedJob` Events, and the
+ *   `cronjob-scheduled-timestamp` annotation is always in UTC.
+ * - Nodes send no heartbeats or Leases, and evictions are not rate-limited.
+ * - The cluster's components act as the cluster admin, so RBAC rules do not restrict them. Admission still applies to
+ *   them.
+ * - There is no leader election. If several servers share a storage, enable the cluster on only one of them.
+ */
 export interface ClusterOptions {
   /**
-   * The number of nodes, or a description of each. Default 1.
+   * The number of nodes, up to 5,000, or a description of each. Default 1.
    *
    * Among the nodes that fit a pod, the scheduler prefers, in order: no `PreferNoSchedule` taint, preferred node
    * affinity, the fewest pods of the same owner, and the fewest pods. Ties go to the first node.
@@ -69,6 +200,9 @@ export interface ClusterOptions {
    * Finished pods count too. At the limit, controllers warn and report `FailedCreate`, as for a quota. A workload that
    * alone exceeds it is stopped early, at about 500 pods. Pods that you create directly are never refused. `Infinity`
    * removes the limit.
+   *
+   * With a heap of 4 GB, the warning comes at about 70,000 pods and the default limit is about 430,000. Memory runs out
+   * before that limit, so set a lower one if a workload could grow that large.
    */
   readonly maxPods?: number
   /** Makes the cluster take time, so that code that forgets to wait or to retry fails. Default: no delays. */

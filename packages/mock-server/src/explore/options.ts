@@ -35,7 +35,8 @@ export interface Failure {
   /** The shortest failing schedule found. Replay it with {@link ScheduleOptions.only}. */
   readonly schedule: string
   /**
-   * The requests, events and logged errors, one per line.
+   * The requests, events and logged errors, one per line. It includes exceptions from `run` and from a `Controller`'s
+   * `reconcile`.
    *
    * Calls of `console.warn` and `console.error` appear here, and are printed only for the first, fault-free run.
    * Successive Lease renewals are folded.
@@ -55,6 +56,10 @@ export interface ExploreOptions {
   /**
    * The code under test: a reconcile function, which is called again while it writes or throws, or a program that
    * runs until its signal aborts. Create all its state in here, so that a crash discards it.
+   *
+   * A function that returns is called up to 20 times. `explore` assumes that it keeps no state between calls, and skips
+   * runs on that basis. If yours does keep state, reset that state whenever {@link RunContext.call} is 0. Reading
+   * `call` turns the assumption off.
    */
   readonly run: (context: RunContext) => unknown
   /** An invariant, checked after each write. Throw to fail. */
@@ -66,7 +71,9 @@ export interface ExploreOptions {
    */
   readonly eventually?: (server: KubeServer) => unknown
   /**
-   * Other clients' actions by name. Each runs at most once per run: before a request, or when the program is idle.
+   * Other clients' actions by name. Each runs at most once per run, before one of the program's requests. If the
+   * program has an open watch, each action that has not run yet is also tried when the program is idle. This finds
+   * missing watches.
    *
    * An action on an idle program is skipped if it throws, because it may need an object that the program has removed.
    */
@@ -74,7 +81,7 @@ export interface ExploreOptions {
   readonly schedules?: ScheduleOptions
   /**
    * Virtual milliseconds without progress after which a program that does not return counts as idle. Default 60,000.
-   * Repeated reads, Lease renewals and heartbeats are not progress.
+   * Repeated reads, Lease renewals and heartbeats are not progress. A program also counts as idle after 1,000 requests.
    */
   readonly patience?: number
   /**
@@ -83,6 +90,10 @@ export interface ExploreOptions {
    *
    * The extra time ends early if the program has no timer left, or after 1,000 requests plus one for each second beyond
    * the first hour. With `outsideMs`, the default applies only to schedules with an `idle` event.
+   *
+   * Use `25 * 3_600_000` for a daily schedule. Every request in that time is served, so a day of Lease renewals is
+   * slow: explore such a controller without leader election.
+   *
    * @default 3_600_000
    */
   readonly extraTimeMs?: number
@@ -99,7 +110,8 @@ export interface ExploreOptions {
    *   watch events. A debounced loop does that, but so does a heartbeat that its own watch event arms.
    *
    * If it is unset, only a timestamp in milliseconds fails, after 3,000 changes. Anything else causes a warning, and the
-   * run continues.
+   * run continues. Reaching 3,000 changes can take longer than a test runner's default timeout.
+   *
    * With `outsideMs`, only the first kind is found.
    */
   readonly hotLoopLimit?: number
@@ -113,7 +125,7 @@ export interface ExploreOptions {
    * SIGINT and SIGTERM if the code under test handles them.
    */
   readonly signal?: AbortSignal
-  /** Options of the server. */
+  /** Options of the server. The simulated cluster and the garbage collector are not supported. */
   readonly server?: WorldOptions
   /** Called before a failure is thrown, for example to save the drawing. */
   readonly onFailure?: (failure: Failure) => unknown

@@ -25,6 +25,9 @@ export interface SetupKubeBrowserOptions extends SetupOptions {
  * Starts a mock server in this page, and intercepts the Kubernetes requests of fetch and XMLHttpRequest (including
  * axios). Requires msw 3.
  *
+ * The page's `WebSocket` is intercepted too, unless your own `setupWorker()` is running. To reach a server that is
+ * blocked, wrap the request in msw's `bypass()`.
+ *
  * @throws TypeError if an option is invalid
  * @throws Error if msw is older than version 3
  * @example

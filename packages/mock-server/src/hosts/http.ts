@@ -128,6 +128,9 @@ function isCertificate(value: unknown): boolean {
 /**
  * Serves a Kubernetes API on a TCP port, for kubectl, browsers and clients in any language.
  *
+ * A watch over a WebSocket receives one event in each message. It needs an `Origin` header, as it does on a real
+ * server. A client can send its bearer token as the `base64url.bearer.authorization.k8s.io.…` subprotocol.
+ *
  * @throws TypeError if an option is invalid
  * @throws Error, such as `EADDRINUSE`, if it cannot listen
  *

@@ -17,6 +17,17 @@ export type { UnhandledRequest } from './msw/unhandled.ts'
  * MSW also wraps the sockets of other protocols, so their `lookup` event reports a loopback address, and a TLS client
  * that offers HTTP/1.1 never negotiates HTTP/2.
  *
+ * | Other traffic | Where it goes |
+ * |---|---|
+ * | A request to your own server in the test process | To your server, even for `/healthz`, `/version` or `/api/v1/users`. Paths of Kubernetes resources, such as `/api/v1/pods` and `/apis/GROUP/VERSION/…`, still go to the mock server |
+ * | A `CONNECT` request | To the proxy, which must be reachable. Each HTTP request inside the tunnel is then treated like a direct request to the target |
+ * | A request on a keep-alive connection that was opened before the set-up | It is intercepted like any other request |
+ * | A Kubernetes request on an HTTP/2 connection that undici or `connect()` opened before the set-up | It fails. Create the client after the set-up |
+ * | Other protocols, such as gRPC and database drivers | To the network, with real connections and real errors |
+ *
+ * Both `ws` and the global `WebSocket` are intercepted. If your own `setupServer()` starts listening later, the global
+ * `WebSocket` needs an address that it can reach.
+ *
  * @example
  * ```ts
  * const server = await setupKubeServer()
@@ -40,6 +51,18 @@ export async function setupKubeServer(options: SetupOptions = {}): Promise<Inter
 /**
  * Fails Kubernetes requests that no `setupKubeServer()` handles, so that hooks and leftover work cannot reach a
  * real cluster. Call it once in a setup file; the vitest fixture does so itself. Resolves to a function that undoes it.
+ *
+ * While no mock server is running, every request for a Kubernetes resource or for discovery is blocked. While one is
+ * running, only requests for Kubernetes resources at other addresses are blocked. Paths that applications often have
+ * too, such as `/version` and `/api/v1/events`, then pass. An `onUnhandledRequest` function replaces this second rule,
+ * and decides for each request.
+ *
+ * `FRESHREAD_ALLOW_CLUSTERS` lists the URLs of servers to allow, and the value `*` allows every server. If a port is
+ * chosen at run time, set the variable in a hook. A `serve()` in the same process is always allowed, and so is the
+ * server that `freshread run` names in `FRESHREAD_URL`.
+ *
+ * A mock server that you ask for takes precedence over an allowed server. You ask for one when you call
+ * `setupKubeServer()`, or when a test destructures `kube`. To use both servers, give the mock server a `baseUrl`.
  *
  * @example
  * ```ts

@@ -43,6 +43,8 @@ if (expect === undefined) {
 /**
  * Playwright's `test`, with one Kubernetes API server per worker, which is reset before every test.
  *
+ * A failed test's report includes its last requests.
+ *
  * @example
  * import { expect, test } from '@freshread/mock-server/playwright'
  *

@@ -33,7 +33,15 @@ export interface EtcdKVOptions {
   readonly clock?: Clock
 }
 
-/** A KV backed by etcd 3.4 or later. Node only. */
+/**
+ * A KV backed by etcd 3.4 or later. Node only.
+ *
+ * It fails over between members. If the response to a write is lost, the write fails and is not retried. While etcd is
+ * down, the mock server's `/readyz` and `/livez` fail the `etcd` check. Requests wait, and then return 504.
+ *
+ * The mock server reads the JSON and protobuf that kube-apiserver writes, but it cannot read encrypted objects. It
+ * writes JSON, which kube-apiserver can read.
+ */
 export class EtcdKV implements KV {
   readonly supportsProgress: boolean
   /** etcd's version: `3.7.3`. */

@@ -4,7 +4,71 @@
  */
 export type ContainerFunction = (container: ContainerContext) => number | void | Promise<number | void>
 
-/** What an image contains. */
+/**
+ * What an image contains. Without `run`, a simulated shell runs the container's command. A container with `stdin: true`
+ * and no command runs `sh`.
+ *
+ * #### Unknown commands
+ *
+ * A command that is neither built in nor registered is unknown. It succeeds in a Job, an init container, a probe or a
+ * hook. In any other container, it runs until it is stopped. In an exec request, it exits with 127.
+ *
+ * These rules also apply to an unknown command inside a script, and to a script file that does not exist. `which` and
+ * `command -v` do not find an unknown command.
+ *
+ * #### Files
+ *
+ * The real image's files do not exist. To let scripts such as `cd /app && npm start` work, the cluster creates a
+ * missing directory when a process enters it or writes to it. It does so only under `/app`, `/code`, `/etc`, `/home`,
+ * `/opt`, `/src`, `/srv`, `/usr` and `/var`. It never does so inside a volume, or for an image that has `files` (even
+ * `{}`).
+ *
+ * Linux refuses to execute a script if its user lacks permission, or if its `#!` line ends with CRLF. It also refuses a
+ * script without `#!`, unless a shell starts it. The cluster warns about such a script, or fails it in strict mode.
+ * These checks do not apply to an image's `files`.
+ *
+ * #### The shell
+ *
+ * `sh`, `bash`, `ash` and `dash` are one simulated shell. It accepts bash's syntax under all four names, so it does not
+ * detect a script that needs bash but is started with `sh`.
+ *
+ * | Kind | Supported |
+ * |---|---|
+ * | Syntax | Variables, quoting, `$'...'`, globs, `{a,b}`, `{1..9}`, pipes, redirections, here-documents, here-strings, `$(...)`, `$(<file)`, `$((...))`, `[[ ]]`, conditions, loops, functions, `&`, `time` |
+ * | Parameters | Defaults such as `${a:-b}`, `${#a}`, `${a#b}`, `${a%b}` and `${a:1:2}` |
+ * | Builtins | `.` `break` `cd` `command` `continue` `eval` `exec` `exit` `export` `kill` (background jobs only) `local` `read` `readonly` `return` `set` `shift` `trap` `unset` `wait` |
+ * | File commands | `cat` `chmod` `chown` `cp` `find` `gunzip` `gzip` `ln -s` `ls` `mkdir` `mv` `rm` `rmdir` `stat` `tar` `tee` `touch` `zcat` |
+ * | Text commands | `base64` `basename` `cut` `dirname` `echo` `grep` `head` `md5sum` `printf` `sed s///` `seq` `sha256sum` `sort` `tail` `tr` `uniq` `wc` `yes` |
+ * | Other commands | `date` `env` `expr` `false` `hostname` `id` `nohup` `printenv` `pwd` `sleep` `test` `timeout` `true` `uname` `uptime` `which` `whoami` |
+ *
+ * Commands accept their common options. `disown`, `hash -r`, `sync`, `ulimit`, `umask` and `unalias` are accepted and
+ * have no effect.
+ *
+ * When a script reaches something that the shell does not support, the cluster prints a warning. This includes scripts
+ * in exec requests. What happens next depends on the feature:
+ *
+ * | Feature | After the warning |
+ * |---|---|
+ * | Syntax such as arrays, `${a/b/c}`, `=~`, process substitution or file descriptors above 2, or an option of `read` | The script stops, and has the result of an unknown command |
+ * | A command's option, or a special file such as `/dev/tcp/HOST/PORT` | The command has the result of an unknown command. If the file is in a redirection, the script stops as above |
+ * | A builtin such as `declare` or `getopts` | It is an unknown command |
+ * | An `ERR`, `DEBUG` or `RETURN` trap, an option of `set`, or a format of `date` or `stat` | It is ignored |
+ *
+ * Many scripts have the right result without the following features, so they cause only a warning, even in strict mode:
+ *
+ * | Feature | After the warning |
+ * |---|---|
+ * | A `CHLD` trap, a `TERM` trap in a subshell, or an option of `export` or `local` | It is ignored |
+ * | `kill` with a signal other than `TERM` or `KILL` | It sends `TERM` |
+ * | A variable that a real shell maintains, such as `LINENO` or `PIPESTATUS` | It is unset |
+ * | A file under `/proc` or `/sys` | It does not exist |
+ * | A syntax error, arithmetic that the shell cannot read, or an exceeded limit | The shell or subshell exits with 2 |
+ *
+ * The shell allows 64 nested calls, 16 MiB per word and 100,000 words per expansion. A script that never sleeps is
+ * paused after every 25,000 steps. The first pause lasts 1 s, and each later one is twice as long.
+ *
+ * A script without a `trap` ends at SIGTERM, although a real process with PID 1 would ignore that signal.
+ */
 export interface ImageDefinition {
   /** The main process, whatever the pod's command. Without it, the built-in shell runs the command. */
   readonly run?: ContainerFunction
@@ -14,14 +78,65 @@ export interface ImageDefinition {
   readonly files?: Readonly<Record<string, string | Uint8Array>>
   /** Default environment variables. */
   readonly env?: Readonly<Record<string, string>>
-  /** Makes every pull fail with this message. */
+  /** Makes every pull fail with this message, which causes `ErrImagePull` and then `ImagePullBackOff`. */
   readonly pullError?: string
 }
 
-/** Images by name. `app:1` matches one tag, `app` every tag, and `*` every other image. */
+/**
+ * Images by name. `app:1` matches one tag, `app` every tag, and `*` every other image.
+ *
+ * The prefix `docker.io/library/` is optional. Any other prefix is part of the name, so `app` does not match
+ * `ghcr.io/acme/app`. The cluster warns about such a near miss. `*` does not match the image of the cluster's own
+ * kube-apiserver pod.
+ */
 export type Images = Readonly<Record<string, ContainerFunction | ImageDefinition>>
 
-/** The argument of a {@link ContainerFunction}. Its members can be destructured. */
+/**
+ * The argument of a {@link ContainerFunction}. Its members can be destructured.
+ *
+ * #### Lifecycle
+ *
+ * - A container that exits without ever waiting does not become ready.
+ * - An `httpGet` probe calls the port's `serve` handler, and a `tcpSocket` probe needs an open port.
+ * - A resize applies at once. It restarts the container if `resizePolicy` is `RestartContainer`.
+ * - `RestartAllContainers` restarts only the container that exited.
+ * - When a pod is deleted, its sidecars stop after the other containers, in reverse order.
+ * - `control.restore()` restarts the running containers without changing their statuses.
+ *
+ * #### Logs, exec and attach
+ *
+ * The logs of a container's current and previous runs each keep their last 10 MiB or 50,000 lines. Their times come
+ * from the server's clock. Over a WebSocket, their subprotocols are `binary.k8s.io` and `base64.binary.k8s.io`.
+ *
+ * The subprotocols of exec and attach are `channel.k8s.io`, its versions `v4` and `v5`, and the `base64` variants. From
+ * v4, the exit code arrives in a Status. Only v5 can close stdin. On a terminal, Ctrl-C ends the whole session, and
+ * resize messages are ignored.
+ *
+ * `kubectl cp`, `copyToPod()` and `copyFromPod()` run the built-in `tar` on the container's in-memory files.
+ *
+ * #### Port-forward and proxy
+ *
+ * Port-forward and the proxy reach the ports that a container handles with `serve()` or `listen()`. Any other port
+ * refuses the connection, even if the pod declares it. Port-forward accepts the v4 channel protocols of the JavaScript
+ * and Python clients, and kubectl's SPDY tunnel. One channel connection forwards up to 128 ports.
+ *
+ * | Proxy path | Reaches | Port |
+ * |---|---|---|
+ * | `pods/NAME:PORT/proxy/PATH` | That pod | A number. It defaults to the pod's first declared port, or to 80 |
+ * | `services/NAME:PORT/proxy/PATH` | The Service's first ready pod | A name or a number. You can omit it if the Service's port has no name |
+ *
+ * The proxy streams responses, keeps redirects under the proxy path, and removes the `Authorization` and
+ * `Impersonate-*` headers. If the name has the prefix `https:`, the request reaches the same handler without TLS. The
+ * proxy does not rewrite links in HTML, forward WebSockets or reach nodes. It accepts request bodies of up to 3 MiB.
+ *
+ * #### Rules for all streams
+ *
+ * - From Kubernetes 1.35, a WebSocket to `pods/exec`, `pods/attach` or `pods/portforward` needs permission for the verb
+ *   `create` as well as `get`. The server applies this rule according to its `emulatedVersion`.
+ * - Admission webhooks and policies do not see `CONNECT` operations.
+ * - When the server listens on a TCP port, it drops a connection if either end leaves 256 MiB unread.
+ * - Resetting, restarting or closing the server ends these streams. `dropWatches()` does not.
+ */
 export interface ContainerContext {
   readonly pod: { readonly name: string; readonly namespace: string; readonly uid: string; readonly nodeName: string }
   /** The container's name. */
@@ -30,6 +145,7 @@ export interface ContainerContext {
   readonly restartCount: number
   /** The container's `command` followed by its `args`, with `$(VAR)` expanded. For a command, its name and arguments. */
   readonly command: readonly string[]
+  /** The variables from `env`, `envFrom`, the downward API and service links. */
   readonly env: Readonly<Record<string, string>>
   readonly cwd: string
   /** The container's in-memory files, including mounted volumes. */
@@ -38,13 +154,19 @@ export interface ContainerContext {
   readonly stdout: ContainerOutput
   readonly stderr: ContainerOutput
   readonly tty: boolean
-  /** Aborts when the process should stop, like SIGTERM. */
+  /**
+   * Aborts when the process should stop, like SIGTERM. If the function outlasts the grace period, the container exits
+   * with 137 and later output is discarded. For an exec command, it also aborts when the client disconnects.
+   */
   readonly signal: AbortSignal
   /** Waits on the server's clock. Rejects if `signal` aborts meanwhile; uncaught, that is exit code 143. */
   readonly sleep: (ms: number) => Promise<void>
   /** Resolves when `signal` has aborted. */
   readonly untilStopped: () => Promise<void>
-  /** A container is ready by default. Its readiness probe, if it has one, must pass as well. */
+  /**
+   * A container is ready by default. To start unready, call `setReady(false)` before the first `await`. Its readiness
+   * probe, if it has one, must pass as well.
+   */
   readonly setReady: (isReady: boolean) => void
   /** Handles HTTP on a port, for probes, proxies and port forwarding. */
   readonly serve: (port: number, handler: ContainerRequestHandler) => void
@@ -70,11 +192,20 @@ export interface ContainerInput extends AsyncIterable<Uint8Array> {
   bytes(): Promise<Uint8Array>
 }
 
+/** Sends output to the log and to attached clients. An exec command's output goes only to its client. */
 export interface ContainerOutput {
   write(data: string | Uint8Array): void
 }
 
-/** Relative paths start at the working directory. Errors have a POSIX `code`, such as `ENOENT`. */
+/**
+ * Relative paths start at the working directory. Errors have a POSIX `code`, such as `ENOENT`.
+ *
+ * Projected files, such as those of a ConfigMap, update at once unless they are mounted with `subPath`. The files of an
+ * `emptyDir` last as long as the pod. Those of a claim last as long as the PersistentVolume, and those of a `hostPath`
+ * as long as the node.
+ *
+ * A volume, root file system or pipe holds 256 MiB.
+ */
 export interface ContainerFileSystem {
   exists(path: string): boolean
   readText(path: string): string

@@ -16,8 +16,9 @@ import { closeIdleSocketsUnderFakeTimers } from '../idle-sockets.ts'
 /** Options of {@link kubeHandlers}. */
 export interface KubeHandlersOptions {
   /**
-   * The cluster's URL, a pattern or a function. Default: every request with a path of the Kubernetes API
-   * (`/api`, `/api/v1/…`, `/apis/…`, `/openapi/…`, `/version`, health endpoints), on any host.
+   * The cluster's URL, a pattern or a function. Default: every request with a path of the Kubernetes API (`/api`,
+   * `/api/v1/…`, `/apis/…`, `/openapi/…`, `/version`, health endpoints), on any host. These paths also match under
+   * Rancher's prefix, `/k8s/clusters/ID`.
    */
   readonly baseUrl?: ServerAddress | undefined
 }
@@ -28,6 +29,13 @@ export interface KubeHandlersOptions {
  *
  * End watches by aborting their request: in a set-up that logs, MSW keeps a clone of each response, and the cancel of
  * a reader then never reaches the server.
+ *
+ * MSW decides what is intercepted, and it has these limits:
+ *
+ * - It misses the `undici` package from npm, which `@kubernetes/client-node` uses.
+ * - It misses `fetch` connections that were opened before `listen()`.
+ * - Only one `setupServer()` can listen at a time. A second one receives no requests.
+ * - It intercepts the global `WebSocket`, but the `ws` package gets 501.
  *
  * @example
  * ```ts

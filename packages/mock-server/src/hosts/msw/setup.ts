@@ -16,7 +16,12 @@ export interface SetupOptions extends KubeServerOptions, KubeHandlersOptions {
     readonly server: KubeServer
     readonly baseUrl: NonNullable<KubeHandlersOptions['baseUrl']>
   }[]
-  /** Your own MSW handlers, which take precedence over the mock server. */
+  /**
+   * Your own MSW handlers, which take precedence over the mock server.
+   *
+   * jsdom and happy-dom enforce CORS. There, a handler for another host must send `access-control-allow-origin` and
+   * respond to `OPTIONS`.
+   */
   readonly handlers?: readonly RequestHandler[]
   /**
    * The policy for unhandled requests: `bypass` (default) sends them to the network, `error` fails them, and a function

@@ -12,7 +12,13 @@ const OLD_VITEST = 'The kube fixture needs a newer vitest: npm install --save-de
 
 /** The fixture's additions to the test context. */
 export interface KubeFixture {
-  /** Server options, for `test.extend({ kubeOptions: … })`. */
+  /**
+   * Server options, for `test.extend({ kubeOptions: … })`. From vitest 4.1, `test.override()` sets them for one
+   * `describe` block.
+   *
+   * To use both in TypeScript, write `test.extend<Pick<KubeFixture, 'kubeOptions'>>(…)`. Without the type argument,
+   * `override` accepts only the options that you passed to `extend`.
+   */
   kubeOptions: SetupOptions
   /** A new Kubernetes API server that every HTTP client of the process talks to. It closes after the test's hooks. */
   kube: InterceptedServer
