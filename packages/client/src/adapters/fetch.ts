@@ -39,15 +39,21 @@ export const globalFetch: Fetch = (input, init) => {
 }
 
 /**
- * Returns a `fetch` that sends Kubernetes requests through a session. Other requests pass through unchanged.
+ * Returns a `fetch` that sends Kubernetes requests through a session. Other requests pass through unchanged. Lists,
+ * watches and logs are streamed instead of buffered.
  *
  * A `Request` always goes through its own dispatcher. In Node, one without a `resourceVersion` is therefore sent
  * unchanged, as a consistent read. Pinning `resourceVersion=0` needs a copy, and from undici 7 (Node 24) only an
  * in-process inspector session can read the dispatcher for it. Where Node forbids that, the request is sent unpinned
  * with a warning. Passing the URL and `dispatcher` as fetch's arguments avoids this.
  *
- * Once a custom transport or the undici interceptor is in use, Node 20.16 and later recognize stacked adapters with an
- * `AsyncLocalStorage`.
+ * If a request passes through several adapters, only the outermost pins and retries it, even if the inner adapters have
+ * other sessions. If a transport sends a request of its own, for example to fetch a token, the inner adapter handles
+ * that request as usual.
+ *
+ * Once a custom transport or the undici interceptor is in use, Node recognizes stacked adapters with an
+ * `AsyncLocalStorage`. In browsers, an inner adapter cannot recognize a request after an `await`. If your custom
+ * transport awaits something there before it calls another adapter, pass `freshRead: false` to that adapter.
  *
  * @throws TypeError if `fetch` is not a function or `session` is not a session
  *

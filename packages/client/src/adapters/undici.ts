@@ -29,6 +29,9 @@ export type UndiciInterceptor = <D extends (options: never, handler: never) => b
  *   read starts one microtask after the call.
  * - `triesOf` works on the result of `request()`, but not on the `Response` of `fetch()`.
  *
+ * kubernetes-fluent-client uses undici, but its `K8s()` has no option for a dispatcher. Patch its `getHTTPSAgent`
+ * function to call `compose` as below.
+ *
  * @example
  * const dispatcher = new Agent().compose(freshReadInterceptor(session))
  */

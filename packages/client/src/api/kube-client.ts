@@ -45,9 +45,25 @@ export interface KubeClientOptions {
   /**
    * Headers for every request, or a function that is called for each. After a 401, the function is called with
    * `refresh: true` and the request is sent once more.
+   *
+   * Requests that were rejected with the same token share one refresh. The client sets `Accept` and `Content-Type`
+   * itself.
+   *
+   * With `connect()`, an `Authorization` header replaces the kubeconfig's token, plugin and client certificate. As with
+   * `kubectl --token`, the kubeconfig's impersonation (`as`) still applies. An `Impersonate-User` header replaces only
+   * the impersonation.
+   *
+   * The values of `Impersonate-*` headers are sent as UTF-8. Only clients from `connect()` and `makeKubeClient()` can
+   * repeat such a header, as several groups require. Give the values as an array of pairs, because a `Headers` instance
+   * joins them into one.
    */
   readonly headers?: HeaderValues | HeadersProvider
-  /** Sends one attempt. Default: the global `fetch`, looked up on each call. */
+  /**
+   * Sends one attempt. Default: the global `fetch`, looked up on each call.
+   *
+   * Its errors are passed on, and can quote a `baseURL` that contains a password. To send both a client certificate and
+   * your own `Authorization` header, pass a `fetch` that presents the certificate.
+   */
   readonly fetch?: (url: string, init: RequestInit) => Promise<Response>
   /**
    * An axios instance to send with instead. Its interceptors, agents and defaults apply, and it is not modified.
@@ -61,6 +77,19 @@ export interface KubeClientOptions {
   /**
    * Creates the sockets for exec, port-forward and `watchTransport`. The handshake times out after 30 s. Default: the
    * global `WebSocket`.
+   *
+   * A socket gets the client's `headers`, but not those that a custom `fetch` or axios instance adds. A browser's
+   * socket gets only a bearer token, which is sent as a subprotocol.
+   *
+   * The client pings a quiet socket every 5 s. If neither a reply nor a message arrives within 60 s, the connection
+   * counts as lost. An informer then reconnects, and a plain watch, log, exec or port-forward fails. In two cases, only
+   * TCP detects a dead connection:
+   *
+   * - The runtime's built-in WebSocket does not report replies to pings. `connect()` avoids this by using the `ws`
+   *   package, except when it has to connect through undici's global dispatcher.
+   * - The server does not reply to pings while a pod leaves its input unread. The client therefore ignores a missing
+   *   reply if an exec or port-forward has sent more than 32 KiB in total, including some since the last ping that got
+   *   a reply.
    */
   readonly webSocket?: WebSocketFactory
   /** For watches and followed logs. `websocket` avoids a browser's limit of six connections per origin. Default `fetch`. */
@@ -68,8 +97,9 @@ export interface KubeClientOptions {
   /**
    * The `timeoutMs` of calls that set none. A call passes `Infinity` to have no limit. Default: no limit.
    *
-   * It limits each request with its retries. It does not limit a wait such as `waitFor` as a whole, and it applies to a
-   * watch or a followed log only until the stream opens. Informers, exec and port-forward keep their own limits.
+   * It limits each request with its retries, so each page of a list has its own limit. It does not limit a wait such as
+   * `waitFor` as a whole. It applies to a watch or a followed log only until the stream opens, including any
+   * `waitForStart`. Informers, caches, exec and port-forward keep their own limits.
    */
   readonly timeoutMs?: number | undefined
 }
@@ -118,6 +148,17 @@ function createTransport(options: InternalOptions): Transport {
 /**
  * A client for any Kubernetes resource, built-in or custom, in Node and in browsers. Every request goes through its
  * session. Error responses are thrown as {@link KubeError}.
+ *
+ * Data beyond these limits causes a `RangeError`. For text, the limits count characters instead of bytes.
+ *
+ * | Data | Limit |
+ * |---|--:|
+ * | A buffered response: an object, an error, one page of a list, or the result of `podLogs` | 500 MiB |
+ * | One watch event, or one line of a log | 64 MiB |
+ * | The text of a manifest | 64 MiB |
+ * | An object to write, after YAML aliases have been expanded | 64 MiB |
+ * | The stdout or the stderr that `execInPod` collects | 64 MiB |
+ * | The unread messages of a WebSocket that cannot be paused, such as a browser's | 64 MiB |
  *
  * @example
  * ```ts
@@ -239,6 +280,11 @@ export class KubeClient implements KubeSender {
   /**
    * Returns a client for the resource of a kind, found by discovery. The object type is inferred from the arguments.
    *
+   * The client caches its lookups. It asks the server again for a kind that is not in the cache, so it finds a CRD that
+   * was installed later. It also does so after the server has rejected a request's URL or kind, as it does when a CRD
+   * has been recreated with another scope or name. An existing resource client keeps its old URL, so call this method
+   * again to get a new one.
+   *
    * @param options `namespace` defaults to the client's, and `''` means all. Cluster-scoped kinds ignore it
    * @throws KubeError with code 404 if the server has no such kind
    */
@@ -310,7 +356,7 @@ export class KubeClient implements KubeSender {
    * write in flight may still be applied. Their informers stop, so abort controllers first.
    *
    * Closing a client from `with()` leaves its parent, the parent's other clients and their shared connections open.
-   * Closing a client twice is harmless.
+   * Such a client needs no closing. Closing a client twice is harmless.
    *
    * A client from `new KubeClient()` does not own its connections, so its requests in flight run to their end.
    */
@@ -319,11 +365,18 @@ export class KubeClient implements KubeSender {
   }
 
   /**
-   * Applies a manifest server-side: Namespaces first, then CRDs, which it waits for, then the rest in order. Returns
-   * the stored objects in input order.
+   * Applies a manifest server-side: Namespaces first, then CRDs, then the rest in order. It waits up to 60 s for each
+   * CRD to become established. Returns the stored objects in input order.
    *
-   * The YAML parser is loaded on first use. Parsing needs more memory than the text: allow a 256 MB heap for 2.7 MB of
-   * empty maps.
+   * It parses YAML as kubectl does: `on` is a boolean, `0755` is octal, and the last of two equal keys wins. Bytes can
+   * be UTF-8 or UTF-16. The YAML parser is loaded on first use. Parsing needs more memory than the text: allow a 256 MB
+   * heap for 2.7 MB of empty maps.
+   *
+   * If a CRD has been recreated with another scope or name, it looks the kind up again and resends the object.
+   *
+   * Unlike kubectl, it does not take over the fields of an earlier client-side `kubectl apply`. Changing such a field
+   * is a conflict, and removing it from the manifest leaves it in the object. To migrate an object, apply it once with
+   * `kubectl apply --server-side --field-manager=freshread`. If you set `fieldManager`, use that name instead.
    *
    * @param input YAML or JSON documents (text or bytes), an object, or an array of objects. Lists are flattened
    * @throws TypeError for invalid input, before anything is sent; ApplyError if some objects were not applied
@@ -338,6 +391,19 @@ export class KubeClient implements KubeSender {
     return applyManifests(this, input, currentRequestOptions(options, this.session))
   }
 
+  /**
+   * Sends a request that the client has no method for, and parses the response as JSON. It cannot send a body of bytes.
+   *
+   * Through the `proxy` subresource, the client cannot tell a pod's responses from the API server's, so the usual
+   * retries apply to both. For example, it repeats a GET after a 503, and it repeats any request once after a 401.
+   *
+   * @throws KubeError if the response has an error status
+   * @example
+   * ```ts
+   * const path = `/api/v1/namespaces/default/serviceaccounts/${encodeURIComponent(account)}/token`
+   * await kube.request({ method: 'POST', path, body: { spec: { expirationSeconds: 600 } } })
+   * ```
+   */
   async request<R>(request: KubeRequest, options: CallOptions = {}): Promise<R> {
     const current = withDefaultTimeout(this, currentRequestOptions(options, this.session))
     try {
@@ -347,6 +413,14 @@ export class KubeClient implements KubeSender {
     }
   }
 
+  /**
+   * Like {@link request}, but returns the body as it arrives. `timeoutMs` applies only until the response headers
+   * arrive. To end the body too, use `signal`.
+   *
+   * If the connection is lost, reading the body fails. Node misses one kind of interruption: an HTTP/2 proxy resets the
+   * response with the code `NO_ERROR`, and the response is uncompressed and has no `Content-Length`. The body then
+   * appears to end normally.
+   */
   async stream(request: KubeRequest, options: CallOptions = {}): Promise<ByteStream> {
     const current = currentRequestOptions(options, this.session)
     // An informer has its own limits for a watch, and lists if it fails.

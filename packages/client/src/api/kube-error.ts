@@ -107,13 +107,21 @@ export function isRefusal(error: unknown): error is KubeError {
   return error instanceof KubeError && [401, 403].includes(error.code)
 }
 
-/** Whether someone else changed the object since it was read. AlreadyExists is not a conflict. */
+/**
+ * Whether someone else changed the object since it was read. AlreadyExists is not a conflict.
+ *
+ * It also recognizes the errors of axios and client-node.
+ */
 export function isConflict(error: unknown): boolean {
   const { code, reason } = statusOf(error)
   return code === 409 && reason !== 'AlreadyExists'
 }
 
-/** Whether the server responded with 404: the object does not exist, or its resource is not served. */
+/**
+ * Whether the server responded with 404: the object does not exist, or its resource is not served.
+ *
+ * It also recognizes the errors of axios and client-node.
+ */
 export function isNotFound(error: unknown): boolean {
   return statusOf(error).code === 404
 }
@@ -145,7 +153,11 @@ export function misaddressedResource(error: unknown): string | undefined {
   return details?.causes?.[0]?.reason === WRONG_SCOPE ? details.kind : undefined
 }
 
-/** Whether the resource version, or the continue token, is too old. */
+/**
+ * Whether the resource version, or the continue token, is too old.
+ *
+ * It also recognizes the errors of axios and client-node.
+ */
 export function isGone(error: unknown): boolean {
   return statusOf(error).code === 410
 }

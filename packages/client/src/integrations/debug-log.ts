@@ -19,8 +19,10 @@ const EXPLANATIONS: Partial<Record<Reason | GiveUpReason, string>> = {
 }
 
 /**
- * Logs each attempt of a session with its pin, its result and the reason for any wait. Request headers, bodies and URL
- * credentials are never logged.
+ * Logs each attempt of a session with its pin, its result and the reason for any wait.
+ *
+ * Request headers, bodies and error messages are never logged. Credentials in a URL appear as `REDACTED`. So do query
+ * values, except for parameters such as `resourceVersion`, `limit` and `watch`.
  *
  * @param log receives each line; default `console.error`, which keeps a program's stdout clean
  * @returns a function that stops logging

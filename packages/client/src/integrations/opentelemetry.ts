@@ -43,6 +43,10 @@ export const DURATION_BUCKETS: number[] = [0.005, 0.01, 0.025, 0.05, 0.075, 0.1,
  * counters `freshread.unpins` and `freshread.give_ups` have `freshread.resource` and `freshread.reason`;
  * `freshread.rewinds` has only the resource. Durations are in seconds.
  *
+ * A span has a name such as `GET /api/v1/namespaces/{namespace}/pods/{name}`. If your HTTP client has its own
+ * instrumentation, each attempt is recorded twice. The session's records have the scope `@freshread/client`, so you can
+ * filter by that.
+ *
  * @returns a function that stops recording and ends the open spans
  * @example
  * ```ts

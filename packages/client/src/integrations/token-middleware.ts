@@ -60,10 +60,18 @@ const RULES: Rules<TokenOptions> = { session: ofType('function'), header: httpNa
 
 /**
  * Carries read-your-writes across requests and processes. Each request gets a session with the pins of its token, and
- * the response returns the updated token. An invalid token is ignored, with one warning per middleware.
+ * the response returns the updated token. It works with Express, Connect, `node:http` and fetch-style servers. An
+ * invalid token is ignored, with one warning per middleware.
  *
- * It reads up to eight tokens per request, and imports them with `mayBeOutdated`. Its sessions share which clusters
- * cannot serve a list's version; see `FreshReadSession.shareCapabilitiesWith`.
+ * The token travels in a header. After a write, or a write's 404 or 409, it is also stored in a cookie for five
+ * minutes.
+ *
+ * If two of a browser's writes overlap, the slower response overwrites the cookie of the faster one. A token may
+ * therefore lack the caller's latest write, so it is imported with `mayBeOutdated`. Cached reads wait for the token's
+ * versions, and reads without a `resourceVersion` stay consistent. To make cached reads reflect both writes, send back
+ * the token headers of both responses, joined with a comma. The middleware reads up to eight tokens per request.
+ *
+ * Its sessions share which clusters cannot serve a list's version; see `FreshReadSession.shareCapabilitiesWith`.
  *
  * @example
  * ```ts

@@ -5,11 +5,73 @@ import type { ClientOptions } from './authenticated-client.ts'
 import { CONFIG_RULE } from './kubeconfig/inline.ts'
 import type { ServerOptions } from './server-credentials.ts'
 
-/** Selects a kubeconfig and one of its contexts. */
+/**
+ * Selects a kubeconfig and one of its contexts.
+ *
+ * If several files of `KUBECONFIG` define the same name or `current-context`, the first file wins. With a pod's service
+ * account, the default namespace is `POD_NAMESPACE`, or else the pod's own.
+ *
+ * **Credentials**
+ *
+ * - The client keeps the kubeconfig's token until it gets a 401, even if you log out. While it has no credentials, it
+ *   checks the kubeconfig for a login before each request.
+ * - It reloads token files every minute.
+ * - It reloads certificate, key and CA files on every request. Open watches keep their connection. While a file is
+ *   missing, empty or half written, it warns and uses the previous content.
+ * - It saves new `oidc` tokens while it holds kubectl's lock file. It edits the kubeconfig in place, so comments,
+ *   permissions, links and bind mounts survive. If saving fails, it warns and keeps the tokens in memory. The tokens of
+ *   a `config` stay in memory only.
+ *
+ * **Credential plugins**
+ *
+ * A plugin receives the variable `KUBERNETES_EXEC_INFO`, and writes directly to your process's stderr. It can read
+ * standard input if that is a terminal. Its output is limited to 16 MiB of JSON or 128 KiB of YAML.
+ *
+ * If `command` has no directory, the client searches the process's `PATH`, and then a `PATH` in the plugin's `env`. It
+ * skips relative entries such as `.`, because kubectl refuses to run a program from them.
+ *
+ * So that the user logs in only once, clients in one process share a plugin's credential. Their kubeconfig users must
+ * have the same settings, and `process.env` must not have changed. With `provideClusterInfo`, their clusters must be
+ * the same too. A process remembers the 1,000 most recently used credentials.
+ *
+ * **Kubeconfigs that kubectl treats differently**
+ *
+ * | Case | kubectl | `connect()` |
+ * |---|---|---|
+ * | The user has `exec` and also a certificate or password | Skips the plugin | Runs it, and warns if it fails |
+ * | A plugin is only on the `PATH` in its own `env` | Fails | Runs the plugin |
+ * | One file defines a name twice | Fails | Uses the first entry |
+ * | A setting is given both as a file and as `-data` | Fails | Uses the file |
+ * | The user has both `token` and `username` | Fails | Uses the token |
+ * | The cluster has both `insecure-skip-tls-verify` and a CA | Fails | Skips verification |
+ *
+ * kubectl sends no credentials to an `http://` server. `connect()` sends them if the address is loopback, or if the
+ * cluster has `insecure-skip-tls-verify` or `proxy-url`.
+ *
+ * `connect()` also accepts the spelling `token-file`, the `gcp` and `azure` auth providers, older API versions of
+ * credential plugins, and `interactiveMode: Always` without a terminal.
+ *
+ * kubectl fails on each of the following. `connect()` warns, and continues without that setting:
+ *
+ * - `as-groups` without `as`.
+ * - An expired `id-token` without a `refresh-token`.
+ * - A `tokenFile` that is empty.
+ * - A client certificate without a key.
+ * - An invalid expiry time or an empty `status` in a plugin's output.
+ */
 export interface KubeconfigOptions {
   /** The path of a kubeconfig file. Default: `KUBECONFIG`, then `~/.kube/config`, then the pod's service account. */
   readonly kubeconfig?: string | undefined
-  /** A kubeconfig's content: YAML or JSON, as text or bytes, or the parsed object. No other configuration is used. */
+  /**
+   * A kubeconfig's content: YAML or JSON, as text or bytes, or the parsed object. No other configuration is used.
+   *
+   * Without `trusted`, the selected context must not have `exec`, `auth-provider`, `tokenFile`, `token-file`,
+   * `client-certificate`, `client-key` or `certificate-authority`. Use `token` and the `-data` fields instead. The
+   * proxy variables are ignored too, so set `proxy-url` if you need a proxy.
+   *
+   * Limit the size of an upload before you pass it. A hostile server can also send a response of up to 500 MiB, which
+   * may exhaust a small heap.
+   */
   readonly config?: string | Uint8Array | object | undefined
   /**
    * Lets `config` run plugins and auth providers, read files (relative to the working directory), use the proxy of

@@ -49,13 +49,16 @@ const PREFIX_BYTES = 2
 const LINGER_MS = 1000
 
 /**
- * Forwards a local TCP port to a pod or a Service, like `kubectl port-forward`. A Service's pod is chosen again for
- * each connection.
+ * Forwards a local TCP port to a pod or a Service, like `kubectl port-forward`. For a Service, each connection goes to
+ * a running pod, preferably a ready one. That needs permission to `list` pods.
  *
  * Each TCP connection uses one WebSocket, whose protocol cannot signal the end of input. After the local client has
- * finished sending, the connection closes once the pod has been quiet for a second.
+ * finished sending, the connection closes once the pod has been quiet for a second. It closes normally, and any later
+ * output is lost.
  *
- * If the connection to the pod is lost, the local connection is reset, so a partial download does not look complete.
+ * If the connection to the pod is lost, the local connection is reset, so a partial download fails with `ECONNRESET`.
+ * However, Node's `fetch` treats a reset as a normal end if the response is not chunked and has no `Content-Length`. In
+ * that case, only `onError` reports the problem.
  *
  * @param resource a client for pods or for services
  * @param port a number or a name

@@ -18,7 +18,11 @@ type TokenProvider = (context: {
 
 /** The options of `connect()` that replace a kubeconfig. */
 export interface ServerOptions {
-  /** The API server's URL, such as `https://host:6443`. No kubeconfig or service account is used with it. */
+  /**
+   * The API server's URL, such as `https://host:6443`. No kubeconfig or service account is used with it.
+   *
+   * The default namespace is `default`.
+   */
   readonly server?: string | undefined
   /** The CA certificates of `server`, as PEM. Default: those of the runtime and the operating system. */
   readonly ca?: string | Uint8Array | undefined

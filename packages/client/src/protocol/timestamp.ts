@@ -6,8 +6,9 @@ export function timestamp(ms: number): string {
 }
 
 /**
- * Formats a date for a `MicroTime` field, such as a Lease's `renewTime` or an Event's `eventTime`. The server requires
- * six fractional digits there, and so rejects the result of `toISOString()`.
+ * Formats a date for a `MicroTime` field. These are a Lease's `acquireTime` and `renewTime`, and an Event's `eventTime`
+ * and `series.lastObservedTime`. The server requires six fractional digits there, and so rejects the result of
+ * `toISOString()` with a 400.
  *
  * @param date default: now
  * @example

@@ -36,7 +36,52 @@ export interface PolicyState {
   readonly random: number
 }
 
-/** The outcome that caused a wait or an unpinned read. `broken` is deprecated: sessions report `unavailable`. */
+/**
+ * The outcome that caused a wait or an unpinned read. HEAD and OPTIONS count as reads, and a request whose body is a
+ * stream is never sent again.
+ *
+ * - `behind`: a 504 `ResourceVersionTooLarge` with `Retry-After`. A GET is sent up to twice with its pin, and a LIST up
+ *   to five times. The read then drops its pin. Before that, a LIST waits a random time of up to one second, so that
+ *   many clients do not reach etcd together. The final read is retried only after a 429 with `Retry-After`.
+ * - `storage-behind`: that 504 without `Retry-After`, or a 500 "future revision". The read is sent again without its
+ *   pin.
+ * - `throttled`: a 429. With `Retry-After`, any request is retried until `maxWaitMs`. Without it, a read is retried up
+ *   to 10 times. A 429 from a PodDisruptionBudget is not retried.
+ * - `unavailable`: a network error, 502, 503, a gateway's 504, or a 500 such as "leader changed" while etcd is
+ *   unavailable. A read is retried up to 3 times. After any 5xx with `Retry-After`, it is retried until `maxWaitMs`.
+ * - `rejected`: any other 400, 422, 500 or 501 for a pinned read. The read is sent again without its pin. If that
+ *   succeeds, the session stops pinning the resource.
+ * - `broken` is deprecated: sessions report `unavailable`.
+ *
+ * **Network errors**
+ *
+ * These are a connection that is refused, is reset or times out, a failed DNS lookup, a failed HTTP/2 session and a
+ * truncated body. An untrusted certificate and a rejected redirect do not count, except in a browser, which reports
+ * them as ordinary network errors.
+ *
+ * **Retry-After**
+ *
+ * The header can give seconds or an HTTP date. The `retryAfterSeconds` field of a Status body counts too.
+ *
+ * - If a response has several values, the session uses the longest.
+ * - An invalid value counts as one second.
+ * - After `0` or a date in the past, the session retries at once. If the server repeats that value, the session backs
+ *   off.
+ * - If the delay would end after `maxWaitMs`, the session does not wait. If it was waiting for a lagging cache, it
+ *   drops the pin. Otherwise it returns the response.
+ * - A browser hides the header from a page of another origin, unless the server exposes it. The session then uses the
+ *   value in the Status body. A 429 with a plain-text body has no such value.
+ *
+ * **A lagging cache**
+ *
+ * While the session bypasses a lagging cache, it pins one read now and then to see whether the cache has recovered. A
+ * 409 also suggests a lagging cache, so the session bypasses the cache for one second after it.
+ *
+ * **Other URLs**
+ *
+ * The session passes URLs such as `/version` and the discovery API through without retries. `KubeClient` retries its
+ * own discovery requests by the rules above, but emits no session events for them.
+ */
 export type Reason = Outcome['kind'] | 'broken'
 
 /** What to do after an attempt. */

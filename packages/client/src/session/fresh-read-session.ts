@@ -35,11 +35,46 @@ export function isCustomized(session: FreshReadSession): boolean {
 
 /**
  * One reader's view of Kubernetes: a page, a job or a controller. No read through a session is older than what the
- * session has already written or seen, and transient failures are retried as the server asks.
+ * session has already written or seen, and transient failures are retried as the server asks. {@link Reason} has the
+ * rules for retries.
  *
- * A session finds the version of a list within 4,096 characters of either end of the body, and that of a watch event
- * within its first 4,194,304. If the metadata lies elsewhere, reads that cover those objects are sent as consistent
- * reads until one supplies a new pin.
+ * **Which version a read gets**
+ *
+ * The session can pin a read that has `resourceVersion=0`, and a plain read if `plainReads` allows it.
+ *
+ * - A GET of an object that the session has written, read or listed gets the newest version that the session knows for
+ *   the object, or for a list that covered it.
+ * - After a newer list that had a selector, that GET is sent as a consistent read, because the list may or may not have
+ *   covered the object.
+ * - A GET of an object that the session knows nothing about is sent unchanged.
+ * - The first page of a LIST gets the newest version that the session knows for the resource, with
+ *   `resourceVersionMatch=NotOlderThan`. So does a watch with `resourceVersion=0` and `sendInitialEvents=true`.
+ *
+ * When the session replaces `resourceVersion=0` in a LIST, it also removes `limit`. The watch cache ignores `limit` at
+ * version 0, so you get the same complete list as without a session. A list of Events keeps its `limit`, because Events
+ * have no watch cache.
+ *
+ * The session never pins these requests:
+ *
+ * - A read with a `resourceVersion` other than 0, or with a `continue` token.
+ * - A watch, except in the case above.
+ * - The subresources `log`, `exec` and `proxy`.
+ * - A read from an API whose versions are not decimal numbers, as with some aggregated APIs.
+ *
+ * **Changes without a version**
+ *
+ * Sometimes the session learns that an object has changed, but not its new version. The old pin could then return the
+ * earlier state. Reads that cover the object are therefore sent as consistent reads, until one supplies a new pin.
+ * These results have no version that the session can use:
+ *
+ * - A delete that returns a Status, before Kubernetes 1.38.
+ * - A collection delete, an eviction or a binding.
+ * - A 404 or a 409.
+ * - A write whose outcome is unknown, for example after a lost connection.
+ * - A YAML or protobuf body.
+ * - A list whose body you did not read.
+ * - A list whose version is more than 4,096 characters from both ends of the body.
+ * - A watch event whose version is not within its first 4,194,304 characters.
  *
  * @example
  * ```ts
@@ -88,7 +123,12 @@ export class FreshReadSession extends Emitter<SessionEvents> implements Requeste
     this.#tracker.scopes.clear(server)
   }
 
-  /** Returns the pins as plain JSON. */
+  /**
+   * Returns the pins as plain JSON.
+   *
+   * Like a token, the result includes the time of each write, so an import does not restart `pinWindowMs`. Clock skew
+   * between two machines can lengthen that window.
+   */
   exportPins(): ExportedPins {
     return pinsToJson(collectPins(this.#tracker))
   }
@@ -100,7 +140,15 @@ export class FreshReadSession extends Emitter<SessionEvents> implements Requeste
     return this
   }
 
-  /** The pins as a header-safe string of at most 1 kB. If they do not fit, the recipient starts with consistent reads. */
+  /**
+   * Returns the pins as a header-safe string. It has at most 1,024 characters, because proxies such as nginx allow 4 kB
+   * for all response headers. It drops the details of older writes first. If the versions of all its resources do not
+   * fit (about 20 to 30), the recipient starts with consistent reads.
+   *
+   * A token is not encrypted. It contains cluster URLs, resource types, versions, and hashes of the names and labels of
+   * recent objects. A cached read with `as` adds only versions and the objects that the user may read. It adds nothing
+   * about Namespaces, so a replica that lags may still include one that has left the view.
+   */
   toToken(): string {
     return encodeToken(collectPins(this.#tracker))
   }

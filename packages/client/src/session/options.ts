@@ -45,8 +45,8 @@ export interface SessionOptions extends DeprecatedSessionOptions {
   /** What follows the last pinned attempt: an unpinned read, or the error. Default `unpin`. */
   readonly fallback?: 'unpin' | 'error'
   /**
-   * Milliseconds from the start of a call by which all waits between attempts must end. It does not interrupt an
-   * attempt. Default 30,000.
+   * Milliseconds from the start of a call by which all waits between attempts must end. It can be 0 or
+   * `Infinity`. It does not interrupt an attempt; use a signal for that. Default 30,000.
    */
   readonly maxWaitMs?: number
   /** Limits retries that the server did not ask for. `false` removes the limit. Default: a budget per session. */
@@ -64,11 +64,20 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    * The API servers, by URL including any path prefix: `['https://rancher/k8s/clusters/c']`. With ids, as in
    * `{ prod: 'https://cluster:6443' }`, tokens, events and `clear()` use the id. Requests to other URLs pass through
    * untouched. Default: every URL that looks like a Kubernetes API.
+   *
+   * Ids help if two processes reach one cluster at different URLs. Without an id, the recipient of a token cannot match
+   * the pins to its cluster, and starts with consistent reads.
+   *
+   * The session inspects the responses of these servers, although it takes pins only from Kubernetes objects. If
+   * another service streams endless `application/json` under `/api/v1/`, the session may wait for that body to end. Set
+   * this option to exclude the service.
    */
   readonly servers?: readonly string[] | Readonly<Record<string, string>>
   /**
    * Distinguishes clusters behind one URL. It cannot see headers that a custom fetch adds later. Default: the value of
    * `Backstage-Kubernetes-Cluster`, `X-Kubernetes-Cluster` or Busola's `X-Cluster-Url`.
+   *
+   * For another header, pass a function such as `({ headers }) => headers.get('x-tenant')`.
    */
   readonly cluster?: ClusterSelector
   /**

@@ -38,7 +38,10 @@ interface ThrottledOutcome extends Outcome, DeprecatedThrottleDetails {
   readonly behind: boolean
 }
 
-/** The events of a session. */
+/**
+ * The events of a session. If a listener throws, the request does not fail. The exception is reported as an uncaught
+ * error.
+ */
 export interface SessionEvents {
   /** A resource has a new pin. `server` and `name` are its keys in `exportPins()`. */
   pin: (event: { readonly server: string; readonly name: string; readonly resourceVersion: string }) => void
@@ -55,7 +58,8 @@ export interface SessionEvents {
   /** A read drops its pin and is sent as a consistent read. */
   unpin: (event: RequestEvent & { readonly reason: Reason; readonly delayMs: number }) => void
   /**
-   * Storage went back to an older version. The pins of the request's API group or whole cluster were dropped.
+   * Storage went back: a consistent read returned an older version than the session had already seen. The pins of the
+   * request's API group or whole cluster were dropped.
    *
    * The whole cluster's pins are dropped only for a core resource other than Events, because other resources may have
    * their own storage. After a GET's pin times out, one LIST with `limit=1` checks for a rewind; it is not reported as
@@ -71,13 +75,19 @@ export interface SessionEvents {
   throttled: (event: RequestEvent & { readonly outcome: ThrottledOutcome }) => void
   /** The server returned 410. With `outcome.continueToken`, a list can continue inconsistently. */
   gone: (event: RequestEvent & { readonly outcome: Outcome }) => void
-  /** A transient failure is returned to the caller. */
+  /** A transient failure is returned to the caller. The `reason` is `retry-budget` if the budget is empty. */
   'give-up': (
     event: RequestEvent & { readonly outcome: Outcome; readonly tries: readonly Try[]; readonly reason: GiveUpReason },
   ) => void
   /**
    * The server sent a `Warning` header, such as a deprecation notice. Emitted once per cluster and message. Without a
    * listener, the message goes to the session's `warn`.
+   *
+   * A session remembers the last 256 messages. Without a listener, a message is logged once even if you create a
+   * session for each request. That holds for sessions that have the same `warn` function, and for clients that `with()`
+   * derives from the same client.
+   *
+   * A browser hides the header from a page of another origin, unless the server exposes it.
    */
   warning: (event: { readonly request: RequestInfo; readonly message: string }) => void
 }

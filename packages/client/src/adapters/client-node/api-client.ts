@@ -14,6 +14,11 @@ const attached = sharedState('attachedKubeConfigs', () => new WeakMap<KubeConfig
 /**
  * Makes every API client created from `kubeConfig` from now on use a session, `KubernetesObjectApi` included.
  *
+ * As with {@link makeApi}, that includes an API call that you give a configuration of its own. client-node 1 buffers
+ * each response, so only its own size limit applies.
+ *
+ * If you compile with `skipLibCheck: false`, install `@types/ws`, which client-node's types need.
+ *
  * @returns an idempotent function that undoes this. Clients created in the meantime keep the session
  * @throws TypeError if `kubeConfig` already has a session or is from client-node 0.x
  *

@@ -15,9 +15,16 @@ import type { WebSocketLike } from '../transport/websocket.ts'
 
 /** Options of {@link execInPod}. `timeoutMs` covers the whole command. */
 export interface ExecOptions extends CallLimits {
-  /** Default: the container that `kubectl.kubernetes.io/default-container` names, or else the first. */
+  /**
+   * Default: the container that the annotation `kubectl.kubernetes.io/default-container` names, or else the first.
+   * Finding the default needs permission to `get` the pod.
+   */
   readonly container?: string
-  /** The command's input, which is closed at its end. A stream is cancelled if the command exits first. */
+  /**
+   * The command's input, which is closed at its end. A stream is cancelled if the command exits first.
+   *
+   * Before Kubernetes 1.30, the client cannot tell the command that its input has ended, and logs a warning.
+   */
   readonly stdin?: string | Uint8Array | ByteStream
   /** Allocates a terminal, which merges stderr into stdout. */
   readonly tty?: boolean
@@ -74,8 +81,20 @@ const MAX_TERMINAL_SIZE = 65_535
  * A quiet WebSocket is pinged every 5 s, so that proxies keep it open.
  *
  * @param command the program and its arguments: `['ls', '-l']`
+ * @throws KubeError if the command cannot start; an error with the code `ERR_STREAM_INTERRUPTED` if the connection
+ * closes before an exit code arrives
  * @example
  * const { exitCode, stdout } = await execInPod(pods, 'web', ['wc', '-l'], { stdin: 'a\nb\n' })
+ * @example
+ * // An interactive shell
+ * const { stdin, stdout } = process
+ * const resize = new PassThrough({ objectMode: true })
+ * const sendSize = () => resize.write({ width: stdout.columns, height: stdout.rows })
+ * sendSize()
+ * stdout.on('resize', sendSize)
+ * stdin.setRawMode(true)
+ * await execInPod(pods, 'web', ['sh'], { tty: true, stdin, resize, onStdout: (bytes) => stdout.write(bytes) })
+ * stdout.off('resize', sendSize)
  */
 export async function execInPod(
   pods: PodResource,

@@ -14,7 +14,10 @@ import { readStream } from '../transport/read-stream.ts'
 
 /** Options of {@link podLogs} and {@link followPodLogs}. */
 export interface LogOptions extends CallOptions {
-  /** Default: the container that `kubectl.kubernetes.io/default-container` names, or else the first. */
+  /**
+   * Default: the container that the annotation `kubectl.kubernetes.io/default-container` names, or else the first.
+   * Finding the default needs permission to `get` the pod.
+   */
   readonly container?: string
   /** Reads the container's previous, terminated instance. */
   readonly previous?: boolean
@@ -27,14 +30,19 @@ export interface LogOptions extends CallOptions {
   readonly timestamps?: boolean
   readonly limitBytes?: number
   /**
-   * Waits until the container has started. `timeoutMs` limits that wait, and then the request. The pod must exist.
-   * If it finishes without starting the container, the error has the code `ERR_CONTAINER_NOT_STARTED`.
+   * Waits until the container has started. Without this option, the log is empty until the pod has a node, and the
+   * server responds with 400 while the container is being created.
+   *
+   * The wait polls the pod, which must exist, so it needs permission to `get` it. `timeoutMs` limits that wait, and
+   * then the request. The timeout's message says why the container has not started. If the pod finishes without
+   * starting the container, the error has the code `ERR_CONTAINER_NOT_STARTED`.
    */
   readonly waitForStart?: boolean
 }
 
 /**
- * Returns a container's log as text.
+ * Returns a container's log as text. Unlike {@link followPodLogs}, it does not detect that a node has ended the log
+ * early.
  *
  * @example
  * console.log(await podLogs(pods, 'web', { tailLines: 100 }))
@@ -59,12 +67,28 @@ export async function podLogs(pods: PodResource, name: string, options: LogOptio
 
 /**
  * Yields a container's log line by line, without newlines, until the container stops. Leaving the loop closes the
- * connection. `timeoutMs` applies until the stream opens.
+ * connection. `timeoutMs` applies until the stream opens. A lost connection causes a network error such as
+ * `ECONNRESET`.
  *
  * The log of a pod that has no node yet is empty, and ends with a warning. Pass `waitForStart` for a new pod.
  *
- * A node or proxy can end the stream of a running container, so the pod is read when the stream ends. If the container
- * keeps running and a second stream stays open, the loop throws an error with the code `ERR_STREAM_INTERRUPTED`.
+ * A node or proxy can end the stream of a running container, and the API server reports that as a normal end. The pod
+ * is therefore read when the stream ends. That needs permission to `get` it, and logs a warning otherwise. A status can
+ * be late, so if it shows a running container, the log is opened a second time:
+ *
+ * - If the second stream ends normally, as the log of a stopped container or a stubbed log does, the loop ends at once.
+ * - If it stays open and the container is still running after 5 s, the loop throws with the code
+ *   `ERR_STREAM_INTERRUPTED`.
+ * - If it fails, the same happens after 30 s.
+ *
+ * An interruption is not detected in these cases:
+ *
+ * - You pass `previous` or `limitBytes`.
+ * - The container has already stopped, or stops during the check.
+ * - The second stream is also closed within five seconds.
+ * - The container has restarted before, and the stream lasted less than ten seconds.
+ *
+ * If you resume with the last timestamp as `sinceTime`, the server repeats the lines of that second.
  *
  * undici's `bodyTimeout` does not end a quiet log or watch. With `watchTransport: 'websocket'`, the log is followed
  * over WebSocket, or over HTTP if none can be opened. Over WebSocket, kube-apiserver can drop the last chunk of a log

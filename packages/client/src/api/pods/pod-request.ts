@@ -5,7 +5,12 @@ import { objectPath } from '../transport/paths.ts'
 import type { ResourceClient } from '../resource/resource-client.ts'
 import type { Pod } from '../types/objects.generated.ts'
 
-/** A `ResourceClient` for pods, of any object type. */
+/**
+ * A `ResourceClient` for pods, of any object type.
+ *
+ * If it covers all namespaces, logs, exec, eviction and port-forward use the `KubeClient`'s default namespace. If the
+ * namespace does not exist, their error says so.
+ */
 export type PodResource = Pick<ResourceClient, 'client' | 'apiVersion' | 'name' | 'namespace'>
 
 export function podPath(pods: PodResource, name: string, subresource: string): string {

@@ -125,9 +125,35 @@ export interface StatusClient<T, Input = never> extends SubresourceClient<T, Inp
 /**
  * Reads and writes one resource. Created by `KubeClient.resource` and `KubeClient.kind`.
  *
+ * **Names and namespaces**
+ *
+ * As in client-go, a name or namespace must not be `.` or `..`, or contain `/` or `%`. Such a value causes a
+ * `TypeError` before a request is sent. A cluster-scoped resource ignores an object's `metadata.namespace`.
+ *
+ * These mistakes fail with a 400 or 405, so that `isNotFound` never takes them for a deleted object:
+ *
+ * - Naming an object of a namespaced resource without a namespace.
+ * - Giving a namespace to the client of a cluster-scoped resource. Only `kind()` ignores its `namespace` option there.
+ * - Writing an object from another namespace than the client's.
+ * - Passing a kind in place of the plural, such as `Secret` for `secrets`.
+ *
+ * **Types of writes**
+ *
+ * Each part of an object literal must have its required fields, except in `apply`.
+ *
+ * The server accepts a number for a quantity, so writes do too, as in `limits: { cpu: 1 }`. You can therefore pass a
+ * part of a custom resource, such as its `jobTemplate.spec`, to `jobs.create()`. The server always returns a string, so
+ * named types such as `Deployment` have only `string` there. That also applies to a client with a type argument, and to
+ * the object that `createOrUpdate` passes to your function.
+ *
+ * **Large integers**
+ *
  * An integer above 2^53 reads as a rounded `number`, and keeps its original digits if you write it back unchanged.
  * After a deep copy, an update, merge patch or apply recovers the digits with one extra GET, and warns if that is
  * forbidden.
+ *
+ * The digits are lost if you move the number to another field, or if you create a new object from a deep copy. To write
+ * an exact value, use a `bigint`.
  *
  * @typeParam Input - what writes accept besides `T`. A client whose `T` was inferred accepts any `KubeObject`
  * @example
@@ -190,7 +216,10 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
     return this.#get<T>(this.#item(name), options)
   }
 
-  /** Lists page by page, starting over if a continue token expires, unless the caller passed `continue`. */
+  /**
+   * Lists page by page. If a continue token expires, the list starts over, up to three times. It does not start over if
+   * the caller passed `continue`.
+   */
   list(options: ListOptions = {}): Listing<T> {
     const { labelSelector, fieldSelector, shardSelector, continue: start, ...others } = options
     // `URLSearchParams.get` returns null for the first page.

@@ -16,7 +16,8 @@ const MAX_CLOCK_SKEW_MS = 60_000
  * Replaces the pods of a Deployment, StatefulSet or DaemonSet like `kubectl rollout restart`, and returns the patched
  * object. It needs the verbs `get` and `patch`, and does not wait for the new pods.
  *
- * kubectl refuses a second restart within one second. This function adds milliseconds to the annotation instead.
+ * It sets the annotation `kubectl.kubernetes.io/restartedAt` in the pod template. kubectl refuses a second restart
+ * within one second. This function adds milliseconds to the annotation instead.
  *
  * @param options `fieldManager` is `kubectl-rollout` by default
  * @throws an error with the code `ERR_ROLLOUT_PAUSED` if the Deployment is paused

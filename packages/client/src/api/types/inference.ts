@@ -8,6 +8,20 @@ import type { MetricsKinds, MetricsResources } from './metrics.ts'
  *
  * After an install from a git URL, the module to augment is `freshread/client`.
  *
+ * An entry for a built-in kind replaces the built-in type. Use that to add a field from a newer Kubernetes.
+ *
+ * An augmentation applies only to files of the same module format. If your project has both ES modules and CommonJS,
+ * generate both `crds.mts` and `crds.cts`.
+ *
+ * `freshread types` generates the entries from CRDs:
+ *
+ * - Each served version becomes a type such as `WidgetV1`. If several API groups have that kind and version, the name
+ *   includes the group: `WidgetV1ExampleCom`.
+ * - Descriptions become comments, and enums become unions.
+ * - Rules that only validate, such as `oneOf`, `pattern` and CEL rules, do not affect the type.
+ * - A required field with a default is always present when you read, but you may leave it out when you write. Writes
+ *   therefore also accept the type `WidgetV1Input`, in which that field is optional.
+ *
  * @example
  * ```ts
  * interface Gadget extends KubeObject {
@@ -38,7 +52,25 @@ type Lookup<Key, Custom, BuiltIn> = Key extends keyof Custom
     ? Extract<BuiltIn[Key], KubeObject>
     : KubeObject
 
-/** The object type of a kind, such as `KindType<'apps/v1', 'Deployment'>`, or `KubeObject` if it is not registered. */
+/**
+ * The object type of a kind, such as `KindType<'apps/v1', 'Deployment'>`, or `KubeObject` if it is not registered.
+ *
+ * The built-in types describe the JSON that the server sends:
+ *
+ * - A timestamp, a quantity, base64 data or an enum is a `string`.
+ * - An integer or string, such as `targetPort`, is `number | string`.
+ * - Embedded JSON is `unknown`.
+ * - A field that the server may send as null, such as a Role's `rules`, includes `null`.
+ *
+ * A timestamp can be null although its type says otherwise. The server returns null for a timestamp that was written as
+ * `0001-01-01T00:00:00Z`. Older servers also return a null `creationTimestamp` in pod templates.
+ *
+ * Some code compiles only if a result has exactly the type `KubeObject`. Pass `<KubeObject>` as the type argument of
+ * `kind()` or `resource()` in cases like these:
+ *
+ * - You call `once` or `off` on a union of informers for different kinds.
+ * - You cast a result to `V1Pod`, and compile with `exactOptionalPropertyTypes`.
+ */
 export type KindType<ApiVersion extends string, Kind extends string> = Lookup<
   `${ApiVersion}/${Kind}`,
   CustomKinds,

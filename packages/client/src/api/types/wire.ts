@@ -26,6 +26,9 @@ type WireKey<Model, Key> = Key extends keyof RenamedFields
 /**
  * A model of `@kubernetes/client-node` as JSON: in `Wire<V1Pod>`, timestamps are strings, and fields such as `_default`
  * have their real names.
+ *
+ * Unlike the inferred types, it does not know which lists can be null. If you call client-node itself through the
+ * adapter, you get real models and do not need `Wire`.
  */
 export type Wire<Model> = unknown extends Model
   ? Model

@@ -7,7 +7,10 @@ import { describeValue, duration, ofType, validateOptions, withMethods } from '.
 
 /** Options of {@link copyToPod} and {@link copyFromPod}. `timeoutMs` covers the whole copy. */
 export interface CopyOptions extends CallLimits {
-  /** Default: the container that `kubectl.kubernetes.io/default-container` names, or else the first. */
+  /**
+   * Default: the container that the annotation `kubectl.kubernetes.io/default-container` names, or else the first.
+   * Finding the default needs permission to `get` the pod.
+   */
   readonly container?: string | undefined
 }
 
