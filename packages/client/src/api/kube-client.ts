@@ -414,7 +414,7 @@ export class KubeClient implements KubeSender {
   }
 
   /**
-   * Like {@link request}, but returns the body as it arrives. `timeoutMs` applies only until the response headers
+   * Like `request()`, but returns the body as it arrives. `timeoutMs` applies only until the response headers
    * arrive. To end the body too, use `signal`.
    *
    * If the connection is lost, reading the body fails. Node misses one kind of interruption: an HTTP/2 proxy resets the
