@@ -44,6 +44,7 @@ export type { KeptBody, KeptExchange } from './control/exchanges.ts'
 export type { Happening, ServerEvent } from './control/server-events.ts'
 export { CONTROL_PREFIX } from './control/http.ts'
 export type { Journal, JournalEntry } from './control/journal.ts'
+export { rbacRules } from './control/rbac-rules.ts'
 export {
   MAX_BODY_BYTES,
   type BodySink,

@@ -96,6 +96,21 @@ export interface RequestTrace extends ReadTrace {
   givenResourceVersion?: string
   /** The read missed a change that was committed before it began. */
   stale?: boolean
+  /** The name of the user that the request acts as. */
+  user?: string
+  /** Set when a create or an update reaches validating admission. */
+  write?: WriteSummary | undefined
+}
+
+/** The parts of a written object that affect which permissions its writer needs. */
+export interface WriteSummary {
+  readonly name: string
+  readonly annotationKeys: readonly string[]
+  readonly changesFinalizers: boolean
+  /** Whether it changes the owner references of an existing object. */
+  readonly changesOwners: boolean
+  /** The resources of the owners for which it turns on `blockOwnerDeletion`. */
+  readonly blockedOwners: readonly Resource[]
 }
 
 /** One request on its way through a verb. */

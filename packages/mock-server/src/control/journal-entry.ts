@@ -1,19 +1,32 @@
 import type { Clock } from '@freshread/core'
 import type { Journal, JournalEntry } from './journal.ts'
 import type { RequestTrace } from '../apiserver/scope.ts'
-import type { KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
+import type { KubeResponse } from '../apiserver/endpoints/wire/message.ts'
 import { firstValue } from '../apiserver/endpoints/wire/query.ts'
-import type { RequestInfo } from '../apiserver/endpoints/wire/request-info.ts'
-import type { ResponseContext } from '../apiserver/endpoints/wire/response-context.ts'
+import type { RequestContext } from '../apiserver/filters/request-context.ts'
+
+/** What `rbacRules` needs to know about a request, beyond the public fields of its entry. */
+interface Access {
+  readonly path: string
+  readonly contentType: string
+  readonly trace: RequestTrace
+}
+
+const accesses = new WeakMap<JournalEntry, Access>()
+
+/** Undefined for an entry that no server added. */
+export function accessOf(entry: JournalEntry): Access | undefined {
+  return accesses.get(entry)
+}
 
 /** Notes a request that has come in. */
 export function beginEntry(
   journal: Journal,
   clock: Clock,
-  { request, info, context }: { request: KubeRequest; info: RequestInfo; context: ResponseContext },
+  { request, info, context, trace }: RequestContext,
 ): JournalEntry {
   // Field by field: a spread here would cost a tenth of a get.
-  return journal.add({
+  const entry = journal.add({
     time: clock.now(),
     method: request.method,
     url: request.query === '' ? request.path : `${request.path}?${request.query}`,
@@ -36,6 +49,8 @@ export function beginEntry(
     stale: false,
     durationMs: 0,
   })
+  accesses.set(entry, { path: info.path, contentType: request.headers['content-type'] ?? '', trace })
+  return entry
 }
 
 /** Records the response. */

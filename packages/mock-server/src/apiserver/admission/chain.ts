@@ -32,6 +32,7 @@ import { taintNodesByCondition } from './plugins/taint-nodes-by-condition.ts'
 import { podSecurity } from './pod-security/pod-security.ts'
 import { validatingAdmissionPolicy } from './validating-policies.ts'
 import { mutatingAdmissionWebhook, validatingAdmissionWebhook } from './webhooks/webhooks.ts'
+import { summarizeWrite } from './write-summary.ts'
 
 /** What every write goes through, in the order of {@link ADMISSION_PLUGINS}. */
 const CHAIN: Readonly<Record<AdmissionPluginName, AdmissionPlugin>> = {
@@ -102,7 +103,9 @@ function checkManagedFields(
  * warnings. Gives a promise where one of them takes time.
  */
 export function validateAdmission(scope: RequestScope, write: Write): Promise<void> | undefined {
-  return run('validate', { ...write, scope })
+  const passing: AdmissionWrite = { ...write, scope }
+  scope.trace.write = summarizeWrite(passing)
+  return run('validate', passing)
 }
 
 /** An object that is posted to a subresource and of a kind of its own, such as a Binding: {@link admit}. */

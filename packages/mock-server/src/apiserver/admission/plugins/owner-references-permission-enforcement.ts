@@ -1,19 +1,16 @@
 import type { OwnerReference } from '@freshread/core'
-import { deepEqual, goQuote } from '@freshread/core/apiserver'
+import { goQuote } from '@freshread/core/apiserver'
 import type { Resource } from '../../resources/resource.ts'
 import { refusal, resourceId, subresourceOf, type AdmissionPlugin, type AdmissionWrite } from '../plugin.ts'
+import { ownerChanges, ownerResource } from '../write-summary.ts'
 
 /** Keeps users from deleting objects, or blocking their deletion, through owner references (`plugin/pkg/admission/gc`). */
 export const ownerReferencesPermissionEnforcement: AdmissionPlugin = {
   operations: ['CREATE', 'UPDATE'],
   async validate(write) {
     if (resourceId(write.scope.resource) === 'pods' && subresourceOf(write) === 'status') return
-    const owners = write.object?.metadata?.ownerReferences ?? []
-    const previous = write.current?.metadata.ownerReferences ?? []
-    if (deepEqual(owners, previous)) return
-    if (write.operation === 'UPDATE') await requireDelete(write)
-    const wasBlocking = new Map(previous.map(({ uid, blockOwnerDeletion }) => [uid, blockOwnerDeletion]))
-    const blocking = owners.filter(({ uid, blockOwnerDeletion }) => blockOwnerDeletion && !wasBlocking.get(uid))
+    const { hasChanged, blocking } = ownerChanges(write)
+    if (hasChanged && write.operation === 'UPDATE') await requireDelete(write)
     if (blocking.length > 0) await requireFinalizers(write, blocking)
   },
 }
@@ -40,9 +37,9 @@ async function requireFinalizers(write: AdmissionWrite, owners: readonly OwnerRe
   }
 }
 
-function resourceOf(write: AdmissionWrite, { apiVersion, kind }: OwnerReference): Resource {
-  const [version = '', group = ''] = apiVersion.split('/').toReversed()
-  const resource = write.scope.host.registry.findKind(group, version, kind)
+function resourceOf(write: AdmissionWrite, owner: OwnerReference): Resource {
+  const { apiVersion, kind } = owner
+  const resource = ownerResource(write, owner)
   if (resource !== undefined) return resource
   throw refusal(
     write,

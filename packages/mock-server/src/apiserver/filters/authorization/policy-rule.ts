@@ -7,7 +7,7 @@ type Names = readonly string[]
 export type PolicyRule = Partial<ResourceRule & NonResourceRule>
 
 /** Whether a rule allows what is asked for (`pkg/apis/rbac/v1: evaluation_helpers.go`). */
-export function ruleAllows(rule: PolicyRule, attributes: AuthorizationAttributes): boolean {
+export function ruleAllows(rule: PolicyRule, attributes: Omit<AuthorizationAttributes, 'user' | 'version'>): boolean {
   const { verb, path, group, resource, subresource, name } = attributes
   if (!hasOrAll(rule.verbs, verb)) return false
   if (path !== '') return (rule.nonResourceURLs ?? []).some((pattern) => urlMatches(pattern, path))

@@ -1,0 +1,38 @@
+import type { OwnerReference } from '@freshread/core'
+import { deepEqual } from '@freshread/core/apiserver'
+import type { Resource } from '../resources/resource.ts'
+import type { WriteSummary } from '../scope.ts'
+import type { AdmissionWrite } from './plugin.ts'
+
+/** Extracts the facts from which `rbacRules` derives permissions. The journal cannot afford to keep whole objects. */
+export function summarizeWrite(write: AdmissionWrite): WriteSummary | undefined {
+  if (write.object?.metadata === undefined) return undefined
+  const { name = '', annotations = {}, finalizers = [] } = write.object.metadata
+  const { hasChanged, blocking } = ownerChanges(write)
+  return {
+    name,
+    annotationKeys: Object.keys(annotations ?? {}),
+    changesFinalizers: !deepEqual(finalizers, write.current?.metadata.finalizers ?? []),
+    changesOwners: hasChanged && write.operation === 'UPDATE',
+    blockedOwners: blocking.flatMap((owner) => ownerResource(write, owner) ?? []),
+  }
+}
+
+/** Whether a write changes the owner references, and those for which it turns on `blockOwnerDeletion`. */
+export function ownerChanges(write: AdmissionWrite): {
+  readonly hasChanged: boolean
+  readonly blocking: readonly OwnerReference[]
+} {
+  const owners = write.object?.metadata?.ownerReferences ?? []
+  const previous = write.current?.metadata.ownerReferences ?? []
+  if (deepEqual(owners, previous)) return { hasChanged: false, blocking: [] }
+  const wasBlocking = new Map(previous.map(({ uid, blockOwnerDeletion }) => [uid, blockOwnerDeletion]))
+  const blocking = owners.filter(({ uid, blockOwnerDeletion }) => blockOwnerDeletion && !wasBlocking.get(uid))
+  return { hasChanged: true, blocking }
+}
+
+/** The resource of an owner's kind, if it is served. */
+export function ownerResource({ scope }: AdmissionWrite, { apiVersion, kind }: OwnerReference): Resource | undefined {
+  const [version = '', group = ''] = apiVersion.split('/').toReversed()
+  return scope.host.registry.findKind(group, version, kind)
+}

@@ -1,0 +1,71 @@
+/*
+ * A test exercises only some branches of a client: a view falls back to `get` only when its cache lags, and an Event is
+ * patched only when it repeats. This module derives those other requests from the ones that were seen. It mirrors the
+ * table under "Permissions" in docs/client/operators.md.
+ */
+import { accessOf } from './journal-entry.ts'
+import type { JournalEntry } from './journal.ts'
+
+/** One verb on one resource, or on a path if `resource` is empty. */
+export interface Permission {
+  readonly verb: string
+  readonly group: string
+  readonly resource: string
+  readonly subresource: string
+  readonly namespace: string
+  readonly path: string
+}
+
+const STREAMS: ReadonlySet<string> = new Set(['exec', 'attach', 'portforward'])
+
+/** `runOperator` puts such annotations on the Leases that it renews by patch, which it does only with `shards`. */
+const REPLICA_ANNOTATION = 'replica.freshread.dev/'
+
+/** The permissions that one user's requests need or imply. May contain duplicates. */
+export function permissionsOf(entries: readonly JournalEntry[]): Permission[] {
+  const missing = new Set<string>()
+  return entries.flatMap((entry) => {
+    const { path, trace } = accessOf(entry)!
+    const { group, resource, subresource, namespace } = entry
+    const verbs = [entry.verb, ...impliedVerbs(entry)]
+    // `createOrUpdate` reads first, and would have updated the object if it had existed.
+    const key = [group, resource, subresource, namespace, trace.write?.name ?? entry.name].join('/')
+    if (entry.verb === 'get' && entry.status === 404) missing.add(key)
+    if (entry.verb === 'create' && missing.has(key)) verbs.push('update')
+    return [
+      ...verbs.map((verb) => ({ verb, group, resource, subresource, namespace, path: resource === '' ? path : '' })),
+      ...(trace.write?.blockedOwners ?? []).map((owner) => ({
+        verb: 'update',
+        group: owner.group,
+        resource: owner.resource,
+        subresource: 'finalizers',
+        namespace: owner.namespaced ? namespace : '',
+        path: '',
+      })),
+    ]
+  })
+}
+
+/** Other verbs on the same resource. */
+function impliedVerbs(entry: JournalEntry): string[] {
+  const { verb, group, resource, subresource, status } = entry
+  // A WebSocket handshake is a GET, but the server also requires `create`.
+  if (group === '' && resource === 'pods' && STREAMS.has(subresource)) return ['create']
+  if (resource === '' || subresource !== '') return []
+  if (verb === 'watch') return ['get', 'list']
+  if (verb !== 'create' && verb !== 'update' && verb !== 'patch') return []
+
+  const { contentType, trace } = accessOf(entry)!
+  const verbs: string[] = []
+  if (status === 201 || contentType.startsWith('application/apply-patch')) verbs.push('create')
+  // `withFinalizer` and `removeFinalizer` read the object again after a conflict.
+  if (trace.write?.changesFinalizers && contentType.startsWith('application/json-patch')) verbs.push('get')
+  // The admission plugin OwnerReferencesPermissionEnforcement requires this.
+  if (trace.write?.changesOwners) verbs.push('delete')
+  if (resource === 'events' && (group === '' || group === 'events.k8s.io')) verbs.push('create', 'patch')
+  if (resource === 'leases' && group === 'coordination.k8s.io') {
+    verbs.push('get', 'create', 'update')
+    if (trace.write?.annotationKeys.some((key) => key.startsWith(REPLICA_ANNOTATION))) verbs.push('patch')
+  }
+  return verbs
+}

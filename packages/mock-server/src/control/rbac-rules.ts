@@ -1,0 +1,148 @@
+import defaultPolicy from '../../data/rbac-policy.json' with { type: 'json' }
+import { ruleAllows, type PolicyRule } from '../apiserver/filters/authorization/policy-rule.ts'
+import { permissionsOf, type Permission } from './implied-permissions.ts'
+import { accessOf } from './journal-entry.ts'
+import type { Journal, JournalEntry } from './journal.ts'
+
+interface RbacRulesOptions {
+  /** The user's name, such as `system:serviceaccount:ops:website`. An impersonating request counts for its target. */
+  readonly user: string
+  /**
+   * Returns only the rules for this namespace, for a Role. `''` selects the requests for cluster-scoped objects and those
+   * across all namespaces, which only a ClusterRole can allow. Default: all rules.
+   */
+  readonly namespace?: string
+}
+
+/** A `PolicyRule` of `rbac.authorization.k8s.io/v1`. */
+interface RbacRule {
+  apiGroups?: string[]
+  resources?: string[]
+  nonResourceURLs?: string[]
+  verbs: string[]
+}
+
+/**
+ * Returns the least-privilege rules of a Role or ClusterRole for a user's requests. The rules are merged and sorted, so
+ * they suit a file snapshot.
+ *
+ * Failed and denied requests count too. Requests that every authenticated user may make, such as discovery, get no rule.
+ * The rules also have the verbs that the same code needs in situations that a test may not reach:
+ *
+ * | Request | Also allows |
+ * |---|---|
+ * | A watch | `list` and `get` |
+ * | A server-side apply, or an update that creates its object | `create` |
+ * | A `get` that finds nothing, and then a `create` of that object | `update`, for `createOrUpdate` |
+ * | A JSON patch of finalizers | `get` |
+ * | A write of an Event | `create` and `patch` |
+ * | A write of a Lease | `get`, `create` and `update`. With `shards`, also `patch` |
+ * | Exec, attach or port-forward | `create` |
+ * | Setting `blockOwnerDeletion` | `update` on the owner's `finalizers` |
+ * | Changing the owners of an existing object | `delete` |
+ *
+ * Code that never ran gets no rules, and neither do requests before `journal.clear()`. If `createOrUpdate` only finds
+ * existing objects, it gets no `create`. Rules never have `resourceNames`. Add the verbs that grant another identity's
+ * rights yourself, with their names: `impersonate`, `bind`, `escalate`, and those on certificate signers.
+ *
+ * @throws Error if the journal has dropped entries, or has no request by the user in the namespace
+ * @example
+ * ```ts
+ * const operatorKube = kube.with({ impersonate: { user: 'website' } })
+ * // Run the operator with operatorKube, and the test's own requests with kube.
+ * const rules = rbacRules(server.journal, { user: 'website' })
+ * ```
+ */
+export function rbacRules(journal: Journal, options: RbacRulesOptions): RbacRule[] {
+  checkArguments(journal, options)
+  const { user, namespace } = options
+  const permissions = permissionsOf(requestsOf(journal, user))
+  const selected = permissions.filter((permission) => namespace === undefined || permission.namespace === namespace)
+  if (selected.length === 0) {
+    throw new Error(
+      `rbacRules: user "${user}" made no request in the namespace "${namespace}". ` +
+        `Namespaces seen ("" is the cluster scope): ${quotedList(permissions.map((one) => one.namespace))}.`,
+    )
+  }
+  const publicRules = rulesForEveryone()
+  return mergeRules(selected.filter((permission) => !publicRules.some((rule) => allows(rule, permission))))
+}
+
+function checkArguments(journal: Journal, options: RbacRulesOptions): void {
+  if (typeof journal?.entries !== 'function' || typeof journal.dropped !== 'number')
+    throw new TypeError('rbacRules: the first argument must be server.journal')
+  const { user, namespace = '', ...others } = options ?? {}
+  const [unknown] = Object.keys(others)
+  if (unknown !== undefined) throw new TypeError(`rbacRules: unknown option ${unknown} (valid keys: user, namespace)`)
+  if (typeof user !== 'string')
+    throw new TypeError(`rbacRules: option user must be a user's name. ${usersSeen(journal)}`)
+  if (typeof namespace !== 'string') throw new TypeError('rbacRules: option namespace must be a string')
+}
+
+const userOf = (entry: JournalEntry): string | undefined => accessOf(entry)?.trace.user
+
+function requestsOf(journal: Journal, user: string): readonly JournalEntry[] {
+  if (journal.dropped > 0) {
+    throw new Error(
+      `rbacRules: the journal has dropped its oldest ${journal.dropped} requests, so rules could be missing. ` +
+        "Raise the server's option journalLimit.",
+    )
+  }
+  const entries = journal.entries((entry) => userOf(entry) === user)
+  if (entries.length > 0) return entries
+  throw new Error(
+    `rbacRules: the journal has no request by user "${user}". ${usersSeen(journal)} ` +
+      `To send requests as that user, use kube.with({ impersonate: { user: '${user}' } }).`,
+  )
+}
+
+function usersSeen(journal: Journal): string {
+  return `Users seen: ${quotedList(journal.entries().flatMap((entry) => userOf(entry) ?? [])) || 'none'}.`
+}
+
+const sortedUnique = (values: readonly string[]): string[] => [...new Set(values)].sort()
+
+const quotedList = (values: readonly string[]): string => sortedUnique(values.map((value) => `"${value}"`)).join(', ')
+
+/** The rules that the default ClusterRoleBindings give to all authenticated users. */
+function rulesForEveryone(): readonly PolicyRule[] {
+  const objects: readonly {
+    readonly metadata: { readonly name: string }
+    readonly subjects?: readonly { readonly name: string }[]
+    readonly roleRef?: { readonly name: string }
+    readonly rules?: readonly PolicyRule[] | null
+  }[] = defaultPolicy
+  const bindings = objects.filter(({ subjects }) => subjects?.some(({ name }) => name === 'system:authenticated'))
+  const names = new Set(bindings.map(({ roleRef }) => roleRef?.name))
+  return objects.flatMap(({ metadata, rules }) => (names.has(metadata.name) && rules) || [])
+}
+
+function allows(rule: PolicyRule, permission: Permission): boolean {
+  return ruleAllows(rule, { ...permission, name: '' })
+}
+
+/** Returns one rule for each API group and set of verbs, and then those for paths. */
+function mergeRules(permissions: readonly Permission[]): RbacRule[] {
+  const groups = sortedUnique(permissions.map(({ group }) => group))
+  const forResources = groups.flatMap((group) =>
+    targetsByVerbs(
+      permissions.filter((permission) => permission.group === group && permission.path === ''),
+      ({ resource, subresource }) => (subresource === '' ? resource : `${resource}/${subresource}`),
+    ).map(({ targets, verbs }) => ({ apiGroups: [group], resources: targets, verbs })),
+  )
+  const forPaths = targetsByVerbs(
+    permissions.filter(({ path }) => path !== ''),
+    ({ path }) => path,
+  ).map(({ targets, verbs }) => ({ nonResourceURLs: targets, verbs }))
+  return [...forResources, ...forPaths]
+}
+
+function targetsByVerbs(
+  permissions: readonly Permission[],
+  targetOf: (permission: Permission) => string,
+): { readonly targets: string[]; readonly verbs: string[] }[] {
+  const byTarget = Map.groupBy(permissions, targetOf)
+  const verbsOf = (target: string): string[] => sortedUnique(byTarget.get(target)!.map(({ verb }) => verb))
+  const merged = Map.groupBy([...byTarget.keys()].sort(), (target) => verbsOf(target).join())
+  return [...merged.values()].map((targets) => ({ targets, verbs: verbsOf(targets[0]!) }))
+}
