@@ -202,6 +202,12 @@ export class KubeClient implements KubeSender {
    * The new client never falls back to this client's identity. A custom `fetch`, WebSocket factory or dispatcher must
    * therefore add no credentials of its own to a request that has an `Authorization` header.
    *
+   * Concurrent reads share a request only if they have the same identity. If an impersonating client gets a 401, it
+   * refreshes this client's credentials and sends the request again as the same user.
+   *
+   * A WebSocket cannot send several groups, or several values of one `extra` key, if it comes from your own `webSocket`
+   * factory or goes through undici's global dispatcher.
+   *
    * @throws TypeError for an unknown option, if `token` or `impersonate` is present but empty or `undefined`, or if the
    * transport cannot express the identity. Only `connect()` and `makeKubeClient()` can send several groups, or values of
    * an extra key
@@ -218,7 +224,13 @@ export class KubeClient implements KubeSender {
     readonly namespace?: string | undefined
     /** A bearer token that replaces all of this client's credentials and its impersonation. It is never refreshed. */
     readonly token?: string
-    /** Replaces this client's impersonation. Requests authenticate with `token`, or else as this client does. */
+    /**
+     * Replaces this client's impersonation. Requests authenticate with `token`, or else as this client does.
+     *
+     * To send `uid` or `extra`, the account also needs the verb `impersonate` on `uids` or `userextras/KEY` in the API
+     * group `authentication.k8s.io`. Names may contain commas and any Unicode text. They may not contain control
+     * characters, or start or end with a space.
+     */
     readonly impersonate?: {
       /** The username, such as `jane` or `system:serviceaccount:team:builder`. */
       readonly user: string

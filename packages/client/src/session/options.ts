@@ -15,6 +15,8 @@ export interface RequestOptions extends DeprecatedRequestOptions {
   readonly fallback?: 'unpin' | 'error'
   /** Milliseconds from the start of the call by which all waits between attempts must end. */
   readonly maxWaitMs?: number
+  /** The budget that this request's retries draw from, instead of the session's. `false` removes the limit. */
+  readonly retryBudget?: RetryBudget | RetryBudgetOptions | false
   /** Whether this read may share a request with an identical one. */
   readonly share?: boolean
   /** The application does not see this response, so cached reads need not catch up with it. Default false. */
@@ -106,7 +108,7 @@ export interface ResolvedOptions extends Required<Omit<SessionOptions, 'servers'
 type Current<Options> = Omit<Options, keyof DeprecatedSessionOptions>
 
 /** The options in effect for a call. `share` has no default here, because that depends on the transport. */
-export type Settings = Current<Omit<ResolvedOptions, 'share'> & RequestOptions> & {
+export type Settings = Current<Omit<ResolvedOptions, 'share'> & Omit<RequestOptions, 'retryBudget'>> & {
   /** An outer adapter retries this request. */
   readonly isNested?: boolean
 }
