@@ -4,6 +4,7 @@ import discovery from '../packages/mock-server/data/resources.json' with { type:
 import { type GoField, type GoType, goTypeOfSchema } from '../packages/mock-server/src/lib/go/types.ts'
 import { builtInSchemas, schemaOfKind } from '../packages/mock-server/src/lib/schema/built-in.ts'
 import { published } from '../packages/mock-server/src/lib/schema/published.ts'
+import { printSchemas } from './built-in-schemas.ts'
 
 const BANNER = '// Generated from packages/mock-server/data by `pnpm generate types`. Do not edit.'
 const IMPORT = "import type * as k8s from './objects.generated.ts'"
@@ -67,7 +68,16 @@ export function builtInTypeFiles(): Record<string, string> {
     )
     return printComment(definition) + printObjectType(names.get(struct.id)!, members)
   })
+  // A CRD cannot embed the types of CRDs, which are recursive.
+  const embeddable = structs
+    .filter(({ id }) => !id.startsWith('apiextensions'))
+    .map((type) => ({
+      type,
+      name: names.get(type.id)!,
+      required: [...type.fields.values()].filter((field) => isRequired(type, field, names)).map(({ name }) => name),
+    }))
   return {
+    'packages/client/src/extension/resource/built-in.generated.ts': printFile(printSchemas(embeddable)),
     'packages/client/src/api/types/inputs.generated.ts': printInputs(resources, structs, names),
     'packages/client/src/api/types/objects.generated.ts': printFile(objectTypes),
     'packages/client/src/api/types/built-in.generated.ts': printFile([
@@ -140,13 +150,17 @@ function uniqueName(struct: GoType, all: readonly GoType[], kinds: readonly GoTy
 
 function printField(struct: GoType, field: GoField, names: Names, type: string): string {
   const key = field.name.includes('-') ? `'${field.name}'` : field.name
-  const isRequired =
+  if (isRequired(struct, field, names)) return `${key}: ${type}`
+  return `${key}?: ${type}${isNullWhenUnset(field) ? ' | null' : ''}`
+}
+
+function isRequired(struct: GoType, field: GoField, names: Names): boolean {
+  const isEnforced =
     builtInSchemas()[`io.k8s.${struct.id}`]?.required?.includes(field.name) &&
     !NOT_ENFORCED.has(`${names.get(struct.id)}.${field.name}`)
   // OpenAPI calls the type and status of some conditions optional, but the server always sends them.
   const isConditionKey = struct.id.endsWith('Condition') && ['type', 'status'].includes(field.name) && !field.omitEmpty
-  if (isRequired || isConditionKey) return `${key}: ${type}`
-  return `${key}?: ${type}${isNullWhenUnset(field) ? ' | null' : ''}`
+  return isEnforced || isConditionKey
 }
 
 function isNullWhenUnset({ type, omitEmpty, omitZero }: GoField): boolean {

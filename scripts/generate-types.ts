@@ -1,5 +1,5 @@
 // Usage: pnpm generate types
-// Rewrites the client's types of built-in kinds. Run it after packages/mock-server/data changes.
+// Rewrites the client's types and schemas of built-in kinds. Run it after packages/mock-server/data changes.
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { builtInTypeFiles } from './built-in-types.ts'

@@ -86,7 +86,7 @@ export const groups: Readonly<Record<string, Group>> = {
         'oxfmt package.json packages/*/package.json',
         'pnpm install --no-frozen-lockfile',
       ),
-      types: task('The types of the built-in kinds', `${SOURCE} scripts/generate-types.ts`),
+      types: task('The types and embeddable schemas of the built-in kinds', `${SOURCE} scripts/generate-types.ts`),
     },
   },
   site: {

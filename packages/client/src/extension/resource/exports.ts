@@ -1,1 +1,3 @@
-export {}
+export { builtIn } from './built-in.ts'
+export { defineResource } from './define-resource.ts'
+export type { DefinedResource, ObjectOf } from './resource-types.ts'

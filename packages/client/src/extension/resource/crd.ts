@@ -1,0 +1,49 @@
+import type { CustomResourceDefinitionVersion } from '../../types.ts'
+import type { ValidResource } from './options.ts'
+import type { DefinedResource, Version } from './resource-types.ts'
+import { isOptional } from './schema/standard-schema.ts'
+import { structuralSchema } from './schema/structural.ts'
+
+/** Builds the CRD, without its conversion settings. */
+export function buildCrd(resource: ValidResource): DefinedResource['crd'] {
+  const { group, kind, plural, singular = kind.toLowerCase(), shortNames, categories, scope, storage } = resource
+  const names = { kind, listKind: `${kind}List`, plural, singular, shortNames, categories }
+  const versions = Object.entries(resource.versions).map(([name, version]) => crdVersion(name, version, storage))
+  const crd = {
+    apiVersion: 'apiextensions.k8s.io/v1',
+    kind: 'CustomResourceDefinition',
+    metadata: { name: `${plural}.${group}` },
+    spec: { group, names, scope, versions },
+  }
+  // The copy has no undefined fields, and shares no object with the options or between its parts.
+  return JSON.parse(JSON.stringify(crd)) as DefinedResource['crd']
+}
+
+function crdVersion(name: string, version: Version, storage: string): CustomResourceDefinitionVersion {
+  const { columns, validations, scale, selectableFields, served = true, deprecated } = version
+  const spec = structuralSchema(version.spec, `versions.${name}.spec`)
+  const status = version.status === undefined ? undefined : structuralSchema(version.status, `versions.${name}.status`)
+  const openAPIV3Schema = {
+    type: 'object',
+    properties: {
+      apiVersion: { type: 'string' },
+      kind: { type: 'string' },
+      metadata: { type: 'object' },
+      spec,
+      ...(status && { status }),
+    },
+    ...(!('default' in spec) && !isOptional(version.spec) && { required: ['spec'] }),
+    ...(validations && { 'x-kubernetes-validations': [...validations] }),
+  }
+  return {
+    name,
+    served,
+    storage: name === storage,
+    ...(deprecated && { deprecated: true }),
+    ...(deprecated && deprecated !== true && { deprecationWarning: deprecated }),
+    schema: { openAPIV3Schema },
+    ...(status && { subresources: { status: {}, ...(scale && { scale }) } }),
+    ...(columns && { additionalPrinterColumns: [...columns] }),
+    ...(selectableFields && { selectableFields: selectableFields.map((jsonPath) => ({ jsonPath })) }),
+  }
+}

@@ -1,0 +1,55 @@
+import { type KubeSender, ResourceClient } from '../../index.ts'
+import { ofType, oneOf, validateOptions, withMethods } from '../../lib/validate.ts'
+import { conversionFor } from './conversion.ts'
+import { buildCrd } from './crd.ts'
+import { validateResource } from './options.ts'
+import type { DefinedResource, ResourceNames, ResourceOptions, VersionsOption } from './resource-types.ts'
+
+/**
+ * Defines a custom resource from schemas that implement [Standard JSON Schema](https://standardschema.dev/json-schema),
+ * such as those of zod 4. The result has the CRD, a typed client and the conversion webhook.
+ *
+ * Refinements do not appear in the CRD. Serve `admissionWebhook({ for: resource })` to enforce them.
+ *
+ * @throws TypeError for an invalid option, or for a schema that a CRD cannot express. The message has its path
+ * @example
+ * ```ts
+ * const Website = defineResource({
+ *   group: 'example.com',
+ *   kind: 'Website',
+ *   plural: 'websites',
+ *   versions: { v1: { spec: z.object({ image: z.string(), replicas: z.int().default(1) }) } },
+ * })
+ * await kube.apply(Website.crd)
+ * await Website.client(kube, { namespace: 'default' }).create({ metadata: { name: 'blog' }, spec: { image: 'nginx' } })
+ * ```
+ */
+export function defineResource<Versions, Storage extends keyof Versions = keyof Versions>(
+  options: ResourceNames & {
+    /** The version in which the server stores objects. Required if there are several versions. */
+    readonly storage?: Storage
+    /** The versions by name, such as `v1` or `v2beta1`. */
+    readonly versions: VersionsOption<Versions, Storage>
+  },
+): DefinedResource<Versions, Storage>
+export function defineResource(options: object): object {
+  const resource = validateResource(options as ResourceOptions)
+  const { group, kind, plural, scope, storage, versions } = resource
+  const crd = buildCrd(resource)
+  const { conversion, webhook } = conversionFor(resource, crd) ?? {}
+  if (conversion) crd.spec.conversion = conversion
+
+  function client(kube: KubeSender, given?: { namespace?: string; version?: string }): ResourceClient {
+    const owner = `${kind}.client`
+    if (!withMethods('request').test(kube)) throw new TypeError(`${owner}: the first argument must be a KubeClient`)
+    const rules = { namespace: ofType('string'), version: oneOf(...Object.keys(versions)) }
+    const { namespace = '', version = storage } = validateOptions(owner, given, rules)
+    if (versions[version]!.served === false) {
+      throw new TypeError(`${owner}: version ${version} is not served; set the option "version" to a served one`)
+    }
+    const namespaced = scope === 'Namespaced'
+    return new ResourceClient(kube, `${group}/${version}`, plural, namespaced ? namespace : '', kind, namespaced)
+  }
+
+  return { group, kind, plural, scope, storage, versions, crd, conversionWebhook: webhook, client }
+}

@@ -1,0 +1,170 @@
+import type { KubeObject, KubeSender, ResourceClient } from '../../index.ts'
+import type {
+  CustomResourceColumnDefinition,
+  CustomResourceDefinition,
+  CustomResourceSubresourceScale,
+  ObjectMeta,
+  ValidationRule,
+} from '../../types.ts'
+import type { Webhook } from '../webhooks/webhook.ts'
+import type { StandardJSONSchema, TypeOf } from './schema/standard-schema.ts'
+
+/** The group, names and scope of a custom resource. */
+export interface ResourceNames {
+  /** A domain name, such as `batch.example.com`. */
+  readonly group: string
+  readonly kind: string
+  /** In lower case, as in URLs. */
+  readonly plural: string
+  /** @default the kind in lower case */
+  readonly singular?: string
+  readonly shortNames?: readonly string[]
+  readonly categories?: readonly string[]
+  /** @default 'Namespaced' */
+  readonly scope?: 'Namespaced' | 'Cluster'
+}
+
+interface Column extends CustomResourceColumnDefinition {
+  type: 'string' | 'integer' | 'number' | 'boolean' | 'date'
+}
+
+/** The options of a version that do not affect its types. */
+export interface VersionSettings {
+  /** The columns that `kubectl get` prints after the name. They replace the default column, Age. */
+  readonly columns?: readonly Column[]
+  /** CEL rules in which `self` is the whole object. */
+  readonly validations?: readonly ValidationRule[]
+  /** Enables the `scale` subresource. */
+  readonly scale?: CustomResourceSubresourceScale
+  /** The fields that a field selector may use, such as `.spec.color`. */
+  readonly selectableFields?: readonly string[]
+  /** @default true */
+  readonly served?: boolean
+  /** The server warns the clients of this version. A string replaces its standard warning. */
+  readonly deprecated?: boolean | string
+}
+
+/** A version whose object types are not known. */
+export interface Version extends VersionSettings {
+  readonly spec: StandardJSONSchema
+  readonly status?: StandardJSONSchema
+  readonly toStorage?: (object: never) => unknown
+  readonly fromStorage?: (object: never) => unknown
+}
+
+/** The options of `defineResource`, whose object types are not known. */
+export interface ResourceOptions extends ResourceNames {
+  readonly storage?: string
+  readonly versions: Readonly<Record<string, Version>>
+}
+
+type Side = 'input' | 'output'
+
+/** A field that may be missing if its type includes `undefined`. */
+type Field<Name extends string, T> = undefined extends T ? { [K in Name]?: T } : { [K in Name]: T }
+
+/** The `spec` and `status` of a version, before or after defaulting. */
+type Content<V, S extends Side> = Field<'spec', TypeOf<V[keyof V & 'spec'], S>> &
+  (V extends { readonly status: infer Status } ? { status?: TypeOf<Status, S> | undefined } : unknown)
+
+type Flatten<T> = { [K in keyof T]: T[K] } & {}
+
+type Stored<V> = Flatten<{ apiVersion: string; kind: string; metadata: ObjectMeta } & Content<V, 'output'>>
+
+type Written<V> = KubeObject & Content<V, 'input'>
+
+type StatusOf<V> = Stored<V> extends { status?: infer Status } ? Status : undefined
+
+/** What a conversion function returns. It may leave out a status that needs no conversion. */
+type Converted<From, To> = Content<To, 'output'> & {
+  /** Merged into the object's own. The value `undefined` removes a label or an annotation. */
+  metadata?: Partial<Record<'labels' | 'annotations', Record<string, string | undefined> | undefined>>
+} & (To extends { readonly status: unknown }
+    ? From extends { readonly status: unknown }
+      ? StatusOf<From> extends StatusOf<To>
+        ? unknown
+        : { status: unknown }
+      : unknown
+    : unknown)
+
+interface VersionOptions<V, Storage> extends VersionSettings {
+  /** The schema of `spec`. */
+  readonly spec: StandardJSONSchema
+  /** The schema of `status`. It enables the `status` subresource. */
+  readonly status?: StandardJSONSchema
+  /** Converts an object of this version to the storage version. Required if their schemas differ. */
+  readonly toStorage?: (object: Stored<V>) => Converted<V, Storage> | Promise<Converted<V, Storage>>
+  /** Converts an object of the storage version to this version. Required if their schemas differ. */
+  readonly fromStorage?: (object: Stored<Storage>) => Converted<Storage, V> | Promise<Converted<Storage, V>>
+}
+
+/**
+ * The `versions` option. TypeScript infers `Versions` one property at a time from a mapped type, so it knows the schemas
+ * before it checks the conversion functions beside them.
+ */
+export type VersionsOption<Versions, Storage> = {
+  readonly [Name in keyof Versions]: {
+    readonly [Key in keyof Versions[Name]]: Key extends 'spec' | 'status'
+      ? Versions[Name][Key]
+      : Key extends keyof Version
+        ? unknown
+        : never
+  }
+} & NoInfer<{ readonly [Name in keyof Versions]: VersionOptions<Versions[Name], Versions[Storage & keyof Versions]> }>
+
+type KeysOfAny<T> = T extends unknown ? keyof T : never
+
+/** A custom resource, as `defineResource` returns it. */
+export interface DefinedResource<Versions = Record<string, Version>, Storage extends keyof Versions = keyof Versions> {
+  readonly group: string
+  readonly kind: string
+  readonly plural: string
+  readonly scope: 'Namespaced' | 'Cluster'
+  /** The name of the storage version. */
+  readonly storage: Storage & string
+  /** The versions, as they were given. */
+  readonly versions: {
+    readonly [Name in keyof Versions]: Version & Pick<Versions[Name], keyof Versions[Name] & ('spec' | 'status')>
+  }
+  /**
+   * The CustomResourceDefinition. With conversion functions, it names the Service `default/PLURAL-conversion`, so that
+   * conversions fail until the webhook is served. `operatorManifests` replaces that Service with the operator's.
+   */
+  readonly crd: CustomResourceDefinition & {
+    apiVersion: 'apiextensions.k8s.io/v1'
+    kind: 'CustomResourceDefinition'
+    metadata: { name: string }
+  }
+  /** Serves the conversion functions, if there are any. */
+  readonly conversionWebhook: string extends keyof Versions
+    ? Webhook | undefined
+    : 'toStorage' extends KeysOfAny<Versions[keyof Versions]>
+      ? Webhook
+      : undefined
+  /**
+   * Returns a typed client, without contacting the server. Its writes may omit the fields that have defaults.
+   *
+   * @param options omit `namespace` for all namespaces. A cluster-scoped resource ignores it. `version` is the storage
+   * version by default
+   */
+  client<Name extends keyof Versions = Storage>(
+    kube: KubeSender,
+    options?: { readonly namespace?: string | undefined; readonly version?: Name },
+  ): ResourceClient<Stored<Versions[Name]>, Written<Versions[Name]>>
+  /** The storage version's object type. It does not exist at run time. */
+  readonly '~object'?: Stored<Versions[Storage]>
+}
+
+/**
+ * The type of a defined resource's objects, as the server returns them.
+ *
+ * @example
+ * ```ts
+ * type CronJobObject = ObjectOf<typeof CronJob> // the storage version
+ * type CronJobV2 = ObjectOf<typeof CronJob, 'v2'>
+ * ```
+ */
+export type ObjectOf<
+  Resource extends { readonly storage: string; readonly versions: object },
+  Name extends keyof Resource['versions'] = Resource['storage'] & keyof Resource['versions'],
+> = Stored<Resource['versions'][Name]>

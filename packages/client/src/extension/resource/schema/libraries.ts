@@ -1,0 +1,155 @@
+// A library's converter leaves out some constructs silently, and rejects others without a path. The hooks here mark
+// such a node instead, and `structuralSchema` refuses it with its path. Only this file reads a library's schema objects.
+import { deepEqual } from '@freshread/core/apiserver'
+import type { JsonNode } from './nodes.ts'
+
+/** The keyword whose value says why a CRD cannot express a node. */
+export const UNSUPPORTED = 'x-freshread-unsupported'
+
+const TRANSFORM =
+  'the API server stores values as they are written, so it cannot transform, coerce or replace them; describe the stored value, and change it in your code or in a mutating webhook'
+const DYNAMIC_DEFAULT = 'a default in a CRD is a constant; set a computed value in a mutating webhook'
+
+const REMEDIES: ReadonlyMap<string, string> = new Map([
+  ['date', 'use a date-time string, such as z.iso.datetime()'],
+  ['bigint', 'use an integer or a string'],
+  ['map', 'use a record'],
+  ['set', "use an array with the metadata { 'x-kubernetes-list-type': 'set' }"],
+  ['undefined', 'make the field optional'],
+])
+
+function notJson(type: string): string {
+  return `JSON has no type "${type}"; ${REMEDIES.get(type) ?? 'use a type that JSON has'}`
+}
+
+/** JSON Schema has no flags, but RE2 reads them from the pattern. */
+function applyFlags(node: JsonNode, { source, flags }: RegExp): void {
+  const inline = flags.replaceAll(/[^ims]/g, '')
+  for (const part of [node, ...((node['allOf'] ?? []) as JsonNode[])]) {
+    if (inline && part['pattern'] === source) part['pattern'] = `(?${inline})${source}`
+  }
+  if (/[vy]/.test(flags)) node[UNSUPPORTED] = 'the API server has no regular expression flags v and y; remove the flag'
+}
+
+/** The fields that zod documents for schemas and checks: https://zod.dev/packages/core */
+interface ZodDefinition {
+  readonly type?: string
+  readonly check?: string
+  readonly checks?: readonly ZodNode[]
+  readonly coerce?: boolean
+  readonly defaultValue?: unknown
+  readonly values?: readonly unknown[]
+  readonly format?: string
+  readonly pattern?: RegExp
+  readonly protocol?: RegExp
+  readonly hostname?: RegExp
+}
+
+interface ZodNode {
+  readonly _zod: { readonly def: ZodDefinition }
+}
+
+const ZOD_NOT_JSON = new Set('bigint date file function map nan promise set symbol undefined void'.split(' '))
+
+function markZod({ zodSchema, jsonSchema }: { zodSchema: ZodNode; jsonSchema: JsonNode }): void {
+  // oxlint-disable-next-line no-underscore-dangle
+  const definitionOf = (node: ZodNode): ZodDefinition => node._zod.def
+  const definition = definitionOf(zodSchema)
+  // A format such as z.email() is its own first check.
+  for (const part of [definition, ...(definition.checks ?? []).map(definitionOf)]) {
+    const problem = zodProblem(part, jsonSchema, part !== definition)
+    if (problem) jsonSchema[UNSUPPORTED] = problem
+    if (part.check === 'string_format') adjustZodFormat(part, jsonSchema)
+  }
+}
+
+function zodProblem(part: ZodDefinition, node: JsonNode, isCheck: boolean): string | undefined {
+  const { type = '', check, format } = part
+  if (ZOD_NOT_JSON.has(type)) return notJson(type)
+  if (part.coerce || check === 'overwrite' || ['transform', 'pipe', 'catch', 'success'].includes(type)) return TRANSFORM
+  const literal = part.values?.map((value) => typeof value).find((name) => ZOD_NOT_JSON.has(name))
+  if (literal) return notJson(literal)
+  // The getter calls a default that is a function.
+  if (!deepEqual(part.defaultValue, part.defaultValue)) return DYNAMIC_DEFAULT
+  if (type === 'custom' && !isCheck && !node['type'] && !node['x-kubernetes-int-or-string']) {
+    return 'a custom type has no JSON Schema; use builtIn() for a Kubernetes type, or z.unknown() for any value'
+  }
+  if (check !== 'string_format') return undefined
+  if (part.protocol || part.hostname) {
+    return "the API server cannot check a URL's protocol or hostname; use a pattern, as in z.url().regex(/^https?:/)"
+  }
+  return part.pattern || format === 'url' ? undefined : unknownFormat(format)
+}
+
+function adjustZodFormat({ format, pattern }: ZodDefinition, node: JsonNode): void {
+  // zod reports only a string's last format, and `startsWith` or `regex` counts as one.
+  if (format === 'url') node['format'] = 'uri'
+  if (!pattern) return
+  applyFlags(node, pattern)
+  // The server's own format stands in for a pattern of zod's that RE2 cannot compile.
+  if ((format === 'hostname' || format === 'email') && /\(\?[=!]/.test(pattern.source)) {
+    node['format'] = format
+    for (const part of [node, ...((node['allOf'] ?? []) as JsonNode[])]) {
+      if (part['pattern'] === pattern.source) delete part['pattern']
+    }
+  }
+}
+
+export function unknownFormat(format: unknown): string {
+  return `the API server does not check the format "${String(format)}"; use a regular expression or a refinement`
+}
+
+interface ValibotContext {
+  readonly jsonSchema: JsonNode
+  readonly errors?: readonly string[]
+}
+
+interface ValibotNode {
+  readonly kind: string
+  readonly type: string
+  readonly requirement?: RegExp
+  readonly default?: unknown
+}
+
+const VALIBOT_REFINEMENT = /check|_item$|^guard$/
+const VALIBOT_TYPE_ONLY = new Set(['brand', 'flavor', 'readonly'])
+
+function markValibotSchema({
+  valibotSchema,
+  jsonSchema,
+  errors,
+}: ValibotContext & { valibotSchema: ValibotNode }): void {
+  const { type, default: value } = valibotSchema
+  if (type === 'loose_object') jsonSchema['additionalProperties'] = {}
+  if ('fallback' in valibotSchema) jsonSchema[UNSUPPORTED] = TRANSFORM
+  if (typeof value === 'function' && !deepEqual(value(), value())) jsonSchema[UNSUPPORTED] = DYNAMIC_DEFAULT
+  // These converted well, although the library reports an error.
+  if (errors && type !== 'custom' && type !== 'record') {
+    jsonSchema[UNSUPPORTED] = REMEDIES.has(type) ? notJson(type) : errors.join(' ')
+  }
+}
+
+function markValibotAction({
+  valibotAction,
+  jsonSchema,
+  errors,
+}: ValibotContext & { valibotAction: ValibotNode }): void {
+  const { kind, type, requirement } = valibotAction
+  if (kind === 'transformation' && type !== 'guard') {
+    if (!VALIBOT_TYPE_ONLY.has(type)) jsonSchema[UNSUPPORTED] = TRANSFORM
+  } else if (type === 'regex' && jsonSchema['pattern'] === requirement!.source) {
+    applyFlags(jsonSchema, requirement!)
+  } else if (errors && !VALIBOT_REFINEMENT.test(type)) {
+    jsonSchema[UNSUPPORTED] = `${errors.join(' ')} Use v.check() and an admission webhook`
+  }
+}
+
+/** The options for each library's converter, by its Standard Schema vendor. */
+export const LIBRARY_OPTIONS: ReadonlyMap<string, JsonNode> = new Map<string, JsonNode>([
+  ['zod', { unrepresentable: 'any', override: markZod }],
+  [
+    'valibot',
+    // The type mode "input" would skip the transforms.
+    { typeMode: 'ignore', errorMode: 'ignore', overrideSchema: markValibotSchema, overrideAction: markValibotAction },
+  ],
+])

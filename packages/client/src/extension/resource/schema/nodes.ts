@@ -1,0 +1,90 @@
+// What the steps from a JSON Schema to a structural schema share.
+import { deepEqual } from '@freshread/core/apiserver'
+import type { JSONSchemaProps } from '../../../types.ts'
+
+/** A node of a JSON Schema, as a library wrote it. */
+export type JsonNode = Record<string, unknown>
+
+/** A node of a structural schema. Until the last step, `additionalProperties: false` marks a strict object. */
+export interface Node extends Omit<JSONSchemaProps, 'items' | 'properties' | 'additionalProperties' | 'allOf'> {
+  items?: Node
+  properties?: Record<string, Node>
+  additionalProperties?: Node | false
+  allOf?: Node[]
+}
+
+/** The keywords that only restrict a value. A structural schema allows no others inside allOf, anyOf, oneOf and not. */
+export const CONSTRAINTS: readonly string[] = [
+  'enum',
+  'format',
+  'pattern',
+  'minLength',
+  'maxLength',
+  'minimum',
+  'maximum',
+  'exclusiveMinimum',
+  'exclusiveMaximum',
+  'multipleOf',
+  'minItems',
+  'maxItems',
+  'minProperties',
+  'maxProperties',
+  'required',
+  'allOf',
+  'anyOf',
+  'oneOf',
+  'not',
+]
+
+/** The keywords that only document a value. */
+export const DOCUMENTATION: readonly string[] = ['title', 'description', 'example', 'externalDocs']
+
+export function refuse(path: string, problem: string): never {
+  throw new TypeError(`defineResource: ${path}: ${problem}`)
+}
+
+export function pick<T extends object>(node: T, keywords: readonly string[]): T {
+  return Object.fromEntries(Object.entries(node).filter(([keyword]) => keywords.includes(keyword))) as T
+}
+
+export function omit<T extends object>(node: T, keywords: readonly string[]): T {
+  return Object.fromEntries(Object.entries(node).filter(([keyword]) => !keywords.includes(keyword))) as T
+}
+
+export function isEmpty(node: object): boolean {
+  return Object.keys(node).length === 0
+}
+
+export function mapValues<T, U>(record: Record<string, T>, map: (value: T, key: string) => U): Record<string, U> {
+  return Object.fromEntries(Object.entries(record).map(([key, value]) => [key, map(value, key)]))
+}
+
+/** Replaces the schemas of a node's fields, items and map values. `step` continues the node's path. */
+export function mapChildren(node: Node, map: (child: Node, step: string) => Node): Node {
+  const { properties, items, additionalProperties } = node
+  return {
+    ...node,
+    ...(properties && { properties: mapValues(properties, (child, name) => map(child, `.${name}`)) }),
+    ...(items && { items: map(items, '[*]') }),
+    ...(additionalProperties && { additionalProperties: map(additionalProperties, '.*') }),
+  }
+}
+
+/** Adds constraints, whether or not the node already uses their keywords. */
+export function restrict(node: Node, ...constraints: Node[]): Node {
+  return constraints.length > 0 ? { ...node, allOf: [...(node.allOf ?? []), ...constraints] } : node
+}
+
+/** Whether two schemas differ at most in their documentation and the order of their fields. */
+export function haveSameMeaning(a: Node, b: Node): boolean {
+  return deepEqual(meaningOf(a), meaningOf(b))
+}
+
+function meaningOf(node: Node): Node {
+  return { ...mapChildren(omit(node, DOCUMENTATION), meaningOf), required: node.required?.toSorted() ?? [] }
+}
+
+/** The server finds null in no `enum`, not even in one that lists it, but it does not check null against `allOf`. */
+export function nullSafe(node: Node, isNullable: boolean | undefined): Node {
+  return isNullable && node.enum ? restrict(omit(node, ['enum']), { enum: node.enum }) : node
+}

@@ -1,0 +1,39 @@
+import { refuse } from './nodes.ts'
+
+/** An escape, the start of a group or a class, a repetition, or any other character. */
+const TOKEN = /\\(?:[upP]\{[^}]*\}|u[\da-fA-F]{4}|x[\da-fA-F]{2}|.)|\(\?<?[=!]|\[\^?\]?|\{\d+(?:,\d*)?\}|./gs
+
+/** Rewrites a JavaScript regular expression in RE2's syntax, which the API server uses. */
+export function toRe2(pattern: string, path: string): string {
+  let inClass = false
+  const unsupported = (construct: string): never =>
+    refuse(
+      path,
+      `the API server's regular expressions (RE2) have no ${construct}, which /${pattern}/ uses; rewrite it, or use a CEL rule or a refinement`,
+    )
+
+  return pattern.replaceAll(TOKEN, (token) => {
+    if (token.startsWith('\\')) return escapeInRe2(token, inClass) ?? unsupported(token)
+    if (inClass) {
+      inClass = !token.endsWith(']')
+      // RE2 would read "[:alpha:]" as a class.
+      return token.replace('[', '\\[')
+    }
+    if (token === '[^]') return '[\\s\\S]'
+    if (token === '[]') unsupported('empty class')
+    if (token.startsWith('(?')) unsupported('lookahead or lookbehind')
+    if (token.match(/\d+/g)?.some((count) => Number(count) > 1000)) unsupported('repetition above 1000')
+    inClass = token.startsWith('[')
+    return token
+  })
+}
+
+function escapeInRe2(escape: string, inClass: boolean): string | undefined {
+  const codePoint = /^\\u\{?([\da-f]+)/i.exec(escape)?.[1]
+  // RE2 matches whole characters, never half of a surrogate pair.
+  if (codePoint) return /^d[89a-f]..$/i.test(codePoint) ? undefined : `\\x{${codePoint}}`
+  // Of Unicode's properties, RE2 has the general categories and the scripts.
+  if (/^\\p\{(Script|sc)=/i.test(escape)) return escape.replace(/\w+=/, '')
+  if (/^\\[bB]$/.test(escape)) return inClass ? undefined : escape
+  return /^\\([pP]\{[CLMNPSZ][a-z]?\}|x..|[dDsSwWfnrtv0]|[ -/:-@[-`{-~])$/.test(escape) ? escape : undefined
+}

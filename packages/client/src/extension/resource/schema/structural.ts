@@ -1,0 +1,271 @@
+// Turns a library's JSON Schema into the structural schema that a CRD needs, in three steps:
+//
+// 1. `conjuncts` follows references and flattens intersections, into a list of nodes that all apply to one value.
+// 2. `convert` expands the unions among them, and merges the list into one node with one type.
+// 3. `finish` checks the Kubernetes extensions, and adapts the result to the API server.
+//
+// Every keyword is either translated or refused. The rules are in k8s.io/apiextensions-apiserver, in
+// pkg/apiserver/schema/validation.go and pkg/apis/apiextensions/validation/validation.go.
+import { deepEqual } from '@freshread/core/apiserver'
+import { suggest } from '../../../lib/validate.ts'
+import { validateCelRules } from '../options.ts'
+import { finish } from './finish.ts'
+import { UNSUPPORTED } from './libraries.ts'
+import { DOCUMENTATION, type JsonNode, type Node, isEmpty, omit, pick, refuse } from './nodes.ts'
+import { type StandardJSONSchema, readSchema } from './standard-schema.ts'
+import { unite } from './unions.ts'
+import { VALUE_KEYWORDS, valueConstraints } from './values.ts'
+
+const PRESERVE = 'x-kubernetes-preserve-unknown-fields'
+const INT_OR_STRING = 'x-kubernetes-int-or-string'
+const VALIDATIONS = 'x-kubernetes-validations'
+
+/** The keywords that are copied as they are. Beside a union, they describe the whole union. */
+const ANNOTATIONS = [
+  ...DOCUMENTATION,
+  'default',
+  'nullable',
+  PRESERVE,
+  INT_OR_STRING,
+  VALIDATIONS,
+  'x-kubernetes-embedded-resource',
+  'x-kubernetes-list-type',
+  'x-kubernetes-list-map-keys',
+  'x-kubernetes-map-type',
+]
+
+/** The keywords that affect no value, and that a CRD has no place for. */
+const IGNORED = ['$schema', '$id', '$defs', '$comment', 'id', 'deprecated', 'readOnly', 'writeOnly']
+
+const KEYWORDS = [
+  ...ANNOTATIONS,
+  ...VALUE_KEYWORDS,
+  ...'type anyOf oneOf properties required additionalProperties propertyNames items prefixItems'.split(' '),
+]
+
+const REFUSED: ReadonlyMap<string, string> = new Map([
+  ['patternProperties', 'a CRD cannot choose a schema by the name of a field; use a record with one type of value'],
+  ['uniqueItems', "a CRD cannot use uniqueItems; use the metadata { 'x-kubernetes-list-type': 'set' }"],
+])
+
+/** A node of the library's schema, and the references that lead to it. */
+interface Part {
+  readonly node: JsonNode
+  readonly refs: readonly string[]
+}
+
+interface Place {
+  readonly root: JsonNode
+  readonly path: string
+}
+
+/** @param path how errors name the schema */
+export function structuralSchema(schema: StandardJSONSchema, path: string): Node {
+  const root = readSchema(schema, path)
+  return finish(convert([{ node: root, refs: ['#'] }], { root, path }), path)
+}
+
+function conjuncts({ node: given, refs }: Part, place: Place): Part[] {
+  const { $ref, allOf = [], const: constant, examples, ...rest } = asNode(given)
+  const node: JsonNode = omit(rest, IGNORED)
+  if (constant !== undefined) node['enum'] = [constant]
+  if (Array.isArray(examples) && examples.length > 0) node['example'] = examples[0]
+  checkKeywords(node, place.path)
+  const others = (allOf as JsonNode[]).map((member) => ({ node: member, refs }))
+  if (typeof $ref === 'string') {
+    if (refs.includes($ref)) {
+      refuse(place.path, 'a CRD cannot express a recursive type; limit its depth, or accept any value here')
+    }
+    others.push({ node: resolve($ref, place), refs: [...refs, $ref] })
+  }
+  return [{ node, refs }, ...others.flatMap((part) => conjuncts(part, place))]
+}
+
+/** JSON Schema allows `true` for any value, and `false` for none. */
+function asNode(node: JsonNode | boolean): JsonNode {
+  if (typeof node !== 'boolean') return node
+  return node ? {} : { not: {} }
+}
+
+function checkKeywords(node: JsonNode, path: string): void {
+  if (UNSUPPORTED in node) refuse(path, String(node[UNSUPPORTED]))
+  const [unknown] = Object.keys(omit(node, KEYWORDS))
+  if (unknown === undefined) return
+  const closest = suggest(unknown, KEYWORDS)
+  const remedy = closest.endsWith('?') ? closest : 'remove it, or use a CEL rule'
+  refuse(path, REFUSED.get(unknown) ?? `a CRD has no keyword "${unknown}"; ${remedy}`)
+}
+
+function resolve(ref: string, { root, path }: Place): JsonNode {
+  const [origin, ...steps] = ref.split('/').map((step) => step.replaceAll('~1', '/').replaceAll('~0', '~'))
+  const target = steps.reduce<unknown>((node, step) => (node as JsonNode | undefined)?.[step], root)
+  return origin === '#' && target ? (target as JsonNode) : refuse(path, `cannot resolve "${ref}"; inline that schema`)
+}
+
+function convert(given: readonly Part[], place: Place): Node {
+  const { nullable, ...node } =
+    convertNullable(given, place) ?? refuse(place.path, 'a CRD has no type for null alone; make another type nullable')
+  return { ...node, ...(nullable && { nullable }) }
+}
+
+/** Returns `undefined` if null is the only value. */
+function convertNullable(given: readonly Part[], place: Place): Node | undefined {
+  const parts = given.flatMap((part) => conjuncts(part, place))
+  const bare = parts.map(({ node, refs }) => ({ node: omit(node, ANNOTATIONS), refs }))
+  const annotations = annotationsOf(parts, place.path)
+  const union = bare.find(({ node }) => alternativesOf(node))
+  const node = union ? convertUnion(union, bare, place) : convertSingle(bare, annotations, place)
+  return (
+    node && { ...node, ...annotationsOf([{ node: annotations as JsonNode }, { node: node as JsonNode }], place.path) }
+  )
+}
+
+/** The outermost node wins, except that all CEL rules apply. */
+function annotationsOf(parts: readonly Pick<Part, 'node'>[], path: string): Node {
+  const rules = parts.flatMap(({ node }) => {
+    if (VALIDATIONS in node) validateCelRules(`${path}: ${VALIDATIONS}`, node[VALIDATIONS])
+    return (node[VALIDATIONS] ?? []) as unknown[]
+  })
+  const nodes = parts.map(({ node }) => pick(node, ANNOTATIONS)).toReversed()
+  return Object.assign({}, ...nodes, rules.length > 0 && { [VALIDATIONS]: rules }) as Node
+}
+
+interface Alternatives {
+  readonly keyword: 'anyOf' | 'oneOf'
+  readonly branches: readonly JsonNode[]
+  /** What the node says besides. */
+  readonly rest: JsonNode
+}
+
+/** A list of types is a union too, and so is an enum with values of several types. */
+function alternativesOf(node: JsonNode): Alternatives | undefined {
+  for (const keyword of ['anyOf', 'oneOf'] as const) {
+    if (keyword in node) return { keyword, branches: node[keyword] as JsonNode[], rest: omit(node, [keyword]) }
+  }
+  const values = (node['enum'] ?? []) as unknown[]
+  if (new Set(values.map(typeOfValue)).size > 1 && !values.every((value) => typeof value === 'number')) {
+    return {
+      keyword: 'anyOf',
+      branches: values.map((value) => ({ enum: [value] })),
+      rest: omit(node, ['enum', 'type']),
+    }
+  }
+  const { type, ...rest } = node
+  return Array.isArray(type)
+    ? { keyword: 'anyOf', branches: type.map((one: string) => ({ type: one })), rest }
+    : undefined
+}
+
+function typeOfValue(value: unknown): string {
+  if (value === null) return 'null'
+  if (Array.isArray(value)) return 'array'
+  return Number.isInteger(value) ? 'integer' : typeof value
+}
+
+function convertUnion(union: Part, parts: readonly Part[], place: Place): Node | undefined {
+  const { keyword, branches, rest } = alternativesOf(union.node)!
+  const shared = parts.map((part) => (part === union ? { ...part, node: rest } : part))
+  const converted = branches.map((node) => convertNullable([{ node, refs: union.refs }, ...shared], place))
+  const alternatives = converted.filter((node) => node !== undefined).map((node) => omit(node, ['nullable']))
+  if (alternatives.length === 0) return undefined
+  const isNullable = converted.some((node) => node === undefined || node.nullable)
+  return { ...unite(alternatives, keyword, place.path), ...(isNullable && { nullable: true }) }
+}
+
+function convertSingle(parts: readonly Part[], annotations: Node, place: Place): Node | undefined {
+  const nodes = parts.map(({ node }) => node)
+  const type = typeOf(nodes, place.path)
+  if (type === 'null') return undefined
+  const constraints = valueConstraints(nodes, type, place.path)
+  if (type === 'object') return { type, ...convertObject(parts, place), ...constraints }
+  if (type === 'array')
+    return { type, items: convertItems(parts, place), ...constraints, ...tupleLimit(nodes, constraints) }
+  if (type) return { type, ...constraints }
+  return annotations[INT_OR_STRING] ? constraints : { ...constraints, [PRESERVE]: true, nullable: true }
+}
+
+function typeOf(nodes: readonly JsonNode[], path: string): string | undefined {
+  const types = new Set(nodes.flatMap((node) => (node['type'] ?? []) as string))
+  for (const node of nodes) {
+    const ofValues = new Set(((node['enum'] ?? []) as unknown[]).map(typeOfValue))
+    for (const type of ofValues.size > 1 ? ['number'] : ofValues) types.add(type)
+  }
+  if (types.has('integer')) types.delete('number')
+  if (types.size > 1) refuse(path, `no value is both ${[...types].join(' and ')}; correct the intersection`)
+  return [...types][0]
+}
+
+/** The subschemas that `select` finds in each part. */
+function childrenOf(parts: readonly Part[], select: (node: JsonNode) => unknown): Part[] {
+  return parts.flatMap(({ node, refs }) => {
+    const child = select(node) as JsonNode | undefined
+    return child ? [{ node: child, refs }] : []
+  })
+}
+
+function below({ root, path }: Place, step: string): Place {
+  return { root, path: path + step }
+}
+
+function convertObject(parts: readonly Part[], place: Place): Node {
+  const fieldsOf = (node: JsonNode): JsonNode => (node['properties'] ?? {}) as JsonNode
+  const rest = childrenOf(parts, (node) => node['additionalProperties'])
+  const keys = recordKeys(parts, place)
+  const names = new Set([...parts.flatMap(({ node }) => Object.keys(fieldsOf(node))), ...(keys ?? [])])
+  const fields = [...names].map((name): [string, Node] => {
+    const select = (node: JsonNode): unknown =>
+      Object.hasOwn(fieldsOf(node), name) ? asNode(fieldsOf(node)[name] as JsonNode) : node['additionalProperties']
+    return [name, convert(childrenOf(parts, select), below(place, `.${name}`))]
+  })
+  const required = [...new Set(parts.flatMap(({ node }) => (node['required'] ?? []) as string[]))]
+  const object = {
+    ...(names.size > 0 && { properties: Object.fromEntries(fields) }),
+    ...(required.length > 0 && { required }),
+  }
+  if (keys || parts.some(({ node }) => node['additionalProperties'] === false)) {
+    return { ...object, additionalProperties: false }
+  }
+  if (rest.length === 0) return object
+  const values = convert(rest, below(place, '.*'))
+  if (isEmpty(omit(values, [PRESERVE, 'nullable']))) return { ...object, [PRESERVE]: true }
+  if (names.size > 0) {
+    refuse(place.path, 'an object in a CRD has either fields or typed keys of any name; move the record into a field')
+  }
+  return { ...object, additionalProperties: values }
+}
+
+/** The keys of a record, if it lists them. */
+function recordKeys(parts: readonly Part[], place: Place): string[] | undefined {
+  const names = childrenOf(parts, (node) => node['propertyNames'])
+  if (names.length === 0) return undefined
+  const { enum: keys, ...others } = omit(convert(names, place), ['type', ...DOCUMENTATION])
+  if (isEmpty(others)) return keys as string[] | undefined
+  return refuse(
+    place.path,
+    "a CRD cannot restrict the keys of a map; use plain strings as keys, and a CEL rule such as self.all(key, key.matches('^[a-z]+$'))",
+  )
+}
+
+function convertItems(parts: readonly Part[], place: Place): Node {
+  const tuple = parts.find(({ node }) => 'prefixItems' in node)
+  if (!tuple)
+    return convert(
+      childrenOf(parts, (node) => node['items']),
+      below(place, '[*]'),
+    )
+  const { prefixItems, items = {} } = tuple.node
+  const [first, ...others] = [...(prefixItems as JsonNode[]), ...(items === false ? [] : [items])]
+  if (!others.every((other) => deepEqual(other, first))) {
+    refuse(place.path, 'the items of a list in a CRD have one schema; replace this tuple with an object')
+  }
+  return convert(
+    childrenOf(parts, (node) => (node === tuple.node ? first : node['items'])),
+    below(place, '[*]'),
+  )
+}
+
+/** Some libraries close a tuple without stating its length. */
+function tupleLimit(nodes: readonly JsonNode[], { maxItems = Infinity }: Node): Node {
+  const items = nodes.find((node) => node['items'] === false)?.['prefixItems'] as unknown[] | undefined
+  return items ? { maxItems: Math.min(maxItems, items.length) } : {}
+}

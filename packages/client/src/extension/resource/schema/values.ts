@@ -1,0 +1,92 @@
+// Translates the constraints on strings and numbers.
+import { unknownFormat } from './libraries.ts'
+import { type JsonNode, type Node, pick, refuse, restrict } from './nodes.ts'
+import { toRe2 } from './pattern.ts'
+
+/** The string formats that the API server checks, without the hyphens that it ignores. It accepts any other silently. */
+const FORMATS = new Set(
+  'bsonobjectid byte cidr creditcard date datetime duration email hexcolor hostname ipv4 ipv6 isbn isbn10 isbn13 k8slongname k8sshortname mac password rgbcolor ssn uri uuid uuid3 uuid4 uuid5'.split(
+    ' ',
+  ),
+)
+
+/** The keywords that {@link valueConstraints} reads. */
+export const VALUE_KEYWORDS: readonly string[] = [
+  'enum',
+  'format',
+  'pattern',
+  'contentEncoding',
+  'minLength',
+  'maxLength',
+  'minimum',
+  'maximum',
+  'exclusiveMinimum',
+  'exclusiveMaximum',
+  'multipleOf',
+  'minItems',
+  'maxItems',
+  'minProperties',
+  'maxProperties',
+  'not',
+]
+
+/** @param parts nodes whose constraints all apply to one value */
+export function valueConstraints(parts: readonly JsonNode[], type: string | undefined, path: string): Node {
+  const hasPattern = parts.some((part) => 'pattern' in part)
+  const constraints = parts.flatMap((part): Node[] => [
+    pick(part, ['enum', 'minLength', 'maxLength', 'minItems', 'maxItems', 'minProperties', 'maxProperties']),
+    formatOf(part, type, hasPattern, path),
+    typeof part['pattern'] === 'string' ? { pattern: toRe2(part['pattern'], path) } : {},
+    ...bound('minimum', part['minimum'], false, type),
+    ...bound('minimum', part['exclusiveMinimum'], true, type),
+    ...bound('maximum', part['maximum'], false, type),
+    ...bound('maximum', part['exclusiveMaximum'], true, type),
+    multipleOf(part['multipleOf'], path),
+    part['not'] ? { not: negated(part['not'] as JsonNode, path) } : {},
+  ])
+  return constraints.reduce(
+    (node, next) => (Object.keys(next).some((key) => key in node) ? restrict(node, next) : { ...node, ...next }),
+    {},
+  )
+}
+
+function formatOf(part: JsonNode, type: string | undefined, hasPattern: boolean, path: string): Node {
+  const { format = part['contentEncoding'] === 'base64' && !hasPattern ? 'byte' : undefined } = part
+  if (typeof format !== 'string') return {}
+  if (type === 'integer' || type === 'number' || FORMATS.has(format.replaceAll('-', ''))) return { format }
+  // A library describes its own formats with a pattern.
+  return hasPattern ? {} : refuse(path, unknownFormat(format))
+}
+
+/**
+ * The server drops a bound's fraction before it compares a whole number, so that 0 would pass a minimum of 0.5. The
+ * constraints for a fractional bound make up for that.
+ */
+function bound(side: 'minimum' | 'maximum', limit: unknown, isExclusive: boolean, type: string | undefined): Node[] {
+  if (typeof limit !== 'number') return []
+  const exclusive = side === 'minimum' ? { exclusiveMinimum: true } : { exclusiveMaximum: true }
+  if (Number.isInteger(limit)) return [{ [side]: limit, ...(isExclusive && exclusive) }]
+  const nearestAllowed = side === 'minimum' ? Math.ceil(limit) : Math.floor(limit)
+  if (type === 'integer') return [{ [side]: nearestAllowed }]
+  const truncated = Math.trunc(limit)
+  return [
+    { [side]: limit },
+    truncated === nearestAllowed ? {} : { [side]: truncated, ...exclusive },
+    isExclusive ? { not: { enum: [limit] } } : {},
+  ]
+}
+
+function multipleOf(factor: unknown, path: string): Node {
+  if (factor === undefined) return {}
+  if (Number.isInteger(factor)) return { multipleOf: factor as number }
+  return refuse(path, 'the API server checks whole numbers wrongly against a fractional multipleOf; use a smaller unit')
+}
+
+function negated(node: JsonNode, path: string): Node {
+  const { const: constant, enum: values = constant === undefined ? undefined : [constant], anyOf, ...others } = node
+  if (Object.keys(others).length > 0) refuse(path, '"not" can exclude only a list of values; use a CEL rule')
+  return {
+    ...(Array.isArray(values) && { enum: values }),
+    ...(Array.isArray(anyOf) && { anyOf: anyOf.map((branch: JsonNode) => negated(branch, path)) }),
+  }
+}

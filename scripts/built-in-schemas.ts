@@ -1,0 +1,159 @@
+// Prints the structural schemas that `builtIn()` embeds in a CRD. Like controller-gen's, they have no enums and no
+// defaults other than those of list keys: the server applies both when an operator creates the real object.
+import type { GoField, GoType } from '../packages/mock-server/src/lib/go/types.ts'
+import { builtInSchemas } from '../packages/mock-server/src/lib/schema/built-in.ts'
+
+type Schema = Record<string, unknown>
+
+interface Struct {
+  readonly type: GoType
+  readonly name: string
+  readonly required: readonly string[]
+}
+
+const TIME = { type: 'string', format: 'date-time' }
+const INT_OR_STRING = { 'x-kubernetes-int-or-string': true }
+const ANY_OBJECT = { type: 'object', 'x-kubernetes-preserve-unknown-fields': true }
+const DECIMAL = String.raw`[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)`
+
+/** Go types with their own JSON encoding. */
+const CUSTOM_SCHEMAS: Readonly<Record<string, Schema>> = {
+  FieldsV1: ANY_OBJECT,
+  IntOrString: INT_OR_STRING,
+  MicroTime: TIME,
+  Quantity: { $ref: 'Quantity' },
+  RawExtension: ANY_OBJECT,
+  Time: TIME,
+}
+
+/** The names that are not structs, with their TypeScript types. */
+const EXTRAS: Readonly<Record<string, readonly [type: string, schema: Schema]>> = {
+  Conditions: [
+    'k8s.Condition[]',
+    {
+      type: 'array',
+      items: { $ref: 'Condition' },
+      'x-kubernetes-list-type': 'map',
+      'x-kubernetes-list-map-keys': ['type'],
+    },
+  ],
+  IntOrString: ['number | string', INT_OR_STRING],
+  Quantity: ['number | string', { ...INT_OR_STRING, pattern: `^${DECIMAL}([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?$` }],
+}
+
+/** The validation markers of `metav1.Condition`, which OpenAPI leaves out. */
+const CONSTRAINTS: Readonly<Record<string, Schema>> = {
+  'Condition.type': {
+    maxLength: 316,
+    pattern: String.raw`^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$`,
+  },
+  'Condition.status': { enum: ['True', 'False', 'Unknown'] },
+  'Condition.observedGeneration': { minimum: 0 },
+  'Condition.reason': { minLength: 1, maxLength: 1024, pattern: '^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$' },
+  'Condition.message': { maxLength: 32_768 },
+}
+
+/** The fields of embedded metadata. The server sets the others on real objects. */
+const METADATA = new Set(['name', 'generateName', 'namespace', 'labels', 'annotations', 'finalizers'])
+
+/** Returns the declarations of the generated file. No struct may be recursive. */
+export function printSchemas(structs: readonly Struct[]): string[] {
+  const names = new Map(structs.map(({ type, name }) => [type.id, name]))
+  const listKeys = listKeysOf(structs)
+  const entries = [
+    ...Object.entries(EXTRAS),
+    ...structs.map((struct) => [struct.name, [`k8s.${struct.name}`, structSchema(struct, names, listKeys)]] as const),
+  ]
+  const schemas = JSON.stringify(Object.fromEntries(entries.map(([name, [, schema]]) => [name, schema])))
+  return [
+    "import type * as k8s from '../../types.ts'",
+    `export type BuiltInTypes = {\n${entries.map(([name, [type]]) => `  ${name}: ${type}\n`).join('')}}`,
+    `/** The schemas by name, as JSON. A \`$ref\` is the name of another. */\nexport const SCHEMAS: string =\n  '${schemas.replaceAll('\\', '\\\\')}'`,
+  ]
+}
+
+function openApiOf({ id }: GoType): Schema {
+  return builtInSchemas()[`io.k8s.${id}`] ?? {}
+}
+
+function openApiOfField(struct: GoType, field: string): Schema {
+  return (openApiOf(struct)['properties'] as Record<string, Schema> | undefined)?.[field] ?? {}
+}
+
+/** The fields that identify an item in some list, as `id.field`. */
+function listKeysOf(structs: readonly Struct[]): ReadonlySet<string> {
+  return new Set(
+    structs.flatMap(({ type: struct }) =>
+      [...struct.fields.values()].flatMap(({ name, type }) => {
+        const keys = (openApiOfField(struct, name)['x-kubernetes-list-map-keys'] ?? []) as string[]
+        return keys.map((key) => `${type.element!.id}.${key}`)
+      }),
+    ),
+  )
+}
+
+function structSchema({ type, name, required }: Struct, names: Names, listKeys: ReadonlySet<string>): Schema {
+  const fields = [...type.fields.values()].filter((field) => name !== 'ObjectMeta' || METADATA.has(field.name))
+  const optionalKeys = fields.filter(
+    (field) => listKeys.has(`${type.id}.${field.name}`) && !required.includes(field.name),
+  )
+  // The server insists that a list key is required or has a default.
+  const defaultOf = (field: GoField): unknown =>
+    optionalKeys.includes(field) ? openApiOfField(type, field.name)['default'] : undefined
+  const allRequired = [
+    ...required,
+    ...optionalKeys.filter((key) => defaultOf(key) === undefined).map((key) => key.name),
+  ]
+  const properties = fields.map((field) => [
+    field.name,
+    {
+      ...schemaOf(field.type, names),
+      ...mergeTypes(openApiOfField(type, field.name)),
+      ...CONSTRAINTS[`${name}.${field.name}`],
+      default: defaultOf(field),
+    },
+  ])
+  return {
+    type: 'object',
+    properties: Object.fromEntries(properties),
+    ...(allRequired.length > 0 && { required: allRequired }),
+    ...mergeTypes(openApiOf(type)),
+  }
+}
+
+/** How server-side apply merges the value. */
+function mergeTypes(openApi: Schema): Schema {
+  return Object.fromEntries(Object.entries(openApi).filter(([keyword]) => /^x-kubernetes-(list|map)-/.test(keyword)))
+}
+
+type Names = ReadonlyMap<string, string>
+
+function schemaOf(type: GoType, names: Names): Schema {
+  switch (type.kind) {
+    case 'struct':
+      return { $ref: names.get(type.id) }
+    case 'pointer':
+      return schemaOf(type.element!, names)
+    case 'list':
+      return { type: 'array', items: schemaOf(type.element!, names) }
+    case 'map':
+      return { type: 'object', additionalProperties: schemaOf(type.element!, names) }
+    case 'string':
+      return { type: 'string' }
+    case 'bytes':
+      return { type: 'string', format: 'byte' }
+    case 'int':
+      return { type: 'integer', format: type.bits === 64 ? 'int64' : 'int32' }
+    case 'float':
+      return { type: 'number' }
+    case 'bool':
+      return { type: 'boolean' }
+    case 'any':
+      return {}
+    case 'custom': {
+      const schema = CUSTOM_SCHEMAS[type.id.split('.').at(-1)!]
+      if (!schema) throw new Error(`${type.id} has its own JSON encoding; add it to CUSTOM_SCHEMAS`)
+      return schema
+    }
+  }
+}
