@@ -18,6 +18,12 @@ interface MetricsOptions {
   readonly leases: ReadonlyMap<string, boolean>
 }
 
+export interface WebhookObserver {
+  /** Returns a function that records the response. */
+  onRequest(webhook: string): (code: number) => void
+  onError(webhook: string): void
+}
+
 type Labels = Record<string, string>
 type Sample = readonly [labels: Labels, value: number]
 
@@ -29,6 +35,7 @@ const QUEUE_BUCKETS = exponentialBuckets(1e-8, 10, 12).map((bound) => Number(bou
 const WAIT_BUCKETS = [0.001, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5]
 const CONTROLLER = ['controller']
 const QUEUE = ['name', 'controller']
+const WEBHOOK = ['webhook']
 const RESULTS: Record<ReconcileEnding, string> = {
   success: 'success',
   requeue: 'requeue_after',
@@ -99,6 +106,37 @@ export class OperatorMetrics {
         this.#durations.observe(labels, durationMs / 1000)
         this.#worked.observe(queue, durationMs / 1000)
       },
+    }
+  }
+
+  /** Adds the metrics of the webhooks with these paths. */
+  observerOfWebhooks(paths: Iterable<string>): WebhookObserver {
+    const prefix = 'controller_runtime_webhook'
+    const requests = this.#counter(`${prefix}_requests_total`, 'Requests to webhooks.', [...WEBHOOK, 'code'])
+    const latency = this.#histogram(`${prefix}_latency_seconds`, 'Duration of reviews.', WEBHOOK, QUEUE_BUCKETS)
+    const errors = this.#counter('freshread_webhook_errors_total', 'Reviews that threw or timed out.', WEBHOOK)
+    const inFlight = new Gauge({
+      name: `${prefix}_requests_in_flight`,
+      help: 'Running reviews.',
+      labelNames: WEBHOOK,
+      registers: [this.#registry],
+    })
+    for (const webhook of paths) {
+      for (const code of [200, 500]) requests.inc({ webhook, code }, 0)
+      errors.inc({ webhook }, 0)
+      inFlight.set({ webhook }, 0)
+    }
+    return {
+      onRequest(webhook) {
+        const stopTimer = latency.startTimer({ webhook })
+        inFlight.inc({ webhook })
+        return (code) => {
+          stopTimer()
+          inFlight.dec({ webhook })
+          requests.inc({ webhook, code })
+        }
+      },
+      onError: (webhook) => errors.inc({ webhook }),
     }
   }
 

@@ -2,7 +2,7 @@ import type { KubeClient } from '../api/kube-client.ts'
 import { KubeCache } from '../cache/views/kube-cache.ts'
 import { isCausedByAbort } from '../controller/election/leader-election.ts'
 import { type Problem, SUPERVISE, type SupervisedRun, type Supervision } from '../controller/supervision.ts'
-import { startTimer, systemClock } from '../lib/clock.ts'
+import { delay, startTimer, systemClock } from '../lib/clock.ts'
 import { abortable, withDeadline } from '../lib/deadline.ts'
 import { problemsOf } from './controller-health.ts'
 import { DeniedKeys } from './denied-keys.ts'
@@ -10,10 +10,11 @@ import { Elections } from './elections.ts'
 import { lead } from './leadership.ts'
 import { controllerLog, logFailure } from './logging.ts'
 import type { OperatorMetrics } from './metrics.ts'
-import { type OperatorSettings, nameControllers } from './options.ts'
+import { type OperatorSettings, type WebhookSettings, nameControllers } from './options.ts'
 import { keepRechecking } from './permission-rechecks.ts'
 import { ProbeCallbacks } from './probe-callbacks.ts'
 import { serveProbes } from './probe-server.ts'
+import type { WebhookServer } from './webhook-server.ts'
 import { Workload } from './workload.ts'
 
 const CONTROLLER_DEFAULTS: Supervision['defaults'] = {
@@ -22,7 +23,7 @@ const CONTROLLER_DEFAULTS: Supervision['defaults'] = {
   resyncMs: 10 * 3_600_000,
 }
 
-/** One replica of an operator: it opens the port, syncs the controllers, joins the election, and shuts down. */
+/** One replica of an operator: it opens the ports, syncs the controllers, joins the election, and shuts down. */
 export class Operator {
   readonly #settings: OperatorSettings
   readonly #kube: KubeClient
@@ -67,19 +68,15 @@ export class Operator {
     const metrics = port === undefined ? undefined : await this.#createMetrics()
     const settle = this.#elections.transitions.begin()
     let closeServer: (() => Promise<void>) | undefined
+    let webhookServer: WebhookServer | undefined
     try {
+      // First, so that a replica whose probe responds can also be called.
+      if (this.#settings.webhookServer) webhookServer = await this.#serveWebhooks(this.#settings.webhookServer, metrics)
       if (metrics) closeServer = await this.#serveProbes(port!, metrics)
       await this.#startControllers(metrics)
       if (metrics) void keepRechecking(this.#kube, () => this.#problems(), this.#shutdown.signal)
       await this.#waitForSync()
-      const leading = lead({
-        settings: this.#settings,
-        kube: this.#kube,
-        elections: this.#elections,
-        workload: this.#workload,
-        shutdown: this.#shutdown.signal,
-        onFailure: (error) => this.#fail(error),
-      })
+      const leading = this.#lead()
       settle()
       const loss = await leading
       if (loss) this.#fail(loss)
@@ -91,10 +88,26 @@ export class Operator {
     // A reconcile that ignores its signal has caused a failure, and must not delay it.
     const runs = [...this.#runs.values()].filter((run) => run.active().length === 0)
     await Promise.allSettled(runs.map(({ ended }) => ended))
+    // A webhook may read from the cache.
+    await webhookServer?.close(this.#failure !== undefined)
     await this.#cache.close()
     await closeServer?.()
     metrics?.close()
     if (this.#failure) throw this.#failure.error
+  }
+
+  #lead(): Promise<unknown> {
+    const shutdown = this.#shutdown.signal
+    const hasOnlyWebhooks = this.#runs.size === 0 && !this.#settings.onLeader
+    if (hasOnlyWebhooks) return delay(systemClock, Infinity, shutdown)
+    return lead({
+      settings: this.#settings,
+      kube: this.#kube,
+      elections: this.#elections,
+      workload: this.#workload,
+      shutdown,
+      onFailure: (error) => this.#fail(error),
+    })
   }
 
   #fail(error: unknown): void {
@@ -113,6 +126,18 @@ export class Operator {
     })
   }
 
+  async #serveWebhooks(settings: WebhookSettings, metrics: OperatorMetrics | undefined): Promise<WebhookServer> {
+    const { WebhookServer } = await import('./webhook-server.ts')
+    const { logger, gracePeriodMs } = this.#settings
+    const { clock, warn } = this.#kube.session.options
+    const shutdown = this.#shutdown.signal
+    shutdown.throwIfAborted()
+    const observer = metrics?.observerOfWebhooks(settings.webhooks.keys())
+    const server = new WebhookServer({ ...settings, gracePeriodMs, shutdown, clock, logger, observer, warn })
+    await server.listen()
+    return server
+  }
+
   #serveProbes(port: number, metrics: OperatorMetrics): Promise<() => Promise<void>> {
     const { host, logger } = this.#settings
     const callbacks = new ProbeCallbacks({
@@ -121,7 +146,7 @@ export class Operator {
       clock: systemClock,
       onFailure: (message, error) => logFailure(logger, this.#kube.session.options.warn, message, error),
     })
-    return serveProbes({ port, host, logger, metrics, callbacks, problems: () => this.#problems() })
+    return serveProbes({ port, host, logger, metrics, callbacks, problems: () => this.#problemsForProbes() })
   }
 
   async #startControllers(metrics: OperatorMetrics | undefined): Promise<void> {
@@ -135,7 +160,7 @@ export class Operator {
     const cancelTimer = startTimer(this.#kube.session.options.clock, () => (this.#isStartStuck = true), syncTimeoutMs)
     const controllers = await abortable(created, signal).finally(cancelTimer)
     this.#isStartStuck = false
-    for (const [name, controller] of nameControllers(controllers)) {
+    for (const [name, controller] of nameControllers(controllers, this.#settings.webhookServer !== undefined)) {
       const observer = metrics?.observerOf(name)
       const log = controllerLog(name, this.#settings.logger)
       const supervision = { defaults: CONTROLLER_DEFAULTS, observer, log, shutdown: signal, admit, transitions }
@@ -185,8 +210,20 @@ export class Operator {
       ...this.#workload.problems(),
     ]
     if (this.#isStartStuck) problems.push({ message: 'the "controllers" function hangs', fails: ['livez'] })
-    if (this.#shutdown.signal.aborted) problems.push({ message: 'shutting down', fails: ['readyz'] })
-    else if (!this.#hasSynced) problems.push({ message: 'the sources have not synced yet', fails: ['readyz'] })
+    if (!this.#hasSynced && !this.#shutdown.signal.aborted) {
+      problems.push({ message: 'the sources have not synced yet', fails: ['readyz'] })
+    }
     return problems
   }
+
+  #problemsForProbes(): Problem[] {
+    // The API server calls only ready pods, and a source may need a webhook in order to recover.
+    const problems = this.#settings.webhookServer ? this.#problems().map(withoutReadiness) : this.#problems()
+    if (this.#shutdown.signal.aborted) problems.push({ message: 'shutting down', fails: ['readyz'] })
+    return problems
+  }
+}
+
+function withoutReadiness(problem: Problem): Problem {
+  return { ...problem, fails: problem.fails.filter((probe) => probe !== 'readyz') }
 }

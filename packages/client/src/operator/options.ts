@@ -19,6 +19,15 @@ import { LOG_LEVELS } from './logging.ts'
 /** A `Controller`. Naming the generic class here would make `KubeObject` the inferred type of each controller's objects. */
 type AnyController = Pick<Controller, 'run' | 'inspect' | 'isReady'>
 
+/** A webhook from `@freshread/client/extension`, or any other fetch-style handler with a path. */
+export interface ServedWebhook {
+  readonly path: string
+  readonly fetch: (
+    request: Request,
+    host: { readonly onError: (error: unknown) => void },
+  ) => Response | Promise<Response>
+}
+
 /** Options of {@link runOperator}. */
 export interface OperatorOptions {
   /** The name of the Lease. Replicas with the same name take turns, or share the shards. */
@@ -102,6 +111,51 @@ export interface OperatorOptions {
   readonly gracePeriodMs?: number | undefined
   /** Divides the keys among all replicas, in this many parts: 128 at most. Default: one replica reconciles all keys. */
   readonly shards?: number | undefined
+  /**
+   * Admission and conversion webhooks, which every replica serves over TLS from its start until its end. Their errors
+   * are logged. With webhooks, `controllers` is optional, and an operator without controllers or `onLeader` uses no Lease.
+   *
+   * A cache may need a conversion webhook in order to sync, and the API server calls only ready pods. With webhooks,
+   * `/readyz` therefore fails only for `readyChecks` and during the shutdown. Its response still lists other problems.
+   */
+  readonly webhooks?: readonly ServedWebhook[] | undefined
+  /**
+   * The port and certificate of `webhooks`. The files are read again for each new connection, so a rotation needs no
+   * restart. While they are not a valid pair, the previous certificate stays in use, with a warning.
+   */
+  readonly webhookServer?:
+    | {
+        /** Default 9443. */
+        readonly port?: number | undefined
+        /** Default: all interfaces. */
+        readonly host?: string | undefined
+        /** Default `/tmp/k8s-webhook-server/serving-certs/tls.crt`. */
+        readonly certFile?: string | undefined
+        /** Default `/tmp/k8s-webhook-server/serving-certs/tls.key`. */
+        readonly keyFile?: string | undefined
+        /**
+         * Milliseconds for which the port stays open after the shutdown begins, so that the cluster can remove the pod's
+         * endpoint. It also stays open while reconciles finish. Reviews in flight then get `gracePeriodMs`. Default 5,000.
+         */
+        readonly shutdownDelayMs?: number | undefined
+      }
+    | undefined
+}
+
+/** With webhooks, an operator needs no controllers. */
+export type WebhookOperatorOptions = Omit<OperatorOptions, 'controllers'> &
+  Partial<Pick<OperatorOptions, 'controllers'>> & { readonly webhooks: readonly ServedWebhook[] }
+
+type WebhookServerOptions = NonNullable<OperatorOptions['webhookServer']>
+
+export interface WebhookSettings {
+  /** By path. */
+  readonly webhooks: ReadonlyMap<string, ServedWebhook>
+  readonly port: number
+  readonly host?: string | undefined
+  readonly certFile: string
+  readonly keyFile: string
+  readonly shutdownDelayMs: number
 }
 
 type ElectionOptions = Exclude<OperatorOptions['leaderElection'], false | undefined>
@@ -109,6 +163,8 @@ type ElectionOptions = Exclude<OperatorOptions['leaderElection'], false | undefi
 export interface OperatorSettings extends OperatorOptions {
   /** `undefined` if the election is turned off. */
   readonly leaderElection: (Durations & Pick<ElectionOptions, 'namespace'>) | undefined
+  /** `undefined` if there are no webhooks. */
+  readonly webhookServer: WebhookSettings | undefined
   readonly syncTimeoutMs: number
   readonly gracePeriodMs: number
 }
@@ -147,6 +203,24 @@ const RULES: Rules<OperatorOptions> = {
   syncTimeoutMs: duration,
   gracePeriodMs: duration,
   shards: wholeNumber(1, MAX_SHARDS),
+  webhooks: { expected: 'an array of webhooks', test: Array.isArray },
+  webhookServer: { expected: 'an object', test: isRecord },
+}
+
+const WEBHOOK_SERVER_RULES: Rules<WebhookServerOptions> = {
+  port: RULES.port,
+  host: RULES.host,
+  certFile: ofType('string'),
+  keyFile: ofType('string'),
+  shutdownDelayMs: duration,
+}
+
+/** The port and the paths are controller-runtime's. */
+const WEBHOOK_SERVER_DEFAULTS = {
+  port: 9443,
+  certFile: '/tmp/k8s-webhook-server/serving-certs/tls.crt',
+  keyFile: '/tmp/k8s-webhook-server/serving-certs/tls.key',
+  shutdownDelayMs: 5000,
 }
 
 const ELECTION_RULES: Rules<ElectionOptions> = {
@@ -158,13 +232,34 @@ const ELECTION_RULES: Rules<ElectionOptions> = {
 }
 
 /** @throws TypeError for a missing, unknown or invalid option */
-export function resolveOperatorSettings(given: OperatorOptions): OperatorSettings {
-  const options = validateOptions('runOperator', given, RULES)
-  const missing = ['name', 'controllers'].find((name) => !(name in options))
+export function resolveOperatorSettings(given: OperatorOptions | WebhookOperatorOptions): OperatorSettings {
+  const options = validateOptions('runOperator', given as OperatorOptions, RULES)
+  const webhookServer = resolveWebhookServer(options)
+  const missing = (webhookServer ? ['name'] : ['name', 'controllers']).find((name) => !(name in options))
   if (missing) throw new TypeError(`runOperator: option "${missing}" is required`)
-  const { syncTimeoutMs = 120_000, gracePeriodMs = 20_000 } = options
+  const { controllers = () => [], syncTimeoutMs = 120_000, gracePeriodMs = 20_000 } = options
   const leaderElection = options.leaderElection === false ? undefined : resolveElection(options.leaderElection)
-  return { ...options, syncTimeoutMs, gracePeriodMs, leaderElection, shards: leaderElection && options.shards }
+  const shards = leaderElection && options.shards
+  return { ...options, controllers, syncTimeoutMs, gracePeriodMs, leaderElection, shards, webhookServer }
+}
+
+function resolveWebhookServer({ webhooks: list = [], webhookServer }: OperatorOptions): WebhookSettings | undefined {
+  const given = validateOptions('runOperator: webhookServer', webhookServer, WEBHOOK_SERVER_RULES)
+  if (list.length === 0) return undefined
+  const webhooks = new Map<string, ServedWebhook>()
+  for (const [index, webhook] of list.entries()) {
+    if (!withMethods('fetch').test(webhook) || typeof webhook.path !== 'string' || !webhook.path.startsWith('/')) {
+      const expected = 'a webhook, with a "fetch" function and a "path" that starts with "/"'
+      throw new TypeError(`runOperator: item ${index} of "webhooks" must be ${expected}, got ${describeValue(webhook)}`)
+    }
+    if (webhooks.has(webhook.path)) {
+      throw new TypeError(
+        `runOperator: two webhooks have the path ${webhook.path}; remove one, or give it another "name"`,
+      )
+    }
+    webhooks.set(webhook.path, webhook)
+  }
+  return { ...WEBHOOK_SERVER_DEFAULTS, ...(given as Partial<WebhookSettings>), webhooks }
 }
 
 function resolveElection(given: ElectionOptions | undefined): OperatorSettings['leaderElection'] {
@@ -175,10 +270,13 @@ function resolveElection(given: ElectionOptions | undefined): OperatorSettings['
 }
 
 /** Checks the result of `controllers`, and gives each controller a name of its own for metrics and messages. */
-export function nameControllers(controllers: readonly AnyController[]): Map<string, Controller & Supervisable> {
+export function nameControllers(
+  controllers: readonly AnyController[],
+  mayBeEmpty: boolean,
+): Map<string, Controller & Supervisable> {
   const expected = 'runOperator: "controllers" must return an array of one or more different Controllers'
   if (!Array.isArray(controllers)) throw new TypeError(`${expected}, got ${describeValue(controllers)}`)
-  if (controllers.length === 0) throw new TypeError(`${expected}, got an empty one`)
+  if (controllers.length === 0 && !mayBeEmpty) throw new TypeError(`${expected}, got an empty one`)
   const named = new Map<string, Controller & Supervisable>()
   for (const [index, controller] of (controllers as readonly (Controller & Supervisable)[]).entries()) {
     if (!(SUPERVISE in Object(controller))) {

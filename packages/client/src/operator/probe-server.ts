@@ -1,9 +1,9 @@
 import { once } from 'node:events'
 import { type IncomingMessage, createServer } from 'node:http'
-import type { AddressInfo } from 'node:net'
 import type { Probe, Problem } from '../controller/supervision.ts'
 import type { Logger } from '../lib/logger.ts'
 import { messageOf } from '../lib/platform.ts'
+import { listen } from './listen.ts'
 import type { OperatorMetrics } from './metrics.ts'
 import type { ProbeCallbacks } from './probe-callbacks.ts'
 
@@ -50,13 +50,8 @@ export async function serveProbes(options: ProbeServerOptions): Promise<() => Pr
         response.writeHead(status, { 'content-type': contentType, 'x-content-type-options': 'nosniff' }).end(body),
       )
   })
-  try {
-    await once(server.listen(port, host), 'listening')
-  } catch (cause) {
-    const [address, remedy] = host ? [`port ${port} of ${host}`, '"port" or "host"'] : [`port ${port}`, '"port"']
-    throw new Error(`runOperator: cannot listen on ${address} (${messageOf(cause)}); pass another ${remedy}`, { cause })
-  }
-  logger?.info({ host, port: (server.address() as AddressInfo).port }, 'Serving probes and metrics')
+  const openPort = await listen(server, port, host)
+  logger?.info({ host, port: openPort }, 'Serving probes and metrics')
   return async () => {
     const closed = once(server.close(), 'close')
     server.closeAllConnections()

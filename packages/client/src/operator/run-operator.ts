@@ -3,10 +3,19 @@ import { connect } from '../node/connect.ts'
 import { FreshReadSession } from '../session/fresh-read-session.ts'
 import { guardLogger, redirectWarnings } from './logging.ts'
 import { Operator } from './operator.ts'
-import { type OperatorOptions, resolveOperatorSettings } from './options.ts'
+import { type OperatorOptions, type WebhookOperatorOptions, resolveOperatorSettings } from './options.ts'
 
 const SIGNALS = ['SIGINT', 'SIGTERM'] as const
 
+/**
+ * Serves webhooks over TLS, with or without controllers.
+ *
+ * @example
+ * ```ts
+ * await runOperator({ name: 'policies', port: 8080, webhooks: [requireTeam] })
+ * ```
+ */
+export function runOperator(options: WebhookOperatorOptions): Promise<void>
 /**
  * Runs controllers in production: it connects, elects a leader, serves probes and metrics, and shuts down gracefully.
  * A new leader's first reconcile sees its predecessor's writes.
@@ -25,7 +34,8 @@ const SIGNALS = ['SIGINT', 'SIGTERM'] as const
  * })
  * ```
  */
-export async function runOperator(options: OperatorOptions): Promise<void> {
+export function runOperator(options: OperatorOptions): Promise<void>
+export async function runOperator(options: OperatorOptions | WebhookOperatorOptions): Promise<void> {
   const settings = resolveOperatorSettings(options)
   const session = settings.client?.session ?? new FreshReadSession()
   const logger = settings.logger && guardLogger(settings.logger, session.options.warn)

@@ -1,0 +1,140 @@
+// Serves an operator's webhooks over TLS.
+//
+// The API server does not retry a review, and keeps calling a terminating pod until its endpoint has been removed. It
+// also keeps using its open connections after that. A shutdown therefore has three steps:
+//
+//   keep serving, but close each connection after its response -> close the port -> finish the reviews in flight
+import { once } from 'node:events'
+import type { IncomingMessage, ServerResponse } from 'node:http'
+import { type Server, createServer } from 'node:https'
+import type { Socket } from 'node:net'
+import { type Clock, delay } from '../lib/clock.ts'
+import { withDeadline } from '../lib/deadline.ts'
+import type { Logger } from '../lib/logger.ts'
+import { messageOf } from '../lib/platform.ts'
+import { onAbort } from '../lib/signal.ts'
+import { describeValue } from '../lib/validate.ts'
+import { listen } from './listen.ts'
+import { logFailure } from './logging.ts'
+import type { WebhookObserver } from './metrics.ts'
+import type { ServedWebhook, WebhookSettings } from './options.ts'
+import { ServingCertificate } from './serving-certificate.ts'
+
+/** Longer than the API server's 90 seconds, so that this side never closes a connection that is about to be used. */
+const KEEP_ALIVE_MS = 120_000
+/** For the reviews in flight after a failure. The process must end before another leader starts. */
+const FAILURE_GRACE_MS = 1000
+
+interface WebhookServerOptions extends WebhookSettings {
+  readonly gracePeriodMs: number
+  readonly shutdown: AbortSignal
+  readonly clock: Clock
+  readonly logger: Logger | undefined
+  readonly observer: WebhookObserver | undefined
+  readonly warn: (message: string) => void
+}
+
+export class WebhookServer {
+  readonly #options: WebhookServerOptions
+  readonly #server: Server
+  /** Closing the server leaves a connection open if it has not yet sent a request. */
+  readonly #sockets = new Set<Socket>()
+  readonly #inFlight = new Set<ServerResponse>()
+  readonly #failed = new AbortController()
+  #shutdownDelay: Promise<void> | undefined
+
+  /** @throws if the certificate is missing or invalid */
+  constructor(options: WebhookServerOptions) {
+    this.#options = options
+    const certificate = new ServingCertificate(options, options.warn)
+    this.#server = createServer(certificate.pair, (request, response) => void this.#handle(request, response))
+    this.#server.keepAliveTimeout = KEEP_ALIVE_MS
+    // Reading two files costs less than the handshake that follows, and cannot miss a change as a watcher can.
+    this.#server.prependListener('connection', (socket: Socket) => {
+      this.#sockets.add(socket.on('close', () => this.#sockets.delete(socket)))
+      if (!certificate.reload()) return
+      this.#server.setSecureContext(certificate.pair)
+      options.logger?.info({ certFile: options.certFile }, 'Reloaded the certificate of the webhooks')
+    })
+  }
+
+  async listen(): Promise<void> {
+    const { host, logger, webhooks, shutdown, clock, shutdownDelayMs } = this.#options
+    const port = await listen(this.#server, this.#options.port, host, 'webhookServer.')
+    logger?.info({ host, port, paths: [...webhooks.keys()] }, 'Serving webhooks')
+    onAbort(shutdown, () => (this.#shutdownDelay = delay(clock, shutdownDelayMs, this.#failed.signal).catch(() => {})))
+  }
+
+  /** @param hasFailed the pod is not terminating, so no endpoint is being removed */
+  async close(hasFailed: boolean): Promise<void> {
+    const { clock, gracePeriodMs, warn } = this.#options
+    if (hasFailed) this.#failed.abort()
+    await this.#shutdownDelay
+    const closed = once(this.#server.close(), 'close')
+    const limits = { timeoutMs: hasFailed ? FAILURE_GRACE_MS : gracePeriodMs }
+    await withDeadline(clock, limits, async (signal) => {
+      for (const response of this.#inFlight) await once(response, 'close', { signal })
+    }).catch(() => warn(`FreshRead: aborting ${this.#inFlight.size} webhook requests after ${limits.timeoutMs} ms`))
+    for (const socket of this.#sockets) socket.destroy()
+    await closed
+  }
+
+  async #handle(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    const path = request.url!.replace(/\?.*/, '')
+    const webhook = this.#options.webhooks.get(path)
+    const onFinished = webhook && this.#options.observer?.onRequest(path)
+    const disconnected = new AbortController()
+    this.#inFlight.add(response)
+    response.on('close', () => {
+      this.#inFlight.delete(response)
+      if (!response.writableEnded) disconnected.abort()
+    })
+    const body = request.iterator({ destroyOnReturn: false })
+    try {
+      const result = webhook
+        ? await this.#call(webhook, request, body, disconnected.signal)
+        : failure(404, `No webhook has the path ${describeValue(path)}; add it to "webhooks" of runOperator`)
+      await this.#send(response, result)
+    } catch (error) {
+      this.#onError(path, error)
+      await this.#send(response, failure(500, 'The webhook failed; its log has the details'))
+    }
+    onFinished?.(response.statusCode)
+    // A client that is still sending a refused body may not read the response until it has finished.
+    await body.return?.()
+    request.resume()
+  }
+
+  async #call(
+    webhook: ServedWebhook,
+    { method, url, headers }: IncomingMessage,
+    body: AsyncIterable<Uint8Array>,
+    signal: AbortSignal,
+  ): Promise<Response> {
+    if (method !== 'POST') return failure(405, `The method must be POST, got ${method}`, { allow: 'POST' })
+    const init = { method, headers, body, signal, duplex: 'half' } as unknown as RequestInit
+    const onError = (error: unknown): void => this.#onError(webhook.path, error)
+    return webhook.fetch(new Request(`https://localhost${url}`, init), { onError })
+  }
+
+  async #send(response: ServerResponse, result: Response): Promise<void> {
+    const body = Buffer.from(await result.arrayBuffer())
+    const headers = { ...Object.fromEntries(result.headers), 'content-length': body.length }
+    if (this.#options.shutdown.aborted) response.setHeader('connection', 'close')
+    response.writeHead(result.status, headers).end(body)
+  }
+
+  #onError(path: string, error: unknown): void {
+    const { logger, warn, observer } = this.#options
+    observer?.onError(path)
+    logFailure(logger?.child({ webhook: path }), warn, `the webhook ${path} failed: ${messageOf(error)}`, error)
+  }
+}
+
+/** The API server shows the message of a Status to its client. */
+function failure(code: number, message: string, headers: Record<string, string> = {}): Response {
+  return Response.json(
+    { apiVersion: 'v1', kind: 'Status', status: 'Failure', message, code },
+    { status: code, headers },
+  )
+}
