@@ -6,6 +6,8 @@ import { deploy, signOut } from './actions'
 import { Form } from './form'
 import { Rows } from './rows'
 
+const fields = { Name: { name: 'name', placeholder: 'web' }, Image: { name: 'image', defaultValue: 'nginx:1.29' } }
+
 export default async function Home() {
   const user = (await userClient()) ?? redirect('/sign-in')
   const [name, rows] = await Promise.all([
@@ -20,14 +22,7 @@ export default async function Home() {
         <span>Signed in as {name}</span>
         <button className="quiet">Sign out</button>
       </form>
-      <Form action={deploy} button="Deploy">
-        <label>
-          Name <input name="name" placeholder="web" required />
-        </label>
-        <label>
-          Image <input name="image" defaultValue="nginx:1.29" required />
-        </label>
-      </Form>
+      <Form action={deploy} button="Deploy" fields={fields} />
       {typeof rows === 'string' ? <p role="alert">{rows}</p> : <Rows key={name} initial={rows} />}
     </main>
   )

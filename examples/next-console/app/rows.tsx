@@ -5,6 +5,7 @@ import { useLiveList } from '@freshread/client/react'
 import type { Deployment } from '@freshread/client/types'
 import { useState } from 'react'
 import { deploymentsOf, explain } from '../lib/deployments'
+import { Table } from './table'
 
 export function Rows({ initial }: { initial: Deployment[] }) {
   // In state, so that the next user to sign in gets a new cache.
@@ -20,40 +21,7 @@ export function Rows({ initial }: { initial: Deployment[] }) {
   return (
     <section className="card">
       {message && <p role="alert">{message}</p>}
-      <table>
-        <thead>
-          <tr>
-            <th>Deployment</th>
-            <th>Container image</th>
-            <th>Pods</th>
-            <th>Actions</th>
-          </tr>
-        </thead>
-        <tbody>
-          {items.map(({ metadata: { name = '', uid } = {}, spec, status }) => (
-            <tr key={uid}>
-              <th scope="row">{name}</th>
-              <td>{spec?.template.spec?.containers[0]?.image}</td>
-              <td>
-                <span className={status?.readyReplicas === spec?.replicas ? 'badge good' : 'badge'}>
-                  {status?.readyReplicas ?? 0}/{spec?.replicas} ready
-                </span>
-              </td>
-              <td>
-                <button className="quiet" aria-label={`Delete ${name}`} onClick={() => remove(name)}>
-                  Delete
-                </button>
-              </td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
-      <footer>
-        {items.length || 'None'} in the namespace “team”
-        <span role="status" className={connection === 'live' ? 'badge good' : 'badge'}>
-          {connection}
-        </span>
-      </footer>
+      <Table items={items} connection={connection} onDelete={remove} />
     </section>
   )
 }

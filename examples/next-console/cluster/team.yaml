@@ -1,3 +1,4 @@
+# Alice may create and delete Deployments, Bob may only view them, and Carol has no Role.
 apiVersion: v1
 kind: Namespace
 metadata: { name: team }

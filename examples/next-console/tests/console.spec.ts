@@ -71,3 +71,43 @@ test('ends the watch of a page that leaves', async ({ page, kube, replicas: [url
   await page.close()
   await expect.poll(watches).toBe(open - 1)
 })
+
+test('keeps the form after an error, so that a retry deploys the same image', async ({ page, replicas: [url] }) => {
+  await signIn(page, url, 'alice')
+  await page.getByLabel('Image').fill('httpd:2.4')
+  await deploy(page, 'My App')
+  await expect(alertOf(page)).toContainText('lowercase letters')
+  await expect(page.getByLabel('Image')).toHaveValue('httpd:2.4')
+  await expect(page.getByLabel('Name')).toHaveValue('My App')
+
+  await deploy(page, 'my-app')
+  await expect(page.getByRole('row', { name: 'my-app' })).toContainText('httpd:2.4')
+  await expect(page.getByLabel('Name')).toBeEmpty()
+  await expect(page.getByLabel('Image')).toHaveValue('nginx:1.29')
+  await expect(alertOf(page)).toHaveCount(0)
+})
+
+test('keeps a rejected token, so that the user can correct it', async ({ page, replicas: [url] }) => {
+  await page.goto(url)
+  await page.getByLabel('Kubernetes token').fill('alice-toke')
+  await page.keyboard.press('Enter')
+  await expect(alertOf(page)).toHaveText('The cluster does not accept this token.')
+  await expect(page.getByLabel('Kubernetes token')).toHaveValue('alice-toke')
+})
+
+test('fits a long name and image on a phone and on a desktop', async ({ page, replicas: [url] }) => {
+  await signIn(page, url, 'alice')
+  await page.getByLabel('Image').fill(`registry.example.com/team/checkout@sha256:${'0123456789abcdef'.repeat(4)}`)
+  await deploy(page, 'x'.repeat(63))
+  await expect(page.getByText('1/1 ready')).toBeVisible()
+
+  for (const width of [390, 700, 1280]) {
+    await page.setViewportSize({ width, height: 900 })
+    const overflowing = await page
+      .locator('html, .card, th, td')
+      .evaluateAll((all) => all.filter((box) => box.scrollWidth > box.clientWidth))
+    expect(overflowing, `at ${width} px`).toHaveLength(0)
+    const badgeLines = await page.getByText('1/1 ready').evaluate((badge) => badge.getClientRects().length)
+    expect(badgeLines, `at ${width} px`).toBe(1)
+  }
+})

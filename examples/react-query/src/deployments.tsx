@@ -4,6 +4,7 @@ import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { type SyntheticEvent, useState } from 'react'
 import { cache, deployments } from './kube.ts'
 import { deploymentOf } from './manifest.ts'
+import { Table } from './table.tsx'
 
 const NAME = /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/
 
@@ -38,29 +39,7 @@ export function Deployments() {
         <button>Create</button>
       </form>
       {error && <p role="alert">{(isKubeError(error) && error.status?.message) || error.message}</p>}
-      <table>
-        <thead>
-          <tr>
-            <th scope="col">Deployment</th>
-            <th scope="col">Pods</th>
-            <th scope="col">Actions</th>
-          </tr>
-        </thead>
-        <tbody>
-          {list.data?.map(({ metadata: { name = '' } = {}, spec: { replicas = 1 } = {}, status }) => (
-            <tr key={name}>
-              <th scope="row">{name}</th>
-              <td>
-                {status?.readyReplicas ?? 0}/{replicas} ready
-              </td>
-              <td>
-                <button onClick={() => scale(name, replicas + 1)}>Scale up</button>{' '}
-                <button onClick={() => remove(name)}>Delete</button>
-              </td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+      <Table items={list.data ?? []} onScale={scale} onDelete={remove} />
     </fieldset>
   )
 }

@@ -26,6 +26,7 @@ test('explains an invalid name in one line', async ({ page }) => {
   await page.getByLabel('Name').fill('My App')
   await page.getByRole('button', { name: 'Create' }).click()
   await expect(page.getByRole('alert')).toHaveText('Use up to 63 lowercase letters, digits and inner hyphens.')
+  await expect(page.getByLabel('Name')).toHaveValue('My App')
   await expect(page.locator('thead th')).toHaveText(['Deployment', 'Pods', 'Actions'])
 })
 
@@ -61,4 +62,16 @@ test('shows a missing permission until it is granted', async ({ page, kube }) =>
   await expect(page.getByRole('alert')).toContainText('pods is forbidden')
   allow()
   await expect(page.getByRole('heading')).toHaveText('Pods (0)')
+})
+
+test('fits a long name on a phone and on a desktop', async ({ page, kube }) => {
+  await kube.load(deploymentOf('x'.repeat(63)))
+  await expect(page.getByRole('log')).toHaveText('started')
+  for (const width of [390, 1280]) {
+    await page.setViewportSize({ width, height: 900 })
+    const overflowing = await page
+      .locator('html, article, th, td')
+      .evaluateAll((all) => all.filter((box) => box.scrollWidth > box.clientWidth))
+    expect(overflowing, `at ${width} px`).toHaveLength(0)
+  }
 })

@@ -5,11 +5,7 @@ export default function SignIn() {
   return (
     <main>
       <h1>Sign in</h1>
-      <Form action={signIn} button="Sign in">
-        <label>
-          Kubernetes token <input name="token" type="password" required />
-        </label>
-      </Form>
+      <Form action={signIn} button="Sign in" fields={{ 'Kubernetes token': { name: 'token', type: 'password' } }} />
     </main>
   )
 }
