@@ -1,5 +1,6 @@
 import { copyJSON, stringifyJSON } from '@freshread/core/apiserver'
 import type { KubeObject, Status } from '../../index.ts'
+import { abortable } from '../../lib/deadline.ts'
 import { describeValue, isRecord } from '../../lib/validate.ts'
 import type { UserInfo } from '../../types.ts'
 import {
@@ -71,7 +72,7 @@ export function admissionWebhook<
         const field = request.operation === 'DELETE' ? 'oldObject' : 'object'
         return isRecord(request[field]) ? undefined : `request.${field} must be an object`
       },
-      respond: (request, signal) => respond(settings, request, signal),
+      respond: (request, signal) => abortable(respond(settings, request, signal), signal),
       fail(_error, isTimeout) {
         const message = `the webhook ${isTimeout ? 'timed out' : 'failed'}; its log has the details`
         return { allowed: false, status: { code: 500, reason: 'InternalError', message } }
@@ -92,7 +93,8 @@ async function respond(settings: AdmissionSettings, exact: AdmissionRequest, sig
     userInfo: request.userInfo ?? {},
     dryRun: request.dryRun ?? false,
     signal,
-    warn: (message) => void warnings.push(String(message)),
+    // The API server drops a warning that has a line break.
+    warn: (message) => void warnings.push(String(message).replace(/\p{Cc}+/gu, ' ')),
   }
 
   if (!settings.mutate) {

@@ -1,18 +1,16 @@
 import type { KubeObject } from '../../index.ts'
+import { abortable } from '../../lib/deadline.ts'
 import { messageOf } from '../../lib/platform.ts'
 import { describeValue, isRecord } from '../../lib/validate.ts'
 import { roundLargeIntegers } from './large-integers.ts'
-import { describeObject, reviewHandler } from './review.ts'
+import { reviewHandler } from './review.ts'
 import type { Webhook } from './webhook.ts'
 
 interface ConversionOptions {
   /** The CRD's name. */
   readonly crd: string
-  /**
-   * Returns the object's content in another version: see {@link convertedObject}. It receives a copy, and is not called
-   * for an object that already has that version.
-   */
-  readonly convert: (object: KubeObject, toApiVersion: string) => object | Promise<object>
+  /** Returns the whole object in another version. It receives a copy, and never one that already has that version. */
+  readonly convert: (object: KubeObject, toApiVersion: string) => Promise<KubeObject>
 }
 
 interface ConversionRequest {
@@ -23,16 +21,17 @@ interface ConversionRequest {
 }
 
 export function conversionWebhook({ crd, convert }: ConversionOptions): Webhook {
-  const convertOne = async (object: KubeObject, toApiVersion: string): Promise<object> => {
+  const convertOne = async (object: KubeObject, toApiVersion: string, signal: AbortSignal): Promise<object> => {
     if (object.apiVersion === toApiVersion) return object
     try {
       const { value, restore } = roundLargeIntegers(object)
-      const converted: KubeObject = restore(convertedObject(value, await convert(value, toApiVersion), toApiVersion))
+      const converted: KubeObject = restore(await abortable(convert(value, toApiVersion), signal))
       // The API server rejects a changed kind, name, namespace or UID, and discards other changes to the metadata.
-      const { labels, annotations } = converted.metadata!
+      const { labels, annotations } = converted.metadata ?? {}
       return { ...converted, kind: object.kind, metadata: { ...object.metadata, labels, annotations } }
     } catch (cause) {
-      const subject = `${describeObject(object)} from ${object.apiVersion} to ${toApiVersion}`
+      const name = [object.metadata?.namespace, object.metadata?.name].filter(Boolean).join('/')
+      const subject = `${object.kind} ${name} from ${object.apiVersion} to ${toApiVersion}`
       throw new Error(`Cannot convert ${subject}: ${messageOf(cause).split(/\n\s+at /, 1)[0]}`, { cause })
     }
   }
@@ -53,10 +52,7 @@ export function conversionWebhook({ crd, convert }: ConversionOptions): Webhook 
       },
       async respond({ objects, desiredAPIVersion }, signal) {
         const convertedObjects: object[] = []
-        for (const object of objects ?? []) {
-          signal.throwIfAborted()
-          convertedObjects.push(await convertOne(object, desiredAPIVersion))
-        }
+        for (const object of objects ?? []) convertedObjects.push(await convertOne(object, desiredAPIVersion, signal))
         return { convertedObjects, result: { status: 'Success' } }
       },
       fail: (error) => ({ result: { status: 'Failure', message: messageOf(error) } }),
@@ -66,7 +62,7 @@ export function conversionWebhook({ crd, convert }: ConversionOptions): Webhook 
 
 /**
  * Builds the whole object that a conversion function's `result` describes. The metadata is that of `source`. The result's
- * labels and annotations are merged into it, and the value `undefined` removes one when the object is encoded.
+ * labels and annotations are merged into it, and the value `undefined` removes one.
  */
 export function convertedObject(source: KubeObject, result: unknown, apiVersion: string): KubeObject {
   if (!isRecord(result)) {
@@ -75,7 +71,9 @@ export function convertedObject(source: KubeObject, result: unknown, apiVersion:
   const metadata = { ...source.metadata }
   for (const field of ['labels', 'annotations'] as const) {
     const given = (result as KubeObject).metadata?.[field]
-    if (given) Object.assign(metadata, { [field]: { ...metadata[field], ...given } })
+    if (!given) continue
+    const merged = Object.entries({ ...metadata[field], ...given }).filter(([, value]) => value !== undefined)
+    Object.assign(metadata, { [field]: Object.fromEntries(merged) })
   }
   return { ...result, apiVersion, kind: source.kind!, metadata }
 }

@@ -7,7 +7,7 @@ import { messageOf } from '../../lib/platform.ts'
 import { describeValue, isRecord } from '../../lib/validate.ts'
 import type { Webhook } from './webhook.ts'
 
-export interface ReviewHandler<ReviewRequest> {
+interface ReviewHandler<ReviewRequest> {
   readonly apiVersion: string
   readonly kind: string
   readonly maxMebibytes: number
@@ -15,7 +15,7 @@ export interface ReviewHandler<ReviewRequest> {
   readonly timeoutSeconds: number
   /** Describes what is wrong with the review's `request`, if anything. */
   readonly problemOf: (request: Partial<ReviewRequest>) => string | undefined
-  /** Returns the review's `response`, without its UID. */
+  /** Returns the review's `response`, without its UID. It must reject as soon as the signal aborts. */
   readonly respond: (request: ReviewRequest, signal: AbortSignal) => Promise<object>
   /** Returns the `response` for a `respond` that threw or timed out. */
   readonly fail: (error: unknown, isTimeout: boolean) => object
@@ -45,7 +45,7 @@ export function reviewHandler<ReviewRequest extends { readonly uid: string }>(
       return await withDeadline(clock, limits, async (signal) => {
         deadline = signal!
         review = await readReview(request, handler, deadline)
-        return reply(await abortable(handler.respond(review, deadline), deadline))
+        return reply(await handler.respond(review, deadline))
       })
     } catch (error) {
       if (!review) return refuse(error instanceof Refusal ? error.code : 400, `Invalid ${kind}: ${messageOf(error)}`)
@@ -110,10 +110,4 @@ function refuse(code: number, message: string): Response {
 
 function jsonResponse(status: number, body: object, headers?: Record<string, string>): Response {
   return new Response(stringifyJSON(body), { status, headers: { 'content-type': 'application/json', ...headers } })
-}
-
-/** Names an object in a message, as in "CronJob default/nightly". */
-export function describeObject({ kind, metadata }: KubeObject): string {
-  const name = metadata?.name || metadata?.generateName
-  return `${kind} ${[metadata?.namespace, name].filter(Boolean).join('/')}`.trimEnd()
 }
