@@ -44,6 +44,18 @@ const ADMISSION: Readonly<Record<string, (request: Fields, ...args: readonly str
     allowed: false,
     status: { message: JSON.stringify(sorted({ ...request, object: outline(object), oldObject: outline(oldObject) })) },
   }),
+  /** Sets a field of the spec, to a number if the value is one. */
+  set: (_request, field, value) => patched([{ op: 'add', path: `/spec/${field}`, value: Number(value) || value }]),
+  /** Allows the write, and reports its versions and its objects in warnings. */
+  show: ({ kind, requestKind, resource, requestResource, subResource, object, oldObject }, name) => ({
+    allowed: true,
+    warnings: [
+      { kind, requestKind },
+      { resource, requestResource, subResource },
+      { object: content(object) },
+      { oldObject: content(oldObject) },
+    ].map((part) => `${name}: ${JSON.stringify(sorted(part))}`),
+  }),
   'patch-without-type': () => ({ allowed: true, patch: btoa('[]') }),
   'type-without-patch': () => ({ allowed: true, patchType: 'JSONPatch' }),
   'other-type': () => ({ allowed: true, patchType: 'MergePatch', patch: btoa('{}') }),
@@ -82,6 +94,7 @@ const CONVERSION: Readonly<Record<string, (objects: readonly Fields[], to: strin
   convert: (objects, to) => success(objects.map((object) => converted(object, to))),
   relabel: (objects, to) => success(objects.map((object) => relabelled(object, to))),
   'convert-fails': () => ({ result: { status: 'Failure', message: 'not so' } }),
+  'convert-to-v1': (objects, to) => CONVERSION[to.endsWith('/v1') ? 'convert' : 'convert-fails']!(objects, to),
   'convert-silently': () => ({ result: { status: 'Failure' } }),
   'convert-none': () => success([]),
   'convert-not': (objects) => success(objects),
@@ -107,6 +120,13 @@ function outline(object: unknown): unknown {
   if (typeof object !== 'object' || object === null) return object
   const { kind, apiVersion, metadata, ...fields } = object as Record<string, Fields | undefined>
   return { kind, apiVersion, name: metadata?.['name'], has: Object.keys(fields).sort().join(',') }
+}
+
+/** The parts of an object that are the same in every run. */
+function content(object: unknown): unknown {
+  if (typeof object !== 'object' || object === null) return object
+  const { metadata, ...fields } = object as Record<string, Fields | undefined>
+  return { ...fields, labels: metadata?.['labels'] }
 }
 
 function sorted(value: unknown): unknown {

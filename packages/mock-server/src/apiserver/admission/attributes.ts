@@ -31,13 +31,18 @@ export interface Attributes extends Write {
 /** The attributes of a write. */
 export async function attributesOf(write: Write & { readonly scope: RequestScope }): Promise<Attributes> {
   const { scope } = write
-  const { host, resource } = scope
+  const { host, resource, admission } = scope
   const isNamespace = isNamespaces(resource)
   const name = scope.name || (write.object?.metadata.name ?? '')
   const namespaceObject =
     scope.namespace === '' || isNamespace ? undefined : await host.lookup('', 'namespaces', '', scope.namespace)
+  // Selectors and expressions see a subresource's own kind, such as a Scale, instead of its parent.
+  const show = (object: KubeObject | undefined): KubeObject | undefined =>
+    object && typeof admission === 'object' ? admission.show(object) : object
   return {
     ...write,
+    object: show(write.object),
+    current: show(write.current),
     name,
     namespace: isNamespace ? name : scope.namespace,
     subresource: scope.subresource?.name ?? '',
@@ -49,25 +54,14 @@ export function isNamespaces({ group, resource }: Pick<Resource, 'group' | 'reso
   return group === '' && resource === 'namespaces'
 }
 
-/** What a write is about, in one of the versions that its resource is served in. */
+/** A write in one version of its resource. */
 export interface VersionedWrite {
   readonly resource: Resource
   readonly kind: GroupVersionKind
   readonly object: KubeObject | undefined
   readonly current: KubeObject | undefined
-}
-
-/** A write in the version of a resource. */
-export function versioned({ scope, object, current }: Attributes, resource: Resource): VersionedWrite {
-  const { admission } = scope
-  const view = typeof admission === 'object' ? admission : { resource, show: resource.fromStorage }
-  const { group, version, kind } = view.resource
-  return {
-    resource,
-    kind: { group, version, kind },
-    object: object && view.show(object),
-    current: current && view.show(current),
-  }
+  /** The object as a webhook or a policy changed it, before it is converted back. */
+  readonly patched?: KubeObject
 }
 
 /** The request as policies and webhooks are told of it (`admission.k8s.io/v1: AdmissionRequest`), without the objects. */

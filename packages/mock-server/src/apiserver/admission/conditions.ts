@@ -3,6 +3,7 @@ import { storedExpressions } from '../../lib/cel/environment.ts'
 import { boolType } from '../../lib/cel/types.ts'
 import type { Expression, ExpressionCompiler } from './expressions/compiler.ts'
 import { CONDITIONS_BUDGET, evaluateAll, OutOfBudget, type Inputs } from './expressions/evaluation.ts'
+import { jsonOf, untypedValue } from './expressions/json-value.ts'
 import { stringAt, type Fields } from '../resources/fields.ts'
 
 /** A condition on requests, compiled. */
@@ -31,8 +32,10 @@ export function conditionsHold(
   { values, variables }: Inputs,
 ): { readonly hold: boolean; readonly error?: string } {
   if (conditions.length === 0) return { hold: true }
-  // Conditions do not get to see the namespace.
-  const inputs = { variables, values: new Map([...values, ['namespaceObject', null]]) }
+  // Conditions do not see the namespace, and their `request.resource` stays in the request's version.
+  const request = jsonOf(values.get('request')!) as Fields
+  const unconverted = untypedValue({ ...request, resource: request['requestResource'] })
+  const inputs = { variables, values: new Map([...values, ['namespaceObject', null], ['request', unconverted]]) }
   try {
     const { outcomes } = evaluateAll(
       conditions.map(({ expression }) => expression),

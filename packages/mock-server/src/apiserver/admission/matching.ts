@@ -59,18 +59,12 @@ function matchesObject({ object, current }: Attributes, selector: Fields | undef
 /** The resource that one of the rules is about, be it in another version than that of the request. */
 export function matchRules(attributes: Attributes, rules: readonly Fields[], exact: boolean): Resource | undefined {
   const { scope, subresource } = attributes
-  const matches = (resource: Resource): boolean => rules.some((rule) => matchesRule(attributes, rule, resource))
-  if (matches(scope.resource)) return scope.resource
+  if (rules.some((rule) => matchesRule(attributes, rule, scope.resource))) return scope.resource
   if (rules.length === 0 || exact) return undefined
-  const { storageKey } = scope.resource
-  return scope.host.registry
-    .all()
-    .find(
-      (other) =>
-        other.storageKey === storageKey &&
-        (subresource === '' || other.subresources.has(subresource)) &&
-        matches(other),
-    )
+  const { storageKey, allVersions } = scope.resource
+  const versions = allVersions?.() ?? scope.host.registry.all().filter((other) => other.storageKey === storageKey)
+  const equivalents = versions.filter((other) => subresource === '' || other.subresources.has(subresource))
+  return rules.flatMap((rule) => equivalents.filter((other) => matchesRule(attributes, rule, other)))[0]
 }
 
 function matchesRule({ operation, name, namespace, subresource }: Attributes, rule: Fields, of: Resource): boolean {

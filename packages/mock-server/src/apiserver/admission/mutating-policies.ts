@@ -1,17 +1,17 @@
 import { StatusError, type KubeObject } from '@freshread/core'
-import { newForbidden, newInternalError } from '@freshread/core/apiserver'
+import { messageOf, newForbidden, newInternalError } from '@freshread/core/apiserver'
 import { onceForEach } from '../../lib/memoize.ts'
 import { fieldsAt, semanticEqual, stringAt } from '../resources/fields.ts'
-import { strictDecodingMessage } from '../endpoints/wire/decode-body.ts'
-import { decodeAs, defaulted } from '../endpoints/wire/decode-as.ts'
+import type { Resource } from '../resources/resource.ts'
 import { withAuthorizer } from './asking.ts'
-import { attributesOf, versioned, type Attributes } from './attributes.ts'
+import { attributesOf, type Attributes, type VersionedWrite } from './attributes.ts'
 import { boundPolicies, type BoundPolicy } from './bound-policies.ts'
 import { isExempt } from './matching.ts'
 import { CompiledMutations, MutationError } from './mutation.ts'
 import type { AdmissionPlugin } from './plugin.ts'
 import { Reinvocation, type Askers } from './reinvocation.ts'
 import { variablesOf } from './variables.ts'
+import { ConversionError, unversioned, versioned, withPatched } from './versioned-write.ts'
 
 const KINDS = { policies: 'mutatingadmissionpolicies', bindings: 'mutatingadmissionpolicybindings' } as const
 
@@ -40,64 +40,69 @@ interface Problem {
 
 async function mutate(attributes: Attributes, askers: Askers): Promise<KubeObject | undefined> {
   const problems: Problem[] = []
-  let current = attributes
+  // As upstream, each version has its own copy of the object, and only the copy of the last policy is kept.
+  const writes = new Map<Resource, VersionedWrite>()
+  let last: VersionedWrite | undefined
   askers.begin(attributes.object)
   for (const bound of await boundPolicies(attributes, KINDS)) {
-    if ('problem' in bound) problems.push({ ...bound, message: bound.problem, reason: '' })
-    else {
-      const object = await mutateBy(current, bound, askers, (message) =>
-        problems.push({ ...bound, message, reason: 'Invalid' }),
-      )
-      current = { ...current, object }
+    if ('problem' in bound) {
+      problems.push({ ...bound, message: bound.problem, reason: '' })
+      continue
+    }
+    try {
+      const write = writes.get(bound.resource) ?? (await versioned(attributes, bound.resource))
+      const fail = (message: string): void => void problems.push({ ...bound, message, reason: 'Invalid' })
+      const mutated = await mutateBy(attributes, write, bound, { askers, fail })
+      writes.set(bound.resource, mutated ?? write)
+      last = mutated ?? last
+    } catch (error) {
+      if (!(error instanceof ConversionError)) throw error
+      const message = `failed to configure policy: ${error.message}`
+      problems.push({ policy: bound.policy, binding: undefined, message, reason: '' })
     }
   }
-  // Those that changed it themselves want to see the whole, too.
-  if (!semanticEqual(attributes.object, current.object)) askers.changed()
-  askers.end(current.object)
+  const { object } = await unversioned(attributes, last).catch((error: unknown) => {
+    throw newInternalError(`failed to convert object: ${messageOf(error)}`)
+  })
+  // A policy that changed the object is reinvoked too.
+  if (!semanticEqual(attributes.object, object)) askers.changed()
+  askers.end(object)
   const serious = problems.filter(({ policy }) => stringAt(fieldsAt(policy, 'spec'), 'failurePolicy') !== 'Ignore')
   if (serious.length > 0) throw refused(attributes, serious)
-  return current.object
+  return object
 }
 
+/** Returns the write after one policy's mutations, or `undefined` if the policy does not apply. */
 async function mutateBy(
   attributes: Attributes,
+  before: VersionedWrite,
   { policy, binding, resource, param }: BoundPolicy,
-  askers: Askers,
-  fail: (message: string) => void,
-): Promise<KubeObject | undefined> {
+  { askers, fail }: { readonly askers: Askers; readonly fail: (message: string) => void },
+): Promise<VersionedWrite | undefined> {
   const { scope } = attributes
   const judge = compiled(policy)
-  const evaluate = <T>(of: Attributes, run: (values: ReturnType<typeof variablesOf>) => T): Promise<T> =>
-    withAuthorizer(scope.host, (authorizer) => run(variablesOf(of, resource, param, authorizer)))
-  const { hold, error } = await evaluate(attributes, (values) => judge.matches(values))
+  let write = before
+  const evaluate = <T>(run: (values: ReturnType<typeof variablesOf>) => T): Promise<T> =>
+    withAuthorizer(scope.host, (authorizer) => run(variablesOf(attributes, write, param, authorizer)))
+  const { hold, error } = await evaluate((values) => judge.matches(values))
   if (error !== undefined) fail(error)
   const names = [policy, binding, param].map((one) => `${one?.metadata.namespace ?? ''}/${one?.metadata.name ?? ''}`)
   const name = names.join(' ')
-  if (!hold || askers.skips(name)) return attributes.object
-  let current = attributes
+  if (!hold || askers.skips(name)) return undefined
   for (const mutation of judge.mutations) {
-    const { object } = versioned(current, resource)
+    const { object } = write
     if (object === undefined) break
     try {
-      const made = await evaluate(current, (values) => judge.mutate(mutation, { object, resource, values }))
-      current = { ...current, object: decoded(current, resource, made) }
+      const value = await evaluate((values) => judge.mutate(mutation, { object, resource, values }))
+      write = withPatched(scope, write, value, 'Strict')
     } catch (error) {
       if (!(error instanceof MutationError)) throw error
       fail(error.message)
     }
   }
   const curious = stringAt(fieldsAt(policy, 'spec'), 'reinvocationPolicy') === 'IfNeeded'
-  askers.asked(name, !semanticEqual(attributes.object, current.object), curious)
-  return current.object
-}
-
-/** The object as it is stored. What its kind does not know is an error of the policy. */
-function decoded({ scope }: Attributes, matched: BoundPolicy['resource'], value: unknown): KubeObject {
-  const resource = typeof scope.admission === 'object' ? scope.admission.resource : matched
-  const { object, strict, error } = decodeAs(resource, value, { mode: 'Strict' })
-  if (error !== undefined) throw newInternalError(error)
-  if (strict.length > 0 && resource.builtIn) throw newInternalError(strictDecodingMessage(strict))
-  return defaulted(resource, object, scope.host.clock)
+  askers.asked(name, !semanticEqual(before.object, write.object), curious)
+  return write
 }
 
 function refused({ scope, name }: Attributes, problems: readonly Problem[]): StatusError {

@@ -3,7 +3,9 @@ import { matchesSelector } from '../resources/label-selector.ts'
 import { fieldsAt, stringAt, type Fields } from '../resources/fields.ts'
 import type { Resource } from '../resources/resource.ts'
 import { labelsOf } from '../registry/validation/labels.ts'
+import { groupVersion } from '../endpoints/wire/object-bytes.ts'
 import type { Attributes } from './attributes.ts'
+import { ConversionError, convertCustom } from './versioned-write.ts'
 
 /** Thrown for a policy or a binding that does not fit the cluster. */
 export class ConfigurationError extends Error {}
@@ -35,14 +37,29 @@ export async function collectParams(
   }
   const { group, resource: plural } = resource
   const name = stringAt(ref, 'name')
-  const found =
+  const stored =
     name === ''
-      ? (await host.lookupAll(group, plural, namespace)).filter((object) =>
-          matchesSelector(fieldsAt(ref, 'selector'), labelsOf(object)),
-        )
+      ? await host.lookupAll(group, plural, namespace)
       : [await host.lookup(group, plural, namespace, name)].filter((object) => object !== undefined)
+  // A conversion webhook can change labels, so the selector applies afterwards.
+  const found = (await Promise.all(stored.map((object) => readParam(attributes, resource, object)))).filter(
+    (object) => name !== '' || matchesSelector(fieldsAt(ref, 'selector'), labelsOf(object)),
+  )
   if (found.length === 0 && stringAt(ref, 'parameterNotFoundAction') === 'Deny') {
     throw new ConfigurationError('no params found for policy binding with `Deny` parameterNotFoundAction')
   }
-  return found.map((object) => resource.fromStorage(object))
+  return found
+}
+
+/** A stored object in the version of the policy's `paramKind`. */
+async function readParam({ scope }: Attributes, resource: Resource, stored: KubeObject): Promise<KubeObject> {
+  const { conversion, kind } = resource
+  try {
+    return resource.fromStorage(conversion ? await convertCustom(scope, conversion.read(stored), resource) : stored)
+  } catch (error) {
+    if (!(error instanceof ConversionError)) throw error
+    // Upstream reads parameters from an informer, which cannot sync without the conversion.
+    const paramKind = `&ParamKind{APIVersion:${groupVersion(resource)},Kind:${kind},}`
+    throw new ConfigurationError(`paramKind kind \`${paramKind}\` not yet synced to use for admission`)
+  }
 }

@@ -3,13 +3,14 @@ import { newForbidden } from '@freshread/core/apiserver'
 import { onceForEach } from '../../lib/memoize.ts'
 import { fieldsAt, stringAt, stringsAt } from '../resources/fields.ts'
 import { withAuthorizer } from './asking.ts'
-import { attributesOf, type Attributes } from './attributes.ts'
-import { boundPolicies, type BoundPolicy } from './bound-policies.ts'
+import { attributesOf, type Attributes, type VersionedWrite } from './attributes.ts'
+import { boundPolicies, type BoundPolicy, type Misfit } from './bound-policies.ts'
 import { isExempt } from './matching.ts'
 import type { AdmissionPlugin } from './plugin.ts'
 import { PolicyNotes } from './policy-notes.ts'
 import { CompiledPolicy, type Denial } from './policy.ts'
 import { variablesOf } from './variables.ts'
+import { ConversionError, versionsOf } from './versioned-write.ts'
 
 /** Why a write is refused, and by whom. */
 interface Refusal extends Denial {
@@ -36,12 +37,19 @@ export const validatingAdmissionPolicy: AdmissionPlugin = {
 async function checkPolicies(attributes: Attributes): Promise<void> {
   const refusals: Refusal[] = []
   const notes = new PolicyNotes(attributes.scope.audit)
+  const inVersion = versionsOf(attributes)
+  const misfit = ({ policy, binding, problem }: Misfit): void => {
+    if (stringAt(fieldsAt(policy, 'spec'), 'failurePolicy') === 'Ignore') return
+    const by = { policy: policy.metadata.name ?? '', binding: binding?.metadata.name }
+    refusals.push({ ...by, message: problem, reason: '', index: 0 })
+  }
   for (const bound of await boundPolicies(attributes, KINDS)) {
-    if (!('problem' in bound)) refusals.push(...(await checkPolicy(attributes, bound, notes)))
-    else if (stringAt(fieldsAt(bound.policy, 'spec'), 'failurePolicy') !== 'Ignore') {
-      const { policy, binding, problem } = bound
-      const by = { policy: policy.metadata.name ?? '', binding: binding?.metadata.name }
-      refusals.push({ ...by, message: problem, reason: '', index: 0 })
+    try {
+      if ('problem' in bound) misfit(bound)
+      else refusals.push(...(await checkPolicy(attributes, await inVersion(bound.resource), bound, notes)))
+    } catch (error) {
+      if (!(error instanceof ConversionError)) throw error
+      misfit({ ...bound, problem: `failed to configure binding: failed to convert object version: ${error.message}` })
     }
   }
   notes.publish()
@@ -50,13 +58,14 @@ async function checkPolicies(attributes: Attributes): Promise<void> {
 
 async function checkPolicy(
   attributes: Attributes,
-  { policy, binding, resource, param }: BoundPolicy,
+  write: VersionedWrite,
+  { policy, binding, param }: BoundPolicy,
   notes: PolicyNotes,
 ): Promise<readonly Refusal[]> {
   const by = { policy: policy.metadata.name ?? '', binding: binding.metadata.name ?? '' }
   const actions = stringsAt(fieldsAt(binding, 'spec'), 'validationActions')
   const { denials, errors, annotations } = await withAuthorizer(attributes.scope.host, (authorizer) =>
-    compiled(policy).evaluate(variablesOf(attributes, resource, param, authorizer)),
+    compiled(policy).evaluate(variablesOf(attributes, write, param, authorizer)),
   )
   notes.annotate(by.policy, annotations)
   if (actions.includes('Audit')) for (const denial of denials) notes.fail({ ...by, ...denial }, actions)

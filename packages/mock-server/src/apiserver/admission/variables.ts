@@ -4,18 +4,16 @@ import { AccessValue, type Authorizer } from '../../lib/cel/authorizer-values.ts
 import type { Value } from '../../lib/cel/values.ts'
 import { untypedValue } from './expressions/json-value.ts'
 import type { Fields } from '../resources/fields.ts'
-import type { Resource } from '../resources/resource.ts'
-import { admissionRequest, versioned, type Attributes } from './attributes.ts'
+import { admissionRequest, type Attributes, type VersionedWrite } from './attributes.ts'
 
 /** What expressions can name (`apiserver: pkg/admission/plugin/cel: activation.go`). */
 export function variablesOf(
   attributes: Attributes,
-  resource: Resource,
+  write: VersionedWrite,
   params: KubeObject | undefined,
   authorizer: Authorizer,
 ): ReadonlyMap<string, Value> {
   const { scope, name, namespace, subresource, namespaceObject } = attributes
-  const write = versioned(attributes, resource)
   const question: AuthorizationAttributes = {
     user: scope.user,
     verb: '',

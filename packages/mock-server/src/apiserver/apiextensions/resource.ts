@@ -35,10 +35,15 @@ export function customResources(crd: CustomResourceDefinition, callsWebhooks = f
   const versions = [...schemaVersions(crd).values()]
   const storage = versions.find(({ version }) => version.storage === true)
   if (storage === undefined) return []
+  const conversion = callsWebhooks ? conversionOf(crd, storage) : undefined
+  const resourceOf = onceForEach((version: SchemaVersion) =>
+    customResource(crd, version, storage, { conversion, allVersions }),
+  )
+  const allVersions = (): Resource[] => versions.map((version) => resourceOf(version))
   return versions
     .filter(({ version }) => version.served === true)
     .sort((a, b) => compareKubeVersions(a.name, b.name))
-    .map((version) => customResource(crd, version, storage, callsWebhooks ? conversionOf(crd, storage) : undefined))
+    .map((version) => resourceOf(version))
 }
 
 function conversionOf(crd: CustomResourceDefinition, storage: SchemaVersion): WebhookConversion | undefined {
@@ -48,7 +53,7 @@ function conversionOf(crd: CustomResourceDefinition, storage: SchemaVersion): We
   const readers = new Map(
     [...versions.values()].map((version) => {
       const apiVersion = `${group}/${version.name}`
-      return [apiVersion, versionReader(versions, version, apiVersion, preserveUnknownFields)]
+      return [apiVersion, versionReader(versions, version, apiVersion, { preserveUnknownFields, withDefaults: true })]
     }),
   )
   return {
@@ -63,7 +68,7 @@ function customResource(
   crd: CustomResourceDefinition,
   version: SchemaVersion,
   storage: SchemaVersion,
-  conversion: WebhookConversion | undefined,
+  { conversion, allVersions }: Required<Pick<Resource, 'conversion' | 'allVersions'>>,
 ): Resource {
   const { group = '', scope } = crd.spec ?? {}
   const {
@@ -77,7 +82,11 @@ function customResource(
   const terminating = isConditionTrue(crd, 'Terminating')
   const apiVersion = `${group}/${version.name}`
   const storageApiVersion = `${group}/${storage.name}`
-  const fromStorage = versionReader(schemaVersions(crd), version, apiVersion, crd.spec?.preserveUnknownFields === true)
+  const fromStorage = versionReader(schemaVersions(crd), version, apiVersion, {
+    preserveUnknownFields: crd.spec?.preserveUnknownFields === true,
+    // Only the stored version's defaults apply, and `conversion.read` fills them in before the webhook is called.
+    withDefaults: conversion === undefined,
+  })
   const { scale } = version.subresources
   const warnings = deprecationWarnings(crd.spec ?? {}, version)
   let schema: SchemaNode | undefined
@@ -105,6 +114,7 @@ function customResource(
     ...(scale !== undefined && { scale: scaleAccess(scale) }),
     ...(warnings.length > 0 && { requestWarnings: warnings }),
     builtIn: false,
+    allVersions,
     fromStorage,
     ...(conversion && { conversion }),
     toStorage: (object) =>
@@ -160,7 +170,7 @@ function versionReader(
   versions: ReadonlyMap<string, SchemaVersion>,
   version: SchemaVersion,
   apiVersion: string,
-  preserveUnknownFields: boolean,
+  { preserveUnknownFields, withDefaults }: { readonly preserveUnknownFields: boolean; readonly withDefaults: boolean },
 ): (object: KubeObject) => KubeObject {
   // Objects that are stored never change.
   return onceForEach((object) => {
@@ -168,7 +178,7 @@ function versionReader(
     const copy: KubeObject = { ...copyJSON(fields), metadata: { ...metadata } }
     const written = versions.get((object.apiVersion ?? '').replace(/^.*\//, '')) ?? version
     coerceFields(copy, written, preserveUnknownFields)
-    applyDefaults(copy, written.schema)
+    if (withDefaults) applyDefaults(copy, written.schema)
     if (object.apiVersion === apiVersion) return deepEqual(copy, object) ? object : copy
     copy.apiVersion = apiVersion
     coerceFields(copy, version, preserveUnknownFields)

@@ -72,7 +72,8 @@ export function customResourceStrategy(
     },
     prepareForUpdate: (object, current, context) => {
       const old = stored.read(current)
-      if (context.subresource === 'status') replaceStatus(object, old)
+      // `old` is in the request's version, but `object` already has the apiVersion that it is stored with.
+      if (context.subresource === 'status') replaceStatus(object, { ...old, apiVersion: object.apiVersion! })
       else keepStatus(object, old, made.hasStatus)
     },
     validate: (object) => {

@@ -93,6 +93,8 @@ export interface Resource extends GroupResource {
   readonly requestWarnings?: readonly string[]
   /** Not from a CRD: typed kinds print lists and zero values differently. */
   readonly builtIn: boolean
+  /** For a custom resource: every version, served or not, in the order of the CRD. */
+  readonly allVersions?: () => readonly Resource[]
   /** Between the stored version and this one; identity where both are the same. The input is not changed. */
   readonly fromStorage: (object: KubeObject) => KubeObject
   /** With this, objects of the storage are converted before anybody sees them, and when they are written. */

@@ -9,14 +9,14 @@ import type { AdmissionResource } from '../../resources/admission-objects.ts'
 import { fieldsAt, listAt, numberAt, semanticEqual, stringAt, stringsAt, type Fields } from '../../resources/fields.ts'
 import type { Resource } from '../../resources/resource.ts'
 import { newUid } from '../../resources/system-fields.ts'
-import { decodePatched } from '../../endpoints/wire/decode-as.ts'
 import { withAuthorizer } from '../asking.ts'
-import { admissionRequest, attributesOf, versioned, type Attributes } from '../attributes.ts'
+import { admissionRequest, attributesOf, type Attributes, type VersionedWrite } from '../attributes.ts'
 import { compileConditions, conditionsHold } from '../conditions.ts'
 import { matchesSelectors, matchRules } from '../matching.ts'
 import type { AdmissionPlugin, AdmissionWrite } from '../plugin.ts'
 import { Reinvocation, type Askers } from '../reinvocation.ts'
 import { variablesOf } from '../variables.ts'
+import { ConversionError, unversioned, versioned, versionsOf, withPatched } from '../versioned-write.ts'
 import { readAnswer, rejection, type Verdict } from './answer.ts'
 import { callWebhook } from './call.ts'
 import { WebhookFailure } from './network.ts'
@@ -67,16 +67,24 @@ function hooksOf(configurations: ReadonlyMap<string, KubeObject>): readonly Hook
   )
 }
 
+/** Converts the write to a version of its resource. */
+type InVersion = (resource: Resource) => Promise<VersionedWrite>
+
 async function callValidatingWebhooks(attributes: Attributes): Promise<void> {
   const hooks = hooksOf(attributes.scope.host.admissionObjects.of('validatingwebhookconfigurations'))
-  const wanted: { readonly hook: Hook; readonly resource: Resource }[] = []
+  const versions = versionsOf(attributes)
+  const inVersion: InVersion = (resource) =>
+    versions(resource).catch((error: unknown) => {
+      throw error instanceof ConversionError ? newInternalError(error.message) : error
+    })
+  const wanted: { readonly hook: Hook; readonly write: VersionedWrite }[] = []
   for (const hook of hooks) {
-    const resource = await matches(attributes, hook.fields)
-    if (resource !== undefined) wanted.push({ hook, resource })
+    const resource = await matches(attributes, hook.fields, inVersion)
+    if (resource !== undefined) wanted.push({ hook, write: await inVersion(resource) })
   }
   const calls = await Promise.allSettled(
-    wanted.map(async ({ hook: { fields }, resource }, index) => {
-      const verdict = await ask(attributes, fields, resource, false)
+    wanted.map(async ({ hook: { fields }, write }, index) => {
+      const verdict = await ask(attributes, fields, write, false)
       const call = { webhook: stringAt(fields, 'name'), round: 0, index }
       if (verdict === undefined) noteFailedOpen(attributes.scope.audit, 'validating', call)
     }),
@@ -84,57 +92,70 @@ async function callValidatingWebhooks(attributes: Attributes): Promise<void> {
   for (const call of calls) if (call.status === 'rejected') throw call.reason
 }
 
-/** Gives the object as the webhooks leave it. */
+/** Returns the object after all mutations. It stays in one version for as long as consecutive webhooks want that one. */
 async function callMutatingWebhooks(attributes: Attributes, askers: Askers): Promise<KubeObject | undefined> {
   const hooks = hooksOf(attributes.scope.host.admissionObjects.of('mutatingwebhookconfigurations'))
   let current = attributes
+  let write: VersionedWrite | undefined
+  const inVersion: InVersion = async (resource) => {
+    if (write?.resource === resource) return write
+    try {
+      current = await unversioned(current, write)
+      return (write = await versioned(current, resource))
+    } catch (error) {
+      // Upstream wraps this error twice.
+      throw error instanceof ConversionError ? newInternalError(newInternalError(error.message).message) : error
+    }
+  }
   askers.begin(attributes.object)
   for (const [index, hook] of hooks.entries()) {
     const { id, fields } = hook
-    const resource = await matches(current, fields)
+    const resource = await matches({ ...current, object: (write ?? current).object }, fields, inVersion)
     if (resource === undefined || askers.skips(id)) continue
-    const object = await mutated(current, hook, resource, { round: askers.round, index })
-    askers.asked(id, !semanticEqual(object, current.object), stringAt(fields, 'reinvocationPolicy') === 'IfNeeded')
-    current = { ...current, object }
+    const before = await inVersion(resource)
+    write = await mutated(current, hook, before, { round: askers.round, index })
+    askers.asked(id, !semanticEqual(write.object, before.object), stringAt(fields, 'reinvocationPolicy') === 'IfNeeded')
   }
-  askers.end(current.object)
-  return current.object
+  const { object } = await unversioned(current, write)
+  askers.end(object)
+  return object
 }
 
-/** The object as one webhook leaves it; the audit log hears of that. */
+/** Calls one mutating webhook, and records the result in the audit log. */
 async function mutated(
   attributes: Attributes,
   { configuration, fields }: Hook,
-  resource: Resource,
+  before: VersionedWrite,
   place: { readonly round: number; readonly index: number },
-): Promise<KubeObject | undefined> {
+): Promise<VersionedWrite> {
   const { audit } = attributes.scope
   const call = { configuration, webhook: stringAt(fields, 'name'), ...place }
-  let { object } = attributes
+  let write = before
   let patch: readonly Fields[] | undefined
   try {
-    const verdict = await ask(attributes, fields, resource, true)
+    const verdict = await ask(attributes, fields, before, true)
     if (verdict === undefined) noteFailedOpen(audit, 'mutation', call)
     else {
-      object = patched(attributes, fields, resource, verdict)
+      write = patched(attributes, fields, before, verdict)
       if (audit !== undefined) patch = operationsOf(fields, verdict)
     }
-    return object
+    return write
   } finally {
-    if (audit !== undefined) noteMutation(audit, call, { mutated: !semanticEqual(object, attributes.object), patch })
+    if (audit !== undefined) noteMutation(audit, call, { mutated: !semanticEqual(write.object, before.object), patch })
   }
 }
 
 /** The resource, in the version that a webhook wants, when it wants to see the write. */
-async function matches(attributes: Attributes, hook: Fields): Promise<Resource | undefined> {
+async function matches(attributes: Attributes, hook: Fields, inVersion: InVersion): Promise<Resource | undefined> {
   if (!matchesSelectors(attributes, hook)) return undefined
   const resource = matchRules(attributes, listAt(hook, 'rules'), stringAt(hook, 'matchPolicy') === 'Exact')
   const conditions = listAt(hook, 'matchConditions')
   if (resource === undefined || conditions.length === 0) return resource
   const { scope, name } = attributes
+  const write = await inVersion(resource)
   const { hold, error } = await withAuthorizer(scope.host, (authorizer) =>
     conditionsHold(compiledConditions(conditions), {
-      values: variablesOf(attributes, resource, undefined, authorizer),
+      values: variablesOf(attributes, write, undefined, authorizer),
       variables: new Map(),
     }),
   )
@@ -151,7 +172,7 @@ const compiledConditions = onceForEach((conditions: readonly Fields[]) =>
 async function ask(
   attributes: Attributes,
   hook: Fields,
-  resource: Resource,
+  write: VersionedWrite,
   mutating: boolean,
 ): Promise<Verdict | undefined> {
   const { scope, dryRun } = attributes
@@ -159,7 +180,6 @@ async function ask(
   if (dryRun && !['None', 'NoneOnDryRun'].includes(stringAt(hook, 'sideEffects')))
     throw newBadRequest(`admission webhook ${goQuote(name)} does not support dry run`)
   const version = stringsAt(hook, 'admissionReviewVersions').find((known) => known === 'v1' || known === 'v1beta1')
-  const write = versioned(attributes, resource)
   const uid = newUid()
   const request = {
     ...admissionRequest(attributes, write),
@@ -191,24 +211,23 @@ function failed(hook: Fields, error: unknown, what = ''): undefined {
   throw newInternalError(`failed calling webhook ${goQuote(stringAt(hook, 'name'))}: ${what}${error.message}`)
 }
 
-/** The object as a webhook's patch leaves it. */
-function patched(attributes: Attributes, hook: Fields, resource: Resource, verdict: Verdict): KubeObject | undefined {
+/** Applies a webhook's patch. */
+function patched({ scope }: Attributes, hook: Fields, write: VersionedWrite, verdict: Verdict): VersionedWrite {
   const operations = operationsOf(hook, verdict)
-  if (operations === undefined || operations.length === 0) return attributes.object
-  const { object } = versioned(attributes, resource)
-  if (object === undefined) {
+  if (operations === undefined || operations.length === 0) return write
+  if (write.object === undefined) {
     const text = 'attempted to modify the object, which is not supported for this operation'
     throw newInternalError(`admission webhook ${goQuote(stringAt(hook, 'name'))} ${text}`)
   }
   if (verdict.patchType !== 'JSONPatch')
-    return failed(hook, new WebhookFailure(`unsupported patch type ${goQuote(verdict.patchType)}`)) ?? attributes.object
+    return failed(hook, new WebhookFailure(`unsupported patch type ${goQuote(verdict.patchType)}`)) ?? write
+  let value: unknown
   try {
-    const { admission, host } = attributes.scope
-    const kind = typeof admission === 'object' ? admission.resource : resource
-    return decodePatched(kind, patchJson(object, operations), host.clock)
+    value = patchJson(write.object, operations)
   } catch (error) {
     throw newInternalError(messageOf(error))
   }
+  return withPatched(scope, write, value, 'Ignore')
 }
 
 /** What a patch does; `undefined` for none. */

@@ -84,10 +84,3 @@ export function defaulted(
   resource.strategy.setDefaults?.(stored)
   return stored
 }
-
-/** What admission has made of an object, as it is stored. Throws Go's text for what is no such object. */
-export function decodePatched(resource: Resource, value: unknown, clock: Clock): KubeObject {
-  const { object, error } = decodeAs(resource, value, { mode: 'Ignore' })
-  if (error !== undefined) throw new Error(error)
-  return defaulted(resource, object, clock)
-}

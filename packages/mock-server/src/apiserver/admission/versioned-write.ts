@@ -1,0 +1,95 @@
+/*
+ * A webhook or a policy sees a write in the version that its rules list, which need not be the request's
+ * (`apiserver: pkg/admission: conversion.go`). A custom resource is converted without pruning, because a field that one
+ * version lacks must still be there after the conversion back.
+ */
+import type { KubeObject } from '@freshread/core'
+import { messageOf, newInternalError } from '@freshread/core/apiserver'
+import { groupVersion } from '../endpoints/wire/object-bytes.ts'
+import { decodeAs, defaulted } from '../endpoints/wire/decode-as.ts'
+import { strictDecodingMessage } from '../endpoints/wire/decode-body.ts'
+import type { Resource } from '../resources/resource.ts'
+import type { RequestScope } from '../scope.ts'
+import { convertObject } from '../storage/convert-object.ts'
+import type { Attributes, VersionedWrite } from './attributes.ts'
+
+/** Thrown when a CRD's conversion webhook fails. */
+export class ConversionError extends Error {}
+
+/** Converts a write to the version of `resource`. Throws a {@link ConversionError}. */
+export async function versioned({ scope, object, current }: Attributes, resource: Resource): Promise<VersionedWrite> {
+  const { admission } = scope
+  const { group, version, kind } = kindOf(scope, resource)
+  const show = async (one: KubeObject): Promise<KubeObject> => {
+    if (typeof admission === 'object') return one
+    return resource.builtIn ? resource.fromStorage(one) : convertCustom(scope, one, resource)
+  }
+  // The request reads a stored custom resource in its own version first, which prunes it.
+  const old = current && (kindOf(scope, resource).builtIn ? current : scope.resource.fromStorage(current))
+  return {
+    resource,
+    kind: { group, version, kind },
+    current: old && (await show(old)),
+    object: object && (await show(object)),
+  }
+}
+
+/** Returns {@link versioned} for one write, converting it at most once to each version. */
+export function versionsOf(attributes: Attributes): (resource: Resource) => Promise<VersionedWrite> {
+  const known = new Map<Resource, Promise<VersionedWrite>>()
+  return (resource) => {
+    if (!known.has(resource)) known.set(resource, versioned(attributes, resource))
+    return known.get(resource)!
+  }
+}
+
+/**
+ * Returns the write with a webhook's or a policy's result as its object, with defaults. Throws a 500 for a value
+ * that is no object of the kind.
+ *
+ * @param mode `Strict` also refuses fields that a built-in kind does not have
+ */
+export function withPatched(
+  scope: RequestScope,
+  write: VersionedWrite,
+  value: unknown,
+  mode: 'Strict' | 'Ignore',
+): VersionedWrite {
+  const { admission, host } = scope
+  const resource = kindOf(scope, write.resource)
+  const { object, strict, error } = decodeAs(resource, value, { mode })
+  if (error !== undefined) throw newInternalError(error)
+  if (resource.builtIn) {
+    if (mode === 'Strict' && strict.length > 0) throw newInternalError(strictDecodingMessage(strict))
+    const patched = defaulted(resource, object, host.clock)
+    return { ...write, patched, object: typeof admission === 'object' ? patched : resource.fromStorage(patched) }
+  }
+  const patched = resource === scope.resource ? object : { ...(value as KubeObject), metadata: object.metadata }
+  resource.strategy.setDefaults?.(patched)
+  return { ...write, patched, object: patched }
+}
+
+/** Returns the attributes with the changes made to `write`. Throws a {@link ConversionError}. */
+export async function unversioned(attributes: Attributes, write: VersionedWrite | undefined): Promise<Attributes> {
+  if (write?.patched === undefined) return attributes
+  const { scope } = attributes
+  if (kindOf(scope, write.resource).builtIn) return { ...attributes, object: write.patched }
+  return { ...attributes, object: scope.resource.toStorage(await convertCustom(scope, write.patched, scope.resource)) }
+}
+
+/** Some subresources have a kind of their own, such as Scale, in every version of their resource. */
+function kindOf({ admission }: RequestScope, resource: Resource): Resource {
+  return typeof admission === 'object' ? admission.resource : resource
+}
+
+/** Converts a custom resource with its CRD's webhook, or else changes only its `apiVersion`. */
+export async function convertCustom({ host }: RequestScope, object: KubeObject, to: Resource): Promise<KubeObject> {
+  const apiVersion = groupVersion(to)
+  if (object.apiVersion === apiVersion) return object
+  if (to.conversion === undefined) return { ...object, apiVersion }
+  try {
+    return await convertObject(host, to.conversion, object, apiVersion)
+  } catch (error) {
+    throw new ConversionError(messageOf(error), { cause: error })
+  }
+}
