@@ -12,7 +12,8 @@ export class SkippedWebhooks {
     this.#warned = true
     printWarning(
       `freshread: ${resource.kind} ${object.metadata.name} configures a webhook, but webhooks are disabled and it ` +
-        'will not be called. Enable them with the webhooks option, --call-webhooks or --webhook-service.',
+        'will not be called. Enable them with the webhooks option, --call-webhooks or --webhook-service. ' +
+        'Only the commands serve and run have these flags.',
     )
   }
 }

@@ -15,7 +15,8 @@ export async function readCrds(
     throw new Error(`types: the input has no CustomResourceDefinition (found ${found}); pass the manifest of the CRD`)
   }
   for (const { file, warnings } of crds) for (const warning of warnings) onWarning(`${file}: ${warning}`)
-  const server = createKubeServer()
+  // No custom resource is stored, so no webhook is called. The option only avoids the warning that they are disabled.
+  const server = createKubeServer({ webhooks: {} })
   try {
     const stored = await server.load(
       crds.map(({ object }) => object),
