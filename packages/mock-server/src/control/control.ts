@@ -109,9 +109,14 @@ export interface Control {
   caches(): readonly CacheStatus[]
   /** Takes a snapshot. Requires in-memory storage. */
   snapshot(): Snapshot
-  /** Restores a snapshot like an etcd backup: the revision goes back, and the caches restart. */
+  /**
+   * Restores a snapshot like an etcd backup: the revision goes back, and the caches restart.
+   *
+   * A FreshRead client that has seen a later version then retries its next list for about 20 s. To avoid that wait, call
+   * its `session.clear()` and create a new `KubeCache`.
+   */
   restore(snapshot: Snapshot): Promise<void>
-  /** Fails the next matching request. */
+  /** Fails the next matching request. Without `match`, any request matches. If several faults match, the oldest applies. */
   failNext(fault: StatusFault | FaultResponder): void
   /**
    * Fails every matching request, until you call the returned function or `clearFaults()`. Open watches continue.

@@ -30,7 +30,10 @@ export interface JournalEntry extends RequestAttributes {
   waitedMs: number | undefined
   /** After a cache timeout: `'true'` if storage served the read, `'skipped'` if it failed with 429. */
   fallback: 'true' | 'skipped' | undefined
-  /** A get or list whose result missed a change that was committed before the request, because the cache lagged. */
+  /**
+   * A get or list whose result missed a change that was committed before the request, because `freeze` or `lag` held it
+   * back. Watches and lists at an exact version are never stale, nor is a read that only a slow etcd delayed.
+   */
   stale?: boolean
   /** Milliseconds until the response headers. */
   durationMs: number

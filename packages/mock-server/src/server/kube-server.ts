@@ -19,7 +19,14 @@ export interface KubeServer {
   handle(request: KubeRequest): Promise<KubeResponse>
   /** A `fetch` that sends requests to this server, ignoring the URL's host. */
   fetch(input: Request | string | URL, init?: RequestInit): Promise<Response>
-  /** Handles a request under `/_freshread/`. The host must check the client's address and origin. */
+  /**
+   * Handles a request under `/_freshread/`. The host must check the client's address and origin.
+   *
+   * Each method of `control` that changes the server is a POST route, such as `deliver?n=1`, `compact?revision=N` or
+   * `restore?snapshot=1`. `hold` is another name for `freeze`. A JSON body can replace the query, as in
+   * `{"status": 503, "match": {"verb": "list"}}`. The GET routes are `state`, `caches`, `dump`, `journal`, `audit` and
+   * `exchange?id=5`.
+   */
   handleControl(request: KubeRequest): Promise<KubeResponse>
   /** Injects cache lag, failures and restarts. */
   readonly control: Control
@@ -27,7 +34,7 @@ export interface KubeServer {
   readonly cluster: Cluster
   /** Recent requests and how they were served. */
   readonly journal: Journal
-  /** The cluster admin's bearer token. */
+  /** The cluster admin's bearer token. The generated kubeconfig contains it, and a TokenReview accepts it. */
   readonly adminToken: string
   /** The audit log. Empty unless the option `audit` is set. */
   readonly audit: AuditLog

@@ -31,13 +31,19 @@ export type ControllerName = (typeof CONTROLLERS)[number]
 
 /** Options of `createKubeServer`. */
 export interface KubeServerOptions {
-  /** The key-value store. Default: a new in-memory one. Servers that share one are replicas of a control plane. */
+  /**
+   * The key-value store. Default: a new in-memory one. Servers that share one are replicas of a control plane, each
+   * with its own caches. Every server also serves one such replica under the path `/_freshread/replica`.
+   */
   readonly storage?: KV
   /** Simulates nodes, a scheduler and controllers, so that pods run and rollouts finish. Default false. */
   readonly cluster?: boolean | ClusterOptions
   /**
    * The resourceVersion of the empty storage, at the start and after every reset. By default `createKubeServer` starts at
    * 1, and versions keep rising across resets, `setupKubeServer()` calls and fixtures, so that a client can be reused.
+   *
+   * They also keep rising across `serve()` calls with a fixed port. If you pass your own server to `kubeHandlers`, keep it
+   * for all tests and `reset()` it between them. A watch that resumes from an earlier test gets 410.
    *
    * A watch from `resourceVersion=1` starts at the empty storage in every test.
    */
@@ -52,10 +58,22 @@ export interface KubeServerOptions {
    * Client certificate CAs (PEM) to publish in the ConfigMap `kube-system/extension-apiserver-authentication`.
    *
    * `serve()` publishes its own `clientCA` and the CA of `clientCertificate` there too, as `client-ca-file`. The
-   * ConfigMap has no `requestheader-*` keys, because FreshRead is not a front proxy.
+   * ConfigMap has no `requestheader-*` keys, because FreshRead is not a front proxy. If you pass your own `server` to
+   * `serve()`, the CA is published only if you also set this option.
+   *
+   * A certificate's common name is the user, and its organizations are the groups.
    */
   readonly clientCA?: string
-  /** The source of time, such as a `FakeClock`. Default: the system clock. */
+  /**
+   * The source of time, such as a `FakeClock`. Default: the system clock.
+   *
+   * Clients do not share it. Pass the same clock to `new FreshReadSession({ clock })`, or else a controller's requeues,
+   * retries and leader election keep running on real time.
+   *
+   * A test runner's fake timers work too. An ordinary request completes without advancing them, but lag, latency and
+   * timeouts do not end until you do. `vi.setSystemTime()` changes only timestamps. MSW needs `nextTick` and
+   * `queueMicrotask`, so list both in Jest's `doNotFake` if you run your own `setupServer()`.
+   */
   readonly clock?: Clock
   /** Feature gates that differ from their defaults, such as `{ ConsistentListFromCacheSkipTimeoutFallback: true }`. */
   readonly featureGates?: Readonly<Record<string, boolean>>
@@ -69,6 +87,8 @@ export interface KubeServerOptions {
   /**
    * Overrides watch cache timeouts (in milliseconds) and sizes. `{ blockTimeout: 300 }` makes reads time out sooner,
    * and `{ history: { upperBoundCapacity: 100 } }` makes old watches return 410 sooner.
+   *
+   * A client's session retries such a read for longer than vitest's 5 s timeout, unless it has `maxWaitMs: 0`.
    */
   readonly tuning?: CacherTuning
   /**
@@ -99,19 +119,37 @@ export interface KubeServerOptions {
   readonly serviceClusterIPRange?: string
   /** The number of requests that the journal keeps. Default 1,000. */
   readonly journalLimit?: number
-  /** Also records headers and the first 64 KiB of each body in the journal. Default false. */
+  /**
+   * Also records headers and the first 64 KiB of each body, for `journal.exchange(id)`. Default false.
+   *
+   * Credential headers, JWTs and the token fields of TokenRequests, TokenReviews and Secrets are masked, but other Secret
+   * data is not. Bodies of these three kinds are masked entirely unless they are uncompressed JSON.
+   */
   readonly journalBodies?: boolean
   /**
    * The identity of requests without credentials. Default: `admin` in `system:masters`, or `system:anonymous` if
    * `tokens` is set.
+   *
+   * Without `tokens`, an unknown token counts as no credentials. The exception is an unknown JWT when `authorize` is set:
+   * it gets 401, so that a service account token from an earlier server does not get the admin's rights. If this option
+   * is a function, it decides that case too.
    */
   readonly user?: UserInfo | ((request: KubeRequest) => UserInfo)
   /**
    * Users by bearer token: `{ secret: { username: 'jane', groups: ['dev'] } }`. When set, unknown tokens get 401.
    * Service account tokens and `adminToken` are always accepted.
+   *
+   * A service account token expires on the server's clock. It also becomes invalid when you delete its account, or the
+   * Pod, Secret or Node that it is bound to. `/openid/v1/jwks` serves the public key. In a browser, tokens are unsigned.
    */
   readonly tokens?: Readonly<Record<string, UserInfo>>
-  /** Whether to accept requests without credentials when `tokens` is set. Default true. */
+  /**
+   * Whether to accept requests without credentials when `tokens` is set. Default true.
+   *
+   * If false, control routes and the dashboard need an admin: a member of `system:masters`, or a user whose roles allow
+   * everything. These routes stay open: `state`, `caches`, `freeze`, `hold`, `deliver`, `thaw`, `lag`, `compact`,
+   * `restart`, `snapshot`, `failNext`, `fail`, `latency`, `clearFaults` and `dropWatches`.
+   */
   readonly anonymousAuth?: boolean
   /**
    * Enables admission and conversion webhooks. Maps a service's `namespace/name`, or a URL's origin, to one of:
