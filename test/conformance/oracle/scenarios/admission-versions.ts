@@ -293,7 +293,13 @@ export default [
       ...changing('again.b', 'v1', [setting('/metadata/labels/second', "'x'")]),
       schemasLoaded,
       ...writeEach('all'),
-      ...createEach('applied', 'converted', 'own', 'field', 'resource', 'mixed', 'again'),
+      // An apply configuration refuses fields that its version lacks, and names a random one, so there is at most one.
+      ...PLURALS.flatMap((plural) => [
+        post(`${plural}-applied`, at(plural, 'v3'), body(plural, 'applied', { host: 'example.com' }, 'v3')),
+        post(`${plural}-converted`, at(plural, 'v3'), body(plural, 'converted', { cron: '*' }, 'v3')),
+        get(`${plural}-get-converted`, `${at(plural, 'v1')}/converted`),
+      ]),
+      ...createEach('own', 'field', 'resource', 'mixed', 'again'),
     ],
   },
   {

@@ -4,7 +4,7 @@
  * version lacks must still be there after the conversion back.
  */
 import type { KubeObject } from '@freshread/core'
-import { messageOf, newInternalError } from '@freshread/core/apiserver'
+import { messageOf, newInternalError, untypedJSON } from '@freshread/core/apiserver'
 import { groupVersion } from '../endpoints/wire/object-bytes.ts'
 import { decodeAs, defaulted } from '../endpoints/wire/decode-as.ts'
 import { strictDecodingMessage } from '../endpoints/wire/decode-body.ts'
@@ -64,7 +64,9 @@ export function withPatched(
     const patched = defaulted(resource, object, host.clock)
     return { ...write, patched, object: typeof admission === 'object' ? patched : resource.fromStorage(patched) }
   }
-  const patched = resource === scope.resource ? object : { ...(value as KubeObject), metadata: object.metadata }
+  // Decoding prunes, which is right only in the request's version.
+  const patched =
+    resource === scope.resource ? object : { ...(untypedJSON(value, false) as KubeObject), metadata: object.metadata }
   resource.strategy.setDefaults?.(patched)
   return { ...write, patched, object: patched }
 }
