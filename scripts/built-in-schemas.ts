@@ -108,7 +108,8 @@ function structSchema({ type, name, required }: Struct, names: Names, listKeys: 
     field.name,
     {
       ...schemaOf(field.type, names),
-      ...mergeTypes(openApiOfField(type, field.name)),
+      // Go calls bytes a list, but JSON does not.
+      ...(field.type.kind !== 'bytes' && mergeTypes(openApiOfField(type, field.name))),
       ...CONSTRAINTS[`${name}.${field.name}`],
       default: defaultOf(field),
     },

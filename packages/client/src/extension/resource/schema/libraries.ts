@@ -2,13 +2,13 @@
 // such a node instead, and `structuralSchema` refuses it with its path. Only this file reads a library's schema objects.
 import { deepEqual } from '@freshread/core/apiserver'
 import type { JsonNode } from './nodes.ts'
+import { type Validator, verdictOf } from './verdict.ts'
 
 /** The keyword whose value says why a CRD cannot express a node. */
 export const UNSUPPORTED = 'x-freshread-unsupported'
 
-const TRANSFORM =
+export const TRANSFORM =
   'the API server stores values as they are written, so it cannot transform, coerce or replace them; describe the stored value, and change it in your code or in a mutating webhook'
-const DYNAMIC_DEFAULT = 'a default in a CRD is a constant; set a computed value in a mutating webhook'
 
 const REMEDIES: ReadonlyMap<string, string> = new Map([
   ['date', 'use a date-time string, such as z.iso.datetime()'],
@@ -22,13 +22,25 @@ function notJson(type: string): string {
   return `JSON has no type "${type}"; ${REMEDIES.get(type) ?? 'use a type that JSON has'}`
 }
 
+function defaultProblem(getDefault: () => unknown, schema: Validator): string | undefined {
+  const value = getDefault()
+  if (!deepEqual(value, getDefault()))
+    return 'a default in a CRD is a constant; set a computed value in a mutating webhook'
+  if (value === undefined || verdictOf(schema, value) !== false) return undefined
+  return 'the default does not satisfy its schema; correct it, or make the field optional'
+}
+
+/** A string with several patterns has them in `allOf`. */
+function nodesWithPattern(node: JsonNode, { source }: RegExp): JsonNode[] {
+  return [node, ...((node['allOf'] ?? []) as JsonNode[])].filter((part) => part['pattern'] === source)
+}
+
 /** JSON Schema has no flags, but RE2 reads them from the pattern. */
-function applyFlags(node: JsonNode, { source, flags }: RegExp): void {
-  const inline = flags.replaceAll(/[^ims]/g, '')
-  for (const part of [node, ...((node['allOf'] ?? []) as JsonNode[])]) {
-    if (inline && part['pattern'] === source) part['pattern'] = `(?${inline})${source}`
-  }
-  if (/[vy]/.test(flags)) node[UNSUPPORTED] = 'the API server has no regular expression flags v and y; remove the flag'
+function applyFlags(node: JsonNode, pattern: RegExp): void {
+  const inline = pattern.flags.replaceAll(/[^ims]/g, '')
+  if (inline) for (const part of nodesWithPattern(node, pattern)) part['pattern'] = `(?${inline})${pattern.source}`
+  if (/[vy]/.test(pattern.flags))
+    node[UNSUPPORTED] = 'the API server has no regular expression flags v and y; remove the flag'
 }
 
 /** The fields that zod documents for schemas and checks: https://zod.dev/packages/core */
@@ -38,6 +50,7 @@ interface ZodDefinition {
   readonly checks?: readonly ZodNode[]
   readonly coerce?: boolean
   readonly defaultValue?: unknown
+  readonly innerType?: Validator
   readonly values?: readonly unknown[]
   readonly format?: string
   readonly pattern?: RegExp
@@ -70,7 +83,7 @@ function zodProblem(part: ZodDefinition, node: JsonNode, isCheck: boolean): stri
   const literal = part.values?.map((value) => typeof value).find((name) => ZOD_NOT_JSON.has(name))
   if (literal) return notJson(literal)
   // The getter calls a default that is a function.
-  if (!deepEqual(part.defaultValue, part.defaultValue)) return DYNAMIC_DEFAULT
+  if (type === 'default' || type === 'prefault') return defaultProblem(() => part.defaultValue, part.innerType!)
   if (type === 'custom' && !isCheck && !node['type'] && !node['x-kubernetes-int-or-string']) {
     return 'a custom type has no JSON Schema; use builtIn() for a Kubernetes type, or z.unknown() for any value'
   }
@@ -89,9 +102,7 @@ function adjustZodFormat({ format, pattern }: ZodDefinition, node: JsonNode): vo
   // The server's own format stands in for a pattern of zod's that RE2 cannot compile.
   if ((format === 'hostname' || format === 'email') && /\(\?[=!]/.test(pattern.source)) {
     node['format'] = format
-    for (const part of [node, ...((node['allOf'] ?? []) as JsonNode[])]) {
-      if (part['pattern'] === pattern.source) delete part['pattern']
-    }
+    for (const part of nodesWithPattern(node, pattern)) delete part['pattern']
   }
 }
 
@@ -109,6 +120,7 @@ interface ValibotNode {
   readonly type: string
   readonly requirement?: RegExp
   readonly default?: unknown
+  readonly wrapped?: Validator
 }
 
 const VALIBOT_REFINEMENT = /check|_item$|^guard$/
@@ -119,14 +131,19 @@ function markValibotSchema({
   jsonSchema,
   errors,
 }: ValibotContext & { valibotSchema: ValibotNode }): void {
-  const { type, default: value } = valibotSchema
-  if (type === 'loose_object') jsonSchema['additionalProperties'] = {}
-  if ('fallback' in valibotSchema) jsonSchema[UNSUPPORTED] = TRANSFORM
-  if (typeof value === 'function' && !deepEqual(value(), value())) jsonSchema[UNSUPPORTED] = DYNAMIC_DEFAULT
-  // These converted well, although the library reports an error.
-  if (errors && type !== 'custom' && type !== 'record') {
-    jsonSchema[UNSUPPORTED] = REMEDIES.has(type) ? notJson(type) : errors.join(' ')
-  }
+  if (valibotSchema.type === 'loose_object') jsonSchema['additionalProperties'] = {}
+  const problem = valibotProblem(valibotSchema, errors)
+  if (problem) jsonSchema[UNSUPPORTED] = problem
+}
+
+function valibotProblem(schema: ValibotNode, errors: readonly string[] | undefined): string | undefined {
+  const { type, default: value, wrapped } = schema
+  // The default of v.nullable() and v.nullish() replaces null.
+  if ('fallback' in schema || (value !== undefined && type.startsWith('null'))) return TRANSFORM
+  if (value !== undefined) return defaultProblem(() => (typeof value === 'function' ? value() : value), wrapped!)
+  // A custom schema is a refinement of any value, and `recordKeys` checks the keys of a record.
+  if (!errors || type === 'custom' || type === 'record') return undefined
+  return REMEDIES.has(type) ? notJson(type) : errors.join(' ')
 }
 
 function markValibotAction({
@@ -137,8 +154,8 @@ function markValibotAction({
   const { kind, type, requirement } = valibotAction
   if (kind === 'transformation' && type !== 'guard') {
     if (!VALIBOT_TYPE_ONLY.has(type)) jsonSchema[UNSUPPORTED] = TRANSFORM
-  } else if (type === 'regex' && jsonSchema['pattern'] === requirement!.source) {
-    applyFlags(jsonSchema, requirement!)
+  } else if (requirement?.source && jsonSchema['pattern'] === requirement.source) {
+    applyFlags(jsonSchema, requirement)
   } else if (errors && !VALIBOT_REFINEMENT.test(type)) {
     jsonSchema[UNSUPPORTED] = `${errors.join(' ')} Use v.check() and an admission webhook`
   }

@@ -70,6 +70,16 @@ export function mapChildren(node: Node, map: (child: Node, step: string) => Node
   }
 }
 
+/** The schemas that {@link mapChildren} visits. */
+export function childrenWithSteps(node: Node): [step: string, child: Node][] {
+  const children: [string, Node][] = []
+  mapChildren(node, (child, step) => {
+    children.push([step, child])
+    return child
+  })
+  return children
+}
+
 /** Adds constraints, whether or not the node already uses their keywords. */
 export function restrict(node: Node, ...constraints: Node[]): Node {
   return constraints.length > 0 ? { ...node, allOf: [...(node.allOf ?? []), ...constraints] } : node

@@ -1,8 +1,9 @@
 // Reads a schema through Standard JSON Schema: https://standardschema.dev/json-schema
 import { messageOf } from '../../../lib/platform.ts'
-import { describeValue, isRecord } from '../../../lib/validate.ts'
+import { describeValue } from '../../../lib/validate.ts'
 import { LIBRARY_OPTIONS } from './libraries.ts'
 import { type JsonNode, refuse } from './nodes.ts'
+import { verdictOf } from './verdict.ts'
 
 type Convert = (options: { readonly target: string; readonly libraryOptions?: JsonNode | undefined }) => JsonNode
 
@@ -30,8 +31,11 @@ const CONVERTERS: ReadonlyMap<string, string> = new Map([
   ['valibot', 'wrap it in toStandardJsonSchema() from @valibot/to-json-schema'],
 ])
 
-/** Returns the JSON Schema of the values that clients may write. */
-export function readSchema(schema: StandardJSONSchema, path: string): JsonNode {
+/**
+ * Returns the JSON Schema of the values that clients may write. A library without hooks reveals a transform only by its
+ * result, so there is also the JSON Schema of the parsed values.
+ */
+export function readSchema(schema: StandardJSONSchema, path: string): { input: JsonNode; output?: JsonNode } {
   const standard = (Object(schema) as Partial<StandardJSONSchema>)['~standard']
   if (!standard) refuse(path, `expected a schema such as z.object({ … }), got ${describeValue(schema)}`)
   const { vendor, jsonSchema } = standard
@@ -41,9 +45,7 @@ export function readSchema(schema: StandardJSONSchema, path: string): JsonNode {
   }
   const options = { target: 'draft-2020-12', libraryOptions: LIBRARY_OPTIONS.get(vendor) }
   try {
-    // An unknown library can reveal a transform only by failing to describe its result.
-    if (!options.libraryOptions) jsonSchema.output(options)
-    return jsonSchema.input(options)
+    return { input: jsonSchema.input(options), ...(!options.libraryOptions && { output: jsonSchema.output(options) }) }
   } catch (cause) {
     throw new TypeError(`defineResource: ${path}: ${vendor} cannot convert it to JSON Schema: ${messageOf(cause)}`, {
       cause,
@@ -54,16 +56,5 @@ export function readSchema(schema: StandardJSONSchema, path: string): JsonNode {
 /** JSON Schema cannot say that its root is optional. */
 export function isOptional(schema: StandardJSONSchema): boolean {
   // A schema from `builtIn` accepts even a symbol, without being optional.
-  return accepts(schema, undefined) && !accepts(schema, Symbol())
-}
-
-/** False if a refinement throws or is asynchronous. */
-function accepts({ '~standard': { validate } }: StandardJSONSchema, value: unknown): boolean {
-  try {
-    const result = validate?.(value)
-    Promise.resolve(result).catch(() => {})
-    return isRecord(result) && !(result as { readonly issues?: unknown }).issues
-  } catch {
-    return false
-  }
+  return verdictOf(schema, undefined) === true && !verdictOf(schema, Symbol())
 }

@@ -10,8 +10,8 @@ import { deepEqual } from '@freshread/core/apiserver'
 import { suggest } from '../../../lib/validate.ts'
 import { validateCelRules } from '../options.ts'
 import { finish } from './finish.ts'
-import { UNSUPPORTED } from './libraries.ts'
-import { DOCUMENTATION, type JsonNode, type Node, isEmpty, omit, pick, refuse } from './nodes.ts'
+import { TRANSFORM, UNSUPPORTED } from './libraries.ts'
+import { DOCUMENTATION, type JsonNode, type Node, childrenWithSteps, isEmpty, omit, pick, refuse } from './nodes.ts'
 import { type StandardJSONSchema, readSchema } from './standard-schema.ts'
 import { unite } from './unions.ts'
 import { VALUE_KEYWORDS, valueConstraints } from './values.ts'
@@ -61,8 +61,17 @@ interface Place {
 
 /** @param path how errors name the schema */
 export function structuralSchema(schema: StandardJSONSchema, path: string): Node {
-  const root = readSchema(schema, path)
-  return finish(convert([{ node: root, refs: ['#'] }], { root, path }), path)
+  const { input, output } = readSchema(schema, path)
+  const convertRoot = (root: JsonNode): Node => convert([{ node: root, refs: ['#'] }], { root, path })
+  const written = convertRoot(input)
+  if (output) checkSameTypes(written, convertRoot(output), path)
+  return finish(written, path)
+}
+
+function checkSameTypes(written: Node, parsed: Node | undefined, path: string): void {
+  if (!parsed || written.type !== parsed.type) refuse(path, TRANSFORM)
+  const counterparts = new Map(childrenWithSteps(parsed))
+  for (const [step, child] of childrenWithSteps(written)) checkSameTypes(child, counterparts.get(step), path + step)
 }
 
 function conjuncts({ node: given, refs }: Part, place: Place): Part[] {

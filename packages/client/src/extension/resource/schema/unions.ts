@@ -42,13 +42,21 @@ function isDisjointEnum(alternatives: readonly Node[], shape: Node): boolean {
 function intOrString(integer: Node, string: Node, path: string): Node {
   const isPlain = (node: Node): boolean => isEmpty(pick(node, ['anyOf', 'oneOf']))
   const hasEnums = integer.enum && string.enum
-  if (!isPlain(integer) || !isPlain(string) || (integer.enum && !hasEnums) || (string.enum && string.pattern)) {
+  const overlaps = Object.keys(omit(integer, ['type', 'enum', 'allOf', ...DOCUMENTATION])).some((key) => key in string)
+  if (
+    !isPlain(integer) ||
+    !isPlain(string) ||
+    overlaps ||
+    (integer.enum && !hasEnums) ||
+    (string.enum && string.pattern)
+  ) {
     refuse(path, 'an int-or-string can have one range of integers and one kind of string; add a CEL rule for the rest')
   }
   const { enum: words, ...ofStrings } = string
   const allOf = [...(integer.allOf ?? []), ...(string.allOf ?? [])]
   return {
     ...omit({ ...integer, ...ofStrings }, ['type']),
+    ...descriptionOf([integer, string]),
     ...(allOf.length > 0 && { allOf }),
     ...(words && (hasEnums ? { enum: [...integer.enum!, ...words] } : { pattern: patternOf(words as string[]) })),
     'x-kubernetes-int-or-string': true,
@@ -61,7 +69,7 @@ function patternOf(words: readonly string[]): string {
 
 function commonShape(nodes: readonly Node[], path: string): Node {
   const first = nodes[0]!
-  if (nodes.every((node) => haveSameMeaning(node, first))) return first
+  if (nodes.every((node) => haveSameMeaning(node, first))) return { ...first, ...descriptionOf(nodes) }
   const type = commonType(nodes, path)
   const settingsOf = (node: Node): Node => omit(node, ['type', ...CONSTRAINTS, ...DOCUMENTATION, ...CHILDREN])
   const settings = settingsOf(first)
@@ -77,6 +85,7 @@ function commonShape(nodes: readonly Node[], path: string): Node {
   const itemsOf = (node: Node): Node => node.items!
   return {
     ...(type && { type }),
+    ...descriptionOf(nodes),
     ...settings,
     ...(nodes.every((node) => node.enum) && { enum: [...new Set(nodes.flatMap((node) => node.enum))] }),
     ...(nodes.some((node) => node.properties) && { properties: commonFields(nodes, path) }),
@@ -86,6 +95,11 @@ function commonShape(nodes: readonly Node[], path: string): Node {
   }
 }
 
+function descriptionOf(nodes: readonly Node[]): Node {
+  const descriptions = new Set(nodes.flatMap(({ description }) => description ?? []))
+  return descriptions.size > 0 ? { description: [...descriptions].join('\n') } : {}
+}
+
 function commonType(nodes: readonly Node[], path: string): string | undefined {
   const types = new Set(nodes.map(({ type }) => type))
   if (types.size === 1) return nodes[0]!.type
@@ -93,7 +107,7 @@ function commonType(nodes: readonly Node[], path: string): string | undefined {
   const names = [...types].map((type) => type ?? 'another type').join(' and ')
   return refuse(
     path,
-    `a field of a CRD has one type, or is an integer or a string, but this union mixes ${names}; ${SEPARATE}, or accept any value`,
+    `a field of a CRD has one type, or is an integer (z.int()) or a string, but this union mixes ${names}; ${SEPARATE}, or accept any value`,
   )
 }
 

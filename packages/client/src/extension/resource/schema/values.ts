@@ -10,6 +10,9 @@ const FORMATS = new Set(
   ),
 )
 
+/** A little less than the largest 64-bit integer. */
+const LARGE_INTEGER = 9e18
+
 /** The keywords that {@link valueConstraints} reads. */
 export const VALUE_KEYWORDS: readonly string[] = [
   'enum',
@@ -59,12 +62,15 @@ function formatOf(part: JsonNode, type: string | undefined, hasPattern: boolean,
 }
 
 /**
- * The server drops a bound's fraction before it compares a whole number, so that 0 would pass a minimum of 0.5. The
- * constraints for a fractional bound make up for that.
+ * The server casts a bound to a 64-bit integer before it compares a whole number. 0 would therefore pass a minimum of 0.5,
+ * and fail the maximum of z.float32(), which overflows. The constraints for such bounds make up for the cast.
  */
 function bound(side: 'minimum' | 'maximum', limit: unknown, isExclusive: boolean, type: string | undefined): Node[] {
   if (typeof limit !== 'number') return []
   const exclusive = side === 'minimum' ? { exclusiveMinimum: true } : { exclusiveMaximum: true }
+  if ((side === 'minimum' ? -limit : limit) > LARGE_INTEGER) {
+    return [{ anyOf: [{ [side]: Math.sign(limit) * LARGE_INTEGER }, { [side]: limit, ...(isExclusive && exclusive) }] }]
+  }
   if (Number.isInteger(limit)) return [{ [side]: limit, ...(isExclusive && exclusive) }]
   const nearestAllowed = side === 'minimum' ? Math.ceil(limit) : Math.floor(limit)
   if (type === 'integer') return [{ [side]: nearestAllowed }]
