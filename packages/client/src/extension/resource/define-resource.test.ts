@@ -1,6 +1,7 @@
 import { createKubeServer } from '@freshread/mock-server'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { z } from 'zod'
+import { expectWarning } from '../../../../../test/setup/warnings.ts'
 import { KubeClient } from '../../index.ts'
 import { builtIn } from './built-in.ts'
 import { defineResource } from './define-resource.ts'
@@ -175,6 +176,7 @@ describe('conversion', () => {
   })
 
   test('fails if a function returns the spec itself', async () => {
+    expectWarning(/Cannot convert Timer/)
     const Broken = define({
       storage: 'v1',
       versions: { v1, v2: { ...v1, ...identity, toStorage: () => ({ seconds: 1 }) } },
