@@ -19,6 +19,29 @@ export interface Commands {
   manifests(file: string): Promise<void>
 }
 
+const SERVE_HELP = `
+If you edit the kubeconfig with kubectl config, the next start updates only the
+server's address and credentials in it. FreshRead refuses to overwrite a file
+that it did not write, or one that lists another cluster.`
+
+const RUN_HELP = `
+The command receives these environment variables:
+  KUBECONFIG, FRESHREAD_URL  The server's kubeconfig and URL
+  NODE_EXTRA_CA_CERTS        The server's CA, and any CAs that the variable
+                             already named; --no-tls leaves it unchanged
+  KUBERNETES_SERVICE_HOST, KUBERNETES_SERVICE_PORT
+                             The server's address, for in-cluster configuration
+
+With --no-in-cluster or --no-tls, FreshRead writes no service account files and
+unsets the last two variables. It does the same if the files' directory already
+exists, as it does in a pod or during another run.`
+
+const EXPLORE_HELP = `
+KUBECONFIG and FRESHREAD_URL point at the command's cluster, and
+FRESHREAD_SCHEDULE holds the schedule. The checks use a separate address without
+faults. On Ctrl-C, SIGTERM or SIGHUP, FreshRead kills the command and exits with
+128 plus the signal's number.`
+
 /** The command line. Its `parseAsync` rejects with a `CommanderError` for what it cannot read, after it has said so. */
 export function createProgram(commands: Commands): Command {
   const { version } = packageJson
@@ -31,9 +54,10 @@ export function createProgram(commands: Commands): Command {
     .command('serve')
     .description('Serve a Kubernetes API on a port')
     .option('--path-prefix <path>', 'Serve everything under this path, such as /api/kubernetes')
-    .option('--kubeconfig <file>', 'Write a kubeconfig for the server, and delete it on exit')
+    .option('--kubeconfig <file>', 'Write a kubeconfig for the server, and delete it on exit unless you edited it')
     .option('--json', 'Print one line of JSON when ready: url, port, pid, kubeconfig, ca')
     .option('--tls', 'Serve HTTPS with a generated certificate (implied by the authentication flags)')
+    .addHelpText('after', SERVE_HELP)
     .action((flags: ServeFlags) => commands.serve(flags))
   const run = program
     .command('run')
@@ -52,6 +76,7 @@ export function createProgram(commands: Commands): Command {
       'Run the command as this service account, in its namespace, instead of as the admin',
       objectKey,
     )
+    .addHelpText('after', RUN_HELP)
     .action((command: readonly string[], flags: RunFlags) => commands.run(command, flags))
   const explore = program
     .command('explore')
@@ -73,6 +98,7 @@ export function createProgram(commands: Commands): Command {
     .option('--drawing <file>', 'Write the trace of a failure as SVG')
     .option('--timeout <seconds>', 'Time limit for one run of the command', wholeNumber(1, 86_400), 60)
     .version(version)
+    .addHelpText('after', EXPLORE_HELP)
     .action((command: readonly string[], flags: ExploreFlags) => commands.explore(command, flags))
   program
     .command('types')

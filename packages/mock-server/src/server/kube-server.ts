@@ -42,12 +42,51 @@ export interface KubeServer {
    * Loads YAML or JSON text, objects, files, directories or globs, and returns the stored objects. Objects with a uid
    * are restored as they are; others go through admission. Existing objects are replaced and missing namespaces created.
    *
+   * An object with a `metadata.uid` is a dump, and any other object is a manifest. A cluster can hold objects that nobody
+   * could create as they are, so a dump skips admission and the rules that apply only to a create. It keeps its `uid` and
+   * `managedFields`. A manifest gets a new `uid`, and the manager `freshread-load` owns its fields.
+   *
+   * These rules apply to both:
+   *
+   * - An object keeps its status, generation, timestamps and owner references, and gets a new `resourceVersion`. The
+   *   status in a CRD manifest is ignored, because the server writes it. A CRD is established at once.
+   * - Objects that others depend on load first: CRDs, Namespaces, ServiceCIDRs, ServiceAccounts, and priority, runtime,
+   *   storage and ingress classes.
+   * - A Service keeps its IPs and node ports, even if they are outside the server's ranges. It cannot keep one that
+   *   another Service has.
+   * - Clusters do not store ComponentStatuses or `metrics.k8s.io` objects, so they are skipped with a warning.
+   *
+   * These rules apply when you load an object again:
+   *
+   * - A manifest inherits the `uid` of the object that it replaces.
+   * - A manifest without a status keeps the current status. If an immutable field changed, the status is reset instead.
+   * - Admission runs again, so a LimitRange or policy from the first load applies to the second.
+   * - A manifest with only a `generateName` creates a new object each time.
+   * - Changing a CRD's scope or stored versions would strand its objects, so a CRD manifest must be a valid update.
+   *
+   * Over HTTP, `POST /_freshread/load` accepts up to 3 MiB and returns warnings as `Warning` headers. With
+   * `?strict=true`, they are errors.
+   *
    * @throws TypeError for unreadable input; a `LoadError` that lists every rejected object
    */
   load(input: LoadInput, options?: LoadOptions): Promise<readonly KubeObject[]>
-  /** Returns all stored objects, or those of one resource (`pods`, `deployments.apps`). */
+  /**
+   * Returns all stored objects, or those of one resource (`pods`, `deployments.apps`). Over HTTP,
+   * `GET /_freshread/dump?resource=pods` returns a List.
+   */
   dump(resource?: string): Promise<readonly KubeObject[]>
-  /** Metrics in Prometheus' text format. */
+  /**
+   * Metrics in Prometheus' text format.
+   *
+   * The names of the watch cache's metrics start with `apiserver_watch_cache_`. Unlike the dashboard, they include the
+   * reads of the server's own controllers.
+   *
+   * - `read_wait_seconds` counts waits, even if the client has disconnected. A timeout takes just over 3 s, so it lands in
+   *   the `+Inf` bucket.
+   * - `consistent_read_total` counts LISTs without a resourceVersion, and in 1.38 such GETs too. The labels `success` and
+   *   `fallback` show the result.
+   * - `stalled_watchers`, `watcher_stalls_total` and `watcher_skipped_events_total` count slow watchers, in 1.38.
+   */
   metrics(): string
   /** Restores the initial state; see {@link Control.reset}. */
   reset(): Promise<void>

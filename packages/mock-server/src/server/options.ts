@@ -80,6 +80,9 @@ export interface KubeServerOptions {
   /**
    * Delays CRDs as a real server does: requests return 404 until a new CRD is established, and its first LIST or WATCH
    * returns 429 while its cache starts. Each takes 500 ms on the server's clock. Default false.
+   *
+   * The CRD's `Established` condition becomes true after the first delay. The 429 has `Retry-After: 1`. On a real server
+   * both delays vary, so a client sometimes sees neither error.
    */
   readonly coldCaches?: boolean
   /** The Kubernetes version whose watch cache is emulated, `1.29` to `1.38`. Kinds and validation stay those of the default, `1.37`. */

@@ -10,7 +10,18 @@ import { isComputed, resourceOf } from './resource-of.ts'
 import { readEntries, type Entry, type LoadInput, type WarningOptions } from './source.ts'
 import { storeObject } from './store-object.ts'
 
-/** Options of `load`. */
+/**
+ * Options of `load`.
+ *
+ * These problems cause a warning, and loading continues:
+ *
+ * - An object has an unknown field. The field is dropped.
+ * - A key appears twice. Its last value is used.
+ * - A file is empty.
+ * - A manifest has an invalid status.
+ * - A dump with a `resourceVersion` and a `creationTimestamp` fails validation. The rules may have changed since the
+ *   cluster stored it, so it is still loaded.
+ */
 export interface LoadOptions extends WarningOptions {
   /** Called after each object with the number processed so far and the total. */
   readonly onProgress?: (stored: number, all: number) => void

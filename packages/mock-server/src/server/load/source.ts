@@ -14,6 +14,10 @@ export interface TypedObject {
 /**
  * YAML or JSON text, an object, a List, a Blob or File, or (in Node) the `file:` URL of a file, a directory or a glob.
  * A string is always text, never a path.
+ *
+ * A file can hold several documents. Its encoding must be UTF-8, or UTF-16 with a byte order mark. A directory is searched
+ * recursively for `.yaml`, `.yml`, `.json`, `.jsonl` and `.ndjson` files. The search skips hidden entries, `node_modules`
+ * and symlinked subdirectories.
  */
 export type LoadSource = string | KubeObject | TypedObject | URL | Blob
 
