@@ -1,6 +1,7 @@
 import { createKubeServer } from '@freshread/mock-server'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { KubeClient } from '../../index.ts'
+import { resolveOperatorSettings } from '../../operator/options.ts'
 import type { CustomResourceDefinition, LabelSelector, PolicyRule } from '../../types.ts'
 import type { Webhook } from '../webhooks/webhook.ts'
 import type { OperatorManifest } from './manifest.ts'
@@ -157,8 +158,15 @@ describe('webhooks', () => {
   ] as const)('the %s calls the Service', (kind, path) => {
     expect(find(kind)).toMatchObject({
       metadata: { annotations: injection },
-      webhooks: [{ clientConfig: { service: { ...service, path } } }],
+      webhooks: [{ clientConfig: { service: { ...service, path } }, rules: [{ scope: '*' }] }],
     })
+  })
+
+  test("the Service and the volume fit runOperator's defaults", () => {
+    const { port, certFile } = resolveOperatorSettings({ name: 'widgets', webhooks: [conversion] }).webhookServer!
+    const { ports, volumeMounts } = find('Deployment')!.spec.template.spec!.containers[0]!
+    expect(ports).toContainEqual({ name: find('Service')?.spec?.ports?.[0]?.targetPort, containerPort: port })
+    expect(`${volumeMounts?.[0]?.mountPath}/tls.crt`).toBe(certFile)
   })
 
   test("the pods mount the Secret of a certificate for the Service's name", () => {

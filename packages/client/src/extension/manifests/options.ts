@@ -42,7 +42,8 @@ export interface OperatorManifestsOptions {
 const OWNER = 'operatorManifests'
 const array = { expected: 'an array', test: Array.isArray }
 
-const RULES: Rules<OperatorManifestsOptions> = {
+// A function, so that a bundler can drop the rules from programs that only define a resource.
+const optionRules = (): Rules<OperatorManifestsOptions> => ({
   name: {
     expected: 'up to 63 lower-case letters, digits and "-", starting with a letter, such as "my-operator"',
     test: matches(/^[a-z]([a-z\d-]{0,61}[a-z\d])?$/),
@@ -56,7 +57,7 @@ const RULES: Rules<OperatorManifestsOptions> = {
   webhooks: array,
   rules: array,
   createNamespace: ofType('boolean'),
-}
+})
 
 const ITEM_RULES: Rules<Pick<OperatorManifestsOptions, 'resources' | 'webhooks' | 'rules'>> = {
   resources: { expected: 'a result of defineResource()', test: (value) => isRecord(Object(value).crd) },
@@ -76,7 +77,7 @@ const ITEM_RULES: Rules<Pick<OperatorManifestsOptions, 'resources' | 'webhooks' 
 
 /** @throws TypeError for a missing, unknown or invalid option */
 export function checkOptions(given: OperatorManifestsOptions): void {
-  const options = validateOptions(OWNER, given, RULES)
+  const options = validateOptions(OWNER, given, optionRules())
   const missing = ['name', 'namespace', 'image'].find((name) => !(name in options))
   if (missing) throw new TypeError(`${OWNER}: option "${missing}" is required`)
   for (const name of ['resources', 'webhooks', 'rules'] as const) {

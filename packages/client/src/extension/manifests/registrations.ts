@@ -41,6 +41,8 @@ export function configurationsOf(operator: OperatorManifestsOptions): OperatorMa
     const webhooks = (operator.webhooks ?? []).flatMap(({ path, registration }) => {
       if (registration.type !== type) return []
       const webhook = { ...structuredClone(registration.webhook), clientConfig: clientConfigOf(operator, path) }
+      // The server's default. Without it, kubectl sees a change or a conflict in the list each time.
+      for (const rule of webhook.rules ?? []) rule.scope ??= '*'
       if (canBlockRecovery(webhook, operator)) {
         webhook.namespaceSelector = excluding([operator.namespace, 'kube-system'], webhook.namespaceSelector)
       }
