@@ -19,6 +19,7 @@ describe.each([
   ['live-page.md', 'examples/react-query'],
   ['next.md', 'examples/next-console'],
   ['operator.md', 'examples/controller'],
+  ['cronjob.md', 'examples/cronjob'],
   ['replace-mocks.md', 'examples/replace-mocks'],
 ])('%s', (guide, example) => {
   test('shows the current code of its example (update it with `pnpm generate guides`)', () => {

@@ -1,5 +1,6 @@
 // The installation routes of docs/guides/install.md.
-import { cpSync, readFileSync, writeFileSync } from 'node:fs'
+import assert from 'node:assert/strict'
+import { cpSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { runEtcd } from '../../../packages/core/src/storage/etcd/run-etcd.ts'
 import { externalTool } from '../../../scripts/external-tool.ts'
@@ -87,6 +88,17 @@ function verifyJest(project: Project, { tarballs }: Sources): void {
   project.run('npm', 'run', 'build')
 }
 
+/** Follows the CronJob guide as far as it goes without a cluster. */
+function verifyCronJobGuide(project: Project, { tarballs }: Sources): void {
+  // The guide starts in an empty folder.
+  for (const name of readdirSync(project.directory)) rmSync(join(project.directory, name))
+  followGuide('cronjob.md', project.directory)
+  project.run('npm', 'install', ...tarballs)
+  project.run('npm', 'test')
+  project.run('npm', 'run', 'build')
+  assert.match(project.run('freshread', 'manifests', 'manifests.ts'), /^kind: ValidatingWebhookConfiguration$/m)
+}
+
 /** Runs bundled.js from each bundler's output, with no option beyond the platform and the format. */
 function verifyBundlers(project: Project, { tarballs }: Sources): void {
   project.run('npm', 'install', ...tarballs, 'esbuild', 'vite')
@@ -161,6 +173,7 @@ export const routes: readonly Route[] = [
   { name: 'bundlers: esbuild, Vite SSR and two copies', verify: verifyBundlers },
   { name: 'Jest on Node 20', oldestNode: true, verify: verifyJest },
   { name: 'Jest on Node 24', verify: verifyJest },
+  { name: 'the CronJob guide on Node 20', oldestNode: true, verify: verifyCronJobGuide },
   {
     name: 'connect() on Node 20, Node 26, Bun and Deno',
     oldestNode: true,

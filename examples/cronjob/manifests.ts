@@ -1,0 +1,13 @@
+import { operatorManifests } from '@freshread/client/extension'
+import { CronJob } from './cronjob.ts'
+import rules from './rbac.json' with { type: 'json' }
+import { webhooks } from './webhooks.ts'
+
+export default operatorManifests({
+  name: 'cronjobs',
+  namespace: 'ops',
+  image: 'registry.example.com/cronjobs:1',
+  resources: [CronJob],
+  webhooks,
+  rules,
+})
