@@ -63,6 +63,10 @@ export const groups: Readonly<Record<string, Group>> = {
       'cached-reads': task("The cache's guarantees and cost rules", `${SOURCE} test/consistency/cache/cli.ts`),
       stress: task("The server's consistency under load", `${SOURCE} test/consistency/stress/cli.ts`),
       operator: afterBuild('Real operator processes under faults', `${SOURCE} test/consistency/operator/cli.ts`),
+      cronjob: task(
+        'The CronJob example and its webhooks on a real server',
+        `${SOURCE} test/consistency/cronjob/cli.ts`,
+      ),
       'operator-bugs': task('The seeded bugs that explore() finds', `${SOURCE} benchmarks/operator-bugs/main.ts`),
       'correct-programs': task(
         'explore() passes correct programs',

@@ -1,9 +1,7 @@
-import { setTimeout as sleep } from 'node:timers/promises'
 import type { Actor, Difference } from './differences.ts'
 
 /** A Lease lasts 15 s, and a candidate checks it every 2 to 4.4 s. The rest is for a busy machine. */
 const FAILOVER_MS = 30_000
-const WAIT_MS = 120_000
 
 /** A line of variant.ts. */
 export interface Line {
@@ -61,19 +59,6 @@ export class Checker {
     const kind = message.slice(0, 40)
     if (!this.#noted.has(kind)) this.note(message.slice(0, 190))
     this.#noted.add(kind)
-  }
-
-  /**
-   * Polls until `find` returns a truthy value, and returns that.
-   *
-   * @throws after two minutes
-   */
-  async waitFor<T>(what: string, find: () => T | Promise<T>): Promise<NonNullable<T>> {
-    for (const deadline = Date.now() + WAIT_MS; Date.now() < deadline; await sleep(250)) {
-      const found = await find()
-      if (found) return found
-    }
-    throw new Error(`${what} took over ${WAIT_MS} ms`)
   }
 
   violate(message: string): void {

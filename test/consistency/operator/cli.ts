@@ -11,6 +11,7 @@ import { FAULTS } from './faults.ts'
 import { Replicas } from './replicas.ts'
 import { SHARD_FAULTS } from './shard-faults.ts'
 import { changeWebsite } from './users.ts'
+import { waitFor } from './wait-for.ts'
 
 const { values } = readOptions({
   options: {
@@ -64,7 +65,7 @@ async function attempt(step: Promise<unknown>): Promise<void> {
 async function recover(what: string): Promise<void> {
   await sleep(3000)
   const since = Date.now()
-  await checker.waitFor(what, async () => {
+  await waitFor(what, async () => {
     const areReady = await Promise.all(replicas.pods().map((pod) => pod.isReady()))
     const isHealthy = areReady.every(Boolean) && (await replicas.coverEveryKey())
     return isHealthy && observedAt > since && checker.hasRecoveredFrom(since)
@@ -105,7 +106,7 @@ async function run(): Promise<void> {
   usersLeft.abort()
   const changeCount = await changes
   const lastChange = Date.now()
-  await attempt(checker.waitFor('the last work', () => observedAt > lastChange && undone === 0))
+  await attempt(waitFor('the last work', () => observedAt > lastChange && undone === 0))
   console.table({ faults: faultCount, 'changes to Websites': changeCount, ...checker.finish() })
 }
 

@@ -35,13 +35,7 @@ export class Cluster {
     for (const file of ['website.yaml', 'rbac.yaml', 'deployment.yaml']) await this.install(join(GUIDE, file))
     await this.install(join(import.meta.dirname, 'sites.yaml'))
     this.container = await containerOf(this.admin)
-    const response = await fetch(`${this.server.base}/api/v1/namespaces/ops/serviceaccounts/website-controller/token`, {
-      method: 'POST',
-      headers: { 'content-type': 'application/json' },
-      body: JSON.stringify({ spec: { expirationSeconds: 7 * 24 * 3600 } }),
-    })
-    if (!response.ok) throw new Error(`Cannot create a token: ${await response.text()}`)
-    this.token = ((await response.json()) as { status: { token: string } }).status.token
+    this.token = await createToken(this.server, 'website-controller')
   }
 
   install(file: string): Promise<KubeObject[]> {
@@ -54,4 +48,15 @@ export class Cluster {
     await stopControllers(join(this.folder, 'controllers'))
     await this.server.stop()
   }
+}
+
+/** A token of a service account in the namespace `ops`. */
+export async function createToken(server: RealServer, account: string): Promise<string> {
+  const response = await fetch(`${server.base}/api/v1/namespaces/ops/serviceaccounts/${account}/token`, {
+    method: 'POST',
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify({ spec: { expirationSeconds: 7 * 24 * 3600 } }),
+  })
+  if (!response.ok) throw new Error(`Cannot create a token: ${await response.text()}`)
+  return ((await response.json()) as { status: { token: string } }).status.token
 }

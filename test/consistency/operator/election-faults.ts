@@ -2,6 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Fault } from './faults.ts'
 import { withWebsites } from './users.ts'
+import { waitFor } from './wait-for.ts'
 
 const LEASE_SECONDS = 15
 
@@ -22,19 +23,19 @@ export const ELECTION_FAULTS: Readonly<Record<string, Fault>> = {
     await replicas.delete(replicas.pods('variant'), 'SIGTERM')
     await leases.delete('variant')
     const candidate = replicas.start('variant', { BLOCK_AT_MISSING_LEASE: 'true' })
-    await checker.waitFor('the read of the missing Lease', () => candidate.printed('blocked').length > 0)
+    await waitFor('the read of the missing Lease', () => candidate.printed('blocked').length > 0)
     const expiry = Date.now() + LEASE_SECONDS * 1000
     const spec = { holderIdentity: 'rival', leaseDurationSeconds: LEASE_SECONDS }
     await leases.create({ metadata: { name: 'variant' }, spec })
     candidate.kill('SIGCONT')
-    await checker.waitFor('the lost race', () => candidate.printed('lost-race').length > 0)
+    await waitFor('the lost race', () => candidate.printed('lost-race').length > 0)
     await leases.delete('variant')
     await sleep(expiry - Date.now())
     const [first] = candidate.printed('start')
     if (first && first.at < expiry) {
       checker.violate(`${candidate.name} began to work ${expiry - first.at} ms before its rival's Lease expired`)
     }
-    await checker.waitFor("the candidate's first reconcile", () => candidate.printed('start').length > 0)
+    await waitFor("the candidate's first reconcile", () => candidate.printed('start').length > 0)
     await replicas.delete([candidate], 'SIGTERM')
     replicas.replenish()
   },
@@ -42,8 +43,8 @@ export const ELECTION_FAULTS: Readonly<Record<string, Fault>> = {
   // The reconcile resumes before the overdue timers, and its next step creates the child that the successor has created.
   async 'blocked event loop'({ cluster, checker, replicas }) {
     await withWebsites(cluster.admin, 1, { 'block-until': Date.now() + 10_000 }, async ([key]) => {
-      const leader = await checker.waitFor('the block', () => replicas.printerOf('blocked', key))
-      await checker.waitFor('the takeover', () => replicas.printerOf('created', key))
+      const leader = await waitFor('the block', () => replicas.printerOf('blocked', key))
+      await waitFor('the takeover', () => replicas.printerOf('created', key))
       checker.onPause(leader.name)
       leader.kill('SIGCONT')
       await sleep(5000)

@@ -15,6 +15,8 @@ const RESTART_MS = 2000
 /** Every start and shutdown reports these, so they say nothing about a fault. */
 const ROUTINE = new Set(['failed', 'shutting down', 'the sources have not synced yet', ''])
 
+type PodCluster = Pick<Cluster, 'server' | 'folder' | 'caFile' | 'token' | 'container'>
+
 export interface PodOptions {
   readonly name: string
   /** Selects the port of the probes, after the oracle's six. */
@@ -34,14 +36,14 @@ export class Pod {
   readonly relay: Relay
   /** The output of all its processes, and their exits. */
   readonly log: string[] = []
-  readonly #cluster: Cluster
+  readonly #cluster: PodCluster
   readonly #options: PodOptions
   readonly #port: number
   readonly #running: Promise<void>
   #process: ChildProcess | undefined
   #isDeleted = false
 
-  constructor(cluster: Cluster, options: PodOptions) {
+  constructor(cluster: PodCluster, options: PodOptions) {
     this.name = options.name
     this.slot = options.slot
     this.relay = new Relay(Number(new URL(cluster.server.secureBase).port))

@@ -3,6 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { Fault } from './faults.ts'
 import type { Pod } from './pod.ts'
 import { withWebsites } from './users.ts'
+import { waitFor } from './wait-for.ts'
 
 /** One catch-up, and room for shards that are released later than the others. The first sync uses a watch instead. */
 const MAX_LISTS = 3
@@ -19,11 +20,11 @@ export const SHARD_FAULTS: Readonly<Record<string, Fault>> = {
   async 'two replicas leave, and join again'({ checker, replicas }) {
     const shards = replicas.shards!
     await replicas.delete(replicas.pods('variant').slice(0, -1), 'SIGTERM')
-    await checker.waitFor('the move to the last replica', async () => (await countShards(replicas.pods())) === shards)
+    await waitFor('the move to the last replica', async () => (await countShards(replicas.pods())) === shards)
     const joiner = replicas.start('variant')
     const share = Math.floor(shards / 2)
-    await checker.waitFor('the move to the new replica', async () => (await countShards([joiner])) >= share)
-    await checker.waitFor("the new replica's first reconcile", () => joiner.printed('start').length > 0)
+    await waitFor('the move to the new replica', async () => (await countShards([joiner])) >= share)
+    await waitFor("the new replica's first reconcile", () => joiner.printed('start').length > 0)
     await sleep(3000)
     for (const [resource, { length }] of Map.groupBy(joiner.printed('list'), ({ subject }) => subject)) {
       checker.note(`${joiner.name}'s lists of ${resource}: ${length}`)
@@ -36,9 +37,9 @@ export const SHARD_FAULTS: Readonly<Record<string, Fault>> = {
     // The guide's heap limit is for far fewer objects.
     const pod = replicas.start('many-keys', { NODE_OPTIONS: '', KEYS: String(MANY.keys), SHARDS: String(MANY.shards) })
     const hasLostLease = (): boolean => pod.log.some((line) => /lost Lease|not renewed in time|^exited/.test(line))
-    await checker.waitFor(`${MANY.keys} keys`, () => pod.printed('reconciled-all').length > 0 || hasLostLease())
+    await waitFor(`${MANY.keys} keys`, () => pod.printed('reconciled-all').length > 0 || hasLostLease())
     if (hasLostLease()) checker.violate(`${pod.name} lost a Lease while it took ${MANY.keys} keys`)
-    else await checker.waitFor('all shards in the metrics', async () => (await countShards([pod])) === MANY.shards)
+    else await waitFor('all shards in the metrics', async () => (await countShards([pod])) === MANY.shards)
     await replicas.delete([pod], 'SIGTERM')
     if (pod.log.at(-1) !== 'exited with 0') checker.violate(`${pod.name} ${pod.log.at(-1)}`)
   },
@@ -48,15 +49,15 @@ export const SHARD_FAULTS: Readonly<Record<string, Fault>> = {
     const shards = replicas.shards!
     const until = Date.now() + 19_000
     await withWebsites(cluster.admin, 1, { 'slow-until': until }, async ([key]) => {
-      const victim = await checker.waitFor('the slow reconcile', () => replicas.printerOf('start', key))
+      const victim = await waitFor('the slow reconcile', () => replicas.printerOf('start', key))
       const others = replicas.pods('variant').filter((pod) => pod !== victim)
       const sentAt = Date.now()
       victim.kill('SIGTERM')
-      await checker.waitFor('the move of the other shards', async () => (await countShards(others)) >= shards - 1)
+      await waitFor('the move of the other shards', async () => (await countShards(others)) >= shards - 1)
       const movedMs = Date.now() - sentAt
       checker.note(`the other shards of ${victim.name} moved in ${movedMs} ms`)
       if (movedMs > MOVE_MS) checker.violate(`one slow reconcile kept the other shards of ${victim.name} idle`)
-      await checker.waitFor('the end of the slow reconcile', () => victim.printed('end', key).length > 0)
+      await waitFor('the end of the slow reconcile', () => victim.printed('end', key).length > 0)
       if (victim.printed('created', key).length === 0) checker.violate(`${victim.name} did not finish ${key}`)
     })
   },
