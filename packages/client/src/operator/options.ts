@@ -37,7 +37,39 @@ export interface OperatorOptions {
     readonly kube: KubeClient
     readonly cache: KubeCache
   }) => readonly AnyController[] | Promise<readonly AnyController[]>
-  /** Serves `/livez`, `/readyz`, `/healthz` and `/metrics`, without authentication. Default: no server. */
+  /**
+   * Serves `/livez`, `/readyz`, `/healthz` and `/metrics`, without authentication. Default: no server.
+   *
+   * | Problem | `/livez` | `/healthz` | `/readyz` |
+   * |---|---|---|---|
+   * | A reconcile ignores its signal, after its timeout or while its shard should move | 503 | 503 | 503 |
+   * | A source's cache has been closed | 503 | 503 | 503 |
+   * | `controllers` has not returned within `syncTimeoutMs` | 503 | 200 | 503 |
+   * | A watch is failing, or reconciles have waited 30 seconds for one | 200 | 503 | 503 |
+   * | The sources are still loading, or the operator is shutting down | 200 | 200 | 503 |
+   * | The last request for a Lease failed, or one of `readyChecks` fails | 200 | 200 | 503 |
+   * | The last reconcile of some key threw the `KubeError` of a missing permission | 200 | 200 | 503 |
+   * | The watch of one namespace fails, in a view with `namespaceSelector` | 200 | 200 | 200 |
+   *
+   * The option `webhooks` changes the column of `/readyz`. A 401 or 403 fails `/readyz` only if it concerns the
+   * operator's own identity, and not a tenant's. An access review checks a missing permission every five seconds, so
+   * the operator is ready soon after you grant it.
+   *
+   * No probe detects a frozen watch cache in the API server while the operator has no write to wait for. The watch stays
+   * open and delivers nothing, so the operator looks idle.
+   *
+   * | Prefix | Metrics |
+   * |---|---|
+   * | `controller_runtime_` | `reconcile_total`, `reconcile_errors_total`, `reconcile_timeouts_total`, `reconcile_time_seconds`, `active_workers`, `max_concurrent_reconciles` |
+   * | `controller_runtime_webhook_` | `requests_total`, `requests_in_flight`, `latency_seconds` |
+   * | `workqueue_` | `depth`, `adds_total`, `retries_total`, `queue_duration_seconds`, `work_duration_seconds`, `unfinished_work_seconds`, `longest_running_processor_seconds` |
+   * | `leader_election_` | `master_status` |
+   * | `rest_client_` | `requests_total` |
+   * | `freshread_` | `cache_reads_total`, `cache_wait_duration_seconds`, `events_dropped_total`, `keys_skipped_total` (queued keys of other replicas), `webhook_errors_total` |
+   *
+   * The label `controller` is the controller's `name`. If several controllers have the same name, the later ones get the
+   * suffixes `-2`, `-3` and so on.
+   */
   readonly port?: number | undefined
   /** The address on which `port` is opened, such as `127.0.0.1`. Default: all interfaces. */
   readonly host?: string | undefined
@@ -45,7 +77,12 @@ export interface OperatorOptions {
    * Receives the lifecycle, the client's warnings, and each failure with the fields `err`, `controller` and `key`. A
    * reconcile gets a child of it. While the operator runs, it replaces the `warn` function of the client's session.
    *
-   * Default: only warnings are logged, through `warn`. Those about your own code include the stack.
+   * The start, each change of a Lease's holder and the shutdown have the level `info`. The warnings of the client and the
+   * API server have `warn`, and failures have `error`. Each level receives `(fields, message)`. winston expects the
+   * opposite order, so it needs a wrapper.
+   *
+   * Default: only warnings are logged, through `warn`, and a reconcile's `logger` is `undefined`. Warnings about your own
+   * code include the stack.
    */
   readonly logger?: Logger | undefined
   /**
@@ -94,7 +131,10 @@ export interface OperatorOptions {
   readonly onLeader?:
     | ((signal: AbortSignal, context: { readonly kube: KubeClient; readonly cache: KubeCache }) => unknown)
     | undefined
-  /** Default: `connect()`. */
+  /**
+   * Default: `connect()`. In a test, a controller's `whenIdle()` also waits until the replica has made its first attempt
+   * to become the leader.
+   */
   readonly client?: KubeClient | undefined
   /** Stops the operator, as SIGINT and SIGTERM do. */
   readonly signal?: AbortSignal | undefined
@@ -109,7 +149,29 @@ export interface OperatorOptions {
    * @default 20000
    */
   readonly gracePeriodMs?: number | undefined
-  /** Divides the keys among all replicas, in this many parts: 128 at most. Default: one replica reconciles all keys. */
+  /**
+   * Divides the keys among all replicas, in this many parts: 128 at most. Default: one replica reconciles all keys. If
+   * two controllers have the same key, it is in the same shard for both.
+   *
+   * Before a replica releases a shard, it lets that shard's reconciles finish, so a slow reconcile delays only its own
+   * shard. The next holder catches up with the server, and then reconciles every key in the shard. Shards that move
+   * together share one catch-up. A replica that loses a shard's Lease aborts that shard's reconciles, logs a warning,
+   * and continues with its other shards.
+   *
+   * All replicas hold the main Lease `NAME` together, each with an annotation `replica.freshread.dev/ID`. If a replica
+   * loses that Lease, `runOperator` rejects. Each shard has its own Lease, such as `NAME.3-of-16`. Renewing them costs
+   * one write for each shard and one for each replica, every `retryPeriodMs`.
+   *
+   * Replicas with different values, or without the option, never work at the same time. During such an upgrade, the new
+   * replicas are ready and log a warning. They start to work when the last old replica has stopped.
+   *
+   * All Leases have the label `freshread.dev/operator=NAME`, in which a name of over 63 characters is shortened. After
+   * you change the option from 16, delete the old Leases:
+   *
+   * ```sh
+   * kubectl delete leases -l freshread.dev/operator=NAME,freshread.dev/shards=16
+   * ```
+   */
   readonly shards?: number | undefined
   /**
    * Admission and conversion webhooks, which every replica serves over TLS from its start until its end. Their errors

@@ -18,13 +18,27 @@ const SIGNALS = ['SIGINT', 'SIGTERM'] as const
 export function runOperator(options: WebhookOperatorOptions): Promise<void>
 /**
  * Runs controllers in production: it connects, elects a leader, serves probes and metrics, and shuts down gracefully.
- * A new leader's first reconcile sees its predecessor's writes.
  *
- * On SIGINT, SIGTERM or `signal`, it lets running reconciles finish, writes their Events, releases the Lease and
- * resolves. A second SIGINT or SIGTERM ends the process at once.
+ * Every replica loads its sources, so a missing permission shows at once instead of at the next failover. A new leader
+ * catches up with one list of metadata for each informer. Its first reconcile sees its predecessor's writes through
+ * its sources, other views of the same session, and live reads.
  *
- * @throws with the code `ERR_LEADERSHIP_LOST` if the Lease is lost, a TimeoutError if a source does not sync in time,
- * an Error if a reconcile ignores its signal, or the error of `onLeader`. Let the process exit then
+ * A new leader also reconciles the objects that were deleted while it was a standby, and remembers at least the last
+ * 10,000 of them. `reconcileMissing` may therefore run again for an object that its predecessor has handled.
+ *
+ * On SIGINT, SIGTERM or `signal`, it starts no further reconcile and lets the running ones finish. It then writes their
+ * Events for up to five seconds, releases the Lease and resolves. A second SIGINT or SIGTERM ends the process at once.
+ *
+ * | Failure | Error |
+ * |---|---|
+ * | The Lease is lost. Running reconciles are aborted at once | The code is `ERR_LEADERSHIP_LOST`. The message includes the last failed request |
+ * | A source does not load, or its watch does not open, within `syncTimeoutMs` | A `TimeoutError`. After a 403, it names the missing verb and resource |
+ * | `onLeader` throws | Its error |
+ * | The server keeps refusing the requests for the Lease | The message names the missing verb |
+ * | A reconcile is still running two seconds after the shutdown aborted it | The message names the key. The Lease is left to expire, so that the next leader does not overlap with that reconcile |
+ * | A port cannot be opened, or the webhooks have no valid certificate at the start | The message names the port or the file |
+ *
+ * @throws for each of these failures. Let the process exit then
  * @example
  * ```ts
  * await runOperator({
