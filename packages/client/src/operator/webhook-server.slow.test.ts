@@ -176,6 +176,19 @@ describe('serving', () => {
     expect((await call({ agent })).status).toBe(200)
   })
 
+  it('outlasts a caller that disconnects in the middle of its body', async () => {
+    const { port, get, logged } = await serve()
+    const headers = { 'content-type': 'application/json' }
+    const sent = request({ host: '127.0.0.1', port, path: PATH, method: 'POST', ca: first.cert, agent: false, headers })
+    const inFlight = (count: number) =>
+      vi.waitUntil(async () => (await get('/metrics')).includes(`in_flight{webhook="${PATH}"} ${count}`), 10_000)
+    sent.on('error', () => {}).write('{')
+    await inFlight(1)
+    sent.destroy()
+    await inFlight(0)
+    expect(logged('error')).toEqual([])
+  })
+
   it("aborts the function's signal when the caller disconnects, without an error", async () => {
     const { webhook, nextReview } = slowWebhook()
     const { call, get, logged } = await serve({ webhooks: [webhook] })
@@ -290,6 +303,18 @@ describe('shutdown', () => {
     release()
     expect((await called).json).toMatchObject({ response: { allowed: true } })
     expect(await ended).toBe('resolved')
+  })
+
+  it('finishes sending a large response', async () => {
+    const size = 32 * 2 ** 20
+    const { port, clock, replica } = await serve({
+      webhooks: [{ path: PATH, fetch: () => new Response(new Uint8Array(size)) }],
+    })
+    const sent = request({ host: '127.0.0.1', port, path: PATH, method: 'POST', ca: first.cert, agent: false })
+    const [response] = (await once(sent.end(), 'response')) as [IncomingMessage]
+    replica.stop()
+    await clock.step(5000)
+    expect((await text(response)).length).toBe(size)
   })
 
   it('aborts a review after the grace period, with a warning', async () => {

@@ -121,7 +121,8 @@ export class WebhookServer {
     const body = Buffer.from(await result.arrayBuffer())
     const headers = { ...Object.fromEntries(result.headers), 'content-length': body.length }
     if (this.#options.shutdown.aborted) response.setHeader('connection', 'close')
-    response.writeHead(result.status, headers).end(body)
+    // Closing the server would destroy the connection of a response that has ended but is still being sent.
+    response.writeHead(result.status, headers).write(body, () => response.end())
   }
 
   #onError(path: string, error: unknown): void {
