@@ -81,6 +81,7 @@ test.each([
   ['a.ts', 'export default []', 'the default export of a.ts is an empty array'],
   ['a.ts', `export default [${OBJECT}, null]`, 'item 1 of the default export of a.ts is not an object with apiVersion'],
   ['a.ts', "throw new Error('No image')", 'Error: No image'],
+  ['a.ts', 'enum A {}', 'for enums, path aliases or imports without ".ts", run "npm install --save-dev tsx"'],
   ['a.ts', 'process.exit(0)', 'a.ts failed or exited while it was loading'],
 ])('fails for %s with %j', (file, text, message) => {
   expect(run({ 'a.ts': text }, file)).toMatchObject({ status: 2, stdout: '', stderr: expect.stringContaining(message) })

@@ -7,6 +7,7 @@ import { toYAML } from '../apiserver/endpoints/wire/yaml.ts'
 
 const TYPESCRIPT = /\.[cm]?ts$/
 const JAVASCRIPT = /\.[cm]?js$/
+const INSTALL_TSX = 'run "npm install --save-dev tsx"'
 const EXAMPLE = 'export default operatorManifests({ ... })'
 
 /** Sends a module's default export to the parent process. It then exits, even if the module has left a timer running. */
@@ -45,14 +46,19 @@ async function importDefault(file: string): Promise<unknown> {
   }
   if (!statSync(file, { throwIfNoEntry: false })?.isFile()) throw new Error(`manifests: there is no file ${file}`)
   const url = pathToFileURL(realpathSync(file))
-  const flags = [...process.execArgv, ...(TYPESCRIPT.test(file) ? typeScriptFlags(file, url) : [])]
+  const loaderFlags = TYPESCRIPT.test(file) ? typeScriptFlags(file, url) : undefined
+  const flags = [...process.execArgv, ...(loaderFlags ?? [])]
   const child = spawn(process.execPath, [...flags, '--input-type=module', '--eval', LOADER, url.href], {
     stdio: ['inherit', process.stderr.fd, 'inherit', 'ipc'],
   })
   let result: { manifests?: unknown } | undefined
   child.on('message', (message: object) => (result = message))
   await once(child, 'close')
-  if (!result) throw new Error(`manifests: ${file} failed or exited while it was loading`)
+  if (!result) {
+    const isStrippedByNode = loaderFlags?.length === 0
+    const hint = isStrippedByNode ? `; for enums, path aliases or imports without ".ts", ${INSTALL_TSX}` : ''
+    throw new Error(`manifests: ${file} failed or exited while it was loading${hint}`)
+  }
   if (result.manifests === undefined) {
     throw new Error(`manifests: ${file} has no objects as its default export; write "${EXAMPLE}"`)
   }
@@ -66,7 +72,7 @@ function typeScriptFlags(file: string, url: URL): string[] {
   } catch (cause) {
     if (process.features.typescript) return []
     throw new Error(
-      `manifests: Node ${process.versions.node} cannot load ${file}; run "npm install --save-dev tsx", or use Node 22.18 or later`,
+      `manifests: Node ${process.versions.node} cannot load ${file}; ${INSTALL_TSX}, or use Node 22.18 or later`,
       { cause },
     )
   }
