@@ -4,7 +4,7 @@ import { gzipSync } from 'node:zlib'
 import { build } from 'esbuild'
 
 interface Program {
-  readonly entry: 'index' | 'node'
+  readonly entry: 'index' | 'node' | 'extension'
   readonly imports: string
   /** Minified and gzipped, with the code that is loaded on demand. */
   readonly limitKb: number
@@ -18,10 +18,19 @@ const programs: readonly Program[] = [
   { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 89 },
   { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 99 },
   { entry: 'node', imports: 'connect', limitKb: 154 },
+  { entry: 'extension', imports: 'defineResource', limitKb: 55 },
 ]
 
 /** Text from the messages of functions that no program above imports. */
-const UNUSED = ['restartRollout', 'copyToPod', 'copyFromPod', 'listContexts', 'execInPod', 'runOperator']
+const UNUSED = [
+  'restartRollout',
+  'copyToPod',
+  'copyFromPod',
+  'listContexts',
+  'execInPod',
+  'runOperator',
+  'Invalid JSON Pointer',
+]
 
 const resolveDir = join(import.meta.dirname, '../packages/client/dist')
 for (const { entry, imports, limitKb } of programs) {

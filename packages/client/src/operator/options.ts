@@ -32,7 +32,10 @@ export interface ServedWebhook {
 export interface OperatorOptions {
   /** The name of the Lease. Replicas with the same name take turns, or share the shards. */
   readonly name: string
-  /** Creates the controllers. `runOperator` runs them, and closes the cache when it ends. */
+  /**
+   * Creates the controllers. `runOperator` runs them, and closes the cache when it ends. With `webhooks`, the array may
+   * be empty.
+   */
   readonly controllers: (context: {
     readonly kube: KubeClient
     readonly cache: KubeCache
@@ -175,7 +178,7 @@ export interface OperatorOptions {
   readonly shards?: number | undefined
   /**
    * Admission and conversion webhooks, which every replica serves over TLS from its start until its end. Their errors
-   * are logged. With webhooks, `controllers` is optional, and an operator without controllers or `onLeader` uses no Lease.
+   * are logged. An operator with only webhooks, and no `onLeader`, uses no Lease.
    *
    * A cache may need a conversion webhook in order to sync, and the API server calls only ready pods. With webhooks,
    * `/readyz` therefore fails only for `readyChecks` and during the shutdown. Its response still lists other problems.
@@ -203,10 +206,6 @@ export interface OperatorOptions {
       }
     | undefined
 }
-
-/** With webhooks, an operator needs no controllers. */
-export type WebhookOperatorOptions = Omit<OperatorOptions, 'controllers'> &
-  Partial<Pick<OperatorOptions, 'controllers'>> & { readonly webhooks: readonly ServedWebhook[] }
 
 type WebhookServerOptions = NonNullable<OperatorOptions['webhookServer']>
 
@@ -294,8 +293,8 @@ const ELECTION_RULES: Rules<ElectionOptions> = {
 }
 
 /** @throws TypeError for a missing, unknown or invalid option */
-export function resolveOperatorSettings(given: OperatorOptions | WebhookOperatorOptions): OperatorSettings {
-  const options = validateOptions('runOperator', given as OperatorOptions, RULES)
+export function resolveOperatorSettings(given: OperatorOptions): OperatorSettings {
+  const options = validateOptions('runOperator', given, RULES)
   const webhookServer = resolveWebhookServer(options)
   const missing = (webhookServer ? ['name'] : ['name', 'controllers']).find((name) => !(name in options))
   if (missing) throw new TypeError(`runOperator: option "${missing}" is required`)

@@ -3,21 +3,13 @@ import { connect } from '../node/connect.ts'
 import { FreshReadSession } from '../session/fresh-read-session.ts'
 import { guardLogger, redirectWarnings } from './logging.ts'
 import { Operator } from './operator.ts'
-import { type OperatorOptions, type WebhookOperatorOptions, resolveOperatorSettings } from './options.ts'
+import { type OperatorOptions, resolveOperatorSettings } from './options.ts'
 
 const SIGNALS = ['SIGINT', 'SIGTERM'] as const
 
 /**
- * Serves webhooks over TLS, with or without controllers.
- *
- * @example
- * ```ts
- * await runOperator({ name: 'policies', port: 8080, webhooks: [requireTeam] })
- * ```
- */
-export function runOperator(options: WebhookOperatorOptions): Promise<void>
-/**
- * Runs controllers in production: it connects, elects a leader, serves probes and metrics, and shuts down gracefully.
+ * Runs controllers in production: it connects, elects a leader, serves webhooks, probes and metrics, and shuts down
+ * gracefully.
  *
  * Every replica loads its sources, so a missing permission shows at once instead of at the next failover. A new leader
  * catches up with one list of metadata for each informer. Its first reconcile sees its predecessor's writes through
@@ -48,8 +40,7 @@ export function runOperator(options: WebhookOperatorOptions): Promise<void>
  * })
  * ```
  */
-export function runOperator(options: OperatorOptions): Promise<void>
-export async function runOperator(options: OperatorOptions | WebhookOperatorOptions): Promise<void> {
+export async function runOperator(options: OperatorOptions): Promise<void> {
   const settings = resolveOperatorSettings(options)
   const session = settings.client?.session ?? new FreshReadSession()
   const logger = settings.logger && guardLogger(settings.logger, session.options.warn)

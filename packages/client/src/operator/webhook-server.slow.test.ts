@@ -61,6 +61,7 @@ async function serve(options: Partial<OperatorOptions> = {}, cluster = operatorC
     client: process.kube,
     signal: stop.signal,
     logger: loggerWith({}),
+    controllers: () => [],
     ...options,
     webhooks: options.webhooks ?? [podWebhook()],
     webhookServer: { port: 0, host: '127.0.0.1', ...volume.files },
@@ -119,6 +120,11 @@ describe('serving', () => {
     const { call, server } = await serve()
     expect((await call()).json).toMatchObject({ response: { allowed: true } })
     expect(server.journal.entries()).toEqual([])
+  })
+
+  it('accepts a JavaScript caller that leaves out "controllers"', async () => {
+    const { call } = await serve({ controllers: undefined as never })
+    expect((await call()).status).toBe(200)
   })
 
   it('still elects a leader for onLeader', async () => {
@@ -252,7 +258,7 @@ describe('the certificate', () => {
   it('is required at the start', async () => {
     const { files } = secretVolume()
     rmSync(files.certFile)
-    const options = { name: 'op', client: operatorCluster().admin, webhooks: [podWebhook()] }
+    const options = { name: 'op', client: operatorCluster().admin, webhooks: [podWebhook()], ...withOptions() }
     await expect(runOperator({ ...options, webhookServer: { port: 0, ...files } })).rejects.toThrow(
       `${files.certFile} cannot be read (ENOENT); mount the Secret of the certificate`,
     )
@@ -265,6 +271,7 @@ describe('the certificate', () => {
       client: operatorCluster().admin,
       webhooks: [podWebhook()],
       webhookServer,
+      ...withOptions(),
     })
     await expect(running).rejects.toThrow("because <a file's content instead of its path> cannot be read")
   })

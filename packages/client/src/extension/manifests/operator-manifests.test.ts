@@ -163,7 +163,11 @@ describe('webhooks', () => {
   })
 
   test("the Service and the volume fit runOperator's defaults", () => {
-    const { port, certFile } = resolveOperatorSettings({ name: 'widgets', webhooks: [conversion] }).webhookServer!
+    const { port, certFile } = resolveOperatorSettings({
+      name: 'widgets',
+      webhooks: [conversion],
+      controllers: () => [],
+    }).webhookServer!
     const { ports, volumeMounts } = find('Deployment')!.spec.template.spec!.containers[0]!
     expect(ports).toContainEqual({ name: find('Service')?.spec?.ports?.[0]?.targetPort, containerPort: port })
     expect(`${volumeMounts?.[0]?.mountPath}/tls.crt`).toBe(certFile)
