@@ -8,6 +8,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import type { TLSSocket } from 'node:tls'
+import { getHeapStatistics } from 'node:v8'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { makeCertificate } from '../../../mock-server/src/hosts/node/certificate.ts'
 import { forbid, operatorCluster } from '../../test/operator-cluster.ts'
@@ -180,6 +181,14 @@ describe('serving', () => {
     agent.maxSockets = 1
     expect((await call({ agent, headers }, ' '.repeat(20 * 2 ** 20))).status).toBe(413)
     expect((await call({ agent })).status).toBe(200)
+  })
+
+  it('refuses a review that would exhaust the heap, without reading it', async () => {
+    const fetch = vi.fn()
+    const { call } = await serve({ webhooks: [{ path: PATH, fetch }] })
+    const { json } = await call({ headers: { 'content-length': getHeapStatistics().heap_size_limit / 4 } })
+    expect(json).toMatchObject({ code: 413, message: expect.stringContaining('--max-old-space-size') })
+    expect(fetch).not.toHaveBeenCalled()
   })
 
   it('outlasts a caller that disconnects in the middle of its body', async () => {

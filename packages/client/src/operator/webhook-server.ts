@@ -8,6 +8,7 @@ import { once } from 'node:events'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { type Server, createServer } from 'node:https'
 import type { Socket } from 'node:net'
+import { getHeapStatistics } from 'node:v8'
 import { type Clock, delay } from '../lib/clock.ts'
 import { withDeadline } from '../lib/deadline.ts'
 import type { Logger } from '../lib/logger.ts'
@@ -24,6 +25,8 @@ import { ServingCertificate } from './serving-certificate.ts'
 const KEEP_ALIVE_MS = 120_000
 /** For the reviews in flight after a failure. The process must end before another leader starts. */
 const FAILURE_GRACE_MS = 1000
+/** A review needs several times its size in memory. Without this limit, one large list would end the process. */
+const MAX_BODY_BYTES = Math.floor(getHeapStatistics().heap_size_limit / 8)
 
 interface WebhookServerOptions extends WebhookSettings {
   readonly gracePeriodMs: number
@@ -112,6 +115,10 @@ export class WebhookServer {
     signal: AbortSignal,
   ): Promise<Response> {
     if (method !== 'POST') return failure(405, `The method must be POST, got ${method}`, { allow: 'POST' })
+    if (Number(headers['content-length']) > MAX_BODY_BYTES) {
+      const remedy = "list in pages, or raise the operator's --max-old-space-size"
+      return failure(413, `The review exceeds ${MAX_BODY_BYTES} bytes, an eighth of the heap; ${remedy}`)
+    }
     const init = { method, headers, body, signal, duplex: 'half' } as unknown as RequestInit
     const onError = (error: unknown): void => this.#onError(webhook.path, error)
     return webhook.fetch(new Request(`https://localhost${url}`, init), { onError })

@@ -163,7 +163,8 @@ export interface KubeServerOptions {
    * - An origin such as `https://127.0.0.1:9443`, whose certificate is checked against the `caBundle`.
    *
    * Handlers and functions run in this process, and need no certificate. A handler's request is aborted at the webhook's
-   * timeout, and its redirects are not followed. Its second argument is `{ onError }`, which logs to `console.error`.
+   * timeout, and its redirects are not followed. Its second argument has the server's `clock`, and an `onError` that
+   * logs to `console.error`.
    *
    * Unmapped webhooks with a URL are called at that URL. By default no webhook is called, and CRD conversion changes
    * only `apiVersion`.

@@ -1,4 +1,4 @@
-import type { KubeObject } from '@freshread/core'
+import type { Clock, KubeObject } from '@freshread/core'
 
 /** An admission webhook's request and response (`admission.k8s.io/v1: AdmissionReview`). */
 export interface AdmissionReview {
@@ -54,7 +54,10 @@ export type WebhookTarget = string | Webhook['answer']
 
 /** A fetch-style webhook, such as one from `@freshread/client/extension`. The server logs the errors passed to `onError`. */
 export interface WebhookHandler {
-  fetch(request: Request, options: { readonly onError: (error: unknown) => void }): Response | Promise<Response>
+  fetch(
+    request: Request,
+    options: { readonly clock: Clock; readonly onError: (error: unknown) => void },
+  ): Response | Promise<Response>
 }
 
 /** One handler for every path, or several that each serve their own `path`. */

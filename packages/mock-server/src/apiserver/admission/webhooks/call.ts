@@ -4,7 +4,7 @@ import { fieldsAt, numberAt, stringAt, type Fields } from '../../resources/field
 import type { AdmissionReview, WebhookTargets } from '../../resources/webhook-target.ts'
 import type { VerbHost } from '../../scope.ts'
 import { parseBody } from '../../endpoints/wire/decode-body.ts'
-import { postToHandler } from './handlers.ts'
+import { postToHandler, type CallControl } from './handlers.ts'
 import { postJson, WebhookFailure, type HttpAnswer } from './network.ts'
 
 /** What is asked of a webhook. */
@@ -42,7 +42,7 @@ export async function callWebhook(
     stop = () => clock.clearTimeout(timer)
   })
   try {
-    return await Promise.race([send(target, address, { client, review }, ended.signal), timeout])
+    return await Promise.race([send(target, address, { client, review }, { clock, signal: ended.signal }), timeout])
   } catch (error) {
     if (error instanceof WebhookFailure) throw error
     // Go writes the port even where it is the usual one.
@@ -72,11 +72,11 @@ async function send(
   target: WebhookTargets[string],
   address: URL,
   { client, review }: Omit<WebhookCall, 'seconds'>,
-  signal: AbortSignal,
+  { clock, signal }: CallControl,
 ): Promise<unknown> {
   if (typeof target === 'function') return target(review, decodeURIComponent(address.pathname))
   const body = stringifyJSON(review)
-  if (typeof target === 'object') return reviewOf(await postToHandler(target, address, body, signal))
+  if (typeof target === 'object') return reviewOf(await postToHandler(target, address, body, { clock, signal }))
   const bundle = stringAt(client, 'caBundle')
   const answer = await postJson(new URL(address.pathname + address.search, target), body, {
     authorities: bundle === '' ? undefined : decoder.decode(decodeBase64(bundle)),

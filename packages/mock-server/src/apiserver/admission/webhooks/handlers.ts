@@ -1,18 +1,24 @@
+import type { Clock } from '@freshread/core'
 import { goQuote } from '@freshread/core/apiserver'
 import { printError } from '../../../lib/terminal.ts'
 import type { WebhookHandler, WebhookHandlers } from '../../resources/webhook-target.ts'
 import { REQUEST_HEADERS, type HttpAnswer } from './network.ts'
+
+export interface CallControl {
+  readonly clock: Clock
+  readonly signal: AbortSignal
+}
 
 /** Posts JSON to a fetch-style handler in this process. */
 export async function postToHandler(
   handlers: WebhookHandlers,
   address: URL,
   body: string,
-  signal: AbortSignal,
+  { clock, signal }: CallControl,
 ): Promise<HttpAnswer> {
   const path = decodeURIComponent(address.pathname)
   const request = new Request(address, { method: 'POST', headers: REQUEST_HEADERS, body, signal })
-  const response = await handlerFor(handlers, path).fetch(request, { onError: (error) => logError(path, error) })
+  const response = await handlerFor(handlers, path).fetch(request, { clock, onError: (error) => logError(path, error) })
   if (typeof response?.arrayBuffer !== 'function') throw new Error("the webhook's fetch() did not return a Response")
   return {
     status: response.status,

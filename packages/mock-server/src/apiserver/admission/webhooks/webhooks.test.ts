@@ -3,7 +3,7 @@ import { createServer as createSecureServer, Server as SecureServer } from 'node
 import type { AddressInfo } from 'node:net'
 import type { KubeObject } from '@freshread/core'
 import { FakeClock } from '@freshread/core/testing'
-import { afterEach, describe, expect, it } from 'vitest'
+import { afterEach, describe, expect, it, vi } from 'vitest'
 import { expectWarning } from '../../../../../../test/setup/warnings.ts'
 import { type Answer, ask } from '../../../../test/requests.ts'
 import { authoritiesOf, makeCertificate } from '../../../hosts/node/certificate.ts'
@@ -262,6 +262,14 @@ describe('a fetch-style handler', () => {
     await clock.step(3000)
     expect(signal.aborted).toBe(true)
     expect((await refused).message).toContain('context deadline exceeded')
+  })
+
+  it("receives the server's clock, so that it can deny before the timeout", async () => {
+    const clock = new FakeClock()
+    const fetch = vi.fn(denying('late').fetch)
+    await withHooks('Validating', { ...at({ fetch }), clock }, { a: {} })
+    await create('a')
+    expect(fetch.mock.calls[0]![1].clock).toBe(clock)
   })
 
   it('has the errors that it passes to onError logged, with their stacks', async () => {
