@@ -137,6 +137,7 @@ export default defineConfig({
           { text: 'The watch cache', link: '/reference/watch-cache' },
           { text: 'Conformance', link: '/reference/conformance' },
           { text: 'Alternatives and performance', link: '/reference/performance' },
+          { text: 'Dependencies', link: '/reference/dependencies' },
           { text: 'Compatibility', link: '/reference/compatibility' },
           { text: 'Upgrading to 0.1.0', link: '/reference/upgrading' },
           { text: 'Server options', link: '/packages/mock-server#options' },

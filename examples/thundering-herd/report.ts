@@ -39,11 +39,11 @@ export function page(scenario: Scenario, results: readonly Result[]): string {
   const cells = (tag: string, row: readonly string[]): string =>
     `<tr>${row.map((cell) => `<${tag}>${cell}</${tag}>`).join('')}</tr>`
   return `<!doctype html>
-<meta charset="utf-8">
+<meta charset="utf-8"><meta name="viewport" content="width=device-width">
 <title>A thundering herd on a stalled watch cache</title>
 <style>
   body { font: 14px/1.5 system-ui, sans-serif; max-width: 1000px; margin: 2em auto; padding: 0 1em }
-  table { border-collapse: collapse } th, td { padding: .3em .7em; border-bottom: 1px solid #ccc; text-align: right }
+  table { display: block; overflow-x: auto; border-collapse: collapse } th, td { padding: .3em .7em; border-bottom: 1px solid #ccc; text-align: right }
   th:first-child, td:first-child { text-align: left }
 </style>
 <h1>A thundering herd on a stalled watch cache</h1>
