@@ -84,7 +84,7 @@ function numeric(isInteger: boolean): fc.Arbitrary<RandomSchema> {
       return {
         zod: (isInteger ? z.int() : factor ? z.number() : z.float64()).check(...checks.map(([check]) => check)),
         valibot: pipe(v.number(), ...(isInteger ? [v.safeInteger()] : []), ...checks.map(([, action]) => action)),
-        values: mostly(fc.constantFrom(...NUMBERS), fc.constantFrom(2 ** 53 - 2, 2 ** 53)),
+        values: mostly(fc.constantFrom(...NUMBERS), fc.constantFrom(2 ** 53 - 2, factor ? 1e9 : 2 ** 53)),
       }
     })
 }

@@ -98,6 +98,7 @@ test('the server and zod differ as the manual says', async () => {
     ipv6: [z.ipv6(), '::ffff:10.0.0.1', true, REJECTED],
     whitespace: [z.string().regex(/^\s$/), '\u00a0', true, REJECTED],
     dot: [z.string().regex(/^.$/), '😀', false, '😀'],
+    nearMultiple: [z.number().multipleOf(3), 2 ** 53, true, REJECTED],
     fractionInEnum: [z.literal([1, 2.5]), 1.5, false, 1.5],
   }
   const entries = Object.entries(differences)

@@ -24,10 +24,18 @@ function notJson(type: string): string {
 
 function defaultProblem(getDefault: () => unknown, schema: Validator): string | undefined {
   const value = getDefault()
-  if (!deepEqual(value, getDefault()))
+  if (!deepEqual(value, getDefault()) || isCurrentTime(value)) {
     return 'a default in a CRD is a constant; set a computed value in a mutating webhook'
+  }
   if (value === undefined || verdictOf(schema, value) !== false) return undefined
   return 'the default does not satisfy its schema; correct it, or make the field optional'
+}
+
+/** Two readings of the clock are usually equal, so comparing them does not reveal a default such as `Date.now`. */
+function isCurrentTime(value: unknown): boolean {
+  const time = typeof value === 'string' ? Date.parse(value) : value
+  // A fake clock may start at 0, which is an ordinary default.
+  return typeof time === 'number' && time > 1e12 && Math.abs(time - Date.now()) < 1000
 }
 
 /** A string with several patterns has them in `allOf`. */
@@ -39,8 +47,7 @@ function nodesWithPattern(node: JsonNode, { source }: RegExp): JsonNode[] {
 function applyFlags(node: JsonNode, pattern: RegExp): void {
   const inline = pattern.flags.replaceAll(/[^ims]/g, '')
   if (inline) for (const part of nodesWithPattern(node, pattern)) part['pattern'] = `(?${inline})${pattern.source}`
-  if (/[vy]/.test(pattern.flags))
-    node[UNSUPPORTED] = 'the API server has no regular expression flags v and y; remove the flag'
+  if (/[vy]/.test(pattern.flags)) node[UNSUPPORTED] = 'RE2 has no flags v and y; remove the flag'
 }
 
 /** The fields that zod documents for schemas and checks: https://zod.dev/packages/core */

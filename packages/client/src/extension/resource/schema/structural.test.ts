@@ -128,6 +128,11 @@ describe('zod', () => {
     ['trimming', z.string().trim().min(1).nullable(), /spec\.a: .*cannot transform/],
     ['a fallback', z.string().catch('a'), /spec\.a: .*cannot transform/],
     ['a computed default', z.int().default(() => counter++), /spec\.a: .*is a constant/],
+    [
+      'the current time as a default',
+      z.iso.datetime().default(() => new Date().toISOString()),
+      /spec\.a: .*is a constant/,
+    ],
     ['an invalid default', z.email().default(''), /spec\.a: the default does not satisfy/],
     ['a default of null', z.string().nullable().default(null), /spec\.a: .*make the field optional/],
     ['null alone', z.null(), /spec\.a: .*make another type nullable/],
