@@ -19,6 +19,8 @@ const mostly = (usual: fc.Arbitrary<unknown>, rare: fc.Arbitrary<unknown>): fc.A
   fc.oneof({ arbitrary: usual, weight: 12 }, rare)
 
 const NUMBERS = [-3, -2, -1.5, -1, -0.5, 0, 0.25, 0.5, 1, 1.5, 2, 3, 4, 6]
+/** Both are multiples of every factor, because zod allows a rounding error at this size. */
+const AROUND_SAFE_LIMIT = [2 ** 53 - 2, 2 ** 53 + 4]
 const WORDS = ['', 'a', 'b', 'ab', 'AB', 'a.b', 'a-b', 'abc', 'é', 'a/b', 'a b', '[a]', '12', '5%', 'a\nb', 'abcdef']
 const PATTERNS = [
   /^[a-z]+$/,
@@ -84,7 +86,7 @@ function numeric(isInteger: boolean): fc.Arbitrary<RandomSchema> {
       return {
         zod: (isInteger ? z.int() : factor ? z.number() : z.float64()).check(...checks.map(([check]) => check)),
         valibot: pipe(v.number(), ...(isInteger ? [v.safeInteger()] : []), ...checks.map(([, action]) => action)),
-        values: mostly(fc.constantFrom(...NUMBERS), fc.constantFrom(2 ** 53 - 2, factor ? 1e9 : 2 ** 53)),
+        values: mostly(fc.constantFrom(...NUMBERS), fc.constantFrom(...AROUND_SAFE_LIMIT)),
       }
     })
 }
