@@ -6,7 +6,7 @@ packages:
   - test/consistency
   - scripts/browser
 
-# The two commands of the README work on any Node >= 20: pnpm installs what is
+# The two commands of the README work on any Node >= 20.19: pnpm installs what is
 # missing before it runs a script, and the `node` package brings Node 24.
 verifyDepsBeforeRun: install
 # Packages run in that one, whatever pnpm runs in; else each that wants a later Node warns.
