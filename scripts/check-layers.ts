@@ -39,7 +39,9 @@ const packages: readonly LayeredPackage[] = [
     layers: [
       ['extension.ts'],
       // Built on the public API, so it lies above the other entry points.
-      ['extension/'],
+      ['extension/manifests/'],
+      ['extension/resource/'],
+      ['extension/webhooks/'],
       // The entry points.
       [''],
       // The old API wraps the new one.

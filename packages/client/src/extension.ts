@@ -1,3 +1,21 @@
-export * from './extension/manifests/exports.ts'
-export * from './extension/resource/exports.ts'
-export * from './extension/webhooks/exports.ts'
+// The entry point for extending the Kubernetes API. Start with `defineResource`, or with `admissionWebhook` for a built-in
+// kind. `runOperator` from `@freshread/client/node` serves the webhooks, and `operatorManifests` installs everything.
+
+// Custom resources: a CRD, its types and its conversions, from one schema.
+export { defineResource } from './extension/resource/define-resource.ts'
+export { builtIn } from './extension/resource/built-in.ts'
+export type { DefinedResource, ObjectOf } from './extension/resource/resource-types.ts'
+
+// Webhooks: fetch-style handlers that validate or mutate any resource.
+export { admissionWebhook } from './extension/webhooks/admission.ts'
+export type {
+  AdmissionContext,
+  AdmissionProblem,
+  AdmissionWebhookOptions,
+} from './extension/webhooks/admission-options.ts'
+export type { Webhook } from './extension/webhooks/webhook.ts'
+
+// Manifests: the objects that install an operator.
+export { operatorManifests } from './extension/manifests/operator-manifests.ts'
+export type { OperatorManifest } from './extension/manifests/manifest.ts'
+export type { OperatorManifestsOptions } from './extension/manifests/options.ts'

@@ -4,6 +4,7 @@
 //   kubeconfig or the pod's service account.
 // - To read often or to show live data, put a `KubeCache` in front of it.
 // - To write an operator, use a `Controller`, and run it with `runOperator()` from `@freshread/client/node`.
+// - To define a CRD or a webhook in TypeScript, use `@freshread/client/extension`.
 // - To keep your HTTP client and add read-your-writes and retries, use a `FreshReadSession` with `wrapFetch()`, or with
 //   the adapter in `@freshread/client/axios`, `/client-node` or `/undici`.
 //
