@@ -11,7 +11,7 @@ const OPERATOR = 'system:serviceaccount:ops:cronjobs'
 
 async function start() {
   const clock = new FakeClock(Date.parse('2026-01-01T00:00:00Z'))
-  const server = createKubeServer({ clock, cluster: true, webhooks: { 'ops/cronjobs': webhooks } })
+  const server = createKubeServer({ clock, cluster: true, webhookHandlers: { 'ops/cronjobs': webhooks } })
   // The operator runs in this process, so it needs no Deployment or certificate.
   await server.load(manifests.filter(({ kind }) => /CustomResourceDefinition|WebhookConfiguration/.test(kind)))
   const session = new FreshReadSession({ clock })

@@ -146,7 +146,8 @@ export class Components {
     const { clock, registry } = this
     const { user, tokens, anonymousAuth = true } = options
     const { authorizer, escalation } = createAuthorization(options.authorize, roles)
-    const skippedWebhooks = options.webhooks === undefined ? new SkippedWebhooks() : undefined
+    const webhooks = options.webhookHandlers ? { ...options.webhooks, ...options.webhookHandlers } : options.webhooks
+    const skippedWebhooks = webhooks === undefined ? new SkippedWebhooks() : undefined
     const lookup: VerbHost['lookup'] = (...args) => this.backend.lookup(...args)
     return {
       clock,
@@ -154,7 +155,7 @@ export class Components {
       admissionObjects: admission,
       plugins: enabledPlugins({ ServiceAccount: Boolean(options.cluster), ...options.admissionPlugins }),
       createsDefaultAccounts: Boolean(options.cluster),
-      webhooks: options.webhooks,
+      webhooks,
       allowPrivileged: options.allowPrivileged,
       storageOf: (resource) => skipCacheWaits(this.#storageOf(resource)),
       cacheBacklog: (resource) => this.backend.cacheBacklog(resource),

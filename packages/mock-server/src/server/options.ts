@@ -5,7 +5,7 @@ import type { Authorize } from '../apiserver/filters/authorization/authorizer.ts
 import type { KubeRequest } from '../apiserver/endpoints/wire/message.ts'
 import { ADMISSION_PLUGINS, type AdmissionPluginName } from '../apiserver/resources/admission-plugins.ts'
 import type { UserInfo } from '../apiserver/resources/strategy.ts'
-import type { WebhookTargets } from '../apiserver/resources/webhook-target.ts'
+import type { WebhookHandlers, WebhookTarget } from '../apiserver/resources/webhook-target.ts'
 import { validateImages } from '../cluster/kubelet/validate-images.ts'
 import {
   CLUSTER_MODES,
@@ -155,21 +155,24 @@ export interface KubeServerOptions {
    */
   readonly anonymousAuth?: boolean
   /**
-   * Enables admission and conversion webhooks. Maps a service's `namespace/name`, or a URL's origin, to one of:
-   *
-   * - An array of `{ path, fetch }` handlers, such as the webhooks of `@freshread/client/extension`. Each serves its path.
-   * - One `{ fetch }` handler, which serves every path.
-   * - A function that receives the review and the path, and returns the review with its `response`.
-   * - An origin such as `https://127.0.0.1:9443`, whose certificate is checked against the `caBundle`.
-   *
-   * Handlers and functions run in this process, and need no certificate. A handler's request is aborted at the webhook's
-   * timeout, and its redirects are not followed. Its second argument has the server's `clock`, and an `onError` that
-   * logs to `console.error`.
-   *
-   * Unmapped webhooks with a URL are called at that URL. By default no webhook is called, and CRD conversion changes
-   * only `apiVersion`.
+   * Enables admission and conversion webhooks. Maps a service's `namespace/name`, or a URL's origin, to a function that
+   * receives the review, or to an origin such as `https://127.0.0.1:9443`. Unmapped webhooks with a URL are called at that
+   * URL. Without this option or `webhookHandlers`, no webhook is called, and CRD conversion changes only `apiVersion`.
    */
-  readonly webhooks?: WebhookTargets
+  readonly webhooks?: Readonly<Record<string, WebhookTarget>>
+  /**
+   * Like `webhooks`, for fetch-style handlers such as those of `@freshread/client/extension`. They run in this process, and
+   * need no certificate. A value is an array of `{ path, fetch }`, or one `{ fetch }` that serves every path.
+   *
+   * A handler's request is aborted at the webhook's timeout, and its redirects are not followed. Its second argument has
+   * the server's `clock`, and an `onError` that logs to `console.error`.
+   *
+   * @example
+   * ```ts
+   * createKubeServer({ webhookHandlers: { 'ops/cronjobs': [CronJob.conversionWebhook] } })
+   * ```
+   */
+  readonly webhookHandlers?: Readonly<Record<string, WebhookHandlers>>
   /**
    * `'rbac'` enforces the stored Roles and ClusterRoles. A function returns true to allow a request, or a string to
    * deny it with that reason. Default: allow everything.
@@ -291,12 +294,12 @@ function checkHandlers(handlers: readonly { readonly path?: unknown }[], path: s
   }
 }
 
-const checkWebhooks: Check = (value, path) => {
-  const expected = "an object of functions and origins by service, or of fetch handlers: { 'namespace/name': handlers }"
-  if (!isObject(value) || (Array.isArray(value) && value.some(isObject))) return expected
-  for (const [key, target] of Object.entries(value)) {
-    if (Array.isArray(target)) checkHandlers(target, `${path}['${key}']`)
-    else if (typeof target !== 'function' && !isOrigin(target) && !isHandler(target)) return expected
+const checkWebhookHandlers: Check = (value, path) => {
+  const expected = "an object of fetch handlers by service: { 'namespace/name': handlers }"
+  if (!isObject(value) || Array.isArray(value)) return expected
+  for (const [key, handlers] of Object.entries(value)) {
+    if (Array.isArray(handlers)) checkHandlers(handlers, `${path}['${key}']`)
+    else if (!isHandler(handlers)) return expected
   }
   return undefined
 }
@@ -377,7 +380,11 @@ const checks: Readonly<Record<keyof KubeServerOptions, Check>> = {
     const [error] = validatePolicy(value)
     return error && `an audit policy (${error.message})`
   },
-  webhooks: checkWebhooks,
+  webhooks: (value) =>
+    isObject(value) && Object.values(value).every((target) => typeof target === 'function' || isOrigin(target))
+      ? undefined
+      : 'an object of functions and origins by service (pass fetch handlers as webhookHandlers)',
+  webhookHandlers: checkWebhookHandlers,
   authorize: (value) => (value === 'rbac' || typeof value === 'function' ? undefined : "'rbac' or a function"),
 }
 
@@ -396,5 +403,10 @@ export function checkOptions(options: unknown): asserts options is KubeServerOpt
       throw new TypeError(`createKubeServer: unknown option ${name}${meant}`)
     }
     if (value !== undefined) checkOption(value, name, checks[name as keyof KubeServerOptions])
+  }
+  const { webhooks = {}, webhookHandlers = {} } = options as KubeServerOptions
+  const repeated = Object.keys(webhookHandlers).find((key) => Object.hasOwn(webhooks, key))
+  if (repeated !== undefined) {
+    throw new TypeError(`createKubeServer: options webhooks and webhookHandlers both have ${repeated}; remove one`)
   }
 }

@@ -13,7 +13,7 @@ export class SkippedWebhooks {
     printWarning(
       `freshread: ${resource.kind} ${object.metadata.name} configures a webhook, but webhooks are disabled and it ` +
         'will not be called. Enable them with the webhooks option, --call-webhooks or --webhook-service. ' +
-        'Only the commands serve and run have these flags.',
+        'Only the commands serve and run have these flags. For fetch handlers, use the webhookHandlers option.',
     )
   }
 }

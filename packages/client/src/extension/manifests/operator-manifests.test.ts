@@ -63,7 +63,7 @@ function find<Kind extends OperatorManifest['kind']>(
 
 async function install(options: OperatorManifestsOptions) {
   // No path is served, as when the operator is down.
-  const server = createKubeServer({ webhooks: { [`${options.namespace}/${options.name}`]: [] } })
+  const server = createKubeServer({ webhookHandlers: { [`${options.namespace}/${options.name}`]: [] } })
   onTestFinished(() => server.close())
   const kube = new KubeClient({ baseURL: 'https://cluster.test', fetch: server.fetch })
   const objects = operatorManifests(options).filter(({ apiVersion }) => apiVersion !== 'cert-manager.io/v1')

@@ -16,7 +16,7 @@ const define = (options: object): DefinedResource => defineResource({ ...names, 
 
 async function install(resource: DefinedResource): Promise<KubeClient> {
   const webhook = resource.conversionWebhook
-  const server = createKubeServer(webhook && { webhooks: { 'default/timers-conversion': webhook } })
+  const server = createKubeServer(webhook && { webhookHandlers: { 'default/timers-conversion': webhook } })
   onTestFinished(() => server.close())
   const kube = new KubeClient({ baseURL: 'http://kube.test', fetch: server.fetch })
   await kube.apply(resource.crd)

@@ -32,7 +32,7 @@ function handlerFor(handlers: WebhookHandlers, path: string): WebhookHandler {
   const handler = handlers.find((candidate) => candidate.path === path)
   if (handler !== undefined) return handler
   const paths = handlers.map((candidate) => candidate.path).join(', ') || 'none'
-  throw new Error(`no handler in the option webhooks has the path ${goQuote(path)} (their paths: ${paths})`)
+  throw new Error(`no handler in the option webhookHandlers has the path ${goQuote(path)} (their paths: ${paths})`)
 }
 
 /** A webhook keeps its stack traces out of the response, so the test's output is the only place to see them. */

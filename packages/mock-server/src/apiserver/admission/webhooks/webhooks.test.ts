@@ -27,7 +27,8 @@ afterEach(async () => {
 
 const send = (method: string, path: string, body?: object): Promise<Answer> => ask(server!, method, path, body)
 
-const at = (target: WebhookTargets[string]): KubeServerOptions => ({ webhooks: { 'ns/svc': target } })
+const at = (target: WebhookTargets[string]): KubeServerOptions =>
+  typeof target === 'object' ? { webhookHandlers: { 'ns/svc': target } } : { webhooks: { 'ns/svc': target } }
 
 const rule = { apiGroups: [''], apiVersions: ['v1'], operations: ['*'], resources: ['configmaps'] }
 
@@ -247,7 +248,7 @@ describe('a fetch-style handler', () => {
   it('fails the call when no handler has the path', async () => {
     await withHooks('Validating', at([{ path: '/a', ...denying('') }]), { b: {} })
     expect((await create('a')).message).toContain(
-      'no handler in the option webhooks has the path "/b" (their paths: /a)',
+      'no handler in the option webhookHandlers has the path "/b" (their paths: /a)',
     )
   })
 
@@ -297,10 +298,19 @@ describe('a fetch-style handler', () => {
   it.each([
     [[routed], "{ 'namespace/name': handlers }"],
     [routed, "{ 'namespace/name': handlers }"],
-    [{ 'ns/svc': [routed, undefined] }, "webhooks['ns/svc'][1] must be a handler {path, fetch}"],
-    [{ 'ns/svc': [denying('')] }, "webhooks['ns/svc'][0] must be a handler {path, fetch}"],
-    [{ 'ns/svc': [routed, routed] }, "webhooks['ns/svc'][1] must be the only handler with the path /a"],
-  ])('is refused in an invalid option: %#', (webhooks, message) => {
-    expect(() => createKubeServer({ webhooks } as KubeServerOptions)).toThrow(message)
+    [{ 'ns/svc': [routed, undefined] }, "webhookHandlers['ns/svc'][1] must be a handler {path, fetch}"],
+    [{ 'ns/svc': [denying('')] }, "webhookHandlers['ns/svc'][0] must be a handler {path, fetch}"],
+    [{ 'ns/svc': [routed, routed] }, "webhookHandlers['ns/svc'][1] must be the only handler with the path /a"],
+  ])('is refused in an invalid option: %#', (webhookHandlers, message) => {
+    expect(() => createKubeServer({ webhookHandlers } as KubeServerOptions)).toThrow(message)
+  })
+
+  it('is refused in the option webhooks, with the remedy', () => {
+    const options = { webhooks: { 'ns/svc': [routed] } } as unknown as KubeServerOptions
+    expect(() => createKubeServer(options)).toThrow('pass fetch handlers as webhookHandlers')
+  })
+
+  it('is refused for a service that the option webhooks also has', () => {
+    expect(() => createKubeServer({ ...at(routed), ...at('https://127.0.0.1:9443') })).toThrow('both have ns/svc')
   })
 })
