@@ -86,6 +86,9 @@ importers:
       react:
         specifier: '*'
         version: 19.3.1
+      rfc6902:
+        specifier: ^5.4.0
+        version: 5.4.0
       unbash:
         specifier: ^6.0.6
         version: 6.0.6
@@ -280,6 +283,9 @@ importers:
       p-retry:
         specifier: ^7.1.1
         version: 7.1.1
+      rfc6902:
+        specifier: ^5.4.0
+        version: 5.4.0
     devDependencies:
       '@freshread/core':
         specifier: workspace:*
@@ -356,9 +362,6 @@ importers:
       react-dom:
         specifier: 19.3.1
         version: 19.3.1(react@19.3.1)
-      rfc6902:
-        specifier: ^5.4.0
-        version: 5.4.0
       socks:
         specifier: ^2.8.11
         version: 2.8.11
@@ -380,6 +383,9 @@ importers:
       zod:
         specifier: 4.6.7
         version: 4.6.7
+      zod-4.2:
+        specifier: npm:zod@4.2.0
+        version: zod@4.2.0
 
   packages/core:
     dependencies:
@@ -3985,6 +3991,9 @@ packages:
       '@yuku-toolchain/wasm':
         optional: true
 
+  zod@4.2.0:
+    resolution: {integrity: sha512-Bd5fw9wlIhtqCCxotZgdTOMwGm1a0u75wARVEY9HMs1X17trvA/lMi4+MGK5EUfYkXVTbX8UDiDKW4OgzHVUZw==}
+
   zod@4.6.7:
     resolution: {integrity: sha512-g8W2D2kU6a8untc053fX1uVBKzM7yqAxW/3zwk83+6RyF2+SKOuV+c0wBDhUwzV1PaGapmZH+rmcUzPf+3CGwg==}
 
@@ -7155,5 +7164,7 @@ snapshots:
       '@yuku-toolchain/linux-x64': 0.27.0
       '@yuku-toolchain/win32-arm64': 0.27.0
       '@yuku-toolchain/win32-x64': 0.27.0
+
+  zod@4.2.0: {}
 
   zod@4.6.7: {}

@@ -22,15 +22,7 @@ const programs: readonly Program[] = [
 ]
 
 /** Text from the messages of functions that no program above imports. */
-const UNUSED = [
-  'restartRollout',
-  'copyToPod',
-  'copyFromPod',
-  'listContexts',
-  'execInPod',
-  'runOperator',
-  'Invalid JSON Pointer',
-]
+const UNUSED = ['restartRollout', 'copyToPod', 'copyFromPod', 'listContexts', 'execInPod', 'runOperator']
 
 const resolveDir = join(import.meta.dirname, '../packages/client/dist')
 for (const { entry, imports, limitKb } of programs) {

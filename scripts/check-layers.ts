@@ -90,6 +90,8 @@ const packages: readonly LayeredPackage[] = [
     ],
     // The public classes, which translate released names and options before they call the code below.
     openTo: { 'compat/': ['session/fresh-read-session.ts', 'api/kube-client.ts', 'controller/controller.ts'] },
+    // The public API, and helpers that know nothing of the client.
+    limitedTo: { 'extension/': ['index.ts', 'types.ts', 'lib/'] },
   },
   {
     root: 'test/conformance',

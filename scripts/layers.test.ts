@@ -9,17 +9,30 @@ afterEach(() => root !== undefined && rmSync(root, { recursive: true }))
 
 const layers = [['door.ts'], ['verbs/', 'virtual/'], ['wire/'], ['go/']]
 
-function offences(files: Readonly<Record<string, string>>, openTo = {}): string[] {
+function offences(files: Readonly<Record<string, string>>, openTo = {}, limitedTo = {}): string[] {
   root = mkdtempSync(join(tmpdir(), 'layers-'))
   for (const [file, text] of Object.entries(files)) {
     const path = join(root, file)
     mkdirSync(dirname(path), { recursive: true })
     writeFileSync(path, text)
   }
-  return checkLayers({ root, layers, openTo }).map(({ file, message }) => `${file} ${message}`)
+  return checkLayers({ root, layers, openTo, limitedTo }).map(({ file, message }) => `${file} ${message}`)
 }
 
 describe('checkLayers', () => {
+  it('limits a folder to the listed imports', () => {
+    const files = {
+      'verbs/get.ts':
+        "import { a } from '../wire/a.ts'\nimport { b } from '../go/b.ts'\nimport { list } from './list.ts'",
+      'verbs/list.ts': '',
+      'wire/a.ts': '',
+      'go/b.ts': '',
+    }
+    expect(offences(files, {}, { 'verbs/': ['go/'] })).toEqual([
+      'verbs/get.ts imports wire/a.ts, but verbs/ may import only go/',
+    ])
+  })
+
   it('lets imports go down and stay in their folder', () => {
     const files = {
       'door.ts': "import { get } from './verbs/get.ts'",

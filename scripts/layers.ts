@@ -14,6 +14,8 @@ export interface LayeredPackage {
   readonly exempt?: readonly string[]
   /** For an entry of the layers, the lower files that may import it all the same. */
   readonly openTo?: Readonly<Record<string, readonly string[]>>
+  /** For a folder, the only other folders and files that it may import. */
+  readonly limitedTo?: Readonly<Record<string, readonly string[]>>
 }
 
 /** An import that leads where none may. */
@@ -63,7 +65,7 @@ function placeOf(
 }
 
 /** Says which imports of a package lead upwards, sideways or round in a circle. */
-export function checkLayers({ root, layers, exempt = [], openTo = {} }: LayeredPackage): Offence[] {
+export function checkLayers({ root, layers, exempt = [], openTo = {}, limitedTo = {} }: LayeredPackage): Offence[] {
   const graph = readGraph(root)
   const offences: Offence[] = []
   for (const [file, targets] of graph) {
@@ -72,6 +74,12 @@ export function checkLayers({ root, layers, exempt = [], openTo = {} }: LayeredP
     if (from === undefined) {
       offences.push({ file, message: 'stands in no layer' })
       continue
+    }
+    for (const [folder, allowed] of Object.entries(limitedTo)) {
+      if (!file.startsWith(folder)) continue
+      for (const target of targets.filter((one) => ![folder, ...allowed].some((entry) => one.startsWith(entry)))) {
+        offences.push({ file, message: `imports ${target}, but ${folder} may import only ${allowed.join(', ')}` })
+      }
     }
     for (const target of targets) {
       const to = placeOf(target, layers)

@@ -53,8 +53,6 @@ const esm = defineConfig({
     'process.env.WS_NO_UTF_8_VALIDATE': 'true',
   },
   plugins: [importBuiltins, inlinedLicenses, checkWebGlobals],
-  // A bundler cannot drop inlined CommonJS from a file that it uses, but it can drop a whole file.
-  outputOptions: { codeSplitting: { groups: [{ name: 'json-patch', test: /webhooks[\\/]json-patch\.ts$/ }] } },
   inputOptions: {
     resolve: { conditionNames: ['@freshread/source', 'import', 'default'], mainFields: ['module', 'main'] },
   },

@@ -59,11 +59,6 @@ describe('zod', () => {
     ['a loose object', z.looseObject({}), { type: 'object', ...PRESERVE }],
     ['a strict object', z.strictObject({}), { type: 'object' }],
     ['any value', z.unknown(), { ...PRESERVE, nullable: true }],
-    [
-      'a tuple of one type',
-      z.tuple([z.string(), z.string()]),
-      { type: 'array', items: STRING, minItems: 2, maxItems: 2 },
-    ],
     ['a URL with a pattern', z.url().regex(/^https:/), { ...STRING, format: 'uri', pattern: '^https:' }],
     ['a hostname', z.hostname(), { ...STRING, format: 'hostname' }],
     ['a format that is only a pattern', z.string().lowercase(), { ...STRING, pattern: '^[^A-Z]*$' }],
@@ -197,7 +192,13 @@ describe('zod', () => {
     expect(() => inZod(schema)).toThrow(message)
   })
 
-  test('reads zod/mini through z.toJSONSchema', () => {
+  // Before 4.5, zod's JSON Schema allows further items of any type.
+  test.skipIf(z.core.version.minor < 5)('converts a tuple of one type', () => {
+    expect(inZod(z.tuple([z.string(), z.string()]))).toEqual({ type: 'array', items: STRING, minItems: 2, maxItems: 2 })
+  })
+
+  // In 4.2, the result of zod/mini's toJSONSchema cannot convert itself again.
+  test.skipIf(z.core.version.minor < 3)('reads zod/mini through z.toJSONSchema', () => {
     expect(() => structuralSchema(mini.string() as never, 'spec')).toThrow(/spec: .*zod 4\.2.*z\.toJSONSchema/)
     expect(structuralSchema(mini.toJSONSchema(mini.string()), 'spec')).toEqual(STRING)
   })
