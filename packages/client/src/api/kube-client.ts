@@ -92,7 +92,10 @@ export interface KubeClientOptions {
    *   a reply.
    */
   readonly webSocket?: WebSocketFactory
-  /** For watches and followed logs. `websocket` avoids a browser's limit of six connections per origin. Default `fetch`. */
+  /**
+   * For watches and followed logs. `websocket` avoids a browser's limit of six connections per origin. With `fetch`, the
+   * default, the client warns at a page's fifth watch, unless it can see that the origin uses HTTP/2.
+   */
   readonly watchTransport?: 'fetch' | 'websocket'
   /**
    * The `timeoutMs` of calls that set none. A call passes `Infinity` to have no limit. Default: no limit.

@@ -1,4 +1,4 @@
-/** An error that programs and the retry policy recognize by its `code`. docs/client/kube-client.md lists the codes. */
+/** An error that programs and the retry policy recognize by its `code`. */
 export function codedError(code: string, message: string, options?: ErrorOptions): Error {
   return Object.assign(new Error(message, options), { code })
 }

@@ -3,7 +3,12 @@ import type { Journal, JournalFilter } from '../control/journal.ts'
 
 export type { JournalFilter }
 
-/** Assertions on a server or its journal. */
+/**
+ * Assertions on a server or its journal.
+ *
+ * A matcher throws, even under `.not`, for a filter that can never match. It also throws if its result depends on
+ * requests that the journal has dropped.
+ */
 export interface KubeMatchers<R = void> {
   /** Passes if no get or list (among those matching `filter`) returned stale data. */
   toHaveNoStaleReads(filter?: JournalFilter): R
