@@ -9,6 +9,8 @@ import type { RequestContext } from '../apiserver/filters/request-context.ts'
 interface Access {
   readonly path: string
   readonly contentType: string
+  /** The only clue to the user of a request that an injected fault ended before authentication. */
+  readonly impersonated: string | undefined
   readonly trace: RequestTrace
 }
 
@@ -49,7 +51,8 @@ export function beginEntry(
     stale: false,
     durationMs: 0,
   })
-  accesses.set(entry, { path: info.path, contentType: request.headers['content-type'] ?? '', trace })
+  const { 'content-type': contentType = '', 'impersonate-user': impersonated } = request.headers
+  accesses.set(entry, { path: info.path, contentType, impersonated, trace })
   return entry
 }
 

@@ -1,6 +1,6 @@
 import { KubeCache, KubeClient, removeFinalizer } from '@freshread/client'
 import type { PolicyRule } from '@freshread/client/types'
-import { describe, expect, it, onTestFinished } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { send } from '../../test/requests.ts'
 import { createKubeServer, rbacRules, type KubeServerOptions } from '../index.ts'
 
@@ -112,11 +112,13 @@ describe('rbacRules', () => {
     expect(brief(rules())).toBe('configmaps: list')
   })
 
-  it('counts a request that an injected fault failed', async () => {
-    const { server, rules } = await start({ tokens: { secret: { username: 'jane', groups: [] } } })
+  it('counts an impersonating request that an injected fault failed, without authenticating it', async () => {
+    const user = vi.fn(() => ({ username: 'admin', groups: ['system:masters'] }))
+    const { server, asJane, rules } = await start({ user })
     server.control.failNext({ status: 500 })
-    await send(server, 'GET', MAPS, undefined, { authorization: 'Bearer secret' })
+    await asJane('GET', MAPS)
     expect(brief(rules())).toBe('configmaps: list')
+    expect(user).not.toHaveBeenCalled()
   })
 
   it.each([

@@ -26,7 +26,8 @@ interface RbacRule {
  * Returns the least-privilege rules of a Role or ClusterRole for a user's requests. The rules are merged and sorted, so
  * they suit a file snapshot.
  *
- * Failed and denied requests count too. Requests that every authenticated user may make, such as discovery, get no rule.
+ * Failed and denied requests count too. An injected fault precedes authentication, so such a request counts only if it
+ * impersonates the user. Requests that every authenticated user may make, such as discovery, get no rule.
  * The rules also have the verbs that the same code needs in situations that a test may not reach:
  *
  * | Request | Also allows |
@@ -79,7 +80,10 @@ function checkArguments(journal: Journal, options: RbacRulesOptions): void {
   if (typeof namespace !== 'string') throw new TypeError('rbacRules: option namespace must be a string')
 }
 
-const userOf = (entry: JournalEntry): string | undefined => accessOf(entry)?.trace.user
+function userOf(entry: JournalEntry): string | undefined {
+  const { trace, impersonated } = accessOf(entry) ?? {}
+  return trace?.user ?? impersonated
+}
 
 function requestsOf(journal: Journal, user: string): readonly JournalEntry[] {
   if (journal.dropped > 0) {

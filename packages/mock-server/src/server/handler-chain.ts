@@ -25,7 +25,7 @@ import { dryRunLabel, recordRequest, requestMetricLabels } from '../apiserver/fi
 import { isLongRunning, requestTimeout } from '../apiserver/filters/request-timeout.ts'
 import { selectRoute } from '../apiserver/endpoints/routing.ts'
 import { ResourceHandler } from '../apiserver/endpoints/resource-handler.ts'
-import { authenticate, impersonate, noteIntendedUser } from '../apiserver/filters/authentication/filter.ts'
+import { authenticate, impersonate } from '../apiserver/filters/authentication/filter.ts'
 import { Impersonation } from '../apiserver/filters/authentication/impersonation.ts'
 import { authorize } from '../apiserver/filters/authorization/filter.ts'
 
@@ -82,7 +82,6 @@ export class HandlerChain {
       if (error instanceof StatusError) entry.reason = error.reason
       if (call.audit !== undefined) auditError(call.audit, error)
     }
-    if (call.trace.user === undefined) void noteIntendedUser(call, this.#parts.verbs.authenticator)
     this.#parts.auditor?.end(call, response)
     endEntry(entry, monotonicNow(clock) - startedAt, call.trace, response)
     this.#parts.log?.(entry)

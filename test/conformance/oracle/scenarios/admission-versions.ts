@@ -135,6 +135,11 @@ const matching = [
 ]
 const MATCHING = ['exact', 'same', 'several', 'rules', 'unserved', 'holds', 'field', 'resource']
 
+const BUILT_IN = [
+  ['built-in', {}],
+  ['built-in-ignore', { failurePolicy: 'Ignore' }],
+] as const
+
 const FIELDS = "['host', 'hostPort', 'newDefault', 'old', 'oldDefault', 'port']"
 
 /** An expression for the version and the fields of an object. */
@@ -300,6 +305,41 @@ export default [
         get(`${plural}-get-converted`, `${at(plural, 'v1')}/converted`),
       ]),
       ...createEach('own', 'field', 'resource', 'mixed', 'again'),
+    ],
+  },
+  {
+    name: 'versions-impossible-mutations',
+    about: 'a mutating policy for a version that is not served, or for another version of a built-in kind',
+    steps: [
+      crd('olders', 'v1'),
+      { sleep: 3000 },
+      ...changing('unserved', 'v1alpha1', [setting('/spec/cron', "'x'")]),
+      ...changing('unserved-ignore', 'v1alpha1', [setting('/spec/cron', "'x'")], IGNORE),
+      ...BUILT_IN.flatMap(([name, more]) =>
+        mutating(name, {
+          rules: [
+            rule({ apiGroups: ['autoscaling'], apiVersions: ['v1'], resources: ['horizontalpodautoscalers'] }),
+            rule({ apiGroups: ['events.k8s.io'], apiVersions: ['v1'], resources: ['events'] }),
+          ],
+          spec: { mutations: [setting('/metadata/labels/seen', "'x'")], ...more },
+          binding: { matchResources: only(name) },
+        }),
+      ),
+      schemasLoaded,
+      create('olders', 'unserved'),
+      create('olders', 'unserved-ignore'),
+      ...BUILT_IN.flatMap(([name]) => [
+        ...['v1', 'v2'].map((of) =>
+          post(`${name}-${of}`, `/apis/autoscaling/${of}/namespaces/default/horizontalpodautoscalers`, {
+            metadata: { name: `${name}-${of}`, labels: { for: name } },
+            spec: { maxReplicas: 2, scaleTargetRef: { apiVersion: 'apps/v1', kind: 'Deployment', name } },
+          }),
+        ),
+        post(`${name}-event`, '/api/v1/namespaces/default/events', {
+          metadata: { name, labels: { for: name } },
+          involvedObject: { namespace: 'default', name },
+        }),
+      ]),
     ],
   },
   {

@@ -1,6 +1,7 @@
 import { StatusError, type KubeObject } from '@freshread/core'
-import { messageOf, newForbidden, newInternalError } from '@freshread/core/apiserver'
+import { messageOf, newForbidden, newInternalError, newServiceUnavailable } from '@freshread/core/apiserver'
 import { onceForEach } from '../../lib/memoize.ts'
+import { groupVersion } from '../endpoints/wire/object-bytes.ts'
 import { fieldsAt, semanticEqual, stringAt } from '../resources/fields.ts'
 import type { Resource } from '../resources/resource.ts'
 import { withAuthorizer } from './asking.ts'
@@ -92,8 +93,10 @@ async function mutateBy(
   for (const mutation of judge.mutations) {
     const { object } = write
     if (object === undefined) break
+    checkServed(attributes, write)
     try {
       const value = await evaluate((values) => judge.mutate(mutation, { object, resource, values }))
+      checkConvertible(attributes, write)
       write = withPatched(scope, write, value, 'Strict')
     } catch (error) {
       if (!(error instanceof MutationError)) throw error
@@ -103,6 +106,24 @@ async function mutateBy(
   const curious = stringAt(fieldsAt(policy, 'spec'), 'reinvocationPolicy') === 'IfNeeded'
   askers.asked(name, !semanticEqual(before.object, write.object), curious)
   return write
+}
+
+/** A mutation needs the version's OpenAPI schema, which only a served version has. */
+function checkServed({ scope }: Attributes, { resource: { group, version, kind } }: VersionedWrite): void {
+  if (scope.host.registry.findKind(group, version, kind) !== undefined) return
+  throw newServiceUnavailable(
+    `Resource kind ${group}/${version}, Kind=${kind} not found. There can be a delay between when CustomResourceDefinitions are created and when they are available.`,
+  )
+}
+
+/** Upstream converts a built-in result straight to the request's version, and has no function for that. */
+function checkConvertible({ scope: { resource: requested } }: Attributes, { resource }: VersionedWrite): void {
+  if (!resource.builtIn || resource === requested) return
+  const [from, to] = [resource, requested].map(({ version, kind }) => `${version}.${kind}`)
+  if (resource.group === requested.group) throw new MutationError(`converting (${from}) to (${to}): unknown conversion`)
+  throw new MutationError(
+    `${from} is not suitable for converting to "${groupVersion(requested)}" in scheme "pkg/runtime/scheme.go:111"`,
+  )
 }
 
 function refused({ scope, name }: Attributes, problems: readonly Problem[]): StatusError {

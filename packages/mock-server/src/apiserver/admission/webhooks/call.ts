@@ -1,4 +1,4 @@
-import { goQuote, messageOf, newGenericServerResponse, stringifyJSON } from '@freshread/core/apiserver'
+import { copyJSON, goQuote, messageOf, newGenericServerResponse, stringifyJSON } from '@freshread/core/apiserver'
 import { decodeBase64 } from '../../../lib/go/base64.ts'
 import { fieldsAt, numberAt, stringAt, type Fields } from '../../resources/fields.ts'
 import type { AdmissionReview, WebhookTargets } from '../../resources/webhook-target.ts'
@@ -74,7 +74,8 @@ async function send(
   { client, review }: Omit<WebhookCall, 'seconds'>,
   { clock, signal }: CallControl,
 ): Promise<unknown> {
-  if (typeof target === 'function') return target(review, decodeURIComponent(address.pathname))
+  // A copy, because a real webhook cannot edit the server's objects.
+  if (typeof target === 'function') return target(copyJSON(review), decodeURIComponent(address.pathname))
   const body = stringifyJSON(review)
   if (typeof target === 'object') return reviewOf(await postToHandler(target, address, body, { clock, signal }))
   const bundle = stringAt(client, 'caBundle')

@@ -224,6 +224,16 @@ it('calls no webhook without the option', async () => {
   expect((await create('a')).code).toBe(201)
 })
 
+it("a function's edits to its review are not stored", async () => {
+  const edit = (review: AdmissionReview): AdmissionReview => {
+    Object.assign((review.request!.object as { metadata: object }).metadata, { labels: { edited: 'true' } })
+    return answer(review, { allowed: true })
+  }
+  await withHooks('Validating', at(edit), { a: {} })
+  await create('a')
+  expect((await server!.dump('configmaps')).filter(({ metadata }) => metadata.labels?.['edited'])).toEqual([])
+})
+
 describe('a fetch-style handler', () => {
   const denying = (message: string): WebhookHandler => ({
     fetch: async (request) =>

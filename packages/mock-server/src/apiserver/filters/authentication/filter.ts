@@ -1,4 +1,3 @@
-import { WarningRecorder } from '../../endpoints/wire/headers.ts'
 import type { UserInfo } from '../../resources/strategy.ts'
 import type { Auditor } from '../audit/auditor.ts'
 import { attributesOf } from '../authorization/authorizer.ts'
@@ -19,19 +18,6 @@ export async function authenticate(
     return user
   } finally {
     auditor?.begin(call, user)
-  }
-}
-
-/** Notes whom a request would have acted as, if it ended before authorization, as with an injected fault. Never rejects. */
-export async function noteIntendedUser(
-  { request, trace }: RequestContext,
-  authenticator: Authenticator,
-): Promise<void> {
-  try {
-    const user = wantedUser(request) ?? (await authenticator.authenticateRequest(request, new WarningRecorder()))
-    trace.user = user.username
-  } catch {
-    // A request with invalid credentials belongs to no user.
   }
 }
 
