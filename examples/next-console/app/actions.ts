@@ -26,7 +26,7 @@ export async function signOut(): Promise<void> {
 
 export async function deploy(form: FormData): Promise<string> {
   const user = (await userClient()) ?? redirect('/sign-in')
-  const [name, image] = [String(form.get('name')), String(form.get('image'))]
+  const [name, image] = [String(form.get('name')).trim(), String(form.get('image')).trim()]
   const labels = { app: name }
   const template = { metadata: { labels }, spec: { containers: [{ name: 'main', image }] } }
   try {

@@ -26,3 +26,14 @@ kind: RoleBinding
 metadata: { name: bob, namespace: team }
 roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: viewer }
 subjects: [{ kind: User, name: bob }]
+---
+# The console's own account fills the shared view.
+apiVersion: v1
+kind: ServiceAccount
+metadata: { name: console, namespace: team }
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: { name: console, namespace: team }
+roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: viewer }
+subjects: [{ kind: ServiceAccount, name: console, namespace: team }]

@@ -17,7 +17,7 @@ async function createDeployment(name: string) {
 export function Deployments() {
   const queryClient = useQueryClient()
   const list = useQuery(liveListQuery(queryClient, cache.of(deployments)))
-  // Stays pending until the list shows the write.
+  // One mutation runs any write that is passed to it, and stays pending until the list shows that write.
   const write = useMutation(freshMutation(queryClient, deployments, (send: () => Promise<unknown>) => send()))
   const [newName, setNewName] = useState('')
   const error = write.error ?? list.error
