@@ -99,8 +99,12 @@ test.each<[object, string]>([
   ],
   [{ storage: 'v2' }, 'option "storage" must be "v1"'],
   [{ versions: { v1, v2: v1 } }, 'set "storage" to "v1" or "v2"'],
-  [{ storage: 'v1', versions: { v1, v2: { spec } } }, 'versions.v2 has other schemas than the storage version v1'],
-  [{ storage: 'v1', versions: { v1, v2: { spec, toStorage: identity.toStorage } } }, 'add "fromStorage"'],
+  [
+    { storage: 'v1', versions: { v1, v2: { spec: status, status } } },
+    'v2 has other schemas than the storage version v1',
+  ],
+  [{ storage: 'v1', versions: { v1, v2: { spec, ...identity } } }, 'v2 and v1 must both have a "status"'],
+  [{ storage: 'v1', versions: { v1, v2: { ...v1, toStorage: identity.toStorage } } }, 'add "fromStorage"'],
   [{ versions: { v1: { spec, ...identity } } }, 'versions.v1 is the storage version'],
 ])('refuses wrong options, case %#', (options, message) => {
   expect(() => define(options)).toThrow(message)

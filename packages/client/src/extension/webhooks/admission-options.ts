@@ -18,6 +18,20 @@ type ObjectOfTarget<Target> = Target extends NamedResource
   ? ResourceType<Target['apiVersion'], Target['resource']>
   : NonNullable<Target['~object' & keyof Target]>
 
+/** The API server accepts a webhook for a resource that does not exist, and never calls it. */
+type KnownResource<Target> = Target extends {
+  readonly apiVersion: infer ApiVersion extends string
+  readonly resource: infer Plural
+}
+  ? ApiVersion extends `${string}.${string}`
+    ? unknown
+    : string extends ApiVersion | Plural
+      ? unknown
+      : keyof ObjectOfTarget<Target> extends keyof KubeObject
+        ? { readonly error: 'This built-in API version has no such resource; use the plural, such as "deployments"' }
+        : unknown
+  : unknown
+
 type WithMetadata<T> = T & { metadata: NonNullable<T['metadata' & keyof T]> }
 
 /** The object that the API server sends for a resource or one of its subresources. */
@@ -64,7 +78,7 @@ export interface AdmissionWebhookOptions<
    * A result of `defineResource`, or a resource such as `{ apiVersion: 'apps/v1', resource: 'deployments' }`. Writes to
    * other versions are converted, so the functions receive only this version, or a defined resource's storage version.
    */
-  readonly for: Target
+  readonly for: Target & NoInfer<KnownResource<Target>>
   /** Reviews a subresource instead of the resource itself, such as `status`, `scale` or `exec`. */
   readonly subresource?: Subresource
   /**
@@ -72,12 +86,16 @@ export interface AdmissionWebhookOptions<
    * that would be deleted. Changes to the object have no effect.
    *
    * A new rule must not keep an old object from being deleted. If an update only removes finalizers from an object that
-   * is being deleted, the function is therefore also called with the old object, and problems of both are ignored.
+   * is being deleted, the function is therefore also called with the old object, and a problem of both is ignored if it
+   * has a `field`. To deny a user whatever the object's state, return a problem without one.
    */
   readonly validate?: Callback<Admitted<Target, Subresource>, readonly AdmissionProblem[] | void> | undefined
   /**
    * Edits the object in place, and returns nothing. It may receive its own result again, so it must be idempotent. It is
    * not called for an update that only removes finalizers from an object that is being deleted.
+   *
+   * The API server validates a custom resource only afterwards, so a required field may be missing. If the function throws
+   * for an object that fails a defined resource's schemas, the denial lists the invalid fields.
    */
   readonly mutate?: Callback<Admitted<Target, Subresource>, void> | undefined
   /**
@@ -163,7 +181,7 @@ const RULES: Rules<AnyOptions> = {
 }
 
 const RESOURCE_RULES: Rules<NamedResource> = {
-  apiVersion: matching(String.raw`(${LABEL}(\.${LABEL})*/)?${LABEL}`, 'a version such as "v1" or "apps/v1"'),
+  apiVersion: matching(String.raw`(v1|${LABEL}(\.${LABEL})*/${LABEL})`, 'a version such as "v1" or "apps/v1"'),
   resource: matching(LABEL, 'a lower-case plural such as "pods", with any subresource in the option "subresource"'),
 }
 

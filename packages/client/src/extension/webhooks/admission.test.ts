@@ -87,6 +87,11 @@ describe('an object that is being deleted', () => {
     expect((await review(strict, finalizing(pod, { spec: {} }))).allowed).toBe(false)
   })
 
+  it('is still denied to a user whom the function refuses', async () => {
+    const webhook = admissionWebhook({ for: PODS, validate: () => [{ message: 'only the operator may do this' }] })
+    expect((await review(webhook, finalizing(pod))).allowed).toBe(false)
+  })
+
   it('keeps a finalizer that the function protects', async () => {
     const webhook = admissionWebhook({
       for: PODS,
@@ -286,6 +291,13 @@ describe('a defined resource', () => {
   })
   const schemas = admissionWebhook({ for: Widget })
 
+  it('names the missing field for which mutate has thrown', async () => {
+    const webhook = admissionWebhook({ for: Widget, mutate: ({ spec }) => void spec.size.toFixed() })
+    expect((await review(webhook, { object: widget({}) })).status).toMatchObject({
+      details: { causes: [{ field: 'spec.size' }] },
+    })
+  })
+
   it('enforces refinements, with field paths', async () => {
     expect((await review(schemas, { object: widget({ size: 1, parts: { 'a.io/b': [2, 3] } }) })).status).toMatchObject({
       message: 'spec.size: must be even; spec.parts[a.io/b][1]: must be even',
@@ -342,6 +354,21 @@ describe('a defined resource', () => {
 })
 
 describe('options', () => {
+  it('refuses a group without its version', () => {
+    const options = { for: { apiVersion: 'apps', resource: 'deployments' }, validate() {} }
+    expect(() => admissionWebhook(options)).toThrow('a version such as "v1" or "apps/v1"')
+  })
+
+  it('does not compile for a resource that a built-in API version lacks', () => {
+    // @ts-expect-error The plural is missing.
+    admissionWebhook({ for: { apiVersion: 'apps/v1', resource: 'deployment' }, validate() {} })
+    // @ts-expect-error Deployments are in another group.
+    admissionWebhook({ for: { apiVersion: 'v1', resource: 'deployments' }, validate() {} })
+    expect(admissionWebhook({ for: { apiVersion: 'a.io/v1', resource: 'others' }, validate() {} }).path).toContain(
+      'others',
+    )
+  })
+
   const validate = () => {}
 
   it.each<[object, string, object]>([

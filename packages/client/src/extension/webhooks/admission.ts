@@ -37,7 +37,8 @@ interface AdmissionRequest {
  * `operatorManifests`.
  *
  * For a defined resource, a webhook without `mutate` first runs the schemas, which enforces their refinements. It
- * checks a spec only if the request changes it. To check the status, add a webhook with `subresource: 'status'`.
+ * checks a spec only if the request changes it. To check the status, add a webhook with `subresource: 'status'`. A
+ * write to the `scale` subresource has no spec to check, so only the CRD's own rules apply to it.
  *
  * A function that throws, times out or returns the wrong type denies the request. The error goes to the operator's log,
  * and not to the client. An integer beyond 2^53 reaches the function as a nearby number, and keeps its exact value if the
@@ -72,7 +73,7 @@ export function admissionWebhook<
         const field = request.operation === 'DELETE' ? 'oldObject' : 'object'
         return isRecord(request[field]) ? undefined : `request.${field} must be an object`
       },
-      respond: (request, signal) => abortable(respond(settings, request, signal), signal),
+      respond: (request, { signal }) => abortable(respond(settings, request, signal), signal),
       fail(_error, isTimeout) {
         const message = `the webhook ${isTimeout ? 'timed out' : 'failed'}; its log has the details`
         return { allowed: false, status: { code: 500, reason: 'InternalError', message } }
@@ -104,7 +105,15 @@ async function respond(settings: AdmissionSettings, exact: AdmissionRequest, sig
   }
 
   if (!request.object || onlyRemovesFinalizers(request)) return { allowed: true }
-  const result = await settings.mutate(object, context)
+  let result: unknown
+  try {
+    result = await settings.mutate(object, context)
+  } catch (error) {
+    // The API server validates after it mutates, so the function may have failed because the object is invalid.
+    const problems = await schemaProblems(settings, roundLargeIntegers(exact).value)
+    if (problems.length === 0) throw error
+    return { allowed: false, status: denial(problems, object.kind, context.name) }
+  }
   if (result !== undefined && result !== object) {
     throw new TypeError(
       `admissionWebhook: "mutate" must edit the object in place and return nothing, got ${describeValue(result)}`,
@@ -119,23 +128,29 @@ async function respond(settings: AdmissionSettings, exact: AdmissionRequest, sig
 }
 
 async function findProblems(
-  { defined, validate }: AdmissionSettings,
+  settings: AdmissionSettings,
   request: AdmissionRequest,
   object: KubeObject,
   context: AdmissionContext,
 ): Promise<readonly AdmissionProblem[]> {
-  const { oldObject } = context
-  if (defined) {
-    const problems = await refinementProblems(defined, { object, oldObject, version: request.requestKind?.version })
-    // The function may rely on the schemas.
-    if (problems.length > 0) return problems
-  }
-  if (!validate) return []
+  const { validate } = settings
+  const invalidFields = await schemaProblems(settings, request)
+  // The function may rely on the schemas.
+  if (invalidFields.length > 0 || !validate) return invalidFields
   const isFinalizing = onlyRemovesFinalizers(request)
   const problems = checkProblems(await validate(object, context))
   if (problems.length === 0 || !isFinalizing) return problems
-  const oldProblems = checkProblems(await validate(copyJSON(oldObject!), { ...context, warn: () => {} }))
-  return problems.filter((problem) => !oldProblems.some((old) => isUnchanged(old, problem)))
+  const oldProblems = checkProblems(await validate(copyJSON(context.oldObject!), { ...context, warn: () => {} }))
+  // A problem without a field may concern the user instead of the object.
+  return problems.filter((problem) => !problem.field || !oldProblems.some((old) => isUnchanged(old, problem)))
+}
+
+async function schemaProblems(
+  { defined }: AdmissionSettings,
+  { object, oldObject, requestKind }: AdmissionRequest,
+): Promise<readonly AdmissionProblem[]> {
+  if (!defined || !object) return []
+  return refinementProblems(defined, { object, oldObject: oldObject ?? undefined, version: requestKind?.version })
 }
 
 function checkProblems(result: unknown = []): readonly AdmissionProblem[] {

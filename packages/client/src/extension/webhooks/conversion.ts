@@ -3,14 +3,19 @@ import { abortable } from '../../lib/deadline.ts'
 import { messageOf } from '../../lib/platform.ts'
 import { describeValue, isRecord } from '../../lib/validate.ts'
 import { roundLargeIntegers } from './large-integers.ts'
-import { reviewHandler } from './review.ts'
+import { type ReviewContext, reviewHandler } from './review.ts'
 import type { Webhook } from './webhook.ts'
+
+/**
+ * Returns the whole object in another version. It receives a copy, and never one that already has that version.
+ * `onError` reports a problem that does not fail the conversion.
+ */
+export type Convert = (object: KubeObject, toApiVersion: string, onError: (error: Error) => void) => Promise<KubeObject>
 
 interface ConversionOptions {
   /** The CRD's name. */
   readonly crd: string
-  /** Returns the whole object in another version. It receives a copy, and never one that already has that version. */
-  readonly convert: (object: KubeObject, toApiVersion: string) => Promise<KubeObject>
+  readonly convert: Convert
 }
 
 interface ConversionRequest {
@@ -21,11 +26,15 @@ interface ConversionRequest {
 }
 
 export function conversionWebhook({ crd, convert }: ConversionOptions): Webhook {
-  const convertOne = async (object: KubeObject, toApiVersion: string, signal: AbortSignal): Promise<object> => {
+  const convertOne = async (
+    object: KubeObject,
+    toApiVersion: string,
+    { signal, onError }: ReviewContext,
+  ): Promise<object> => {
     if (object.apiVersion === toApiVersion) return object
     try {
       const { value, restore } = roundLargeIntegers(object)
-      const converted: KubeObject = restore(await abortable(convert(value, toApiVersion), signal))
+      const converted: KubeObject = restore(await abortable(convert(value, toApiVersion, onError), signal))
       // The API server rejects a changed kind, name, namespace or UID, and discards other changes to the metadata.
       const { labels, annotations } = converted.metadata ?? {}
       return { ...converted, kind: object.kind, metadata: { ...object.metadata, labels, annotations } }
@@ -50,9 +59,9 @@ export function conversionWebhook({ crd, convert }: ConversionOptions): Webhook 
         const isList = objects === null || (Array.isArray(objects) && objects.every(isRecord))
         return isList ? undefined : 'request.objects must be an array of objects'
       },
-      async respond({ objects, desiredAPIVersion }, signal) {
+      async respond({ objects, desiredAPIVersion }, context) {
         const convertedObjects: object[] = []
-        for (const object of objects ?? []) convertedObjects.push(await convertOne(object, desiredAPIVersion, signal))
+        for (const object of objects ?? []) convertedObjects.push(await convertOne(object, desiredAPIVersion, context))
         return { convertedObjects, result: { status: 'Success' } }
       },
       fail: (error) => ({ result: { status: 'Failure', message: messageOf(error) } }),

@@ -7,6 +7,11 @@ import { messageOf } from '../../lib/platform.ts'
 import { describeValue, isRecord } from '../../lib/validate.ts'
 import type { Webhook } from './webhook.ts'
 
+export interface ReviewContext {
+  readonly signal: AbortSignal
+  readonly onError: (error: unknown) => void
+}
+
 interface ReviewHandler<ReviewRequest> {
   readonly apiVersion: string
   readonly kind: string
@@ -16,7 +21,7 @@ interface ReviewHandler<ReviewRequest> {
   /** Describes what is wrong with the review's `request`, if anything. */
   readonly problemOf: (request: Partial<ReviewRequest>) => string | undefined
   /** Returns the review's `response`, without its UID. It must reject as soon as the signal aborts. */
-  readonly respond: (request: ReviewRequest, signal: AbortSignal) => Promise<object>
+  readonly respond: (request: ReviewRequest, context: ReviewContext) => Promise<object>
   /** Returns the `response` for a `respond` that threw or timed out. */
   readonly fail: (error: unknown, isTimeout: boolean) => object
 }
@@ -45,7 +50,7 @@ export function reviewHandler<ReviewRequest extends { readonly uid: string }>(
       return await withDeadline(clock, limits, async (signal) => {
         deadline = signal!
         review = await readReview(request, handler, deadline)
-        return reply(await handler.respond(review, deadline))
+        return reply(await handler.respond(review, { signal: deadline, onError }))
       })
     } catch (error) {
       if (!review) return refuse(error instanceof Refusal ? error.code : 400, `Invalid ${kind}: ${messageOf(error)}`)

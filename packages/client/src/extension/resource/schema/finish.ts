@@ -1,5 +1,6 @@
-import { isRecord, oneOf } from '../../../lib/validate.ts'
-import { type Node, mapChildren, mapValues, nullSafe, omit, refuse } from './nodes.ts'
+import { oneOf } from '../../../lib/validate.ts'
+import { fill } from './fill.ts'
+import { type Node, mapChildren, nullSafe, omit, refuse } from './nodes.ts'
 
 const LIST_TYPE = 'x-kubernetes-list-type'
 const MAP_KEYS = 'x-kubernetes-list-map-keys'
@@ -16,20 +17,9 @@ export function finish(converted: Node, path: string): Node {
   // The server prunes unknown fields, and forbids `additionalProperties: false` beside `properties`.
   const node = converted.additionalProperties === false ? omit(converted, ['additionalProperties']) : converted
   const finished = mapChildren(nullSafe(node, node.nullable), (child, step) => finish(child, path + step))
-  return 'default' in node ? { ...finished, default: withDefaults(node.default, finished) } : finished
-}
-
-/** The server checks a default against the CEL rules as it is written, before it adds the defaults of its fields. */
-function withDefaults(value: unknown, { properties = {}, items, additionalProperties }: Node): unknown {
-  if (Array.isArray(value)) return value.map((item) => withDefaults(item, items ?? {}))
-  if (!isRecord(value)) return value
-  const defaults = Object.entries(properties).flatMap(([name, field]) =>
-    'default' in field ? [[name, field.default]] : [],
-  )
-  const given = mapValues({ ...value }, (field, name) =>
-    withDefaults(field, properties[name] ?? (additionalProperties || {})),
-  )
-  return { ...Object.fromEntries(defaults), ...given }
+  if (!('default' in node)) return finished
+  // The server checks a default against the CEL rules as it is written, before it adds the defaults of its fields.
+  return { ...finished, default: fill(node.default, finished, (field) => field.default) }
 }
 
 function checkMergeType(node: Node, keyword: keyof Node, type: string, values: readonly string[], path: string): void {

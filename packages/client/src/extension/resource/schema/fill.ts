@@ -1,0 +1,20 @@
+import { isRecord } from '../../../lib/validate.ts'
+import { type Node, mapValues } from './nodes.ts'
+
+/**
+ * Returns a copy of a value with its missing fields filled in, at any depth.
+ *
+ * @param valueFor returns the value of a missing field, or `undefined` to leave it out
+ */
+export function fill(value: unknown, schema: Node, valueFor: (field: Node, isRequired: boolean) => unknown): unknown {
+  const { properties = {}, items = {}, additionalProperties, required = [] } = schema
+  if (Array.isArray(value)) return value.map((item) => fill(item, items, valueFor))
+  if (!isRecord(value)) return value
+  const added = Object.entries(properties)
+    .filter(([name]) => !Object.hasOwn(value, name))
+    .map(([name, field]) => [name, valueFor(field, required.includes(name))] as const)
+    .filter(([, field]) => field !== undefined)
+  return mapValues({ ...Object.fromEntries(added), ...value }, (field, name) =>
+    fill(field, properties[name] ?? (additionalProperties || {}), valueFor),
+  )
+}
