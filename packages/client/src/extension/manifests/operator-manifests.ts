@@ -14,7 +14,8 @@ import { serviceWithCertificate } from './service.ts'
  * there is no Service, Issuer or Certificate. The Deployment has two replicas, which meet the `restricted` Pod Security
  * Standard.
  *
- * Deleting these objects deletes the CRDs, and with them every custom resource.
+ * Deleting these objects deletes the CRDs, and with them every custom resource. Delete the custom resources first, while
+ * the operator can still convert them and remove its finalizers.
  *
  * @throws TypeError for an invalid option, or if `webhooks` lacks the conversion webhook of one of `resources`
  * @example

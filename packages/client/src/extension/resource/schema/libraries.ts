@@ -1,7 +1,7 @@
 // A library's converter leaves out some constructs silently, and rejects others without a path. The hooks here mark
 // such a node instead, and `structuralSchema` refuses it with its path. Only this file reads a library's schema objects.
 import { deepEqual } from '@freshread/core/apiserver'
-import type { JsonNode } from './nodes.ts'
+import { type JsonNode, VALIDATIONS } from './nodes.ts'
 import { type Validator, verdictOf } from './verdict.ts'
 
 /** The keyword whose value says why a CRD cannot express a node. */
@@ -57,7 +57,11 @@ interface ZodDefinition {
   readonly checks?: readonly ZodNode[]
   readonly coerce?: boolean
   readonly defaultValue?: unknown
-  readonly innerType?: Validator
+  readonly innerType?: Validator & ZodNode
+  readonly left?: ZodNode
+  readonly right?: ZodNode
+  readonly catchall?: ZodNode
+  readonly mode?: string
   readonly values?: readonly unknown[]
   readonly format?: string
   readonly pattern?: RegExp
@@ -67,13 +71,16 @@ interface ZodDefinition {
 
 interface ZodNode {
   readonly _zod: { readonly def: ZodDefinition }
+  /** zod/mini lacks it. */
+  readonly meta?: () => JsonNode | undefined
 }
+
+// oxlint-disable-next-line no-underscore-dangle
+const definitionOf = (node: ZodNode): ZodDefinition => node._zod.def
 
 const ZOD_NOT_JSON = new Set('bigint date file function map nan promise set symbol undefined void'.split(' '))
 
 function markZod({ zodSchema, jsonSchema }: { zodSchema: ZodNode; jsonSchema: JsonNode }): void {
-  // oxlint-disable-next-line no-underscore-dangle
-  const definitionOf = (node: ZodNode): ZodDefinition => node._zod.def
   const definition = definitionOf(zodSchema)
   // A format such as z.email() is its own first check.
   for (const part of [definition, ...(definition.checks ?? []).map(definitionOf)]) {
@@ -81,6 +88,20 @@ function markZod({ zodSchema, jsonSchema }: { zodSchema: ZodNode; jsonSchema: Js
     if (problem) jsonSchema[UNSUPPORTED] = problem
     if (part.check === 'string_format') adjustZodFormat(part, jsonSchema)
   }
+  // The metadata of a wrapper such as .optional() replaces that of the schema inside it.
+  const rules = definition.innerType ? celRulesOf(zodSchema) : []
+  if (rules.length > 1) jsonSchema[VALIDATIONS] = rules
+}
+
+function celRulesOf(schema: ZodNode): unknown[] {
+  const { innerType } = definitionOf(schema)
+  return [schema.meta?.()?.[VALIDATIONS] ?? [], innerType ? celRulesOf(innerType) : []].flat()
+}
+
+/** Whether a schema is an object that keeps unknown fields. */
+function isLoose(schema: ZodNode | undefined): boolean {
+  const catchall = schema && definitionOf(schema).catchall
+  return catchall !== undefined && definitionOf(catchall).type !== 'never'
 }
 
 function zodProblem(part: ZodDefinition, node: JsonNode, isCheck: boolean): string | undefined {
@@ -93,6 +114,9 @@ function zodProblem(part: ZodDefinition, node: JsonNode, isCheck: boolean): stri
   if (type === 'default' || type === 'prefault') return defaultProblem(() => part.defaultValue, part.innerType!)
   if (type === 'custom' && !isCheck && !node['type'] && !node['x-kubernetes-int-or-string']) {
     return 'a custom type has no JSON Schema; use builtIn() for a Kubernetes type, or z.unknown() for any value'
+  }
+  if (part.mode === 'loose' || isLoose(part.left) || isLoose(part.right)) {
+    return "zod's JSON Schema omits the unknown fields of this type; use one z.looseObject() with all the fields"
   }
   if (check !== 'string_format') return undefined
   if (part.protocol || part.hostname) {

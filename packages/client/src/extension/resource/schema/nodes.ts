@@ -36,6 +36,8 @@ export const CONSTRAINTS: readonly string[] = [
   'not',
 ]
 
+export const VALIDATIONS = 'x-kubernetes-validations'
+
 /** The keywords that only document a value. */
 export const DOCUMENTATION: readonly string[] = ['title', 'description', 'example', 'externalDocs']
 

@@ -6,6 +6,9 @@ const TOKEN = /\\(?:[upP]\{[^}]*\}|u[\da-fA-F]{4}|x[\da-fA-F]{2}|.)|\(\?<?[=!]|\
 /** Rewrites a JavaScript regular expression in RE2's syntax, which the API server uses. */
 export function toRe2(pattern: string, path: string): string {
   let inClass = false
+  // RE2 limits the product of nested repetitions. This has the largest one in each open group, and in the last item.
+  const largest = [1]
+  let last = 1
   const unsupported = (construct: string): never =>
     refuse(
       path,
@@ -13,6 +16,13 @@ export function toRe2(pattern: string, path: string): string {
     )
 
   return pattern.replaceAll(TOKEN, (token) => {
+    const counts = inClass || !token.startsWith('{') ? undefined : token.match(/\d+/g)?.map(Number)
+    if (counts) last *= Math.max(...counts)
+    else last = !inClass && token === ')' ? largest.pop()! : 1
+    if (last > 1000) unsupported('repetition above 1000, even as the product of nested ones')
+    largest.push(Math.max(largest.pop()!, last))
+    if (!inClass && token === '(') largest.push(1)
+
     if (token.startsWith('\\')) return escapeInRe2(token, inClass) ?? unsupported(token)
     if (inClass) {
       inClass = !token.endsWith(']')
@@ -22,7 +32,6 @@ export function toRe2(pattern: string, path: string): string {
     if (token === '[^]') return '[\\s\\S]'
     if (token === '[]') unsupported('empty class')
     if (token.startsWith('(?')) unsupported('lookahead or lookbehind')
-    if (token.match(/\d+/g)?.some((count) => Number(count) > 1000)) unsupported('repetition above 1000')
     inClass = token.startsWith('[')
     return token
   })

@@ -47,9 +47,9 @@ export function readSchema(schema: StandardJSONSchema, path: string): { input: J
   try {
     return { input: jsonSchema.input(options), ...(!options.libraryOptions && { output: jsonSchema.output(options) }) }
   } catch (cause) {
-    throw new TypeError(`defineResource: ${path}: ${vendor} cannot convert it to JSON Schema: ${messageOf(cause)}`, {
-      cause,
-    })
+    const problem = `${vendor} cannot convert it to JSON Schema (${messageOf(cause)})`
+    const remedy = 'check that each field is a schema, as builtIn(z, name) is and builtIn(name) is not'
+    throw new TypeError(`defineResource: ${path}: ${problem}; ${remedy}`, { cause })
   }
 }
 

@@ -101,6 +101,20 @@ describe('zod', () => {
       { ...STRING, nullable: true, [RULES]: [{ rule: 'outer' }, { rule: 'inner' }] },
     ],
     [
+      'rules inside and outside of optional',
+      z
+        .string()
+        .meta({ [RULES]: [{ rule: 'inner' }] })
+        .optional()
+        .meta({ [RULES]: [{ rule: 'outer' }] }),
+      { ...STRING, [RULES]: [{ rule: 'outer' }, { rule: 'inner' }] },
+    ],
+    [
+      'repetitions that are not nested',
+      z.string().regex(/(a{63}b{63}){15}c{63}[(]{63}/),
+      { ...STRING, pattern: '(a{63}b{63}){15}c{63}[(]{63}' },
+    ],
+    [
       'a described built-in type',
       builtIn(z, 'IntOrString').describe('A').default(1),
       { ...INT_OR_STRING, description: 'A', default: 1 },
@@ -134,6 +148,10 @@ describe('zod', () => {
     ['a lookahead', z.string().regex(/^(?!a)/), /spec\.a: .*no lookahead.*CEL rule/],
     ['a backreference', z.string().regex(/(a)\1/), /spec\.a: .*no \\1/],
     ['a long repetition', z.string().regex(/a{1,1001}/), /spec\.a: .*above 1000/],
+    ['nested repetitions', z.string().regex(/^(?:[a-z]{1,63}\.){0,20}$/), /spec\.a: .*product of nested/],
+    ['a loose object in an intersection', named.loose().and(z.object({})), /spec\.a: .*one z\.looseObject/],
+    ['a loose record', z.looseRecord(z.enum(['a']), z.string()), /spec\.a: .*one z\.looseObject/],
+    ['listed keys with a default', z.partialRecord(z.enum(['a']), z.int().default(1)), /spec\.a: .*add every key/],
     ['a Unicode property', z.string().regex(/\p{Emoji}/u), /spec\.a: .*no \\p\{Emoji\}/],
     ['the sticky flag', z.string().regex(/a/y), /spec\.a: .*remove the flag/],
     ['a format without a pattern', z.jwt().startsWith('e'), /spec\.a: .*"jwt"; use a regular expression/],

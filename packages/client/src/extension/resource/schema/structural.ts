@@ -11,14 +11,23 @@ import { suggest } from '../../../lib/validate.ts'
 import { validateCelRules } from '../options.ts'
 import { finish } from './finish.ts'
 import { TRANSFORM, UNSUPPORTED } from './libraries.ts'
-import { DOCUMENTATION, type JsonNode, type Node, childrenWithSteps, isEmpty, omit, pick, refuse } from './nodes.ts'
+import {
+  DOCUMENTATION,
+  type JsonNode,
+  type Node,
+  VALIDATIONS,
+  childrenWithSteps,
+  isEmpty,
+  omit,
+  pick,
+  refuse,
+} from './nodes.ts'
 import { type StandardJSONSchema, readSchema } from './standard-schema.ts'
 import { unite } from './unions.ts'
 import { VALUE_KEYWORDS, valueConstraints } from './values.ts'
 
 const PRESERVE = 'x-kubernetes-preserve-unknown-fields'
 const INT_OR_STRING = 'x-kubernetes-int-or-string'
-const VALIDATIONS = 'x-kubernetes-validations'
 
 /** The keywords that are copied as they are. Beside a union, they describe the whole union. */
 const ANNOTATIONS = [
@@ -131,10 +140,11 @@ function convertNullable(given: readonly Part[], place: Place): Node | undefined
 
 /** The outermost node wins, except that all CEL rules apply. */
 function annotationsOf(parts: readonly Pick<Part, 'node'>[], path: string): Node {
-  const rules = parts.flatMap(({ node }) => {
+  const all = parts.flatMap(({ node }) => {
     if (VALIDATIONS in node) validateCelRules(`${path}: ${VALIDATIONS}`, node[VALIDATIONS])
     return (node[VALIDATIONS] ?? []) as unknown[]
   })
+  const rules = all.filter((rule, index) => all.findIndex((other) => deepEqual(other, rule)) === index)
   const nodes = parts.map(({ node }) => pick(node, ANNOTATIONS)).toReversed()
   return Object.assign({}, ...nodes, rules.length > 0 && { [VALIDATIONS]: rules }) as Node
 }
@@ -226,6 +236,9 @@ function convertObject(parts: readonly Part[], place: Place): Node {
       Object.hasOwn(fieldsOf(node), name) ? asNode(fieldsOf(node)[name] as JsonNode) : node['additionalProperties']
     return [name, convert(childrenOf(parts, select), below(place, `.${name}`))]
   })
+  if (keys && fields.some(([, field]) => 'default' in field)) {
+    refuse(place.path, 'the API server would add every key of this record, with its default; use an object instead')
+  }
   const required = [...new Set(parts.flatMap(({ node }) => (node['required'] ?? []) as string[]))]
   const object = {
     ...(names.size > 0 && { properties: Object.fromEntries(fields) }),
