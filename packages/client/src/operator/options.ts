@@ -201,6 +201,7 @@ export interface OperatorOptions {
         /**
          * Milliseconds for which the port stays open after the shutdown begins, so that the cluster can remove the pod's
          * endpoint. It also stays open while reconciles finish. Reviews in flight then get `gracePeriodMs`. Default 5,000.
+         * The session's clock measures it, so pass 0 in a test on fake time.
          */
         readonly shutdownDelayMs?: number | undefined
       }
@@ -304,9 +305,10 @@ export function resolveOperatorSettings(given: OperatorOptions): OperatorSetting
   return { ...options, controllers, syncTimeoutMs, gracePeriodMs, leaderElection, shards, webhookServer }
 }
 
-function resolveWebhookServer({ webhooks: list = [], webhookServer }: OperatorOptions): WebhookSettings | undefined {
+function resolveWebhookServer({ webhooks: list, webhookServer }: OperatorOptions): WebhookSettings | undefined {
+  if (webhookServer && !list) throw new TypeError('runOperator: option "webhookServer" needs "webhooks"')
   const given = validateOptions('runOperator: webhookServer', webhookServer, WEBHOOK_SERVER_RULES)
-  if (list.length === 0) return undefined
+  if (!list?.length) return undefined
   const webhooks = new Map<string, ServedWebhook>()
   for (const [index, webhook] of list.entries()) {
     if (!withMethods('fetch').test(webhook) || typeof webhook.path !== 'string' || !webhook.path.startsWith('/')) {

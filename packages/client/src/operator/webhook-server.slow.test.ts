@@ -65,7 +65,7 @@ async function serve(options: Partial<OperatorOptions> = {}, cluster = operatorC
     controllers: () => [],
     ...options,
     webhooks: options.webhooks ?? [podWebhook()],
-    webhookServer: { port: 0, host: '127.0.0.1', ...volume.files },
+    webhookServer: { port: 0, host: '127.0.0.1', ...volume.files, ...options.webhookServer },
   }).then(
     () => (replica.outcome = 'resolved'),
     (error: unknown) => (replica.outcome = error),
@@ -189,6 +189,33 @@ describe('serving', () => {
     const { json } = await call({ headers: { 'content-length': getHeapStatistics().heap_size_limit / 4 } })
     expect(json).toMatchObject({ code: 413, message: expect.stringContaining('--max-old-space-size') })
     expect(fetch).not.toHaveBeenCalled()
+  })
+
+  it('runs large reviews one at a time, and small ones beside them', async () => {
+    const releases: (() => void)[] = []
+    const fetch = async (sent: Request) => {
+      if ((await sent.text()) !== REVIEW) await new Promise<void>((resolve) => releases.push(resolve))
+      return Response.json({})
+    }
+    const { call } = await serve({ webhooks: [{ path: PATH, fetch }] })
+    const large = [1, 2].map(() => call({}, ' '.repeat(2 ** 21)))
+    await vi.waitUntil(() => releases.length > 0, 10_000)
+    expect((await call()).status).toBe(200)
+    expect(releases).toHaveLength(1)
+    releases[0]!()
+    await vi.waitUntil(() => releases.length === 2, 10_000)
+    releases[1]!()
+    expect(await Promise.all(large)).toMatchObject([{ status: 200 }, { status: 200 }])
+  })
+
+  it('stops without a step of the clock if shutdownDelayMs is 0', async () => {
+    const { replica, ended } = await serve({ webhookServer: { shutdownDelayMs: 0 } })
+    replica.stop()
+    expect(await ended).toBe('resolved')
+  })
+
+  it('refuses webhookServer without webhooks', async () => {
+    await expect(runOperator({ name: 'op', ...withOptions(), webhookServer: {} })).rejects.toThrow('needs "webhooks"')
   })
 
   it('outlasts a caller that disconnects in the middle of its body', async () => {

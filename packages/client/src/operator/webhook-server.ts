@@ -25,8 +25,10 @@ import { ServingCertificate } from './serving-certificate.ts'
 const KEEP_ALIVE_MS = 120_000
 /** For the reviews in flight after a failure. The process must end before another leader starts. */
 const FAILURE_GRACE_MS = 1000
-/** A review needs several times its size in memory. Without this limit, one large list would end the process. */
-const MAX_BODY_BYTES = Math.floor(getHeapStatistics().heap_size_limit / 8)
+/** A review needs about ten times its size in memory. Without this limit, one large list would end the process. */
+const MAX_BODY_BYTES = Math.floor(getHeapStatistics().heap_size_limit / 16)
+/** Larger reviews run one at a time, for the same reason. */
+const LARGE_BODY_BYTES = 2 ** 20
 
 interface WebhookServerOptions extends WebhookSettings {
   readonly gracePeriodMs: number
@@ -45,6 +47,7 @@ export class WebhookServer {
   readonly #inFlight = new Set<ServerResponse>()
   readonly #failed = new AbortController()
   #shutdownDelay: Promise<void> | undefined
+  #lastLargeReview: Promise<void> = Promise.resolve()
 
   /** @throws if the certificate is missing or invalid */
   constructor(options: WebhookServerOptions) {
@@ -65,6 +68,7 @@ export class WebhookServer {
     const { host, logger, webhooks, shutdown, clock, shutdownDelayMs } = this.#options
     const port = await listen(this.#server, this.#options.port, host, 'webhookServer.')
     logger?.info({ host, port, paths: [...webhooks.keys()] }, 'Serving webhooks')
+    if (shutdownDelayMs === 0) return
     onAbort(shutdown, () => (this.#shutdownDelay = delay(clock, shutdownDelayMs, this.#failed.signal).catch(() => {})))
   }
 
@@ -115,13 +119,21 @@ export class WebhookServer {
     signal: AbortSignal,
   ): Promise<Response> {
     if (method !== 'POST') return failure(405, `The method must be POST, got ${method}`, { allow: 'POST' })
-    if (Number(headers['content-length']) > MAX_BODY_BYTES) {
+    const size = Number(headers['content-length'])
+    if (size > MAX_BODY_BYTES) {
       const remedy = "list in pages, or raise the operator's --max-old-space-size"
-      return failure(413, `The review exceeds ${MAX_BODY_BYTES} bytes, an eighth of the heap; ${remedy}`)
+      return failure(413, `The review exceeds ${MAX_BODY_BYTES} bytes, a sixteenth of the heap; ${remedy}`)
     }
     const init = { method, headers, body, signal, duplex: 'half' } as unknown as RequestInit
     const onError = (error: unknown): void => this.#onError(webhook.path, error)
-    return webhook.fetch(new Request(`https://localhost${url}`, init), { onError })
+    const call = async (): Promise<Response> => webhook.fetch(new Request(`https://localhost${url}`, init), { onError })
+    if (!(size > LARGE_BODY_BYTES)) return call()
+    const response = this.#lastLargeReview.then(call)
+    this.#lastLargeReview = response.then(
+      () => {},
+      () => {},
+    )
+    return response
   }
 
   async #send(response: ServerResponse, result: Response): Promise<void> {
