@@ -39,7 +39,8 @@ export function cronJobController(kube: KubeClient, cache: KubeCache): Controlle
 
     const now = clock.now()
     const run = latestRun(spec.schedule, now)
-    const isDue = !spec.suspend && run > Math.max(lastRun, timeOf(cronJob.metadata?.creationTimestamp))
+    const isPaused = spec.suspend || cronJob.metadata.deletionTimestamp !== undefined
+    const isDue = !isPaused && run > Math.max(lastRun, timeOf(cronJob.metadata?.creationTimestamp))
     const isTooLate = now - run > (spec.startingDeadlineSeconds ?? Infinity) * 1000
     const isBlocked = spec.concurrencyPolicy === 'Forbid' && active.length > 0
     if (isDue && !isTooLate && !isBlocked) {
@@ -57,7 +58,7 @@ export function cronJobController(kube: KubeClient, cache: KubeCache): Controlle
     const succeeded = children.filter((job) => has(job, 'Complete')).slice(spec.successfulJobsHistoryLimit)
     const failed = children.filter((job) => has(job, 'Failed')).slice(spec.failedJobsHistoryLimit)
     await Promise.all([...succeeded, ...failed].map(remove))
-    return { requeueAfterMs: spec.suspend ? Infinity : nextRun(spec.schedule, now) - clock.now() }
+    return { requeueAfterMs: isPaused ? Infinity : nextRun(spec.schedule, now) - clock.now() }
   }
 
   return new Controller({ for: cache.of(cronJobs), predicate: generationChanged, reconcile }).owns(owned)

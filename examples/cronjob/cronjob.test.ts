@@ -59,6 +59,13 @@ test('creates Jobs on schedule, and keeps the last three', async () => {
   expect(await jobsAfter(7)).toEqual(['00:04', '00:06', '00:08'])
 })
 
+test('starts no Job for a CronJob that is being deleted', async () => {
+  const { v1, jobsAfter } = await start()
+  await v1.create({ ...report(), metadata: { name: 'report', finalizers: ['example.com/keep'] } })
+  await v1.delete('report')
+  expect(await jobsAfter(3)).toEqual([])
+})
+
 test('keeps the last failed Job', async () => {
   const { v1, jobsAfter } = await start()
   await v1.create(report({ jobTemplate: template('exit 1') }))

@@ -24,6 +24,7 @@ const REPLICA_ANNOTATION = 'replica.freshread.dev/'
 /** The permissions that one user's requests need or imply. May contain duplicates. */
 export function permissionsOf(entries: readonly JournalEntry[]): Permission[] {
   const missing = new Set<string>()
+  const deleted = new Set<string>()
   return entries.flatMap((entry) => {
     const { path, trace } = accessOf(entry)!
     const { group, resource, subresource, namespace } = entry
@@ -32,6 +33,9 @@ export function permissionsOf(entries: readonly JournalEntry[]): Permission[] {
     const key = [group, resource, subresource, namespace, trace.write?.name ?? entry.name].join('/')
     if (entry.verb === 'get' && entry.status === 404) missing.add(key)
     if (entry.verb === 'create' && missing.has(key)) verbs.push('update')
+    // `waitForDeletion` reads first, and would have watched the object if it had still existed.
+    if (entry.verb === 'delete') deleted.add(key)
+    if (entry.verb === 'get' && entry.status === 404 && deleted.has(key)) verbs.push('list', 'watch')
     return [
       ...verbs.map((verb) => ({ verb, group, resource, subresource, namespace, path: resource === '' ? path : '' })),
       ...(trace.write?.blockedOwners ?? []).map((owner) => ({

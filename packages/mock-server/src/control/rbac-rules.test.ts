@@ -1,4 +1,4 @@
-import { KubeCache, KubeClient, removeFinalizer } from '@freshread/client'
+import { KubeCache, KubeClient, removeFinalizer, waitForDeletion } from '@freshread/client'
 import type { PolicyRule } from '@freshread/client/types'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { send } from '../../test/requests.ts'
@@ -97,6 +97,14 @@ describe('rbacRules', () => {
     const { maps, rules } = await start()
     await maps.createOrUpdate({ metadata: { name: 'a' } }, () => undefined)
     expect(brief(rules())).toBe('configmaps: create,get,update')
+  })
+
+  it('includes the watch of a waitForDeletion whose object was already gone', async () => {
+    const { admin, maps, rules } = await start()
+    await admin.resource('v1', 'configmaps', { namespace: 'default' }).create({ metadata: { name: 'a' } })
+    await maps.delete('a')
+    await waitForDeletion(maps, 'a')
+    expect(brief(rules())).toBe('configmaps: delete,get,list,watch')
   })
 
   it('includes the get that removeFinalizer sends after a conflict', async () => {

@@ -35,6 +35,7 @@ interface RbacRule {
  * | A watch | `list` and `get` |
  * | A server-side apply, or an update that creates its object | `create` |
  * | A `get` that finds nothing, and then a `create` of that object | `update`, for `createOrUpdate` |
+ * | A `delete`, and then a `get` that does not find that object | `list` and `watch`, for `waitForDeletion` |
  * | A JSON patch of finalizers | `get` |
  * | A write of an Event | `create` and `patch` |
  * | A write of a Lease | `get`, `create` and `update`. With `shards`, also `patch` |
@@ -43,7 +44,8 @@ interface RbacRule {
  * | Changing the owners of an existing object | `delete` |
  *
  * Code that never ran gets no rules, and neither do requests before `journal.clear()`. If `createOrUpdate` only finds
- * existing objects, it gets no `create`. Rules never have `resourceNames`. Add the verbs that grant another identity's
+ * existing objects, it gets no `create`. A wait whose condition already holds sends only a `get`, so let it wait in one
+ * test. Rules never have `resourceNames`. Add the verbs that grant another identity's
  * rights yourself, with their names: `impersonate`, `bind`, `escalate`, and those on certificate signers.
  *
  * @throws Error if the journal has dropped entries, or has no request by the user in the namespace
