@@ -26,7 +26,7 @@ const KEEP_ALIVE_MS = 120_000
 /** For the reviews in flight after a failure. The process must end before another leader starts. */
 const FAILURE_GRACE_MS = 1000
 /** A review needs about ten times its size in memory. Without this limit, one large list would end the process. */
-const MAX_BODY_BYTES = Math.floor(getHeapStatistics().heap_size_limit / 16)
+const MAX_BODY_BYTES = Math.floor(getHeapStatistics().heap_size_limit * 0.04)
 /** Larger reviews run one at a time, for the same reason. */
 const LARGE_BODY_BYTES = 2 ** 20
 
@@ -122,7 +122,7 @@ export class WebhookServer {
     const size = Number(headers['content-length'])
     if (size > MAX_BODY_BYTES) {
       const remedy = "list in pages, or raise the operator's --max-old-space-size"
-      return failure(413, `The review exceeds ${MAX_BODY_BYTES} bytes, a sixteenth of the heap; ${remedy}`)
+      return failure(413, `The review exceeds ${MAX_BODY_BYTES} bytes, 4% of the heap; ${remedy}`)
     }
     const init = { method, headers, body, signal, duplex: 'half' } as unknown as RequestInit
     const onError = (error: unknown): void => this.#onError(webhook.path, error)
