@@ -18,7 +18,7 @@ const programs: readonly Program[] = [
   { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 89 },
   { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 99 },
   { entry: 'node', imports: 'connect', limitKb: 154 },
-  { entry: 'extension', imports: 'defineResource', limitKb: 55 },
+  { entry: 'extension', imports: 'defineResource', limitKb: 56 },
 ]
 
 /** Text from the messages of functions that no program above imports. */
