@@ -32,6 +32,17 @@ export function isRecord(value: unknown): value is object {
   return Object.prototype.toString.call(value) === '[object Object]'
 }
 
+export function matching(pattern: RegExp, expected: string): Rule {
+  return { expected, test: (value) => typeof value === 'string' && pattern.test(value) }
+}
+
+export function wholeNumber(minimum: number, maximum: number): Rule {
+  return {
+    expected: `a whole number from ${minimum} to ${maximum}`,
+    test: (value) => Number.isInteger(value) && (value as number) >= minimum && (value as number) <= maximum,
+  }
+}
+
 export function withMethods(...methods: readonly string[]): Rule {
   return {
     expected: `an object with the methods ${methods.join(', ')}`,

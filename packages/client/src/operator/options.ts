@@ -5,13 +5,13 @@ import { DEFAULT_DURATIONS, DURATION_RULES, type Durations, checkDurations } fro
 import { SUPERVISE, type Supervisable } from '../controller/supervision.ts'
 import type { Logger } from '../lib/logger.ts'
 import {
-  type Rule,
   type Rules,
   describeValue,
   duration,
   isRecord,
   ofType,
   validateOptions,
+  wholeNumber,
   withMethods,
 } from '../lib/validate.ts'
 import { LOG_LEVELS } from './logging.ts'
@@ -352,11 +352,4 @@ export function nameControllers(
     named.set(unique, controller)
   }
   return named
-}
-
-function wholeNumber(minimum: number, maximum: number): Rule {
-  return {
-    expected: `a whole number from ${minimum} to ${maximum}`,
-    test: (value) => Number.isInteger(value) && (value as number) >= minimum && (value as number) <= maximum,
-  }
 }

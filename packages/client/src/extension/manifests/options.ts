@@ -1,4 +1,4 @@
-import { type Rules, checkOption, isRecord, ofType, validateOptions } from '../../lib/validate.ts'
+import { type Rules, checkOption, isRecord, matching, ofType, validateOptions } from '../../lib/validate.ts'
 import type { CustomResourceDefinition, PolicyRule } from '../../types.ts'
 import type { Webhook } from '../webhooks/webhook.ts'
 
@@ -44,15 +44,15 @@ const array = { expected: 'an array', test: Array.isArray }
 
 // A function, so that a bundler can drop the rules from programs that only define a resource.
 const optionRules = (): Rules<OperatorManifestsOptions> => ({
-  name: {
-    expected: 'up to 63 lower-case letters, digits and "-", starting with a letter, such as "my-operator"',
-    test: matches(/^[a-z]([a-z\d-]{0,61}[a-z\d])?$/),
-  },
-  namespace: {
-    expected: 'up to 63 lower-case letters, digits and "-", such as "ops"',
-    test: matches(/^[a-z\d]([a-z\d-]{0,61}[a-z\d])?$/),
-  },
-  image: { expected: 'an image such as "registry.example.com/my-operator:1"', test: matches(/^\S+$/) },
+  name: matching(
+    /^[a-z]([a-z\d-]{0,61}[a-z\d])?$/,
+    'up to 63 lower-case letters, digits and "-", starting with a letter, such as "my-operator"',
+  ),
+  namespace: matching(
+    /^[a-z\d]([a-z\d-]{0,61}[a-z\d])?$/,
+    'up to 63 lower-case letters, digits and "-", such as "ops"',
+  ),
+  image: matching(/^\S+$/, 'an image such as "registry.example.com/my-operator:1"'),
   resources: array,
   webhooks: array,
   rules: array,
@@ -96,10 +96,6 @@ export function checkOptions(given: OperatorManifestsOptions): void {
       `${OWNER}: "webhooks" has the conversion webhook of ${registration.crd}; add that resource to "resources"`,
     )
   }
-}
-
-function matches(pattern: RegExp): (value: unknown) => boolean {
-  return (value) => typeof value === 'string' && pattern.test(value)
 }
 
 function refuseDuplicate<T>(values: readonly T[], describe: (value: T) => string): void {

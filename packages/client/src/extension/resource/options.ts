@@ -1,13 +1,18 @@
-import { type Rule, type Rules, checkOption, isRecord, ofType, oneOf, validateOptions } from '../../lib/validate.ts'
+import {
+  type Rule,
+  type Rules,
+  checkOption,
+  isRecord,
+  matching,
+  ofType,
+  oneOf,
+  validateOptions,
+} from '../../lib/validate.ts'
 import type { ResourceOptions, Version } from './resource-types.ts'
 
 export type ValidResource = ResourceOptions & Required<Pick<ResourceOptions, 'scope' | 'storage'>>
 
 const OWNER = 'defineResource'
-
-function matching(pattern: RegExp, expected: string): Rule {
-  return { expected, test: (value) => typeof value === 'string' && pattern.test(value) }
-}
 
 function listOf({ expected, test }: Rule): Rule {
   return {

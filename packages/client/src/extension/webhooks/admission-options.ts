@@ -1,5 +1,14 @@
 import type { KubeObject, ResourceType, Scale } from '../../index.ts'
-import { type Rule, type Rules, isRecord, ofType, oneOf, validateOptions } from '../../lib/validate.ts'
+import {
+  type Rule,
+  type Rules,
+  isRecord,
+  matching,
+  ofType,
+  oneOf,
+  validateOptions,
+  wholeNumber,
+} from '../../lib/validate.ts'
 import type { LabelSelector, MatchCondition, MutatingWebhook, UserInfo } from '../../types.ts'
 import type { DefinedResource } from './refinements.ts'
 
@@ -142,10 +151,6 @@ const OWNER = 'admissionWebhook'
 const CONNECT_SUBRESOURCES = new Set<string | undefined>(['exec', 'attach', 'portforward', 'proxy'])
 const LABEL = String.raw`[a-z\d]([a-z\d-]*[a-z\d])?`
 
-function matching(pattern: string, expected: string): Rule {
-  return { expected, test: (value) => typeof value === 'string' && new RegExp(`^${pattern}$`).test(value) }
-}
-
 // The API server would drop any other key, and then select everything.
 const SELECTOR: Rule = {
   expected: "a label selector, such as { matchLabels: { tier: 'web' } }",
@@ -158,11 +163,11 @@ const RULES: Rules<AnyOptions> = {
     expected: "a result of defineResource, or an object such as { apiVersion: 'v1', resource: 'pods' }",
     test: isRecord,
   },
-  subresource: matching(LABEL, 'a name such as "status"'),
+  subresource: matching(new RegExp(`^${LABEL}$`), 'a name such as "status"'),
   validate: ofType('function'),
   mutate: ofType('function'),
   name: matching(
-    String.raw`(?=.{1,253}$)${LABEL}(\.${LABEL}){2,}`,
+    new RegExp(String.raw`^(?=.{1,253}$)${LABEL}(\.${LABEL}){2,}$`),
     'a lower-case domain name of at least three segments, such as "limits.example.com"',
   ),
   operations: {
@@ -170,10 +175,7 @@ const RULES: Rules<AnyOptions> = {
     test: (value) => Array.isArray(value) && value.length > 0 && value.every(oneOf(...OPERATIONS).test),
   },
   failurePolicy: oneOf('Fail', 'Ignore'),
-  timeoutSeconds: {
-    expected: 'a whole number from 1 to 30',
-    test: (value) => Number.isInteger(value) && (value as number) >= 1 && (value as number) <= 30,
-  },
+  timeoutSeconds: wholeNumber(1, 30),
   namespaceSelector: SELECTOR,
   objectSelector: SELECTOR,
   matchConditions: { expected: 'an array of { name, expression }', test: Array.isArray },
@@ -181,8 +183,14 @@ const RULES: Rules<AnyOptions> = {
 }
 
 const RESOURCE_RULES: Rules<NamedResource> = {
-  apiVersion: matching(String.raw`(v1|${LABEL}(\.${LABEL})*/${LABEL})`, 'a version such as "v1" or "apps/v1"'),
-  resource: matching(LABEL, 'a lower-case plural such as "pods", with any subresource in the option "subresource"'),
+  apiVersion: matching(
+    new RegExp(String.raw`^(v1|${LABEL}(\.${LABEL})*/${LABEL})$`),
+    'a version such as "v1" or "apps/v1"',
+  ),
+  resource: matching(
+    new RegExp(`^${LABEL}$`),
+    'a lower-case plural such as "pods", with any subresource in the option "subresource"',
+  ),
 }
 
 /** @throws TypeError for a missing, unknown or invalid option */
