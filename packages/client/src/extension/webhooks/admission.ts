@@ -1,4 +1,4 @@
-import { copyJSON, stringifyJSON } from '@freshread/core/apiserver'
+import { copyJSON, deepEqual, stringifyJSON } from '@freshread/core/apiserver'
 import type { KubeObject, Status } from '../../index.ts'
 import { abortable } from '../../lib/deadline.ts'
 import { describeValue, isRecord } from '../../lib/validate.ts'
@@ -12,7 +12,7 @@ import {
   OPERATIONS,
   resolveAdmissionSettings,
 } from './admission-options.ts'
-import { isUnchanged, jsonPatch } from './json-patch.ts'
+import { jsonPatch } from './json-patch.ts'
 import { roundLargeIntegers } from './large-integers.ts'
 import { refinementProblems } from './refinements.ts'
 import { reviewHandler } from './review.ts'
@@ -142,7 +142,7 @@ async function findProblems(
   if (problems.length === 0 || !isFinalizing) return problems
   const oldProblems = checkProblems(await validate(copyJSON(context.oldObject!), { ...context, warn: () => {} }))
   // A problem without a field may concern the user instead of the object.
-  return problems.filter((problem) => !problem.field || !oldProblems.some((old) => isUnchanged(old, problem)))
+  return problems.filter((problem) => !problem.field || !oldProblems.some((old) => deepEqual(old, problem)))
 }
 
 async function schemaProblems(

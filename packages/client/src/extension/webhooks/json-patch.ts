@@ -12,7 +12,3 @@ export function jsonPatch(before: unknown, after: unknown): Operation[] {
     )
   })
 }
-
-export function isUnchanged(before: unknown, after: unknown): boolean {
-  return jsonPatch(before, after).length === 0
-}

@@ -1,9 +1,8 @@
 // Runs the schemas of a defined resource, whose refinements its CRD cannot enforce.
 
-import { copyJSON } from '@freshread/core/apiserver'
+import { copyJSON, deepEqual } from '@freshread/core/apiserver'
 import type { KubeObject } from '../../index.ts'
 import { convertedObject } from './conversion.ts'
-import { isUnchanged } from './json-patch.ts'
 
 /** The part of the Standard Schema interface that validates. */
 interface Validator {
@@ -73,7 +72,7 @@ async function problemsIn(version: Version, object?: object, oldObject?: object)
   for (const part of ['spec', 'status'] as const) {
     const [value, oldValue] = [object, oldObject].map((each) => (each as Record<string, unknown> | undefined)?.[part])
     // An object that was stored before a rule existed must still accept changes to its metadata.
-    if (value === undefined || isUnchanged(oldValue, value)) continue
+    if (value === undefined || deepEqual(oldValue, value)) continue
     const result = await version[part]?.['~standard'].validate(value)
     for (const issue of result?.issues ?? []) problems.push({ field: part + pathOf(issue), message: issue.message })
   }
