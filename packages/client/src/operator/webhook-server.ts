@@ -11,6 +11,7 @@ import type { Socket } from 'node:net'
 import { getHeapStatistics } from 'node:v8'
 import { type Clock, delay } from '../lib/clock.ts'
 import { withDeadline } from '../lib/deadline.ts'
+import { failureResponse } from '../lib/failure-response.ts'
 import type { Logger } from '../lib/logger.ts'
 import { messageOf } from '../lib/platform.ts'
 import { onAbort } from '../lib/signal.ts'
@@ -100,11 +101,14 @@ export class WebhookServer {
     try {
       const result = webhook
         ? await this.#call(webhook, request, body, disconnected.signal)
-        : failure(404, `No webhook has the path ${describeValue(path)}; add it to "webhooks" of runOperator`)
+        : failureResponse({
+            code: 404,
+            message: `No webhook has the path ${describeValue(path)}; add it to "webhooks" of runOperator`,
+          })
       await this.#send(response, result)
     } catch (error) {
       this.#onError(path, error)
-      await this.#send(response, failure(500, 'The webhook failed; its log has the details'))
+      await this.#send(response, failureResponse({ code: 500, message: 'The webhook failed; its log has the details' }))
     }
     onFinished?.(response.statusCode)
     // A client that is still sending a refused body may not read the response until it has finished.
@@ -118,11 +122,16 @@ export class WebhookServer {
     body: AsyncIterable<Uint8Array>,
     signal: AbortSignal,
   ): Promise<Response> {
-    if (method !== 'POST') return failure(405, `The method must be POST, got ${method}`, { allow: 'POST' })
+    if (method !== 'POST') {
+      return failureResponse({ code: 405, message: `The method must be POST, got ${method}` }, { allow: 'POST' })
+    }
     const size = Number(headers['content-length'])
     if (size > MAX_BODY_BYTES) {
       const remedy = "list in pages, or raise the operator's --max-old-space-size"
-      return failure(413, `The review exceeds ${MAX_BODY_BYTES} bytes, 4% of the heap; ${remedy}`)
+      return failureResponse({
+        code: 413,
+        message: `The review exceeds ${MAX_BODY_BYTES} bytes, 4% of the heap; ${remedy}`,
+      })
     }
     const init = { method, headers, body, signal, duplex: 'half' } as unknown as RequestInit
     const onError = (error: unknown): void => this.#onError(webhook.path, error)
@@ -149,12 +158,4 @@ export class WebhookServer {
     observer?.onError(path)
     logFailure(logger?.child({ webhook: path }), warn, `the webhook ${path} failed: ${messageOf(error)}`, error)
   }
-}
-
-/** The API server shows the message of a Status to its client. */
-function failure(code: number, message: string, headers: Record<string, string> = {}): Response {
-  return Response.json(
-    { apiVersion: 'v1', kind: 'Status', status: 'Failure', message, code },
-    { status: code, headers },
-  )
 }

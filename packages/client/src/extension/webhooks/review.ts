@@ -1,8 +1,9 @@
 // The HTTP exchange that admission and conversion webhooks share.
 
 import { parseJSON, stringifyJSON } from '@freshread/core/apiserver'
-import { type KubeObject, type Status, systemClock } from '../../index.ts'
+import { type KubeObject, systemClock } from '../../index.ts'
 import { abortable, withDeadline } from '../../lib/deadline.ts'
+import { failureResponse } from '../../lib/failure-response.ts'
 import { messageOf } from '../../lib/platform.ts'
 import { describeValue, isRecord } from '../../lib/validate.ts'
 import type { Webhook } from './webhook.ts'
@@ -44,7 +45,9 @@ export function reviewHandler<ReviewRequest extends { readonly uid: string }>(
     let review: ReviewRequest | undefined
     let deadline: AbortSignal | undefined
     const reply = (response: object): Response =>
-      jsonResponse(200, { apiVersion, kind, response: { uid: review!.uid, ...response } })
+      new Response(stringifyJSON({ apiVersion, kind, response: { uid: review!.uid, ...response } }), {
+        headers: { 'content-type': 'application/json' },
+      })
     try {
       const limits = { signal: request.signal, timeoutMs: timeoutOf(request, handler.timeoutSeconds) }
       return await withDeadline(clock, limits, async (signal) => {
@@ -53,7 +56,13 @@ export function reviewHandler<ReviewRequest extends { readonly uid: string }>(
         return reply(await handler.respond(review, { signal: deadline, onError }))
       })
     } catch (error) {
-      if (!review) return refuse(error instanceof Refusal ? error.code : 400, `Invalid ${kind}: ${messageOf(error)}`)
+      if (!review) {
+        const code = error instanceof Refusal ? error.code : 400
+        return failureResponse(
+          { code, message: `Invalid ${kind}: ${messageOf(error)}` },
+          code === 405 ? { allow: 'POST' } : {},
+        )
+      }
       // A caller that has disconnected is not a fault of the webhook.
       if (!request.signal.aborted) onError(error)
       return reply(handler.fail(error, deadline!.aborted))
@@ -106,13 +115,4 @@ async function readText(request: Request, maxMebibytes: number, signal: AbortSig
     checkSize((size += value.byteLength))
     text += decoder.decode(value, { stream: true })
   }
-}
-
-function refuse(code: number, message: string): Response {
-  const status: Status & KubeObject = { apiVersion: 'v1', kind: 'Status', status: 'Failure', message, code }
-  return jsonResponse(code, status, code === 405 ? { allow: 'POST' } : {})
-}
-
-function jsonResponse(status: number, body: object, headers?: Record<string, string>): Response {
-  return new Response(stringifyJSON(body), { status, headers: { 'content-type': 'application/json', ...headers } })
 }

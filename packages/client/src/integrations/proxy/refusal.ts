@@ -1,3 +1,5 @@
+import { failureResponse } from '../../lib/failure-response.ts'
+
 const REASONS = {
   400: 'BadRequest',
   401: 'Unauthorized',
@@ -21,7 +23,6 @@ export class Refusal extends Error {
   /** A Kubernetes Status, so that the page's client throws a `KubeError`. */
   toResponse(): Response {
     const { code, message } = this
-    const status = { kind: 'Status', apiVersion: 'v1', status: 'Failure', reason: REASONS[code], message, code }
-    return Response.json(status, { status: code, headers: { 'cache-control': 'no-store' } })
+    return failureResponse({ reason: REASONS[code], message, code }, { 'cache-control': 'no-store' })
   }
 }

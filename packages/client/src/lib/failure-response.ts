@@ -1,0 +1,8 @@
+/** A response with a Kubernetes Status, whose message a client or the API server shows to the user. */
+export function failureResponse(
+  failure: { readonly code: number; readonly message: string; readonly reason?: string },
+  headers: Record<string, string> = {},
+): Response {
+  const status = { kind: 'Status', apiVersion: 'v1', status: 'Failure', ...failure }
+  return Response.json(status, { status: failure.code, headers })
+}
