@@ -68,6 +68,12 @@ export function validateOptions<T extends object>(owner: string, options: T | un
   return Object.fromEntries(given) as T
 }
 
+/** Throws a TypeError unless a result of `validateOptions` has each of `names`. */
+export function requireOptions(owner: string, options: object, names: readonly string[]): void {
+  const missing = names.find((name) => !(name in options))
+  if (missing) throw new TypeError(`${owner}: option "${missing}" is required`)
+}
+
 /** Throws a TypeError unless there is a rule for `name`. */
 export function checkOptionName(owner: string, name: string, rules: object): void {
   if (Object.hasOwn(rules, name)) return

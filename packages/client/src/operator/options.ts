@@ -10,6 +10,7 @@ import {
   duration,
   isRecord,
   ofType,
+  requireOptions,
   validateOptions,
   wholeNumber,
   withMethods,
@@ -297,8 +298,7 @@ const ELECTION_RULES: Rules<ElectionOptions> = {
 export function resolveOperatorSettings(given: OperatorOptions): OperatorSettings {
   const options = validateOptions('runOperator', given, RULES)
   const webhookServer = resolveWebhookServer(options)
-  const missing = (webhookServer ? ['name'] : ['name', 'controllers']).find((name) => !(name in options))
-  if (missing) throw new TypeError(`runOperator: option "${missing}" is required`)
+  requireOptions('runOperator', options, webhookServer ? ['name'] : ['name', 'controllers'])
   const { controllers = () => [], syncTimeoutMs = 120_000, gracePeriodMs = 20_000 } = options
   const leaderElection = options.leaderElection === false ? undefined : resolveElection(options.leaderElection)
   const shards = leaderElection && options.shards

@@ -1,4 +1,12 @@
-import { type Rules, checkOption, isRecord, matching, ofType, validateOptions } from '../../lib/validate.ts'
+import {
+  type Rules,
+  checkOption,
+  isRecord,
+  matching,
+  ofType,
+  requireOptions,
+  validateOptions,
+} from '../../lib/validate.ts'
 import type { CustomResourceDefinition, PolicyRule } from '../../types.ts'
 import type { Webhook } from '../webhooks/webhook.ts'
 
@@ -78,8 +86,7 @@ const ITEM_RULES: Rules<Pick<OperatorManifestsOptions, 'resources' | 'webhooks' 
 /** @throws TypeError for a missing, unknown or invalid option */
 export function checkOptions(given: OperatorManifestsOptions): void {
   const options = validateOptions(OWNER, given, optionRules())
-  const missing = ['name', 'namespace', 'image'].find((name) => !(name in options))
-  if (missing) throw new TypeError(`${OWNER}: option "${missing}" is required`)
+  requireOptions(OWNER, options, ['name', 'namespace', 'image'])
   for (const name of ['resources', 'webhooks', 'rules'] as const) {
     // A resource without conversion functions has no conversionWebhook, and checkOption accepts undefined.
     options[name]?.forEach((item, index) => checkOption(OWNER, `${name}[${index}]`, item ?? null, ITEM_RULES[name]))
