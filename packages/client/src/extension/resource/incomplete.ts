@@ -14,7 +14,7 @@ import type { KubeObject } from '../../index.ts'
 import { messageOf } from '../../lib/platform.ts'
 import { isRecord } from '../../lib/validate.ts'
 import { fill } from './schema/fill.ts'
-import { type Node, mapValues, pick } from './schema/nodes.ts'
+import { type Node, mapValues, pick, schemaOfField } from './schema/nodes.ts'
 
 /** Calls `convert` with a complete copy of `object`, and leaves out what comes only from the missing fields. */
 export async function convertIncomplete(
@@ -57,11 +57,12 @@ function standIn(field: Node): unknown {
 }
 
 /** A similar value in which every part differs. */
-function changed(value: unknown, { properties = {}, items = {}, additionalProperties, enum: allowed }: Node): unknown {
+function changed(value: unknown, schema: Node): unknown {
+  const { items = {}, enum: allowed } = schema
   if (allowed) return allowed.find((other) => other !== value) ?? value
   if (Array.isArray(value)) return (value.length > 0 ? value : [standIn(items)]).map((item) => changed(item, items))
   if (isRecord(value)) {
-    return mapValues({ ...value }, (field, name) => changed(field, properties[name] ?? (additionalProperties || {})))
+    return mapValues({ ...value }, (field, name) => changed(field, schemaOfField(schema, name)))
   }
   if (typeof value === 'number') return value + 1
   if (typeof value === 'boolean') return !value

@@ -1,5 +1,5 @@
 import { isRecord } from '../../../lib/validate.ts'
-import { type Node, mapValues } from './nodes.ts'
+import { type Node, mapValues, schemaOfField } from './nodes.ts'
 
 /**
  * Returns a copy of a value with its missing fields filled in, at any depth.
@@ -7,7 +7,7 @@ import { type Node, mapValues } from './nodes.ts'
  * @param valueFor returns the value of a missing field, or `undefined` to leave it out
  */
 export function fill(value: unknown, schema: Node, valueFor: (field: Node, isRequired: boolean) => unknown): unknown {
-  const { properties = {}, items = {}, additionalProperties, required = [] } = schema
+  const { properties = {}, items = {}, required = [] } = schema
   if (Array.isArray(value)) return value.map((item) => fill(item, items, valueFor))
   if (!isRecord(value)) return value
   const added = Object.entries(properties)
@@ -15,6 +15,6 @@ export function fill(value: unknown, schema: Node, valueFor: (field: Node, isReq
     .map(([name, field]) => [name, valueFor(field, required.includes(name))] as const)
     .filter(([, field]) => field !== undefined)
   return mapValues({ ...Object.fromEntries(added), ...value }, (field, name) =>
-    fill(field, properties[name] ?? (additionalProperties || {}), valueFor),
+    fill(field, schemaOfField(schema, name), valueFor),
   )
 }

@@ -13,28 +13,32 @@ export interface Node extends Omit<JSONSchemaProps, 'items' | 'properties' | 'ad
   allOf?: Node[]
 }
 
-/** The keywords that only restrict a value. A structural schema allows no others inside allOf, anyOf, oneOf and not. */
-export const CONSTRAINTS: readonly string[] = [
+/** The limits on the size of a string, a list or a map. */
+export const SIZE_LIMITS: readonly string[] = [
+  'minLength',
+  'maxLength',
+  'minItems',
+  'maxItems',
+  'minProperties',
+  'maxProperties',
+]
+
+/** The keywords that restrict one value, whatever its fields. */
+export const VALUE_CONSTRAINTS: readonly string[] = [
   'enum',
   'format',
   'pattern',
-  'minLength',
-  'maxLength',
+  ...SIZE_LIMITS,
   'minimum',
   'maximum',
   'exclusiveMinimum',
   'exclusiveMaximum',
   'multipleOf',
-  'minItems',
-  'maxItems',
-  'minProperties',
-  'maxProperties',
-  'required',
-  'allOf',
-  'anyOf',
-  'oneOf',
   'not',
 ]
+
+/** The keywords that only restrict a value. A structural schema allows no others inside allOf, anyOf, oneOf and not. */
+export const CONSTRAINTS: readonly string[] = [...VALUE_CONSTRAINTS, 'required', 'allOf', 'anyOf', 'oneOf']
 
 export const VALIDATIONS = 'x-kubernetes-validations'
 
@@ -59,6 +63,11 @@ export function isEmpty(node: object): boolean {
 
 export function mapValues<T, U>(record: Record<string, T>, map: (value: T, key: string) => U): Record<string, U> {
   return Object.fromEntries(Object.entries(record).map(([key, value]) => [key, map(value, key)]))
+}
+
+/** The schema of an object's field or a map's value. It is empty if the node has neither. */
+export function schemaOfField({ properties = {}, additionalProperties }: Node, name: string): Node {
+  return properties[name] ?? (additionalProperties || {})
 }
 
 /** Replaces the schemas of a node's fields, items and map values. `step` continues the node's path. */

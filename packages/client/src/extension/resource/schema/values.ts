@@ -1,6 +1,6 @@
 // Translates the constraints on strings and numbers.
 import { unknownFormat } from './libraries.ts'
-import { type JsonNode, type Node, pick, refuse, restrict } from './nodes.ts'
+import { type JsonNode, type Node, SIZE_LIMITS, VALUE_CONSTRAINTS, pick, refuse, restrict } from './nodes.ts'
 import { toRe2 } from './pattern.ts'
 
 /** The string formats that the API server checks, without the hyphens that it ignores. It accepts any other silently. */
@@ -14,30 +14,13 @@ const FORMATS = new Set(
 const LARGE_INTEGER = 9e18
 
 /** The keywords that {@link valueConstraints} reads. */
-export const VALUE_KEYWORDS: readonly string[] = [
-  'enum',
-  'format',
-  'pattern',
-  'contentEncoding',
-  'minLength',
-  'maxLength',
-  'minimum',
-  'maximum',
-  'exclusiveMinimum',
-  'exclusiveMaximum',
-  'multipleOf',
-  'minItems',
-  'maxItems',
-  'minProperties',
-  'maxProperties',
-  'not',
-]
+export const VALUE_KEYWORDS: readonly string[] = [...VALUE_CONSTRAINTS, 'contentEncoding']
 
 /** @param parts nodes whose constraints all apply to one value */
 export function valueConstraints(parts: readonly JsonNode[], type: string | undefined, path: string): Node {
   const hasPattern = parts.some((part) => 'pattern' in part)
   const constraints = parts.flatMap((part): Node[] => [
-    pick(part, ['enum', 'minLength', 'maxLength', 'minItems', 'maxItems', 'minProperties', 'maxProperties']),
+    pick(part, ['enum', ...SIZE_LIMITS]),
     formatOf(part, type, hasPattern, path),
     typeof part['pattern'] === 'string' ? { pattern: toRe2(part['pattern'], path) } : {},
     ...bound('minimum', part['minimum'], false, type),
