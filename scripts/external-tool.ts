@@ -2,7 +2,7 @@
 import { accessSync, constants, statSync } from 'node:fs'
 import { delimiter, resolve } from 'node:path'
 
-type Tool = 'chromium' | 'etcd' | 'kubectl' | 'mkfifo'
+type Tool = 'busybox' | 'chromium' | 'etcd' | 'kubectl' | 'mkfifo' | 'tar'
 
 export const SKIP_MESSAGE = 'Skipping the tests that need'
 

@@ -1,11 +1,17 @@
 // The parts that both directions of a copy share.
 import { type ExecOptions, type ExecResult, execInPod } from '../../api/pods/pod-exec.ts'
 import { type PodResource, podPath } from '../../api/pods/pod-request.ts'
+import { startTimer } from '../../lib/clock.ts'
 import { codedError } from '../../lib/coded-error.ts'
-import { type CallLimits, withDeadline } from '../../lib/deadline.ts'
+import { type CallLimits, abortable, withDeadline } from '../../lib/deadline.ts'
+import { onAbort } from '../../lib/signal.ts'
 import { describeValue, duration, ofType, validateOptions, withMethods } from '../../lib/validate.ts'
+import { networkClock } from '../http/event-loop.ts'
 
-/** Options of {@link copyToPod} and {@link copyFromPod}. `timeoutMs` covers the whole copy. */
+/**
+ * Options of {@link copyToPod} and {@link copyFromPod}. `timeoutMs` covers the whole copy. After a timeout or an abort, a
+ * copy waits up to a second for the local file system, so that it can remove an incomplete file.
+ */
 export interface CopyOptions extends CallLimits {
   /**
    * Default: the container that the annotation `kubectl.kubernetes.io/default-container` names, or else the first.
@@ -31,35 +37,44 @@ interface CopyRequest {
 }
 
 const MAX_QUOTED_LENGTH = 500
+const CLEANUP_MS = 1000
 
 /** Runs the commands of one copy. */
 export class Container {
   /** Aborts when the caller cancels the copy, or it times out. */
-  readonly #signal: AbortSignal | undefined
+  readonly signal: AbortSignal | undefined
   readonly #request: CopyRequest
   readonly #subject: string
 
   constructor(request: CopyRequest, subject: string, signal: AbortSignal | undefined) {
     this.#request = request
     this.#subject = subject
-    this.#signal = signal
+    this.signal = signal
   }
 
   exec(command: readonly string[], streams: ExecOptions = {}): Promise<ExecResult> {
     const { pods, name, options } = this.#request
     const { container } = options
-    const signal = AbortSignal.any([this.#signal, streams.signal].filter((one) => one !== undefined))
+    const signal = AbortSignal.any([this.signal, streams.signal].filter((one) => one !== undefined))
     return execInPod(pods, name, command, { ...streams, ...(container && { container }), signal })
   }
 
-  /** Throws unless tar succeeds. */
-  async tar(args: readonly string[], streams: ExecOptions): Promise<void> {
+  tar(args: readonly string[], streams: ExecOptions = {}): Promise<ExecResult> {
     // GNU tar reads `\n` in an argument as a line break. BusyBox's does not, and would reject the option as an argument.
     const prefix = args.some((arg) => arg.includes('\\')) ? ['env', 'TAR_OPTIONS=--no-unquote'] : []
-    const { exitCode, stderr } = await this.exec([...prefix, 'tar', ...args], streams)
-    if (exitCode === 0) return
-    const remedy = exitCode === 126 || exitCode === 127 ? '; the container must have tar' : ''
-    throw this.failure(`tar exited with code ${exitCode}: ${quote(stderr.trim())}${remedy}`)
+    return this.exec([...prefix, 'tar', ...args], streams)
+  }
+
+  tarFailure({ exitCode, stderr }: ExecResult): Error {
+    let remedy = ''
+    if (exitCode === 126 || exitCode === 127) remedy = '; the container must have tar'
+    else if (stderr.includes('short read')) remedy = '; if a file shrank meanwhile, copy again'
+    return this.failure(`tar exited with code ${exitCode}: ${quote(stderr.trim())}${remedy}`)
+  }
+
+  /** Reports a problem that did not stop the copy. */
+  warn(problem: string): void {
+    this.#request.pods.client.session.options.warn(`FreshRead: ${this.#subject} ${problem}`)
   }
 
   failure(problem: string, options?: ErrorOptions): Error {
@@ -83,20 +98,36 @@ export async function runCopy(
     }
   }
   const subject = `the copy of ${quote(from)} ${owner === 'copyToPod' ? 'to' : 'from'} Pod ${name}`
-  const { clock, warn } = pods.client.session.options
-  const run = (signal: AbortSignal | undefined): Promise<SkippedEntry[]> =>
-    transfer(new Container(request, subject, signal))
-  const skipped = await withDeadline(clock, options, run, () => subject)
-  const [first] = skipped
-  if (first) {
-    const others = skipped.length > 1 ? ` and ${skipped.length - 1} more; see "skipped" in the result` : ''
-    warn(`FreshRead: ${subject} skipped ${quote(first.path)} (${first.reason})${others}`)
+  const run = async (signal: AbortSignal | undefined): Promise<CopyResult> => {
+    const container = new Container(request, subject, signal)
+    const skipped = await withCleanupLimit(transfer(container), signal)
+    const [first] = skipped
+    if (first) {
+      const others = skipped.length > 1 ? ` and ${skipped.length - 1} more; see "skipped" in the result` : ''
+      container.warn(`skipped ${quote(first.path)} (${first.reason})${others}`)
+    }
+    return { skipped }
   }
-  return { skipped }
+  return withDeadline(pods.client.session.options.clock, options, run, () => subject)
+}
+
+/** A file system call cannot be aborted, and may never return on a network mount. */
+async function withCleanupLimit<T>(transfer: Promise<T>, signal: AbortSignal | undefined): Promise<T> {
+  const overdue = new AbortController()
+  let cancelTimer: (() => void) | undefined
+  const removeAbortListener = onAbort(signal, () => {
+    cancelTimer = startTimer(networkClock, () => overdue.abort(signal?.reason), CLEANUP_MS)
+  })
+  try {
+    return await abortable(transfer, overdue.signal)
+  } finally {
+    removeAbortListener()
+    cancelTimer?.()
+  }
 }
 
 /** A container's text may be long, or contain a terminal's control sequences. */
-function quote(text: string): string {
+export function quote(text: string): string {
   return JSON.stringify(text.length > MAX_QUOTED_LENGTH ? `${text.slice(0, MAX_QUOTED_LENGTH)}…` : text)
 }
 

@@ -1,25 +1,38 @@
 import { posix } from 'node:path'
+import type { ExecResult } from '../../api/pods/pod-exec.ts'
 import type { PodResource } from '../../api/pods/pod-request.ts'
 import { messageOf } from '../../lib/platform.ts'
-import { type Container, type CopyOptions, type CopyResult, runCopy, splitRemotePath } from './container.ts'
+import { onAbort } from '../../lib/signal.ts'
+import { type Container, type CopyOptions, type CopyResult, quote, runCopy, splitRemotePath } from './container.ts'
 import { Extraction } from './extraction.ts'
+import { RemoteArchive } from './remote-archive.ts'
 
 const MAX_LINKS = 8
 
+/** The lines that GNU and BusyBox tar print for a file that grows, shrinks or is removed. */
+const CHANGE_MESSAGE =
+  /: (file changed as we read it|File shrank by \d+ bytes?; padding with zeros|(File|Directory) removed before we read it|No such file or directory)$/
+/** The lines that report no further failure. */
+const OTHER_MESSAGE = /: (socket ignored|(error exit delayed from|Exiting with failure status due to) previous errors)$/
+
 /**
  * Copies a file or directory from a container, as `kubectl cp` does. The data is streamed, and the container must have
- * `tar`. A file appears only once all of it has arrived. After a failure, the files that had arrived remain.
+ * `tar`. A file appears only once all of it has arrived. After a failure, the files that had arrived whole remain.
  *
  * The container cannot write outside `to`. Symbolic links inside a directory are skipped, as are pipes, devices, names
  * that are not UTF-8, and entries that would be written through a local link. Hard links become separate files. If `from`
  * itself is a symbolic link, as a mounted ConfigMap's files are, it is followed. Files keep their permissions, within the
  * umask. The size of a copy is not limited.
  *
+ * A socket, or a file that changes or is removed during the copy, causes a warning with tar's message. It is not listed in
+ * `skipped`. A file keeps the size that it had when tar reached it, so GNU tar pads one that shrinks with zeros. BusyBox's
+ * tar does not notice a file that grows, and fails on one that shrinks.
+ *
  * @param from a path in the container, without wildcards
  * @param to the path of the copy, whose parents are created. If it is an existing directory, it receives the file, or the
  * directory's contents. If it ends with a slash, the copy is created inside it under its own name
- * @throws Error with the code `ERR_COPY_FAILED` if tar fails (as GNU tar does if a file changes meanwhile) or the archive
- * is incomplete, or `ERR_STREAM_INTERRUPTED` if the connection is lost
+ * @throws Error with the code `ERR_COPY_FAILED` if tar fails or the archive is incomplete, or `ERR_STREAM_INTERRUPTED` if
+ * the connection is lost; the file system's error if a local file cannot be written
  * @example
  * ```ts
  * const { skipped } = await copyFromPod(pods, 'web', '/var/log/app', './logs')
@@ -36,7 +49,10 @@ export function copyFromPod(
     let path = from
     for (let links = 0; links <= MAX_LINKS; links++) {
       const { directory, base } = splitRemotePath(path)
-      const extraction = new Extraction({ directory, base, to, name: splitRemotePath(posix.basename(from)).base })
+      const extraction = new Extraction(
+        { directory, base, to, name: splitRemotePath(posix.basename(from)).base },
+        container.signal,
+      )
       // The prefix keeps a name from being read as an option.
       await download(container, ['cf', '-', '-C', directory, base === '.' ? base : `./${base}`], extraction)
       const { hasCopied, sourceLink, skipped } = extraction
@@ -51,27 +67,45 @@ export function copyFromPod(
 /** Settles only after the extraction has stopped, so that no file is written afterwards. */
 async function download(container: Container, args: readonly string[], extraction: Extraction): Promise<void> {
   const { createTarDecoder } = await import('modern-tar')
-  const { readable, writable } = createTarDecoder({ strict: true })
-  const [reader, writer] = [readable.getReader(), writable.getWriter()]
-  // The first failure ends the other side, which then fails too.
-  const failed = new AbortController()
-  const fail = (error: unknown): void => {
-    failed.abort(error)
-    writer.abort(error).catch(() => {})
+  const archive = new RemoteArchive(createTarDecoder({ strict: true }))
+  // A local failure ends the command. A remote failure only ends the input, so that the files before it are written.
+  const stopped = new AbortController()
+  const stop = (error: unknown): void => {
+    stopped.abort(error)
+    archive.cancel(error)
   }
-  const failToDecode = (cause: unknown): void =>
-    fail(container.failure(`the archive is incomplete or damaged (${messageOf(cause)})`, { cause }))
-  reader.closed.catch(failToDecode)
-
-  const receive = async (): Promise<void> => {
-    await container.tar(args, { onStdout: (chunk) => writer.write(chunk), signal: failed.signal })
-    await writer.close()
-  }
+  let damage: Error | undefined
+  archive.decoded.catch((cause: unknown) => {
+    damage = container.failure(`the archive is incomplete or damaged (${messageOf(cause)})`, { cause })
+    stop(damage)
+  })
   const extract = async (): Promise<void> => {
-    for (let next = await reader.read(); !next.done; next = await reader.read()) {
-      await extraction.add(next.value)
-    }
+    for await (const entry of archive.entries()) await extraction.add(entry)
   }
-  await Promise.all([receive().catch(fail), extract().catch(fail)])
-  failed.signal.throwIfAborted()
+  const removeAbortListener = onAbort(container.signal, () => stop(container.signal?.reason))
+  const command = container.tar(args, { onStdout: (chunk) => archive.write(chunk), signal: stopped.signal })
+  await Promise.allSettled([command.finally(() => archive.end()), extract().catch(stop)])
+  removeAbortListener()
+
+  container.signal?.throwIfAborted()
+  if (stopped.signal.reason !== damage) throw stopped.signal.reason
+  // A lost connection or a failed command is the cause of an incomplete archive, so it is reported first.
+  const result = await command
+  const isComplete = !damage && extraction.hasCopied
+  if (result.exitCode !== 0 && !(isComplete && (await reportsOnlyChanges(container, result)))) {
+    throw container.tarFailure(result)
+  }
+  if (damage) throw damage
+  const messages = result.stderr.trim()
+  if (messages) container.warn(`may be inexact or incomplete, because tar reported ${quote(messages)}`)
+}
+
+/** Only GNU tar reserves exit code 1 for changed files. Its messages may be translated. */
+async function reportsOnlyChanges(container: Container, { exitCode, stderr }: ExecResult): Promise<boolean> {
+  const lines = stderr
+    .trim()
+    .split('\n')
+    .filter((line) => !OTHER_MESSAGE.test(line))
+  if (exitCode <= 2 && lines.length > 0 && lines.every((line) => CHANGE_MESSAGE.test(line))) return true
+  return exitCode === 1 && (await container.tar(['--version'])).stdout.startsWith('tar (GNU tar)')
 }

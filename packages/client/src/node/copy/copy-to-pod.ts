@@ -2,7 +2,7 @@ import { stat } from 'node:fs/promises'
 import { basename } from 'node:path'
 import { KubeError } from '../../api/kube-error.ts'
 import type { PodResource } from '../../api/pods/pod-request.ts'
-import { type Container, type CopyOptions, type CopyResult, runCopy, splitRemotePath } from './container.ts'
+import { type Container, type CopyOptions, type CopyResult, quote, runCopy, splitRemotePath } from './container.ts'
 import { LocalArchive } from './local-archive.ts'
 
 /**
@@ -12,6 +12,9 @@ import { LocalArchive } from './local-archive.ts'
  * If `from` is a symbolic link, it is followed. Links inside a directory are copied as links. Sockets, pipes,
  * devices and names that are not UTF-8 are skipped. Files keep their permissions, and belong to the container's user. As
  * with kubectl, a directory that is not empty gets the container's default permissions.
+ *
+ * A file that is removed during the copy is skipped. A file that changes causes a warning, and keeps the size that it had
+ * when the copy reached it. A file that shrinks fails the copy, because its size has already been sent.
  *
  * Before Kubernetes 1.30, BusyBox's tar waits for an end of input that the server cannot send, so set `timeoutMs` there.
  *
@@ -37,8 +40,14 @@ export function copyToPod(
       ? { directory: to, base: splitRemotePath(basename(from)).base }
       : splitRemotePath(to)
     const archive = new LocalArchive(from, stats, base)
-    await container.tar(['-xmf', '-', '-C', directory], { stdin: archive.chunks() })
+    const result = await container.tar(['-xmf', '-', '-C', directory], { stdin: archive.chunks() })
+    if (result.exitCode !== 0) throw container.tarFailure(result)
     if (!archive.isComplete) throw container.failure('tar exited before the end of the archive')
+    const [changed, ...others] = archive.changed
+    if (changed) {
+      const more = others.length > 0 ? ` and ${others.length} more` : ''
+      container.warn(`may be inexact, because ${quote(changed)}${more} changed while being read`)
+    }
     return archive.skipped
   })
 }

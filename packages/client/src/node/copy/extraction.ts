@@ -1,12 +1,12 @@
 // Writes a container's archive to local files. The container is not trusted, so three rules keep it inside the destination:
 // an entry's path has no `..`, no link is ever created, and no existing link below the destination is followed.
 import { randomUUID } from 'node:crypto'
-import { type Stats, constants } from 'node:fs'
-import { copyFile, lstat, mkdir, realpath, rename, rm, stat, writeFile } from 'node:fs/promises'
+import { type Stats, createReadStream } from 'node:fs'
+import { lstat, mkdir, realpath, rename, rm, stat, writeFile } from 'node:fs/promises'
 import { dirname, join, posix, sep } from 'node:path'
-import type { ParsedTarEntry } from 'modern-tar'
 import { codedError } from '../../lib/coded-error.ts'
 import type { SkippedEntry } from './container.ts'
+import type { ArchiveEntry } from './remote-archive.ts'
 
 interface Paths {
   /** The container's directory that the archive's names are relative to. */
@@ -30,22 +30,23 @@ export class Extraction {
   /** The target, if the source itself is a symbolic link. */
   sourceLink: string | undefined
   readonly #paths: Paths
+  readonly #signal: AbortSignal | undefined
   /** The local paths of the extracted files, by their name below the source. Hard links may refer only to these. */
   readonly #files = new Map<string, string>()
 
-  constructor(paths: Paths) {
+  constructor(paths: Paths, signal: AbortSignal | undefined) {
     this.#paths = paths
+    this.#signal = signal
   }
 
-  async add(entry: ParsedTarEntry): Promise<void> {
+  async add(entry: ArchiveEntry): Promise<void> {
     const reason = await this.#extract(entry)
     if (reason) this.skipped.push({ path: posix.join(this.#paths.directory, entry.header.name), reason })
     else this.hasCopied = true
-    if (!entry.body.locked) await entry.body.cancel()
   }
 
   /** Returns the reason if the entry is skipped. */
-  async #extract({ header, body }: ParsedTarEntry): Promise<string | undefined> {
+  async #extract({ header, body }: ArchiveEntry): Promise<string | undefined> {
     const { type, linkname = '', mode = 0o644 } = header
     const segments = this.#segmentsOf(header.name)
     // If the source is a file, the archive may have nothing else.
@@ -64,11 +65,11 @@ export class Extraction {
     const path = await (type === 'directory' ? this.#createDirectory(segments, mode) : this.#prepareFile(segments))
     if (!path) return 'behind a local symbolic link'
     if (type === 'directory') return undefined
-    await replaceFile(path, (temporary) =>
-      original
-        ? copyFile(original, temporary, constants.COPYFILE_EXCL)
-        : writeFile(temporary, body as unknown as AsyncIterable<Uint8Array>, { flag: 'wx', mode: mode & 0o777 }),
-    )
+    await replaceFile(path, async (temporary) => {
+      const options = { flag: 'wx', mode: mode & 0o777, signal: this.#signal }
+      await writeFile(temporary, original ? contentOf(original) : body, options)
+      this.#signal?.throwIfAborted()
+    })
     this.#files.set(segments.join('/'), path)
     return undefined
   }
@@ -134,6 +135,11 @@ async function replaceFile(path: string, write: (temporary: string) => Promise<v
     await rm(temporary, { force: true })
     throw error
   }
+}
+
+/** Opens the file only once it is read. Unlike `copyFile`, copying it this way can be aborted. */
+async function* contentOf(path: string): AsyncGenerator<Uint8Array> {
+  yield* createReadStream(path) as AsyncIterable<Buffer>
 }
 
 /** Bytes that are not UTF-8 are all decoded as U+FFFD, so different files would overwrite each other. */

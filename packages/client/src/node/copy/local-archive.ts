@@ -1,5 +1,5 @@
-import { type Stats, createReadStream } from 'node:fs'
-import { lstat, readdir, readlink } from 'node:fs/promises'
+import { type Stats, constants } from 'node:fs'
+import { type FileHandle, lstat, open, readdir, readlink } from 'node:fs/promises'
 import { sep } from 'node:path'
 import type { TarHeader, TarPackController } from 'modern-tar'
 import { codedError } from '../../lib/coded-error.ts'
@@ -11,6 +11,8 @@ const RECORD_BYTES = 10_240
 /** A tar archive of a local file or directory, which is read as it is consumed. */
 export class LocalArchive {
   readonly skipped: SkippedEntry[] = []
+  /** The files that changed while they were read. */
+  readonly changed: string[] = []
   /** Whether the consumer has received the end marker. */
   isComplete = false
   readonly #path: string
@@ -43,7 +45,7 @@ export class LocalArchive {
   async #add(tar: TarPackController, path: string, stats: Stats, name: string): Promise<boolean> {
     const header: TarHeader = { name, mode: stats.mode & 0o777, size: 0 }
     if (stats.isFile()) {
-      await writeContent(tar.add({ ...header, type: 'file', size: stats.size }), path, stats.size)
+      await this.#addFile(tar, path, header)
     } else if (stats.isSymbolicLink()) {
       await tar.add({ ...header, type: 'symlink', linkname: (await readlink(path)).replaceAll(sep, '/') }).close()
     } else if (stats.isDirectory()) {
@@ -63,17 +65,47 @@ export class LocalArchive {
       const path = directory.endsWith(sep) ? directory + child : directory + sep + child
       // Node decodes other bytes as U+FFFD, and then cannot find the file.
       if (child.includes('\ufffd')) this.skipped.push({ path, reason: 'a name that is not UTF-8' })
-      else if (await this.#add(tar, path, await lstat(path), `${name}/${child}`)) hasEntries = true
+      else if (await this.#addIfPresent(tar, path, `${name}/${child}`)) hasEntries = true
     }
     return hasEntries
+  }
+
+  /** A path is opened before its header is written, so a missing one leaves the archive intact. */
+  async #addIfPresent(tar: TarPackController, path: string, name: string): Promise<boolean> {
+    try {
+      return await this.#add(tar, path, await lstat(path), name)
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error
+      this.skipped.push({ path, reason: 'removed during the copy' })
+      return false
+    }
+  }
+
+  async #addFile(tar: TarPackController, path: string, header: TarHeader): Promise<void> {
+    // If a pipe has replaced the file, a blocking open would wait for its writer.
+    const file = await open(path, constants.O_RDONLY | constants.O_NONBLOCK)
+    try {
+      const { size, mtimeMs } = await file.stat()
+      await writeContent(tar.add({ ...header, type: 'file', size }), file, { path, size })
+      const after = await file.stat()
+      if (after.size !== size || after.mtimeMs !== mtimeMs) this.changed.push(path)
+    } finally {
+      await file.close()
+    }
   }
 }
 
 /** The header already has the size, so later additions to the file are left out. */
-async function writeContent(entry: WritableStream<Uint8Array>, path: string, size: number): Promise<void> {
+async function writeContent(
+  entry: WritableStream<Uint8Array>,
+  file: FileHandle,
+  { path, size }: { readonly path: string; readonly size: number },
+): Promise<void> {
   const writer = entry.getWriter()
   let length = 0
-  for await (const chunk of size > 0 ? (createReadStream(path, { end: size - 1 }) as AsyncIterable<Buffer>) : []) {
+  for await (const chunk of size > 0
+    ? (file.createReadStream({ end: size - 1, autoClose: false }) as AsyncIterable<Buffer>)
+    : []) {
     length += chunk.length
     await writer.write(chunk)
   }

@@ -1,0 +1,76 @@
+// Decodes a container's archive. Two habits of modern-tar's decoder shape this file:
+// - Cancelling a body that has fully arrived detaches the next entry's body, which then never ends. So an unused body is
+//   read and discarded.
+// - An error discards the entries that are still queued. So the decoder sees the end of its input, which may be an error,
+//   only once the consumer has received everything before it.
+import type { ParsedTarEntry, TarHeader } from 'modern-tar'
+import { nextTask } from '../../lib/clock.ts'
+
+export interface ArchiveEntry {
+  readonly header: TarHeader
+  /** Can be read until the next entry is requested. */
+  readonly body: AsyncIterable<Uint8Array>
+}
+
+/** A tar archive whose entries are read while its bytes arrive. */
+export class RemoteArchive {
+  readonly #reader: ReadableStreamDefaultReader<ParsedTarEntry>
+  readonly #writer: WritableStreamDefaultWriter<Uint8Array>
+  #hasEnded = false
+  #pendingRead: Promise<unknown> | undefined
+
+  constructor({ readable, writable }: ReadableWritablePair<ParsedTarEntry, Uint8Array>) {
+    this.#reader = readable.getReader()
+    this.#writer = writable.getWriter()
+  }
+
+  /** Rejects if the archive is incomplete or damaged. */
+  get decoded(): Promise<void> {
+    return this.#reader.closed
+  }
+
+  /** Resolves when there is room for more bytes. */
+  write(chunk: Uint8Array): Promise<void> {
+    return this.#writer.write(chunk)
+  }
+
+  /** No more bytes will arrive. The entries that have arrived can still be read. */
+  end(): void {
+    this.#hasEnded = true
+    this.#closeIfExhausted()
+  }
+
+  /** Drops the unread entries, and ends every pending read and write. */
+  cancel(reason: unknown): void {
+    this.#reader.cancel(reason).catch(() => {})
+  }
+
+  async *entries(): AsyncGenerator<ArchiveEntry> {
+    for await (const { header, body } of this.#valuesOf(this.#reader)) {
+      const chunks = this.#valuesOf(body.getReader())
+      yield { header, body: chunks }
+      for await (const _ of chunks);
+    }
+  }
+
+  async *#valuesOf<T>(reader: ReadableStreamDefaultReader<T>): AsyncGenerator<T> {
+    for (;;) {
+      const read = reader.read()
+      this.#pendingRead = read
+      this.#closeIfExhausted()
+      const next = await read.finally(() => (this.#pendingRead = undefined))
+      if (next.done) return
+      yield next.value
+    }
+  }
+
+  /** The decoder does no I/O, so a read that outlasts the current task is waiting for more bytes. */
+  #closeIfExhausted(): void {
+    const read = this.#pendingRead
+    if (!this.#hasEnded || !read) return
+    nextTask(() => {
+      // The pending read reports the error.
+      if (this.#pendingRead === read) this.#writer.close().catch(() => {})
+    })
+  }
+}
