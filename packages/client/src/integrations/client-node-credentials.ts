@@ -6,6 +6,7 @@ import { codedError } from '../lib/coded-error.ts'
 import { abortable } from '../lib/deadline.ts'
 import type { CredentialSource, Credentials } from '../node/authenticated-client.ts'
 import { withoutCertificate } from '../node/http/client-certificate.ts'
+import { normalizePrivateKey } from '../node/http/private-key.ts'
 import { PemFiles } from '../node/kubeconfig/pem-files.ts'
 import type { ConnectionProfile } from '../node/profile.ts'
 
@@ -101,6 +102,9 @@ async function readCredentials(kubeConfig: KubeConfig, profile: ConnectionProfil
   await kubeConfig.applyToHTTPSOptions(options).catch((error: unknown) => {
     throw withoutSecrets(error)
   })
+  if (typeof options.key === 'string' || Buffer.isBuffer(options.key)) {
+    options.key = Buffer.from(normalizePrivateKey(options.key.toString()))
+  }
   const basicAuth = options.auth ? { Authorization: `Basic ${Buffer.from(options.auth).toString('base64')}` } : {}
   const tls = Object.entries(options).filter(([name, value]) => TLS_OPTIONS.includes(name) && value !== undefined)
   return {

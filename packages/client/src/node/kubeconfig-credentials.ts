@@ -7,6 +7,7 @@ import type { CredentialSource, Credentials } from './authenticated-client.ts'
 import { baseUrlOf, isLoopback } from './http/address.ts'
 import { basicAuth, basicAuthOf } from './http/basic-auth.ts'
 import type { NetworkSettings } from './http/http-client.ts'
+import { normalizePrivateKey } from './http/private-key.ts'
 import { filesVersion, loadContext } from './kubeconfig/load.ts'
 import { PemFiles } from './kubeconfig/pem-files.ts'
 import { credentialProblem, describeProblem, missingKeyProblem, tlsProblem } from './kubeconfig/problems.ts'
@@ -205,7 +206,7 @@ function tlsOptions(
     // Buffers, because Node would take an empty string to mean the system's CAs, or no certificate.
     ...(ca !== undefined && { ca: Buffer.from(ca) }),
     ...(cert !== undefined && { cert: Buffer.from(cert) }),
-    ...(key !== undefined && { key: Buffer.from(key) }),
+    ...(key !== undefined && { key: Buffer.from(normalizePrivateKey(key)) }),
     ...(servername && { servername }),
     // Any option keeps `kubectl proxy` traffic away from the application's global dispatcher.
     ...(url.protocol === 'http:' && isLoopback(url) && { rejectUnauthorized: true }),

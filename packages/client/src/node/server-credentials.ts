@@ -6,6 +6,7 @@ import type { CredentialSource, Credentials } from './authenticated-client.ts'
 import { baseUrlOf } from './http/address.ts'
 import { withoutCertificate } from './http/client-certificate.ts'
 import type { NetworkSettings } from './http/http-client.ts'
+import { normalizePrivateKey } from './http/private-key.ts'
 import { type Pem, certificateProblem, pairProblem } from './kubeconfig/problems.ts'
 import type { ConnectionProfile } from './profile.ts'
 
@@ -120,5 +121,5 @@ function tlsOptions(options: ServerOptions): ConnectionOptions {
     throw new TypeError(`connect: option "${cert ? 'key' : 'cert'}" is missing; pass "cert" and "key"`)
   const problem = (ca && certificateProblem(ca)) ?? (cert && key && pairProblem(cert, key))
   if (problem) throw new TypeError(`connect: ${problem}`)
-  return { ...(ca && { ca: ca.text }), ...(cert && key && { cert: cert.text, key: key.text }) }
+  return { ...(ca && { ca: ca.text }), ...(cert && key && { cert: cert.text, key: normalizePrivateKey(key.text) }) }
 }

@@ -2,6 +2,7 @@ import { X509Certificate, createPrivateKey } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { createSecureContext } from 'node:tls'
 import { messageOf } from '../lib/platform.ts'
+import { normalizePrivateKey } from '../node/http/private-key.ts'
 import { describePath } from '../node/kubeconfig/read.ts'
 
 export interface KeyPair {
@@ -56,7 +57,7 @@ export class ServingCertificate {
   }
 
   #read(): KeyPair {
-    return { cert: readText(this.#files.certFile), key: readText(this.#files.keyFile) }
+    return { cert: readText(this.#files.certFile), key: normalizePrivateKey(readText(this.#files.keyFile)) }
   }
 
   #validate(pair: KeyPair): KeyPair {

@@ -1,3 +1,4 @@
+import { createPrivateKey } from 'node:crypto'
 import { stringify } from 'yaml'
 import { type Case, type Cases, REJECTED, type Setup, kubeconfigOf } from './case.ts'
 import { REFRESHED_TOKEN, idToken } from './identity-provider.ts'
@@ -5,6 +6,10 @@ import { REFRESHED_TOKEN, idToken } from './identity-provider.ts'
 const V1 = 'client.authentication.k8s.io/v1'
 
 const bearer = (token: string) => ({ authorization: `Bearer ${token}` })
+
+/** A SEC 1 key under the label of PKCS #8. */
+const mislabelled = (key: string) =>
+  createPrivateKey(key).export({ type: 'sec1', format: 'pem' }).toString().replaceAll('EC PRIVATE', 'PRIVATE')
 
 /** Static credentials and impersonation. */
 export function userCases({ certificates: { alice, bob }, ports }: Setup): Cases {
@@ -47,6 +52,15 @@ export function userCases({ certificates: { alice, bob }, ports }: Setup): Cases
       user: { ...aliceFiles, ...bobData },
       expected: { certificate: 'alice' },
       kubectl: REJECTED,
+    },
+    'a mislabelled key': {
+      user: { ...bobData, 'client-key-data': btoa(mislabelled(bob.key)) },
+      expected: { certificate: 'bob' },
+    },
+    'a key with a header and an unknown label': {
+      files: { ...files, 'a.key': alice.key.replaceAll('PRIVATE', 'ECDSA PRIVATE').replace('\n', '\nComment: a\n') },
+      user: aliceFiles,
+      expected: { certificate: 'alice' },
     },
     'a key without a certificate': { user: { 'client-key': 'gone', token: 't' }, expected: bearer('t') },
     'the wrong key': {
@@ -130,6 +144,10 @@ export function execCases({ certificates: { alice }, ports }: Setup): Cases {
     },
     'exec certificate': {
       ...plugin(print({ clientCertificateData: alice.cert, clientKeyData: alice.key })),
+      expected: { certificate: 'alice' },
+    },
+    'exec with a mislabelled key': {
+      ...plugin(print({ clientCertificateData: alice.cert, clientKeyData: mislabelled(alice.key) })),
       expected: { certificate: 'alice' },
     },
     'exec prints YAML': plugin(`printf 'kind: ExecCredential\\napiVersion: ${V1}\\nstatus:\\n  token: exec'`),

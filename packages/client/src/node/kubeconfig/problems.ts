@@ -4,6 +4,7 @@
 import { X509Certificate, createPrivateKey } from 'node:crypto'
 import { type Credential, tokenExpiry } from '../auth/credential-cache.ts'
 import { suspectSettings } from '../http/errors.ts'
+import { normalizePrivateKey } from '../http/private-key.ts'
 import { type PemFields, readPem } from './read.ts'
 import type { Entry, ResolvedContext, User } from './types.ts'
 
@@ -81,8 +82,9 @@ function keyPairProblem({ user }: ResolvedContext, credential: Credential): stri
 
 /** Why a certificate and a key are malformed or do not match. */
 export function pairProblem(cert: Pem, key: Pem): string | undefined {
-  const problem = certificateProblem(cert) ?? keyProblem(key)
-  if (problem || new X509Certificate(cert.text).checkPrivateKey(createPrivateKey(key.text))) return problem
+  const text = normalizePrivateKey(key.text)
+  const problem = certificateProblem(cert) ?? keyProblem({ ...key, text })
+  if (problem || new X509Certificate(cert.text).checkPrivateKey(createPrivateKey(text))) return problem
   return `${cert.field} and ${key.field} do not belong together; use the key of that certificate`
 }
 

@@ -1,0 +1,32 @@
+const KEY_BLOCK = /^-----BEGIN (?:([^\n-][^\n]{0,63}) )?PRIVATE KEY-----[ \t\r]*\n([^]*?)-----(END )?/m
+
+const [INTEGER, OCTET_STRING, SEQUENCE] = [0x02, 0x04, 0x30]
+
+/** PKCS #1, SEC 1 and PKCS #8 all start with a version. The ASN.1 tag of the next field distinguishes them. */
+const LABELS: Readonly<Record<number, string>> = {
+  [INTEGER]: 'RSA PRIVATE KEY',
+  [OCTET_STRING]: 'EC PRIVATE KEY',
+  [SEQUENCE]: 'PRIVATE KEY',
+}
+
+/**
+ * Returns the first private key of a PEM text, under the label of its actual encoding. Go ignores a key's label and
+ * headers, so kubectl accepts keys that OpenSSL does not. Any other text, such as an encrypted key, is returned as it is.
+ */
+export function normalizePrivateKey(pem: string): string {
+  const [, algorithm, body = '', end] = KEY_BLOCK.exec(pem) ?? []
+  // A DSA key starts like an RSA key.
+  if (!end || algorithm === 'DSA') return pem
+  const lines = body.split('\n').filter((line) => !line.includes(':'))
+  const der = Buffer.from(lines.join(''), 'base64')
+  const label = labelOf(der)
+  if (!label) return pem
+  return `-----BEGIN ${label}-----\n${der.toString('base64').replaceAll(/.{1,64}/g, '$&\n')}-----END ${label}-----\n`
+}
+
+function labelOf(der: Buffer): string | undefined {
+  const [tag, length = 0] = der
+  // From 0x80, the byte counts the further bytes that hold the length.
+  const [versionTag, versionLength, , nextTag = 0] = der.subarray(2 + Math.max(0, length - 0x80))
+  return tag === SEQUENCE && versionTag === INTEGER && versionLength === 1 ? LABELS[nextTag] : undefined
+}
