@@ -22,7 +22,9 @@ describe('as apimachinery does', () => {
 
   it.each(printable)('formats $value', ({ value, canonical }) => {
     const formatted = FORMATS.map((format) => [format, formatQuantity(Number(value), format)])
-    expect(Object.fromEntries(formatted)).toEqual(canonical)
+    // The server parses a quantity before it prints it, and reads one without a suffix as decimal.
+    const BinarySI = canonical!.BinarySI.endsWith('i') ? canonical!.BinarySI : canonical!.DecimalSI
+    expect(Object.fromEntries(formatted)).toEqual({ ...canonical, BinarySI })
   })
 })
 
@@ -64,6 +66,12 @@ it.each<[number, (typeof FORMATS)[number], string]>([
   [2e18, 'DecimalSI', '2E'],
   [1e21, 'DecimalSI', '1e21'],
   [2 ** 62, 'BinarySI', '4Ei'],
+  [5e8, 'BinarySI', '500M'],
+  [-2000, 'BinarySI', '-2k'],
+  [1025, 'BinarySI', '1025'],
+  [128e6, 'BinarySI', '125000Ki'],
+  [2 ** 63, 'BinarySI', '9223372036854775807'],
+  [-(2 ** 63), 'BinarySI', '-9223372036854775807'],
 ])('formats %d in %s as %s', (value, format, quantity) => {
   expect(formatQuantity(value, format)).toBe(quantity)
 })

@@ -38,8 +38,8 @@ export function parseQuantity(quantity: string | number): number {
  * A quantity has no fraction, so it uses the largest suffix that leaves an integer: 1.5 is `1500m`. The value is rounded
  * away from zero to a billionth, but digits after the eleventh decimal place are ignored: `0.1 + 0.2` is `300m`.
  *
- * @param format `DecimalSI` (`k`, `M`, `G`) is the default. `BinarySI` (`Ki`, `Mi`, `Gi`) applies to integers from 1024
- * to 8Ei, and `DecimalExponent` writes `12e6`
+ * @param format `DecimalSI` (`k`, `M`, `G`) is the default. `BinarySI` (`Ki`, `Mi`, `Gi`) applies to multiples of 1024
+ * below 8Ei, and other values are decimal: 5e8 is `500M`. `DecimalExponent` writes `12e6`
  * @example
  * formatQuantity(0.25) // '250m'
  * formatQuantity(1.5 * 2 ** 30, 'BinarySI') // '1536Mi'
@@ -56,11 +56,12 @@ export function formatQuantity(
   }
   const nanos = toNanos(Number(value.toFixed(TRUSTED_DECIMALS)))
   if (nanos === 0n) return '0'
-  const size = Math.abs(value)
-  if (format === 'BinarySI' && nanos % NANOS_PER_UNIT === 0n && size >= 1024 && size <= MAX_BINARY) {
+  if (format === 'BinarySI' && nanos % NANOS_PER_UNIT === 0n && Math.abs(value) <= MAX_BINARY) {
+    if (Math.abs(value) === MAX_BINARY) return `${value < 0 ? '-' : ''}${BigInt(MAX_BINARY) - 1n}`
     // Above 2^53, the decimal form of a number omits digits that a power of two needs.
     const [mantissa, power] = factorOut(BigInt(Math.round(value)), 1024n)
-    return `${mantissa}${BINARY_SUFFIXES[power]}`
+    // The server reads a quantity without a suffix as decimal, and prints it that way.
+    if (power > 0) return `${mantissa}${BINARY_SUFFIXES[power]}`
   }
   const [mantissa, power] = factorOut(nanos, 1000n)
   const exponent = 3 * power - NANO_DIGITS
