@@ -27,6 +27,8 @@ interface Frame {
   readonly alias: YAMLNode | undefined
   /** Of a map: the key whose value comes next. */
   key: MapKey | undefined
+  /** With `allowOverrides`: the keys that this map itself has set so far. */
+  ownKeys?: Set<string>
 }
 
 type JSONMap = Record<string, unknown>
@@ -58,10 +60,12 @@ export class Decoder {
   /** What is wrong with a number that JSON cannot have; it is seen after all keys. */
   #noNumber: string | undefined
   readonly #exact: boolean
+  readonly #allowOverrides: boolean
 
-  /** @param exact see `parseYAML` */
-  constructor(exact: boolean) {
+  /** See `parseYAML` for `exact`, and `readDocuments` for `allowOverrides`. */
+  constructor(exact: boolean, allowOverrides: boolean) {
     this.#exact = exact
+    this.#allowOverrides = allowOverrides
   }
 
   decode(root: YAMLNode): ParsedYAML {
@@ -150,13 +154,23 @@ export class Decoder {
       if (unsupported !== undefined) {
         this.#noKey ??= `unsupported map key of type: ${unsupported}, value: ${goSyntax(value)}`
       }
-      // Noted as long as anybody will be told of it.
-      if (this.#told <= MAX_ERROR_TEXT && Object.hasOwn(frame.into, name)) {
+      // An error message has no room for more.
+      if (this.#told <= MAX_ERROR_TEXT && this.#isDuplicate(frame, name)) {
         this.#repeated(`line ${line + 1}: key ${isText ? goQuote(name) : name} already set in map`)
       }
       setOwn(frame.into, name, value)
       frame.key = undefined
     }
+  }
+
+  #isDuplicate(frame: Frame, name: string): boolean {
+    if (!this.#allowOverrides) return Object.hasOwn(frame.into, name)
+    // An aliased map was checked at its anchor.
+    if (this.#openAliases.size > 0) return false
+    frame.ownKeys ??= new Set()
+    if (frame.ownKeys.has(name)) return true
+    frame.ownKeys.add(name)
+    return false
   }
 
   /** Notes a key that is there twice. */

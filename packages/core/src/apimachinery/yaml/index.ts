@@ -24,8 +24,19 @@ export function parseYAML(input: string | Uint8Array, exact = false): ParsedYAML
   return { value: null, duplicates: [] }
 }
 
-/** Parses each YAML document in turn. Throws {@link YAMLSyntaxError}. */
-export function* readDocuments(input: string | Uint8Array, exact = false): Generator<ParsedYAML> {
+/**
+ * Parses each YAML document in turn. Throws {@link YAMLSyntaxError}.
+ *
+ * @param options with `allowOverrides`, `duplicates` lists only the keys that are written twice in one map. By default it
+ * also lists those that a merge key (`<<`) sets again, as the API server's field validation does. The values are the same.
+ */
+export function* readDocuments(
+  input: string | Uint8Array,
+  exact = false,
+  options: { readonly allowOverrides?: boolean } = {},
+): Generator<ParsedYAML> {
   const events = new EventReader(new Scanner(openText(input)))
-  for (let root = readNodes(events); root !== undefined; root = readNodes(events)) yield new Decoder(exact).decode(root)
+  for (let root = readNodes(events); root !== undefined; root = readNodes(events)) {
+    yield new Decoder(exact, options.allowOverrides ?? false).decode(root)
+  }
 }

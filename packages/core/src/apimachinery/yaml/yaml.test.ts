@@ -39,6 +39,40 @@ describe('a YAML text', () => {
   })
 })
 
+describe('allowOverrides', () => {
+  const read = (text: string) => [...readDocuments(text, false, { allowOverrides: true })][0]!
+  const bases = 'a: &a {k: 1}\nb: &b {<<: *a, k: 2}\n'
+
+  it.each([
+    '{<<: *a, k: 3}',
+    '{k: 3, <<: *a}',
+    '{<<: [*a, *b]}',
+    '{<<: *a, <<: *b}',
+    '{<<: *b, k: 3}',
+    '{<<: {k: 1}, k: 3}',
+    '{<<: [{k: 1}, {k: 2}]}',
+    '{!!merge <<: *a, k: {<<: *a, k: 3}}',
+  ])('finds no duplicate in %s, and keeps its value', (map) => {
+    const text = `${bases}c: ${map}`
+    expect(read(text)).toEqual({ value: parseYAML(text).value, duplicates: [] })
+  })
+
+  it.each([
+    ['{<<: *a, k: 3, k: 4}', 'k'],
+    ['{k: 3, <<: *a, "k": 4}', 'k'],
+    ['{<<: {x: 1, x: 2}}', 'x'],
+    ['{k: *a, k: *b}', 'k'],
+    ['[&c {x: 1, x: 2}, *c, {<<: *c}]', 'x'],
+    ['{"<<": 1, "<<": 2}', '<<'],
+  ])('reports the key that %s has twice, once', (map, key) => {
+    expect(read(`${bases}c: ${map}`).duplicates).toEqual([expect.stringContaining(`key "${key}" already set`)])
+  })
+
+  it('is off by default, as in the API server', () => {
+    expect([...readDocuments(bases)][0]!.duplicates).toEqual(['line 2: key "k" already set in map'])
+  })
+})
+
 describe('aliases', () => {
   const excessive = new YAMLSyntaxError('yaml: document contains excessive aliasing')
 

@@ -5,7 +5,7 @@ import { RENDER_CHART } from './files.ts'
 /** One YAML or JSON document. */
 export interface Document {
   readonly value: unknown
-  /** A message for each duplicate key. */
+  /** A message for each key that is written twice. Overriding a merged key is not a mistake. */
   readonly duplicates: readonly string[]
 }
 
@@ -26,7 +26,7 @@ const HINTS: readonly (readonly [pattern: RegExp, hint: string])[] = [
 export function parseDocuments(input: string | Uint8Array): Document[] {
   const text = typeof input === 'string' ? input : decode(input)
   try {
-    return parseJSONStream(text) ?? [...readDocuments(text)]
+    return parseJSONStream(text) ?? [...readDocuments(text, false, { allowOverrides: true })]
   } catch (cause) {
     if (!(cause instanceof YAMLSyntaxError)) throw cause
     const message = typeof input === 'string' ? cause.message : withoutContents(cause.message)

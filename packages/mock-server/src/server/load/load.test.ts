@@ -305,6 +305,11 @@ describe('problems', () => {
     expect(await kube.dump()).toEqual(before)
   })
 
+  test('strict mode accepts a key that overrides a merged one', async () => {
+    const text = `${configMap('b')}data:\n  <<: &base { k: base, other: base }\n  k: own`
+    expect(await kube.load(text, { strict: true })).toMatchObject([{ data: { k: 'own', other: 'base' } }])
+  })
+
   test('the error names every rejected object and the loaded ones', async () => {
     const error = await kube.load([configMap('BAD'), configMap('good'), widget]).catch((thrown: unknown) => thrown)
     if (!isLoadError(error)) throw error
