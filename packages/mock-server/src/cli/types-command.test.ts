@@ -115,3 +115,42 @@ test('a CRD with a conversion webhook gets types for each version, without a war
   const text = await generate([{ ...base, spec: { ...base.spec, conversion: { strategy: 'Webhook', webhook } } }])
   expect(text).toMatch(/WidgetV1\b.*WidgetV2\b/)
 })
+
+const versions = crd({ a: string }).spec.versions
+const withSpec = (fields: object) => ({ spec: { ...crd({ a: string }).spec, ...fields } })
+const withVersion = (fields: object) => withSpec({ versions: [{ ...versions[0], ...fields }] })
+const withWebhook = (webhook?: object) => withSpec({ conversion: { strategy: 'Webhook', webhook } })
+
+test.each([
+  ['a Service without a name', withWebhook({ clientConfig: { service: { path: '/convert' } } })],
+  ['placeholders in the webhook', withWebhook({ clientConfig: { url: '$(URL)', caBundle: '${CA}' } })],
+  ['no webhook', withWebhook()],
+  ['a placeholder in a label', { metadata: { name: 'widgets.example.com', labels: { version: '${VERSION}' } } }],
+  ['an outdated status', { status: { storedVersions: ['v0'], conditions: 'none' } }],
+  ['a short name', withSpec({ names: { kind: 'Widget', plural: 'widgets', shortNames: ['W'] } })],
+  ['a printer column', withVersion({ additionalPrinterColumns: [{ name: 'A' }] })],
+  ['a scale subresource', withVersion({ subresources: { scale: {} } })],
+  ['a selectable field', withVersion({ selectableFields: [{ jsonPath: '.missing' }] })],
+  ['a deprecation warning', withVersion({ deprecationWarning: 'old' })],
+  ['a CEL rule', crd({ a: { ...string, 'x-kubernetes-validations': [{ rule: 'self.newFunction()' }] } })],
+  ['a pattern', crd({ a: { ...string, pattern: '(?!a)' } })],
+])('ignores what types do not need: %s', async (_, fields) => {
+  const plain = crd({ a: string })
+  expect(await generate([{ ...plain, ...fields }, plain])).toBe(await generate([plain]))
+})
+
+test('a group under k8s.io needs no approval', async () => {
+  expect(await generate([crd({}, 'widgets.k8s.io')])).toContain("'widgets.k8s.io/v1/Widget': WidgetV1")
+})
+
+test('keeps a property that has the name of an ignored keyword', async () => {
+  expect(await generate([crd({ spec: object({ pattern: string }) })])).toContain('spec?: { pattern?: string }')
+})
+
+test('a key that overrides a merged one causes no warning', async () => {
+  const yaml = JSON.stringify(crd({ a: 'A', b: 'B' }))
+    .replace('"A"', '&base { type: string }')
+    .replace('"B"', '{ <<: *base, type: integer }')
+  writeFileSync(join(directory, 'crd.yaml'), yaml)
+  expect(await generate([])).toContain('a?: string b?: number')
+})

@@ -2,21 +2,25 @@ import { isDeepStrictEqual } from 'node:util'
 import type { CustomResourceDefinition } from '../../apiserver/apiextensions/types.ts'
 import { createKubeServer } from '../../server/kube-server.ts'
 import { type Entry, type LoadInput, readEntries } from '../../server/load/source.ts'
+import { withoutUnusedFields } from './unused-fields.ts'
 
-/** Returns the CRDs of the input in name order, validated as a cluster would. Other objects are ignored. */
+/** Returns the input's CRDs in name order, with only the fields that types need, validated as a cluster would. */
 export async function readCrds(
   input: LoadInput,
   onWarning: (message: string) => void,
 ): Promise<CustomResourceDefinition[]> {
   const entries = await readEntries(input, { onWarning })
-  const crds = distinct(entries.filter(({ object }) => object.kind === 'CustomResourceDefinition'))
+  const crds = distinct(
+    entries
+      .filter(({ object }) => object.kind === 'CustomResourceDefinition')
+      .map((entry) => ({ ...entry, object: withoutUnusedFields(entry.object) })),
+  )
   if (crds.length === 0) {
     const found = [...new Set(entries.map(({ object }) => object.kind))].join(', ') || 'no objects'
     throw new Error(`types: the input has no CustomResourceDefinition (found ${found}); pass the manifest of the CRD`)
   }
   for (const { file, warnings } of crds) for (const warning of warnings) onWarning(`${file}: ${warning}`)
-  // No custom resource is stored, so no webhook is called. The option only avoids the warning that they are disabled.
-  const server = createKubeServer({ webhooks: {} })
+  const server = createKubeServer()
   try {
     const stored = await server.load(
       crds.map(({ object }) => object),

@@ -1,0 +1,58 @@
+// Manifests often leave fields for kustomize, Helm or a CA injector to fill in. Those that cannot affect a type are removed
+// before validation. Everything else stays, so that a misspelt or misplaced schema is still reported.
+import type { KubeObject } from '@freshread/core'
+
+type Fields = Record<string, unknown>
+
+/** Groups under k8s.io need this annotation, which a release script may add. */
+const APPROVAL = { 'api-approved.kubernetes.io': 'unapproved' }
+
+const VERSION_FIELDS = [
+  'additionalPrinterColumns',
+  'deprecated',
+  'deprecationWarning',
+  'selectableFields',
+  'subresources',
+]
+
+/** Returns a CRD without the fields that types do not need. The CRD may still be malformed. */
+export function withoutUnusedFields(crd: KubeObject): KubeObject {
+  const trimVersion = (version: unknown): unknown =>
+    edit(version, VERSION_FIELDS, { schema: (schema) => edit(schema, [], { openAPIV3Schema: withoutRules }) })
+  return edit(crd, ['status'], {
+    metadata: () => ({ name: crd.metadata?.name, annotations: APPROVAL }),
+    spec: (spec) =>
+      edit(spec, ['conversion'], {
+        names: (names) => edit(names, ['categories', 'shortNames']),
+        versions: (versions) => (Array.isArray(versions) ? versions.map(trimVersion) : versions),
+      }),
+  }) as KubeObject
+}
+
+/** A CEL rule may need another version of Kubernetes. */
+function withoutRules(schema: unknown): unknown {
+  return edit(schema, ['x-kubernetes-validations', 'pattern'], {
+    additionalProperties: withoutRules,
+    items: withoutRules,
+    properties: (properties) =>
+      isFields(properties)
+        ? Object.fromEntries(Object.entries(properties).map(([name, field]) => [name, withoutRules(field)]))
+        : properties,
+  })
+}
+
+/** Copies an object, omitting some fields and converting others. Any other value is left for validation to reject. */
+function edit(
+  value: unknown,
+  omitted: readonly string[],
+  converters: Readonly<Record<string, (field: unknown) => unknown>> = {},
+): unknown {
+  if (!isFields(value)) return value
+  const copy = Object.fromEntries(Object.entries(value).filter(([name]) => !omitted.includes(name)))
+  for (const [name, convert] of Object.entries(converters)) if (name in copy) copy[name] = convert(copy[name])
+  return copy
+}
+
+function isFields(value: unknown): value is Fields {
+  return typeof value === 'object' && value !== null && !Array.isArray(value)
+}
