@@ -8,6 +8,7 @@ import { ROOT } from './packaging/workspace.ts'
 
 const files = builtInTypeFiles()
 const LOOKUP = 'packages/client/src/api/types/built-in.generated.ts'
+const OBJECTS = 'packages/client/src/api/types/objects.generated.ts'
 
 /** Keeps only the type of each value, so that similar objects are checked once. */
 function shapeOf(key: string, value: unknown) {
@@ -29,12 +30,15 @@ test('the objects recorded from kube-apiserver have the generated types', () => 
       const key = `'${response?.body?.apiVersion}/${response?.body?.kind}'`
       if (files[LOOKUP]!.includes(key))
         checks.add(`check<BuiltInKinds[${key}]>(${JSON.stringify(response.body, shapeOf)})`)
+      if (key === "'authentication.k8s.io/v1/TokenRequest'")
+        checks.add(`check<ServiceAccountTokenRequest>(${JSON.stringify(response.body, shapeOf)})`)
     }
   }
   const cwd = mkdtempSync(join(tmpdir(), 'freshread-'))
   onTestFinished(() => rmSync(cwd, { recursive: true }))
   const header = [
     `import type { BuiltInKinds } from ${JSON.stringify(join(ROOT, LOOKUP))}`,
+    `import type { ServiceAccountTokenRequest } from ${JSON.stringify(join(ROOT, OBJECTS))}`,
     'declare function check<T>(object: T): void',
   ]
   writeFileSync(join(cwd, 'recorded.ts'), [...header, ...checks].join('\n'))
@@ -47,4 +51,5 @@ test('the objects recorded from kube-apiserver have the generated types', () => 
   expect(stdout).toBe('')
   expect(status).toBe(0)
   expect(checks.size).toBeGreaterThan(200)
+  expect([...checks]).toContainEqual(expect.stringContaining('check<ServiceAccountTokenRequest>'))
 })

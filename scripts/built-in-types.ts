@@ -1,7 +1,7 @@
 // Prints TypeScript types for the built-in kinds. OpenAPI says which fields are required, but not which can be null,
 // so field types come from the server's Go types.
 import discovery from '../packages/mock-server/data/resources.json' with { type: 'json' }
-import { type GoField, type GoType, goTypeOfSchema } from '../packages/mock-server/src/lib/go/types.ts'
+import { type GoField, type GoType, goType, goTypeOfSchema } from '../packages/mock-server/src/lib/go/types.ts'
 import { builtInSchemas, schemaOfKind } from '../packages/mock-server/src/lib/schema/built-in.ts'
 import { published } from '../packages/mock-server/src/lib/schema/published.ts'
 import { printSchemas } from './built-in-schemas.ts'
@@ -21,6 +21,11 @@ const CUSTOM_TYPES: Readonly<Record<string, string>> = {
   Quantity: 'string',
   RawExtension: 'unknown',
   Time: 'string',
+}
+
+/** Kinds that only a subresource uses, by the id of their Go type. Their own names may belong to released types. */
+const SUBRESOURCE_KINDS: Readonly<Record<string, string>> = {
+  'api.authentication.v1.TokenRequest': 'ServiceAccountTokenRequest',
 }
 
 /** Fields that OpenAPI calls required, but that validation allows to be empty. */
@@ -53,10 +58,14 @@ interface Resource {
 export function builtInTypeFiles(): Record<string, string> {
   const resources = builtInResources()
   const kinds = resources.map(({ type }) => type)
-  const structs = reachableTypes(kinds)
+  const resourceParts = reachableTypes(kinds)
+  const structs = reachableTypes([...kinds, ...Object.keys(SUBRESOURCE_KINDS).map(goTypeOf)])
     .filter(({ kind }) => kind === 'struct')
     .sort((a, b) => (a.id < b.id ? -1 : 1))
-  const names = new Map(structs.map((struct) => [struct.id, uniqueName(struct, structs, kinds)]))
+  const namedByGo = structs.filter(({ id }) => !SUBRESOURCE_KINDS[id])
+  const names = new Map(
+    structs.map((struct) => [struct.id, SUBRESOURCE_KINDS[struct.id] ?? uniqueName(struct, namedByGo, kinds)]),
+  )
   const lookup = (key: 'kind' | 'plural'): string[] =>
     resources.map((resource) => `'${resource.apiVersion}/${resource[key]}': k8s.${names.get(resource.type.id)}`)
   const objectTypes = structs.map((struct) => {
@@ -70,7 +79,7 @@ export function builtInTypeFiles(): Record<string, string> {
   })
   // A CRD cannot embed the types of CRDs, which are recursive.
   const embeddable = structs
-    .filter(({ id }) => !id.startsWith('apiextensions'))
+    .filter((type) => resourceParts.includes(type) && !type.id.startsWith('apiextensions'))
     .map((type) => ({
       type,
       name: names.get(type.id)!,
@@ -118,6 +127,12 @@ function builtInResources(): Resource[] {
         return { apiVersion, kind, plural, type }
       })
   })
+}
+
+function goTypeOf(id: string): GoType {
+  const type = goType(id)
+  if (!type) throw new Error(`No Go type ${id}; regenerate packages/mock-server/data`)
+  return type
 }
 
 function reachableTypes(roots: readonly GoType[]): GoType[] {

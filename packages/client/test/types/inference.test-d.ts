@@ -10,7 +10,17 @@ import {
   waitForRollout,
 } from '@freshread/client'
 import { listQuery, objectQuery } from '@freshread/client/tanstack-query'
-import type { ConfigMap, Deployment, Event, EventsV1Event, Pod, PodCondition, Secret } from '@freshread/client/types'
+import type {
+  ConfigMap,
+  Deployment,
+  Event,
+  EventsV1Event,
+  Pod,
+  PodCondition,
+  Secret,
+  ServiceAccountTokenRequest,
+  TokenRequest,
+} from '@freshread/client/types'
 import type * as k8s from '@kubernetes/client-node'
 import type { QueryClient } from '@tanstack/query-core'
 import type * as k8s1 from 'client-node-1'
@@ -88,6 +98,13 @@ test('writes check object literals', async () => {
   await deployments.apply({ metadata: { name: 'a' }, spec: { replicas: '2' } })
   // @ts-expect-error an explicit type accepts nothing else
   await kube.resource<Gizmo>('a.test/v1', 'gizmos').create({ metadata: {} })
+})
+
+test("a service account's token request does not replace the CSI driver's", () => {
+  expectTypeOf<keyof ServiceAccountTokenRequest>().toEqualTypeOf<
+    'apiVersion' | 'kind' | 'metadata' | 'spec' | 'status'
+  >()
+  expectTypeOf<keyof TokenRequest>().toEqualTypeOf<'audience' | 'expirationSeconds'>()
 })
 
 test('timestamps are strings', async () => {

@@ -1256,6 +1256,18 @@ export type StatefulSetUpdateStrategy = {
   rollingUpdate?: RollingUpdateStatefulSetStrategy
 }
 
+/** BoundObjectReference is a reference to an object that a token is bound to. */
+export type BoundObjectReference = {
+  /** kind of the referent. Valid kinds are 'Pod', 'Secret', 'Node', 'ValidatingWebhookConfiguration', and 'MutatingWebhookConfiguration'. */
+  kind?: string
+  /** apiVersion is API version of the referent. */
+  apiVersion?: string
+  /** name of the referent. */
+  name?: string
+  /** uid of the referent. */
+  uid?: string
+}
+
 /** SelfSubjectReview contains the user information that the kube-apiserver has about the user making this request. When using impersonation, users will receive the user info of the user being impersonated.  If impersonation or request header authentication is used, any extra keys will have their case ignored and returned as lowercase. */
 export type SelfSubjectReview = {
   /** Kind is a string value representing the REST resource this object represents. Servers may infer this from the endpoint the client submits requests to. Cannot be updated. In CamelCase. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds */
@@ -1272,6 +1284,40 @@ export type SelfSubjectReview = {
 export type SelfSubjectReviewStatus = {
   /** userInfo is a set of attributes belonging to the user making this request. */
   userInfo?: UserInfo
+}
+
+/** TokenRequest requests a token for a given service account. */
+export type ServiceAccountTokenRequest = {
+  /** Kind is a string value representing the REST resource this object represents. Servers may infer this from the endpoint the client submits requests to. Cannot be updated. In CamelCase. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds */
+  kind?: string
+  /** APIVersion defines the versioned schema of this representation of an object. Servers should convert recognized schemas to the latest internal value, and may reject unrecognized values. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources */
+  apiVersion?: string
+  /** metadata is the standard object's metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata */
+  metadata?: ObjectMeta
+  /** spec holds information about the request being evaluated */
+  spec?: TokenRequestSpec
+  /** status is filled in by the server and indicates whether the token can be authenticated. */
+  status?: TokenRequestStatus
+}
+
+/** TokenRequestSpec contains client provided parameters of a token request. */
+export type TokenRequestSpec = {
+  /** audiences are the intendend audiences of the token. A recipient of a token must identify themself with an identifier in the list of audiences of the token, and otherwise should reject the token. A token issued for multiple audiences may be used to authenticate against any of the audiences listed but implies a high degree of trust between the target audiences. */
+  audiences?: string[] | null
+  /** expirationSeconds is the requested duration of validity of the request. The token issuer may return a token with a different validity duration so a client needs to check the 'expiration' field in a response. */
+  expirationSeconds?: number | null
+  /** boundObjectRef is a reference to an object that the token will be bound to. The token will only be valid for as long as the bound object exists. NOTE: The API server's TokenReview endpoint will validate the BoundObjectRef, but other audiences may not. Keep ExpirationSeconds small if you want prompt revocation. */
+  boundObjectRef?: BoundObjectReference | null
+  /** attestations is a map of well-known keys to string-slice values. The values for each key have a specific semantic meaning, which is documented on the key definition. Requesters of tokens may ask the Kubernetes API Server to attest to certain claims. The API Server may perform authorization checks depending on the key of this map. */
+  attestations?: Record<string, string[]>
+}
+
+/** TokenRequestStatus is the result of a token request. */
+export type TokenRequestStatus = {
+  /** token is the opaque bearer token. */
+  token?: string
+  /** expirationTimestamp is the time of expiration of the returned token. */
+  expirationTimestamp?: string | null
 }
 
 /** TokenReview attempts to authenticate a token to a known user. Note: TokenReview requests may be cached by the webhook token authenticator plugin in the kube-apiserver. */
