@@ -96,9 +96,7 @@ describe.each([
   ['GNU tar', [gnu!]],
   ['BusyBox', [busybox!, 'tar']],
 ])('with %s', (_, program) => {
-  const itWithTar = it.runIf(program[0])
-
-  itWithTar('copies the files that follow a Latin-1 name', async () => {
+  it.runIf(program[0])('copies the files that follow a Latin-1 name', async () => {
     // tar uses the directory's order, so there are enough files for a large one to follow a small one.
     const names = [...'abcdefgh']
     for (const name of names) {
@@ -111,14 +109,14 @@ describe.each([
     expect(sizesIn(local)).toEqual(names.map(() => 300_000))
   })
 
-  itWithTar('copies a directory while its files grow', async () => {
+  it.runIf(program[0])('copies a directory while its files grow', async () => {
     createFiles(remote, ['a', 'b'], LARGE)
     tar = running(program, forEachFile(remote, grow))
     await copyFromPod(pods, 'p', remote, local)
     expect(sizesIn(local).sort((a, b) => a - b)).toEqual([LARGE, LARGE + 4])
   })
 
-  itWithTar('warns of files that are removed before tar reads them', async () => {
+  it.runIf(program[0])('warns of files that are removed before tar reads them', async () => {
     createFiles(remote, ['a', 'b', 'c'], LARGE)
     tar = running(program, forEachFile(remote, fs.unlinkSync))
     await copyFromPod(pods, 'p', remote, local)
@@ -126,7 +124,7 @@ describe.each([
     expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringMatching(/remote\/[abc].*(removed|No such file)/))
   })
 
-  itWithTar('warns of a socket', async () => {
+  it.runIf(program[0])('warns of a socket', async () => {
     const server = createServer().listen(join(remote, 'app.sock'))
     onTestFinished(() => void server.close())
     await once(server, 'listening')
@@ -135,12 +133,12 @@ describe.each([
     expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('app.sock: socket ignored'))
   })
 
-  itWithTar('fails if the source is missing', async () => {
+  it.runIf(program[0])('fails if the source is missing', async () => {
     tar = running(program)
     await expect(copyFromPod(pods, 'p', join(remote, 'missing'), local)).rejects.toThrow('No such file')
   })
 
-  itWithTar('fails if a local directory has the name of a file', async () => {
+  it.runIf(program[0])('fails if a local directory has the name of a file', async () => {
     createFiles(remote, ['a', 'b', 'c'], LARGE)
     fs.mkdirSync(join(local, 'b'))
     tar = running(program)
@@ -155,14 +153,14 @@ describe.each([
       fs.truncateSync(join(local, 'a'), HUGE)
     })
 
-    itWithTar('warns of a file that grows', async () => {
+    it.runIf(program[0])('warns of a file that grows', async () => {
       tar = running(program, () => grow(join(local, 'a')))
       await copyToPod(pods, 'p', `${local}/.`, remote)
       expect(sizesIn(remote)).toEqual([HUGE, 1, 1])
       expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('/a" changed while being read'))
     })
 
-    itWithTar('skips a file that is removed', async () => {
+    it.runIf(program[0])('skips a file that is removed', async () => {
       tar = running(program, () => fs.unlinkSync(join(local, 'b')))
       const { skipped } = await copyToPod(pods, 'p', `${local}/.`, remote)
       expect(skipped).toEqual([{ path: `${local}/./b`, reason: 'removed during the copy' }])
@@ -249,7 +247,7 @@ it('exactly the files that arrived whole remain, wherever the archive is skipped
     const expected = files.filter(({ end, isSkipped }) => !isSkipped && end <= sent.length)
     expect(code).toBe(percent === null ? undefined : 'ERR_COPY_FAILED')
     expect(namesIn(to)).toEqual(expected.map(({ name }) => name))
-    for (const { name, body } of expected) expect(fs.readFileSync(join(to, name)).equals(body), name).toBe(true)
+    for (const { name, body } of expected) expect(fs.readFileSync(join(to, name)).equals(body)).toBe(true)
   })
   await fc.assert(property, { numRuns: 40 })
 })
