@@ -110,7 +110,10 @@ export async function applyManifests(client: Client, input: unknown, options: Ap
     } catch (error) {
       if (!isUnknownPath(error)) throw error
       // The 404 has cleared the discovery cache. The CRD may now have another scope or plural.
-      const current = await resourceOf(object)
+      const current = await resourceOf(object).catch((failure: unknown) => {
+        // Discovery's own 404 names the kind that is gone. Any other failure would hide the write's error.
+        throw isNotFound(failure) ? failure : error
+      })
       if (current.name === cached.name && current.namespace === cached.namespace) throw error
       return patch(current)
     }

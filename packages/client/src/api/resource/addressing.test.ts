@@ -1,7 +1,6 @@
 // Every method of the resource client, with a wrong or missing namespace, scope or name.
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
-import { settle } from '../../../test/cluster.ts'
-import { statusResponse, stubClient } from '../../../test/stub-client.ts'
+import { stubClient } from '../../../test/stub-client.ts'
 import { startTableServer } from '../../../test/table-server.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { isNotFound } from '../kube-error.ts'
@@ -227,6 +226,18 @@ it.each(Object.entries(BY_OBJECT).filter(([name]) => name !== 'scale.update'))(
 it.each<[string, Call]>([
   ['update', (resource, object) => resource.update({ ...object, status: { replicas: 7 } } as KubeObject)],
   ['patch', (resource, _, name) => resource.patch(name, { status: { replicas: 7 } })],
+  [
+    'a JSON patch',
+    (resource, _, name) => resource.patch(name, [{ op: 'add', path: '/status/replicas', value: 7 }], 'json'),
+  ],
+  ['apply', (resource, _, name) => resource.apply({ metadata: { name }, status: { replicas: 7 } } as KubeObject)],
+  [
+    'create',
+    async (resource, object, name) => {
+      await resource.delete(name)
+      return resource.create({ ...object, metadata: { name }, status: { replicas: 7 } } as KubeObject)
+    },
+  ],
 ])('%s warns if the server ignores its status', async (_, call) => {
   const warn = vi.fn()
   const resource = await server.client({ warn }).kind('apps/v1', 'Deployment', { namespace: 'default' })
@@ -235,12 +246,22 @@ it.each<[string, Call]>([
   expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining(`ignored the status of deployments "${name}"`))
 })
 
-it.each([403, 503])('a 404 for the route is not NotFound if discovery fails with %i', async (code) => {
-  const stub = stubClient(({ pathname }) =>
-    pathname === '/api/v1' ? statusResponse(code) : new Response('404 page not found', { status: 404 }),
-  )
-  const deleting = stub.kube.resource('v1', 'nodes', { namespace: 'default' }).delete('a')
-  await expect(settle(stub.clock, deleting)).rejects.toMatchObject({ code })
+it.each([
+  [1, 'Service', { spec: { ports: [{ port: 80 }] }, status: { loadBalancer: { ingress: [{ ip: '192.0.2.1' }] } } }],
+  [0, 'Service', { spec: { ports: [{ port: 80 }] }, status: { loadBalancer: {}, conditions: [] } }],
+  [0, 'Node', { status: { capacity: { cpu: '1' } } }],
+])('create gives %i warnings for the status of a %s with %j', async (count, kind, fields) => {
+  const warn = vi.fn()
+  const resource = await server.client({ warn }).kind('v1', kind, { namespace: 'default' })
+  await resource.create({ metadata: { generateName: 'a-' }, ...fields })
+  expect(warn).toHaveBeenCalledTimes(count)
+})
+
+it("create does not warn of a review's status, which the server fills in", async () => {
+  const warn = vi.fn()
+  const reviews = server.client({ warn }).resource('authorization.k8s.io/v1', 'selfsubjectaccessreviews')
+  await reviews.create({ spec: { resourceAttributes: { verb: 'get', resource: 'pods' } }, status: { allowed: false } })
+  expect(warn).not.toHaveBeenCalled()
 })
 
 it("sends no further request after a stub's bare 404", async () => {

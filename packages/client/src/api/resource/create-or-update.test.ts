@@ -128,3 +128,49 @@ describe('a status', () => {
     })
   })
 })
+
+describe('a source from another namespace', () => {
+  const OTHER = 'kube-public'
+  const copyOf = (data: Record<string, string>) => () => ({ metadata: { name: 'a' }, data })
+  let source: ConfigMap
+  beforeEach(async () => {
+    source = await run(maps.create({ metadata: { name: 'a' }, data: { v: 'source' } }))
+  })
+
+  it.each<[string, () => Promise<ResourceClient<ConfigMap>>]>([
+    ['in()', async () => maps.in(OTHER)],
+    ['resource()', async () => clientOf(cluster).resource<ConfigMap>('v1', 'configmaps', { namespace: OTHER })],
+    ['kind()', () => clientOf(cluster).with({ namespace: OTHER }).kind('v1', 'ConfigMap', { namespace: OTHER })],
+  ])('is copied to the namespace chosen with %s', async (_, open) => {
+    const target = await run(open())
+    for (const v of ['created', 'updated']) {
+      await run(target.createOrUpdate(source, copyOf({ v })))
+      expect((await run(maps.in(OTHER).get('a'))).data).toEqual({ v })
+    }
+    expect(await run(maps.get('a'))).toEqual(source)
+  })
+
+  it('reaches mutate once for each call after in()', async () => {
+    const mutate = vi.fn(copyOf({ v: 'copy' }))
+    for (const _ of ['create', 'update']) await run(maps.in(OTHER).createOrUpdate(source, mutate))
+    expect(mutate).toHaveBeenCalledTimes(2)
+  })
+
+  it('names an existing copy after in(), which mutate can change in place', async () => {
+    await run(maps.in(OTHER).create({ metadata: { name: 'a' } }))
+    const stored = await run(maps.in(OTHER).createOrUpdate(source, count))
+    expect(stored).toMatchObject({ metadata: { namespace: OTHER }, data: { n: '1' } })
+  })
+
+  it('is refused if the new object keeps its namespace, with advice for a copy', async () => {
+    await expect(run(maps.in(OTHER).createOrUpdate(source, count))).rejects.toThrow(`To store a copy in "${OTHER}"`)
+  })
+
+  it('may be of another kind if mutate returns a new object', async () => {
+    const secrets = clientOf(cluster).resource('v1', 'secrets').in(OTHER)
+    for (const v of ['created', 'updated']) {
+      const stored = await run(secrets.createOrUpdate(source, copyOf({ v: btoa(v) })))
+      expect(stored.data).toEqual({ v: btoa(v) })
+    }
+  })
+})

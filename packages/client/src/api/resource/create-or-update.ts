@@ -3,6 +3,7 @@ import { KubeError, badRequest, isNotFound } from '../kube-error.ts'
 import type { CallOptions, KubeSender } from '../transport/kube-request.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { warnOfIgnoredStatus } from './ignored-status.ts'
+import type { NamespaceSource } from './namespace-source.ts'
 import { isOfAnotherKind } from './object-type.ts'
 import { retryOnConflict } from './retry-on-conflict.ts'
 
@@ -20,6 +21,7 @@ interface ReadWrite<T> {
 /** See `ResourceClient.createOrUpdate`. */
 export function createOrUpdate<T extends KubeObject>(
   resource: ReadWrite<T>,
+  source: NamespaceSource,
   object: T,
   mutate: (object: T) => T | void | Promise<T | void>,
   options: CallOptions = {},
@@ -40,31 +42,30 @@ export function createOrUpdate<T extends KubeObject>(
   // A cached read could show the wanted state after someone changed it, and the write would be skipped.
   const read = (): Promise<T> => resource.get(name, { ...options, consistent: true })
 
-  // The server cannot refuse this, because an update would send the stored object instead of `object`.
-  const checkNamespace = async (): Promise<void> => {
-    const namespace = object.metadata?.namespace
-    if (!namespace || !resource.namespace || namespace === resource.namespace) return
-    // `object` may be a template that `mutate` moves into the client's namespace.
-    if ((await mutated(object)).metadata?.namespace === resource.namespace) return
-    const problem = `the namespace of the provided object (${namespace}) does not match the namespace of the client (${resource.namespace})`
-    throw badRequest(`createOrUpdate: ${problem}; call .in(${JSON.stringify(namespace)})`)
+  // `object` may be a template from another namespace or of another kind, so the result of `mutate` decides.
+  const isFromElsewhere = isInOtherNamespace(object, resource)
+  const checkNamespace = (wanted: T): void => {
+    const namespace = wanted.metadata?.namespace || (source === 'default' ? object.metadata?.namespace : '')
+    if (namespace && namespace !== resource.namespace) throw namespaceMismatch(namespace, resource.namespace)
   }
 
   const attempt = async (): Promise<T> => {
-    await checkNamespace()
+    let fromTemplate: Promise<T> | undefined
+    const newObject = (): Promise<T> => (fromTemplate ??= mutated(object))
+    // The server cannot refuse an update of the wrong object, because it would receive the stored one instead of `object`.
+    if (isFromElsewhere && source !== 'in') checkNamespace(await newObject())
     let stored = await read().catch((error: unknown) => (isNotFound(error) ? undefined : Promise.reject(error)))
     if (!stored) {
       try {
-        const wanted = await mutated(object)
-        const created = await resource.create(wanted, options)
-        warnOfIgnoredStatus(resource, {}, wanted, created)
-        return created
+        const wanted = await newObject()
+        if (isFromElsewhere) checkNamespace(wanted)
+        return await resource.create(wanted, options)
       } catch (error) {
         if (!(error instanceof KubeError && error.reason === 'AlreadyExists')) throw error
         stored = await read()
       }
     }
-    if (isOfAnotherKind(object, stored)) {
+    if (isOfAnotherKind(object, stored) && isOfAnotherKind(await newObject(), stored)) {
       throw badRequest(
         `createOrUpdate: the object is a ${object.kind} of ${object.apiVersion ?? 'any version'}, but this client is for ${resource.name} of ${resource.apiVersion}; use a client for that kind`,
       )
@@ -79,4 +80,14 @@ export function createOrUpdate<T extends KubeObject>(
   }
   const { clock, random } = resource.client.session.options
   return retryOnConflict(attempt, { clock, random, ...(options.signal && { signal: options.signal }) })
+}
+
+function isInOtherNamespace({ metadata }: KubeObject, { namespace }: { readonly namespace: string }): boolean {
+  return Boolean(metadata?.namespace && namespace) && metadata?.namespace !== namespace
+}
+
+function namespaceMismatch(ofObject: string, ofClient: string): KubeError {
+  const problem = `the namespace of the provided object (${ofObject}) does not match the namespace of the client (${ofClient})`
+  const copy = `To store a copy in "${ofClient}", return a new object with that metadata.namespace from mutate`
+  return badRequest(`createOrUpdate: ${problem}. ${copy}. To change the original, use a client for "${ofObject}"`)
 }

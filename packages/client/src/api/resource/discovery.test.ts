@@ -132,11 +132,3 @@ it('keeps its cache when only an object is missing', async () => {
   for (const _ of [1, 2]) await expect(run(get())).rejects.toMatchObject({ code: 404 })
   expect(cluster.sent.filter((path) => path === '/api/v1')).toHaveLength(1)
 })
-
-it('does not report an object as gone if its namespace is missing and discovery fails', async () => {
-  cluster.instead.push(
-    (request) => cluster.kube.fetch(request),
-    () => new Response('refused', { status: 403 }),
-  )
-  await expect(run(kube.resource('v1', 'secrets').delete('a'))).rejects.toMatchObject({ code: 403 })
-})

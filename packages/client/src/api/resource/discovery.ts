@@ -1,3 +1,4 @@
+import type { CallLimits } from '../../lib/deadline.ts'
 import { sharedState } from '../../lib/shared-state.ts'
 import { parseRequest } from '../../protocol/request-path.ts'
 import { KubeError, isNotFound, isUnknownPath } from '../kube-error.ts'
@@ -5,6 +6,7 @@ import type { CallOptions, KubeRequest, KubeSender } from '../transport/kube-req
 import { getNonResource } from '../transport/non-resource.ts'
 import { apiVersionPath } from '../transport/paths.ts'
 import { findTransport } from '../transport/transport.ts'
+import { explanationLimits } from './explanation-limits.ts'
 
 /** A resource as listed by discovery. */
 export interface DiscoveredResource {
@@ -12,6 +14,8 @@ export interface DiscoveredResource {
   readonly name: string
   readonly kind: string
   readonly namespaced: boolean
+  /** Absent if another copy of this package has filled the cache. */
+  readonly subresources?: readonly string[]
 }
 
 const caches = sharedState('discovery', () => new WeakMap<object, Map<string, readonly DiscoveredResource[]>>())
@@ -47,6 +51,23 @@ export class Discovery {
     return this.#find(apiVersion, (resource) => resource.name === name, `resource ${name}`, options)
   }
 
+  /** Like {@link byName}, for explaining an error. Returns `undefined` instead of failing. */
+  tryByName(apiVersion: string, name: string, limits: CallLimits): Promise<DiscoveredResource | undefined> {
+    return this.byName(apiVersion, name, explanationLimits(this.#client, limits)).catch(() => undefined)
+  }
+
+  /**
+   * Whether the server lists a resource without this subresource, for explaining an error. It is false if discovery
+   * fails. An absence is never read from the cache, because the CRD may have changed.
+   */
+  async lacksSubresource(apiVersion: string, name: string, subresource: string, limits: CallLimits): Promise<boolean> {
+    const named = (resources: readonly DiscoveredResource[] | undefined): DiscoveredResource | undefined =>
+      resources?.find((resource) => resource.name === name)
+    if (named(this.#known.get(apiVersion))?.subresources?.includes(subresource)) return false
+    const current = await this.#refresh(apiVersion, explanationLimits(this.#client, limits)).catch(() => undefined)
+    return named(current)?.subresources?.includes(subresource) === false
+  }
+
   /** The plural that a caller probably meant by a kind or a singular, if the group version has been fetched. */
   pluralFor(apiVersion: string, mistaken: string): string | undefined {
     const isMeant = ({ name, kind }: DiscoveredResource): boolean =>
@@ -70,10 +91,7 @@ export class Discovery {
   ): Promise<DiscoveredResource> {
     const known = this.#known.get(apiVersion)?.find(matches)
     if (known) return known
-    const resources = await this.#fetch(apiVersion, options)
-    // A caller may pass on any version that its users request, so only those that exist are kept.
-    if (resources?.length) this.#known.set(apiVersion, resources)
-    else this.#known.delete(apiVersion)
+    const resources = await this.#refresh(apiVersion, options)
     const found = resources?.find(matches)
     if (found) return found
     const has = resources
@@ -86,7 +104,15 @@ export class Discovery {
     })
   }
 
-  /** All resources of a version, without subresources; `undefined` where the server does not have it. */
+  async #refresh(apiVersion: string, options: CallOptions): Promise<readonly DiscoveredResource[] | undefined> {
+    const resources = await this.#fetch(apiVersion, options)
+    // A caller may pass on any version that its users request, so only those that exist are kept.
+    if (resources?.length) this.#known.set(apiVersion, resources)
+    else this.#known.delete(apiVersion)
+    return resources
+  }
+
+  /** All resources of a version, or `undefined` if the server does not serve it. */
   async #fetch(apiVersion: string, options: CallOptions): Promise<readonly DiscoveredResource[] | undefined> {
     const path = apiVersionPath(apiVersion)
     try {
@@ -95,9 +121,11 @@ export class Discovery {
         path,
         options,
       )
+      const subresourcesOf = (parent: string): string[] =>
+        resources!.flatMap(({ name }) => (name.startsWith(`${parent}/`) ? name.slice(parent.length + 1) : []))
       return (resources ?? [])
         .filter(({ name }) => !name.includes('/'))
-        .map(({ name, kind, namespaced }) => ({ name, kind, namespaced }))
+        .map(({ name, kind, namespaced }) => ({ name, kind, namespaced, subresources: subresourcesOf(name) }))
     } catch (error) {
       if (isNotFound(error)) return undefined
       throw error

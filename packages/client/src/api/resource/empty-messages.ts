@@ -5,9 +5,12 @@
  *
  * Copying or serializing a condition hides who wrote its message, so every empty one is treated alike.
  */
+import { clusterKey } from '../../protocol/cluster.ts'
 import { copyJson, parseJson } from '../../protocol/json.ts'
+import { parseRequest } from '../../protocol/request-path.ts'
+import { warnOnce } from '../../session/warnings.ts'
 import { KubeError } from '../kube-error.ts'
-import type { KubeRequest } from '../transport/kube-request.ts'
+import type { KubeRequest, KubeSender } from '../transport/kube-request.ts'
 
 type Container = Record<string, unknown>
 
@@ -18,21 +21,32 @@ interface EmptyMessage {
   readonly isInList: boolean
 }
 
-/** Sends a request. If the server rejects a condition's empty message, sends it again without. */
+/** Sends a request. If the server rejects a condition's empty message, sends it again without, and warns. */
 export async function sendWithoutRejectedMessages<R>(
   request: KubeRequest,
   send: (request: KubeRequest) => Promise<R>,
+  client?: KubeSender,
 ): Promise<R> {
   try {
     return await send(request)
   } catch (error) {
     const body = error instanceof KubeError && withoutEmptyMessages(request, error)
     if (!body) throw error
-    return sendWithoutRejectedMessages({ ...request, body }, send).catch((later: unknown) => {
+    const result = await sendWithoutRejectedMessages({ ...request, body }, send, client).catch((later: unknown) => {
       // The messages were required, so the first error was about something else.
       throw later instanceof KubeError && later.message.includes('.message: Required value') ? error : later
     })
+    if (client) warnOfRemovedMessages(client, request)
+    return result
   }
+}
+
+function warnOfRemovedMessages(client: KubeSender, { method, path }: KubeRequest): void {
+  const { session } = client
+  const { group = '', resource = path } = parseRequest(method, `http://server${path}`) ?? {}
+  const subject = group ? `${resource}.${group}` : resource
+  const message = `FreshRead: the server rejected a condition's empty "message" in ${subject}, so the write was sent again without it; give the condition a message, or allow an empty one in the CRD`
+  warnOnce(session, session.options.warn, `${clusterKey(client)} empty message of ${subject}`, message)
 }
 
 /** Returns a copy of the body without the empty messages that may have caused the error, if it has any. */

@@ -14,8 +14,12 @@ export function warnOfIgnoredStatus(
   const [previous, stored] = [statusOf(before), statusOf(after)]
   const isIgnored = ([key, value]: [string, unknown]): boolean => {
     if (value === undefined || value === null || isEqualJson(value, previous[key])) return false
+    // Generated manifests have placeholders such as `conditions: []`, which the server omits.
+    if (isEmpty(value) && isEmpty(stored[key])) return false
     // The server may add defaults to an object that it stores.
-    return typeof value === 'object' ? isEqualJson(stored[key], previous[key]) : value !== stored[key]
+    return typeof value === 'object'
+      ? isEmpty(stored[key]) || isEqualJson(stored[key], previous[key])
+      : value !== stored[key]
   }
   if (!Object.entries(statusOf(wanted)).some(isIgnored)) return
   const { client, apiVersion, name } = resource
@@ -26,6 +30,23 @@ export function warnOfIgnoredStatus(
     `${clusterKey(client)} status of ${apiVersion} ${name}`,
     message,
   )
+}
+
+/** The status that an object or a patch sets. Of a JSON patch, it has the operations on the status and its own fields. */
+export function statusIn(body: unknown): unknown {
+  if (!Array.isArray(body)) return (body as { status?: unknown } | undefined)?.status
+  let status: unknown
+  for (const operation of body) {
+    const { op, path, value } = Object(operation) as { op?: string; path?: string; value?: unknown }
+    const match = (op === 'add' || op === 'replace') && /^\/status(?:\/([^/~]+))?$/.exec(String(path))
+    if (match) status = match[1] ? { ...(status as object), [match[1]]: value } : value
+  }
+  return status
+}
+
+function isEmpty(value: unknown): boolean {
+  if (typeof value !== 'object' || value === null) return (value ?? '') === ''
+  return !(value instanceof Date) && Object.values(value).every((member) => (member ?? '') === '')
 }
 
 function statusOf(object: KubeObject): Record<string, unknown> {

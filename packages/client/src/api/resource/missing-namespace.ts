@@ -2,6 +2,7 @@ import type { CallLimits } from '../../lib/deadline.ts'
 import { type KubeError, isNotFound } from '../kube-error.ts'
 import type { KubeSender } from '../transport/kube-request.ts'
 import { pathSegment } from '../transport/paths.ts'
+import { explanationLimits } from './explanation-limits.ts'
 
 /** The namespace of a resource that is known to be namespaced, or else the client's default. */
 export function requireNamespace(resource: { client: KubeSender; name: string; namespace: string }): string {
@@ -18,10 +19,10 @@ export function namespaceRequired(resource: string): string {
 export function namespaceNotFound(
   client: KubeSender,
   namespace: string,
-  { signal, timeoutMs }: CallLimits,
+  limits: CallLimits,
 ): Promise<KubeError | undefined> {
   const path = `/api/v1/namespaces/${pathSegment('namespace', namespace)}`
-  return client.request({ method: 'GET', path }, { signal, timeoutMs }).then(
+  return client.request({ method: 'GET', path }, explanationLimits(client, limits)).then(
     () => undefined,
     (error: KubeError) => (isNotFound(error) && error.status?.details?.kind === 'namespaces' ? error : undefined),
   )

@@ -4,7 +4,9 @@ import { createOrUpdate } from './create-or-update.ts'
 import { deleteShard } from './delete-shard.ts'
 import type { CallOptions, KubeSender } from '../transport/kube-request.ts'
 import { observeListing } from './observe-listing.ts'
-import { warnOfIgnoredStatus } from './ignored-status.ts'
+import { statusIn, warnOfIgnoredStatus } from './ignored-status.ts'
+import { type Subresource, explainMissingSubresource } from './missing-subresource.ts'
+import { namespaceSourceOf, withNamespaceSource } from './namespace-source.ts'
 import { isOfAnotherKind } from './object-type.ts'
 import { type Listing, paginate, withItemTypes } from './pager.ts'
 import { collectionPath, objectPath } from '../transport/paths.ts'
@@ -95,7 +97,12 @@ export interface Scale extends KubeObject {
   readonly status?: { readonly replicas?: number; readonly selector?: string }
 }
 
-/** A subresource that is read and written like an object. */
+/**
+ * A subresource that is read and written like an object.
+ *
+ * If the resource lacks it, calls fail with a 404 that says so, and the client warns once. The server reports the same
+ * 404 for a missing custom object, so the client asks discovery which case it is.
+ */
 export interface SubresourceClient<T, Input = never> {
   get(name: string, options?: GetOptions): Promise<T>
   /** Replaces the subresource of the object named by `metadata.name`. */
@@ -136,6 +143,8 @@ export interface StatusClient<T, Input = never> extends SubresourceClient<T, Inp
  * - Giving a namespace to the client of a cluster-scoped resource. Only `kind()` ignores its `namespace` option there.
  * - Writing an object from another namespace than the client's.
  * - Passing a kind in place of the plural, such as `Secret` for `secrets`.
+ *
+ * The client needs discovery to recognize a wrong scope or plural. If that fails, you get the server's original error.
  *
  * **Types of writes**
  *
@@ -201,7 +210,7 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
 
   /** Returns a client for the same resource in another namespace. */
   in(namespace: string): ResourceClient<T, Input> {
-    return new ResourceClient<T, Input>(
+    const resource = new ResourceClient<T, Input>(
       this.client,
       this.apiVersion,
       this.name,
@@ -209,6 +218,7 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
       this.#kind,
       this.#namespaced,
     )
+    return withNamespaceSource(resource, 'in')
   }
 
   /** Reads an object. */
@@ -289,19 +299,30 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
     yield* filter?.batches(batches) ?? batches
   }
 
-  /** Creates an object. */
+  /** Creates an object. It warns if the server ignores the object's `status`. */
   create(object: Writable<T, Input>, options: WriteOptions = {}): Promise<T> {
-    return this.#inNamespaceOf(object, (namespace) => this.#writeObject('POST', this.#path(namespace), object, options))
+    return this.#checkStatus(
+      object,
+      this.#inNamespaceOf(object, (namespace) => this.#writeObject('POST', this.#path(namespace), object, options)),
+    )
   }
 
   /**
    * Reads the object consistently, calls `mutate` and writes the result if it differs, retrying on conflict. If the
    * object does not exist, `mutate` receives a copy of `object` and the result is created.
    *
-   * Like `create`, it refuses an object from another namespace than this client's. If the server ignores a `status` that
-   * was set, it warns: use `status.update` or `status.apply` for that.
+   * To copy an object from another namespace, choose the destination with `in()` or the `namespace` option, and return
+   * a new object from `mutate`. A client that only has the `KubeClient`'s default namespace refuses such an object,
+   * unless `mutate` sets `metadata.namespace` to the client's.
    *
-   * @param mutate changes its argument or returns a replacement; called once per attempt
+   * If the server ignores a `status` that was set, it warns: use `status.update` or `status.apply` for that.
+   *
+   * @param mutate changes its argument or returns a replacement; called once per attempt. If `object` has another
+   * namespace or kind, an update may first call it with a copy of `object`, to check the result
+   * @example
+   * ```ts
+   * await configMaps.in('staging').createOrUpdate(source, () => ({ metadata: { name }, data: source.data }))
+   * ```
    */
   createOrUpdate(
     object: Writable<T, Input>,
@@ -309,7 +330,7 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
     options: CallOptions = {},
   ): Promise<T> {
     return this.#inNamespaceOf(object, (namespace) =>
-      createOrUpdate<T>(this.in(namespace), object as T, mutate as (object: T) => T, options),
+      createOrUpdate<T>(this.in(namespace), namespaceSourceOf(this), object as T, mutate as (object: T) => T, options),
     )
   }
 
@@ -337,9 +358,10 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
     { fieldManager = FIELD_MANAGER, ...options }: WriteOptions & { readonly force?: boolean } = {},
   ): Promise<T> {
     // JSON is YAML.
-    return this.#atPathOf(object, (path) =>
+    const applied = this.#atPathOf(object, (path) =>
       this.#writeObject('PATCH', path, object, { ...options, fieldManager }, PATCH_TYPES.apply),
     )
+    return this.#checkStatus(object, applied)
   }
 
   /** Deletes an object. Returns a Status, or the object if its deletion is pending. */
@@ -375,23 +397,32 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
     const isForeign = isOfAnotherKind(object, { apiVersion: this.apiVersion, ...(this.#kind && { kind: this.#kind }) })
     const type: object = isForeign ? { apiVersion: object.apiVersion, kind: object.kind } : { kind }
     const body = { ...type, metadata: { name, namespace, uid, resourceVersion }, status: object.status } as KubeObject
-    return this.#atPathOf(object, (path) =>
+    const applied = this.#atPathOf(object, (path) =>
       this.#writeObject('PATCH', `${path}/status`, body, { ...options, fieldManager }, PATCH_TYPES.apply),
     )
+    return this.#checkSubresource('status', options, applied)
   }
 
-  #subresource<S extends KubeObject>(subresource: string): SubresourceClient<S, KubeObject> {
+  #subresource<S extends KubeObject>(subresource: Subresource): SubresourceClient<S, KubeObject> {
+    const checked = (options: CallOptions, sent: Promise<S>): Promise<S> =>
+      this.#checkSubresource(subresource, options, sent)
     return {
-      get: (name, options = {}) => this.#get<S>(`${this.#item(name)}/${subresource}`, options),
+      get: (name, options = {}) => checked(options, this.#get<S>(`${this.#item(name)}/${subresource}`, options)),
       update: (object, options = {}) =>
-        this.#atPathOf(object, (path) =>
-          // A Scale has its own apiVersion and kind, not those of the scaled resource.
-          subresource === 'scale'
-            ? this.#write('PUT', `${path}/scale`, object, options)
-            : this.#writeObject('PUT', `${path}/${subresource}`, object, options),
+        checked(
+          options,
+          this.#atPathOf(object, (path) =>
+            // A Scale has its own apiVersion and kind, not those of the scaled resource.
+            subresource === 'scale'
+              ? this.#write('PUT', `${path}/scale`, object, options)
+              : this.#writeObject('PUT', `${path}/${subresource}`, object, options),
+          ),
         ),
       patch: (name, patch, type = 'merge', options = {}) =>
-        this.#write('PATCH', `${this.#item(name)}/${subresource}`, patch, options, contentTypeOf(type)),
+        checked(
+          options,
+          this.#write('PATCH', `${this.#item(name)}/${subresource}`, patch, options, contentTypeOf(type)),
+        ),
     }
   }
 
@@ -446,10 +477,18 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
   }
 
   #checkStatus(sent: unknown, written: Promise<T>): Promise<T> {
-    if (!(sent as { status?: unknown } | undefined)?.status) return written
+    const status = statusIn(sent)
+    if (!status) return written
     return Promise.resolve(written).then((stored) => {
-      if (stored?.metadata) warnOfIgnoredStatus(this, {}, sent as KubeObject, stored)
+      // A review, such as a TokenReview, has no name. Its status is the server's result.
+      if (stored?.metadata?.name) warnOfIgnoredStatus(this, {}, { status } as KubeObject, stored)
       return stored
+    })
+  }
+
+  #checkSubresource<R>(subresource: Subresource, options: CallOptions, sent: Promise<R>): Promise<R> {
+    return Promise.resolve(sent).catch(async (error: unknown) => {
+      throw await explainMissingSubresource(error, this, subresource, options)
     })
   }
 

@@ -10,6 +10,7 @@ const NO_SUCH_ROUTE = /could not find the requested resource|404 page not found/
 /**
  * Explains the generic error for a URL that lacks a namespace, or has one although the resource is cluster-scoped, or
  * has a kind in place of the plural. A 404 becomes a 400, because a caller would conclude that the object is gone.
+ * If discovery fails, the error is returned unchanged.
  */
 export async function explainWrongScope(
   error: unknown,
@@ -24,17 +25,13 @@ export async function explainWrongScope(
   // An informer polls for a CRD that is not installed yet, and must not double its requests.
   if (namespace && background) return error
   const apiVersion = group ? `${group}/${version}` : version
-  let namespaced: boolean
-  try {
-    namespaced = (await discovery.byName(apiVersion, resource, { signal, timeoutMs })).namespaced
-  } catch (failure) {
-    if (!isNoSuchRoute(error)) return error
-    // Unless the resource itself is gone, the object may still exist.
-    if (!isNotFound(failure)) return failure
-    const plural = background ? undefined : discovery.pluralFor(apiVersion, resource)
+  const found = await discovery.tryByName(apiVersion, resource, { signal, timeoutMs })
+  if (!found) {
+    const plural = isNoSuchRoute(error) && !background && discovery.pluralFor(apiVersion, resource)
     if (!plural) return error
     return badRequest(`${apiVersion} has no resource "${resource}"; use the plural, "${plural}"`, error.request)
   }
+  const { namespaced } = found
   if (namespaced === Boolean(namespace)) return error
   const message = namespaced
     ? namespaceRequired(resource)
@@ -50,6 +47,6 @@ function mayHaveWrongScope({ namespace, verb }: RequestInfo, error: KubeError): 
   return verb !== 'list' && [400, 404, 405].includes(error.code)
 }
 
-function isNoSuchRoute(error: KubeError): boolean {
+export function isNoSuchRoute(error: KubeError): boolean {
   return isNotFound(error) && NO_SUCH_ROUTE.test(error.message)
 }

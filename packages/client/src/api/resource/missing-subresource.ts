@@ -1,0 +1,36 @@
+import { clusterKey } from '../../protocol/cluster.ts'
+import { warnOnce } from '../../session/warnings.ts'
+import { KubeError, isNotFound } from '../kube-error.ts'
+import type { CallOptions } from '../transport/kube-request.ts'
+import { Discovery } from './discovery.ts'
+import { groupOf } from './object-type.ts'
+import type { Collection } from './observe-listing.ts'
+import { isNoSuchRoute } from './wrong-scope.ts'
+
+export type Subresource = 'status' | 'scale'
+
+/**
+ * For a subresource that a CRD does not enable, the server reports that the object is missing. Only discovery shows the
+ * difference. The error stays a 404, because programs fall back on it. They may also ignore it, hence the warning.
+ */
+export async function explainMissingSubresource(
+  error: unknown,
+  { client, apiVersion, name }: Collection,
+  subresource: Subresource,
+  options: CallOptions,
+): Promise<unknown> {
+  if (!(error instanceof KubeError && isNotFound(error))) return error
+  const { details } = error.status ?? {}
+  const mayBeCustom = groupOf({ apiVersion })?.includes('.')
+  // A test's stub may return a bare 404 for a missing object, and does not expect a further request.
+  const isAmbiguous = details?.name ? mayBeCustom && details.kind !== 'namespaces' : isNoSuchRoute(error)
+  if (!isAmbiguous || !(await Discovery.of(client).lacksSubresource(apiVersion, name, subresource, options)))
+    return error
+
+  const enable = mayBeCustom ? `add "subresources.${subresource}" to that version of the CRD, or ` : ''
+  const problem = `${name} of ${apiVersion} has no ${subresource} subresource; ${enable}use get(), patch() or update() on the object itself`
+  const { session } = client
+  warnOnce(session, session.options.warn, `${clusterKey(client)} ${problem}`, `FreshRead: ${problem}`)
+  const message = `${details?.name ? `${name}/${subresource} "${details.name}"` : `${name}/${subresource}`} not found: ${problem}`
+  return new KubeError(error.code, { ...error.status, message }, error.response, error.request)
+}
