@@ -44,6 +44,7 @@ export type { RetryOnConflictOptions } from './api/resource/retry-on-conflict.ts
 
 // Errors, and the guards that recognize them.
 export { KubeError, isConflict, isGone, isNotFound } from './api/kube-error.ts'
+export type { ErrorCode } from './lib/coded-error.ts'
 export { ApplyError } from './api/apply/apply-manifests.ts'
 export type { ApplyFailure } from './api/apply/apply-manifests.ts'
 export { JobFailedError } from './cache/wait/wait-for.ts'

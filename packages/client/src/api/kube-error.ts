@@ -2,8 +2,11 @@ import { responseText } from '../adapters/streams.ts'
 import { isInstance, markInstances } from '../lib/across-copies.ts'
 import { jsonOf } from '../lib/platform.ts'
 import type { Status } from '../protocol/kube-types.ts'
+import { parseRequest } from '../protocol/request-path.ts'
+import { type Redact, secretRedactor } from '../protocol/secret-values.ts'
 import { withoutUserInfo } from '../protocol/user-info.ts'
 import { asStatus } from '../retry/classify.ts'
+import { rememberTries, triesOf } from '../session/exchange.ts'
 
 /** The end of the Go layout that the server quotes when it cannot parse a MicroTime, such as a Lease's `renewTime`. */
 const MICRO_TIME_LAYOUT = '15:04:05.000000Z07:00'
@@ -13,6 +16,10 @@ const MICRO_TIME_REMEDY = '; this time needs six fractional digits, so format it
  * An error response from a Kubernetes API server or a proxy. {@link triesOf} returns the attempts before it.
  *
  * If a proxy responds with plain text, the message quotes its first 500 characters.
+ *
+ * The server quotes the object in some errors. For a Secret, `REDACTED` replaces such quotations and the Secret's values
+ * in the message, in `status` and in `response`. Two kinds of value cannot be recognized in a webhook's own wording: one
+ * of fewer than four characters, and a stored one that the request did not contain and that the webhook has decoded.
  *
  * @example
  * ```ts
@@ -65,15 +72,52 @@ export async function responseError(
   return errorFromBody(response, request, text, jsonOf(text))
 }
 
+/** The request that caused an error. The error does not keep its body. */
+export type FailedRequest = NonNullable<KubeError['request']> & { readonly body?: unknown }
+
 /** The error for a response whose body has been read and parsed. */
 export function errorFromBody(
   response: Response,
-  { method, url }: NonNullable<KubeError['request']>,
+  { method, url, body }: FailedRequest,
   text: string,
   json: unknown,
 ): KubeError {
   const request = { method, url: withoutUserInfo(url).replace(/\?.*/, '') }
-  return new KubeError(response.status, asStatus(json) as Status | undefined, response, request, text)
+  const status = asStatus(json) as Status | undefined
+  const redact = secretRedactor(parseRequest(method, request.url), body)
+  if (!redact) return new KubeError(response.status, status, response, request, text)
+  const safeStatus = status && redactMessages(status, redact)
+  const safeText = safeStatus ? JSON.stringify(safeStatus) : redactBody(text, json, redact)
+  return new KubeError(response.status, safeStatus, redactResponse(response, safeText, redact), request, safeText)
+}
+
+function redactMessages(status: Status, redact: Redact): Status {
+  const text = JSON.stringify(status, (key, value: unknown) =>
+    key === 'message' && typeof value === 'string' ? redact(value) : value,
+  )
+  return JSON.parse(text) as Status
+}
+
+/** A gateway's JSON error keeps its structure and the strings that give the cause. */
+function redactBody(text: string, json: unknown, redact: Redact): string {
+  if (typeof json !== 'object' || json === null) return redact(text)
+  return JSON.stringify(json, (key, value: unknown) => {
+    if (key === 'data' || key === 'stringData') return 'REDACTED'
+    return typeof value === 'string' ? redact(value) : value
+  })
+}
+
+function redactResponse(original: Response, body: string, redact: Redact): Response {
+  const headers = new Headers()
+  // A test double may lack `forEach`.
+  original.headers?.forEach?.((value, name) => {
+    if (name !== 'content-length') headers.append(name, name === 'warning' ? redact(value) : value)
+  })
+  const { status, statusText, url } = original
+  // Servers can send statuses that the constructor rejects.
+  const response = new Response(body || null, { status: Math.min(status, 599), statusText, headers })
+  rememberTries(response, triesOf(original))
+  return Object.defineProperties(response, { url: { value: url }, status: { value: status } })
 }
 
 const MAX_EXCERPT_LENGTH = 500

@@ -1,4 +1,6 @@
 // Every secret in these tests contains one marker, which no error, warning or log may show.
+import { mkdirSync } from 'node:fs'
+import { dirname, join } from 'node:path'
 import type { TLSSocket } from 'node:tls'
 import { inspect } from 'node:util'
 import { KubeConfig } from '@kubernetes/client-node'
@@ -56,6 +58,11 @@ describe.skipIf(process.platform === 'win32')('a failing plugin', () => {
     ['is a directory', () => ({ command: '/' })],
     ['lacks its interpreter', () => ({ command: temporaryFile('login', '#!/missing') })],
     ['has arguments in its command', () => ({ command: `missing-plugin --secret ${SECRET}` })],
+    ['has a plain argument in its command', () => ({ command: `missing-plugin token ${SECRET} --verbose` })],
+    ['has a path as an argument in its command', () => ({ command: `/missing/plugin\t${SECRET}/a` })],
+    ['has a variable in its command', () => ({ command: `KEY="a ${SECRET}" missing-plugin` })],
+    ['has a variable with a slash in its command', () => ({ command: `KEY=${SECRET}/a missing-plugin` })],
+    ['has a list as its command', () => ({ command: ['missing-plugin', SECRET] })],
     ['has an invalid argument', () => ({ command: 'true', args: [`${SECRET}\0`] })],
     ['has an invalid variable', () => ({ command: 'true', env: [{ name: 'A', value: `${SECRET}\0` }] })],
     ['prints its secrets and exits', () => ({ command: shellScript('echo "$1 $KEY"; exit 1') })],
@@ -64,6 +71,13 @@ describe.skipIf(process.platform === 'win32')('a failing plugin', () => {
     ['prints a YAML alias', () => ({ command: shellScript('echo "token: *$KEY"') })],
     ['prints an invalid token', () => ({ command: shellScript(`printf %s '{"status":{"token":"'$KEY'\\na"}}'`) })],
   ])('shows no secret if it %s', (_, exec) => expectNoLeakFrom(withUser({ exec: { ...secretArguments, ...exec() } })))
+
+  it('is named by its program, also in a directory with a space', async () => {
+    const program = join(dirname(temporaryFile('a', '')), 'my tools', 'login')
+    mkdirSync(dirname(program))
+    const kube = connect({ kubeconfig: withUser({ exec: { command: `${program} ${SECRET}` } }) })
+    await expect(read(kube)).rejects.toThrow(`"${program} …"`)
+  })
 
   it.each(['echo "$1"; exit 1', 'echo "$1"'])('of a cloud provider shows no secret after %s', (script) => {
     const config = { 'access-token': SECRET, 'expires-on': '1', 'cmd-path': shellScript(script), 'cmd-args': SECRET }

@@ -33,6 +33,9 @@ export interface ApplyFailure {
 /**
  * Some of the objects were not applied. `errors` holds one error for each.
  *
+ * Loggers print an error's properties. A failure's `object` is therefore not enumerable if it is a Secret, and neither is
+ * `applied` if it contains one. You can read both as usual.
+ *
  * @example
  * ```ts
  * try {
@@ -65,10 +68,23 @@ export class ApplyError extends AggregateError {
       failures.map(({ error }) => error),
       `${failures.length} of ${failures.length + applied.length} objects were not applied\n${lines.join('\n')}`,
     )
-    this.failures = failures
+    this.failures = failures.map((failure) =>
+      isSecret(failure.object) ? hideFromLogs({ ...failure }, 'object') : failure,
+    )
     this.applied = applied
+    if (applied.some(isSecret)) hideFromLogs(this, 'applied')
     markInstances(ApplyError, 'ApplyError')
   }
+}
+
+function isSecret({ kind }: KubeObject): boolean {
+  return kind === 'Secret'
+}
+
+/** Uses a getter, because `util.inspect` can also show properties that are not enumerable. */
+function hideFromLogs<T extends object>(owner: T, key: keyof T): T {
+  const value = owner[key]
+  return Object.defineProperty(owner, key, { get: () => value, enumerable: false })
 }
 
 /** The part of a `KubeClient` that is used. */

@@ -2,6 +2,7 @@
 import { readManifestDocuments } from '@freshread/core/apiserver'
 import { messageOf } from '../../lib/platform.ts'
 import { bigintsToNumbers } from '../../protocol/json.ts'
+import { mentionsSecret, withoutQuotations } from '../../protocol/secret-values.ts'
 
 const MAX_MANIFEST_LENGTH = 64 * 2 ** 20
 
@@ -17,7 +18,12 @@ export function parseManifestText(text: string): unknown[] {
       if (document !== null) documents.push(document)
     }
   } catch (cause) {
-    throw new TypeError(`apply: document ${documents.length + 1}: ${messageOf(cause)}`, { cause })
+    const problem = mentionsSecret(text) ? withoutQuotations(messageOf(cause)) : messageOf(cause)
+    // The parser's own error is left out if it quotes a value.
+    throw new TypeError(
+      `apply: document ${documents.length + 1}: ${problem}`,
+      problem === messageOf(cause) ? { cause } : {},
+    )
   }
   return documents
 }

@@ -1,5 +1,5 @@
 import { isBytes } from '../../lib/platform.ts'
-import { describeValue } from '../../lib/validate.ts'
+import { describeSecret, describeValue } from '../../lib/validate.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 
 /** An object to apply. */
@@ -30,10 +30,15 @@ function decodeFile(bytes: Uint8Array): string {
   }
 }
 
+/** A file name shows the mistake. Other text may be the rest of a Secret's value, cut off by a `---` line. */
+function describeDocument(value: unknown): string {
+  return typeof value === 'string' && /^\S+\.(ya?ml|json)$/.test(value) ? describeValue(value) : describeSecret(value)
+}
+
 function flatten(value: unknown, location: string): KubeObject[] {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) {
     throw new TypeError(
-      `apply: ${location}: expected an object with apiVersion, kind and metadata.name, got ${describeValue(value)}`,
+      `apply: ${location}: expected an object with apiVersion, kind and metadata.name, got ${describeDocument(value)}`,
     )
   }
   const {

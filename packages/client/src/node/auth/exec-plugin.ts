@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs'
 import { isatty } from 'node:tty'
 import { codedError } from '../../lib/coded-error.ts'
 import { jsonOf, messageOf } from '../../lib/platform.ts'
@@ -35,12 +36,13 @@ export async function execCredential(
     const problem = '"exec" needs a "command", and its "args" and "env" must be lists'
     throw codedError('ERR_KUBECONFIG_INVALID', describeProblem('user', user, problem))
   }
-  // Arguments that were written into "command" by mistake may be secret.
-  const plugin = `The credential plugin "${String(command).replace(/\s+-.*/s, ' …')}" of user "${user.name}"`
   const interactive = exec.interactiveMode !== 'Never' && isatty(0)
   const env = environment(exec, cluster, interactive)
   const path = findCommand(String(command), env['PATH'])
-  if (!path) throw codedError('ENOENT', `${plugin} was not found; ${installRemedy(exec)}`)
+  const program = path ? String(command) : programOf(String(command))
+  const hasArguments = program !== String(command)
+  const plugin = `The credential plugin "${program}${hasArguments ? ' …' : ''}" of user "${user.name}"`
+  if (!path) throw codedError('ENOENT', `${plugin} was not found; ${installRemedy(exec, hasArguments)}`)
   try {
     const status = parseStatus(await runPlugin(path, args.map(String), { env, interactive }))
     return credentialOf(status, (problem) => warn(`FreshRead: ${plugin} returned ${problem}`))
@@ -53,9 +55,19 @@ export async function execCredential(
   }
 }
 
-function installRemedy({ command, installHint }: ExecConfig): string {
-  if (/\s-/.test(String(command))) return 'move its arguments from "command" to "args"'
+/** The program in a `command` that names no file. Arguments or variables that were written into it by mistake may be secret. */
+function programOf(command: string): string {
+  const line = command.trimStart().replace(/^(?:\w+=(?:"[^"]*"|'[^']*'|[^\s"'])*\s+)+/, '')
+  // The name of a directory that exists may contain spaces.
+  let start = 0
+  for (const { index } of line.matchAll(/[/\\]/g)) if (existsSync(line.slice(0, index + 1))) start = index + 1
+  // A comma separates the items of a list that was converted to a string.
+  return line.slice(0, start) + line.slice(start).split(/[\s=,;\p{Cc}]/u, 1)[0]!
+}
+
+function installRemedy({ installHint }: ExecConfig, hasArguments: boolean): string {
   const hint = installHint ? `\n${String(installHint).replaceAll(/(?!\s)\p{Cc}/gu, '')}` : ''
+  if (hasArguments) return `install it, or move its arguments from "command" to "args"${hint}`
   return `install it, or add its directory to PATH as an absolute path${hint}`
 }
 

@@ -1,0 +1,152 @@
+// Every value in these tests contains one marker, which no error may show. With KUBE_API, they run against a real server.
+import { inspect } from 'node:util'
+import { afterAll, describe, expect, it } from 'vitest'
+import { settle } from '../../test/cluster.ts'
+import { statusResponse, stubClient } from '../../test/stub-client.ts'
+import { startTableServer } from '../../test/table-server.ts'
+import { triesOf } from '../session/exchange.ts'
+import type { ApplyError } from './apply/apply-manifests.ts'
+import type { KubeError } from './kube-error.ts'
+import type { PatchType } from './resource/resource-client.ts'
+
+const VALUE = 'hunter2hunter2'
+const NUMBER = 73_519_246
+const FORMS = ['hunter2', btoa(VALUE).slice(0, 12), Buffer.from('hunter2').toString('hex'), String(NUMBER)]
+const STRICT = { fieldValidation: 'Strict', fieldManager: 'test' } as const
+const TYPE = { apiVersion: 'v1', kind: 'Secret' }
+
+const server = startTableServer()
+const kube = server.client()
+const secrets = kube.resource('v1', 'secrets', { namespace: 'default' })
+afterAll(() => server.close())
+
+async function createSecret(): Promise<string> {
+  const stringData = { password: VALUE, config: `{"a":"]}${VALUE}"}\n` }
+  // `kubectl apply` keeps the values in an annotation too.
+  const annotations = { 'kubectl.kubernetes.io/last-applied-configuration': JSON.stringify({ stringData }) }
+  return (await secrets.create({ metadata: { generateName: 'a-', annotations }, stringData })).metadata!.name!
+}
+
+/** Returns the error of a call, after checking everything that a logger could print of it. */
+async function safeFailureOf<E = KubeError>(call: Promise<unknown>): Promise<E> {
+  const error = await call.then(
+    () => expect.unreachable('The call succeeded'),
+    (failure: KubeError) => failure,
+  )
+  const everything = { depth: Infinity, showHidden: true, maxStringLength: Infinity, maxArrayLength: Infinity }
+  const body = await (error.response as Response | undefined)?.text()
+  const printed = [inspect(error, everything), JSON.stringify(error), body].join('\n')
+  for (const form of FORMS) expect(printed).not.toContain(form)
+  return error as E
+}
+
+describe.each<[string, object, RegExp]>([
+  ['invalid base64', { data: { f: `${VALUE}!` } }, /illegal base64 data at input byte/],
+  ['a number', { stringData: { f: NUMBER } }, /cannot unmarshal number|expected string|cannot convert/],
+  [
+    'a list of numbers',
+    { data: { f: [NUMBER, 'a'] } },
+    /cannot unmarshal|expected string|cannot (convert|restore)|error decoding/,
+  ],
+  [
+    'an object',
+    { stringData: { f: { nested: VALUE } } },
+    /cannot unmarshal object|expected string|cannot convert|unrecognized type/,
+  ],
+  ['a string for a map', { stringData: `a}\n${VALUE}` }, /cannot unmarshal string|expected map|cannot restore/],
+  ['an unknown field', { stringData: { f: VALUE }, strngData: { f: VALUE } }, /strngData/],
+  ['an invalid key', { stringData: { 'a b': VALUE } }, /a valid config key/],
+])('the error for %s', (_, fields, cause) => {
+  const object = (name: string) => ({ ...TYPE, metadata: { name }, ...fields })
+  const operations = Object.entries(fields).map(([key, value]) => ({ op: 'add', path: `/${key}`, value }))
+
+  it.each<[string, (name: string) => Promise<unknown>]>([
+    ['create', (name) => secrets.create(object(`${name}-new`), STRICT)],
+    ['update', (name) => secrets.update(object(name), STRICT)],
+    ['apply', (name) => secrets.apply(object(name), STRICT)],
+    ['a merge patch', (name) => secrets.patch(name, fields, 'merge', STRICT)],
+    ['a strategic patch', (name) => secrets.patch(name, fields, 'strategic', STRICT)],
+    ['a JSON patch', (name) => secrets.patch(name, operations, 'json', STRICT)],
+    ['a List', (name) => kube.apply({ apiVersion: 'v1', kind: 'List', items: [object(name)] } as never)],
+  ])('in %s has the cause but no value', async (_, call) => {
+    expect((await safeFailureOf(call(await createSecret()))).message).toMatch(cause)
+  })
+})
+
+it.each<[PatchType, unknown, string]>([
+  ['strategic', { data: { $patch: 'other', f: VALUE } }, 'unknown patch type'],
+  ['json', [{ op: 'copy', from: '/data/password', path: '/type' }], 'field is immutable'],
+  ['json', [{ op: 'copy', from: '/data', path: '/type' }], 'cannot unmarshal object'],
+  ['apply', `kind: Secret\nstringData:\n  f: *${VALUE}`, 'unknown anchor'],
+  ['apply', `kind: Secret\nstringData:\n  f: !!int ${VALUE}`, 'cannot decode'],
+  ['apply', `kind: Secret\nstringData:\n  f: {{${VALUE}}}`, 'invalid map key'],
+])('the error for the %s patch %j has the cause but no value', async (type, patch, cause) => {
+  expect((await safeFailureOf(secrets.patch(await createSecret(), patch, type, STRICT))).message).toContain(cause)
+})
+
+it.each([`{"stringData":{"f":"${VALUE}"`, `["${VALUE}"]`])('the error for the body %s has no value', async (body) => {
+  const error = await safeFailureOf(kube.request({ method: 'POST', path: '/api/v1/namespaces/default/secrets', body }))
+  expect(error.code).toBe(400)
+})
+
+it('keeps the code, the reason and the cause of a Status', async () => {
+  const error = await safeFailureOf(secrets.patch(await createSecret(), { data: { f: 'not base64!' } }))
+  const causes = [{ field: 'patch', message: 'Invalid value: REDACTED: illegal base64 data at input byte 3' }]
+  expect(error).toMatchObject({ code: 422, reason: 'Invalid', status: { details: { causes } } })
+})
+
+it('redacts the error for a Secret of 900 kB that needs many escapes', async () => {
+  const annotations = { note: '"'.repeat(200_000) }
+  const { metadata } = await secrets.create({
+    metadata: { generateName: 'a-', annotations },
+    stringData: { f: VALUE.repeat(50_000) },
+  })
+  const error = await safeFailureOf(secrets.patch(metadata!.name!, { data: { g: `${'"'.repeat(100_000)}!` } }))
+  expect(error.message).toContain('illegal base64 data')
+})
+
+it('leaves the error of another kind as it is', async () => {
+  const maps = kube.resource('v1', 'configmaps', { namespace: 'default' })
+  const { metadata } = await maps.create({ metadata: { generateName: 'a-' }, data: { f: VALUE } })
+  await expect(maps.patch(metadata!.name!, { binaryData: { g: '!' } })).rejects.toThrow(VALUE)
+})
+
+describe('apply()', () => {
+  it('keeps the Secrets of its error readable, but out of logs', async () => {
+    const valid = { ...TYPE, metadata: { name: await createSecret() }, stringData: { f: VALUE } }
+    const invalid = { ...valid, metadata: { name: 'Invalid' } }
+    const { failures, applied } = await safeFailureOf<ApplyError>(kube.apply([valid, invalid]))
+    expect(failures[0]!.object).toBe(invalid)
+    expect(applied).toMatchObject([{ data: { f: btoa(VALUE) } }])
+  })
+
+  const head = 'apiVersion: v1\nkind: Secret\nmetadata: {name: a}\nstringData:\n  f: '
+  const json = JSON.stringify({ ...TYPE, metadata: { name: 'a' } })
+  it.each([
+    [`${head}*${VALUE}`, 'unknown anchor'],
+    [`${head}!!int ${VALUE}`, 'cannot decode'],
+    [`${head}{{${VALUE}}}`, 'invalid map key'],
+    [`${head}a\n---\n${VALUE}`, 'document 2: expected an object'],
+    [`${json}${json}{"stringData":{"f":${VALUE}}}`, 'document 3'],
+  ])('quotes no value of the invalid manifest %j', async (text, cause) => {
+    expect((await safeFailureOf(kube.apply(text))).message).toContain(cause)
+  })
+})
+
+describe("a gateway's error", () => {
+  const echo = JSON.stringify({ metadata: {}, data: { f: btoa(VALUE) }, stringData: { g: VALUE } })
+  it.each([echo, `Refused: ${echo}`, `Refused: ${echo.slice(0, -5)}`, JSON.stringify({ error: `Refused: ${echo}` })])(
+    'has no value if it is %s',
+    async (text) => {
+      const stub = stubClient(() => new Response(text, { status: 400 }))
+      expect((await safeFailureOf(stub.kube.resource('v1', 'secrets').in('a').patch('a', {}))).code).toBe(400)
+    },
+  )
+
+  it('keeps its attempts and its headers', async () => {
+    const stub = stubClient(() => statusResponse(503))
+    const error = await settle(stub.clock, safeFailureOf(stub.kube.resource('v1', 'secrets').in('a').get('a')))
+    expect(triesOf(error)).toHaveLength(stub.requests.length)
+    expect((error.response as Response).headers.get('content-type')).toBe('application/json')
+  })
+})

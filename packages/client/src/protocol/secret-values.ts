@@ -1,0 +1,152 @@
+/*
+ * The API server quotes its input in some errors, and for a patch it quotes the whole patched object. Admission webhooks,
+ * policies and proxies can quote anything. Such text ends up in logs and Events, so a Secret's values are removed in three
+ * steps:
+ *
+ * 1. The server's known quotations and printed objects. They may hold stored values that the client has never seen.
+ * 2. The values that the request contains, as text and in base64.
+ * 3. Other words that are base64, which is how a webhook receives the stored values.
+ *
+ * A stored value that a webhook decodes and quotes by itself cannot be recognized.
+ */
+import { isBytes, jsonOf, textOfBytes } from '../lib/platform.ts'
+import type { RequestInfo } from './request-path.ts'
+
+export type Redact = (text: string) => string
+
+const REDACTED = 'REDACTED'
+
+/** The first group of each pattern is kept. */
+const QUOTATIONS: readonly RegExp[] = [
+  // A patch whose result cannot be decoded. The cause follows the quotation.
+  /(Invalid value: )"(?:[[{]|map\[|\\")[^"\\]*(?:\\.[^"\\]*)*"/g,
+  // A value of the wrong type in a server-side apply, and in JSON.
+  /(expected \w+, got )&value\..*/g,
+  /(expected \w+, got )&\{[^]*/g,
+  /(cannot unmarshal number )[-\d]\S*/g,
+  // The start of a body that has no kind, and the context of a decoding error before Kubernetes 1.23.
+  /(the object provided is unrecognized [^]*? \()(?:\{[^]*|[\da-f]+(?: \.\.\.)?)(?=\)$)/g,
+  /(error found in #\d+ byte of )[^]*/g,
+  // Syntax errors of YAML and of V8's JSON parser.
+  /(unknown anchor |yaml: anchor )'[^']*'/g,
+  /(invalid map key: |unsupported map key of type: [^,]*, ).*/g,
+  /(cannot (?:decode|unmarshal) !!\w+ )`[^]*`/g,
+  /(Unexpected token )[^]*(?= is not valid JSON)/g,
+]
+
+/** The start of an object that is printed as JSON, as JSON within a string, or by Go. */
+const OBJECT_START = /\{\s*\\*"[^"]*"\s*:|map\[(?!string\])|&?(?:\w+\.)?Secret\{/
+
+/** A shorter value cannot be distinguished from the rest of a message. */
+const MIN_VALUE_LENGTH = 4
+/** A shorter value is replaced only as a whole word. */
+const MIN_SUBSTRING_LENGTH = 8
+
+/** Returns a function that removes a Secret's values from a response's text, unless the request concerns no Secret. */
+export function secretRedactor(request: RequestInfo | undefined, body: unknown): Redact | undefined {
+  const isForSecrets = request?.group === '' && request.resource === 'secrets'
+  const text = isBytes(body) ? textOfBytes(body) : body
+  if (!isForSecrets && typeof text === 'string' && !mentionsSecret(text)) return undefined
+  const json = jsonOf(text)
+  const entries = json ? entriesOfJson(json, isForSecrets) : entriesOfYaml(typeof text === 'string' ? text : '')
+  if (!isForSecrets && entries.length === 0) return undefined
+
+  // A value that equals one of these is no secret, and the message needs them.
+  const names = new Set([request?.resource, request?.namespace, request?.name, ...entries.map(([key]) => key)])
+  const values = [...new Set(entries.flatMap(([, value]) => spellingsOf(value)))]
+    .filter((value) => value.length >= MIN_VALUE_LENGTH && !names.has(value))
+    .sort((a, b) => b.length - a.length)
+  return (message) =>
+    values
+      .reduce(withoutValue, withoutQuotations(message))
+      .replaceAll(/[A-Za-z\d+/]{6,}={0,2}/g, (word) => (!names.has(word) && isEncodedValue(word) ? REDACTED : word))
+}
+
+/** Whether JSON or YAML text may contain a Secret. */
+export function mentionsSecret(text: string): boolean {
+  return /\bkind["']?\s*:\s*["']?Secret(List)?\b/.test(text)
+}
+
+/** Removes the input that a server's or a parser's message quotes. */
+export function withoutQuotations(message: string): string {
+  const text = QUOTATIONS.reduce((rest, pattern) => rest.replaceAll(pattern, `$1${REDACTED}`), message)
+  const start = text.search(OBJECT_START)
+  if (start < 0) return text
+  // A value can contain brackets, so the object is taken to extend to the last one. A truncated object has no end.
+  const object = text.slice(start, Math.max(text.lastIndexOf('}'), text.lastIndexOf(']')) + 1)
+  const isComplete = object !== '' && object.split(/[[{]/).length <= object.split(/[\]}]/).length
+  return text.slice(0, start) + REDACTED + (isComplete ? text.slice(start + object.length) : '')
+}
+
+type Entry = readonly [key: string, value: string]
+
+/** The entries of `data` and `stringData`, in a Secret, a patch for one, or a document that contains Secrets. */
+function entriesOfJson(json: unknown, isForSecrets: boolean): Entry[] {
+  const entries: Entry[] = []
+  const seen = new Set<unknown>()
+  const pending = [{ key: '', value: json, inSecret: isForSecrets, inData: false }]
+  for (const { key, value, inSecret, inData } of pending) {
+    if (typeof value !== 'object' || value === null) {
+      if (inData && (typeof value === 'string' || typeof value === 'number')) entries.push([key, String(value)])
+      continue
+    }
+    if (seen.has(value)) continue
+    seen.add(value)
+    const { kind, op, path, value: operand } = value as Record<string, unknown>
+    const target = inSecret && op && !inData && /^\/(?:data|stringData)(?:\/(.*))?$/.exec(String(path))
+    if (target) pending.push({ key: target[1] ?? '', value: operand, inSecret, inData: true })
+    const isSecret = inSecret || kind === 'Secret' || kind === 'SecretList'
+    for (const [name, member] of Object.entries(value)) {
+      const isData = inData || (isSecret && (name === 'data' || name === 'stringData'))
+      pending.push({ key: name, value: member, inSecret: isSecret, inData: isData })
+    }
+  }
+  return entries
+}
+
+/** Loading the YAML parser is asynchronous, so this reads the lines below `data:` and `stringData:` as text. */
+function entriesOfYaml(text: string): Entry[] {
+  const blocks = text.matchAll(/^( *)(?:data|stringData):(.*(?:\r?\n(?:\1 .*)?)*)/gm)
+  return [...blocks].flatMap(([, , block]) =>
+    (/^ *\{/.test(block!) ? block!.split(/[{},\n]/) : block!.split('\n')).map((line): Entry => {
+      const [, key = '', value = ''] = /^(?:([\w.-]+): +)?["']?([^]*?)["']?$/.exec(line.trim())!
+      return [key, value]
+    }),
+  )
+}
+
+/** A value as text and in base64, each also as it appears within a quoted string. */
+function spellingsOf(value: string): string[] {
+  const encoded = btoa(Array.from(new TextEncoder().encode(value), (byte) => String.fromCharCode(byte)).join(''))
+  const texts = [value, decodeBase64(value) ?? ''].map((text) => text.trim())
+  return [
+    ...(value.length >= MIN_VALUE_LENGTH ? [encoded] : []),
+    ...texts,
+    ...texts.map((text) => JSON.stringify(text).slice(1, -1)),
+  ]
+}
+
+function withoutValue(message: string, value: string): string {
+  const isWordCharacter = (at: number): boolean => /[A-Za-z\d]/.test(message[at] ?? '')
+  return message.replaceAll(value, (_, at: number) => {
+    const isPartOfWord = isWordCharacter(at - 1) || isWordCharacter(at + value.length)
+    return isPartOfWord && value.length < MIN_SUBSTRING_LENGTH ? value : REDACTED
+  })
+}
+
+/** An ordinary word can be valid base64, but has no padding and hardly ever decodes to ASCII text. */
+function isEncodedValue(word: string): boolean {
+  if (word.length % 4 !== 0) return false
+  const isLongAndMixed = word.length >= 32 && /[A-Z]/.test(word) && /[\d+]/.test(word)
+  return (
+    (word.endsWith('=') && /[A-Z]/.test(word.slice(1))) || isLongAndMixed || /^[\s!-~]+$/.test(decodeBase64(word) ?? '')
+  )
+}
+
+function decodeBase64(text: string): string | undefined {
+  try {
+    return new TextDecoder().decode(Uint8Array.from(atob(text), (character) => character.charCodeAt(0)))
+  } catch {
+    return undefined
+  }
+}
