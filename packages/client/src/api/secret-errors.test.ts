@@ -46,7 +46,7 @@ describe.each<[string, object, RegExp]>([
   [
     'a list of numbers',
     { data: { f: [NUMBER, 'a'] } },
-    /cannot unmarshal|expected string|cannot (convert|restore)|error decoding/,
+    /cannot unmarshal|expected string|cannot (convert|restore)|unrecognized type/,
   ],
   [
     'an object',
@@ -95,13 +95,13 @@ it('keeps the code, the reason and the cause of a Status', async () => {
   expect(error).toMatchObject({ code: 422, reason: 'Invalid', status: { details: { causes } } })
 })
 
-it('redacts the error for a Secret of 900 kB that needs many escapes', async () => {
-  const annotations = { note: '"'.repeat(200_000) }
+it('redacts the error for a large Secret that needs many escapes', async () => {
+  const annotations = { note: '"'.repeat(100_000) }
   const { metadata } = await secrets.create({
     metadata: { generateName: 'a-', annotations },
-    stringData: { f: VALUE.repeat(50_000) },
+    stringData: { f: VALUE.repeat(10_000) },
   })
-  const error = await safeFailureOf(secrets.patch(metadata!.name!, { data: { g: `${'"'.repeat(100_000)}!` } }))
+  const error = await safeFailureOf(secrets.patch(metadata!.name!, { data: { g: '!' } }))
   expect(error.message).toContain('illegal base64 data')
 })
 

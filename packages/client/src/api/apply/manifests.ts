@@ -1,6 +1,7 @@
 import { isBytes } from '../../lib/platform.ts'
 import { describeSecret, describeValue } from '../../lib/validate.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
+import { mentionsSecret } from '../../protocol/secret-values.ts'
 
 /** An object to apply. */
 export interface Manifest {
@@ -15,8 +16,10 @@ export async function readManifests(input: unknown): Promise<Manifest[]> {
   // Loaded on demand: most programs never parse YAML.
   const documents =
     typeof source === 'string' ? (await import('./manifest-text.ts')).parseManifestText(source) : [source].flat()
+  // A stray document may be the rest of a Secret's value, cut off by a `---` line.
+  const describe = typeof source === 'string' && mentionsSecret(source) ? describeSecret : describeValue
   return documents
-    .flatMap((document, index) => flatten(document, `document ${index + 1}`))
+    .flatMap((document, index) => flatten(document, `document ${index + 1}`, describe))
     .map((object, index) => ({ object, position: index + 1 }))
 }
 
@@ -30,15 +33,10 @@ function decodeFile(bytes: Uint8Array): string {
   }
 }
 
-/** A file name shows the mistake. Other text may be the rest of a Secret's value, cut off by a `---` line. */
-function describeDocument(value: unknown): string {
-  return typeof value === 'string' && /^\S+\.(ya?ml|json)$/.test(value) ? describeValue(value) : describeSecret(value)
-}
-
-function flatten(value: unknown, location: string): KubeObject[] {
+function flatten(value: unknown, location: string, describe: (value: unknown) => string): KubeObject[] {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) {
     throw new TypeError(
-      `apply: ${location}: expected an object with apiVersion, kind and metadata.name, got ${describeDocument(value)}`,
+      `apply: ${location}: expected an object with apiVersion, kind and metadata.name, got ${describe(value)}`,
     )
   }
   const {
@@ -54,6 +52,7 @@ function flatten(value: unknown, location: string): KubeObject[] {
       flatten(
         item?.metadata && !item.kind && !item.apiVersion ? { ...item, ...itemType } : item,
         `${location}, item ${index + 1}`,
+        describe,
       ),
     )
   }
