@@ -18,12 +18,13 @@ export function parseManifestText(text: string): unknown[] {
       if (document !== null) documents.push(document)
     }
   } catch (cause) {
-    const problem = mentionsSecret(text) ? withoutQuotations(messageOf(cause)) : messageOf(cause)
-    // The parser's own error is left out if it quotes a value.
-    throw new TypeError(
-      `apply: document ${documents.length + 1}: ${problem}`,
-      problem === messageOf(cause) ? { cause } : {},
-    )
+    throw invalidDocument(documents.length + 1, cause, mentionsSecret(text))
   }
   return documents
+}
+
+function invalidDocument(position: number, cause: unknown, hasSecret: boolean): TypeError {
+  const problem = hasSecret ? withoutQuotations(messageOf(cause)) : messageOf(cause)
+  // The parser's own error is left out if it quotes a value.
+  return new TypeError(`apply: document ${position}: ${problem}`, problem === messageOf(cause) ? { cause } : {})
 }

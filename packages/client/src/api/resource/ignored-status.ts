@@ -46,7 +46,7 @@ export function statusIn(body: unknown): unknown {
 
 function isEmpty(value: unknown): boolean {
   if (typeof value !== 'object' || value === null) return (value ?? '') === ''
-  return !(value instanceof Date) && Object.values(value).every((member) => (member ?? '') === '')
+  return !('toJSON' in value) && Object.values(value).every((member) => (member ?? '') === '')
 }
 
 function statusOf(object: KubeObject): Record<string, unknown> {
