@@ -93,7 +93,7 @@ function entriesOfJson(json: unknown, isForSecrets: boolean): Entry[] {
     if (seen.has(value)) continue
     seen.add(value)
     const { kind, op, path, value: operand } = value as Record<string, unknown>
-    const target = inSecret && op && !inData && /^\/(?:data|stringData)(?:\/(.*))?$/.exec(String(path))
+    const target = inSecret && op !== undefined && !inData && /^\/(?:data|stringData)(?:\/(.*))?$/.exec(String(path))
     if (target) pending.push({ key: target[1] ?? '', value: operand, inSecret, inData: true })
     const isSecret = inSecret || kind === 'Secret' || kind === 'SecretList'
     for (const [name, member] of Object.entries(value)) {

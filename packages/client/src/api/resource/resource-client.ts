@@ -358,7 +358,7 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
     { fieldManager = FIELD_MANAGER, ...options }: WriteOptions & { readonly force?: boolean } = {},
   ): Promise<T> {
     // JSON is YAML.
-    const applied = this.#atPathOf(object, (path) =>
+    const applied = this.#atPathOf<T>(object, (path) =>
       this.#writeObject('PATCH', path, object, { ...options, fieldManager }, PATCH_TYPES.apply),
     )
     return this.#checkStatus(object, applied)
@@ -397,7 +397,7 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
     const isForeign = isOfAnotherKind(object, { apiVersion: this.apiVersion, ...(this.#kind && { kind: this.#kind }) })
     const type: object = isForeign ? { apiVersion: object.apiVersion, kind: object.kind } : { kind }
     const body = { ...type, metadata: { name, namespace, uid, resourceVersion }, status: object.status } as KubeObject
-    const applied = this.#atPathOf(object, (path) =>
+    const applied = this.#atPathOf<T>(object, (path) =>
       this.#writeObject('PATCH', `${path}/status`, body, { ...options, fieldManager }, PATCH_TYPES.apply),
     )
     return this.#checkSubresource('status', options, applied)

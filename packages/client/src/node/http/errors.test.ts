@@ -26,7 +26,7 @@ it.each([
 })
 
 it("blames the CA if Bun's message does", () => {
-  expect(suspectSettings(codedError('ERR_BORINGSSL', 'Invalid CA'))).toEqual(['ca'])
+  expect(suspectSettings(codedError('ERR_BORINGSSL' as string, 'Invalid CA'))).toEqual(['ca'])
 })
 
 it('names the proxy without its password, and keeps the code and the cause', () => {
