@@ -28,9 +28,9 @@ interface AxiosResponse extends ResponseHead {
  * Returns a transport that uses an axios instance's interceptors, agents and defaults. It does not change the instance,
  * and bypasses a session attached to it.
  */
-export function axiosTransport(instance: AxiosLike): HttpTransport {
+export function axiosTransport(instance: AxiosLike, baseURL: string): HttpTransport {
   const send = async (url: string, { method, headers, body, signal }: TransportRequest): Promise<RawResponse> => {
-    const isStreamed = isLongRunning(method, url)
+    const isStreamed = isLongRunning(method, url, baseURL)
     // axios would add a listener per request to a signal that many calls may share. A stream outlives this function.
     const own = signal && !isStreamed ? new AbortController() : undefined
     const removeAbortListener = own && onAbort(signal, () => own.abort(signal?.reason))
@@ -89,8 +89,9 @@ function remainingParams(params: object, url: string): object {
   return Object.assign(Object.create({}) as object, Object.fromEntries(Object.entries(params).filter(isKept)))
 }
 
-function isLongRunning(method: string, url: string): boolean {
-  const request = parseRequest(method, url)
+function isLongRunning(method: string, url: string, baseURL: string): boolean {
+  // The base may have an API path of its own.
+  const request = parseRequest(method, url.replace(baseURL, 'http://server'))
   return !!request && (request.verb === 'watch' || isPassedOn(request))
 }
 

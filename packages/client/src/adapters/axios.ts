@@ -1,7 +1,8 @@
 import type { AxiosError, AxiosResponse, InternalAxiosRequestConfig } from 'axios'
 import { sharedState } from '../lib/shared-state.ts'
-import { onAbort } from '../lib/signal.ts'
+import { eitherSignal } from '../lib/signal.ts'
 import { type Requester, rememberTries, triesOf } from '../session/exchange.ts'
+import { rememberServer } from '../session/known-servers.ts'
 import { sendOutgoing } from '../session/request/nested-requests.ts'
 import type { RequestOptions } from '../session/options.ts'
 import { type AxiosResult, copyError, copyResult, observeBody, readBody } from './axios-response.ts'
@@ -116,10 +117,12 @@ async function sendThroughSession(config: Config, bare: BareInstance, session: R
   // The identity leaves out what is already in the URL and what applies to each caller separately.
   const { signal, cancelToken, params: _, transformResponse: _transform, 'axios-retry': _retry, ...identity } = config
   const url = urlOf(config, bare)
-  session.checkTimeout(config.timeout)
-  const controller = (signal ?? cancelToken) && new AbortController()
-  const abort = (): void => controller?.abort()
-  const removeAbortListener = onAbort(signal?.addEventListener && (signal as AbortSignal), abort)
+  if (config.baseURL) rememberServer(session, config.baseURL, url)
+  session.checkTimeout(config.timeout, config.freshRead || undefined)
+  // axios also accepts an object that only has `aborted`.
+  const callerSignal = signal?.addEventListener && (signal as AbortSignal)
+  const cancellation = cancelToken && new AbortController()
+  const abort = (): void => cancellation?.abort()
   cancelToken?.subscribe(abort)
   try {
     return await session.request<AxiosResult>({
@@ -129,19 +132,21 @@ async function sendThroughSession(config: Config, bare: BareInstance, session: R
       contentType: config.headers.getContentType() as string | null,
       body: config.data,
       replayable: !isStream(config.data),
-      signal: controller?.signal,
+      signal: cancellation ? eitherSignal(callerSignal, cancellation.signal) : callerSignal,
       options: config.freshRead || undefined,
       identity: config.responseType !== 'stream' && [bare, identity],
       hasFixedIdentity: true,
       customTransport: hasCustomTransport(config),
-      send: (target) => sendAttempt(target === url ? config : withUrl(config, target, bare), bare),
+      send(target, override) {
+        const attempt = target === url ? config : withUrl(config, target, bare)
+        return sendAttempt(override ? { ...attempt, ...override } : attempt, bare)
+      },
       read: readBody,
       heard: observeBody,
       copy: copyResult,
       isBroken: isNetworkFailure,
     })
   } finally {
-    removeAbortListener()
     cancelToken?.unsubscribe(abort)
   }
 }

@@ -98,7 +98,8 @@ export function wrapFetch(fetch: Fetch, session: Requester): Fetch {
       hasFixedIdentity: shareable && !options,
       customTransport: !shareable || !!(init.dispatcher ?? init.agent),
       sendImmediately: !!init.dispatcher,
-      send: (target) => callFetch(fetch, request.inputFor(target), init),
+      send: (target, override) =>
+        callFetch(fetch, request.inputFor(target), override ? { ...init, ...override } : init),
       read: readBytes,
       heard: (result, listener) => ({ ...result, listener }),
       isBroken: isNetworkFailure,

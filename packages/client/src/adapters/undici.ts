@@ -85,7 +85,7 @@ class SessionDispatcher {
       ? (this.#origin ?? options.origin?.toString().replace(/\/$/, '') ?? this.#learnedOrigin)
       : ''
     if (origin === undefined) return this.#sendAndLearnOrigin(request, signal)
-    return this.#run(request, origin, signal, (path) => this.#attempt(request, path, signal))
+    return this.#run(request, origin, signal, (path, ending) => this.#attempt(request, path, ending))
   }
 
   /**
@@ -107,9 +107,9 @@ class SessionDispatcher {
       if (isUnused) cancel.abort()
       isUnused = false
     }
-    return this.#run(request, this.#learnedOrigin, signal, (path) => {
+    return this.#run(request, this.#learnedOrigin, signal, (path, ending) => {
       if (path !== firstPath) cancelIfUnused()
-      if (!isUnused) return this.#attempt(request, path, signal)
+      if (!isUnused) return this.#attempt(request, path, ending)
       isUnused = false
       return first.result
     }).finally(cancelIfUnused)
@@ -123,7 +123,7 @@ class SessionDispatcher {
     request: UndiciRequest,
     origin: string,
     signal: AbortSignal,
-    attempt: (path: string) => Promise<UndiciResponse>,
+    attempt: (path: string, signal: AbortSignal) => Promise<UndiciResponse>,
   ): Promise<UndiciResult> {
     const { options } = request
     let latest: UndiciResult | undefined
@@ -142,8 +142,8 @@ class SessionDispatcher {
         // Interceptors closer to the connection may add credentials.
         customTransport: true,
         sendImmediately: true,
-        async send(url) {
-          const sent = await attempt(url.slice(origin.length))
+        async send(url, override) {
+          const sent = await attempt(url.slice(origin.length), override?.signal ?? signal)
           latest = {
             ...sent,
             response: { status: sent.status, headers: { get: (name) => sent.headers[name]?.toString() } },

@@ -236,7 +236,9 @@ describe('KubeClient', () => {
     await run(maps.create(map('a')))
     const timers = cluster.clock.pendingTimers
     const began = cluster.clock.now()
-    await expect(run(maps.get('a', { timeoutMs: 5000 }))).rejects.toMatchObject({ name: 'TimeoutError' })
+    await expect(run(maps.get('a', { timeoutMs: 5000, fallback: 'error' }))).rejects.toMatchObject({
+      name: 'TimeoutError',
+    })
     expect(cluster.clock.now() - began).toBeLessThanOrEqual(5100)
     await cluster.clock.step(3000)
     expect(cluster.clock.pendingTimers).toBeLessThanOrEqual(timers + 1)

@@ -15,6 +15,7 @@ import {
 import type { ByteStream } from '../protocol/json-lines.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
 import { parseRequest } from '../protocol/request-path.ts'
+import { knownServersOf } from '../session/known-servers.ts'
 import { FreshReadSession } from '../session/fresh-read-session.ts'
 import { type ApplyOptions, applyManifests } from './apply/apply-manifests.ts'
 import { sessionOptions } from './transport/call-options.ts'
@@ -188,8 +189,10 @@ export class KubeClient implements KubeSender {
   /** The API server as the session's events name it: its origin and path prefix, or its configured id. */
   get server(): string {
     const { baseURL } = this.#transport.link
+    const { session } = this
     this.#server ??=
-      parseRequest('GET', `${baseURL}/api/v1/pods`, null, this.session.options.servers)?.server ?? baseURL
+      parseRequest('GET', `${baseURL}/api/v1/pods`, null, session.options.servers, knownServersOf(session))?.server ??
+      baseURL
     return this.#server
   }
 

@@ -1,5 +1,5 @@
 import { type Clock, monotonicNow, startTimer } from '../lib/clock.ts'
-import { timeoutError } from '../lib/deadline.ts'
+import { recordDeadline, timeoutError } from '../lib/deadline.ts'
 import { onAbort } from '../lib/signal.ts'
 import { checkOption } from '../lib/validate.ts'
 import { DELAY, type ReconcileContext, type Reconciler } from './options.ts'
@@ -31,6 +31,7 @@ export class Reconciles {
     // Unlike `AbortSignal.any`, this lets go of the signal and its listeners when the reconcile ends.
     const own = timeoutMs === Infinity ? undefined : new AbortController()
     const unfollow = onAbort(own && context.signal, () => own?.abort(context.signal.reason))
+    if (own) recordDeadline(own.signal, this.#clock, timeoutMs, context.signal)
     let hasTimedOut = false
     let cancelTimer!: () => void
     // Only the timeout ends the wait. After any other abort, the reconcile may still finish.

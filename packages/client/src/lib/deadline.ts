@@ -1,4 +1,5 @@
-import { type Clock, startTimer } from './clock.ts'
+import { type Clock, monotonicNow, startTimer } from './clock.ts'
+import { sharedState } from './shared-state.ts'
 import { onAbort, standardSignal } from './signal.ts'
 import { checkOption, duration } from './validate.ts'
 
@@ -8,6 +9,35 @@ export interface CallLimits {
   readonly signal?: AbortSignal | undefined
   /** Milliseconds until the call rejects with a TimeoutError. Default: no limit. */
   readonly timeoutMs?: number | undefined
+}
+
+/** When a signal will abort. */
+export interface Deadline {
+  /** The whole time that was allowed. */
+  readonly timeoutMs: number
+  remainingMs(): number
+}
+
+/** A deadline belongs to its signal, so it reaches every request that the signal is passed to. */
+const deadlines = /* @__PURE__ */ sharedState('deadlines', () => new WeakMap<object, Deadline>())
+
+/** Returns `undefined` unless this package set the signal's timeout. `AbortSignal.timeout()` does not reveal its own. */
+export function deadlineOf(signal: object | null | undefined): Deadline | undefined {
+  return signal ? deadlines.get(signal) : undefined
+}
+
+/** Records that `signal` aborts whenever `parent` does. */
+export function inheritDeadline(signal: AbortSignal, parent: object | null | undefined): void {
+  const deadline = deadlineOf(parent)
+  if (deadline) deadlines.set(signal, deadline)
+}
+
+/** Records that `signal` aborts after `timeoutMs`, or with `parent` if that is sooner. */
+export function recordDeadline(signal: AbortSignal, clock: Clock, timeoutMs: number, parent?: AbortSignal): void {
+  const inherited = deadlineOf(parent)
+  const endsAt = monotonicNow(clock) + timeoutMs
+  const own = { timeoutMs, remainingMs: (): number => endsAt - monotonicNow(clock) }
+  deadlines.set(signal, inherited && inherited.remainingMs() < timeoutMs ? inherited : own)
 }
 
 /**
@@ -28,7 +58,9 @@ export async function withDeadline<T>(
   const controller = new AbortController()
   const cancelTimer = startTimer(clock, () => controller.abort(timeoutError(timeoutMs, waitingFor?.())), timeoutMs)
   try {
-    return await call(signal ? AbortSignal.any([signal, controller.signal]) : controller.signal)
+    const limited = signal ? AbortSignal.any([signal, controller.signal]) : controller.signal
+    recordDeadline(limited, clock, timeoutMs, signal)
+    return await call(limited)
   } finally {
     cancelTimer()
   }

@@ -21,10 +21,10 @@ export interface RequestInfo {
 }
 
 /**
- * Finds the API server's URL. Its path prefix may resemble an API path (`/apis/kube/prod/api/v1`) and an object may be
- * named "api", so this takes the first unambiguous match: a Kubernetes-style version, or a group with a dot.
+ * Where an API path may start. A server's path prefix may resemble one (`/apis/kube/prod/api/v1`) and an object may be
+ * named "api", so this needs a Kubernetes-style version, or a group with a dot.
  */
-const SERVER = /^(https?:\/\/.+?)\/(?=(?:api|apis\/[^/]+)\/v\d\w*\/|apis\/[^/]+\.[^/]+\/[^/]+\/)/
+const API_PATH = /\/(?:(?:api|apis\/[^/]+)\/v\d\w*|apis\/[^/]+\.[^/]+\/[^/]+)\//
 
 /**
  * The rest of the path: group, version, `watch/`, namespace, resource, name and subresource. `status` and `finalize`
@@ -46,26 +46,30 @@ export function baseUrl(): string {
  * health checks and other software on the same origin are not.
  *
  * @param servers server ids by origin and path prefix; default: every URL that looks like an API server
+ * @param proxied has the URLs of API servers that lie behind the API path of another
  */
 export function parseRequest(
   method: string,
   url: string,
   contentType?: string | null,
   servers?: ReadonlyMap<string, string>,
+  proxied?: { get(server: string): unknown },
 ): RequestInfo | undefined {
   if (servers?.size === 0) return undefined
   try {
-    const { origin, pathname, searchParams: query } = new URL(url, ABSOLUTE_URL.test(url) ? undefined : baseUrl())
+    const { origin, pathname, searchParams: query } = resolveUrl(url)
     const address = origin + pathname
-    const server = findServer(address, servers)
-    const parts = server && PATH.exec(address.slice(server.length))
+    const outer = findServer(address, origin, servers)
+    if (!outer) return undefined
+    const server = (proxied && serversBehind(address, outer).findLast((inner) => proxied.get(inner))) ?? outer
+    const parts = PATH.exec(address.slice(server.length))
     if (!parts) return undefined
     const [, group, version, watchPrefix, namespace, resource, name, subresource] = parts
     const readVerb = name ? 'get' : 'list'
     const isWatch = watchPrefix || isTrue(query.get('watch'))
     return {
       verb: writeVerb(method, name, contentType) ?? (isWatch ? 'watch' : readVerb),
-      server: servers?.get(server) ?? server,
+      server: (servers?.get(outer) ?? outer) + server.slice(outer.length),
       group: decodeSegment(group),
       version: decodeSegment(version),
       resource: decodeSegment(resource),
@@ -80,9 +84,51 @@ export function parseRequest(
   }
 }
 
-function findServer(address: string, servers: ReadonlyMap<string, string> | undefined): string | undefined {
-  if (!servers) return SERVER.exec(address)?.[1]
-  return [...servers.keys()].find((server) => address.startsWith(server) && PATH.test(address.slice(server.length)))
+/**
+ * The API server of a request to `url` from a client with this base URL. Returns `undefined` unless the base has an API
+ * path of its own that would hide that server.
+ */
+export function serverBehindProxy(baseURL: string, url: string): string | undefined {
+  if (!API_PATH.test(`${baseURL}/`) || ![baseURL, url].every((each) => URL.canParse(each, baseUrl()))) return undefined
+  const [base, address] = [addressOf(baseURL).replace(/\/+$/, ''), addressOf(url)]
+  if (!address.startsWith(`${base}/`)) return undefined
+  const inner = serversBehind(address, nextServer(address, resolveUrl(url).origin.length) ?? address)
+  // An axios instance's base may include the start of the API path, such as `/api/v1`.
+  // A namespace may be named "apis".
+  return inner.findLast((server) => server.length <= base.length && !server.endsWith('/namespaces'))
+}
+
+function resolveUrl(url: string): URL {
+  return new URL(url, ABSOLUTE_URL.test(url) ? undefined : baseUrl())
+}
+
+function addressOf(url: string): string {
+  const { origin, pathname } = resolveUrl(url)
+  return origin + pathname
+}
+
+function findServer(
+  address: string,
+  origin: string,
+  servers: ReadonlyMap<string, string> | undefined,
+): string | undefined {
+  if (!servers) return ABSOLUTE_URL.test(address) ? nextServer(address, origin.length) : undefined
+  // One listed server may lie behind the proxy of another.
+  return [...servers.keys()]
+    .filter((server) => address.startsWith(server) && PATH.test(address.slice(server.length)))
+    .sort((a, b) => b.length - a.length)[0]
+}
+
+/** The part of `address` before the first API path that starts at or after `from`. */
+function nextServer(address: string, from: number): string | undefined {
+  const index = address.slice(from).search(API_PATH)
+  return index < 0 ? undefined : address.slice(0, from + index)
+}
+
+/** Each longer part of `address` that could be a server, shortest first. */
+function serversBehind(address: string, outer: string): string[] {
+  const next = nextServer(address, outer.length + 1)
+  return next ? [next, ...serversBehind(address, next)] : []
 }
 
 function writeVerb(method: string, name: string | undefined, contentType?: string | null): Verb | undefined {

@@ -41,7 +41,7 @@ async function run(respond: () => AttemptResult, conditions: Conditions = {}) {
       onFailure: (_failed, _number, { action }) => log.push(action),
       onGiveUp: (_, reason) => log.push(`because of ${reason}`),
     },
-    { clock, random: () => 0, retryBudget, cluster: 'c', resource: 'pods', deadline, signal },
+    { clock, random: () => 0, retryBudget, cluster: 'c', resource: 'pods', deadline, signal: () => signal },
   )
   const result = loop.run().catch((error: unknown) => error)
   await clock.step(deadline)

@@ -37,7 +37,8 @@ export interface RetryLimits {
   readonly resource: string
   /** The monotonic time by which all waits must end. */
   readonly deadline: number
-  readonly signal: AbortSignal | undefined
+  /** A function, because the signal of a request changes when other callers come to depend on it. */
+  signal(): AbortSignal | undefined
 }
 
 /** Carries an unsuccessful attempt through p-retry. */
@@ -67,7 +68,7 @@ export class RetryLoop<T extends AttemptResult> {
     let succeeded: T | undefined
     try {
       return await pRetry(async (number) => (succeeded = await this.#attempt(number)), {
-        signal: this.#limits.signal,
+        signal: this.#limits.signal(),
         // The policy limits attempts and sets delays. p-retry's timer cannot follow Retry-After or an injected clock.
         retries,
         minTimeout: 0,
@@ -105,7 +106,7 @@ export class RetryLoop<T extends AttemptResult> {
     if (decision.action === 'surface') return false
     if (decision.action === 'give-up') return this.#giveUp(failed, ranOutOfTime(state, outcome) ? 'deadline' : 'policy')
 
-    if (decision.ms > 0) await delay(clock, decision.ms, signal)
+    if (decision.ms > 0) await delay(clock, decision.ms, signal())
     return !isBackpressure(outcome) || this.#waitForTurn(failed)
   }
 
@@ -117,7 +118,7 @@ export class RetryLoop<T extends AttemptResult> {
   async #waitForTurn(failed: T): Promise<boolean> {
     const { retryBudget, cluster, resource, clock, signal } = this.#limits
     this.#queue = retryBudget.queueFor(cluster, resource, clock)
-    const isAdmitted = await this.#queue.waitForTurn(this.#remainingMs(), signal)
+    const isAdmitted = await this.#queue.waitForTurn(this.#remainingMs(), signal())
     return isAdmitted || this.#giveUp(failed, 'deadline')
   }
 

@@ -7,6 +7,15 @@ const PINNED_LIST_ATTEMPTS = 5
 /** Unpinned lists are spread over this period, so that many clients do not reach etcd at once. */
 const UNPIN_SPREAD_MS = 1000
 
+/** How long kube-apiserver waits for its cache, whether the read is pinned or consistent. */
+export const SERVER_WAIT_MS = 3000
+/** The time allowed for the network and for the server's other work. */
+const SPARE_MS = 1000
+/** How long any attempt may take while the cache is stalled. */
+const STALLED_ATTEMPT_MS = SERVER_WAIT_MS + SPARE_MS
+/** A healthy cache responds sooner. It is less than `SPARE_MS`, so a read that has a second to spare can afford it. */
+const BRIEF_PIN_MS = 800
+
 interface Backoff {
   readonly retries: number
   readonly initialMs: number
@@ -16,6 +25,14 @@ interface Backoff {
 const THROTTLED: Backoff = { retries: 10, initialMs: 500 }
 const UNAVAILABLE: Backoff = { retries: 3, initialMs: 250 }
 const MAX_BACKOFF_MS = 8000
+
+/** The limits on the time that a read spends on its pin. They count from the start of the call, and may be infinite. */
+export interface PinTime {
+  readonly elapsedMs: number
+  /** When the caller's known deadline ends the call. */
+  readonly timeoutMs: number
+  readonly pinTimeoutMs: number
+}
 
 /** The state of a request when an attempt ends. */
 export interface PolicyState {
@@ -32,6 +49,10 @@ export interface PolicyState {
   readonly earlier: number
   /** Milliseconds left of `maxWaitMs`. */
   readonly remainingMs: number
+  /** Absent if only the number of attempts limits the pin. */
+  readonly pinTime?: PinTime | undefined
+  /** The attempt's HTTP status; 0 if there was no response. */
+  readonly status?: number | undefined
   /** A random number in [0, 1). */
   readonly random: number
 }
@@ -42,7 +63,8 @@ export interface PolicyState {
  *
  * - `behind`: a 504 `ResourceVersionTooLarge` with `Retry-After`. A GET is sent up to twice with its pin, and a LIST up
  *   to five times. The read then drops its pin. Before that, a LIST waits a random time of up to one second, so that
- *   many clients do not reach etcd together. The final read is retried only after a 429 with `Retry-After`.
+ *   many clients do not reach etcd together. The final read is retried only after a 429 with `Retry-After`. A deadline
+ *   or `pinTimeoutMs` can end the pinned attempts sooner. An attempt that the session abandons has the status 0.
  * - `storage-behind`: that 504 without `Retry-After`, or a 500 "future revision". The read is sent again without its
  *   pin.
  * - `throttled`: a 429. With `Retry-After`, any request is retried until `maxWaitMs`. Without it, a read is retried up
@@ -69,6 +91,8 @@ export interface PolicyState {
  *   off.
  * - If the delay would end after `maxWaitMs`, the session does not wait. If it was waiting for a lagging cache, it
  *   drops the pin. Otherwise it returns the response.
+ * - A 429 also delays the read that drops its pin. If that delay does not fit, a call with a deadline or
+ *   `pinTimeoutMs` returns the 429.
  * - A browser hides the header from a page of another origin, unless the server exposes it. The session then uses the
  *   value in the Status body. A 429 with a plain-text body has no such value.
  *
@@ -76,6 +100,17 @@ export interface PolicyState {
  *
  * While the session bypasses a lagging cache, it pins one read now and then to see whether the cache has recovered. A
  * 409 also suggests a lagging cache, so the session bypasses the cache for one second after it.
+ *
+ * **A deadline**
+ *
+ * The session knows the `timeoutMs` of a `KubeClient` or of one call. It also knows the timeout of a reconcile or a
+ * webhook, if you pass its signal to the read.
+ *
+ * - A read spends at most half of its time on pinned attempts that fail, and counts four seconds for each.
+ * - With less than eight seconds, not even one such attempt fits. The pin then gets 800 ms, or 400 to 800 ms in a LIST.
+ * - A longer attempt shows a slow server, which would be just as slow without the pin. The session abandons it only
+ *   one second before the deadline.
+ * - A timeout of three seconds or less does not limit the pin, and neither does any timeout with `fallback: 'error'`.
  *
  * **Other URLs**
  *
@@ -102,7 +137,7 @@ export function decide(state: PolicyState, outcome: Outcome): Decision {
     case 'behind':
       return waitForCache(state, outcome)
     case 'storage-behind':
-      return unpin(state, 0)
+      return unpin(state, outcome, 0)
     case 'throttled': {
       // A 429 with Retry-After was not processed, so even a write can be repeated.
       const canRetry = outcome.hintMs === undefined ? isRetryableRead(state) : isRead(state) || state.replayable
@@ -120,13 +155,45 @@ function isRetryableRead(state: PolicyState): boolean {
   return isRead(state) && !state.last
 }
 
-function waitForCache(state: PolicyState, { hintMs = 0 }: Outcome): Decision {
+function waitForCache(state: PolicyState, outcome: Outcome): Decision {
   if (!isRetryableRead(state)) return GIVE_UP
-  const isGet = state.verb === 'get'
-  if (state.earlier + 1 >= (isGet ? PINNED_GET_ATTEMPTS : PINNED_LIST_ATTEMPTS)) {
-    return unpin(state, isGet ? 0 : state.random * UNPIN_SPREAD_MS)
+  // The session abandoned the attempt, at a time that was already spread.
+  if (state.status === 0) return unpin(state, outcome, 0)
+  const retry = wait(state, outcome.hintMs ?? 0)
+  const attempts = state.verb === 'get' ? PINNED_GET_ATTEMPTS : PINNED_LIST_ATTEMPTS
+  if (state.earlier + 1 >= attempts || !canPinAfter(state, retry.ms)) {
+    return unpin(state, outcome, spreadMs(state, state.pinTime ? pinMsLeft(state.pinTime) : Infinity))
   }
-  return hintMs > state.remainingMs ? unpin(state, 0) : wait(state, hintMs)
+  return retry.action === 'wait' ? retry : unpin(state, outcome, 0)
+}
+
+/**
+ * How long a pinned attempt that starts now may wait for its response. If the result is not positive, the read must
+ * drop its pin at once.
+ */
+export function pinnedAttemptLimitMs(state: Pick<PolicyState, 'verb' | 'random'>, time: PinTime): number {
+  const { elapsedMs, timeoutMs, pinTimeoutMs } = time
+  const canAwait504 = elapsedMs + STALLED_ATTEMPT_MS <= timeoutMs / 2
+  const endMs = canAwait504 ? pinTimeoutMs : Math.min(pinTimeoutMs, BRIEF_PIN_MS, timeoutMs / 2)
+  // An attempt that outlasts the server's wait shows a slow server, so starting over is only the last resort.
+  const lastResortMs = canAwait504 ? timeoutMs - SPARE_MS : Infinity
+  return Math.min(endMs - spreadMs(state, endMs / 2), lastResortMs) - elapsedMs
+}
+
+function canPinAfter(state: PolicyState, delayMs: number): boolean {
+  const { pinned, pinTime } = state
+  if (!pinned || !pinTime) return true
+  return pinnedAttemptLimitMs(state, { ...pinTime, elapsedMs: pinTime.elapsedMs + delayMs }) > 0
+}
+
+/** The consistent read keeps the second half of the caller's time. */
+function pinMsLeft({ elapsedMs, timeoutMs, pinTimeoutMs }: PinTime): number {
+  return Math.max(0, Math.min(pinTimeoutMs, timeoutMs / 2) - elapsedMs)
+}
+
+/** The random time that separates a list from others that drop their pins together. */
+function spreadMs({ verb, random }: Pick<PolicyState, 'verb' | 'random'>, availableMs: number): number {
+  return verb === 'get' ? 0 : random * Math.min(UNPIN_SPREAD_MS, availableMs)
 }
 
 function retryLater(state: PolicyState, { hintMs }: Outcome, { retries, initialMs }: Backoff): Decision {
@@ -140,8 +207,14 @@ function wait({ remainingMs, random }: PolicyState, ms: number): Decision {
   return ms > remainingMs ? GIVE_UP : { action: 'wait', ms: Math.min(remainingMs, withJitter(ms, random)) }
 }
 
-function unpin(state: PolicyState, ms: number): Decision {
+function unpin(state: PolicyState, { hintMs }: Outcome, ms: number): Decision {
   if (!isRetryableRead(state) || !state.pinned || state.fallback === 'error') return GIVE_UP
+  // The Retry-After of a 504 concerns only the pin, but that of a 429 concerns any request.
+  if (state.status === 429 && hintMs) {
+    const delay = wait(state, hintMs)
+    if (delay.action === 'wait') return { action: 'unpin', ms: delay.ms }
+    if (state.pinTime) return GIVE_UP
+  }
   return { action: 'unpin', ms: Math.max(0, Math.min(ms, state.remainingMs)) }
 }
 

@@ -33,8 +33,13 @@ export interface ExchangeRequest<A> {
   readonly customTransport?: boolean | undefined
   /** Sends the first attempt synchronously, unless it may be shared, because the caller may close the transport next. */
   readonly sendImmediately?: boolean | undefined
-  /** Sends one attempt to `url`. Resolves for every HTTP status, and rejects only when there is no response. */
-  send(url: string): Promise<A>
+  /**
+   * Sends one attempt to `url`. Resolves for every HTTP status, and rejects only when there is no response.
+   *
+   * @param override has a signal to use instead of the caller's, if the session may abandon the attempt or needs it for
+   * other callers. If an adapter ignores it, the session discards an abandoned response when it arrives
+   */
+  send(url: string, override?: { readonly signal: AbortSignal }): Promise<A>
 }
 
 /** How a session inspects an adapter's responses and errors. */
@@ -59,7 +64,7 @@ export interface Exchange<A extends Answered> extends ExchangeRequest<A>, Respon
 export interface Requester {
   request<A extends Answered>(exchange: Exchange<A>): Promise<A>
   /** Warns once about a timeout that is too short for the server's three-second wait. */
-  checkTimeout(timeoutMs: number | undefined): void
+  checkTimeout(timeoutMs: number | undefined, options?: RequestOptions): void
 }
 
 /** One failed attempt, as {@link triesOf} returns it. */

@@ -6,9 +6,10 @@ import { currentRequestOptions, publicOptions, withCurrentNames } from '../compa
 import { isInstance, markInstances } from '../lib/across-copies.ts'
 import { Emitter } from '../lib/emitter.ts'
 import { instantNow } from '../lib/instant.ts'
+import { SERVER_WAIT_MS } from '../retry/policy.ts'
 import { shareLoggedWarnings } from './warnings.ts'
 import type { Answered, Exchange, Requester } from './exchange.ts'
-import { type ResolvedOptions, type SessionOptions, resolveSettings } from './options.ts'
+import { type RequestOptions, type ResolvedOptions, type SessionOptions, resolveSettings } from './options.ts'
 import {
   type ExportedPins,
   type ImportOptions,
@@ -21,9 +22,6 @@ import { SessionCore } from './session-core.ts'
 import type { SessionEvents, SessionStats } from './session-events.ts'
 import { decodeToken, encodeToken } from './token/token.ts'
 import { type VersionTracker, trackerOf } from './tracker/version-tracker.ts'
-
-/** How long kube-apiserver waits for its cache before it reports ResourceVersionTooLarge. */
-const SERVER_WAIT_MS = 3000
 
 /** The `fetch` of each session that is not of a subclass, as its constructor set it. */
 const ownFetches = new WeakMap<FreshReadSession, Fetch>()
@@ -177,8 +175,10 @@ export class FreshReadSession extends Emitter<SessionEvents> implements Requeste
   }
 
   /** For adapters: warns once about a timeout that is too short for the server's three-second wait. */
-  checkTimeout(timeoutMs: number | undefined): void {
+  checkTimeout(timeoutMs: number | undefined, options?: RequestOptions): void {
     if (!timeoutMs || timeoutMs < 0 || timeoutMs > SERVER_WAIT_MS || this.#hasWarnedOfTimeout) return
+    // The read drops its pin first.
+    if ((options?.pinTimeoutMs ?? this.options.pinTimeoutMs) < timeoutMs) return
     this.#hasWarnedOfTimeout = true
     this.options.warn(
       `FreshRead: a timeout of ${timeoutMs} ms aborts reads before the server can report a lagging cache; ` +

@@ -15,6 +15,8 @@ export interface RequestOptions extends DeprecatedRequestOptions {
   readonly fallback?: 'unpin' | 'error'
   /** Milliseconds from the start of the call by which all waits between attempts must end. */
   readonly maxWaitMs?: number
+  /** The longest time that this read spends on its pin, attempts and delays together. It can be 0 or `Infinity`. */
+  readonly pinTimeoutMs?: number
   /** The budget that this request's retries draw from, instead of the session's. `false` removes the limit. */
   readonly retryBudget?: RetryBudget | RetryBudgetOptions | false
   /** Whether this read may share a request with an identical one. */
@@ -51,6 +53,25 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    * `Infinity`. It does not interrupt an attempt; use a signal for that. Default 30,000.
    */
   readonly maxWaitMs?: number
+  /**
+   * The longest time that a read spends on its pin, attempts and delays together. The session then abandons the pinned
+   * attempt and sends a consistent read. Default `Infinity`, with which only the number of attempts is limited.
+   *
+   * Set it for a deadline that the session cannot see, such as `AbortSignal.timeout()` or a gateway's. Allow three more
+   * seconds for a consistent LIST, which also waits for the cache.
+   *
+   * - A LIST gives up earlier by a random time, so that many clients do not reach etcd together. That time is at most
+   *   one second, and at most half of this limit.
+   * - The delay that a 429 asks for is never shortened.
+   * - It has no effect with `fallback: 'error'`, or on a `resourceVersion` that you chose yourself, other than 0.
+   *
+   * @example
+   * ```ts
+   * const session = new FreshReadSession({ pinTimeoutMs: 250 })
+   * await session.fetch('https://my.cluster/api/v1/namespaces/default', { signal: AbortSignal.timeout(2000) })
+   * ```
+   */
+  readonly pinTimeoutMs?: number
   /** Limits retries that the server did not ask for. `false` removes the limit. Default: a budget per session. */
   readonly retryBudget?: RetryBudget | RetryBudgetOptions | false
   /**
@@ -120,6 +141,7 @@ const DEFAULTS: Omit<Settings, 'servers' | 'retryBudget'> = {
   unpinned: 'consistent',
   fallback: 'unpin',
   maxWaitMs: 30_000,
+  pinTimeoutMs: Infinity,
   cluster: clusterFromProxyHeaders,
   maxObjects: 1000,
   clock: systemClock,
@@ -154,6 +176,7 @@ const CALL_RULES: Rules<CallOverrides> = {
   unpinned: oneOf('consistent', 'any'),
   fallback: oneOf('unpin', 'error'),
   maxWaitMs: duration,
+  pinTimeoutMs: duration,
   retryBudget: { expected: 'a RetryBudget, its options or false', test: (value) => value === false || isObject(value) },
   share: ofType('boolean'),
   clock: withMethods('now', 'setTimeout', 'clearTimeout'),

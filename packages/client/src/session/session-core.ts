@@ -1,6 +1,8 @@
 import { onAbort } from '../lib/signal.ts'
 import { selectCluster } from '../protocol/cluster.ts'
 import { type RequestInfo, isRead, parseRequest } from '../protocol/request-path.ts'
+import { knownServersOf } from './known-servers.ts'
+import { warnOnAbort } from './request/abort-warning.ts'
 import { Call, type CallContext, type CallResult } from './request/call.ts'
 import { type Answered, type Exchange, type ExchangeRequest, rememberTries } from './exchange.ts'
 import { roleOf } from './request/nested-requests.ts'
@@ -72,7 +74,7 @@ export class SessionCore {
   }
 
   async #sendRead<A extends Answered>(call: Call<A>): Promise<CallResult<A>> {
-    const result = await this.#sharedReads.run(call)
+    const result = await this.#sharedReads.run(call).finally(warnOnAbort(call))
     if (result.reply && call.request.verb === 'get' && call.pinning.hasTimedOut && !call.giveUpReason) {
       void probeForRewind(this.context.tracker, call)
     }
@@ -100,7 +102,7 @@ export class SessionCore {
 
   #parse({ method, url, contentType, headers }: Message): RequestInfo | undefined {
     if (!API_METHOD.test(method)) return undefined
-    const request = parseRequest(method, url, contentType, this.settings.servers)
+    const request = parseRequest(method, url, contentType, this.settings.servers, knownServersOf(this.context.events))
     const cluster = request && selectCluster(this.settings.cluster, url, headers)
     return cluster ? { ...request, cluster } : request
   }

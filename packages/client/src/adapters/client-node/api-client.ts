@@ -1,6 +1,7 @@
 import type { Configuration, KubeConfig, KubernetesObjectApi } from '@kubernetes/client-node'
 import { sharedState } from '../../lib/shared-state.ts'
 import type { Requester } from '../../session/exchange.ts'
+import { rememberServer } from '../../session/known-servers.ts'
 import { checkSession } from '../check-session.ts'
 import { freshReadHttpLibrary, hasSession } from './http-library.ts'
 import { proxyInnerApi } from './internals.ts'
@@ -78,6 +79,9 @@ function objectApiClass(api: object): typeof KubernetesObjectApi | undefined {
 }
 
 function createClient<T>(kubeConfig: KubeConfig, api: ApiClass<T>, session: Requester): T {
+  // A test double may lack this method.
+  const server = kubeConfig.getCurrentCluster?.()?.server
+  if (server) rememberServer(session, server)
   // makeApiClient has no hook for the HTTP library, so it is added when the class is instantiated.
   const withSession = new Proxy(api, {
     construct(_, [configuration]: [Configuration]) {

@@ -68,9 +68,10 @@ async function send(session: Requester, library: HttpLibrary, request: RequestCo
     signal: request.getSignal?.(),
     identity: body === undefined && [isBuiltIn ? library.constructor : library, headers, connection ?? agent],
     customTransport: !isBuiltIn || !connection,
-    async send(url) {
+    async send(url, override) {
       const attempt = shallowCopy(request)
       attempt.setUrl(url)
+      if (override) attempt.setSignal?.(override.signal)
       const context = await library.send(attempt).toPromise()
       const { httpStatusCode: status, headers } = context
       return { context, headers, response: { status, headers: { get: (name) => headers[name] } } }

@@ -4,7 +4,7 @@ import type { CallOptions } from './kube-request.ts'
 
 /** Candidates for "did you mean". Each method removes its own options before the rest is checked. */
 const OPTION_NAMES = Object.values({
-  anyCall: ['signal', 'timeoutMs', 'consistent', 'pin', 'share', 'maxWaitMs', 'fallback'],
+  anyCall: ['signal', 'timeoutMs', 'consistent', 'pin', 'share', 'maxWaitMs', 'pinTimeoutMs', 'fallback'],
   selection: ['namespace', 'labelSelector', 'fieldSelector', 'shardSelector'],
   read: ['resourceVersion', 'resourceVersionMatch', 'metadataOnly', 'limit', 'continue'],
   watch: ['sendInitialEvents', 'allowWatchBookmarks', 'timeoutSeconds'],

@@ -25,7 +25,9 @@ export function exchange(
     identity: !body && [transport.fetch, headers],
     hasFixedIdentity: true,
     customTransport: !transport.shareable,
-    send: async (target) => ({ response: await transport.send(target, request) }),
+    send: async (target, override) => ({
+      response: await transport.send(target, override ? { ...request, ...override } : request),
+    }),
     read: bufferReply,
     heard: (reply, listener) => ({ ...reply, listener }),
     isBroken: isNetworkFailure,

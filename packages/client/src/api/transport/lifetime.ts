@@ -1,4 +1,5 @@
 import { codedError } from '../../lib/coded-error.ts'
+import { inheritDeadline } from '../../lib/deadline.ts'
 import { onAbort, standardSignal } from '../../lib/signal.ts'
 
 /** Whether a client is open. Closing a client also closes the clients derived from it, but not its parent. */
@@ -30,6 +31,7 @@ export class Lifetime {
   follow(callerSignal: AbortSignal | undefined): { readonly signal: AbortSignal; readonly release: () => void } {
     const controller = new AbortController()
     const given = standardSignal(callerSignal)
+    inheritDeadline(controller.signal, given)
     let removeAbortListener: (() => void) | undefined
     const release = (): void => {
       removeAbortListener?.()

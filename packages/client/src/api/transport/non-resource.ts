@@ -41,7 +41,15 @@ export function getNonResource<T>(client: KubeSender, path: string, given: CallO
         ),
       policyState: (_, number) => ({ ...UNPINNED_GET, earlier: number - 1 }),
     }
-    const limits = { clock, random, retryBudget, cluster: clusterKey(client), resource: path, deadline, signal }
+    const limits = {
+      clock,
+      random,
+      retryBudget,
+      cluster: clusterKey(client),
+      resource: path,
+      deadline,
+      signal: () => signal,
+    }
     const { outcome, body, error } = await new RetryLoop(request, limits).run()
     signal?.throwIfAborted()
     if (outcome.kind !== 'ok') throw error

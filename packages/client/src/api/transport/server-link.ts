@@ -68,7 +68,7 @@ export class ServerLink {
     this.#node = node
     this.hasHiddenCredentials = node ? !node.isShared : Boolean(fetch ?? axios)
     if (fetch) this.#http = fetch === node?.http?.fetch ? node.http : fetchTransport(fetch as Fetch)
-    else this.#http = axios && axiosTransport(axios)
+    else this.#http = axios && axiosTransport(axios, this.baseURL)
     this.#axios = fetch ? undefined : axios
     this.#joiningTransport = node ? undefined : this.#axios ? 'axios' : 'fetch'
   }
@@ -95,7 +95,7 @@ export class ServerLink {
   transportFor(identity: Identity | undefined): HttpTransport | undefined {
     if (!identity) return this.#http
     this.checkHeaders(identity.headers)
-    return this.#axios ? axiosTransport(axiosAs(this.#axios, identity)) : this.#http
+    return this.#axios ? axiosTransport(axiosAs(this.#axios, identity), this.baseURL) : this.#http
   }
 
   /** The same as a function. Other copies of this package call this too. */

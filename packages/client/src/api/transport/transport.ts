@@ -10,6 +10,7 @@ import { stringifyJson } from '../../protocol/json.ts'
 import { baseUrl } from '../../protocol/request-path.ts'
 import type { RetryBudget } from '../../retry/budget.ts'
 import { type FreshReadSession, isCustomized } from '../../session/fresh-read-session.ts'
+import { rememberServer } from '../../session/known-servers.ts'
 import type { RequestOptions } from '../../session/options.ts'
 import { shareLoggedWarnings } from '../../session/warnings.ts'
 import { sessionOptions } from './call-options.ts'
@@ -66,6 +67,7 @@ export class Transport {
     this.identity = identity
     this.lifetime = new Lifetime(parent)
     if (session !== link.session) shareLoggedWarnings(session, link.session)
+    rememberServer(session, link.baseURL)
     this.#http = http ?? fetchTransport(globalFetch)
     this.fetch = http ? wrapFetch(http.fetch, session) : session.fetch
   }
@@ -192,7 +194,7 @@ export class Transport {
     const freshRead = { ...this.sharedOptions, ...sessionOptions(options) }
     // The default timeout deserves one warning, not one for each derived client's session.
     const timeoutOwner = options.timeoutMs === this.link.timeoutMs ? this.link.session : session
-    timeoutOwner.checkTimeout(options.timeoutMs)
+    timeoutOwner.checkTimeout(options.timeoutMs, { pinTimeoutMs: options.pinTimeoutMs ?? session.options.pinTimeoutMs })
     const misplaced = ['signal', 'timeoutMs'].find((name) => name in request && !(name in options))
     if (misplaced)
       session.options.warn(`FreshRead: ignoring "${misplaced}" in ${method} ${path}; pass it in the second argument`)

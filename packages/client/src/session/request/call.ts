@@ -47,6 +47,10 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
   /** The plan of the attempt in flight; `undefined` while the call waits to be sent. */
   inFlight: Plan | undefined
   giveUpReason: GiveUpReason | undefined
+  /** The call whose request this one has joined. */
+  leader: Call<A> | undefined
+  /** Replaces the caller's signal once other callers depend on the request. */
+  sharedSignal: AbortSignal | undefined
   readonly #context: CallContext
   readonly #address: Address
   readonly #deadline: number
@@ -89,7 +93,8 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
     if (!this.exchange.sendImmediately || this.isShareable) await undefined
     const { clock, random, retryBudget, isNested } = this.settings
     const { cluster, resource } = this.#address
-    const limits = { clock, random, retryBudget, cluster, resource, deadline: this.#deadline, signal: this.signal }
+    const signal = (): AbortSignal | undefined => this.sharedSignal ?? this.signal
+    const limits = { clock, random, retryBudget, cluster, resource, deadline: this.#deadline, signal }
     const attempt = await new RetryLoop<Attempt<A>>(this, limits).run(isNested ? 0 : Infinity)
     const hasHistory = attempt.outcome.kind !== 'ok' && (this.giveUpReason || this.tries.length > 1)
     return hasHistory ? { ...attempt, tries: this.tries } : attempt
@@ -98,17 +103,18 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
   async attempt(number: number): Promise<Attempt<A>> {
     const { request, pinning } = this
     let plan = this.plan()
-    if (number === 1 && pinning.bypassIfLagging(plan)) {
+    const limitMs = pinning.admit(plan, number === 1)
+    if (limitMs === 0) {
       this.#context.events.emit('unpin', { request, attempt: number, reason: 'behind', delayMs: 0 })
       plan = this.plan()
     }
-    const attempt = await this.#send(plan, number)
+    const attempt = await this.#send(plan, number, limitMs || Infinity)
     if (attempt.outcome.kind !== 'ok') return { ...attempt, outcome: pinning.recordFailure(attempt, number === 1) }
     pinning.recordSuccess(plan)
     return attempt
   }
 
-  policyState({ plan, outcome }: Attempt<A>): RequestState {
+  policyState({ plan, outcome, status }: Attempt<A>): RequestState {
     return {
       verb: this.request.verb,
       replayable: this.exchange.replayable,
@@ -116,6 +122,8 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
       pinned: plan.pin !== undefined,
       last: this.pinning.hasFallenBack,
       earlier: this.tries.filter((earlier) => earlier.outcome === outcome.kind).length,
+      pinTime: this.pinning.time,
+      status,
     }
   }
 
@@ -138,7 +146,7 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
     this.#context.events.emit('give-up', { request, attempt: tries.length, outcome, tries, reason })
   }
 
-  async #send(plan: Plan, number: number): Promise<Attempt<A>> {
+  async #send(plan: Plan, number: number, limitMs: number): Promise<Attempt<A>> {
     const { exchange, request } = this
     const { tracker, events, counters, warnings } = this.#context
     const { clock } = this.settings
@@ -151,7 +159,7 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
     events.emit(number === 1 ? 'try' : 'retry', event)
 
     this.lastAttempt = { plan, baseline, status: 0, outcome: { kind: 'failed' } }
-    const attempt = (this.lastAttempt = { plan, baseline, ...(await sendAttempt(this, plan)) })
+    const attempt = (this.lastAttempt = { plan, baseline, ...(await sendAttempt(this, plan, limitMs)) })
     const { status, outcome, error, reply } = attempt
     const durationMs = monotonicNow(clock) - baseline.sentAt.monotonic
     events.emit('response', { status, outcome, error, durationMs, ...event })

@@ -1,7 +1,8 @@
 import { laterOf } from '../../lib/instant.ts'
+import { onAbort } from '../../lib/signal.ts'
 import { type Flight, SingleFlight } from '../../lib/single-flight.ts'
 import { hasFiniteBody } from '../../protocol/headers.ts'
-import { ANY_VERSION, isNewer } from '../../protocol/resource-version.ts'
+import { ANY_VERSION, isComparable, isNewer } from '../../protocol/resource-version.ts'
 import type { Call, CallResult } from './call.ts'
 import type { Answered } from '../exchange.ts'
 import { identityKey } from './identity-key.ts'
@@ -13,6 +14,8 @@ interface Leader<A extends Answered> {
   identity: string | undefined
   hasFollowers: boolean
   hasResult: boolean
+  /** Ends the wait of the leader's own caller. */
+  reject?(reason: unknown): void
 }
 
 /** Serves identical concurrent reads with one request. */
@@ -46,20 +49,34 @@ export class SharedReads {
       if (leader.hasFollowers && result.reply && !isEndless(result)) await call.exchange.read(result.reply)
       return result
     }
-    const result = (await this.#flights.start(call.url, leader, runAndBuffer).result) as CallResult<A>
-    return leader.hasFollowers && !isEndless(result) ? copyFor(call, result) : result
+    const flight = this.#flights.start(call.url, leader, runAndBuffer)
+    const result = (await new Promise<CallResult<Answered>>((resolve, reject) => {
+      leader.reject = reject
+      flight.result.then(resolve, reject)
+    })) as CallResult<A>
+    if (!isEndless(result)) return leader.hasFollowers ? copyFor(call, result) : result
+    // Only this caller reads the body.
+    if (call.sharedSignal) onAbort(call.signal, () => flight.abort(call.signal?.reason))
+    return result
   }
 
   async #follow<A extends Answered>(flight: Flight<Leader<A>, CallResult<A>>, call: Call<A>): Promise<CallResult<A>> {
     const leader = flight.leader.call
     const joinedLate = leader.tries.length > 0
     flight.leader.hasFollowers = true
+    call.leader = leader
     // Further attempts must also respect this caller's pin window.
     leader.calledAt = laterOf(leader.calledAt, call.calledAt)!
     this.#onJoin()
-    await flight.ended(call.signal)
+    // A caller with a time limit cannot afford to start over, so further attempts outlive the leader's caller.
+    if (call.pinning.time && !leader.sharedSignal) {
+      leader.sharedSignal = flight.signal
+      flight.join(leader.signal).catch(flight.leader.reject)
+    }
+    const shared = await flight.join(call.signal).catch(() => void call.signal?.throwIfAborted())
     // The leader's signal and deadline do not apply to this caller.
-    if (leader.exchange.signal?.aborted || (joinedLate && leader.giveUpReason === 'deadline')) return this.run(call)
+    const wasAborted = leader.exchange.signal?.aborted && !(leader.sharedSignal && shared?.reply)
+    if (wasAborted || (joinedLate && leader.giveUpReason === 'deadline')) return this.run(call)
     const result = await flight.result
     return isEndless(result) ? call.run() : copyFor(call, result)
   }
@@ -69,9 +86,10 @@ function identityOf({ exchange: { method, identity, options }, request }: Call<A
   return identityKey([method.toUpperCase(), request.cluster, identity, options])
 }
 
-/** Whether the leader's response will be at least as fresh as the one that `call` would get by itself. */
+/** Whether the leader's response will arrive in time, and be at least as fresh as the one that `call` would get by itself. */
 function canJoin(leader: Call<Answered>, call: Call<Answered>): boolean {
-  const offered = (leader.inFlight ?? leader.plan()).resourceVersion
+  const { resourceVersion: offered, pin } = leader.inFlight ?? leader.plan()
+  if (isComparable(pin) && !leader.pinning.isInTimeFor(call.pinning)) return false
   // A consistent read that was already sent may miss a write made since.
   if (offered === undefined) return !leader.inFlight
   const needed = call.plan().resourceVersion

@@ -1,0 +1,276 @@
+import { FakeClock } from '@freshread/core/testing'
+import { describe, expect, it, vi } from 'vitest'
+import {
+  LIST_NOT_YET,
+  NOT_YET,
+  type Scripted,
+  configMap,
+  configMapList,
+  scriptedFetch,
+} from '../../../test/scripted.ts'
+import { BASE, LIST, OBJECT, setup, write } from '../../../test/scripted-session.ts'
+import { KubeClient } from '../../api/kube-client.ts'
+import { Reconciles } from '../../controller/reconciles.ts'
+import { FreshReadSession } from '../fresh-read-session.ts'
+import type { SessionOptions } from '../options.ts'
+
+const isPinned = (url: URL) => url.searchParams.has('resourceVersion')
+const resultOf = (url: URL, after = 0): Scripted => ({
+  ...(url.pathname.endsWith('/a') ? configMap('a', '7') : configMapList('7')),
+  after,
+})
+/** A consistent list waits for the cache before it reads etcd. */
+const frozen = (url: URL): Scripted => (isPinned(url) ? NOT_YET : resultOf(url, url.pathname.endsWith('/a') ? 0 : 3000))
+
+function abortAfter(clock: FakeClock, ms: number) {
+  const controller = new AbortController()
+  clock.setTimeout(() => controller.abort(), ms)
+  return { signal: controller.signal }
+}
+
+/** A client that has just written the ConfigMap `a`. */
+async function start(script: readonly (Scripted | typeof frozen)[], options: SessionOptions = {}) {
+  const clock = new FakeClock(0)
+  const warn = vi.fn()
+  const session = new FreshReadSession({ clock, random: () => 0, share: true, warn, ...options })
+  const server = scriptedFetch(clock, [configMap('a', '7'), ...script])
+  const kube = new KubeClient({ baseURL: BASE, fetch: server.fetch, session })
+  const maps = kube.resource('v1', 'configmaps', { namespace: 'default' })
+  await maps.create({ metadata: { name: 'a' } })
+  return {
+    clock,
+    warn,
+    kube,
+    maps,
+    /** Each attempt and its time, without the check for a rewind. */
+    attempts: () =>
+      server.sent
+        .filter(({ method, url }) => method === 'GET' && !url.includes('limit=1'))
+        .map(({ url, at }) => `${isPinned(new URL(url)) ? 'pinned' : 'plain'} ${at}`),
+    /** Runs the clock, and returns how and when each call ended. */
+    async outcomes(...calls: Promise<unknown>[]) {
+      const ended = calls.map((call) =>
+        call.then(
+          () => `ok ${clock.now()}`,
+          (error) => `${error.name === 'KubeError' ? error.code : error.name} ${clock.now()}`,
+        ),
+      )
+      await clock.step(120_000)
+      return Promise.all(ended)
+    },
+  }
+}
+
+describe('timeoutMs', () => {
+  it.each([
+    ['get', 3001, ['pinned 0', 'plain 800']],
+    ['get', 5000, ['pinned 0', 'plain 800']],
+    ['get', 10_000, ['pinned 0', 'plain 3000']],
+    ['get', 20_000, ['pinned 0', 'pinned 4000', 'plain 7000']],
+    ['list', 4000, ['pinned 0', 'plain 800']],
+    ['list', 8000, ['pinned 0', 'plain 3000']],
+    ['list', 20_000, ['pinned 0', 'pinned 4000', 'plain 7000']],
+    ['list', 60_000, ['pinned 0', 'pinned 4000', 'pinned 8000', 'pinned 12000', 'pinned 16000', 'plain 19000']],
+  ])('ends the pinned attempts of a %s with %d ms in time', async (verb, timeoutMs, expected) => {
+    const { maps, attempts, outcomes } = await start([frozen])
+    const call = verb === 'get' ? maps.get('a', { timeoutMs }) : maps.list({ timeoutMs }).all()
+    expect(await outcomes(call)).toEqual([expect.stringMatching(/^ok/)])
+    expect(attempts()).toEqual(expected)
+  })
+
+  it('does not limit the pin if it is three seconds or less', async () => {
+    const { maps, warn, outcomes } = await start([frozen])
+    expect(await outcomes(maps.get('a', { timeoutMs: 3000 }))).toEqual(['TimeoutError 3000'])
+    expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('a timeout of 3000 ms'))
+  })
+
+  it("does not limit the pin with fallback: 'error'", async () => {
+    const { maps, attempts, outcomes } = await start([frozen], { fallback: 'error', pinTimeoutMs: 250 })
+    expect(await outcomes(maps.get('a', { timeoutMs: 7500 }))).toEqual(['504 7000'])
+    expect(attempts()).toEqual(['pinned 0', 'pinned 4000'])
+  })
+
+  it('does not start over on a slow server', async () => {
+    const { maps, attempts, outcomes } = await start([(url) => resultOf(url, 8900)])
+    expect(await outcomes(maps.list({ timeoutMs: 10_000 }).all())).toEqual(['ok 8900'])
+    expect(attempts()).toEqual(['pinned 0'])
+  })
+
+  it('abandons a pinned attempt that never ends', async () => {
+    const { maps, outcomes } = await start([(url) => resultOf(url, isPinned(url) ? 1e9 : 0)])
+    expect(await outcomes(maps.get('a', { timeoutMs: 10_000 }))).toEqual(['ok 9000'])
+  })
+
+  it('retries the consistent read that replaces an abandoned attempt', async () => {
+    const { maps, attempts, outcomes } = await start([NOT_YET, { status: 503 }, frozen])
+    await outcomes(maps.get('a', { timeoutMs: 5000 }))
+    expect(attempts()).toEqual(['pinned 0', 'plain 800', 'plain 1050'])
+  })
+
+  it('of a reconcile applies to a read that has its signal', async () => {
+    const { maps, clock, outcomes } = await start([frozen])
+    const reconciles = new Reconciles(async (_, { signal }) => void (await maps.list({ signal }).all()), clock)
+    const result = reconciles.attempt('a', { signal: new AbortController().signal, failures: 0 }, 5000)
+    expect(await outcomes(result)).toEqual(['ok 3800'])
+    expect(await result).toMatchObject({ ending: 'success' })
+  })
+
+  it.each([
+    [{ timeoutMs: 5000 }, ['plain 800', 'plain 600', 'plain 400']],
+    [{ timeoutMs: 9000 }, ['plain 3000', 'plain 3500', 'plain 4000']],
+    [{ pinTimeoutMs: 250 }, ['plain 250', 'plain 187.5', 'plain 125']],
+    [{ pinTimeoutMs: 3400 }, ['plain 3000', 'plain 2900', 'plain 2400']],
+  ])('spreads the lists that drop their pins with %j', async (options, expected) => {
+    const times = []
+    for (const random of [0, 0.5, 1]) {
+      const { maps, attempts, outcomes } = await start([frozen], { random: () => random })
+      await outcomes(maps.list(options).all())
+      times.push(attempts().at(-1))
+    }
+    expect(times).toEqual(expected)
+  })
+})
+
+describe('pinTimeoutMs', () => {
+  it.each([
+    [0, ['plain 0']],
+    [250, ['pinned 0', 'plain 250']],
+    [3500, ['pinned 0', 'plain 3000']],
+    [5000, ['pinned 0', 'pinned 4000', 'plain 5000']],
+    [Infinity, ['pinned 0', 'pinned 4000', 'plain 7000']],
+  ])('of %d ms covers the attempts and their delays', async (pinTimeoutMs, expected) => {
+    const { maps, attempts, outcomes } = await start([frozen], { pinTimeoutMs: 1 })
+    await outcomes(maps.get('a', { pinTimeoutMs }))
+    expect(attempts()).toEqual(expected)
+  })
+
+  it('serves a timeout of three seconds or less, without a warning', async () => {
+    const { maps, warn, outcomes } = await start([frozen], { pinTimeoutMs: 250 })
+    expect(await outcomes(maps.get('a', { timeoutMs: 1000 }))).toEqual(['ok 250'])
+    expect(warn).not.toHaveBeenCalled()
+  })
+
+  it('reports the abandoned attempt, and leaves no timer', async () => {
+    const { fetch, clock, session, events } = setup([configMap('a', '7'), frozen], { pinTimeoutMs: 250 })
+    await fetch(LIST, write)
+    const onResponse = vi.fn()
+    session.once('response', onResponse)
+    const read = fetch(OBJECT)
+    await clock.step(250)
+    expect((await read).status).toBe(200)
+    expect(onResponse.mock.lastCall![0]).toMatchObject({ status: 0, error: { name: 'TimeoutError' } })
+    expect(events).toEqual(['pin', 'unpin', 'retry'])
+    expect(clock.pendingTimers).toBe(0)
+  })
+
+  it('spares the next reads the wait', async () => {
+    const { maps, attempts, outcomes } = await start([frozen], { pinTimeoutMs: 250 })
+    await outcomes(maps.get('a').then(() => maps.get('a')))
+    expect(attempts()).toEqual(['pinned 0', 'plain 250', 'plain 250'])
+  })
+
+  it('discards the late response of a transport that ignores the signal', async () => {
+    const clock = new FakeClock(0)
+    const server = scriptedFetch(clock, [configMap('a', '7'), frozen])
+    const responses: Response[] = []
+    const fetch = (url: string, { method = 'GET' }: RequestInit) =>
+      server.fetch(url, { method }).then((response) => (responses.push(response), response))
+    const kube = new KubeClient({ baseURL: BASE, fetch, session: new FreshReadSession({ clock, pinTimeoutMs: 250 }) })
+    const maps = kube.resource('v1', 'configmaps', { namespace: 'default' })
+    await maps.create({ metadata: { name: 'a' } })
+    const read = maps.get('a')
+    await clock.step(250)
+    expect(await read).toMatchObject({ metadata: { name: 'a' } })
+    await clock.step(3000)
+    expect(responses.at(-1)).toMatchObject({ status: 504, bodyUsed: true })
+  })
+
+  it.each([-1, Number.NaN, '250'])('refuses %j', (pinTimeoutMs) => {
+    expect(() => new FreshReadSession({ pinTimeoutMs } as never)).toThrow('pinTimeoutMs')
+  })
+})
+
+describe('a 429', () => {
+  const throttled = (seconds: number): Scripted => ({ status: 429, headers: { 'retry-after': String(seconds) } })
+  const behind = (seconds: number): Scripted => ({ ...LIST_NOT_YET, after: 0, headers: throttled(seconds).headers! })
+
+  it.each([
+    ['load', { pinTimeoutMs: 250 }, throttled(2)],
+    ['load', { timeoutMs: 5000 }, throttled(2)],
+    ['a lagging cache', { pinTimeoutMs: 250 }, behind(2)],
+    ['a lagging cache', { timeoutMs: 5000 }, behind(2)],
+  ])('for %s delays the consistent read with %j', async (_, options, response) => {
+    const { maps, attempts, outcomes } = await start([response, frozen])
+    await outcomes(maps.get('a', options))
+    expect(attempts()).toEqual(['pinned 0', 'plain 2000'])
+  })
+
+  it('to the last pinned attempt delays the consistent read', async () => {
+    const { maps, attempts, outcomes } = await start([behind(2), behind(2), frozen])
+    await outcomes(maps.get('a'))
+    expect(attempts()).toEqual(['pinned 0', 'pinned 2000', 'plain 4000'])
+  })
+
+  it('is returned if its delay would end after the deadline', async () => {
+    const { maps, outcomes } = await start([behind(6), frozen])
+    expect(await outcomes(maps.get('a', { timeoutMs: 5000 }))).toEqual(['429 0'])
+  })
+})
+
+describe('shared reads', () => {
+  it.each([
+    [60_000, /^ok/],
+    [undefined, /^ok/],
+    [3500, /^TimeoutError/],
+    [2500, /^TimeoutError/],
+  ])('end in time after a first caller with a timeout of %s', async (timeoutMs, expected) => {
+    const { maps, outcomes } = await start([frozen])
+    const list = (limit?: number) => maps.list({ timeoutMs: limit, maxWaitMs: 30_000 }).all()
+    expect(await outcomes(list(timeoutMs), list(5000))).toEqual([expect.stringMatching(expected), 'ok 3800'])
+  })
+
+  it('outlive a first caller that aborts, and end with the last caller', async () => {
+    const { maps, clock, attempts, outcomes } = await start([frozen], { pinTimeoutMs: 250 })
+    const list = (ms: number) => maps.list(abortAfter(clock, ms)).all()
+    expect(await outcomes(list(2000), list(4000))).toEqual(['AbortError 2000', 'ok 3250'])
+    expect(attempts()).toEqual(['pinned 0', 'plain 250'])
+
+    const abandoned = Promise.allSettled([list(1000), list(2000)])
+    await clock.step(2000)
+    await abandoned
+    expect(clock.pendingTimers).toBe(0)
+  })
+
+  it('keep the delay of a 429 when the first caller aborts', async () => {
+    const { maps, clock, attempts, outcomes } = await start([{ status: 429, headers: { 'retry-after': '2' } }, frozen])
+    await outcomes(maps.get('a', { timeoutMs: 5000, ...abortAfter(clock, 500) }), maps.get('a', { timeoutMs: 5000 }))
+    expect(attempts()).toEqual(['pinned 0', 'plain 2000'])
+  })
+
+  it('with one timeout drop their pin together', async () => {
+    const { maps, attempts, outcomes } = await start([frozen])
+    const lists = [1, 2, 3].map(() => maps.list({ timeoutMs: 5000 }).all())
+    expect(await outcomes(...lists)).toEqual(['ok 3800', 'ok 3800', 'ok 3800'])
+    expect(attempts()).toEqual(['pinned 0', 'plain 800'])
+  })
+})
+
+describe('an abort', () => {
+  it('after a 504 causes one warning that names pinTimeoutMs', async () => {
+    const { maps, clock, warn, outcomes } = await start([frozen], { share: false })
+    await outcomes(maps.get('a', abortAfter(clock, 3500)), maps.get('a', abortAfter(clock, 3600)))
+    expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('"pinTimeoutMs"'))
+  })
+
+  it('after the 504 of a shared read causes the warning', async () => {
+    const { maps, clock, warn, outcomes } = await start([frozen])
+    await outcomes(maps.get('a'), maps.get('a', abortAfter(clock, 3500)))
+    expect(warn).toHaveBeenCalledOnce()
+  })
+
+  it('before a 504 causes no warning', async () => {
+    const { maps, clock, warn, outcomes } = await start([frozen])
+    await outcomes(maps.get('a', abortAfter(clock, 2000)))
+    expect(warn).not.toHaveBeenCalled()
+  })
+})
