@@ -136,7 +136,7 @@ test.each([
   ['a pattern', crd({ a: { ...string, pattern: '(?!a)' } })],
 ])('ignores what types do not need: %s', async (_, fields) => {
   const plain = crd({ a: string })
-  expect(await generate([{ ...plain, ...fields }, plain])).toBe(await generate([plain]))
+  expect(await generate([plain, { ...plain, ...fields }])).toBe(await generate([plain]))
 })
 
 test('a group under k8s.io needs no approval', async () => {
