@@ -1,0 +1,87 @@
+// A cluster keeps a release's manifests while the operator's image is upgraded, and later receives today's.
+import { existsSync } from 'node:fs'
+import { dirname } from 'node:path'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import * as extension from '../../../packages/client/src/extension.ts'
+import { KubeClient, type KubeObject } from '../../../packages/client/src/index.ts'
+import { resolveOperatorSettings } from '../../../packages/client/src/operator/options.ts'
+import { createKubeServer } from '../../../packages/mock-server/src/index.ts'
+import { readReleaseLines, releaseFile, releases } from '../releases.ts'
+import { backupOperator } from './operator.ts'
+
+type Backup = KubeObject & { spec: object; status?: object }
+
+const operator = backupOperator(extension)
+const current = extension.operatorManifests(operator)
+const metadata = { name: 'a' }
+
+/** Applies each set of manifests in turn. Today's code serves the webhooks. */
+async function install(...sets: extension.OperatorManifest[][]) {
+  const server = createKubeServer({ webhookHandlers: { 'ops/backups': operator.webhooks } })
+  onTestFinished(() => server.close())
+  const kube = new KubeClient({ baseURL: 'http://kube.test', fetch: server.fetch })
+  for (const set of sets) {
+    const objects = set.filter(({ apiVersion }) => apiVersion !== 'cert-manager.io/v1')
+    await kube.apply(objects, { fieldManager: 'kubectl' })
+  }
+  const namespace = 'default'
+  return {
+    v1: kube.resource<Backup>('example.com/v1', 'backups', { namespace }),
+    v2: kube.resource<Backup>('example.com/v2', 'backups', { namespace }),
+    configMaps: kube.resource('v1', 'configmaps', { namespace }),
+  }
+}
+
+const withManifests = releases.filter((release) => existsSync(releaseFile(release, 'manifests.jsonl')))
+
+describe.each(withManifests)("an operator's manifests of release %s", (release) => {
+  const recorded = readReleaseLines(release, 'manifests.jsonl').map((line) => JSON.parse(line))
+
+  describe.each([
+    ["with today's image", [recorded]],
+    ["after today's manifests are applied over them", [recorded, current]],
+  ])('%s', (_, sets) => {
+    it('convert and mutate a custom resource', async () => {
+      const { v1, v2 } = await install(...sets)
+      await v2.create({ metadata, spec: { keepDays: 7 } })
+      expect(await v1.get('a')).toHaveProperty('spec', { days: 7, tier: 'cold' })
+    })
+
+    it('validate a custom resource', async () => {
+      const { v2 } = await install(...sets)
+      await expect(v2.create({ metadata, spec: { keepDays: 366 } })).rejects.toThrow('is kept too long')
+    })
+
+    it('validate a subresource', async () => {
+      const { v1 } = await install(...sets)
+      await v1.create({ metadata, spec: { days: 7 } })
+      await expect(v1.status.patch('a', { status: { phase: 'Lost' } })).rejects.toThrow('has an unknown phase')
+    })
+
+    it('admit a valid built-in object', async () => {
+      const { configMaps } = await install(...sets)
+      await expect(configMaps.create({ metadata })).resolves.toMatchObject({ metadata })
+    })
+
+    it.each(['password', 'token'])('deny a built-in object with a %s', async (key) => {
+      const { configMaps } = await install(...sets)
+      await expect(configMaps.create({ metadata, data: { [key]: 'x' } })).rejects.toThrow(`has a ${key}`)
+    })
+  })
+
+  it("have no object that today's manifests would leave behind", () => {
+    const idOf = ({ kind, metadata: { namespace, name } }: extension.OperatorManifest) => `${kind} ${namespace}/${name}`
+    expect(current.map(idOf)).toEqual(expect.arrayContaining(recorded.map(idOf)))
+  })
+
+  it("fit runOperator's default port and certificate folder", () => {
+    const [container] = recorded.find(({ kind }) => kind === 'Deployment').spec.template.spec.containers
+    const { port, certFile } = resolveOperatorSettings({
+      name: 'backups',
+      webhooks: operator.webhooks,
+      controllers: () => [],
+    }).webhookServer!
+    expect(container.ports).toContainEqual({ name: 'webhooks', containerPort: port })
+    expect(container.volumeMounts).toMatchObject([{ mountPath: dirname(certFile) }])
+  })
+})

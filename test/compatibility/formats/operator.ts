@@ -1,0 +1,72 @@
+// The operator whose manifests are recorded. It runs on every release since 0.1.0, so do not change it.
+import type * as Extension from '../../../packages/client/src/extension.ts'
+
+/** A Standard JSON Schema of an object, so that no library's version affects the recording. */
+function objectSchema<T>(properties: Record<keyof T, object>, required: (keyof T)[]): ObjectSchema<T> {
+  const toJsonSchema = (): Record<string, unknown> => ({ type: 'object', properties, required })
+  return {
+    '~standard': {
+      version: 1,
+      vendor: 'compatibility',
+      validate: (value) => ({ value: value as T }),
+      jsonSchema: { input: toJsonSchema, output: toJsonSchema },
+    },
+  }
+}
+
+interface ObjectSchema<T> {
+  readonly '~standard': {
+    readonly version: 1
+    readonly vendor: string
+    readonly validate: (value: unknown) => { value: T }
+    readonly jsonSchema: Record<'input' | 'output', () => Record<string, unknown>>
+    readonly types?: { readonly input: T; readonly output: T }
+  }
+}
+
+/** Has a conversion webhook, and admission webhooks with default and explicit names for custom and built-in kinds. */
+export function backupOperator({
+  admissionWebhook,
+  defineResource,
+}: typeof Extension): Extension.OperatorManifestsOptions & { readonly webhooks: Extension.Webhook[] } {
+  const [integer, string] = [{ type: 'integer' }, { type: 'string' }]
+  const status = objectSchema<{ phase?: string }>({ phase: string }, [])
+  const Backup = defineResource({
+    group: 'example.com',
+    kind: 'Backup',
+    plural: 'backups',
+    storage: 'v1',
+    versions: {
+      v1: { spec: objectSchema<{ days: number; tier?: string }>({ days: integer, tier: string }, ['days']), status },
+      v2: {
+        spec: objectSchema<{ keepDays: number; tier?: string }>({ keepDays: integer, tier: string }, ['keepDays']),
+        status,
+        toStorage: ({ spec: { keepDays, ...rest } }) => ({ spec: { ...rest, days: keepDays } }),
+        fromStorage: ({ spec: { days, ...rest } }) => ({ spec: { ...rest, keepDays: days } }),
+      },
+    },
+  })
+  const configMaps = { apiVersion: 'v1', resource: 'configmaps' } as const
+  const webhooks = [
+    Backup.conversionWebhook,
+    admissionWebhook({ for: Backup, mutate: ({ spec }) => void (spec.tier ??= 'cold') }),
+    admissionWebhook({ for: Backup, validate: ({ spec }) => denyIf(spec.days > 365, 'is kept too long') }),
+    admissionWebhook({
+      for: Backup,
+      subresource: 'status',
+      validate: (backup) => denyIf(backup.status?.phase === 'Lost', 'has an unknown phase'),
+    }),
+    admissionWebhook({ for: configMaps, validate: ({ data }) => denyIf(!!data?.['password'], 'has a password') }),
+    admissionWebhook({
+      for: configMaps,
+      name: 'tokens.example.com',
+      validate: ({ data }) => denyIf(!!data?.['token'], 'has a token'),
+    }),
+  ]
+  const rules = [{ apiGroups: ['example.com'], resources: ['backups'], verbs: ['get', 'list', 'watch'] }]
+  return { name: 'backups', namespace: 'ops', image: 'backups:1', resources: [Backup], webhooks, rules }
+}
+
+function denyIf(isDenied: boolean, message: string): Extension.AdmissionProblem[] {
+  return isDenied ? [{ message }] : []
+}
