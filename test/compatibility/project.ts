@@ -2,6 +2,7 @@
 import { spawnSync } from 'node:child_process'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { delimiter, dirname, join } from 'node:path'
+import { commitOf } from './releases.ts'
 
 export type Versions = Record<string, string>
 
@@ -24,7 +25,7 @@ export function mustRun(project: string, command: readonly string[]): void {
 export function extractRelease(project: string, release: string, paths: readonly string[]): void {
   const archive = `${project}.tar`
   mkdirSync(project, { recursive: true })
-  if (!run(repository, ['git', 'archive', '--output', archive, release, ...paths])) {
+  if (!run(repository, ['git', 'archive', '--output', archive, commitOf(release), ...paths])) {
     throw new Error(`Cannot read release ${release} from Git. In a shallow clone, run git fetch --unshallow`)
   }
   mustRun(project, ['tar', '-xf', archive])
@@ -32,7 +33,7 @@ export function extractRelease(project: string, release: string, paths: readonly
 
 /** The hash of a folder's content in a release, or `undefined` if it has no such folder. */
 export function treeOf(release: string, path: string): string | undefined {
-  const command = ['rev-parse', '--verify', '--quiet', `${release}:${path}`]
+  const command = ['rev-parse', '--verify', '--quiet', `${commitOf(release)}:${path}`]
   return spawnSync('git', command, { cwd: repository, encoding: 'utf8' }).stdout.trim() || undefined
 }
 

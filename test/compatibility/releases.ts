@@ -3,8 +3,20 @@ import { join } from 'node:path'
 
 const folder = join(import.meta.dirname, 'releases')
 
-/** Every release, by the Git revision that names its folder. */
+/** The commits of the releases that are named by version. A clone may have no tags, so the checks use none. */
+const COMMITS: Readonly<Record<string, string>> = {
+  'v0.1.0': '524b3b8625a624430eaf72be8b758f42b4868fa4',
+}
+
+/** Every release, by the name of its folder: a version or an abbreviated commit. */
 export const releases: readonly string[] = readdirSync(folder).filter((name) => !name.startsWith('.'))
+
+/** The commit that holds a release's samples and tests. */
+export function commitOf(release: string): string {
+  const commit = COMMITS[release] ?? release
+  if (/^[\da-f]{7,40}$/.test(commit)) return commit
+  throw new Error(`Release ${release} has no commit. Add it to COMMITS in ${import.meta.filename}`)
+}
 
 /** The path of a file recorded from a release. */
 export function releaseFile(release: string, name: string): string {

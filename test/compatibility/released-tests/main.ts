@@ -1,5 +1,5 @@
 // Type-checks and runs the public-API tests of the releases against today's tarballs. Needs a build.
-//   pnpm check released-tests [VITEST ARGUMENTS, such as cache/informer -t resync]
+//   pnpm check released-tests [--release NAME] [VITEST ARGUMENTS, such as cache/informer -t resync]
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -7,6 +7,15 @@ import { packTarballs } from '../../../scripts/packaging/tarballs.ts'
 import { run } from '../project.ts'
 import { CONFIG_FILE, createProject } from './project.ts'
 import { selections } from './selection.ts'
+
+const given = process.argv.slice(2)
+const isOneRelease = given[0] === '--release'
+const vitestArguments = given.slice(isOneRelease ? 2 : 0)
+const selected = selections.filter(({ release }) => !isOneRelease || release === given[1])
+if (selected.length === 0) {
+  const names = selections.map(({ release }) => release).join(', ')
+  throw new Error(`--release must be one of ${names}; got ${given[1] ?? 'nothing'}`)
+}
 
 const folder = mkdtempSync(join(tmpdir(), 'released-'))
 const tarballs = packTarballs(folder)
@@ -19,10 +28,9 @@ const env = {
   KUBE_API: undefined,
   NODE_COMPILE_CACHE: join(folder, 'compile-cache'),
 }
-const vitestArguments = process.argv.slice(2)
 const covered = new Set<string>()
 const failures: string[] = []
-for (const [index, selection] of selections.entries()) {
+for (const [index, selection] of selected.entries()) {
   const project = join(folder, selection.release)
   createProject(project, selection, tarballs, covered)
   // A filter may select only files that a later release has already run.

@@ -8,14 +8,14 @@ import { expectedDifferences } from './expected-differences.ts'
 import { readModule } from './modules.ts'
 import type { TestFiles } from './narrow-config.ts'
 import { PublicApi } from './public-api.ts'
-import { UNTYPED_FILES, type Selection } from './selection.ts'
+import type { Selection } from './selection.ts'
 
 export const CONFIG_FILE = 'narrowed.config.js'
 const TEST_CODE = /\.test\.ts$|test-support\.ts$/
 
 /** `covered` holds the code of the tests that later releases run. Those are left out, and this release's are added. */
 export function createProject(project: string, selection: Selection, tarballs: Versions, covered: Set<string>): void {
-  const { release, supportPaths, excludedFiles, skippedTests } = selection
+  const { release, supportPaths, excludedFiles, skippedTests, untypedFiles } = selection
   const paths = PUBLIC_PACKAGES.map((name) => `packages/${name}`)
   extractRelease(project, release, [
     ...paths,
@@ -35,6 +35,7 @@ export function createProject(project: string, selection: Selection, tarballs: V
 
   const tests = find('packages/**/*.test.ts').filter((file) => !(file in excludedFiles))
   const publicTests = tests.filter((file) => !importsInternals(join(project, file), sources, api, selection))
+  const typedTests = publicTests.filter((file) => !untypedFiles.some((pattern) => pattern.test(file)))
   const selected = [...new Set([...publicTests, ...skippedTests.map(([file]) => file)])]
   const include = selected.filter((file) => !covered.has(codeOf(join(project, file))))
   for (const file of include) covered.add(codeOf(join(project, file)))
@@ -48,9 +49,13 @@ export function createProject(project: string, selection: Selection, tarballs: V
   // With its manifest in place, a package's own name would resolve to the release.
   for (const file of find('packages/*/{package,tsconfig}.json')) rmSync(join(project, file))
   cpSync(join(project, 'packages'), join(project, 'original'), { recursive: true })
+  for (const file of find('original/*/src/**/*.ts')) removeGlobalTypes(join(project, file))
   for (const file of ['narrow-config.ts', 'skip-tests.ts']) cpSync(join(import.meta.dirname, file), join(project, file))
   writeFiles(project, {
     ...Object.fromEntries(replacements),
+    // Tests start the command line by this path.
+    'packages/mock-server/src/cli/main.ts':
+      "import '../../../../node_modules/@freshread/mock-server/dist/cli/main.mjs'",
     [CONFIG_FILE]: [
       "import { narrowConfig } from './narrow-config.ts'",
       "import config from './vitest.config.ts'",
@@ -59,10 +64,16 @@ export function createProject(project: string, selection: Selection, tarballs: V
     'tsconfig.json': JSON.stringify({
       extends: './tsconfig.base.json',
       compilerOptions: { types: ['node'] },
-      files: [...find('packages/**/*.test-d.ts'), ...publicTests.filter((file) => !UNTYPED_FILES.test(file))],
+      files: [...find('packages/**/*.test-d.ts'), ...typedTests],
     }),
   })
   install(project, dependencies)
+}
+
+/** A release's global types would conflict with the tarballs', or hide that one of those is missing. */
+function removeGlobalTypes(file: string): void {
+  const code = readFileSync(file, 'utf8')
+  if (code.includes('declare global')) writeFileSync(file, code.replaceAll(/^declare global \{$[^]*?^\}$/gm, ''))
 }
 
 /** A test file and the test files that it repeats, without import paths, which change when files move. */

@@ -12,16 +12,19 @@ export interface Selection {
   /** Files that cannot run against a tarball, with the reason. */
   readonly excludedFiles: Readonly<Record<string, string>>
   readonly skippedTests: readonly SkippedTest[]
+  /** Tests that run without a type check, because they or their support code mix public and internal types. */
+  readonly untypedFiles: readonly RegExp[]
 }
-
-/** Tests that run without a type check, because their support code mixes public and internal types. */
-export const UNTYPED_FILES = /core.src.(cacher|delegator)/
 
 const client = 'packages/client/src'
 const server = 'packages/mock-server/src'
 
 const MOCKS_A_MODULE = "vi.mock() does not reach an installed package's imports"
 const RELOADS_A_MODULE = 'Reloads a source module'
+const READS_SERVICE_ACCOUNT =
+  "Redirects the path by spying on an internal call, and would otherwise read the machine's own service account"
+
+const CACHER_TESTS = /core.src.(cacher|delegator)/
 
 const testHelpers: Selection['testHelpers'] = {
   [`${client}/lib/clock.ts`]: ['delay'],
@@ -38,11 +41,7 @@ const testHelpers: Selection['testHelpers'] = {
 const skippedTests: readonly SkippedTest[] = [
   [`${client}/api/transport.test.ts`, 'sends a token as a subprotocol', 'Calls globalWebSocket'],
   [`${client}/integrations/connect.test.ts`, 'opens WebSockets with', 'Calls connectionOptions'],
-  [
-    `${client}/integrations/connect.test.ts`,
-    "uses the pod's service account",
-    "Redirects the path by spying on an internal call, and would otherwise read the machine's own service account",
-  ],
+  [`${client}/integrations/connect.test.ts`, "uses the pod's service account", READS_SERVICE_ACCOUNT],
   [`${client}/protocol/request-path.test.ts`, 'withResourceVersion', 'Calls withResourceVersion'],
   [`${server}/cluster/cluster.test.ts`, 'works over any fetch', 'Creates a ComponentManager'],
   [`${server}/cluster/kubelet/kubelet.test.ts`, '> matches ', 'Creates an ImageRegistry'],
@@ -75,10 +74,76 @@ const release51fb0dd: Selection = {
     [`${client}/session/pinning.test.ts`, 'pins at the newest version that a cache', 'Calls trackerOf'],
     [`${server}/cluster/cluster.test.ts`, 'does not spin while it waits', 'Spies on ComponentManager'],
   ],
+  untypedFiles: [CACHER_TESTS],
+}
+
+const release010: Selection = {
+  release: 'v0.1.0',
+  supportPaths: release51fb0dd.supportPaths,
+  testHelpers: {
+    ...release51fb0dd.testHelpers,
+    [`${client}/api/access/decision-cache.ts`]: ['ALLOW_TTL_MS'],
+    [`${client}/api/transport/read-stream.ts`]: ['readStream'],
+    [`${client}/api/transport/reply.ts`]: ['watchEvents'],
+    [`${client}/api/transport/websocket.ts`]: ['globalWebSocket'],
+    [`${client}/cache/store/object-key.ts`]: ['storeKey'],
+    [`${client}/cache/views/view-of-informers.ts`]: ['acceptingSharedParts'],
+    [`${client}/lib/digest.ts`]: ['digest'],
+    [`${client}/operator/shard-assignment.ts`]: ['shardOf'],
+    [`${client}/protocol/json-lines.ts`]: ['textLines', 'textOf'],
+    [`${client}/protocol/shard-selector.ts`]: ['isInShard', 'parseShardSelector'],
+    [`${client}/protocol/timestamp.ts`]: ['timestamp'],
+    [`${client}/session/token/token.ts`]: ['decodeToken'],
+    [`${server}/apiserver/patch/json-patch.ts`]: ['patchJson'],
+    [`${server}/cluster/controllers/deployment/revisions.ts`]: ['REVISION'],
+  },
+  excludedFiles: {
+    'packages/client/test/tanstack-query-5.0.vite.test.ts': MOCKS_A_MODULE,
+    'packages/core/src/clock.vite.test.ts': RELOADS_A_MODULE,
+    [`${server}/hosts/msw/handlers-msw2.vite.test.ts`]: MOCKS_A_MODULE,
+  },
+  skippedTests: [
+    [`${client}/api/resource/discovery.test.ts`, 'keeps nothing of a version', 'Calls transportOf'],
+    [`${client}/api/transport/transport.test.ts`, 'sends a token as a subprotocol', 'Calls globalWebSocket'],
+    [`${client}/cache/views/namespace-selector-view.test.ts`, 'keeps no history of the other', 'Calls trackerOf'],
+    [`${client}/cache/wait/wait-for.test.ts`, 'ignores a condition from an earlier', 'Calls hasCondition'],
+    [`${client}/cache/wait/wait-for.test.ts`, 'judges ', 'Calls rolloutStatusOf'],
+    [`${client}/cache/wait/wait-for.test.ts`, 'treats an object without a status', 'Calls hasCondition'],
+    [`${client}/cache/wait/wait-for.test.ts`, 'describes ', 'Calls describeState'],
+    [`${client}/controller/scheduling.test.ts`, 'the queue loses no key', 'Creates a WorkQueue'],
+    [
+      `${client}/extension/manifests/operator-manifests.test.ts`,
+      "fit runOperator's defaults",
+      'Calls resolveOperatorSettings',
+    ],
+    [`${client}/integrations/connect.vite.test.ts`, 'opens WebSockets with', 'Calls connectionOptions'],
+    [`${client}/integrations/connect.vite.test.ts`, "uses the pod's service account", READS_SERVICE_ACCOUNT],
+    [`${client}/integrations/connect.vite.test.ts`, 'stops waiting for a login', 'Spies on CredentialCache'],
+    [`${client}/integrations/connect.vite.test.ts`, 'an operator counts a second client', 'Calls isRefusalOfOther'],
+    [`${client}/integrations/connect.vite.test.ts`, 'a write whose term has ended', 'Calls registerTerm'],
+    [`${client}/operator/shards.test.ts`, 'is even, and the same for any order', 'Calls assignShards'],
+    [`${client}/operator/shards.test.ts`, 'of keys to shards never changes', 'Tests shardOf, a test helper here'],
+    [`${client}/protocol/request-path.test.ts`, 'withResourceVersion', 'Calls withResourceVersion'],
+    [`${client}/session/request/pinning.test.ts`, 'pins at the newest version that a cache', 'Calls trackerOf'],
+    [`${client}/session/tracker/cache-lag.test.ts`, 'CacheLag >', 'Creates a CacheLag'],
+    ['packages/client/test/connect-interception.test.ts', 'off earlier HTTP/2 connections', 'Creates an HttpClient'],
+    ['packages/client/test/identities.test.ts', 'an access review agrees with the read', 'Calls authorize'],
+    ['packages/client/test/resource-schemas.test.ts', 'the schema of every built-in type', 'Reads SCHEMAS'],
+    ['packages/client/test/zod-4.2.vite.test.ts', 'schemas >', 'Calls structuralSchema'],
+    [`${server}/cluster/cluster.slow.test.ts`, 'does not spin while it waits', 'Spies on ComponentManager'],
+    [`${server}/cluster/cluster.slow.test.ts`, 'works over any fetch', 'Creates a ComponentManager'],
+    [`${server}/cluster/kubelet/kubelet.slow.test.ts`, '> matches ', 'Creates an ImageRegistry'],
+    [`${server}/cluster/scheduler/scheduler.test.ts`, 'counts sidecars', 'Calls podRequests'],
+    [`${server}/control/access.test.ts`, 'redaction covers every', 'Calls redactHeaders'],
+    [`${server}/hosts/msw/answers-arrive.test.ts`, 'is a Status all the same', 'Calls fetchThrough'],
+    [`${server}/hosts/msw/test-suites.test.ts`, 'even if it closes synchronously', 'Calls idle-sockets.ts'],
+  ],
+  untypedFiles: [CACHER_TESTS, /client.test.behaviours\./, /legacy-exchange/, /zod-4\.2/],
 }
 
 /** Newest first. A file that a later release has unchanged runs only there. */
 export const selections: readonly Selection[] = [
+  release010,
   {
     ...release51fb0dd,
     release: 'cf41204',
@@ -113,5 +178,6 @@ export const selections: readonly Selection[] = [
       [`${client}/runtime/wait-for.test.ts`, 'ignores a condition from an earlier', 'Calls hasCondition'],
       [`${client}/runtime/wait-for.test.ts`, 'judges ', 'Calls rolloutStatusOf'],
     ],
+    untypedFiles: [CACHER_TESTS],
   },
 ]

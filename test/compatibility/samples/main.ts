@@ -1,11 +1,10 @@
 // Runs the examples and documentation samples of each release, unchanged, against today's tarballs. Needs a build.
-//   node test/compatibility/samples/main.ts [--recipes] [--languages python,go,…] [REVISION…]
+//   node test/compatibility/samples/main.ts [--recipes] [--languages python,go,…] [RELEASE…]
 import { existsSync, globSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { packTarballs } from '../../../scripts/packaging/tarballs.ts'
-import { readManifest, ROOT } from '../../../scripts/packaging/workspace.ts'
 import { run, treeOf } from '../project.ts'
 import { releases } from '../releases.ts'
 import { createProject } from './project.ts'
@@ -30,11 +29,6 @@ const tarballs = packTarballs(folder)
 /** The content hashes of the example folders that have run. Releases share many of them. */
 const testedExamples = new Set<string | undefined>()
 for (const release of positionals.length > 0 ? positionals : releases) {
-  // A release is recorded before it is tagged. Until then, its samples are the working tree's, which the tests run.
-  if (release === `v${readManifest(ROOT).version}` && !treeOf(release, 'examples')) {
-    console.log(`skipped: ${release} has no tag yet`)
-    continue
-  }
   const project = join(folder, release)
   createProject(project, release, tarballs)
   for (const command of commandsFor(project, claimExamples(project, release))) {
