@@ -14,7 +14,7 @@ const SPARE_MS = 1000
 /** How long any attempt may take while the cache is stalled. */
 const STALLED_ATTEMPT_MS = SERVER_WAIT_MS + SPARE_MS
 /** A healthy cache responds sooner. It is less than `SPARE_MS`, so a read that has a second to spare can afford it. */
-const BRIEF_PIN_MS = 800
+export const BRIEF_PIN_MS = 800
 
 interface Backoff {
   readonly retries: number
@@ -110,6 +110,7 @@ export interface PolicyState {
  * - With less than eight seconds, not even one such attempt fits. The pin then gets 800 ms, or 400 to 800 ms in a LIST.
  * - A longer attempt shows a slow server, which would be just as slow without the pin. The session abandons it only
  *   one second before the deadline.
+ * - If the cache has stalled and the server also needs more than a second for each request, the time may not suffice.
  * - A timeout of three seconds or less does not limit the pin, and neither does any timeout with `fallback: 'error'`.
  *
  * **Other URLs**

@@ -81,6 +81,9 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    * Pass `true` to share reads through undici, a `KubeClient` with `fetch` or `axios`, or your own fetch, dispatcher,
    * agent, axios adapter, `transport`, `httpApi` or authenticator. `Request` objects, axios streams and client-node
    * clusters with `proxy-url` are never shared.
+   *
+   * If the first caller aborts an attempt that was sent before the others joined, they send it again in the time that
+   * they have left.
    */
   readonly share?: boolean
   /**

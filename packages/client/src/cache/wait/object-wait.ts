@@ -4,9 +4,12 @@ import { pathSegment } from '../../api/transport/paths.ts'
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import { matchFields } from '../../api/resource/selectors.ts'
 import { outlastTransientErrors } from '../../api/transport/transient-errors.ts'
-import { type CallLimits, abortable, withDeadline } from '../../lib/deadline.ts'
+import { startTimer } from '../../lib/clock.ts'
+import { type CallLimits, abortable, deadlineOf, withDeadline } from '../../lib/deadline.ts'
 import { messageOf } from '../../lib/platform.ts'
+import { onAbort } from '../../lib/signal.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
+import { BRIEF_PIN_MS, SERVER_WAIT_MS } from '../../retry/policy.ts'
 import type { ResponseEvent } from '../../session/session-events.ts'
 import { Informer } from '../informer.ts'
 import { describeState } from './object-state.ts'
@@ -94,17 +97,18 @@ export class ObjectWait<T extends KubeObject> {
     const informer = this.#informer
     const ended = new AbortController()
     const met = new Promise<T | undefined>((resolve, reject) => {
-      const onChange = (): void => {
-        if (!informer.synced) return
+      const onObjects = (objects: readonly T[]): void => {
         const isFirst = !this.#lastSeen
         try {
-          const object = this.#find()
+          const object = this.#find(objects)
           if (this.#check(object)) resolve(object)
           else if (isFirst && !object) void this.#checkNamespace(ended.signal)
         } catch (error) {
           reject(error as Error)
         }
       }
+      const onChange = (): void => void (informer.synced && onObjects(informer.store.list()))
+      if ((deadlineOf(signal)?.timeoutMs ?? 0) > SERVER_WAIT_MS) this.#listIfStalled(onObjects, ended.signal)
       for (const event of ['synced', 'add', 'update', 'delete'] as const) informer.on(event, onChange)
       // Only a closed client stops it before the wait has ended.
       informer.on('connection', (state) => state === 'stopped' && reject(informer.lastError as Error))
@@ -118,9 +122,27 @@ export class ObjectWait<T extends KubeObject> {
     }
   }
 
-  #find(): T | undefined {
+  /**
+   * If the server's cache has stalled, an informer waits for it twice: in its first watch, and in the list that follows.
+   * A deadline may not allow for both, so this lists meanwhile. The informer reports any error that lasts.
+   */
+  #listIfStalled(onObjects: (objects: readonly T[]) => void, signal: AbortSignal): void {
+    const informer = this.#informer
+    const list = async (): Promise<void> => {
+      if (informer.synced || informer.lastError || this.#attemptError || this.#lastSeen) return
+      const { items } = await this.#resource.list({ ...informer.selection, consistent: true, signal }).all()
+      if (!informer.synced && !signal.aborted) onObjects(items)
+    }
+    const { clock } = this.#resource.client.session.options
+    onAbort(
+      signal,
+      startTimer(clock, () => void list().catch(() => {}), BRIEF_PIN_MS),
+    )
+  }
+
+  #find(objects: readonly T[]): T | undefined {
     // Some aggregated APIs ignore field selectors.
-    const named = this.#informer.store.list().filter(({ metadata }) => metadata?.name === this.#name)
+    const named = objects.filter(({ metadata }) => metadata?.name === this.#name)
     const namespaces = named.flatMap(({ metadata }) => metadata?.namespace || [])
     if (this.#resource.namespace || namespaces.length === 0) return named[0]
     this.#namespace ??= this.#assumeNamespace(namespaces)

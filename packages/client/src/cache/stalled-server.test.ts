@@ -1,0 +1,73 @@
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { settle, startCluster } from '../../test/cluster.ts'
+import { clientOf } from '../../test/kube.ts'
+import { Controller } from '../controller/controller.ts'
+import { KubeCache } from './views/kube-cache.ts'
+import { waitFor, waitForDeletion } from './wait/wait-for.ts'
+
+const timeoutMs = 5000
+const theme = { metadata: { name: 'theme' } }
+
+async function start(emulatedVersion: string) {
+  const cluster = await startCluster({ emulatedVersion })
+  const cache = new KubeCache()
+  onTestFinished(async () => {
+    await cache.close()
+    await cluster.close()
+  })
+  const maps = clientOf(cluster, { warn() {} }).resource('v1', 'configmaps', { namespace: 'default' })
+  const run = <T>(promise: Promise<T>) => settle(cluster.clock, promise)
+  const freezeAndWrite = () => (cluster.kube.control.freeze(), run(maps.create(theme)))
+  return { maps, view: cache.of(maps), run, freezeAndWrite }
+}
+
+describe.each(['1.29', '1.37', '1.38'])('with a frozen cache and five seconds on Kubernetes %s', (version) => {
+  describe.each([true, false])('a view (loaded: %s)', (isLoaded) => {
+    it('gets the written object', async () => {
+      const { view, run, freezeAndWrite } = await start(version)
+      if (isLoaded) await run(view.list())
+      await freezeAndWrite()
+      expect(await run(view.get('theme', { timeoutMs }))).toMatchObject(theme)
+    })
+
+    it('lists the written object', async () => {
+      const { view, run, freezeAndWrite } = await start(version)
+      if (isLoaded) await run(view.list())
+      await freezeAndWrite()
+      expect(await run(view.list({ timeoutMs }))).toMatchObject([theme])
+    })
+  })
+
+  it('waitFor sees the written object', async () => {
+    const { maps, run, freezeAndWrite } = await start(version)
+    await freezeAndWrite()
+    expect(await run(waitFor(maps, 'theme', (object) => object !== undefined, { timeoutMs }))).toMatchObject(theme)
+  })
+
+  it('waitForDeletion sees the delete', async () => {
+    const { maps, run, freezeAndWrite } = await start(version)
+    await freezeAndWrite()
+    await run(maps.delete('theme'))
+    await expect(run(waitForDeletion(maps, 'theme', { timeoutMs }))).resolves.toBeUndefined()
+  })
+
+  it('a reconcile lists its own write', async () => {
+    const { maps, view, run, freezeAndWrite } = await start(version)
+    await run(maps.create({ metadata: { name: 'trigger' } }))
+    const stop = new AbortController()
+    onTestFinished(() => stop.abort())
+    const listed = new Promise((resolve, reject) => {
+      const reconcile = async (_: unknown, { signal }: { signal: AbortSignal }) => {
+        await freezeAndWrite()
+        await maps
+          .list({ signal })
+          .all()
+          .then(({ items }) => resolve(items), reject)
+      }
+      void new Controller({ for: view, timeoutMs: 6000, reconcile }).run({ signal: stop.signal })
+    })
+    expect(await run(listed)).toContainEqual(
+      expect.objectContaining({ metadata: expect.objectContaining(theme.metadata) }),
+    )
+  })
+})
