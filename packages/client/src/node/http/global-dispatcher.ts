@@ -4,6 +4,7 @@ import type { ConnectionOptions } from 'node:tls'
 import { globalDispatcher, plainAgentOptions } from '../../adapters/undici-internals.ts'
 import { type WebSocketLike, globalWebSocket } from '../../api/transport/websocket.ts'
 import { BodyReader } from './body-reader.ts'
+import { SAFE_SIZE, exceeds, sizeOf } from './header-size.ts'
 import type { HeaderRecord, HttpResponse, Pool } from './types.ts'
 
 interface Dispatcher {
@@ -39,13 +40,10 @@ export const globalDispatcherPool: Pool = {
   async send({ url: { origin, pathname, search }, ...request }) {
     // Over HTTP/2, undici joins repeated headers, which changes the caller's identity.
     const isRepeated = Object.values(request.headers).some(Array.isArray)
-    const options = {
-      ...request,
-      origin,
-      path: pathname + search,
-      bodyTimeout: 0,
-      ...(isRepeated && { allowH2: false }),
-    }
+    const path = pathname + search
+    // A gateway may close a shared HTTP/2 connection because of one large request.
+    const isLarge = exceeds(sizeOf({ ...request.headers, ':path': path }), SAFE_SIZE)
+    const options = { ...request, origin, path, bodyTimeout: 0, ...((isRepeated || isLarge) && { allowH2: false }) }
     const { statusCode: status, headers, body } = await (globalDispatcher() as Dispatcher).request(options)
     return { status, headers, body: new BodyReader(body, request.signal) }
   },

@@ -3,12 +3,17 @@ import type { Socket } from 'node:net'
 import { codedError } from '../../lib/coded-error.ts'
 import { onAbort } from '../../lib/signal.ts'
 import { BodyReader, closedEarly } from './body-reader.ts'
+import { HEADER_OVERHEAD_BYTES, type HeaderSize, SAFE_SIZE, exceeds, including, sizeOf } from './header-size.ts'
 import { Http2Health } from './http2-health.ts'
 import { announceHttp2Request } from './interception.ts'
 import { MAX_REQUEST_HEADER_BYTES, MAX_RESPONSE_HEADER_BYTES, READ_AHEAD_BYTES } from './limits.ts'
 import type { HeaderRecord, HttpRequest, HttpResponse } from './types.ts'
 
 const { NGHTTP2_CANCEL, NGHTTP2_REFUSED_STREAM, NGHTTP2_STREAM_STATE_IDLE } = http2.constants
+const { NGHTTP2_COMPRESSION_ERROR, NGHTTP2_ENHANCE_YOUR_CALM } = http2.constants
+
+/** The GOAWAY codes and the statuses with which servers refuse a URL or headers for their size. */
+const TOO_LARGE = { codes: [NGHTTP2_ENHANCE_YOUR_CALM, NGHTTP2_COMPRESSION_ERROR], statuses: [400, 414, 431] }
 
 /** Go's value. With the protocol's 64 KiB windows, a large list needs many round trips. */
 const CONNECTION_WINDOW_BYTES = 2 ** 30
@@ -16,8 +21,8 @@ const CONNECTION_WINDOW_BYTES = 2 ** 30
 /** Node resets new streams while more than this is queued, and its default is only three large objects. */
 const MAX_SESSION_MEMORY_MB = 4096
 
-/** RFC 9113 counts this much for each header, besides its name and value. */
-const HEADER_OVERHEAD_BYTES = 32
+/** Node reports this value for a server that announces no limit for headers. */
+const NO_LIMIT = 2 ** 32 - 1
 
 /** A client's stream identifiers are odd, have 31 bits and cannot be reused. */
 const LAST_STREAM_ID = 2 ** 31 - 1
@@ -43,6 +48,10 @@ export class Http2Connection {
   #maxStreams = 0
   #lastStreamId = 0
   #maxHeaderBytes = MAX_REQUEST_HEADER_BYTES
+  /** A larger request might end the connection. `undefined` if the server has announced its limit. */
+  #safeSize: HeaderSize | undefined = SAFE_SIZE
+  /** The size of such a request, which has the connection to itself until the server has accepted it. */
+  #reservation: HeaderSize | undefined
   #goaway: { readonly code: number; readonly lastStreamId: number } | undefined
   #isClosing = false
   #wasUsedSinceCheck = false
@@ -65,9 +74,10 @@ export class Http2Connection {
     this.health = new Http2Health(session, socket, () => this.#closeIfIdle())
     session.unref()
     session.on('connect', () => session.destroyed || session.setLocalWindowSize(CONNECTION_WINDOW_BYTES))
-    session.on('remoteSettings', ({ maxConcurrentStreams = Infinity, maxHeaderListSize }) => {
+    session.on('remoteSettings', ({ maxConcurrentStreams = Infinity, maxHeaderListSize = NO_LIMIT }) => {
       this.#maxStreams = maxConcurrentStreams
       this.#maxHeaderBytes = Math.min(maxHeaderListSize || Infinity, MAX_REQUEST_HEADER_BYTES)
+      if (maxHeaderListSize < NO_LIMIT) this.#trustAnnouncedLimit()
       if (this.#streams.size > this.#maxStreams) this.#failQueuedStreams()
     })
     this.ready = new Promise((resolve, reject) => {
@@ -89,26 +99,41 @@ export class Http2Connection {
   get hasCapacity(): boolean {
     const isOpen = !this.#goaway && !this.#session.closed && !this.#session.destroyed && !this.#socket.destroyed
     const hasRoom = this.#streams.size < this.#maxStreams && this.#lastStreamId < LAST_STREAM_ID
-    return isOpen && hasRoom && !this.health.isSuspect
+    return isOpen && hasRoom && !this.#reservation && !this.health.isSuspect
+  }
+
+  /** Whether the request can be sent now, without putting other requests at risk. */
+  canSend(request: HttpRequest): boolean {
+    return this.hasCapacity && (this.#streams.size === 0 || !this.#isRisky(sizeOf(headerBlockOf(request))))
   }
 
   /** Resolves with `undefined` if the server declares that it has not processed the request. */
   send(request: HttpRequest): Promise<HttpResponse | undefined> {
     const { method, signal, url } = request
     return new Promise((resolve, reject) => {
-      const stream = this.#openStream(request)
+      const block = headerBlockOf(request)
+      const size = sizeOf(block)
+      // Node or the server would close the connection, which other users share.
+      if (size.total > this.#maxHeaderBytes) throw headersTooLarge(`the limit of ${this.#maxHeaderBytes} bytes`)
+      const stream = this.#openStream(request, block)
+      if (this.#isRisky(size)) this.#reservation = size
+      const isAlone = (): boolean => this.#reservation === size
       const removeAbortListener = onAbort(signal, () => {
         if (!stream.closed) this.#listener.onAbandoned()
         cancel(stream)
       })
       const onFailure = (error?: Error): void => {
-        if (this.#isUnprocessed(stream)) resolve(undefined)
+        if (isAlone()) this.close()
+        if (isAlone() && TOO_LARGE.codes.includes(this.#goaway?.code ?? 0))
+          reject(headersTooLarge(`the limit of the server or a gateway, with ${size.total} bytes`))
+        else if (this.#isUnprocessed(stream)) resolve(undefined)
         else reject(error ?? closedEarly())
       }
       stream.on('error', onFailure).on('close', onFailure).on('close', removeAbortListener)
       stream.on('response', (headers) => {
         const status = Number(headers[':status'])
         delete headers[':status']
+        if (isAlone()) this.#endReservation(size, status)
         // An abort is the normal end of a watch or a followed log.
         if (/[?&](watch|follow)(=|&|$)/.test(url.search)) removeAbortListener()
         stream.off('error', onFailure).off('close', onFailure)
@@ -129,19 +154,24 @@ export class Http2Connection {
     if (this.#streams.size === 0) this.#session.destroy()
   }
 
-  #openStream({ url, method, headers, body }: HttpRequest): ClientHttp2Stream {
-    const path = url.pathname + url.search
-    announceHttp2Request({ origin: url.origin, method, path }, this.#socket)
-    const block: Record<string, string | string[]> = {
-      ':method': method,
-      ':authority': headers['host'] ?? url.host,
-      ':path': path,
-    }
-    for (const name in headers) if (!HTTP1_HEADERS.has(name)) block[name] = headers[name]!
-    // Node or the server would close the connection, which other users share.
-    if (sizeOf(block) > this.#maxHeaderBytes) {
-      throw codedError('HEADERS_TOO_LARGE', `the URL and headers exceed the limit of ${this.#maxHeaderBytes} bytes`)
-    }
+  #isRisky(size: HeaderSize): boolean {
+    return this.#safeSize !== undefined && exceeds(size, this.#safeSize)
+  }
+
+  #trustAnnouncedLimit(): void {
+    this.#safeSize = undefined
+    if (this.#reservation && this.#reservation.total <= this.#maxHeaderBytes) this.#reservation = undefined
+  }
+
+  #endReservation(size: HeaderSize, status: number): void {
+    // A server may close the connection after it has sent its refusal.
+    if (TOO_LARGE.statuses.includes(status)) return this.close()
+    this.#safeSize &&= including(this.#safeSize, size)
+    this.#reservation = undefined
+  }
+
+  #openStream({ url, method, body }: HttpRequest, block: HeaderRecord): ClientHttp2Stream {
+    announceHttp2Request({ origin: url.origin, method, path: url.pathname + url.search }, this.#socket)
     const stream = this.#session.request(block, { endStream: body === undefined })
     if (body !== undefined) stream.end(body)
     this.#wasUsedSinceCheck = true
@@ -178,15 +208,18 @@ export class Http2Connection {
   }
 }
 
-/** RFC 9113, section 6.5.2. */
-function sizeOf(headers: HeaderRecord): number {
-  let size = 0
-  for (const name in headers) {
-    const values = headers[name]!
-    for (const value of Array.isArray(values) ? values : [values])
-      size += name.length + String(value).length + HEADER_OVERHEAD_BYTES
+function headerBlockOf({ url, method, headers }: HttpRequest): HeaderRecord {
+  const block: Record<string, string | string[]> = {
+    ':method': method,
+    ':authority': headers['host'] ?? url.host,
+    ':path': url.pathname + url.search,
   }
-  return size
+  for (const name in headers) if (!HTTP1_HEADERS.has(name)) block[name] = headers[name]!
+  return block
+}
+
+function headersTooLarge(limit: string): Error {
+  return codedError('HEADERS_TOO_LARGE', `the URL and headers exceed ${limit}`)
 }
 
 /**

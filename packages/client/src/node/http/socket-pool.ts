@@ -74,7 +74,7 @@ export class SocketPool implements Pool {
     for (let attempts = 0; attempts < MAX_ATTEMPTS;) {
       request.signal?.throwIfAborted()
       const mayShare = lostConnections < MAX_LOST_CONNECTIONS
-      const connection = mayShare ? [...this.#http2].find(({ hasCapacity }) => hasCapacity) : undefined
+      const connection = mayShare ? [...this.#http2].find((each) => each.canSend(request)) : undefined
       const pending = mayShare && !connection ? this.#pendingConnection() : undefined
       if (pending) {
         await abortable(pending, request.signal).catch((error: unknown) => {

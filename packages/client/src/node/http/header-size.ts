@@ -1,0 +1,47 @@
+// A gateway may limit the size of a request's URL and headers without announcing it. Over HTTP/2, nginx and Envoy then
+// close the whole connection, because they cannot keep its header compression in step.
+import type { HeaderRecord } from './types.ts'
+
+/** RFC 9113 counts this much for each header, besides its name and value. */
+export const HEADER_OVERHEAD_BYTES = 32
+
+export interface HeaderSize {
+  /** The path and query. */
+  readonly target: number
+  readonly largestHeader: number
+  /** RFC 9113, section 6.5.2. */
+  readonly total: number
+}
+
+/** Within the defaults of common gateways. nginx allows 8 KiB for each, and allowed 4 KiB before version 1.19.7. */
+export const SAFE_SIZE: HeaderSize = { target: 4096, largestHeader: 4096, total: 8192 }
+
+/** Measures an HTTP/2 header block, which includes `:path`. */
+export function sizeOf(block: HeaderRecord): HeaderSize {
+  let [largestHeader, total] = [0, 0]
+  for (const name in block) {
+    const values = block[name]!
+    for (const value of Array.isArray(values) ? values : [values]) {
+      const size = name.length + String(value).length + HEADER_OVERHEAD_BYTES
+      total += size
+      if (name !== ':path') largestHeader = Math.max(largestHeader, size)
+    }
+  }
+  return { target: block[':path']!.length, largestHeader, total }
+}
+
+export function exceeds(size: HeaderSize, limit: HeaderSize): boolean {
+  return size.target > limit.target || size.largestHeader > limit.largestHeader || size.total > limit.total
+}
+
+/**
+ * Raises a limit after the server has accepted a request, because a large token is part of every request. A long URL
+ * proves nothing about the next one: the gateway measures it compressed, and selectors compress unequally.
+ */
+export function including(limit: HeaderSize, accepted: HeaderSize): HeaderSize {
+  return {
+    target: limit.target,
+    largestHeader: Math.max(limit.largestHeader, accepted.largestHeader),
+    total: Math.max(limit.total, accepted.total),
+  }
+}
