@@ -13,7 +13,10 @@ async function send(url: string, defaults: CreateAxiosDefaults, data: unknown = 
     config = sent
     return { data, status: 200, statusText: 'OK', headers: {}, config }
   }
-  const response = await axiosTransport(axios.create({ ...defaults, adapter }), BASE).fetch(url, {})
+  const response = await axiosTransport(axios.create({ ...defaults, adapter }), {
+    baseURL: BASE,
+    maxResponseBytes: MAX_BODY_SIZE,
+  }).fetch(url, {})
   return { response, config, url: axios.getUri(config) }
 }
 
@@ -53,7 +56,9 @@ it("lifts the instance's limits for a watch", async () => {
 
 it("reports axios's refusal of an oversized body with the remedy", async () => {
   const adapter = () => Promise.reject(new Error(`maxContentLength size of ${MAX_BODY_SIZE} exceeded`))
-  await expect(axiosTransport(axios.create({ adapter }), BASE).fetch(PODS, {})).rejects.toThrow(/500 MiB; page lists/)
+  await expect(
+    axiosTransport(axios.create({ adapter }), { baseURL: BASE, maxResponseBytes: MAX_BODY_SIZE }).fetch(PODS, {}),
+  ).rejects.toThrow(/500 MiB; page lists/)
 })
 
 it.each([

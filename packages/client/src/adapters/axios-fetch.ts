@@ -1,12 +1,15 @@
 import { isBlob, isBytes, isWebStream, jsonOf, messageOf } from '../lib/platform.ts'
 import { toJsonText } from '../protocol/json.ts'
 import { onAbort } from '../lib/signal.ts'
-import { MAX_BODY_SIZE, bodyTooLarge } from '../protocol/body.ts'
+import { bodyTooLarge } from '../protocol/body.ts'
 import { type ByteStream, textOf } from '../protocol/json-lines.ts'
+import { isWrite } from '../protocol/redirect.ts'
 import { isPassedOn, parseRequest } from '../protocol/request-path.ts'
+import { type Guard, lengthGuard, methodGuard } from './axios-guards.ts'
 import type { ResponseHead } from './fetch-response.ts'
 import { type HttpTransport, RawResponse, type TransportRequest, rawTransport } from './http-transport.ts'
 import { isNetworkFailure } from './network-error.ts'
+import { sendKeepingMethod } from './redirected-write.ts'
 import { isStream, toWebStream } from './streams.ts'
 
 /** An instance of any copy of axios 1, with its ESM or CommonJS types. */
@@ -24,40 +27,64 @@ interface AxiosResponse extends ResponseHead {
   readonly data: unknown
 }
 
+/** The defaults that this module reads besides those of `AxiosLike`. */
+interface Defaults {
+  readonly maxContentLength?: number
+  readonly maxRedirects?: number
+  readonly fetchOptions?: { readonly redirect?: string }
+  readonly transformRequest?: unknown
+}
+
 /**
  * Returns a transport that uses an axios instance's interceptors, agents and defaults. It does not change the instance,
  * and bypasses a session attached to it.
  */
-export function axiosTransport(instance: AxiosLike, baseURL: string): HttpTransport {
-  const send = async (url: string, { method, headers, body, signal }: TransportRequest): Promise<RawResponse> => {
-    const isStreamed = isLongRunning(method, url, baseURL)
+export function axiosTransport(
+  instance: AxiosLike,
+  { baseURL, maxResponseBytes: limit }: { readonly baseURL: string; readonly maxResponseBytes: number },
+): HttpTransport {
+  const sendOnce = async (url: string, request: TransportRequest): Promise<RawResponse> => {
+    const { method, headers, body, signal, redirect } = request
+    // The base may have an API path of its own.
+    const resource = parseRequest(method, url.replace(baseURL, 'http://server'))
+    const isStreamed = !!resource && (resource.verb === 'watch' || isPassedOn(resource))
+    const { transformRequest = [] } = instance.defaults as Defaults
+    let guard: Guard | undefined
+    if (isWrite(method)) guard = methodGuard(method)
+    else if (resource?.verb === 'list' && method !== 'HEAD') guard = lengthGuard(limit)
     // axios would add a listener per request to a signal that many calls may share. A stream outlives this function.
     const own = signal && !isStreamed ? new AbortController() : undefined
     const removeAbortListener = own && onAbort(signal, () => own.abort(signal?.reason))
-    const response = await requestRaw(instance, {
+    const config = {
       ...urlConfig(instance, url),
-      ...(isStreamed ? streamConfig(instance) : bufferConfig(instance)),
+      ...(isStreamed ? streamConfig(instance) : bufferConfig(instance, limit)),
+      ...(guard && { transformRequest: [transformRequest, guard.transformRequest].flat() }),
+      ...(redirect && isWrite(method) && { fetchOptions: { redirect } }),
       method,
       headers: { ...headers },
       data: body ?? undefined,
       ...(signal && { signal: own?.signal ?? signal }),
       freshRead: false,
       'axios-retry': { retries: 0 },
-    }).finally(() => {
+    }
+    const response = await requestRaw(instance, config, limit, guard).finally(() => {
+      guard?.release?.()
       removeAbortListener?.()
       signal?.throwIfAborted()
     })
     return new RawResponse(headOf(response), toBody(await response.data))
   }
+  const send = (url: string, request: TransportRequest): Promise<RawResponse> =>
+    followsRedirects(instance) ? sendKeepingMethod(sendOnce, url, request, 'same-origin') : sendOnce(url, request)
   return rawTransport(send, { defaultHeader: (name) => defaultHeader(instance, name) })
 }
 
 /** Returns the server's last response, even if interceptors unwrap it or replace its error with their own. */
-async function requestRaw(instance: AxiosLike, config: object): Promise<AxiosResponse> {
+async function requestRaw(instance: AxiosLike, config: object, limit: number, guard?: Guard): Promise<AxiosResponse> {
   let last: AxiosResponse | undefined
   const transformResponse = (body: unknown, headers: AxiosResponse['headers'], status: number): unknown => {
     // An interceptor that resends the request would leave an unread stream holding its connection.
-    const data = status >= 400 && isStream(body) ? textOf(body as ByteStream).catch(() => '') : body
+    const data = status >= 400 && isStream(body) ? textOf(body as ByteStream, limit).catch(() => '') : body
     if (status) last = { status, headers, data }
     return jsonOf(data) ?? data
   }
@@ -67,7 +94,10 @@ async function requestRaw(instance: AxiosLike, config: object): Promise<AxiosRes
     const isReplacement = typeof result?.status === 'number' && result.headers && result.status !== last?.status
     return isReplacement || !last ? result : last
   } catch (error) {
-    if (messageOf(error) === `maxContentLength size of ${MAX_BODY_SIZE} exceeded`) throw bodyTooLarge()
+    const outcome = guard?.outcome
+    if (outcome && 'status' in outcome) return { ...outcome, data: '' }
+    if (outcome) throw outcome
+    if (messageOf(error) === `maxContentLength size of ${limit} exceeded`) throw bodyTooLarge(limit)
     const response = last ?? (Object(error) as { response?: AxiosResponse }).response
     if (!response || response.status < 300 || isNetworkFailure(error)) throw error
     return response
@@ -89,15 +119,14 @@ function remainingParams(params: object, url: string): object {
   return Object.assign(Object.create({}) as object, Object.fromEntries(Object.entries(params).filter(isKept)))
 }
 
-function isLongRunning(method: string, url: string, baseURL: string): boolean {
-  // The base may have an API path of its own.
-  const request = parseRequest(method, url.replace(baseURL, 'http://server'))
-  return !!request && (request.verb === 'watch' || isPassedOn(request))
+function followsRedirects({ defaults }: AxiosLike): boolean {
+  const { maxRedirects, fetchOptions: { redirect = 'follow' } = {} } = defaults as Defaults
+  return maxRedirects !== 0 && redirect === 'follow'
 }
 
-function bufferConfig({ defaults }: AxiosLike): object {
-  const { maxContentLength: limit = -1 } = defaults as { maxContentLength?: number }
-  return { responseType: 'text', maxContentLength: limit < 0 ? MAX_BODY_SIZE : Math.min(limit, MAX_BODY_SIZE) }
+function bufferConfig({ defaults }: AxiosLike, limit: number): object {
+  const { maxContentLength: own = -1 } = defaults as Defaults
+  return { responseType: 'text', maxContentLength: own < 0 ? limit : Math.min(own, limit) }
 }
 
 /** Limits meant for ordinary responses would cut a watch short, and the xhr adapter cannot stream. */

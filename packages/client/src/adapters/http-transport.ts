@@ -3,7 +3,8 @@ import type { HeaderLookup } from '../protocol/headers.ts'
 import type { ChunkSource } from '../protocol/json-lines.ts'
 import { callFetch } from './call-fetch.ts'
 import { type ResponseHead, createResponse } from './fetch-response.ts'
-import { type Fetch, type TransportTraits, describeTransport, traitsOf } from './fetch.ts'
+import { type Fetch, type TransportTraits, describeTransport, globalFetch, traitsOf } from './fetch.ts'
+import { sendKeepingMethod } from './redirected-write.ts'
 
 /** One attempt. Its members mean what they do in the options of `fetch`. */
 export interface TransportRequest {
@@ -18,7 +19,10 @@ export interface TransportRequest {
 export type TransportResponse = Response | RawResponse
 
 export interface HttpTransport extends TransportTraits {
-  /** Resolves for every HTTP status, and rejects only when there is no response. */
+  /**
+   * Resolves for every HTTP status, and rejects only when there is no response. Follows redirects, but returns one that
+   * would turn a write into a GET.
+   */
   send(url: string, request: TransportRequest): Promise<TransportResponse>
   /** The same transport, for code that needs a `Response`. */
   readonly fetch: Fetch
@@ -50,12 +54,13 @@ export class RawResponse {
 
 /** The transport of a `fetch` function. */
 export function fetchTransport(fetch: Fetch): HttpTransport {
-  const send: HttpTransport['send'] = async (url, request) => {
+  const sendOnce: HttpTransport['send'] = async (url, request) => {
     // The function may change the headers. If it has a session of its own, the retries of the two must not multiply.
     const init = { ...request, headers: { ...request.headers }, freshRead: false }
     return (await callFetch(fetch, url, init)).response
   }
-  return { ...traitsOf(fetch), send, fetch }
+  const reach = fetch === globalFetch ? 'any' : 'same-origin'
+  return { ...traitsOf(fetch), send: (url, request) => sendKeepingMethod(sendOnce, url, request, reach), fetch }
 }
 
 /** The transport of a library that has no `Response`. */

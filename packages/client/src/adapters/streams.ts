@@ -6,7 +6,8 @@ import type { Listener } from '../session/observe-stream.ts'
 export interface NodeStream extends AsyncIterable<Uint8Array> {
   readonly constructor: { from(source: Iterable<Uint8Array>, options: { objectMode: false }): NodeStream }
   emit(event: string, ...args: unknown[]): boolean
-  destroy(): void
+  once(event: string, listener: () => void): this
+  destroy(error?: unknown): void
 }
 
 export function isNodeStream(value: unknown): value is NodeStream {

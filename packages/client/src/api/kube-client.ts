@@ -10,8 +10,10 @@ import {
   ofType,
   oneOf,
   validateOptions,
+  wholeNumber,
   withMethods,
 } from '../lib/validate.ts'
+import { MAX_BODY_SIZE } from '../protocol/body.ts'
 import type { ByteStream } from '../protocol/json-lines.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
 import { parseRequest } from '../protocol/request-path.ts'
@@ -28,6 +30,7 @@ import type { CallOptions, KubeRequest, KubeSender } from './transport/kube-requ
 import { sendWithoutRejectedMessages } from './resource/empty-messages.ts'
 import { explainWrongScope } from './resource/wrong-scope.ts'
 import { getNonResource } from './transport/non-resource.ts'
+import { withNamespaceSource } from './resource/namespace-source.ts'
 import { ResourceClient } from './resource/resource-client.ts'
 import { NODE_TRANSPORT, type NodeTransport, ServerLink } from './transport/server-link.ts'
 import { TRANSPORT, Transport } from './transport/transport.ts'
@@ -64,6 +67,9 @@ export interface KubeClientOptions {
    *
    * Its errors are passed on, and can quote a `baseURL` that contains a password. To send both a client certificate and
    * your own `Authorization` header, pass a `fetch` that presents the certificate.
+   *
+   * Except in a browser, a write has `redirect: 'manual'`, so that a redirect cannot turn it into a GET. After a redirect
+   * to another origin that keeps the method, the write is sent again without that option.
    */
   readonly fetch?: (url: string, init: RequestInit) => Promise<Response>
   /**
@@ -106,6 +112,14 @@ export interface KubeClientOptions {
    * `waitForStart`. Informers, caches, exec and port-forward keep their own limits.
    */
   readonly timeoutMs?: number | undefined
+  /**
+   * The size of the largest response that the client buffers, after decompression: an object, an error, one page of a
+   * list, or the result of `podLogs`. A larger one causes a `RangeError`, at once if it declares its length. Watches and
+   * followed logs are not buffered. Default and maximum: 500 MiB.
+   *
+   * Parsing needs several times a response's size, so set this in a process with a small heap.
+   */
+  readonly maxResponseBytes?: number | undefined
 }
 
 export const CLIENT_RULES: Rules<KubeClientOptions> = {
@@ -122,6 +136,10 @@ export const CLIENT_RULES: Rules<KubeClientOptions> = {
   webSocket: ofType('function'),
   watchTransport: oneOf('fetch', 'websocket'),
   timeoutMs: { expected: 'a number of milliseconds above 0', test: (value) => typeof value === 'number' && value > 0 },
+  maxResponseBytes: {
+    expected: `a whole number of bytes from 1 to ${MAX_BODY_SIZE} (500 MiB)`,
+    test: (value) => wholeNumber(1, MAX_BODY_SIZE).test(value),
+  },
 }
 
 /** `Identity` checks these, with messages that quote no credential. */
@@ -153,11 +171,11 @@ function createTransport(options: InternalOptions): Transport {
  * A client for any Kubernetes resource, built-in or custom, in Node and in browsers. Every request goes through its
  * session. Error responses are thrown as {@link KubeError}.
  *
- * Data beyond these limits causes a `RangeError`. For text, the limits count characters instead of bytes.
+ * Data beyond these limits causes a `RangeError`. For text, the limits of 64 MiB count characters instead of bytes.
  *
  * | Data | Limit |
  * |---|--:|
- * | A buffered response: an object, an error, one page of a list, or the result of `podLogs` | 500 MiB |
+ * | A buffered response: an object, an error, one page of a list, or the result of `podLogs` | 500 MiB, or `maxResponseBytes` |
  * | One watch event, or one line of a log | 64 MiB |
  * | The text of a manifest | 64 MiB |
  * | An object to write, after YAML aliases have been expanded | 64 MiB |
@@ -332,7 +350,8 @@ export class KubeClient implements KubeSender {
     // Validate even when discovery is cached: a misspelt "namespace" would select all namespaces.
     sessionOptions(call)
     const { name, namespaced } = await Discovery.of(this).byKind(apiVersion, kind, call)
-    return new ResourceClient<T>(this, apiVersion, name, namespaced ? namespace : '', kind, namespaced)
+    const resource = new ResourceClient<T>(this, apiVersion, name, namespaced ? namespace : '', kind, namespaced)
+    return withNamespaceSource(resource, options?.namespace === undefined ? 'default' : 'option')
   }
 
   async kindOf(apiVersion: string, resource: string, options: CallOptions = {}): Promise<string> {
@@ -370,13 +389,14 @@ export class KubeClient implements KubeSender {
 
   /**
    * Closes this client and the clients derived from it, and releases the connections that `connect()` opened. Their
-   * watches, followed logs, exec sessions, requests in flight and later calls fail with the code `ERR_CLIENT_CLOSED`. A
+   * watches, logs, streams, exec sessions, requests in flight and later calls fail with the code `ERR_CLIENT_CLOSED`. A
    * write in flight may still be applied. Their informers stop, so abort controllers first.
    *
    * Closing a client from `with()` leaves its parent, the parent's other clients and their shared connections open.
    * Such a client needs no closing. Closing a client twice is harmless.
    *
-   * A client from `new KubeClient()` does not own its connections, so its requests in flight run to their end.
+   * A client from `new KubeClient()` does not own its connections, so its requests in flight run to their end,
+   * except for watches, logs and streams.
    */
   close(): Promise<void> {
     return this.#transport.close()
@@ -425,7 +445,7 @@ export class KubeClient implements KubeSender {
   async request<R>(request: KubeRequest, options: CallOptions = {}): Promise<R> {
     const current = withDefaultTimeout(this, currentRequestOptions(options, this.session))
     try {
-      return (await sendWithoutRejectedMessages(request, (each) => this.#transport.request(each, current))) as R
+      return (await sendWithoutRejectedMessages(request, (each) => this.#transport.request(each, current), this)) as R
     } catch (error) {
       throw await this.#explain(error, request, current)
     }

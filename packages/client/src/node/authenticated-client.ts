@@ -96,7 +96,11 @@ class AuthenticatedClient {
       signal,
     }
     const response = await this.#clientFor(credentials.network)
-      .send(request, { omitCertificate: 'authorization' in own, followRedirects: redirect !== 'manual' })
+      .send(request, {
+        omitCertificate: 'authorization' in own,
+        followRedirects: redirect !== 'manual',
+        keepMethod: true,
+      })
       .catch((cause: unknown) => {
         const problem = !signal?.aborted && !isNetworkFailure(cause) && credentials.findProblem?.(cause)
         throw problem ? codedError('ERR_KUBECONFIG_INVALID', problem, { cause }) : cause

@@ -33,6 +33,9 @@ export type { ConnectOptions }
  * - The variable `DISABLE_HTTP2` turns HTTP/2 off.
  * - When a connection reaches the server's limit of concurrent streams, the client opens another. It ignores the
  *   kubeconfig's `min-connection-pool-size`.
+ * - A gateway such as nginx closes an HTTP/2 connection if a request is too large for it. Unless the server announces
+ *   its limit, a request whose URL or header exceeds 4 KiB therefore has a connection to itself until it gets a
+ *   response. Headers of a size that the connection has already carried need none.
  * - If a host has several addresses, the client tries a further one every 300 ms, and uses the first that connects.
  * - If an HTTP/2 server declares that it has not processed a request, the client sends it again, even if it is a write.
  * - Connecting times out after 30 s, and the TLS handshake after 10 s. Pings detect a dead HTTP/2 connection within 24
@@ -60,7 +63,7 @@ export type { ConnectOptions }
  * | `ERR_INVALID_URL` | `proxy-url` or a proxy variable is invalid |
  * | `ERR_PROXY_AUTH` | The proxy rejected the credentials for it |
  * | `ERR_PROXY_TUNNEL` | The proxy refused to open a tunnel |
- * | `HEADERS_TOO_LARGE` | The URL and headers of an HTTP/2 request exceed 1 MiB, or the server's lower limit |
+ * | `HEADERS_TOO_LARGE` | The URL and headers of an HTTP/2 request exceed 1 MiB, or the lower limit of the server or a gateway |
  *
  * If a certificate or key is malformed, the error names that field. If the client can see why it got a 401, such as an
  * expired certificate, it logs a warning with the cause.

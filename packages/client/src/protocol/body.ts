@@ -3,22 +3,29 @@ import { type HeaderLookup, headerValue } from './headers.ts'
 /** Just below the longest string that V8 can hold. */
 export const MAX_BODY_SIZE: number = 500 * 2 ** 20
 
-export function bodyTooLarge(): RangeError {
-  return new RangeError('The response exceeds the limit of 500 MiB; page lists with "limit", and stream logs')
+export function bodyTooLarge(limit: number = MAX_BODY_SIZE): RangeError {
+  const size = limit < MAX_BODY_SIZE ? `${limit} bytes that "maxResponseBytes" sets` : '500 MiB'
+  return new RangeError(`The response exceeds the limit of ${size}; page lists with "limit", and stream logs`)
+}
+
+/** The length that a response announces, before any decompression. It is 0 or NaN if there is none. */
+export function declaredSizeOf(headers: HeaderLookup): number {
+  return Number(headerValue(headers, 'content-length'))
 }
 
 /** Buffers a response body. Beyond the limit, it closes the stream and throws a RangeError. */
 export async function bytesOf(
   body: AsyncIterable<Uint8Array | string>,
   headers: HeaderLookup,
+  limit: number = MAX_BODY_SIZE,
 ): Promise<Uint8Array<ArrayBuffer>> {
-  const declaredSize = Number(headerValue(headers, 'content-length'))
+  const declaredSize = declaredSizeOf(headers)
   const chunks: Uint8Array[] = []
   let size = 0
   for await (const received of body) {
     const chunk = typeof received === 'string' ? new TextEncoder().encode(received) : received
     size += chunk.length
-    if (size > MAX_BODY_SIZE || declaredSize > MAX_BODY_SIZE) throw bodyTooLarge()
+    if (size > limit || declaredSize > limit) throw bodyTooLarge(limit)
     chunks.push(chunk)
   }
   const bytes = new Uint8Array(size)

@@ -35,6 +35,14 @@ export async function* chunksOf(stream: ByteStream | ChunkSource): AsyncGenerato
   }
 }
 
+/** Releases the connection of a body that will not be read. A body that is not a stream has none. */
+export function discard(body: ByteStream | ChunkSource | null | undefined): void {
+  const { getReader, destroy, locked } = Object(body) as Partial<ChunkSource> & { destroy?(): void; locked?: boolean }
+  if (locked) return
+  if (getReader) Promise.resolve(getReader.call(body).cancel?.()).catch(() => {})
+  else destroy?.call(body)
+}
+
 async function* decodeUtf8(stream: ByteStream): AsyncGenerator<string> {
   const decoder = new Utf8Decoder()
   for await (const chunk of chunksOf(stream)) yield decoder.write(chunk)
@@ -73,16 +81,23 @@ export async function* textLines(stream: ByteStream): AsyncGenerator<string> {
  * Newline-delimited JSON values, batched by chunk so that a reader can process them in one turn.
  *
  * @param observe receives each value before the reader does
+ * @param checkStart receives the first text that is not blank, and may throw
  */
 export async function* jsonLines<T>(
   stream: ByteStream | ChunkSource,
   observe?: (value: unknown) => void,
+  checkStart?: (text: string) => void,
 ): AsyncGenerator<T[]> {
   const splitter = new LineSplitter()
   const decoder = new Utf8Decoder()
   for await (const chunk of chunksOf(stream)) {
+    const text = decoder.write(chunk)
+    if (checkStart && text.trim()) {
+      checkStart(text)
+      checkStart = undefined
+    }
     const values: T[] = []
-    for (const line of splitter.push(decoder.write(chunk))) if (line.trim()) values.push(parseJson(line) as T)
+    for (const line of splitter.push(text)) if (line.trim()) values.push(parseLine(line) as T)
     if (observe) values.forEach(observe)
     if (values.length) yield values
   }
@@ -97,12 +112,31 @@ export async function* jsonLines<T>(
   yield [last]
 }
 
-/** The whole stream as text. Throws a RangeError beyond the limit. */
-export async function textOf(stream: ByteStream): Promise<string> {
-  let whole = ''
-  for await (const text of decodeUtf8(stream)) {
-    if (whole.length + text.length > MAX_BODY_SIZE) throw bodyTooLarge()
-    whole += text
+function parseLine(line: string): unknown {
+  try {
+    return parseJson(line)
+  } catch (error) {
+    if ((error as Error).name !== 'SyntaxError') throw error
   }
-  return whole
+  // The parser's message quotes the line, which may contain a Secret.
+  throw new SyntaxError('A line of the watch is not valid JSON; check any proxy in front of the API server')
+}
+
+/** The whole stream as text. Throws a RangeError beyond the limit, in bytes. */
+export async function textOf(stream: ByteStream, limit: number = MAX_BODY_SIZE): Promise<string> {
+  // Bytes lie outside the JavaScript heap, so a body that is too large cannot exhaust it.
+  const chunks: (Uint8Array | string)[] = []
+  let size = 0
+  for await (const chunk of chunksOf(stream)) {
+    if ((size += chunk.length) > limit) throw bodyTooLarge(limit)
+    chunks.push(chunk)
+  }
+  const decoder = new Utf8Decoder()
+  let whole = ''
+  for (const [index, chunk] of chunks.entries()) {
+    whole += decoder.write(chunk)
+    // Lets it be collected while the text grows.
+    chunks[index] = ''
+  }
+  return whole + decoder.end()
 }

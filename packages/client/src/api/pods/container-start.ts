@@ -1,7 +1,8 @@
 import { delay } from '../../lib/clock.ts'
 import { codedError } from '../../lib/coded-error.ts'
-import { type CallLimits, withDeadline } from '../../lib/deadline.ts'
+import { type CallLimits, abortable, withDeadline } from '../../lib/deadline.ts'
 import { requireNamespace } from '../resource/missing-namespace.ts'
+import { bindToClient } from '../transport/transport.ts'
 import type { Pod } from '../types/objects.generated.ts'
 import { containerStatusOf, isUnstarted } from './container-status.ts'
 import { containerNames, defaultContainerOf } from './default-container.ts'
@@ -24,9 +25,9 @@ export function waitForContainer(
   const { clock } = pods.client.session.options
   const subject = `${given ? `container "${given}" of ` : ''}Pod ${requireNamespace(pods)}/${name}`
   let state = 'not read yet'
-  const poll = async (signal: AbortSignal | undefined): Promise<void> => {
+  const poll = async (signal: AbortSignal | undefined, ended: AbortSignal): Promise<void> => {
     for (let delayMs = FIRST_POLL_MS; ; delayMs = Math.min(delayMs * 2, MAX_POLL_MS)) {
-      const pod = await readPod(pods, name, signal)
+      const pod = await abortable(readPod(pods, name, signal), ended)
       const container = given || defaultContainerOf(pod)
       // For an unknown container, the server's error lists the valid names.
       if (!containerNames(pod).includes(container ?? '') || !isUnstarted(pod, container)) return
@@ -34,10 +35,14 @@ export function waitForContainer(
       if (pod.status?.phase === 'Failed' || pod.status?.phase === 'Succeeded') {
         throw codedError('ERR_CONTAINER_NOT_STARTED', `The log of ${subject} will never start (${state})`)
       }
-      await delay(clock, delayMs, signal)
+      await delay(clock, delayMs, ended)
     }
   }
-  return withDeadline(clock, limits, poll, () => `${subject} to start (${state})`)
+  const pollWhileOpen = (signal: AbortSignal | undefined): Promise<void> => {
+    const call = bindToClient(pods.client, signal)
+    return poll(signal, call.signal).finally(call.release)
+  }
+  return withDeadline(clock, limits, pollWhileOpen, () => `${subject} to start (${state})`)
 }
 
 function describeState(pod: Pod, container: string | undefined): string {

@@ -9,6 +9,7 @@ import { defaultContainerOf } from './default-container.ts'
 import { KubeError } from '../kube-error.ts'
 import { requireNamespace } from '../resource/missing-namespace.ts'
 import { type PodResource, readPod } from './pod-request.ts'
+import { bindToClient } from '../transport/transport.ts'
 import type { Pod } from '../types/objects.generated.ts'
 
 interface EndedLog {
@@ -41,7 +42,8 @@ export async function confirmLogEnd(pods: PodResource, name: string, log: EndedL
   if (!isStillRunning(pod, log, wasBrief)) return
 
   const check = new AbortController()
-  const removeAbortListener = onAbort(log.signal, () => check.abort(log.signal?.reason))
+  const { signal, release } = bindToClient(pods.client, log.signal)
+  onAbort(signal, () => check.abort(signal.reason))
   const stopsWithin = async (delaysMs: readonly number[]): Promise<boolean> => {
     for (const delayMs of delaysMs) {
       await delay(clock, delayMs, check.signal)
@@ -64,7 +66,7 @@ export async function confirmLogEnd(pods: PodResource, name: string, log: EndedL
     )
     if (await Promise.race([hasStopped, hasEndedAgain])) return
   } finally {
-    removeAbortListener()
+    release()
     check.abort()
   }
   throw codedError(

@@ -1,10 +1,10 @@
 import { abortable, withDeadline } from '../../lib/deadline.ts'
 import { standardSignal } from '../../lib/signal.ts'
 import { checkOption, ofType } from '../../lib/validate.ts'
-import { textLines, textOf } from '../../protocol/json-lines.ts'
 import { waitForContainer } from './container-start.ts'
 import { withDefaultContainer } from './default-container.ts'
 import { withDefaultTimeout } from '../transport/default-timeout.ts'
+import { logLines, logText } from '../transport/reply.ts'
 import { findTransport } from '../transport/transport.ts'
 import type { CallOptions, KubeRequest, KubeSender } from '../transport/kube-request.ts'
 import { confirmLogEnd } from './log-end.ts'
@@ -54,7 +54,7 @@ export async function podLogs(pods: PodResource, name: string, options: LogOptio
   // The deadline below covers the body too, so the request needs no timeout of its own.
   const timeoutMs = transport?.link.timeoutMs === undefined ? undefined : Infinity
   const read = async (signal: AbortSignal | undefined): Promise<string> =>
-    abortable(textOf(await logSource(pods, name, options).stream(request, { ...limits, signal, timeoutMs })), signal)
+    abortable(logText(await logSource(pods, name, options).stream(request, { ...limits, signal, timeoutMs })), signal)
   try {
     if (options.waitForStart) await waitForContainer(pods, name, options.container, limits)
     const { clock } = pods.client.session.options
@@ -130,7 +130,7 @@ export async function* streamPodLogs(
       await waitForContainer(pods, name, options.container, withDefaultTimeout(pods.client, call))
     yield* readStream(logSource(pods, name, options), request, call, (body) => {
       onOpen?.()
-      return textLines(body)
+      return logLines(body)
     })
   } catch (error) {
     await rethrowPodError(error, pods, call)

@@ -28,7 +28,7 @@ export function axiosAs(instance: AxiosLike, identity: Identity): AxiosLike {
   return {
     defaults: instance.defaults,
     request(config) {
-      const { transformRequest = [] } = instance.defaults as { transformRequest?: unknown }
+      const { transformRequest = [] } = { ...instance.defaults, ...config } as { transformRequest?: unknown }
       return instance.request({ ...config, transformRequest: [transformRequest, enforceIdentity].flat() })
     },
   }

@@ -1,8 +1,18 @@
 import type { HttpTransport, TransportRequest } from '../../adapters/http-transport.ts'
 import { isNetworkFailure } from '../../adapters/network-error.ts'
+import type { Exchange } from '../../session/exchange.ts'
 import type { FreshReadSession } from '../../session/fresh-read-session.ts'
 import type { RequestOptions } from '../../session/options.ts'
-import { type Reply, bufferReply, copyReply } from './reply.ts'
+import type { WholeBody } from '../../session/request/attempt.ts'
+import { type Reading, type Reply, bufferReply, copyReply } from './reply-content.ts'
+
+/** One call of a `KubeClient`, apart from the request that its transport receives. */
+export interface CallContext {
+  readonly options: RequestOptions
+  readonly reading: Reading
+  /** Ends the retries, even if the request has no signal. */
+  readonly ended: AbortSignal | undefined
+}
 
 /** Sends a `KubeClient`'s request through its session, which calls the transport for each attempt. */
 export function exchange(
@@ -10,27 +20,30 @@ export function exchange(
   transport: HttpTransport,
   url: string,
   request: TransportRequest,
-  options: RequestOptions,
+  { options, reading, ended }: CallContext,
 ): Promise<Reply> {
-  const { method, headers, body, signal } = request
-  return session.request<Reply>({
+  const { method, headers, body } = request
+  const message: Exchange<Reply> & WholeBody = {
     method,
     url,
     headers: { get: (name) => headers[name] ?? transport.defaultHeader?.(name) },
     contentType: headers['content-type'],
     body,
     replayable: true,
-    signal,
+    signal: ended,
     options,
-    identity: !body && [transport.fetch, headers],
+    needsWholeBody: reading.isWhole,
+    identity: !body && [transport.fetch, headers, reading.isWhole, reading.maxBytes],
     hasFixedIdentity: true,
     customTransport: !transport.shareable,
     send: async (target, override) => ({
+      ...reading,
       response: await transport.send(target, override ? { ...request, ...override } : request),
     }),
     read: bufferReply,
     heard: (reply, listener) => ({ ...reply, listener }),
     isBroken: isNetworkFailure,
     copy: copyReply,
-  })
+  }
+  return session.request(message)
 }

@@ -2,6 +2,13 @@ import { codedError } from '../../lib/coded-error.ts'
 import { inheritDeadline } from '../../lib/deadline.ts'
 import { onAbort, standardSignal } from '../../lib/signal.ts'
 
+/** A call that ends when its client closes. */
+export interface BoundCall {
+  /** Aborts with the caller's signal or when the client closes, until `release` is called. */
+  readonly signal: AbortSignal
+  readonly release: () => void
+}
+
 /** Whether a client is open. Closing a client also closes the clients derived from it, but not its parent. */
 export class Lifetime {
   /** This client's and its ancestors'. A parent holds no reference to its children, so they need no closing. */
@@ -27,14 +34,15 @@ export class Lifetime {
     if (this.#isEnded) throw closedError()
   }
 
-  /** Returns a signal that aborts with the caller's or when the client closes, until `release` is called. */
-  follow(callerSignal: AbortSignal | undefined): { readonly signal: AbortSignal; readonly release: () => void } {
+  /** @param onRelease is called when the call aborts or is released, possibly more than once */
+  follow(callerSignal: AbortSignal | undefined, onRelease?: () => void): BoundCall {
     const controller = new AbortController()
     const given = standardSignal(callerSignal)
     inheritDeadline(controller.signal, given)
     let removeAbortListener: (() => void) | undefined
     const release = (): void => {
       removeAbortListener?.()
+      onRelease?.()
       for (const lifetime of this.#chain) lifetime.#calls.delete(abort)
     }
     const abort = (reason: unknown): void => {

@@ -1,77 +1,42 @@
-// A response between the session and a KubeClient's caller. Its body is decoded and parsed once, for both.
-import { responseForCaller } from '../../adapters/fetch-response.ts'
-import { RawResponse, type TransportResponse } from '../../adapters/http-transport.ts'
-import { isStream, observeReader } from '../../adapters/streams.ts'
-import { isBytes, isWebStream, textOfBytes } from '../../lib/platform.ts'
-import { bytesOf } from '../../protocol/body.ts'
-import { type ByteStream, type ChunkReader, chunksOf, jsonLines, textOf } from '../../protocol/json-lines.ts'
-import { copyJson, parseJson } from '../../protocol/json.ts'
-import { rememberTries, triesOf } from '../../session/exchange.ts'
-import { type Listener, type WatchListener, isWatchListener } from '../../session/observe-stream.ts'
-import { type KubeError, errorFromBody } from '../kube-error.ts'
+// The body of a response for a KubeClient's caller, as a stream of bytes, events or lines.
+import { NULL_BODY_STATUSES, responseForCaller } from '../../adapters/fetch-response.ts'
+import { isNodeStream, observeReader } from '../../adapters/streams.ts'
+import { isWebStream } from '../../lib/platform.ts'
+import { type ByteStream, type ChunkReader, jsonLines, textLines, textOf } from '../../protocol/json-lines.ts'
+import { type Listener, isWatchListener } from '../../session/observe-stream.ts'
+import { bindNodeStream, bindReader } from './bound-body.ts'
+import type { BoundCall } from './lifetime.ts'
+import { type Reply, fetchResponseOf, hasType, notAnObject, refuseDeclaredSize } from './reply-content.ts'
 
-export interface Reply {
-  readonly response: TransportResponse
-  /** The body, if the session has read it. `stream()` needs its bytes, which may not be text. */
-  buffered?: Content & { readonly bytes: Uint8Array<ArrayBuffer> }
-  /** The session needs to observe the body, because it is a list or a watch. */
-  readonly listener?: Listener
-}
+/** The responses behind the streams that {@link streamOf} has returned, with the reader that feeds each. */
+const origins = new WeakMap<ByteStream, Reply & { readonly reader?: ChunkReader }>()
 
-interface Content {
-  readonly text: string
-  /** `undefined` unless the text is a JSON object or array. */
-  readonly json: object | undefined
-}
+/** Names a request whose stream an override of `stream()` has replaced. */
+const UNKNOWN_REQUEST = { method: 'GET', path: 'of a watch' }
 
-/** The connections below the streams that {@link streamOf} has returned for watches. */
-const watches = new WeakMap<ByteStream, { readonly reader: ChunkReader; readonly listener: WatchListener }>()
+const NO_LISTENER: Listener = { transform() {}, flush() {} }
 
-/** Buffers the body for the session, and returns it parsed. */
-export async function bufferReply(reply: Reply): Promise<object | undefined> {
-  if (!reply.buffered) {
-    const bytes = await readBytes(reply.response)
-    reply.buffered = { bytes, ...parseContent(textOfBytes(bytes)) }
-  }
-  return reply.buffered.json
-}
-
-/** Each caller of a shared read may change its object, while the session still reads the original for the others. */
-export function copyReply(reply: Reply): Reply {
-  const { buffered } = reply
-  return buffered ? { ...reply, buffered: { ...buffered, json: copyJson(buffered.json) } } : reply
-}
-
-/** The whole body, for the caller. */
-export async function contentOf({ response, buffered, listener }: Reply): Promise<Content> {
-  const content = buffered ?? parseContent(await readText(response))
-  listener?.transform(content.text)
-  listener?.flush()
-  return content
-}
-
-/** Converts an error response. Its `response` is that of fetch, whatever the transport. */
-export async function errorOf(reply: Reply, request: NonNullable<KubeError['request']>): Promise<KubeError> {
-  const json = await bufferReply(reply)
-  const response = fetchResponseOf(reply)
-  rememberTries(response, triesOf(reply))
-  return errorFromBody(response, request, reply.buffered!.text, json)
-}
-
-/** The body for the caller, as a stream of the kind that the transport's `fetch` would return. */
-export function streamOf(reply: Reply): ByteStream {
+/**
+ * The body for the caller, as a stream of the kind that the transport's `fetch` would return. It fails when the call's
+ * signal aborts, and releases the call when it ends.
+ */
+export function streamOf(reply: Reply, call: BoundCall): ByteStream {
   const { response, buffered, listener } = reply
-  if (isWatchListener(listener) && isWebStream(response.body)) {
-    const reader = response.body.getReader()
-    const stream = observeReader(reader, listener)
-    watches.set(stream, { reader, listener })
+  if (!buffered && isWebStream(response.body) && !NULL_BODY_STATUSES.includes(response.status)) {
+    const reader = bindReader(response.body.getReader(), call)
+    const stream = observeReader(reader, listener ?? NO_LISTENER)
+    origins.set(stream, { ...reply, reader })
     return stream
   }
   const bytes = buffered?.bytes
   // The Response constructor refuses even an empty body for a status such as 204.
   const body =
     bytes?.length === 0 ? null : responseForCaller({ response: fetchResponseOf(reply), bytes, listener }).body
-  return body ?? new Blob([]).stream()
+  if (!buffered && isNodeStream(body)) bindNodeStream(body, call)
+  else call.release()
+  const stream = body ?? new Blob([]).stream()
+  origins.set(stream, reply)
+  return stream
 }
 
 /**
@@ -79,39 +44,36 @@ export function streamOf(reply: Reply): ByteStream {
  * its connection, and the session observes the same objects.
  */
 export function watchEvents<T>(stream: ByteStream): AsyncGenerator<T[]> {
-  const watch = watches.get(stream)
-  if (!watch) return jsonLines(stream)
-  // The reference to `stream` keeps it from being collected, which would close the connection.
-  const reader: ChunkReader = { read: () => watch.reader.read(), cancel: () => (stream as ReadableStream).cancel() }
-  return jsonLines({ getReader: () => reader }, watch.listener.observe)
-}
-
-async function readBytes(response: TransportResponse): Promise<Uint8Array<ArrayBuffer>> {
-  const { body, headers } = response
-  if (isStream(body)) return bytesOf(chunksOf(body as ByteStream), headers)
-  if (isBytes(body)) return body as Uint8Array<ArrayBuffer>
-  // A test double may have only one of these methods.
-  const double = response as Response
-  return 'text' in (double as object)
-    ? new TextEncoder().encode(await double.text())
-    : new Uint8Array(await double.arrayBuffer())
-}
-
-/** Decoding a list as it arrives avoids holding its bytes too. */
-async function readText(response: TransportResponse): Promise<string> {
-  return isStream(response.body) ? textOf(response.body as ByteStream) : textOfBytes(await readBytes(response))
-}
-
-function parseContent(text: string): Content {
-  try {
-    const json = parseJson(text)
-    if (typeof json === 'object' && json !== null) return { text, json }
-  } catch {
-    // The parser's message could quote a Secret, so callers describe the problem themselves.
+  const { request = UNKNOWN_REQUEST, reader, listener } = origins.get(stream) ?? {}
+  const checkStart = (text: string): void => {
+    if (!/^\s*\{/.test(text)) throw notAnObject(request, text)
   }
-  return { text, json: undefined }
+  if (!reader || !isWatchListener(listener)) return jsonLines(stream, undefined, checkStart)
+  // The reference to `stream` keeps it from being collected, which would close the connection.
+  const direct: ChunkReader = { read: () => reader.read(), cancel: () => (stream as ReadableStream).cancel() }
+  return jsonLines({ getReader: () => direct }, listener.observe, checkStart)
 }
 
-function fetchResponseOf({ response, buffered }: Reply): Response {
-  return response instanceof RawResponse ? response.toFetchResponse(buffered?.bytes) : response
+/** A whole log, within the client's limit. */
+export async function logText(stream: ByteStream): Promise<string> {
+  const origin = origins.get(stream)
+  if (origin) refuseDeclaredSize(origin, stream)
+  const text = await textOf(stream, origin?.maxBytes)
+  refuseWebPage(stream, text)
+  return text
+}
+
+export async function* logLines(stream: ByteStream): AsyncGenerator<string> {
+  let isFirst = true
+  for await (const line of textLines(stream)) {
+    if (isFirst) refuseWebPage(stream, line)
+    isFirst &&= !line.trim()
+    yield line
+  }
+}
+
+/** The API server sends a log as plain text, so HTML comes from a gateway. Some stubs label any text as HTML. */
+function refuseWebPage(stream: ByteStream, start: string): void {
+  const origin = origins.get(stream)
+  if (origin && hasType(origin, /^text\/html/i) && /^\s*</.test(start)) throw notAnObject(origin.request, start)
 }

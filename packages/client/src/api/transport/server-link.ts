@@ -1,6 +1,7 @@
 import { type AxiosLike, axiosTransport } from '../../adapters/axios-fetch.ts'
 import type { Fetch } from '../../adapters/fetch.ts'
 import { type HttpTransport, fetchTransport } from '../../adapters/http-transport.ts'
+import { MAX_BODY_SIZE } from '../../protocol/body.ts'
 import type { FreshReadSession } from '../../session/fresh-read-session.ts'
 import { axiosAs } from './axios-identity.ts'
 import { HeaderSource, type HeaderValues, type HeadersProvider } from './header-source.ts'
@@ -35,6 +36,7 @@ interface LinkOptions {
   readonly webSocket?: WebSocketFactory | undefined
   readonly watchTransport?: 'fetch' | 'websocket' | undefined
   readonly timeoutMs?: number | undefined
+  readonly maxResponseBytes?: number | undefined
 }
 
 /** How a client reaches its API server. All clients that `with()` derives from it share this. */
@@ -47,6 +49,7 @@ export class ServerLink {
   readonly watchTransport: 'fetch' | 'websocket'
   /** The default of calls that set none. */
   readonly timeoutMs: number | undefined
+  readonly maxResponseBytes: number
   /** Whether the transport may add credentials that differ between callers. */
   readonly hasHiddenCredentials: boolean
   readonly #node: NodeTransport | undefined
@@ -65,10 +68,11 @@ export class ServerLink {
     this.webSocket = webSocket === node?.webSocket ? webSocket : refusingRepeatedHeaders(webSocket)
     this.watchTransport = options.watchTransport ?? 'fetch'
     this.timeoutMs = options.timeoutMs
+    this.maxResponseBytes = options.maxResponseBytes ?? MAX_BODY_SIZE
     this.#node = node
     this.hasHiddenCredentials = node ? !node.isShared : Boolean(fetch ?? axios)
     if (fetch) this.#http = fetch === node?.http?.fetch ? node.http : fetchTransport(fetch as Fetch)
-    else this.#http = axios && axiosTransport(axios, this.baseURL)
+    else this.#http = axios && axiosTransport(axios, this)
     this.#axios = fetch ? undefined : axios
     this.#joiningTransport = node ? undefined : this.#axios ? 'axios' : 'fetch'
   }
@@ -95,7 +99,7 @@ export class ServerLink {
   transportFor(identity: Identity | undefined): HttpTransport | undefined {
     if (!identity) return this.#http
     this.checkHeaders(identity.headers)
-    return this.#axios ? axiosTransport(axiosAs(this.#axios, identity), this.baseURL) : this.#http
+    return this.#axios ? axiosTransport(axiosAs(this.#axios, identity), this) : this.#http
   }
 
   /** The same as a function. Other copies of this package call this too. */

@@ -271,3 +271,30 @@ it('warns of a signal in the request instead of its options', async () => {
   await kube.stream(request)
   expect(warnings).toEqual(['FreshRead: ignoring "signal" in GET /a; pass it in the second argument'])
 })
+
+describe('an error quotes no value of a Secret', () => {
+  const secretsOf = (body: string) =>
+    stubClient(() => new Response(body))
+      .kube.resource('v1', 'secrets')
+      .in('n')
+
+  it('if a get returns YAML', async () => {
+    await expect(secretsOf('data:\n  key: hunter2').get('a')).rejects.toThrow(/Received a body that is not JSON$/)
+  })
+
+  it('if a line of a watch is broken', async () => {
+    await expect(secretsOf('{"key": hunter2}\n').watch().next()).rejects.toThrow(/^(?!.*hunter2).*not valid JSON/)
+  })
+})
+
+it.each([
+  ['without a code keeps the error of the handshake', new TypeError('no more stubs'), 'forwards WebSocket upgrades'],
+  ['with a code is reported', new TypeError('refused', { cause: { code: 'ECONNREFUSED' } }), 'refused'],
+])('a failure of the request that explains a handshake %s', async (_, failure, message) => {
+  const socket = new FakeWebSocket()
+  const { kube, clock } = stubClient(() => Promise.reject(failure), { webSocket: () => socket })
+  const upgrade = kube.upgrade({ method: 'GET', path: '/exec' }, [])
+  await clock.step(0)
+  socket.close()
+  await expect(upgrade).rejects.toThrow(message)
+})

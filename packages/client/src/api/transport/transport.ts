@@ -1,30 +1,32 @@
 import { type Fetch, globalFetch, wrapFetch } from '../../adapters/fetch.ts'
 import { type HttpTransport, type TransportRequest, fetchTransport } from '../../adapters/http-transport.ts'
+import { sendKeepingMethod } from '../../adapters/redirected-write.ts'
 import { withoutBodyTimeout } from '../../adapters/undici-internals.ts'
 import { abortable, withDeadline } from '../../lib/deadline.ts'
 import { messageOf } from '../../lib/platform.ts'
 import { describeSecret } from '../../lib/validate.ts'
 import { selectCluster } from '../../protocol/cluster.ts'
-import type { ByteStream } from '../../protocol/json-lines.ts'
+import { type ByteStream, discard } from '../../protocol/json-lines.ts'
 import { stringifyJson } from '../../protocol/json.ts'
 import { baseUrl } from '../../protocol/request-path.ts'
 import type { RetryBudget } from '../../retry/budget.ts'
 import { type FreshReadSession, isCustomized } from '../../session/fresh-read-session.ts'
 import { rememberServer } from '../../session/known-servers.ts'
-import type { RequestOptions } from '../../session/options.ts'
 import { shareLoggedWarnings } from '../../session/warnings.ts'
 import { sessionOptions } from './call-options.ts'
 import { trackStream } from './connection-limit.ts'
 import { withSender } from './error-sender.ts'
-import { exchange } from './exchange.ts'
+import { type CallContext, exchange } from './exchange.ts'
 import type { Identity } from './identity.ts'
-import { KubeError, excerpt, isNotFound, responseError } from '../kube-error.ts'
+import { KubeError, isNotFound, responseError } from '../kube-error.ts'
 import type { CallOptions, KubeRequest, KubeSender } from './kube-request.ts'
-import { Lifetime } from './lifetime.ts'
+import { type BoundCall, Lifetime } from './lifetime.ts'
 import { requestTarget } from './paths.ts'
-import { type Reply, contentOf, errorOf, streamOf } from './reply.ts'
+import { proxiedResultUrl } from './redirects.ts'
+import { type Reply, errorOf, isOk, objectOf } from './reply-content.ts'
+import { streamOf } from './reply.ts'
 import type { ServerLink } from './server-link.ts'
-import { webSocketLogFetch, webSocketWatchFetch } from './websocket-fetch.ts'
+import { explainHandshake, webSocketLogFetch, webSocketWatchFetch } from './websocket-fetch.ts'
 import { HandshakeError, type WebSocketConnection, connectWebSocket } from './websocket.ts'
 
 /** The key of a `KubeClient`'s transport. It is registered, so that it works across copies of this package. */
@@ -42,11 +44,23 @@ export function transportOf(client: KubeSender): Transport {
   throw new TypeError(`Expected a KubeClient, such as kube.with({ token }), got ${describeSecret(client)}`)
 }
 
+/** Binds work between a client's requests, such as a delay, to its lifetime. Other senders cannot be closed. */
+export function bindToClient(client: KubeSender, signal: AbortSignal | undefined): BoundCall {
+  return (findTransport(client)?.lifetime ?? new Lifetime()).follow(signal)
+}
+
 /** JSON allows these unescaped, but YAML rejects them or reads them as line breaks. */
 const UNSAFE_IN_YAML = /[\x7f-\x9f\u2028\u2029\ufffe\uffff]/g
 
 /** Bodies that fetch accepts, and that JSON would turn into `{}`. */
 const NOT_JSON = /\b(ArrayBuffer|Blob|File|FormData|ReadableStream|URLSearchParams)]$/
+
+/** The receiver of a successful response. */
+interface Consumer<T> {
+  readonly call: BoundCall | undefined
+  readonly isWhole: boolean
+  readonly read: (reply: Reply) => T | Promise<T>
+}
 
 /** Sends a `KubeClient`'s requests over HTTP or WebSocket, and throws error responses as `KubeError`. */
 export class Transport {
@@ -104,12 +118,14 @@ export class Transport {
     if (this.lifetime.isOriginal) await this.link.close()
   }
 
-  request(request: KubeRequest, options: CallOptions): Promise<object> {
-    const read = (reply: Reply): Promise<object> => readObject(reply, request)
-    // An application's `fetch` must get the caller's signal or none: it may add its own only if there is none.
-    if (!this.link.ownsConnections) return this.#send(this.#http, request, options, read)
-    const { signal, release } = this.lifetime.follow(options.signal)
-    return this.#send(this.#http, request, { ...options, signal }, read).finally(release)
+  async request(request: KubeRequest, options: CallOptions): Promise<object> {
+    // Without connections to release, `close()` lets a request in flight finish.
+    const call = this.link.ownsConnections ? this.lifetime.follow(options.signal) : undefined
+    try {
+      return await this.#send(this.#http, request, options, { call, isWhole: true, read: objectOf })
+    } finally {
+      call?.release()
+    }
   }
 
   async stream(request: KubeRequest, options: CallOptions): Promise<ByteStream> {
@@ -118,18 +134,16 @@ export class Transport {
     let http = this.#http
     if (watch) http = this.#streamTransport(webSocketWatchFetch)
     else if (follow && request.path.endsWith('/log')) http = this.#streamTransport(webSocketLogFetch)
-    if ((watch || follow) && http === this.#http && options.signal) {
-      trackStream(new URL(link.baseURL, baseUrl()).origin, options.signal, session.options.warn)
-    }
-    const open = (call: CallOptions): Promise<ByteStream> =>
-      withoutBodyTimeout(request.path, () => this.#send(http, request, call, streamOf))
-    if (!(watch || follow) || !options.signal) return open(options)
-    // A reader aborts its signal when it is done, which also releases this one.
-    const { signal, release } = this.lifetime.follow(options.signal)
-    return open({ ...options, signal }).catch((error: unknown) => {
-      release()
+    const isTracked = (watch || follow) && http === this.#http && options.signal
+    const untrack = isTracked ? trackStream(new URL(link.baseURL, baseUrl()).origin, session.options.warn) : undefined
+    const call = this.lifetime.follow(options.signal, untrack)
+    const consumer = { call, isWhole: false, read: (reply: Reply) => streamOf(reply, call) }
+    try {
+      return await withoutBodyTimeout(request.path, () => this.#send(http, request, options, consumer))
+    } catch (error) {
+      call.release()
       throw error
-    })
+    }
   }
 
   async upgrade(
@@ -163,7 +177,11 @@ export class Transport {
       } catch (error) {
         if (!(error instanceof HandshakeError)) throw error
         // Without the upgrade the server runs nothing, but makes the same checks and reports their result.
-        const response = await fetch(url, { method: 'GET', headers, freshRead: false, signal })
+        const response = await explainHandshake(
+          error,
+          signal,
+          fetch(url, { method: 'GET', headers, freshRead: false, signal }),
+        )
         const refusal = await responseError(response, { method: 'GET', url: baseURL + request.path })
         throw response.ok || /upgrade request required/i.test(refusal.message) ? error : withSender(refusal, this)
       }
@@ -184,7 +202,7 @@ export class Transport {
     http: HttpTransport,
     request: KubeRequest,
     options: CallOptions,
-    read: (reply: Reply) => T | Promise<T>,
+    { call, isWhole, read }: Consumer<T>,
   ): Promise<T> {
     const { session } = this
     const { baseURL } = this.link
@@ -199,39 +217,46 @@ export class Transport {
     if (misplaced)
       session.options.warn(`FreshRead: ignoring "${misplaced}" in ${method} ${path}; pass it in the second argument`)
 
+    const reading = { request: { ...request, method }, isWhole, maxBytes: this.link.maxResponseBytes }
+    // An application's `fetch` may add its own signal only if it gets none. Its bodies are ended by cancelling them.
+    const passesSignal = this.link.ownsConnections || Boolean(options.signal) || options.timeoutMs !== undefined
+
     const send = async (signal: AbortSignal | undefined): Promise<T> => {
       const body = request.body === undefined ? undefined : await this.#encodeBody(request, signal)
       return this.withHeaders(signal, async (given) => {
         const headers: Record<string, string> = { ...given, accept: mediaType(request.accept) }
         if (body !== undefined) headers['content-type'] = mediaType(request.contentType)
-        const message = { method, headers, ...(body !== undefined && { body }), ...(signal && { signal }) }
-        const reply = await this.#exchange(http, url, message, freshRead)
-        // A test double may lack `ok`.
-        const { status, ok = status >= 200 && status < 300 } = reply.response
-        if (!ok) throw withSender(await errorOf(reply, { method, url: baseURL + path }), this)
+        const common = passesSignal && signal && { signal }
+        const context = { options: freshRead, reading, ended: signal }
+        const message = { method, headers, ...(body !== undefined && { body }), ...common }
+        let reply = await this.#exchange(http, url, message, context)
+        const resultUrl = proxiedResultUrl(reply.response, reading.request, url)
+        if (resultUrl) {
+          discard(reply.response.body as ByteStream)
+          const { 'content-type': _, ...rest } = headers
+          reply = await this.#exchange(http, resultUrl, { method: 'GET', headers: rest, ...common }, context)
+        }
+        if (!isOk(reply)) throw withSender(await errorOf(reply, { method, url: baseURL + path, body }), this)
         return read(reply)
       })
     }
     // A custom fetch may ignore its signal.
     return withDeadline(
       session.options.clock,
-      options,
+      call ? { ...options, signal: call.signal } : options,
       (signal) => abortable(send(signal), signal),
       () => `${method} ${path}`,
     )
   }
 
-  async #exchange(
-    http: HttpTransport,
-    url: string,
-    request: TransportRequest,
-    options: RequestOptions,
-  ): Promise<Reply> {
+  async #exchange(http: HttpTransport, url: string, request: TransportRequest, context: CallContext): Promise<Reply> {
     const { session } = this
-    if (!isCustomized(session)) return exchange(session, http, url, request, options)
+    if (!isCustomized(session)) return exchange(session, http, url, request, context)
     // An override may use any member of a `Response`, return its own, or change the parsed body that its hooks receive.
     const fetch = http === this.#http ? this.fetch : wrapFetch(http.fetch, session)
-    return { response: await fetch(url, { ...request, freshRead: options }) }
+    const send: HttpTransport['send'] = (target, each) => fetch(target, { ...each, freshRead: context.options })
+    // The session must record a write under the URL that later reads use.
+    return { ...context.reading, response: await sendKeepingMethod(send, url, request, 'none') }
   }
 
   async #encodeBody(
@@ -270,15 +295,4 @@ export class Transport {
 /** Trims a caller's value, or throws a TypeError for an invalid one, as `fetch` does. */
 function mediaType(given = 'application/json'): string {
   return /^[!-~]+$/.test(given) ? given : new Headers({ accept: given }).get('accept')!
-}
-
-async function readObject(reply: Reply, { method, path }: KubeRequest): Promise<object> {
-  const { text, json } = await contentOf(reply)
-  if (json) return json
-  // Some aggregated APIs acknowledge a delete without a body.
-  if (!text && method === 'DELETE') return { kind: 'Status', status: 'Success', code: reply.response.status }
-  const found = /^\s*\{/.test(text) ? 'invalid or truncated JSON' : `"${excerpt(text)}"`
-  throw new TypeError(
-    `The response to ${method} ${path} is not a Kubernetes object; check baseURL and any proxy. Received ${found}`,
-  )
 }

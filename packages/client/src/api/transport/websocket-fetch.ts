@@ -22,7 +22,7 @@ export function webSocketWatchFetch(create: WebSocketFactory, httpFetch: Fetch, 
       return new Response(messages.pipeThrough(terminateLines()), { headers: { 'content-type': 'application/json' } })
     } catch (error) {
       if (!(error instanceof HandshakeError)) throw error
-      const response = await httpFetch(input, { ...init, freshRead: false })
+      const response = await explainHandshake(error, init.signal, httpFetch(input, { ...init, freshRead: false }))
       if (!response.ok) return response
       response.body?.cancel().catch(() => {})
       throw error
@@ -36,6 +36,20 @@ export function webSocketLogFetch(create: WebSocketFactory, httpFetch: Fetch, cl
     const connection = await connect(create, String(input), init, clock).catch(() => init.signal?.throwIfAborted())
     if (!connection) return httpFetch(input, { ...init, freshRead: false })
     return new Response(failIfTruncated(connection, 'the log'), { headers: { 'content-type': 'text/plain' } })
+  }
+}
+
+/** Awaits the plain request that explains a failed handshake. Its own failure counts only if it names a cause. */
+export async function explainHandshake(
+  error: HandshakeError,
+  signal: AbortSignal | null | undefined,
+  response: Promise<Response>,
+): Promise<Response> {
+  try {
+    return await response
+  } catch (failure) {
+    const { code, cause } = Object(failure) as { code?: unknown; cause?: { code?: unknown } }
+    throw signal?.aborted || typeof code === 'string' || typeof cause?.code === 'string' ? failure : error
   }
 }
 

@@ -4,6 +4,7 @@ import type { RawResponse } from '../../adapters/http-transport.ts'
 import { isIdentityHeader, isImpersonationHeader } from '../../api/transport/identity-headers.ts'
 import type { WebSocketLike } from '../../api/transport/websocket.ts'
 import type { Clock } from '../../lib/clock.ts'
+import { MAX_REDIRECTS, redirectTarget, turnsIntoGet } from '../../protocol/redirect.ts'
 import type { ConnectionProfile } from '../profile.ts'
 import { hasCertificate, withoutCertificate } from './client-certificate.ts'
 import { connectionError } from './errors.ts'
@@ -33,10 +34,9 @@ interface SendOptions {
   readonly omitCertificate?: boolean
   /** Default true. */
   readonly followRedirects?: boolean | 'same-origin'
+  /** Returns a redirect that would turn a write into a GET, instead of following it. Default false. */
+  readonly keepMethod?: boolean
 }
-
-const REDIRECTS = [301, 302, 303, 307, 308]
-const MAX_REDIRECTS = 20
 
 /** Sends requests with one set of certificates and proxy settings, and follows redirects. */
 export class HttpClient {
@@ -71,12 +71,11 @@ export class HttpClient {
     for (let redirects = 0; redirects <= MAX_REDIRECTS; redirects++) {
       const destination = this.#destinationOf(request.url, options, hasLeftOrigin)
       const response = await send(destination, request)
-      const { location } = response.headers
-      if (!REDIRECTS.includes(response.status) || typeof location !== 'string' || options.followRedirects === false) {
-        return decodeResponse(response, destination.route, request.signal)
-      }
+      const decoded = decodeResponse(response, destination.route, request)
+      const target = options.followRedirects !== false && redirectTarget(decoded, request.url.href)
+      if (!target || (options.keepMethod && turnsIntoGet(response.status, request.method))) return decoded
       void response.body.cancel()
-      request = redirected(request, response.status, new URL(location, request.url))
+      request = redirected(request, response.status, target)
       hasLeftOrigin ||= request.url.origin !== first.url.origin
       if (hasLeftOrigin && options.followRedirects === 'same-origin') {
         throw new TypeError(
@@ -145,7 +144,7 @@ async function send({ pool, route }: Destination, request: HttpRequest): Promise
 
 /** Follows the rules of fetch, which knows fewer credential headers. */
 function redirected(request: HttpRequest, status: number, url: URL): HttpRequest {
-  const becomesGet = status === 303 || (status < 303 && request.method === 'POST')
+  const becomesGet = turnsIntoGet(status, request.method)
   const credentials = Object.keys(request.headers).filter(
     (name) => isIdentityHeader(name) && !isImpersonationHeader(name),
   )

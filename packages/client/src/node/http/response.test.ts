@@ -9,7 +9,10 @@ const ROUTE = { origin: new URL('https://kube.test'), tls: {}, proxy: undefined 
 
 function setUp(headers: Record<string, string> = {}, signal?: AbortSignal) {
   const body = new PassThrough()
-  const response = decodeResponse({ status: 200, headers, body: new BodyReader(body, signal) }, ROUTE, signal)
+  const response = decodeResponse({ status: 200, headers, body: new BodyReader(body, signal) }, ROUTE, {
+    url: ROUTE.origin,
+    signal,
+  })
   return { body, response: response.toFetchResponse() }
 }
 

@@ -1,23 +1,49 @@
 import { type Transform, pipeline } from 'node:stream'
-import { createBrotliDecompress, createUnzip } from 'node:zlib'
+import zlib from 'node:zlib'
 import { NULL_BODY_STATUSES } from '../../adapters/fetch-response.ts'
 import { RawResponse } from '../../adapters/http-transport.ts'
 import { type ChunkReader, chunksOf } from '../../protocol/json-lines.ts'
 import { BodyReader } from './body-reader.ts'
 import { connectionError } from './errors.ts'
-import type { HttpResponse, Route } from './types.ts'
+import type { HttpRequest, HttpResponse, Route } from './types.ts'
 
-const DECODERS = new Map<unknown, () => Transform>([
-  ['gzip', createUnzip],
-  ['x-gzip', createUnzip],
-  ['deflate', createUnzip],
-  ['br', createBrotliDecompress],
+/** @param isLenient accepts compressed data that ends early */
+type CreateDecoder = (isLenient: boolean, firstByte: number) => Transform
+
+const { Z_SYNC_FLUSH, BROTLI_OPERATION_FLUSH, ZSTD_e_flush } = zlib.constants
+const flushWith = (isLenient: boolean, finishFlush: number): object => (isLenient ? { finishFlush } : {})
+
+const unzip: CreateDecoder = (isLenient) => zlib.createUnzip(flushWith(isLenient, Z_SYNC_FLUSH))
+
+/** Some servers omit the zlib header, whose first byte ends in 8, and some send gzip under this name. */
+const inflate: CreateDecoder = (isLenient, firstByte) =>
+  (firstByte & 0x0f) === 8 || firstByte === 0x1f
+    ? unzip(isLenient, firstByte)
+    : zlib.createInflateRaw(flushWith(isLenient, Z_SYNC_FLUSH))
+
+const DECODERS = new Map<string, CreateDecoder | undefined>([
+  ['gzip', unzip],
+  ['x-gzip', unzip],
+  ['deflate', inflate],
+  ['br', (isLenient) => zlib.createBrotliDecompress(flushWith(isLenient, BROTLI_OPERATION_FLUSH))],
+  // Node 20 has no zstd.
+  ['zstd', zlib.createZstdDecompress && ((isLenient) => zlib.createZstdDecompress(flushWith(isLenient, ZSTD_e_flush)))],
 ])
 
+/** The limit of fetch. Each encoding costs a decoder's memory. */
+const MAX_ENCODINGS = 5
+
 /** As with fetch, the body is decompressed, and reading it fails with the signal's reason after an abort. */
-export function decodeResponse(response: HttpResponse, route: Route, signal: AbortSignal | undefined): RawResponse {
-  const decoder = !NULL_BODY_STATUSES.includes(response.status) && DECODERS.get(response.headers['content-encoding'])
-  const body = decoder ? decompress(response.body, decoder(), signal) : response.body
+export function decodeResponse(
+  response: HttpResponse,
+  route: Route,
+  { url, signal }: Pick<HttpRequest, 'url' | 'signal'>,
+): RawResponse {
+  let body: ChunkReader = response.body
+  for (const create of decodersFor(response)) {
+    const isLenient = isOneDocument(response, url)
+    body = decompress(body, (firstByte) => create(isLenient, firstByte), signal)
+  }
   const fail = (error: unknown): never => {
     throw signal?.aborted ? signal.reason : connectionError(error, route)
   }
@@ -25,10 +51,36 @@ export function decodeResponse(response: HttpResponse, route: Route, signal: Abo
   return new RawResponse(response, { getReader: () => reader })
 }
 
-function decompress(body: BodyReader, decoder: Transform, signal: AbortSignal | undefined): BodyReader {
-  // The decoder receives the error, and its reader reports it.
-  pipeline(chunksOf({ getReader: () => body }), decoder, () => {})
-  // The pipeline alone would keep the connection until the next chunk arrives.
-  decoder.on('close', () => void body.cancel())
-  return new BodyReader(decoder, signal)
+/** In the order of decoding. As with fetch, a body with an unknown encoding is left as it is. */
+function decodersFor({ status, headers }: HttpResponse): CreateDecoder[] {
+  const header = headers['content-encoding']
+  if (!header || NULL_BODY_STATUSES.includes(status)) return []
+  const names = String(header).toLowerCase().split(',')
+  const decoders = names.flatMap((name) => DECODERS.get(name.trim()) ?? [])
+  return decoders.length === names.length && names.length <= MAX_ENCODINGS ? decoders.toReversed() : []
+}
+
+/** A JSON document shows by itself whether it is complete. For a watch or a log, only the compression shows that. */
+function isOneDocument({ headers }: HttpResponse, url: URL): boolean {
+  return /^application\/json/i.test(String(headers['content-type'])) && !/[?&]watch(=|&|$)/.test(url.search)
+}
+
+function decompress(
+  body: ChunkReader,
+  create: (firstByte: number) => Transform,
+  signal: AbortSignal | undefined,
+): ChunkReader {
+  let decoded: ChunkReader | undefined
+  const start = async (): Promise<ChunkReader> => {
+    const first = await body.read()
+    if (first.done) return body
+    const decoder = create(first.value[0]!)
+    decoder.write(first.value)
+    // The decoder receives the error, and its reader reports it.
+    pipeline(chunksOf({ getReader: () => body }), decoder, () => {})
+    // The pipeline alone would keep the connection until the next chunk arrives.
+    decoder.on('close', () => void body.cancel())
+    return new BodyReader(decoder, signal)
+  }
+  return { read: async () => (decoded ??= await start()).read(), cancel: () => (decoded ?? body).cancel() }
 }

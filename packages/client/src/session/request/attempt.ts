@@ -30,9 +30,15 @@ export interface Attempt<A> extends Received<A> {
   readonly baseline: Baseline
 }
 
+/** An addition to an exchange that only `KubeClient` makes. */
+export interface WholeBody {
+  /** The caller buffers even a list, so nothing is gained by streaming it. */
+  readonly needsWholeBody?: boolean
+}
+
 interface AttemptInput<A extends Answered> extends PlanInput {
   readonly session: object
-  readonly exchange: Exchange<A>
+  readonly exchange: Exchange<A> & WholeBody
   readonly signal: AbortSignal | undefined
   readonly sharedSignal?: AbortSignal | undefined
 }
@@ -58,6 +64,8 @@ export async function sendAttempt<A extends Answered>(
     const { status, headers } = reply.response
     const isSuccess = status < 400
     if ((isSuccess && isStreamed(request)) || !hasFiniteBody(reply.response)) {
+      // Reading it within the attempt lets a body that is cut be retried.
+      if (isSuccess && exchange.needsWholeBody) await exchange.read(reply)
       return { status, reply, outcome: { kind: isSuccess ? 'ok' : 'failed' } }
     }
     const body = jsonOf(await exchange.read(reply))

@@ -1,0 +1,58 @@
+// Checks that must run inside axios, which follows redirects and buffers a body before it returns a response. They are
+// request transforms, because those run after the interceptors and so can keep an interceptor's own hooks and signal.
+import { onAbort } from '../lib/signal.ts'
+import { bodyTooLarge } from '../protocol/body.ts'
+import type { ResponseHead } from './fetch-response.ts'
+import { lostWriteError } from './redirected-write.ts'
+
+interface Config {
+  signal?: AbortSignal
+  beforeRedirect?(next: { method: string; href: string }, response?: { statusCode: number }, ...rest: unknown[]): void
+  onDownloadProgress?(progress: { total?: number }): void
+}
+
+/** Stops one request. axios and its interceptors may replace the error, so the guard remembers the reason. */
+export interface Guard {
+  transformRequest(this: Config, data: unknown): unknown
+  /** The result of the request, if the guard has stopped it. */
+  outcome?: ResponseHead | Error
+  release?(): void
+}
+
+/** Stops the http adapter at a redirect that would turn a write into a GET. */
+export function methodGuard(method: string): Guard {
+  const guard: Guard = {
+    transformRequest(data) {
+      const { beforeRedirect } = this
+      this.beforeRedirect = (next, response, ...rest) => {
+        beforeRedirect?.(next, response, ...rest)
+        if (next.method === method.toUpperCase()) return
+        const error = lostWriteError(method, next.href)
+        // Early versions of axios 1 do not pass the response.
+        guard.outcome = response ? { status: response.statusCode, headers: { location: next.href } } : error
+        throw error
+      }
+      return data
+    },
+  }
+  return guard
+}
+
+/** Stops a download whose `Content-Length` exceeds the limit. The http adapter would read up to the limit first. */
+export function lengthGuard(limit: number): Guard {
+  const guard: Guard = {
+    transformRequest(data) {
+      const { signal, onDownloadProgress } = this
+      const controller = new AbortController()
+      guard.release?.()
+      guard.release = onAbort(signal, () => controller.abort(signal?.reason))
+      this.signal = controller.signal
+      this.onDownloadProgress = (progress) => {
+        onDownloadProgress?.(progress)
+        if ((progress.total ?? 0) > limit) controller.abort((guard.outcome = bodyTooLarge(limit)))
+      }
+      return data
+    },
+  }
+  return guard
+}

@@ -1,0 +1,35 @@
+// A streamed body outlives the call that opened it, and its transport may have no signal. It is therefore ended here.
+import type { NodeStream } from '../../adapters/streams.ts'
+import { onAbort } from '../../lib/signal.ts'
+import type { ChunkReader } from '../../protocol/json-lines.ts'
+import type { BoundCall } from './lifetime.ts'
+
+/** Returns a reader that fails with the reason of the call's signal, and that releases the call when the body ends. */
+export function bindReader(reader: ChunkReader, { signal, release }: BoundCall): ChunkReader {
+  // This also ends a pending read.
+  onAbort(signal, () => void cancel(signal.reason).catch(() => {}))
+  async function cancel(reason: unknown): Promise<void> {
+    release()
+    await reader.cancel(reason)
+  }
+  async function read(): ReturnType<ChunkReader['read']> {
+    try {
+      const next = await reader.read()
+      signal.throwIfAborted()
+      if (next.done) release()
+      // A test double may return text.
+      return typeof next.value === 'string' ? { done: false, value: new TextEncoder().encode(next.value) } : next
+    } catch (error) {
+      release()
+      throw signal.aborted ? signal.reason : error
+    }
+  }
+  return { read, cancel }
+}
+
+/** The same for the body of a `fetch` such as node-fetch. */
+export function bindNodeStream(stream: NodeStream, { signal, release }: BoundCall): void {
+  stream.once('close', release)
+  // Nobody may be reading, and an error without a listener would end the process.
+  onAbort(signal, () => stream.once('error', () => {}).destroy(signal.reason))
+}

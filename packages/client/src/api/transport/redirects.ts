@@ -1,0 +1,43 @@
+// What a KubeClient makes of a redirected write. Its transports follow only the redirects that keep the method.
+import type { TransportResponse } from '../../adapters/http-transport.ts'
+import {
+  describeLostWrite,
+  followedRedirectOf,
+  hidesRedirects,
+  lostWriteError,
+} from '../../adapters/redirected-write.ts'
+import type { KubeList, KubeObject } from '../../protocol/kube-types.ts'
+import { isWrite, redirectTarget, turnsIntoGet } from '../../protocol/redirect.ts'
+import { baseUrl, isPassedOn, parseRequest } from '../../protocol/request-path.ts'
+import type { KubeRequest } from './kube-request.ts'
+
+/** Explains a response that is a redirect which would have turned the write into a GET. */
+export function explainRedirect(response: TransportResponse, method: string, url: string): string | undefined {
+  const target = redirectTarget(response, url)
+  return target && turnsIntoGet(response.status, method) ? describeLostWrite(method, target.href) : undefined
+}
+
+/** A program behind the `proxy` subresource responds with 303 when it has processed a write. Returns its result's URL. */
+export function proxiedResultUrl(response: TransportResponse, request: KubeRequest, url: string): string | undefined {
+  const target = response.status === 303 && redirectTarget(response, url)
+  if (!target || resourceOf(request)?.subresource !== 'proxy') return undefined
+  return target.origin === new URL(url, baseUrl()).origin ? target.href : undefined
+}
+
+/** Where a transport follows redirects by itself, as a browser does, only the body can show that a write became a GET. */
+export function refuseResultOfGet(response: TransportResponse, request: KubeRequest, json: object | undefined): void {
+  const { method } = request
+  if (!isWrite(method)) return
+  const { kind, metadata, items } = (json ?? {}) as Partial<KubeList<KubeObject> & KubeObject>
+  const isListed = method === 'POST' && Array.isArray(items) && !metadata?.name
+  const target = followedRedirectOf(response)
+  // In a browser, axios does not report whether it was redirected.
+  const isSuspect =
+    target === undefined ? isListed && !('redirected' in response) && hidesRedirects() : isListed || !(kind ?? metadata)
+  const resource = isSuspect && resourceOf(request)
+  if (resource && !isPassedOn(resource)) throw lostWriteError(method, target)
+}
+
+function resourceOf({ method, path }: KubeRequest): ReturnType<typeof parseRequest> {
+  return parseRequest(method, `http://server${path}`)
+}

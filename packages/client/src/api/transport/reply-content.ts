@@ -1,0 +1,156 @@
+// The whole body of a response. It is decoded and parsed once, for both the session and the caller.
+import { NULL_BODY_STATUSES } from '../../adapters/fetch-response.ts'
+import { RawResponse, type TransportResponse } from '../../adapters/http-transport.ts'
+import { isStream } from '../../adapters/streams.ts'
+import { codedError } from '../../lib/coded-error.ts'
+import { isBytes, textOfBytes } from '../../lib/platform.ts'
+import { bodyTooLarge, bytesOf, declaredSizeOf } from '../../protocol/body.ts'
+import { headerValue } from '../../protocol/headers.ts'
+import { type ByteStream, chunksOf, discard, textOf } from '../../protocol/json-lines.ts'
+import { copyJson, parseJson } from '../../protocol/json.ts'
+import { parseRequest } from '../../protocol/request-path.ts'
+import { mentionsSecret, secretRedactor } from '../../protocol/secret-values.ts'
+import { rememberTries, triesOf } from '../../session/exchange.ts'
+import type { Listener } from '../../session/observe-stream.ts'
+import { type FailedRequest, type KubeError, errorFromBody, excerpt } from '../kube-error.ts'
+import type { KubeRequest } from './kube-request.ts'
+import { explainRedirect, refuseResultOfGet } from './redirects.ts'
+
+/** How a caller reads its response. */
+export interface Reading {
+  readonly request: KubeRequest
+  /** Whether it needs the whole body as JSON, rather than a stream. */
+  readonly isWhole: boolean
+  /** The limit of a buffered body. */
+  readonly maxBytes: number
+}
+
+export interface Reply extends Reading {
+  readonly response: TransportResponse
+  /** The body, if the session has read it. `stream()` and errors also need its bytes, which may not be text. */
+  buffered?: Content & { readonly bytes?: Uint8Array<ArrayBuffer> }
+  /** The session needs to observe the body, because it is a list or a watch. */
+  readonly listener?: Listener
+}
+
+interface Content {
+  readonly text: string
+  /** `undefined` unless the text is a JSON object or array. */
+  readonly json: object | undefined
+}
+
+/** Buffers the body for the session, and returns it parsed. */
+export async function bufferReply(reply: Reply): Promise<object | undefined> {
+  reply.buffered ??= await readContent(reply)
+  return reply.buffered.json
+}
+
+/** Each caller of a shared read may change its object, while the session still reads the original for the others. */
+export function copyReply(reply: Reply): Reply {
+  const { buffered } = reply
+  return buffered ? { ...reply, buffered: { ...buffered, json: copyJson(buffered.json) } } : reply
+}
+
+/** The whole body of a successful response, for the caller. */
+export async function objectOf(reply: Reply): Promise<object> {
+  const { request, response, listener } = reply
+  const { text, json } = reply.buffered ?? (await readContent(reply))
+  listener?.transform(text)
+  listener?.flush()
+  // Some aggregated APIs acknowledge a delete without a body.
+  if (!text && request.method === 'DELETE') return { kind: 'Status', status: 'Success', code: response.status }
+  refuseResultOfGet(response, request, json)
+  if (!json) throw notAnObject(request, text)
+  return json
+}
+
+/** Converts an error response. Its `response` is that of fetch, whatever the transport. */
+export async function errorOf(reply: Reply, request: FailedRequest): Promise<KubeError> {
+  const json = await bufferReply(reply)
+  const response = fetchResponseOf(reply)
+  rememberTries(response, triesOf(reply))
+  const text = explainRedirect(response, request.method, request.url) ?? reply.buffered!.text
+  return errorFromBody(response, request, text, json)
+}
+
+/** A test double may lack `ok`. */
+export function isOk({ response }: Reply): boolean {
+  const { status, ok = status >= 200 && status < 300 } = response
+  return ok
+}
+
+export function notAnObject({ method, path }: KubeRequest, text: string, options?: ErrorOptions): TypeError {
+  const mayBeSecret = secretRedactor(parseRequest(method, `http://server${path}`), undefined) || mentionsSecret(text)
+  let found = `"${excerpt(text)}"`
+  if (/^\s*\{/.test(text)) found = 'invalid or truncated JSON'
+  // YAML or protobuf would show the values, whereas HTML comes from a gateway.
+  else if (mayBeSecret && !/^\s*(<|$)/.test(text)) found = 'a body that is not JSON'
+  return new TypeError(
+    `The response to ${method} ${path} is not a Kubernetes object; check baseURL and any proxy. Received ${found}`,
+    options,
+  )
+}
+
+async function readContent(reply: Reply): Promise<NonNullable<Reply['buffered']>> {
+  const { response, request, maxBytes } = reply
+  refuseDeclaredSize(reply, response.body as ByteStream)
+  if (!reply.isWhole || !isOk(reply)) {
+    const bytes = await readBytes(reply)
+    return { bytes, ...parseContent(textOfBytes(bytes)) }
+  }
+  const { body } = response
+  const content = parseContent(
+    isStream(body) ? await textOf(body as ByteStream, maxBytes) : textOfBytes(await readBytes(reply)),
+  )
+  if (!isTruncated(reply, content)) return content
+  // This cause makes it a network failure, which is retried.
+  const cause = codedError('ECONNRESET', 'The response ended before its JSON was complete')
+  throw notAnObject(request, content.text, { cause })
+}
+
+/** A gateway that loses its upstream connection may end the response normally, and some decoders accept half a body. */
+function isTruncated(reply: Reply, { text, json }: Content): boolean {
+  if (json || reply.request.method !== 'GET' || reply.response.status !== 200) return false
+  return hasType(reply, /^application\/json/i) && /^\s*(\{|$)/.test(text)
+}
+
+/** A test double may lack headers. */
+export function hasType({ response: { headers } }: Reply, type: RegExp): boolean {
+  return Boolean(headers) && type.test(headerValue(headers, 'content-type'))
+}
+
+export function refuseDeclaredSize({ request, response, maxBytes }: Reply, body: ByteStream): void {
+  const hasBody = request.method !== 'HEAD' && !NULL_BODY_STATUSES.includes(response.status)
+  if (!(hasBody && response.headers && declaredSizeOf(response.headers) > maxBytes)) return
+  discard(body)
+  throw bodyTooLarge(maxBytes)
+}
+
+async function readBytes({ response, maxBytes }: Reply): Promise<Uint8Array<ArrayBuffer>> {
+  const { body, headers } = response
+  if (isStream(body)) return bytesOf(chunksOf(body as ByteStream), headers, maxBytes)
+  const bytes = isBytes(body) ? (body as Uint8Array<ArrayBuffer>) : await readDouble(response as Response)
+  if (bytes.byteLength > maxBytes) throw bodyTooLarge(maxBytes)
+  return bytes
+}
+
+/** A test double may have only one of these methods. */
+async function readDouble(double: Response): Promise<Uint8Array<ArrayBuffer>> {
+  return 'text' in (double as object)
+    ? new TextEncoder().encode(await double.text())
+    : new Uint8Array(await double.arrayBuffer())
+}
+
+function parseContent(text: string): Content {
+  try {
+    const json = parseJson(text)
+    if (typeof json === 'object' && json !== null) return { text, json }
+  } catch {
+    // The parser's message could quote a Secret, so callers describe the problem themselves.
+  }
+  return { text, json: undefined }
+}
+
+export function fetchResponseOf({ response, buffered }: Reply): Response {
+  return response instanceof RawResponse ? response.toFetchResponse(buffered?.bytes) : response
+}
