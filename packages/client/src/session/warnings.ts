@@ -2,6 +2,7 @@ import { LruMap } from '../lib/lru-map.ts'
 import { clusterKey } from '../protocol/cluster.ts'
 import { type HeaderLookup, parseWarnings } from '../protocol/headers.ts'
 import type { RequestInfo } from '../protocol/request-path.ts'
+import { secretRedactor } from '../protocol/secret-values.ts'
 import type { SessionEmitter } from './session-events.ts'
 
 const MAX_REMEMBERED = 256
@@ -43,8 +44,11 @@ export class WarningReporter {
     this.#warn = warn
   }
 
-  report(request: RequestInfo, headers: HeaderLookup): void {
-    for (const message of parseWarnings(headers)) {
+  /** @param body the request's body, because a warning may quote the values of a Secret in it */
+  report(request: RequestInfo, headers: HeaderLookup, body?: unknown): void {
+    const messages = parseWarnings(headers)
+    const redact = messages.length > 0 ? secretRedactor(request, body) : undefined
+    for (const message of redact ? messages.map(redact) : messages) {
       const key = `${clusterKey(request)} ${message}`
       if (this.#reported.get(key)) continue
       this.#reported.set(key, true)

@@ -163,7 +163,7 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
     const { status, outcome, error, reply } = attempt
     const durationMs = monotonicNow(clock) - baseline.sentAt.monotonic
     events.emit('response', { status, outcome, error, durationMs, ...event })
-    if (reply) warnings.report(request, reply.response.headers)
+    if (reply) warnings.report(request, reply.response.headers, exchange.body)
     return attempt
   }
 
