@@ -1,9 +1,10 @@
 // Every value in these tests contains one marker, which no error may show. With KUBE_API, they run against a real server.
 import { inspect } from 'node:util'
-import { afterAll, describe, expect, it } from 'vitest'
+import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { settle } from '../../test/cluster.ts'
 import { statusResponse, stubClient } from '../../test/stub-client.ts'
 import { startTableServer } from '../../test/table-server.ts'
+import { attachDebugLog } from '../integrations/debug-log.ts'
 import { triesOf } from '../session/exchange.ts'
 import type { ApplyError } from './apply/apply-manifests.ts'
 import type { KubeError } from './kube-error.ts'
@@ -109,6 +110,44 @@ it('leaves the error of another kind as it is', async () => {
   const maps = kube.resource('v1', 'configmaps', { namespace: 'default' })
   const { metadata } = await maps.create({ metadata: { generateName: 'a-' }, data: { f: VALUE } })
   await expect(maps.patch(metadata!.name!, { binaryData: { g: '!' } })).rejects.toThrow(VALUE)
+})
+
+describe('an admission policy that quotes values', () => {
+  /** Quotes the stored value in base64, and an annotation that stands for a webhook's decoding of the new value. */
+  async function quoteValues(action: string): Promise<object> {
+    const apiVersion = 'admissionregistration.k8s.io/v1'
+    const metadata = { name: `quote-${await createSecret()}` }
+    const resourceRules = [{ apiGroups: [''], apiVersions: ['v1'], operations: ['UPDATE'], resources: ['secrets'] }]
+    const matchConstraints = { resourceRules, objectSelector: { matchLabels: { policy: metadata.name } } }
+    const messageExpression = "'too weak: ' + object.data.password + ', ' + object.metadata.annotations.decoded"
+    const validations = [{ expression: 'false', messageExpression }]
+    const binding = { policyName: metadata.name, validationActions: [action] }
+    await kube.apply([
+      { apiVersion, kind: 'ValidatingAdmissionPolicy', metadata, spec: { matchConstraints, validations } },
+      { apiVersion, kind: 'ValidatingAdmissionPolicyBinding', metadata, spec: binding },
+    ] as never)
+    const decoded = `new ${VALUE}`
+    return { metadata: { labels: { policy: metadata.name }, annotations: { decoded } }, data: { f: btoa(decoded) } }
+  }
+  // A real server takes a moment to load a policy.
+  const LOADED = { timeout: 4000 }
+
+  it('denies without them', async () => {
+    const [name, patch] = [await createSecret(), await quoteValues('Deny')]
+    const error = await vi.waitFor(() => safeFailureOf(secrets.patch(name, patch, 'merge', { dryRun: 'All' })), LOADED)
+    expect(error.message).toContain('too weak: REDACTED, REDACTED')
+  })
+
+  it('warns without them, in the event and in the debug log', async () => {
+    const [name, patch] = [await createSecret(), await quoteValues('Warn')]
+    const lines: string[] = []
+    onTestFinished(attachDebugLog(kube.session, (line) => lines.push(line)))
+    await vi.waitFor(async () => {
+      await secrets.patch(name, patch, 'merge', { dryRun: 'All' })
+      expect(lines).toContainEqual(expect.stringContaining('server warning'))
+    }, LOADED)
+    expect(lines).toContainEqual(expect.stringContaining('too weak: REDACTED, REDACTED'))
+  })
 })
 
 describe('apply()', () => {

@@ -150,6 +150,12 @@ describe('a source from another namespace', () => {
     expect(await run(maps.get('a'))).toEqual(source)
   })
 
+  it('is refused by a client that only has a default namespace', async () => {
+    const target = await run(clientOf(cluster).with({ namespace: OTHER }).kind('v1', 'ConfigMap'))
+    await expect(run(target.createOrUpdate(source, copyOf({ v: 'copy' })))).rejects.toMatchObject({ code: 400 })
+    await expect(run(target.get('a'))).rejects.toMatchObject({ code: 404 })
+  })
+
   it('reaches mutate once for each call after in()', async () => {
     const mutate = vi.fn(copyOf({ v: 'copy' }))
     for (const _ of ['create', 'update']) await run(maps.in(OTHER).createOrUpdate(source, mutate))

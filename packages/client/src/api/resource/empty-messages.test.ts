@@ -182,3 +182,15 @@ describe('with a rule on the whole object, and a condition outside a list', () =
     )
   })
 })
+
+it.each([
+  ['minlength', 1],
+  ['standard', 0],
+])('two writes for the schema %s cause %i warnings about the removed message', async (kind, count) => {
+  const warnings: string[] = []
+  const things = await server.client({ warn: (message) => warnings.push(message) }).kind<Thing>(API_VERSION, kind)
+  for (const _ of [1, 2]) await things.status.update((await prepare(kind))[1])
+  expect(warnings).toEqual(
+    Array(count).fill(expect.stringContaining(`empty "message" in ${kind}s.messages.example.com`)),
+  )
+})
