@@ -1,10 +1,12 @@
 import { isBlob, isBytes, isWebStream, jsonOf, messageOf } from '../lib/platform.ts'
+import { hideFromLogs } from '../lib/hide-from-logs.ts'
 import { toJsonText } from '../protocol/json.ts'
 import { onAbort } from '../lib/signal.ts'
 import { bodyTooLarge } from '../protocol/body.ts'
 import { type ByteStream, textOf } from '../protocol/json-lines.ts'
 import { isWrite } from '../protocol/redirect.ts'
 import { isPassedOn, parseRequest } from '../protocol/request-path.ts'
+import { secretRedactor } from '../protocol/secret-values.ts'
 import { type Guard, lengthGuard, methodGuard } from './axios-guards.ts'
 import type { ResponseHead } from './fetch-response.ts'
 import { type HttpTransport, RawResponse, type TransportRequest, rawTransport } from './http-transport.ts'
@@ -67,11 +69,16 @@ export function axiosTransport(
       freshRead: false,
       'axios-retry': { retries: 0 },
     }
-    const response = await requestRaw(instance, config, limit, guard).finally(() => {
-      guard?.release?.()
-      removeAbortListener?.()
-      signal?.throwIfAborted()
-    })
+    const hideSecret = (error: unknown): never => {
+      throw secretRedactor(resource, body) ? withoutPayload(error) : error
+    }
+    const response = await requestRaw(instance, config, limit, guard)
+      .catch(hideSecret)
+      .finally(() => {
+        guard?.release?.()
+        removeAbortListener?.()
+        signal?.throwIfAborted()
+      })
     return new RawResponse(headOf(response), toBody(await response.data))
   }
   const send = (url: string, request: TransportRequest): Promise<RawResponse> =>
@@ -102,6 +109,14 @@ async function requestRaw(instance: AxiosLike, config: object, limit: number, gu
     if (!response || response.status < 300 || isNetworkFailure(error)) throw error
     return response
   }
+}
+
+/** An axios error holds the request's body, and whatever part of the response has arrived. */
+function withoutPayload(error: unknown): unknown {
+  const failure = Object(error) as { config?: object; request?: unknown; response?: unknown }
+  if (failure.config) failure.config = { ...failure.config, data: 'REDACTED' }
+  for (const key of ['request', 'response'] as const) if (Object.hasOwn(failure, key)) hideFromLogs(failure, key)
+  return error
 }
 
 function urlConfig({ defaults }: AxiosLike, url: string): object {

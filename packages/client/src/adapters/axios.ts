@@ -1,7 +1,7 @@
 import type { AxiosError, AxiosResponse, InternalAxiosRequestConfig } from 'axios'
 import { sharedState } from '../lib/shared-state.ts'
 import { eitherSignal } from '../lib/signal.ts'
-import { type Requester, rememberTries, triesOf } from '../session/exchange.ts'
+import { type Requester, acceptingSignal, rememberTries, triesOf } from '../session/exchange.ts'
 import { rememberServer } from '../session/known-servers.ts'
 import { sendOutgoing } from '../session/request/nested-requests.ts'
 import type { RequestOptions } from '../session/options.ts'
@@ -30,6 +30,9 @@ interface BareInstance {
 }
 
 const UNSUPPORTED = 'attachFreshRead: not an axios 1 instance; install axios 1.0 or later and pass axios.create()'
+
+/** Such a base usually leads to an application, such as Prometheus, whose own `/api/v1` is not that of Kubernetes. */
+const APPLICATION_PROXY = /\/(pods|services|nodes)\/[^/]+\/proxy(\/|$)/
 
 const attached = sharedState('attachedAxios', () => new WeakSet<object>())
 
@@ -117,8 +120,9 @@ async function sendThroughSession(config: Config, bare: BareInstance, session: R
   // The identity leaves out what is already in the URL and what applies to each caller separately.
   const { signal, cancelToken, params: _, transformResponse: _transform, 'axios-retry': _retry, ...identity } = config
   const url = urlOf(config, bare)
-  if (config.baseURL) rememberServer(session, config.baseURL, url)
-  session.checkTimeout(config.timeout, config.freshRead || undefined)
+  if (config.baseURL && !APPLICATION_PROXY.test(config.baseURL)) rememberServer(session, config.baseURL, url)
+  const { pinTimeoutMs = Infinity } = config.freshRead || {}
+  if (!(pinTimeoutMs < config.timeout!)) session.checkTimeout(config.timeout)
   // axios also accepts an object that only has `aborted`.
   const callerSignal = signal?.addEventListener && (signal as AbortSignal)
   const cancellation = cancelToken && new AbortController()
@@ -137,10 +141,10 @@ async function sendThroughSession(config: Config, bare: BareInstance, session: R
       identity: config.responseType !== 'stream' && [bare, identity],
       hasFixedIdentity: true,
       customTransport: hasCustomTransport(config),
-      send(target, override) {
+      send: acceptingSignal((target, replacement) => {
         const attempt = target === url ? config : withUrl(config, target, bare)
-        return sendAttempt(override ? { ...attempt, ...override } : attempt, bare)
-      },
+        return sendAttempt(replacement ? { ...attempt, signal: replacement } : attempt, bare)
+      }),
       read: readBody,
       heard: observeBody,
       copy: copyResult,

@@ -1,5 +1,5 @@
 import { sharedState } from '../lib/shared-state.ts'
-import type { Requester } from '../session/exchange.ts'
+import { type Requester, acceptingSignal } from '../session/exchange.ts'
 import { sendOutgoing } from '../session/request/nested-requests.ts'
 import type { RequestOptions } from '../session/options.ts'
 import { callFetch } from './call-fetch.ts'
@@ -98,8 +98,9 @@ export function wrapFetch(fetch: Fetch, session: Requester): Fetch {
       hasFixedIdentity: shareable && !options,
       customTransport: !shareable || !!(init.dispatcher ?? init.agent),
       sendImmediately: !!init.dispatcher,
-      send: (target, override) =>
-        callFetch(fetch, request.inputFor(target), override ? { ...init, ...override } : init),
+      send: acceptingSignal((target, signal) =>
+        callFetch(fetch, request.inputFor(target), signal ? { ...init, signal } : init),
+      ),
       read: readBytes,
       heard: (result, listener) => ({ ...result, listener }),
       isBroken: isNetworkFailure,

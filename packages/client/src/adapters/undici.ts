@@ -1,5 +1,5 @@
 import { parseRequest } from '../protocol/request-path.ts'
-import type { Requester } from '../session/exchange.ts'
+import { type Requester, acceptingSignal } from '../session/exchange.ts'
 import { expectNestedRequests, sendOutgoing } from '../session/request/nested-requests.ts'
 import { checkSession } from './check-session.ts'
 import { isNetworkFailure } from './network-error.ts'
@@ -142,14 +142,14 @@ class SessionDispatcher {
         // Interceptors closer to the connection may add credentials.
         customTransport: true,
         sendImmediately: true,
-        async send(url, override) {
-          const sent = await attempt(url.slice(origin.length), override?.signal ?? signal)
+        send: acceptingSignal(async (url, replacement = signal) => {
+          const sent = await attempt(url.slice(origin.length), replacement)
           latest = {
             ...sent,
             response: { status: sent.status, headers: { get: (name) => sent.headers[name]?.toString() } },
           }
           return latest
-        },
+        }),
         read: readBody,
         heard: (result, listener) => ({ ...result, listener }),
         copy: (result) => ({ ...result, headers: { ...result.headers } }),

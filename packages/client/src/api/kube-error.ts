@@ -73,21 +73,24 @@ export async function responseError(
 }
 
 /** The request that caused an error. The error does not keep its body. */
-export type FailedRequest = NonNullable<KubeError['request']> & { readonly body?: unknown }
+export type FailedRequest = NonNullable<KubeError['request']> & { readonly path?: string; readonly body?: unknown }
 
 /** The error for a response whose body has been read and parsed. */
 export function errorFromBody(
   response: Response,
-  { method, url, body }: FailedRequest,
+  { method, url, path, body }: FailedRequest,
   text: string,
   json: unknown,
 ): KubeError {
   const request = { method, url: withoutUserInfo(url).replace(/\?.*/, '') }
   const status = asStatus(json) as Status | undefined
-  const redact = secretRedactor(parseRequest(method, request.url), body)
+  // The server's own URL may contain another API path.
+  const redact = secretRedactor(parseRequest(method, path ? `http://server${path}` : request.url), body)
   if (!redact) return new KubeError(response.status, status, response, request, text)
   const safeStatus = status && redactMessages(status, redact)
   const safeText = safeStatus ? JSON.stringify(safeStatus) : redactBody(text, json, redact)
+  const isSafe = safeText === (json ? JSON.stringify(json) : text) && !response.headers?.get?.('warning')
+  if (isSafe) return new KubeError(response.status, status, response, request, text)
   return new KubeError(response.status, safeStatus, redactResponse(response, safeText, redact), request, safeText)
 }
 
@@ -111,13 +114,18 @@ function redactResponse(original: Response, body: string, redact: Redact): Respo
   const headers = new Headers()
   // A test double may lack `forEach`.
   original.headers?.forEach?.((value, name) => {
-    if (name !== 'content-length') headers.append(name, name === 'warning' ? redact(value) : value)
+    if (name !== 'content-length' && !name.startsWith(':'))
+      headers.append(name, name === 'warning' ? redact(value) : value)
   })
   const { status, statusText, url } = original
-  // Servers can send statuses that the constructor rejects.
-  const response = new Response(body || null, { status: Math.min(status, 599), statusText, headers })
+  // The constructor rejects some statuses and status texts that servers send.
+  const response = new Response(body || null, { status: 500, headers })
   rememberTries(response, triesOf(original))
-  return Object.defineProperties(response, { url: { value: url }, status: { value: status } })
+  return Object.defineProperties(response, {
+    url: { value: url },
+    status: { value: status },
+    statusText: { value: statusText },
+  })
 }
 
 const MAX_EXCERPT_LENGTH = 500

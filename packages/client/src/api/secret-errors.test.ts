@@ -1,12 +1,15 @@
 // Every value in these tests contains one marker, which no error may show. With KUBE_API, they run against a real server.
 import { inspect } from 'node:util'
+import { create } from 'axios'
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { settle } from '../../test/cluster.ts'
+import { listen } from '../../test/http-front.ts'
 import { statusResponse, stubClient } from '../../test/stub-client.ts'
 import { startTableServer } from '../../test/table-server.ts'
 import { attachDebugLog } from '../integrations/debug-log.ts'
 import { triesOf } from '../session/exchange.ts'
 import type { ApplyError } from './apply/apply-manifests.ts'
+import { KubeClient } from './kube-client.ts'
 import type { KubeError } from './kube-error.ts'
 import type { PatchType } from './resource/resource-client.ts'
 
@@ -35,7 +38,8 @@ async function safeFailureOf<E = KubeError>(call: Promise<unknown>): Promise<E> 
     (failure: KubeError) => failure,
   )
   const everything = { depth: Infinity, showHidden: true, maxStringLength: Infinity, maxArrayLength: Infinity }
-  const body = await (error.response as Response | undefined)?.text()
+  const response = error.response as Response | undefined
+  const body = response?.bodyUsed === false && (await response.text())
   const printed = [inspect(error, everything), JSON.stringify(error), body].join('\n')
   for (const form of FORMS) expect(printed).not.toContain(form)
   return error as E
@@ -188,4 +192,36 @@ describe("a gateway's error", () => {
     expect(triesOf(error)).toHaveLength(stub.requests.length)
     expect((error.response as Response).headers.get('content-type')).toBe('application/json')
   })
+})
+
+it('redacts an error from a server behind the proxy of another', async () => {
+  const prefix = '/apis/cluster.karmada.io/v1alpha1/clusters/m1/proxy'
+  const message = `Invalid value: "{\\"data\\":{\\"password\\":\\"${btoa(VALUE)}\\"}}": illegal base64 data`
+  const proxied = new KubeClient({
+    baseURL: `https://hub${prefix}`,
+    fetch: async () => statusResponse(422, { message }),
+  })
+  await safeFailureOf(proxied.resource('v1', 'secrets', { namespace: 'default' }).patch('a', { data: { f: '!' } }))
+})
+
+it("keeps a Secret out of axios's network error", async () => {
+  const { url, close } = await listen(() => Promise.reject(new Error('reset')))
+  onTestFinished(close)
+  const viaAxios = new KubeClient({ axios: create({ baseURL: url, adapter: 'http' }) }).resource('v1', 'secrets')
+  const error = await safeFailureOf(
+    viaAxios.in('default').create({ metadata: { name: 'a' }, stringData: { f: VALUE } }),
+  )
+  expect(error).toMatchObject({ code: 'ECONNRESET' })
+})
+
+it('hides a Secret whose kind is misspelled, and lets a program replace it', async () => {
+  const secret = { ...TYPE, kind: 'secret', metadata: { name: 'a' }, data: { f: btoa(VALUE) } }
+  const { failures } = await safeFailureOf<ApplyError>(kube.apply([secret]))
+  expect(Object.assign(failures[0]!, { object: TYPE }).object).toBe(TYPE)
+})
+
+it("keeps the transport's response if it quotes nothing", async () => {
+  const response = statusResponse(404, { message: 'secrets "a" not found' })
+  const stubbed = stubClient(() => response).kube.resource('v1', 'secrets', { namespace: 'default' })
+  expect(await stubbed.get('a').catch((error) => error.response)).toBe(response)
 })

@@ -8,17 +8,17 @@ import { waitFor, waitForDeletion } from './wait/wait-for.ts'
 const timeoutMs = 5000
 const theme = { metadata: { name: 'theme' } }
 
-async function start(emulatedVersion: string) {
+async function start(emulatedVersion: string, { waitMs = 1000, pinTimeoutMs = Infinity } = {}) {
   const cluster = await startCluster({ emulatedVersion })
-  const cache = new KubeCache()
+  const cache = new KubeCache({ waitMs })
   onTestFinished(async () => {
     await cache.close()
     await cluster.close()
   })
-  const maps = clientOf(cluster, { warn() {} }).resource('v1', 'configmaps', { namespace: 'default' })
+  const maps = clientOf(cluster, { warn() {}, pinTimeoutMs }).resource('v1', 'configmaps', { namespace: 'default' })
   const run = <T>(promise: Promise<T>) => settle(cluster.clock, promise)
   const freezeAndWrite = () => (cluster.kube.control.freeze(), run(maps.create(theme)))
-  return { maps, view: cache.of(maps), run, freezeAndWrite }
+  return { cluster, cache, maps, view: cache.of(maps), run, freezeAndWrite }
 }
 
 describe.each(['1.29', '1.37', '1.38'])('with a frozen cache and five seconds on Kubernetes %s', (version) => {
@@ -69,5 +69,33 @@ describe.each(['1.29', '1.37', '1.38'])('with a frozen cache and five seconds on
     expect(await run(listed)).toContainEqual(
       expect.objectContaining({ metadata: expect.objectContaining(theme.metadata) }),
     )
+  })
+})
+
+describe('with a frozen cache', () => {
+  it.each([
+    [1000, 3500],
+    [2500, 5000],
+    [60_000, 10_000],
+  ])('a view with a waitMs of %d lists within %d ms', async (waitMs, limit) => {
+    const { view, run, freezeAndWrite } = await start('1.37', { waitMs })
+    await run(view.list())
+    await freezeAndWrite()
+    expect(await run(view.list({ timeoutMs: limit }))).toMatchObject([theme])
+  })
+
+  it('a view that also lists Namespaces has time for both lists', async () => {
+    const { cache, maps, run, freezeAndWrite } = await start('1.37')
+    await freezeAndWrite()
+    const view = cache.of(maps.in(''), { namespaceSelector: 'kubernetes.io/metadata.name=default' })
+    expect(await run(view.list({ timeoutMs: 8000 }))).toMatchObject([theme])
+  })
+
+  it('pinTimeoutMs serves a wait whose deadline is unknown', async () => {
+    const { cluster, maps, run, freezeAndWrite } = await start('1.37', { pinTimeoutMs: 250 })
+    await freezeAndWrite()
+    const startedAt = cluster.clock.now()
+    await run(waitFor(maps, 'theme', (object) => object !== undefined))
+    expect(cluster.clock.now() - startedAt).toBeLessThan(3500)
   })
 })

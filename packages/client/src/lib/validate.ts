@@ -101,12 +101,19 @@ export function describeValue(value: unknown): string {
   return typeof value === 'object' && value !== null ? 'an object' : String(value)
 }
 
+/** Similar names that mean different things, so that neither may be suggested for the other. */
+const LOOKALIKES: ReadonlyMap<string, string> = /* @__PURE__ */ new Map([
+  ['pinTimeoutMs', 'pass it to new FreshReadSession(), or to one read'],
+  ['timeoutMs', 'pass it to a KubeClient, or use the timeout of your HTTP client'],
+])
+
 /** The remedy for an unknown option: the closest name, or all of them. */
 export function suggest(unknown: string, names: readonly string[]): string {
   const distanceTo = (name: string): number => editDistance(unknown.toLowerCase(), name.toLowerCase())
   const [closest] = names
     .filter((name) => distanceTo(name) <= Math.max(unknown.length, name.length) / 2)
     .sort((a, b) => distanceTo(a) - distanceTo(b))
+  if (closest && LOOKALIKES.has(closest) && LOOKALIKES.has(unknown)) return LOOKALIKES.get(unknown)!
   return closest ? `did you mean "${closest}"?` : `the options are ${names.join(', ')}`
 }
 

@@ -14,7 +14,7 @@ const SPARE_MS = 1000
 /** How long any attempt may take while the cache is stalled. */
 const STALLED_ATTEMPT_MS = SERVER_WAIT_MS + SPARE_MS
 /** A healthy cache responds sooner. It is less than `SPARE_MS`, so a read that has a second to spare can afford it. */
-export const BRIEF_PIN_MS = 800
+const BRIEF_PIN_MS = 800
 
 interface Backoff {
   readonly retries: number
@@ -91,8 +91,8 @@ export interface PolicyState {
  *   off.
  * - If the delay would end after `maxWaitMs`, the session does not wait. If it was waiting for a lagging cache, it
  *   drops the pin. Otherwise it returns the response.
- * - A 429 also delays the read that drops its pin. If that delay does not fit, a call with a deadline or
- *   `pinTimeoutMs` returns the 429.
+ * - A 429 also delays the read that drops its pin. If that delay does not fit the deadline, or else `maxWaitMs`,
+ *   a call with a deadline or `pinTimeoutMs` returns the 429.
  * - A browser hides the header from a page of another origin, unless the server exposes it. The session then uses the
  *   value in the Status body. A 429 with a plain-text body has no such value.
  *
@@ -107,9 +107,10 @@ export interface PolicyState {
  * webhook, if you pass its signal to the read.
  *
  * - A read spends at most half of its time on pinned attempts that fail, and counts four seconds for each.
- * - With less than eight seconds, not even one such attempt fits. The pin then gets 800 ms, or 400 to 800 ms in a LIST.
- * - A longer attempt shows a slow server, which would be just as slow without the pin. The session abandons it only
- *   one second before the deadline.
+ * - With less than eight seconds, not even one such attempt fits. The pin then gets at most 800 ms.
+ * - Any other pinned attempt is abandoned four seconds before the deadline.
+ * - An abandoned attempt keeps running until the consistent read has a response, because the server may just be slow. The
+ *   caller gets whichever result arrives first. If connections are scarce, set `pinTimeoutMs`, which cancels the attempt.
  * - If the cache has stalled and the server also needs more than a second for each request, the time may not suffice.
  * - A timeout of three seconds or less does not limit the pin, and neither does any timeout with `fallback: 'error'`.
  *
@@ -175,10 +176,18 @@ function waitForCache(state: PolicyState, outcome: Outcome): Decision {
 export function pinnedAttemptLimitMs(state: Pick<PolicyState, 'verb' | 'random'>, time: PinTime): number {
   const { elapsedMs, timeoutMs, pinTimeoutMs } = time
   const canAwait504 = elapsedMs + STALLED_ATTEMPT_MS <= timeoutMs / 2
-  const endMs = canAwait504 ? pinTimeoutMs : Math.min(pinTimeoutMs, BRIEF_PIN_MS, timeoutMs / 2)
-  // An attempt that outlasts the server's wait shows a slow server, so starting over is only the last resort.
-  const lastResortMs = canAwait504 ? timeoutMs - SPARE_MS : Infinity
-  return Math.min(endMs - spreadMs(state, endMs / 2), lastResortMs) - elapsedMs
+  const endMs = Math.min(pinTimeoutMs, canAwait504 ? timeoutMs - STALLED_ATTEMPT_MS : briefWaitMs(timeoutMs))
+  return endMs - spreadMs(state, endMs / 2) - elapsedMs
+}
+
+/** How long a read may wait for any cache: half of the time that a consistent list would leave over. */
+export function affordableWaitMs(timeoutMs: number): number {
+  return (timeoutMs > SERVER_WAIT_MS ? timeoutMs - SERVER_WAIT_MS : timeoutMs) / 2
+}
+
+/** How long a read waits for the server's cache if it cannot afford to wait for the 504. */
+export function briefWaitMs(timeoutMs: number): number {
+  return Math.min(BRIEF_PIN_MS, affordableWaitMs(timeoutMs))
 }
 
 function canPinAfter(state: PolicyState, delayMs: number): boolean {
@@ -212,7 +221,9 @@ function unpin(state: PolicyState, { hintMs }: Outcome, ms: number): Decision {
   if (!isRetryableRead(state) || !state.pinned || state.fallback === 'error') return GIVE_UP
   // The Retry-After of a 504 concerns only the pin, but that of a 429 concerns any request.
   if (state.status === 429 && hintMs) {
-    const delay = wait(state, hintMs)
+    // Giving up would cost the read its result, so a known deadline replaces `maxWaitMs` here.
+    const { timeoutMs = Infinity, elapsedMs = 0 } = state.pinTime ?? {}
+    const delay = wait(timeoutMs < Infinity ? { ...state, remainingMs: timeoutMs - elapsedMs } : state, hintMs)
     if (delay.action === 'wait') return { action: 'unpin', ms: delay.ms }
     if (state.pinTime) return GIVE_UP
   }

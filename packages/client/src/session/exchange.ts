@@ -33,13 +33,8 @@ export interface ExchangeRequest<A> {
   readonly customTransport?: boolean | undefined
   /** Sends the first attempt synchronously, unless it may be shared, because the caller may close the transport next. */
   readonly sendImmediately?: boolean | undefined
-  /**
-   * Sends one attempt to `url`. Resolves for every HTTP status, and rejects only when there is no response.
-   *
-   * @param override has a signal to use instead of the caller's, if the session may abandon the attempt or needs it for
-   * other callers. If an adapter ignores it, the session discards an abandoned response when it arrives
-   */
-  send(url: string, override?: { readonly signal: AbortSignal }): Promise<A>
+  /** Sends one attempt to `url`. Resolves for every HTTP status, and rejects only when there is no response. */
+  send(url: string): Promise<A>
 }
 
 /** How a session inspects an adapter's responses and errors. */
@@ -60,11 +55,26 @@ export interface ResponseAccess<A> {
 /** The contract between an adapter and a session, for one request. */
 export interface Exchange<A extends Answered> extends ExchangeRequest<A>, ResponseAccess<A> {}
 
+/** A `send` whose second argument replaces the caller's signal for one attempt. */
+type SignalSend<A> = ((url: string, signal?: AbortSignal) => Promise<A>) & { acceptsSignal?: true }
+
+/** Marks the `send` of our own adapters. That of an application's adapter may have another use for a second argument. */
+export function acceptingSignal<A>(send: SignalSend<A>): (url: string) => Promise<A> {
+  send.acceptsSignal = true
+  return send
+}
+
+/** Sends one attempt, with `signal` in place of the caller's if the adapter allows that. */
+export function sendWithSignal<A>(exchange: ExchangeRequest<A>, url: string, signal?: AbortSignal): Promise<A> {
+  const send: SignalSend<A> = exchange.send
+  return signal && send.acceptsSignal ? send(url, signal) : exchange.send(url)
+}
+
 /** The part of a session that adapters use. */
 export interface Requester {
   request<A extends Answered>(exchange: Exchange<A>): Promise<A>
   /** Warns once about a timeout that is too short for the server's three-second wait. */
-  checkTimeout(timeoutMs: number | undefined, options?: RequestOptions): void
+  checkTimeout(timeoutMs: number | undefined): void
 }
 
 /** One failed attempt, as {@link triesOf} returns it. */

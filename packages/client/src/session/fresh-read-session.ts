@@ -9,7 +9,7 @@ import { instantNow } from '../lib/instant.ts'
 import { SERVER_WAIT_MS } from '../retry/policy.ts'
 import { shareLoggedWarnings } from './warnings.ts'
 import type { Answered, Exchange, Requester } from './exchange.ts'
-import { type RequestOptions, type ResolvedOptions, type SessionOptions, resolveSettings } from './options.ts'
+import { type ResolvedOptions, type SessionOptions, resolveSettings } from './options.ts'
 import {
   type ExportedPins,
   type ImportOptions,
@@ -175,10 +175,10 @@ export class FreshReadSession extends Emitter<SessionEvents> implements Requeste
   }
 
   /** For adapters: warns once about a timeout that is too short for the server's three-second wait. */
-  checkTimeout(timeoutMs: number | undefined, options?: RequestOptions): void {
+  checkTimeout(timeoutMs: number | undefined): void {
     if (!timeoutMs || timeoutMs < 0 || timeoutMs > SERVER_WAIT_MS || this.#hasWarnedOfTimeout) return
     // The read drops its pin first.
-    if ((options?.pinTimeoutMs ?? this.options.pinTimeoutMs) < timeoutMs) return
+    if (this.options.pinTimeoutMs < timeoutMs) return
     this.#hasWarnedOfTimeout = true
     this.options.warn(
       `FreshRead: a timeout of ${timeoutMs} ms aborts reads before the server can report a lagging cache; ` +

@@ -11,12 +11,8 @@ import { parseRequest, serverBehindProxy } from '../protocol/request-path.ts'
 import { FreshReadSession } from './fresh-read-session.ts'
 
 const KARMADA = '/apis/cluster.karmada.io/v1alpha1/clusters/m1/proxy'
-const PREFIXES = [
-  KARMADA,
-  '/api/v1/namespaces/team/services/https:vcluster:443/proxy',
-  '/api/v2/tenants/a',
-  KARMADA + KARMADA,
-]
+const SERVICE = '/api/v1/namespaces/team/services/https:vcluster:443/proxy'
+const PREFIXES = [KARMADA, SERVICE, '/api/v2/tenants/a', KARMADA + KARMADA]
 const theme = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'theme' } }
 
 /** A cluster with a frozen cache, behind a proxy that removes `prefix`. */
@@ -47,9 +43,11 @@ describe.each(PREFIXES)('behind %s', (prefix) => {
     await run(maps().create(theme))
     expect(await run(maps().get('theme', { resourceVersion: '0' }))).toMatchObject(theme)
   })
+})
 
+describe.each(PREFIXES.filter((prefix) => prefix !== SERVICE))('behind %s', (prefix) => {
   it.each(['', '/', '/api/v1', '/api/v1/namespaces/default'])(
-    'axios with a base that ends in "%s" does too',
+    'axios with a base that ends in "%s" reads its write at version 0',
     async (end) => {
       const { session, baseURL, fetch, run } = await start(prefix)
       const http = create({ baseURL: baseURL + end, adapter: 'fetch', env: { fetch } })
@@ -59,6 +57,15 @@ describe.each(PREFIXES)('behind %s', (prefix) => {
       expect((await run(http.get(`${path}/theme?resourceVersion=0`))).data).toMatchObject(theme)
     },
   )
+})
+
+it("axios behind a Service's proxy may reach any application, so its requests pass unchanged", async () => {
+  const { cluster, session, baseURL, fetch, run } = await start(SERVICE)
+  const http = create({ baseURL, adapter: 'fetch', env: { fetch } })
+  attachFreshRead(http, session)
+  await run(http.post(CONFIG_MAPS, theme))
+  await run(http.get(`${CONFIG_MAPS}/theme`))
+  expect(cluster.sent.at(-1)).toBe(`${CONFIG_MAPS}/theme`)
 })
 
 it("client-node's server is known to the session", async () => {

@@ -3,7 +3,7 @@ import type { HttpLibrary, RequestContext, ResponseContext } from '@kubernetes/c
 import { sharedState } from '../../lib/shared-state.ts'
 import { bytesOf } from '../../protocol/body.ts'
 import { chunksOf } from '../../protocol/json-lines.ts'
-import type { Answered, Requester } from '../../session/exchange.ts'
+import { type Answered, type Requester, acceptingSignal } from '../../session/exchange.ts'
 import type { Listener } from '../../session/observe-stream.ts'
 import { checkSession } from '../check-session.ts'
 import { isNetworkFailure } from '../network-error.ts'
@@ -68,14 +68,14 @@ async function send(session: Requester, library: HttpLibrary, request: RequestCo
     signal: request.getSignal?.(),
     identity: body === undefined && [isBuiltIn ? library.constructor : library, headers, connection ?? agent],
     customTransport: !isBuiltIn || !connection,
-    async send(url, override) {
+    send: acceptingSignal(async (url, signal) => {
       const attempt = shallowCopy(request)
       attempt.setUrl(url)
-      if (override) attempt.setSignal?.(override.signal)
+      if (signal) attempt.setSignal?.(signal)
       const context = await library.send(attempt).toPromise()
       const { httpStatusCode: status, headers } = context
       return { context, headers, response: { status, headers: { get: (name) => headers[name] } } }
-    },
+    }),
     read: readBody,
     heard: (result, listener) => ({ ...result, listener }),
     copy: (result) => ({ ...result, headers: { ...result.headers } }),

@@ -4,6 +4,7 @@ import { messageOf } from '../../lib/platform.ts'
 import { type KubeError, isNotFound, isUnknownPath } from '../kube-error.ts'
 import type { CallOptions, KubeSender } from '../transport/kube-request.ts'
 import { standardSignal } from '../../lib/signal.ts'
+import { hideFromLogs } from '../../lib/hide-from-logs.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { type Manifest, readManifests } from './manifests.ts'
 import { retryWithBackoff } from '../../retry/with-backoff.ts'
@@ -77,14 +78,9 @@ export class ApplyError extends AggregateError {
   }
 }
 
-function isSecret({ kind }: KubeObject): boolean {
-  return kind === 'Secret'
-}
-
-/** Uses a getter, because `util.inspect` can also show properties that are not enumerable. */
-function hideFromLogs<T extends object>(owner: T, key: keyof T): T {
-  const value = owner[key]
-  return Object.defineProperty(owner, key, { get: () => value, enumerable: false })
+/** Includes a misspelled kind, which is a likely reason for the failure. */
+function isSecret(object: KubeObject): boolean {
+  return /^secrets?$/i.test(object.kind ?? '') || 'stringData' in object
 }
 
 /** The part of a `KubeClient` that is used. */

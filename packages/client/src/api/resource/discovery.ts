@@ -1,4 +1,4 @@
-import type { CallLimits } from '../../lib/deadline.ts'
+import { type CallLimits, withDeadline } from '../../lib/deadline.ts'
 import { sharedState } from '../../lib/shared-state.ts'
 import { parseRequest } from '../../protocol/request-path.ts'
 import { KubeError, isNotFound, isUnknownPath } from '../kube-error.ts'
@@ -17,6 +17,9 @@ export interface DiscoveredResource {
   /** Absent if another copy of this package has filled the cache. */
   readonly subresources?: readonly string[]
 }
+
+/** kube-apiserver ends a request after a minute. */
+const MAX_LOOKUP_MS = 60_000
 
 const caches = sharedState('discovery', () => new WeakMap<object, Map<string, readonly DiscoveredResource[]>>())
 
@@ -51,9 +54,12 @@ export class Discovery {
     return this.#find(apiVersion, (resource) => resource.name === name, `resource ${name}`, options)
   }
 
-  /** Like {@link byName}, for explaining an error. Returns `undefined` instead of failing. */
+  /** Like {@link byName}, but returns `undefined` instead of failing. It is retried, because a write may depend on it. */
   tryByName(apiVersion: string, name: string, limits: CallLimits): Promise<DiscoveredResource | undefined> {
-    return this.byName(apiVersion, name, explanationLimits(this.#client, limits)).catch(() => undefined)
+    const find = (signal: AbortSignal | undefined): Promise<DiscoveredResource> =>
+      this.byName(apiVersion, name, { ...limits, signal })
+    const { clock } = this.#client.session.options
+    return withDeadline(clock, { signal: limits.signal, timeoutMs: MAX_LOOKUP_MS }, find).catch(() => undefined)
   }
 
   /**

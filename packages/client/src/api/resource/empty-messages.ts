@@ -25,7 +25,7 @@ interface EmptyMessage {
 export async function sendWithoutRejectedMessages<R>(
   request: KubeRequest,
   send: (request: KubeRequest) => Promise<R>,
-  client?: KubeSender,
+  client: KubeSender,
 ): Promise<R> {
   try {
     return await send(request)
@@ -36,7 +36,7 @@ export async function sendWithoutRejectedMessages<R>(
       // The messages were required, so the first error was about something else.
       throw later instanceof KubeError && later.message.includes('.message: Required value') ? error : later
     })
-    if (client) warnOfRemovedMessages(client, request)
+    warnOfRemovedMessages(client, request)
     return result
   }
 }

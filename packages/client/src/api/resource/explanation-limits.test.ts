@@ -32,14 +32,27 @@ describe.each<[string, object, (kube: KubeClient) => Promise<unknown>]>([
   ['podLogs', NO_OBJECT, (kube) => podLogs(pods(kube), 'a')],
   ['evictPod', NO_OBJECT, (kube) => evictPod(pods(kube), 'a')],
 ])('the 404 of %s', (_, status, call) => {
-  it.each(Object.entries(FAILURES))('is thrown within 5 s if the next request %s', async (_, fail) => {
+  it.each(Object.entries(FAILURES))('is thrown in time if the next request %s', async (_, fail) => {
     const { kube, clock, requests } = stubClient(() => (requests.length === 1 ? statusResponse(404, status) : fail()))
     const start = clock.now()
     const failure = call(kube).catch((error: unknown) => ({ error, waitedMs: clock.now() - start }))
     const { error, waitedMs } = (await settle(clock, failure)) as { error: unknown; waitedMs: number }
     expect(error).toMatchObject({ code: 404, status })
-    expect(waitedMs).toBeLessThanOrEqual(5000)
+    expect(waitedMs).toBeLessThanOrEqual(status === NO_ROUTE ? 60_000 : 5000)
   })
+})
+
+it('a write that needs discovery to find its scope outlasts one failure of discovery', async () => {
+  const resources = [{ name: 'things', kind: 'Thing', namespaced: false }]
+  const thing = { kind: 'Thing', metadata: { name: 'a', namespace: 'default' } }
+  const responses = [
+    statusResponse(404, NO_ROUTE),
+    statusResponse(503),
+    Response.json({ resources }),
+    Response.json(thing),
+  ]
+  const { kube, clock } = stubClient(() => responses.shift()!)
+  expect(await settle(clock, things(kube, '').create(thing))).toEqual(thing)
 })
 
 it("apply() reports the write's 404 if discovery fails afterwards", async () => {

@@ -90,7 +90,7 @@ function normalize<T extends KubeObject>(path: string, list: Partial<KubeList<T>
   const items = isEmpty ? [] : list.items
   if (!Array.isArray(items)) {
     throw new TypeError(`The response to GET ${path} is not a list; check baseURL and the resource name`, {
-      cause: list,
+      cause: list.kind === 'Secret' ? undefined : list,
     })
   }
   return withItemTypes({ ...list, metadata: list.metadata ?? {}, items: items.filter(Boolean) })

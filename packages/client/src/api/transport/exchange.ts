@@ -1,6 +1,6 @@
 import type { HttpTransport, TransportRequest } from '../../adapters/http-transport.ts'
 import { isNetworkFailure } from '../../adapters/network-error.ts'
-import type { Exchange } from '../../session/exchange.ts'
+import { type Exchange, acceptingSignal } from '../../session/exchange.ts'
 import type { FreshReadSession } from '../../session/fresh-read-session.ts'
 import type { RequestOptions } from '../../session/options.ts'
 import type { WholeBody } from '../../session/request/attempt.ts'
@@ -36,10 +36,10 @@ export function exchange(
     identity: !body && [transport.fetch, headers, reading.isWhole, reading.maxBytes],
     hasFixedIdentity: true,
     customTransport: !transport.shareable,
-    send: async (target, override) => ({
+    send: acceptingSignal(async (target, signal) => ({
       ...reading,
-      response: await transport.send(target, override ? { ...request, ...override } : request),
-    }),
+      response: await transport.send(target, signal ? { ...request, signal } : request),
+    })),
     read: bufferReply,
     heard: (reply, listener) => ({ ...reply, listener }),
     isBroken: isNetworkFailure,

@@ -70,7 +70,7 @@ export async function errorOf(reply: Reply, request: FailedRequest): Promise<Kub
   const response = fetchResponseOf(reply)
   rememberTries(response, triesOf(reply))
   const text = explainRedirect(response, request.method, request.url) ?? reply.buffered!.text
-  return errorFromBody(response, request, text, json)
+  return errorFromBody(response, { ...request, path: reply.request.path }, text, json)
 }
 
 /** A test double may lack `ok`. */

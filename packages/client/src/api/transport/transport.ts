@@ -212,7 +212,8 @@ export class Transport {
     const freshRead = { ...this.sharedOptions, ...sessionOptions(options) }
     // The default timeout deserves one warning, not one for each derived client's session.
     const timeoutOwner = options.timeoutMs === this.link.timeoutMs ? this.link.session : session
-    timeoutOwner.checkTimeout(options.timeoutMs, { pinTimeoutMs: options.pinTimeoutMs ?? session.options.pinTimeoutMs })
+    const { timeoutMs = Infinity, pinTimeoutMs = session.options.pinTimeoutMs } = options
+    if (!(pinTimeoutMs < timeoutMs)) timeoutOwner.checkTimeout(options.timeoutMs)
     const misplaced = ['signal', 'timeoutMs'].find((name) => name in request && !(name in options))
     if (misplaced)
       session.options.warn(`FreshRead: ignoring "${misplaced}" in ${method} ${path}; pass it in the second argument`)

@@ -4,6 +4,8 @@ import { nextSequence } from '../../lib/sequence.ts'
 import { onAbort } from '../../lib/signal.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { isComparable } from '../../protocol/resource-version.ts'
+import { affordableWaitMs } from '../../retry/policy.ts'
+import { timeLeftMs } from '../../retry/time-left.ts'
 import type { Fact } from '../../session/tracker/facts.ts'
 import type { VersionTracker } from '../../session/tracker/version-tracker.ts'
 import { Departures } from './departures.ts'
@@ -66,7 +68,8 @@ export class CachedReads<T extends KubeObject> {
   }
 
   read<R>(request: ReadRequest<T, R>): Promise<R> {
-    const { policy, tracker, signal, trace, fromStore, fromServer } = request
+    const { tracker, signal, trace, fromStore, fromServer } = request
+    const policy = withinDeadline(request.policy, signal)
     const { goals, reflector, stopReason } = this.#parts
     const goal = this.#goalOf(request)
     const read: Read = { goal, policy, tracker, signal, trace, waitedMs: 0 }
@@ -192,6 +195,12 @@ export class CachedReads<T extends KubeObject> {
       return 'lookup'
     }
   }
+}
+
+/** If the watch is behind because the server's cache has stalled, the fallback also waits for that cache. */
+function withinDeadline(policy: ReadPolicy, signal: AbortSignal | undefined): ReadPolicy {
+  const waitMs = affordableWaitMs(Math.max(0, timeLeftMs(signal)))
+  return waitMs < policy.waitMs ? { ...policy, waitMs } : policy
 }
 
 export function closedError(): DOMException {

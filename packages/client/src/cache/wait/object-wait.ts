@@ -5,11 +5,12 @@ import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import { matchFields } from '../../api/resource/selectors.ts'
 import { outlastTransientErrors } from '../../api/transport/transient-errors.ts'
 import { startTimer } from '../../lib/clock.ts'
-import { type CallLimits, abortable, deadlineOf, withDeadline } from '../../lib/deadline.ts'
+import { type CallLimits, abortable, withDeadline } from '../../lib/deadline.ts'
 import { messageOf } from '../../lib/platform.ts'
 import { onAbort } from '../../lib/signal.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
-import { BRIEF_PIN_MS, SERVER_WAIT_MS } from '../../retry/policy.ts'
+import { briefWaitMs } from '../../retry/policy.ts'
+import { timeLeftMs } from '../../retry/time-left.ts'
 import type { ResponseEvent } from '../../session/session-events.ts'
 import { Informer } from '../informer.ts'
 import { describeState } from './object-state.ts'
@@ -108,7 +109,7 @@ export class ObjectWait<T extends KubeObject> {
         }
       }
       const onChange = (): void => void (informer.synced && onObjects(informer.store.list()))
-      if ((deadlineOf(signal)?.timeoutMs ?? 0) > SERVER_WAIT_MS) this.#listIfStalled(onObjects, ended.signal)
+      this.#listIfStalled(onObjects, timeLeftMs(signal), ended.signal)
       for (const event of ['synced', 'add', 'update', 'delete'] as const) informer.on(event, onChange)
       // Only a closed client stops it before the wait has ended.
       informer.on('connection', (state) => state === 'stopped' && reject(informer.lastError as Error))
@@ -124,19 +125,20 @@ export class ObjectWait<T extends KubeObject> {
 
   /**
    * If the server's cache has stalled, an informer waits for it twice: in its first watch, and in the list that follows.
-   * A deadline may not allow for both, so this lists meanwhile. The informer reports any error that lasts.
+   * A deadline or `pinTimeoutMs` may not allow for both, so this lists meanwhile. The informer reports any error that lasts.
    */
-  #listIfStalled(onObjects: (objects: readonly T[]) => void, signal: AbortSignal): void {
+  #listIfStalled(onObjects: (objects: readonly T[]) => void, timeoutMs: number, signal: AbortSignal): void {
     const informer = this.#informer
     const list = async (): Promise<void> => {
       if (informer.synced || informer.lastError || this.#attemptError || this.#lastSeen) return
       const { items } = await this.#resource.list({ ...informer.selection, consistent: true, signal }).all()
       if (!informer.synced && !signal.aborted) onObjects(items)
     }
-    const { clock } = this.#resource.client.session.options
+    const { clock, pinTimeoutMs } = this.#resource.client.session.options
+    const delayMs = Math.min(pinTimeoutMs, timeoutMs === Infinity ? Infinity : briefWaitMs(timeoutMs))
     onAbort(
       signal,
-      startTimer(clock, () => void list().catch(() => {}), BRIEF_PIN_MS),
+      startTimer(clock, () => void list().catch(() => {}), delayMs),
     )
   }
 

@@ -5,7 +5,7 @@ import type { Call } from './call.ts'
 
 const MESSAGE =
   'FreshRead: a read was aborted after it had waited for a stalled watch cache (504 ResourceVersionTooLarge). ' +
-  'If your signal has a timeout, set the option "pinTimeoutMs", so that the read drops its pin in time'
+  'If your signal has a timeout, set or lower the option "pinTimeoutMs", so that the read drops its pin in time'
 
 /**
  * Warns once if the caller aborts a read that has lost time to its pin, because the session cannot see every deadline.

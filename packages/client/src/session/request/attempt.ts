@@ -1,17 +1,14 @@
-import { startTimer } from '../../lib/clock.ts'
-import { timeoutError } from '../../lib/deadline.ts'
 import { jsonOf } from '../../lib/platform.ts'
-import { eitherSignal } from '../../lib/signal.ts'
 import { checkTerms } from '../../lib/terms.ts'
 import { hasFiniteBody } from '../../protocol/headers.ts'
 import { type RequestInfo, isPassedOn, isRead } from '../../protocol/request-path.ts'
 import { type Outcome, classify } from '../../retry/classify.ts'
 import type { Answered, Exchange } from '../exchange.ts'
+import type { Origin } from './limited-send.ts'
 import { sendOutgoing } from './nested-requests.ts'
 import type { Plan, PlanInput } from './read-planner.ts'
-import type { Baseline } from '../tracker/version-tracker.ts'
 
-const WAITING_FOR = 'a pinned read; a consistent read follows'
+const ABANDONED = 'The pinned read ran out of time; a consistent read follows'
 
 /** What the transport returned: a response or an error. */
 interface Received<A> {
@@ -25,10 +22,7 @@ interface Received<A> {
 }
 
 /** One finished HTTP request. */
-export interface Attempt<A> extends Received<A> {
-  readonly plan: Plan
-  readonly baseline: Baseline
-}
+export interface Attempt<A> extends Received<A>, Origin {}
 
 /** An addition to an exchange that only `KubeClient` makes. */
 export interface WholeBody {
@@ -40,27 +34,24 @@ interface AttemptInput<A extends Answered> extends PlanInput {
   readonly session: object
   readonly exchange: Exchange<A> & WholeBody
   readonly signal: AbortSignal | undefined
-  readonly sharedSignal?: AbortSignal | undefined
 }
 
 /**
  * Sends one attempt and classifies its result. Never rejects.
  *
- * @param limitMs abandons the attempt if its response has not begun by then
+ * @param send resolves to `undefined` if it abandons the attempt
  */
 export async function sendAttempt<A extends Answered>(
-  input: AttemptInput<A>,
+  { session, exchange, signal, request, settings: { clock } }: AttemptInput<A>,
   plan: Plan,
-  limitMs: number = Infinity,
+  send: () => Promise<A | undefined> = () => exchange.send(plan.url),
 ): Promise<Received<A>> {
-  const { session, exchange, signal, request } = input
-  const { clock } = input.settings
   const { method, customTransport } = exchange
   const outgoing = { session, method, url: plan.url, headers: exchange.headers, body: exchange.body, customTransport }
   try {
     if (!isRead(request)) checkTerms(signal)
-    const reply = await sendOutgoing(outgoing, () => sendWithin(input, plan.url, limitMs))
-    if (!reply) return { status: 0, outcome: { kind: 'behind' }, error: timeoutError(Math.round(limitMs), WAITING_FOR) }
+    const reply = await sendOutgoing(outgoing, send)
+    if (!reply) return { status: 0, outcome: { kind: 'behind' }, error: new DOMException(ABANDONED, 'TimeoutError') }
     const { status, headers } = reply.response
     const isSuccess = status < 400
     if ((isSuccess && isStreamed(request)) || !hasFiniteBody(reply.response)) {
@@ -76,26 +67,6 @@ export async function sendAttempt<A extends Answered>(
     const isNetworkFailure = !exchange.signal?.aborted && exchange.isBroken(error)
     return { status: 0, error, outcome: { kind: isNetworkFailure ? 'unavailable' : 'failed' } }
   }
-}
-
-/** Resolves to `undefined` if it abandons the attempt. */
-function sendWithin<A extends Answered>(
-  { exchange, signal, sharedSignal, settings: { clock } }: AttemptInput<A>,
-  url: string,
-  limitMs: number,
-): Promise<A | undefined> {
-  if (limitMs === Infinity) return sharedSignal ? exchange.send(url, { signal: sharedSignal }) : exchange.send(url)
-  const controller = new AbortController()
-  const sent = Promise.resolve(exchange.send(url, { signal: eitherSignal(sharedSignal ?? signal, controller.signal) }))
-  return new Promise((resolve, reject) => {
-    const abandon = (): void => {
-      resolve(undefined)
-      controller.abort()
-      // A transport may ignore the signal. Reading its late response frees the connection.
-      sent.then((late) => hasFiniteBody(late.response) && exchange.read(late)).catch(() => {})
-    }
-    sent.finally(startTimer(clock, abandon, limitMs)).then(resolve, reject)
-  })
 }
 
 function isStreamed(request: RequestInfo): boolean {

@@ -9,6 +9,7 @@ import type { Decision } from '../../retry/policy.ts'
 import { type Attempt, sendAttempt } from './attempt.ts'
 import type { Answered, Exchange, Try } from '../exchange.ts'
 import type { Settings } from '../options.ts'
+import { LimitedSend } from './limited-send.ts'
 import { ReadPinning } from './read-pinning.ts'
 import type { Plan, PlanInput } from './read-planner.ts'
 import { type Address, addressOf } from '../tracker/scope-tree.ts'
@@ -54,6 +55,7 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
   readonly #context: CallContext
   readonly #address: Address
   readonly #deadline: number
+  readonly #sender: LimitedSend<A> = new LimitedSend(this)
 
   constructor(
     context: CallContext,
@@ -110,7 +112,7 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
     }
     const attempt = await this.#send(plan, number, limitMs || Infinity)
     if (attempt.outcome.kind !== 'ok') return { ...attempt, outcome: pinning.recordFailure(attempt, number === 1) }
-    pinning.recordSuccess(plan)
+    pinning.recordSuccess(attempt.plan)
     return attempt
   }
 
@@ -135,7 +137,8 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
     if (action !== 'wait' && action !== 'unpin') return
 
     if (action === 'unpin') this.pinning.fallBack(failed)
-    this.inFlight = undefined
+    // An abandoned attempt may still supply the result, so a caller who joins must be content with its pin.
+    if (status !== 0 || action !== 'unpin') this.inFlight = undefined
     counters.waitedMs += ms
     events.emit(action, { request: this.request, attempt: number, reason: outcome.kind, delayMs: ms })
   }
@@ -159,7 +162,8 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
     events.emit(number === 1 ? 'try' : 'retry', event)
 
     this.lastAttempt = { plan, baseline, status: 0, outcome: { kind: 'failed' } }
-    const attempt = (this.lastAttempt = { plan, baseline, ...(await sendAttempt(this, plan, limitMs)) })
+    const received = await sendAttempt(this, plan, () => this.#sender.send({ plan, baseline }, limitMs))
+    const attempt = (this.lastAttempt = { plan, baseline, ...this.#sender.lateOrigin, ...received })
     const { status, outcome, error, reply } = attempt
     const durationMs = monotonicNow(clock) - baseline.sentAt.monotonic
     events.emit('response', { status, outcome, error, durationMs, ...event })

@@ -63,11 +63,12 @@ async function start(script: readonly (Scripted | typeof frozen)[], options: Ses
 
 describe('timeoutMs', () => {
   it.each([
-    ['get', 3001, ['pinned 0', 'plain 800']],
+    ['get', 3001, ['pinned 0', 'plain 0.5']],
     ['get', 5000, ['pinned 0', 'plain 800']],
     ['get', 10_000, ['pinned 0', 'plain 3000']],
     ['get', 20_000, ['pinned 0', 'pinned 4000', 'plain 7000']],
-    ['list', 4000, ['pinned 0', 'plain 800']],
+    ['list', 3300, ['pinned 0', 'plain 150']],
+    ['list', 4000, ['pinned 0', 'plain 500']],
     ['list', 8000, ['pinned 0', 'plain 3000']],
     ['list', 20_000, ['pinned 0', 'pinned 4000', 'plain 7000']],
     ['list', 60_000, ['pinned 0', 'pinned 4000', 'pinned 8000', 'pinned 12000', 'pinned 16000', 'plain 19000']],
@@ -90,15 +91,31 @@ describe('timeoutMs', () => {
     expect(attempts()).toEqual(['pinned 0', 'pinned 4000'])
   })
 
-  it('does not start over on a slow server', async () => {
-    const { maps, attempts, outcomes } = await start([(url) => resultOf(url, 8900)])
-    expect(await outcomes(maps.list({ timeoutMs: 10_000 }).all())).toEqual(['ok 8900'])
-    expect(attempts()).toEqual(['pinned 0'])
+  it.each([
+    [2500, 3100],
+    [4900, 5000],
+    [9900, 10_000],
+  ])('keeps the result of a server that needs %d of %d ms', async (latencyMs, timeoutMs) => {
+    const { maps, clock, outcomes } = await start([(url) => resultOf(url, latencyMs)])
+    const list = maps
+      .list({ timeoutMs })
+      .all()
+      .then(() => expect(clock.pendingTimers).toBe(0))
+    expect(await outcomes(list)).toEqual([`ok ${latencyMs}`])
+  })
+
+  it('does not give the result of an abandoned attempt to a consistent read', async () => {
+    const { kube, maps, attempts, outcomes } = await start([(url) => resultOf(url, 1000)], { pinWindowMs: 500 })
+    const later = new Promise((resolve) =>
+      kube.session.once('unpin', () => resolve(maps.get('a', { timeoutMs: 5000 }))),
+    )
+    expect(await outcomes(maps.get('a', { timeoutMs: 5000 }), later)).toEqual(['ok 1000', 'ok 1800'])
+    expect(attempts()).toHaveLength(3)
   })
 
   it('abandons a pinned attempt that never ends', async () => {
     const { maps, outcomes } = await start([(url) => resultOf(url, isPinned(url) ? 1e9 : 0)])
-    expect(await outcomes(maps.get('a', { timeoutMs: 10_000 }))).toEqual(['ok 9000'])
+    expect(await outcomes(maps.get('a', { timeoutMs: 10_000 }))).toEqual(['ok 6000'])
   })
 
   it('retries the consistent read that replaces an abandoned attempt', async () => {
@@ -185,6 +202,21 @@ describe('pinTimeoutMs', () => {
     expect(responses.at(-1)).toMatchObject({ status: 504, bodyUsed: true })
   })
 
+  it("passes only the URL to an application's adapter", async () => {
+    const { kube, outcomes } = await start([], { pinTimeoutMs: 250 })
+    const send = vi.fn(async (_: string) => ({ response: { status: 200, headers: new Headers() } }))
+    const exchange = { method: 'GET', url: OBJECT, replayable: true, send, read: async () => '', isBroken: () => false }
+    await outcomes(kube.session.request({ ...exchange, heard: (reply) => reply }))
+    expect(send.mock.calls).toEqual([[`${OBJECT}?resourceVersion=7`]])
+  })
+
+  it('is not confused with timeoutMs', () => {
+    expect(() => new KubeClient({ baseURL: BASE, pinTimeoutMs: 250 } as never)).toThrow(
+      'pass it to new FreshReadSession()',
+    )
+    expect(() => new FreshReadSession({ timeoutMs: 5000 } as never)).toThrow('pass it to a KubeClient')
+  })
+
   it.each([-1, Number.NaN, '250'])('refuses %j', (pinTimeoutMs) => {
     expect(() => new FreshReadSession({ pinTimeoutMs } as never)).toThrow('pinTimeoutMs')
   })
@@ -211,6 +243,11 @@ describe('a 429', () => {
     expect(attempts()).toEqual(['pinned 0', 'pinned 2000', 'plain 4000'])
   })
 
+  it('is waited out within the deadline, even beyond maxWaitMs', async () => {
+    const { maps, outcomes } = await start([behind(1), frozen])
+    expect(await outcomes(maps.get('a', { timeoutMs: 10_000, maxWaitMs: 0 }))).toEqual(['ok 1000'])
+  })
+
   it('is returned if its delay would end after the deadline', async () => {
     const { maps, outcomes } = await start([behind(6), frozen])
     expect(await outcomes(maps.get('a', { timeoutMs: 5000 }))).toEqual(['429 0'])
@@ -221,12 +258,15 @@ describe('shared reads', () => {
   it.each([
     [60_000, /^ok/],
     [undefined, /^ok/],
-    [3500, /^TimeoutError/],
+    [3500, /^ok/],
     [2500, /^TimeoutError/],
   ])('end in time after a first caller with a timeout of %s', async (timeoutMs, expected) => {
     const { maps, outcomes } = await start([frozen])
     const list = (limit?: number) => maps.list({ timeoutMs: limit, maxWaitMs: 30_000 }).all()
-    expect(await outcomes(list(timeoutMs), list(5000))).toEqual([expect.stringMatching(expected), 'ok 3800'])
+    expect(await outcomes(list(timeoutMs), list(5000))).toEqual([
+      expect.stringMatching(expected),
+      expect.stringMatching(/^ok/),
+    ])
   })
 
   it('outlive a first caller that aborts, and end with the last caller', async () => {

@@ -1,9 +1,9 @@
 import { monotonicNow } from '../../lib/clock.ts'
-import { deadlineOf } from '../../lib/deadline.ts'
 import { isRead } from '../../protocol/request-path.ts'
 import { isComparable } from '../../protocol/resource-version.ts'
 import type { Outcome } from '../../retry/classify.ts'
-import { type PinTime, SERVER_WAIT_MS, pinnedAttemptLimitMs } from '../../retry/policy.ts'
+import { type PinTime, pinnedAttemptLimitMs } from '../../retry/policy.ts'
+import { timeLeftMs } from '../../retry/time-left.ts'
 import type { Attempt } from './attempt.ts'
 import { type Plan, type PlanInput, planRead } from './read-planner.ts'
 import type { Address, ResourceScope } from '../tracker/scope-tree.ts'
@@ -37,13 +37,11 @@ export class ReadPinning {
     address: Address,
     tracker: VersionTracker,
   ) {
-    const deadline = deadlineOf(input.signal)
     this.#input = input
     this.#address = address
     this.#tracker = tracker
     this.#startedAt = input.calledAt.monotonic
-    // A shorter timeout does not leave time for a consistent list either, and the session has warned about it.
-    this.#timeoutMs = deadline && deadline.timeoutMs > SERVER_WAIT_MS ? deadline.remainingMs() : Infinity
+    this.#timeoutMs = timeLeftMs(input.signal)
   }
 
   /** The policy's input; `undefined` if no time limit applies to this call's pin. */

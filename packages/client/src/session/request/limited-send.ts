@@ -1,0 +1,94 @@
+// Stops waiting for a pinned attempt that has run out of time.
+//
+// A silent attempt may be waiting for a stalled cache, or for a server that is slow with every request. In the second case,
+// starting over could miss a deadline that the attempt would have met. It therefore keeps running beside the consistent
+// read that follows, and the first result wins. With `pinTimeoutMs`, the caller has chosen to end it at once.
+import { startTimer } from '../../lib/clock.ts'
+import { eitherSignal } from '../../lib/signal.ts'
+import { hasFiniteBody } from '../../protocol/headers.ts'
+import { type Answered, type Exchange, sendWithSignal } from '../exchange.ts'
+import type { Settings } from '../options.ts'
+import type { Baseline } from '../tracker/version-tracker.ts'
+import type { Plan } from './read-planner.ts'
+
+/** How an attempt was sent, which determines what its response proves. */
+export interface Origin {
+  readonly plan: Plan
+  readonly baseline: Baseline
+}
+
+interface Sender<A extends Answered> {
+  readonly exchange: Exchange<A>
+  readonly settings: Settings
+  readonly signal: AbortSignal | undefined
+  readonly sharedSignal: AbortSignal | undefined
+}
+
+interface InFlight<A> {
+  readonly origin: Origin
+  readonly reply: Promise<A>
+  cancel(): void
+}
+
+/** Hands one call's attempts to its transport. */
+export class LimitedSend<A extends Answered> {
+  /** Set if the latest response belongs to the attempt before it. */
+  lateOrigin: Origin | undefined
+  readonly #call: Sender<A>
+  #abandoned: InFlight<A> | undefined
+
+  constructor(call: Sender<A>) {
+    this.#call = call
+  }
+
+  /** Resolves to `undefined` if no response has begun within `limitMs`. */
+  send(origin: Origin, limitMs: number): Promise<A | undefined> {
+    const { exchange, sharedSignal } = this.#call
+    const abandoned = this.#abandoned
+    this.#abandoned = this.lateOrigin = undefined
+    if (abandoned) return this.#race(this.#start(origin), abandoned)
+    if (limitMs < Infinity) return this.#within(this.#start(origin), limitMs)
+    return sendWithSignal(exchange, origin.plan.url, sharedSignal)
+  }
+
+  #start(origin: Origin): InFlight<A> {
+    const { exchange, signal, sharedSignal = signal } = this.#call
+    const controller = new AbortController()
+    const reply = Promise.resolve(
+      sendWithSignal(exchange, origin.plan.url, eitherSignal(sharedSignal, controller.signal)),
+    )
+    const cancel = (): void => {
+      controller.abort()
+      // A transport may ignore the signal. Reading its response frees the connection.
+      reply.then((late) => hasFiniteBody(late.response) && exchange.read(late)).catch(() => {})
+    }
+    return { origin, reply, cancel }
+  }
+
+  #within(attempt: InFlight<A>, limitMs: number): Promise<A | undefined> {
+    const { clock, pinTimeoutMs } = this.#call.settings
+    return new Promise((resolve, reject) => {
+      const abandon = (): void => {
+        resolve(undefined)
+        if (pinTimeoutMs < Infinity) attempt.cancel()
+        else this.#abandoned = attempt
+      }
+      attempt.reply.finally(startTimer(clock, abandon, limitMs)).then(resolve, reject)
+    })
+  }
+
+  async #race(current: InFlight<A>, abandoned: InFlight<A>): Promise<A> {
+    const winner = await new Promise<InFlight<A>>((resolve) => {
+      const onCurrent = (): void => resolve(current)
+      current.reply.then(onCurrent, onCurrent)
+      abandoned.reply.then(
+        ({ response: { status } }) => (status < 300 || status === 404 ? resolve(abandoned) : abandoned.cancel()),
+        () => {},
+      )
+    })
+    const loser = winner === current ? abandoned : current
+    loser.cancel()
+    if (winner === abandoned) this.lateOrigin = abandoned.origin
+    return winner.reply
+  }
+}
