@@ -308,6 +308,12 @@ describe('an abort', () => {
     expect(warn).toHaveBeenCalledOnce()
   })
 
+  it('by a deadline that the session knew causes no warning', async () => {
+    const { maps, warn, outcomes } = await start([NOT_YET, LIST_NOT_YET])
+    expect(await outcomes(maps.list({ timeoutMs: 9000 }).all())).toEqual(['TimeoutError 9000'])
+    expect(warn).not.toHaveBeenCalled()
+  })
+
   it('before a 504 causes no warning', async () => {
     const { maps, clock, warn, outcomes } = await start([frozen])
     await outcomes(maps.get('a', abortAfter(clock, 2000)))
