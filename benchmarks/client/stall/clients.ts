@@ -1,0 +1,53 @@
+import { FreshReadSession, type SessionOptions } from '@freshread/client'
+import { attachFreshRead } from '@freshread/client/axios'
+import { CoreV1Api, KubeConfig, type V1ConfigMap, type V1ConfigMapList } from '@kubernetes/client-node'
+import { create } from 'axios'
+
+const namespace = 'default'
+export const COLLECTION: string = `/api/v1/namespaces/${namespace}/configmaps`
+
+export interface Client {
+  readonly create: (name: string) => Promise<unknown>
+  readonly get: (name: string) => Promise<V1ConfigMap>
+  readonly list: () => Promise<V1ConfigMapList>
+}
+
+/** Each function returns a client that knows nothing of earlier requests. None has a timeout. */
+export const clients: Readonly<Record<string, (baseURL: string) => Client>> = {
+  axios: (baseURL) => axiosClient(baseURL, {}),
+  'axios, pinned by hand': (baseURL) => axiosClient(baseURL, { pinsByHand: true }),
+  'client-node': clientNode,
+  FreshRead: (baseURL) => axiosClient(baseURL, { session: {} }),
+  'pinTimeoutMs: 250': (baseURL) => axiosClient(baseURL, { session: { pinTimeoutMs: 250 } }),
+}
+
+function axiosClient(baseURL: string, options: { pinsByHand?: boolean; session?: SessionOptions }): Client {
+  const http = create({ baseURL, proxy: false })
+  if (options.session) attachFreshRead(http, new FreshReadSession(options.session))
+  let resourceVersion: string | undefined
+  return {
+    async create(name) {
+      const { data } = await http.post<V1ConfigMap>(COLLECTION, { metadata: { name } })
+      if (options.pinsByHand) resourceVersion = data.metadata?.resourceVersion
+    },
+    async get(name) {
+      return (await http.get<V1ConfigMap>(`${COLLECTION}/${name}`, { params: { resourceVersion } })).data
+    },
+    async list() {
+      const params = resourceVersion ? { resourceVersion, resourceVersionMatch: 'NotOlderThan' } : {}
+      return (await http.get<V1ConfigMapList>(COLLECTION, { params })).data
+    },
+  }
+}
+
+function clientNode(server: string): Client {
+  const config = new KubeConfig()
+  // client-node refuses plain HTTP without skipTLSVerify.
+  config.loadFromClusterAndUser({ name: 'benchmark', server, skipTLSVerify: true }, { name: 'benchmark' })
+  const api = config.makeApiClient(CoreV1Api)
+  return {
+    create: (name) => api.createNamespacedConfigMap({ namespace, body: { metadata: { name } } }),
+    get: (name) => api.readNamespacedConfigMap({ namespace, name }),
+    list: () => api.listNamespacedConfigMap({ namespace }),
+  }
+}
