@@ -16,6 +16,20 @@ const OWNER_BY_UID = "owns() compared uids, so a recreated owner never learned t
 const SECOND_STREAM = 'A stubbed or complete log failed after 30 s, although a second stream showed that it had ended.'
 const LATE_GOAL = 'A run that reached its goal only in the extra hour passed silently.'
 const SILENT_LOSS = 'A lost lease ended the work without a word.'
+const FAILED_EXPLANATION = 'The failure of a discovery request replaced the 404 that it was sent to explain.'
+
+/** Allows the warning that names pinTimeoutMs in one test. `file` is relative to the client package. */
+function abortAfter504(release: string, file: string, title: string): ExpectedDifference {
+  const setup = `${'../'.repeat(file.split('/').length + 1)}test/setup/warnings.ts`
+  return {
+    release,
+    file: `packages/client/${file}`,
+    kind: 'new warning',
+    reason: 'A read that was aborted after a 504 gave no hint that its pin had used up the time.',
+    before: `${title}', async () => {`,
+    after: `${title}', async () => {\n  (await import('${setup}')).allowWarning('pinTimeoutMs')`,
+  }
+}
 
 export const expectedDifferences: readonly ExpectedDifference[] = [
   {
@@ -208,5 +222,44 @@ export const expectedDifferences: readonly ExpectedDifference[] = [
     reason: "A snapshot's objects shared parts, so editing one row of its clone changed the others.",
     before: 'toEqual([0, 0, 0, 0, 1])',
     after: 'toEqual([-1, 0, -1, -1, -1])',
+  },
+  ...['d513c27', '51fb0dd', 'cf41204', 'v0.1.0'].map((release): ExpectedDifference => ({
+    release,
+    file: 'packages/client/src/api/kube-client.test.ts',
+    kind: 'corrected result',
+    reason: 'A get under a stalled cache timed out on its pin, although a consistent read succeeds at once.',
+    before: "run(maps.get('a', { timeoutMs: 5000 }))).rejects.toMatchObject({ name: 'TimeoutError' })",
+    after: "run(maps.get('a', { timeoutMs: 5000 }))).resolves.toMatchObject({ metadata: { name: 'a' } })",
+  })),
+  abortAfter504('51fb0dd', 'src/session/single-flight.test.ts', 'let one caller go without the others'),
+  abortAfter504('cf41204', 'src/session/shared-reads.test.ts', 'let one caller go without the others'),
+  abortAfter504('v0.1.0', 'src/session/request/shared-reads.test.ts', 'let one caller go without the others'),
+  abortAfter504('v0.1.0', 'test/behaviours.test.ts', 'an abort during a wait rejects in the same turn'),
+  abortAfter504('cf41204', 'src/session/cache-lag.test.ts', 'aborted in a wait, and leaves no timer'),
+  abortAfter504('v0.1.0', 'src/session/tracker/cache-lag.test.ts', 'aborted in a wait, and leaves no timer'),
+  {
+    release: 'v0.1.0',
+    file: 'packages/client/src/protocol/quantity.test.ts',
+    kind: 'corrected result',
+    reason: 'The server prints a quantity without a binary suffix in decimal form: 500M, not 500000000.',
+    before: 'toEqual(canonical)',
+    after:
+      "toEqual({ ...canonical, BinarySI: canonical!.BinarySI.endsWith('i') ? canonical!.BinarySI : canonical!.DecimalSI })",
+  },
+  {
+    release: 'v0.1.0',
+    file: 'packages/client/src/api/resource/addressing.test.ts',
+    kind: 'corrected result',
+    reason: FAILED_EXPLANATION,
+    before: 'settle(stub.clock, deleting)).rejects.toMatchObject({ code })',
+    after: 'settle(stub.clock, deleting)).rejects.toMatchObject({ code: 404 })',
+  },
+  {
+    release: 'v0.1.0',
+    file: 'packages/client/src/api/resource/discovery.test.ts',
+    kind: 'corrected result',
+    reason: FAILED_EXPLANATION,
+    before: "'secrets').delete('a'))).rejects.toMatchObject({ code: 403 })",
+    after: "'secrets').delete('a'))).rejects.toMatchObject({ code: 404 })",
   },
 ]
