@@ -311,9 +311,9 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
    * Reads the object consistently, calls `mutate` and writes the result if it differs, retrying on conflict. If the
    * object does not exist, `mutate` receives a copy of `object` and the result is created.
    *
-   * To copy an object from another namespace, choose the destination with `in()` or the `namespace` option of `kube.resource()`, and return
-   * a new object from `mutate`. A client that only has the `KubeClient`'s default namespace refuses such an object,
-   * unless `mutate` sets `metadata.namespace` to the client's.
+   * To copy an object from another namespace, choose the destination with `in()` or the `namespace` option of
+   * `kube.resource()`, and return a new object from `mutate`. A client that only has the `KubeClient`'s default namespace
+   * refuses such an object, unless `mutate` sets `metadata.namespace` to the client's.
    *
    * If the server ignores a `status` that was set, it warns: use `status.update` or `status.apply` for that.
    *
