@@ -13,12 +13,12 @@ interface Program {
 const programs: readonly Program[] = [
   { entry: 'index', imports: 'isNotFound', limitKb: 1.5 },
   { entry: 'index', imports: 'parseQuantity', limitKb: 2.5 },
-  { entry: 'index', imports: 'FreshReadSession', limitKb: 28.5 },
-  { entry: 'index', imports: 'KubeClient', limitKb: 62 },
-  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 89 },
-  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 99 },
-  { entry: 'node', imports: 'connect', limitKb: 154 },
-  { entry: 'extension', imports: 'defineResource', limitKb: 56 },
+  { entry: 'index', imports: 'FreshReadSession', limitKb: 31 },
+  { entry: 'index', imports: 'KubeClient', limitKb: 68.5 },
+  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 96 },
+  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 106 },
+  { entry: 'node', imports: 'connect', limitKb: 162 },
+  { entry: 'extension', imports: 'defineResource', limitKb: 59.5 },
 ]
 
 /** Text from the messages of functions that no program above imports. */

@@ -16,7 +16,7 @@ import {
 import { MAX_BODY_SIZE } from '../protocol/body.ts'
 import type { ByteStream } from '../protocol/json-lines.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
-import { parseRequest } from '../protocol/request-path.ts'
+import { parseAmong } from '../protocol/request-path.ts'
 import { knownServersOf } from '../session/known-servers.ts'
 import { FreshReadSession } from '../session/fresh-read-session.ts'
 import { type ApplyOptions, applyManifests } from './apply/apply-manifests.ts'
@@ -207,10 +207,8 @@ export class KubeClient implements KubeSender {
   /** The API server as the session's events name it: its origin and path prefix, or its configured id. */
   get server(): string {
     const { baseURL } = this.#transport.link
-    const { session } = this
-    this.#server ??=
-      parseRequest('GET', `${baseURL}/api/v1/pods`, null, session.options.servers, knownServersOf(session))?.server ??
-      baseURL
+    const known = knownServersOf(this.session, this.session.options.servers)
+    this.#server ??= parseAmong(known, 'GET', `${baseURL}/api/v1/pods`)?.server ?? baseURL
     return this.#server
   }
 

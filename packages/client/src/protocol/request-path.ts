@@ -46,14 +46,30 @@ export function baseUrl(): string {
  * health checks and other software on the same origin are not.
  *
  * @param servers server ids by origin and path prefix; default: every URL that looks like an API server
- * @param proxied has the URLs of API servers that lie behind the API path of another
  */
 export function parseRequest(
   method: string,
   url: string,
   contentType?: string | null,
   servers?: ReadonlyMap<string, string>,
-  proxied?: { get(server: string): unknown },
+): RequestInfo | undefined {
+  return parseAmong({ servers }, method, url, contentType)
+}
+
+/** What a session knows about the URLs of its API servers. */
+export interface KnownServers {
+  /** The option `servers`. */
+  readonly servers: ReadonlyMap<string, string> | undefined
+  /** Has the URLs of the servers that lie behind the API path of another. */
+  readonly proxied?: { get(server: string): unknown } | undefined
+}
+
+/** Like {@link parseRequest}, but also finds the servers behind a proxy. */
+export function parseAmong(
+  { servers, proxied }: KnownServers,
+  method: string,
+  url: string,
+  contentType?: string | null,
 ): RequestInfo | undefined {
   if (servers?.size === 0) return undefined
   try {

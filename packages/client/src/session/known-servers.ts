@@ -3,7 +3,7 @@
 // that base, because a write through `session.fetch` must move the pin of a read through a `KubeClient`.
 import { LruMap } from '../lib/lru-map.ts'
 import { sharedState } from '../lib/shared-state.ts'
-import { serverBehindProxy } from '../protocol/request-path.ts'
+import { type KnownServers, serverBehindProxy } from '../protocol/request-path.ts'
 
 const MAX_SERVERS = 10_000
 
@@ -22,6 +22,6 @@ export function rememberServer(session: object, baseURL: string, url: string = `
   servers.set(server, true)
 }
 
-export function knownServersOf(session: object): LruMap<true> | undefined {
-  return bySession.get(session)
+export function knownServersOf(session: object, servers: KnownServers['servers']): KnownServers {
+  return { servers, proxied: bySession.get(session) }
 }

@@ -1,6 +1,6 @@
 import { onAbort } from '../lib/signal.ts'
 import { selectCluster } from '../protocol/cluster.ts'
-import { type RequestInfo, isRead, parseRequest } from '../protocol/request-path.ts'
+import { type RequestInfo, isRead, parseAmong } from '../protocol/request-path.ts'
 import { knownServersOf } from './known-servers.ts'
 import { warnOnAbort } from './request/abort-warning.ts'
 import { Call, type CallContext, type CallResult } from './request/call.ts'
@@ -102,7 +102,7 @@ export class SessionCore {
 
   #parse({ method, url, contentType, headers }: Message): RequestInfo | undefined {
     if (!API_METHOD.test(method)) return undefined
-    const request = parseRequest(method, url, contentType, this.settings.servers, knownServersOf(this.context.events))
+    const request = parseAmong(knownServersOf(this.context.events, this.settings.servers), method, url, contentType)
     const cluster = request && selectCluster(this.settings.cluster, url, headers)
     return cluster ? { ...request, cluster } : request
   }

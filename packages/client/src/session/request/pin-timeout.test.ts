@@ -204,7 +204,7 @@ describe('pinTimeoutMs', () => {
 
   it("passes only the URL to an application's adapter", async () => {
     const { kube, outcomes } = await start([], { pinTimeoutMs: 250 })
-    const send = vi.fn(async (_: string) => ({ response: { status: 200, headers: new Headers() } }))
+    const send = vi.fn(async () => ({ response: { status: 200, headers: new Headers() } }))
     const exchange = { method: 'GET', url: OBJECT, replayable: true, send, read: async () => '', isBroken: () => false }
     await outcomes(kube.session.request({ ...exchange, heard: (reply) => reply }))
     expect(send.mock.calls).toEqual([[`${OBJECT}?resourceVersion=7`]])
