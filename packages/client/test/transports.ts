@@ -10,6 +10,8 @@ import { onTestFinished } from 'vitest'
 import { makeCertificate } from '../../mock-server/src/hosts/node/certificate.ts'
 import { makeKubeClient } from '../src/client-node.ts'
 import { KubeClient, type KubeClientOptions } from '../src/index.ts'
+import type { ResourceClient } from '../src/api/resource/resource-client.ts'
+import type { Pod } from '../src/types.ts'
 import { connect } from '../src/node.ts'
 import { POD, POD_LIST, type RecordedRequest, type Reply, instantSession, reply } from './recording-server.ts'
 
@@ -89,16 +91,27 @@ export async function startScriptedServer({ isHttp2 }: Pick<TransportCase, 'isHt
   return { url, requests, replies }
 }
 
+interface StartedTransport extends ScriptedServer {
+  readonly kube: KubeClient
+  readonly pods: ResourceClient<Pod>
+}
+
 /** A client whose retries do not wait, and its server. */
-export async function startTransport(transport: TransportCase, options: Options = {}) {
+export async function startTransport(transport: TransportCase, options: Options = {}): Promise<StartedTransport> {
   const server = await startScriptedServer(transport)
   const kube = transport.create(server.url, { session: instantSession(), ...options })
   onTestFinished(() => kube.close())
   return { ...server, kube, pods: kube.resource('v1', 'pods', { namespace: 'default' }) }
 }
 
+interface OpenReply {
+  readonly send: Reply
+  readonly opened: Promise<void>
+  readonly closed: Promise<void>
+}
+
 /** A response that stays open after `start`. `closed` resolves when the client has released it. */
-export function openReply(start: string, headers: object = {}, status = 200) {
+export function openReply(start: string, headers: object = {}, status = 200): OpenReply {
   const [opened, closed] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()]
   const send: Reply = (response) => {
     response.on('close', closed.resolve).writeHead(status, { ...headers })
