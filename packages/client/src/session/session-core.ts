@@ -74,11 +74,16 @@ export class SessionCore {
   }
 
   async #sendRead<A extends Answered>(call: Call<A>): Promise<CallResult<A>> {
-    const result = await this.#sharedReads.run(call).finally(warnOnAbort(call))
-    if (result.reply && call.request.verb === 'get' && call.pinning.hasTimedOut && !call.giveUpReason) {
-      void probeForRewind(this.context.tracker, call)
+    const removeAbortListener = warnOnAbort(call)
+    try {
+      const result = await this.#sharedReads.run(call)
+      if (result.reply && call.request.verb === 'get' && call.pinning.hasTimedOut && !call.giveUpReason) {
+        void probeForRewind(this.context.tracker, call)
+      }
+      return result
+    } finally {
+      removeAbortListener()
     }
-    return result
   }
 
   async #sendWrite<A extends Answered>(call: Call<A>): Promise<CallResult<A>> {

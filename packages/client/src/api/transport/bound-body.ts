@@ -2,12 +2,12 @@
 import type { NodeStream } from '../../adapters/streams.ts'
 import { onAbort } from '../../lib/signal.ts'
 import type { ChunkReader } from '../../protocol/json-lines.ts'
-import type { BoundCall } from './lifetime.ts'
+import { type BoundCall, isClientClosed } from './lifetime.ts'
 
 /** Returns a reader that fails with the reason of the call's signal, and that releases the call when the body ends. */
 export function bindReader(reader: ChunkReader, { signal, release }: BoundCall): ChunkReader {
-  // This also ends a pending read.
-  onAbort(signal, () => void cancel(signal.reason).catch(() => {}))
+  // This also ends a pending read. The transport has the caller's own signal, and ends the body for it.
+  onAbort(signal, () => void (isClientClosed(signal.reason) && cancel(signal.reason).catch(() => {})))
   async function cancel(reason: unknown): Promise<void> {
     release()
     await reader.cancel(reason)

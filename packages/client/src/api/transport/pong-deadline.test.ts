@@ -2,7 +2,7 @@ import { once } from 'node:events'
 import type { AddressInfo } from 'node:net'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { WebSocket, WebSocketServer } from 'ws'
-import { systemClock } from '../../lib/clock.ts'
+import { type Clock, systemClock } from '../../lib/clock.ts'
 import { writeChannel } from '../pods/channels.ts'
 import { connectWebSocket, failIfTruncated } from './websocket.ts'
 
@@ -18,12 +18,24 @@ async function setUp() {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
   const accepted = once(server, 'connection') as Promise<[WebSocket]>
   const url = new URL(`http://127.0.0.1:${(server.address() as AddressInfo).port}`)
-  const handshake = { url, protocols: [], headers: {}, signal: undefined, clock: systemClock }
+  // Other files in this process may still start global timers.
+  const timers = new Set<unknown>()
+  const clock: Clock = {
+    ...systemClock,
+    setTimeout(callback, ms) {
+      const handle = systemClock.setTimeout(() => (timers.delete(handle), callback()), ms)
+      timers.add(handle)
+      return handle
+    },
+    clearTimeout: (handle) => (timers.delete(handle), systemClock.clearTimeout(handle)),
+  }
+  const handshake = { url, protocols: [], headers: {}, signal: undefined, clock }
   const connection = await connectWebSocket((address) => new WebSocket(address), handshake)
   const socket = connection.socket as WebSocket
   const [peer] = await accepted
   return {
     peer,
+    timers,
     socket,
     reader: failIfTruncated(connection, 'the stream').getReader(),
     send: (bytes: number) => writeChannel(socket, 0, new Uint8Array(bytes), new AbortController().signal),
@@ -43,12 +55,12 @@ async function setUp() {
 }
 
 it.each([0, 1000])('fails 60 s after a ping without a reply, after %i bytes of input', async (bytes) => {
-  const { reader, send, nextPing, isOpenAfter } = await setUp()
+  const { reader, timers, send, nextPing, isOpenAfter } = await setUp()
   await send(bytes)
   await nextPing()
   expect([isOpenAfter(59_999), isOpenAfter(1)]).toEqual([true, false])
   await expect(reader.read()).rejects.toMatchObject({ code: 'ECONNRESET' })
-  expect(vi.getTimerCount()).toBe(0)
+  expect(timers.size).toBe(0)
 })
 
 it.each(['pong', 'message'] as const)('takes a %s as a sign of life', async (event) => {
