@@ -45,8 +45,10 @@ describe.each([...transports, subclassed])('through $name', (transport) => {
 
   it.each(KEEPING)('a $method follows a $status with its body and credentials', async ({ method, status }) => {
     const { kube, replies, requests } = await startTransport(transport, { headers: { authorization: 'Bearer t' } })
-    replies.push(redirect(status))
-    if (transport === subclassed) replies.push(redirect(status))
+    // Some transports repeat the first request.
+    const gateway: Reply = (response, request) =>
+      (request.url!.startsWith('/moved') ? reply(200, POD) : redirect(status))(response, request)
+    replies.push(gateway, gateway, gateway)
     expect(await WRITES[method]!(kube)).toEqual(POD)
     const { url, body } = requests[0]!
     expect(requests.at(-1)).toMatchObject({ method, url: `/moved${url}`, body, headers: { authorization: 'Bearer t' } })
@@ -86,9 +88,9 @@ describe.each([...transports, subclassed])('through $name', (transport) => {
     await expect(WRITES['POST']!(kube)).rejects.toThrow(/^(?!.*hunter2).*\/login/s)
   })
 
-  it("a pod's 303 leads to the result of a POST through the proxy subresource", async () => {
+  it.each([302, 303])("a pod's %i leads to the result of a POST through the proxy subresource", async (status) => {
     const { kube, replies, requests } = await startTransport(transport)
-    replies.push(reply(303, '', { location: `${PODS}/a/proxy/jobs/1` }), reply(200, { job: 1 }))
+    replies.push(reply(status, '', { location: `${PODS}/a/proxy/jobs/1` }), reply(200, { job: 1 }))
     expect(await kube.request({ method: 'POST', path: `${PODS}/a/proxy/jobs`, body: {} })).toEqual({ job: 1 })
     expect(requests[1]).toMatchObject({ method: 'GET', url: `${PODS}/a/proxy/jobs/1`, body: '' })
   })
@@ -103,6 +105,22 @@ it("another origin does not receive the credentials that an application's fetch 
   gateway.replies.push(redirect(308, other.url), redirect(308, other.url))
   await WRITES['PUT']!(kube)
   expect(other.requests.map(({ headers }) => headers.authorization)).toEqual([undefined])
+})
+
+it("an application's fetch that refuses redirects is not sent to the target", async () => {
+  const { url: baseURL, replies, requests } = await startScriptedServer({})
+  const kube = new KubeClient({ baseURL, fetch: (url, init) => fetch(url, { ...init, redirect: 'manual' }) })
+  replies.push(redirect(307), redirect(307))
+  await expect(WRITES['POST']!(kube)).rejects.toHaveProperty('code', 307)
+  expect(requests.filter(({ url }) => url.startsWith('/moved'))).toEqual([])
+})
+
+it("an application's fetch does not rewrite a redirect's target", async () => {
+  const { url: baseURL, replies, requests } = await startScriptedServer({})
+  const kube = new KubeClient({ baseURL, fetch: (url, init) => fetch(url.replace(baseURL, `${baseURL}/k8s`), init) })
+  replies.push(redirect(307), redirect(307))
+  await WRITES['POST']!(kube)
+  expect(requests.at(-1)!.url).toBe(`/moved/k8s${PODS}`)
 })
 
 describe('where the transport hides a redirect', () => {

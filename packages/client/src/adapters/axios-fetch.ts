@@ -52,7 +52,7 @@ export function axiosTransport(
     const isStreamed = !!resource && (resource.verb === 'watch' || isPassedOn(resource))
     const { transformRequest = [] } = instance.defaults as Defaults
     let guard: Guard | undefined
-    if (isWrite(method)) guard = methodGuard(method)
+    if (isWrite(method) && !request.mayBecomeGet) guard = methodGuard(method)
     else if (resource?.verb === 'list' && method !== 'HEAD') guard = lengthGuard(limit)
     // axios would add a listener per request to a signal that many calls may share. A stream outlives this function.
     const own = signal && !isStreamed ? new AbortController() : undefined
@@ -82,7 +82,7 @@ export function axiosTransport(
     return new RawResponse(headOf(response), toBody(await response.data))
   }
   const send = (url: string, request: TransportRequest): Promise<RawResponse> =>
-    followsRedirects(instance) ? sendKeepingMethod(sendOnce, url, request, 'same-origin') : sendOnce(url, request)
+    followsRedirects(instance) ? sendKeepingMethod(sendOnce, url, request) : sendOnce(url, request)
   return rawTransport(send, { defaultHeader: (name) => defaultHeader(instance, name) })
 }
 
@@ -104,6 +104,7 @@ async function requestRaw(instance: AxiosLike, config: object, limit: number, gu
     const outcome = guard?.outcome
     if (outcome && 'status' in outcome) return { ...outcome, data: '' }
     if (outcome) throw outcome
+    guard?.restore?.(error)
     if (messageOf(error) === `maxContentLength size of ${limit} exceeded`) throw bodyTooLarge(limit)
     const response = last ?? (Object(error) as { response?: AxiosResponse }).response
     if (!response || response.status < 300 || isNetworkFailure(error)) throw error
@@ -114,6 +115,7 @@ async function requestRaw(instance: AxiosLike, config: object, limit: number, gu
 /** An axios error holds the request's body, and whatever part of the response has arrived. */
 function withoutPayload(error: unknown): unknown {
   const failure = Object(error) as { config?: object; request?: unknown; response?: unknown }
+  if (Object.isFrozen(failure)) return error
   if (failure.config) failure.config = { ...failure.config, data: 'REDACTED' }
   for (const key of ['request', 'response'] as const) if (Object.hasOwn(failure, key)) hideFromLogs(failure, key)
   return error

@@ -5,7 +5,10 @@ import { bodyTooLarge } from '../protocol/body.ts'
 import type { ResponseHead } from './fetch-response.ts'
 import { lostWriteError } from './redirected-write.ts'
 
+const CUT_BODY = { name: 'AxiosError', code: 'ERR_BAD_RESPONSE', message: 'stream has been aborted' }
+
 interface Config {
+  adapter?: unknown
   signal?: AbortSignal
   beforeRedirect?(next: { method: string; href: string }, response?: { statusCode: number }, ...rest: unknown[]): void
   onDownloadProgress?(progress: { total?: number }): void
@@ -17,6 +20,8 @@ export interface Guard {
   /** The result of the request, if the guard has stopped it. */
   outcome?: ResponseHead | Error
   release?(): void
+  /** Undoes the guard's effect on an error. */
+  restore?(error: unknown): void
 }
 
 /** Stops the http adapter at a redirect that would turn a write into a GET. */
@@ -43,6 +48,8 @@ export function lengthGuard(limit: number): Guard {
   const guard: Guard = {
     transformRequest(data) {
       const { signal, onDownloadProgress } = this
+      // An application's adapter may add its own signal only if it gets none.
+      if (!signal && typeof this.adapter === 'function') return data
       const controller = new AbortController()
       guard.release?.()
       guard.release = onAbort(signal, () => controller.abort(signal?.reason))
@@ -52,6 +59,11 @@ export function lengthGuard(limit: number): Guard {
         if ((progress.total ?? 0) > limit) controller.abort((guard.outcome = bodyTooLarge(limit)))
       }
       return data
+    },
+    restore(error) {
+      // While axios reports progress, it passes on Node's error for a body that is cut, instead of its own.
+      const { isAxiosError, message } = Object(error) as { isAxiosError?: boolean; message?: string }
+      if (isAxiosError && message === 'aborted') Object.assign(error as object, CUT_BODY)
     },
   }
   return guard

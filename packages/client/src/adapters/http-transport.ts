@@ -14,6 +14,8 @@ export interface TransportRequest {
   readonly body?: string | Uint8Array<ArrayBuffer>
   readonly signal?: AbortSignal
   readonly redirect?: RequestRedirect
+  /** The request is for an application that may respond to a write with a redirect to its result. */
+  readonly mayBecomeGet?: true
 }
 
 export type TransportResponse = Response | RawResponse
@@ -54,13 +56,16 @@ export class RawResponse {
 
 /** The transport of a `fetch` function. */
 export function fetchTransport(fetch: Fetch): HttpTransport {
-  const sendOnce: HttpTransport['send'] = async (url, request) => {
+  const sendOnce: HttpTransport['send'] = async (url, { mayBecomeGet: _, ...request }) => {
     // The function may change the headers. If it has a session of its own, the retries of the two must not multiply.
     const init = { ...request, headers: { ...request.headers }, freshRead: false }
     return (await callFetch(fetch, url, init)).response
   }
-  const reach = fetch === globalFetch ? 'any' : 'same-origin'
-  return { ...traitsOf(fetch), send: (url, request) => sendKeepingMethod(sendOnce, url, request, reach), fetch }
+  return {
+    ...traitsOf(fetch),
+    send: (url, request) => sendKeepingMethod(sendOnce, url, request, fetch === globalFetch),
+    fetch,
+  }
 }
 
 /** The transport of a library that has no `Response`. */

@@ -10,6 +10,7 @@ interface Outgoing {
   readonly method: string
   readonly headers: Readonly<Record<string, string>>
   readonly redirect?: RequestRedirect
+  readonly mayBecomeGet?: true
 }
 
 /** Only the response of fetch has the last two members. */
@@ -31,30 +32,29 @@ const followed = new WeakMap<Incoming, string>()
  * Sends a request through a function that has the `redirect` option of fetch. Returns a redirect that would turn a
  * write into a GET, and follows the others.
  *
- * @param reach the targets that `send` may be called with. For any other, the request is repeated and `send` follows
- * the redirect itself, because only it knows which of its own credentials another origin may receive
+ * @param isPlainFetch whether `send` has no rules of its own. Otherwise the request is repeated and `send` handles the
+ * redirect itself, because it may refuse redirects, rewrite URLs or add credentials
  */
 export async function sendKeepingMethod<Q extends Outgoing, R extends Incoming>(
   send: (url: string, request: Q) => Promise<R>,
   url: string,
   request: Q,
-  reach: 'any' | 'same-origin' | 'none',
+  isPlainFetch = false,
 ): Promise<R> {
-  if (!isWrite(request.method) || request.redirect || hidesRedirects()) return send(url, request)
+  if (!isWrite(request.method) || request.mayBecomeGet || request.redirect || hidesRedirects())
+    return send(url, request)
   for (let redirects = 0; ; redirects++) {
     const response = await send(url, { ...request, redirect: 'manual' })
     // The function may have sent the request to another URL.
     const target = redirectTarget(response, response.url || url)
     if (!target || turnsIntoGet(response.status, request.method) || redirects === MAX_REDIRECTS) return response
     discard(response.body as ByteStream)
-    const isSameOrigin = target.origin === new URL(url, baseUrl()).origin
-    const mayFollow = isSameOrigin ? reach !== 'none' : reach === 'any' && /^https?:$/.test(target.protocol)
-    if (!mayFollow) {
+    if (!isPlainFetch || !/^https?:$/.test(target.protocol)) {
       const final = await send(url, request)
       followed.set(final, target.href)
       return final
     }
-    if (!isSameOrigin) request = withoutOriginHeaders(request)
+    if (target.origin !== new URL(url, baseUrl()).origin) request = withoutOriginHeaders(request)
     url = target.href
   }
 }

@@ -69,7 +69,7 @@ export interface KubeClientOptions {
    * your own `Authorization` header, pass a `fetch` that presents the certificate.
    *
    * Except in a browser, a write has `redirect: 'manual'`, so that a redirect cannot turn it into a GET. After a redirect
-   * to another origin that keeps the method, the write is sent again without that option.
+   * that keeps the method, the write is sent again without that option.
    */
   readonly fetch?: (url: string, init: RequestInit) => Promise<Response>
   /**

@@ -84,7 +84,8 @@ class AuthenticatedClient {
     this.#clock = clock
   }
 
-  async send(url: string, { method, headers: own, body, signal, redirect }: TransportRequest): Promise<RawResponse> {
+  async send(url: string, given: TransportRequest): Promise<RawResponse> {
+    const { method, headers: own, body, signal, redirect, mayBecomeGet } = given
     const credentials = await this.#credentialsFor(own, signal)
     // The process may have been paused while the credentials loaded.
     if (method !== 'GET') checkTerms(signal)
@@ -99,7 +100,7 @@ class AuthenticatedClient {
       .send(request, {
         omitCertificate: 'authorization' in own,
         followRedirects: redirect !== 'manual',
-        keepMethod: true,
+        keepMethod: !mayBecomeGet,
       })
       .catch((cause: unknown) => {
         const problem = !signal?.aborted && !isNetworkFailure(cause) && credentials.findProblem?.(cause)

@@ -129,7 +129,8 @@ export async function textOf(stream: ByteStream, limit: number = MAX_BODY_SIZE):
   let size = 0
   for await (const chunk of chunksOf(stream)) {
     if ((size += chunk.length) > limit) throw bodyTooLarge(limit)
-    chunks.push(chunk)
+    // A source may reuse its buffer.
+    chunks.push(typeof chunk === 'string' ? chunk : new Uint8Array(chunk))
   }
   const decoder = new Utf8Decoder()
   let whole = ''

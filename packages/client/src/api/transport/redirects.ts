@@ -8,7 +8,7 @@ import {
 } from '../../adapters/redirected-write.ts'
 import type { KubeList, KubeObject } from '../../protocol/kube-types.ts'
 import { isWrite, redirectTarget, turnsIntoGet } from '../../protocol/redirect.ts'
-import { baseUrl, isPassedOn, parseRequest } from '../../protocol/request-path.ts'
+import { isPassedOn, parseRequest } from '../../protocol/request-path.ts'
 import type { KubeRequest } from './kube-request.ts'
 
 /** Explains a response that is a redirect which would have turned the write into a GET. */
@@ -17,11 +17,9 @@ export function explainRedirect(response: TransportResponse, method: string, url
   return target && turnsIntoGet(response.status, method) ? describeLostWrite(method, target.href) : undefined
 }
 
-/** A program behind the `proxy` subresource responds with 303 when it has processed a write. Returns its result's URL. */
-export function proxiedResultUrl(response: TransportResponse, request: KubeRequest, url: string): string | undefined {
-  const target = response.status === 303 && redirectTarget(response, url)
-  if (!target || resourceOf(request)?.subresource !== 'proxy') return undefined
-  return target.origin === new URL(url, baseUrl()).origin ? target.href : undefined
+/** An application behind the `proxy` subresource may process a write, and then redirect to its result. */
+export function mayBecomeGet(request: KubeRequest): boolean {
+  return isWrite(request.method) && resourceOf(request)?.subresource === 'proxy'
 }
 
 /** Where a transport follows redirects by itself, as a browser does, only the body can show that a write became a GET. */

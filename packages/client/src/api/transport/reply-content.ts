@@ -114,14 +114,14 @@ function isTruncated(reply: Reply, { text, json }: Content): boolean {
   return hasType(reply, /^application\/json/i) && /^\s*(\{|$)/.test(text)
 }
 
-/** A test double may lack headers. */
+/** A test double may lack headers, or have a plain object. */
 export function hasType({ response: { headers } }: Reply, type: RegExp): boolean {
-  return Boolean(headers) && type.test(headerValue(headers, 'content-type'))
+  return typeof headers?.get === 'function' && type.test(headerValue(headers, 'content-type'))
 }
 
 export function refuseDeclaredSize({ request, response, maxBytes }: Reply, body: ByteStream): void {
   const hasBody = request.method !== 'HEAD' && !NULL_BODY_STATUSES.includes(response.status)
-  if (!(hasBody && response.headers && declaredSizeOf(response.headers) > maxBytes)) return
+  if (!(hasBody && typeof response.headers?.get === 'function' && declaredSizeOf(response.headers) > maxBytes)) return
   discard(body)
   throw bodyTooLarge(maxBytes)
 }

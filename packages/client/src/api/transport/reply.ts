@@ -75,5 +75,5 @@ export async function* logLines(stream: ByteStream): AsyncGenerator<string> {
 /** The API server sends a log as plain text, so HTML comes from a gateway. Some stubs label any text as HTML. */
 function refuseWebPage(stream: ByteStream, start: string): void {
   const origin = origins.get(stream)
-  if (origin && hasType(origin, /^text\/html/i) && /^\s*</.test(start)) throw notAnObject(origin.request, start)
+  if (origin && hasType(origin, /^text\/html/i) && /^\s*<[!?a-z]/i.test(start)) throw notAnObject(origin.request, start)
 }

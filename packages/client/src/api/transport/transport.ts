@@ -6,7 +6,7 @@ import { abortable, withDeadline } from '../../lib/deadline.ts'
 import { messageOf } from '../../lib/platform.ts'
 import { describeSecret } from '../../lib/validate.ts'
 import { selectCluster } from '../../protocol/cluster.ts'
-import { type ByteStream, discard } from '../../protocol/json-lines.ts'
+import type { ByteStream } from '../../protocol/json-lines.ts'
 import { stringifyJson } from '../../protocol/json.ts'
 import { baseUrl } from '../../protocol/request-path.ts'
 import type { RetryBudget } from '../../retry/budget.ts'
@@ -22,7 +22,7 @@ import { KubeError, isNotFound, responseError } from '../kube-error.ts'
 import type { CallOptions, KubeRequest, KubeSender } from './kube-request.ts'
 import { type BoundCall, Lifetime } from './lifetime.ts'
 import { requestTarget } from './paths.ts'
-import { proxiedResultUrl } from './redirects.ts'
+import { mayBecomeGet } from './redirects.ts'
 import { type Reply, errorOf, isOk, objectOf } from './reply-content.ts'
 import { streamOf } from './reply.ts'
 import type { ServerLink } from './server-link.ts'
@@ -227,16 +227,14 @@ export class Transport {
       return this.withHeaders(signal, async (given) => {
         const headers: Record<string, string> = { ...given, accept: mediaType(request.accept) }
         if (body !== undefined) headers['content-type'] = mediaType(request.contentType)
-        const common = passesSignal && signal && { signal }
-        const context = { options: freshRead, reading, ended: signal }
-        const message = { method, headers, ...(body !== undefined && { body }), ...common }
-        let reply = await this.#exchange(http, url, message, context)
-        const resultUrl = proxiedResultUrl(reply.response, reading.request, url)
-        if (resultUrl) {
-          discard(reply.response.body as ByteStream)
-          const { 'content-type': _, ...rest } = headers
-          reply = await this.#exchange(http, resultUrl, { method: 'GET', headers: rest, ...common }, context)
+        const message: TransportRequest = {
+          method,
+          headers,
+          ...(body !== undefined && { body }),
+          ...(passesSignal && signal && { signal }),
+          ...(mayBecomeGet(reading.request) && { mayBecomeGet: true }),
         }
+        const reply = await this.#exchange(http, url, message, { options: freshRead, reading, ended: signal })
         if (!isOk(reply)) throw withSender(await errorOf(reply, { method, url: baseURL + path, body }), this)
         return read(reply)
       })
@@ -257,7 +255,7 @@ export class Transport {
     const fetch = http === this.#http ? this.fetch : wrapFetch(http.fetch, session)
     const send: HttpTransport['send'] = (target, each) => fetch(target, { ...each, freshRead: context.options })
     // The session must record a write under the URL that later reads use.
-    return { ...context.reading, response: await sendKeepingMethod(send, url, request, 'none') }
+    return { ...context.reading, response: await sendKeepingMethod(send, url, request) }
   }
 
   async #encodeBody(

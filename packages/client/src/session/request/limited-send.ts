@@ -77,18 +77,25 @@ export class LimitedSend<A extends Answered> {
     })
   }
 
+  /** A transient failure of either attempt leaves the result to the other. If both fail, the later attempt counts. */
   async #race(current: InFlight<A>, abandoned: InFlight<A>): Promise<A> {
-    const winner = await new Promise<InFlight<A>>((resolve) => {
-      const onCurrent = (): void => resolve(current)
-      current.reply.then(onCurrent, onCurrent)
-      abandoned.reply.then(
-        ({ response: { status } }) => (status < 300 || status === 404 ? resolve(abandoned) : abandoned.cancel()),
-        () => {},
-      )
-    })
+    const winner = await Promise.any([
+      withFinalStatus(current, (status) => status < 500 && status !== 429),
+      // Any other error may be about the pin.
+      withFinalStatus(abandoned, (status) => status < 300 || [401, 403, 404].includes(status)),
+    ]).catch(() => current)
     const loser = winner === current ? abandoned : current
     loser.cancel()
     if (winner === abandoned) this.lateOrigin = abandoned.origin
     return winner.reply
   }
+}
+
+async function withFinalStatus<A extends Answered>(
+  attempt: InFlight<A>,
+  isFinal: (status: number) => boolean,
+): Promise<InFlight<A>> {
+  const { status } = (await attempt.reply).response
+  if (isFinal(status)) return attempt
+  throw new Error(`HTTP ${status}`)
 }

@@ -104,6 +104,16 @@ describe('timeoutMs', () => {
     expect(await outcomes(list)).toEqual([`ok ${latencyMs}`])
   })
 
+  it.each<[Scripted, Scripted, string]>([
+    [configMap('a', '7'), { status: 429, headers: { 'retry-after': '5' } }, 'ok 4300'],
+    [configMap('a', '7'), { status: 503 }, 'ok 4300'],
+    [configMap('a', '7'), { broken: true }, 'ok 4300'],
+    [{ status: 403 }, { status: 403, after: 4300 }, '403 4300'],
+  ])("returns a slow server's first response %j if the second is %j", async (first, second, expected) => {
+    const { maps, outcomes } = await start([{ ...first, after: 4300 }, second])
+    expect(await outcomes(maps.get('a', { timeoutMs: 5000 }))).toEqual([expected])
+  })
+
   it('does not give the result of an abandoned attempt to a consistent read', async () => {
     const { kube, maps, attempts, outcomes } = await start([(url) => resultOf(url, 1000)], { pinWindowMs: 500 })
     const later = new Promise((resolve) =>
@@ -121,7 +131,7 @@ describe('timeoutMs', () => {
   it('retries the consistent read that replaces an abandoned attempt', async () => {
     const { maps, attempts, outcomes } = await start([NOT_YET, { status: 503 }, frozen])
     await outcomes(maps.get('a', { timeoutMs: 5000 }))
-    expect(attempts()).toEqual(['pinned 0', 'plain 800', 'plain 1050'])
+    expect(attempts()).toEqual(['pinned 0', 'plain 800', 'plain 3250'])
   })
 
   it('of a reconcile applies to a read that has its signal', async () => {
