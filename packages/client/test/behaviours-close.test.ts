@@ -7,7 +7,7 @@ import { FakeClock } from '@freshread/core/testing'
 import { describe, expect, it, vi } from 'vitest'
 import { FreshReadSession, KubeClient, followPodLogs, podLogs } from '../src/index.ts'
 import { PODS, reply, throttled } from './recording-server.ts'
-import { collect, openReply, startTransport, transports } from './transports.ts'
+import { collect, openReply, startScriptedServer, startTransport, transports } from './transports.ts'
 
 const CLOSED = { code: 'ERR_CLIENT_CLOSED' }
 const LOG = { method: 'GET', path: `${PODS}/a/log` }
@@ -118,4 +118,15 @@ it('close() ends the Node stream that a fetch such as node-fetch returns', async
   const stream = await kube.stream(LOG)
   expect(stream).toBe(body)
   await Promise.all([expect(text(stream)).rejects.toMatchObject(CLOSED), kube.close()])
+})
+
+it('close() aborts the request of the global fetch before its response begins', async () => {
+  const { url: baseURL, replies } = await startScriptedServer({})
+  const kube = new KubeClient({ baseURL })
+  const [received, closed] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()]
+  replies.push((response) => (response.on('close', closed.resolve), received.resolve()))
+  const stream = kube.stream(LOG)
+  await received.promise
+  await Promise.all([expect(stream).rejects.toMatchObject(CLOSED), kube.close()])
+  await closed.promise
 })

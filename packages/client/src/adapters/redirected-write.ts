@@ -47,9 +47,10 @@ export async function sendKeepingMethod<Q extends Outgoing, R extends Incoming>(
     const response = await send(url, { ...request, redirect: 'manual' })
     // The function may have sent the request to another URL.
     const target = redirectTarget(response, response.url || url)
-    if (!target || turnsIntoGet(response.status, request.method) || redirects === MAX_REDIRECTS) return response
+    if (!target || turnsIntoGet(response.status, request.method)) return response
     discard(response.body as ByteStream)
-    if (!isPlainFetch || !/^https?:$/.test(target.protocol)) {
+    // fetch reports a loop in its own words.
+    if (!isPlainFetch || redirects === MAX_REDIRECTS || !/^https?:$/.test(target.protocol)) {
       const final = await send(url, request)
       followed.set(final, target.href)
       return final

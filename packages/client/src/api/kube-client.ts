@@ -394,7 +394,8 @@ export class KubeClient implements KubeSender {
    * Such a client needs no closing. Closing a client twice is harmless.
    *
    * A client from `new KubeClient()` does not own its connections, so its requests in flight run to their end,
-   * except for watches, logs and streams.
+   * except for watches, logs and streams. With your own `fetch` or axios, a stream without a signal or a timeout keeps its
+   * connection until the response begins.
    */
   close(): Promise<void> {
     return this.#transport.close()

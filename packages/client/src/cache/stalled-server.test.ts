@@ -72,6 +72,16 @@ describe.each(['1.29', '1.37', '1.38'])('with a frozen cache and five seconds on
   })
 })
 
+it("one read's short deadline does not send other reads of the view to the server", async () => {
+  const { cluster, maps, view, run } = await start('1.37', { waitMs: 2000 })
+  await run(view.list())
+  cluster.kube.control.lag(600)
+  await run(maps.create(theme))
+  cluster.sent.length = 0
+  await run(Promise.all([view.get('theme', { timeoutMs: 3500 }), view.list()]))
+  expect(cluster.sent).toEqual([expect.stringMatching(/theme$/)])
+})
+
 describe('with a frozen cache', () => {
   it.each([
     [1000, 3500],

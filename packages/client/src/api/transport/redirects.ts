@@ -13,7 +13,7 @@ import type { KubeRequest } from './kube-request.ts'
 
 /** Explains a response that is a redirect which would have turned the write into a GET. */
 export function explainRedirect(response: TransportResponse, method: string, url: string): string | undefined {
-  const target = redirectTarget(response, url)
+  const target = redirectTarget(response, ('url' in response && response.url) || url)
   return target && turnsIntoGet(response.status, method) ? describeLostWrite(method, target.href) : undefined
 }
 

@@ -220,7 +220,8 @@ export class Transport {
 
     const reading = { request: { ...request, method }, isWhole, maxBytes: this.link.maxResponseBytes }
     // An application's `fetch` may add its own signal only if it gets none. Its bodies are ended by cancelling them.
-    const passesSignal = this.link.ownsConnections || Boolean(options.signal) || options.timeoutMs !== undefined
+    const isOurTransport = this.link.ownsConnections || http.fetch === globalFetch
+    const passesSignal = isOurTransport || Boolean(options.signal) || options.timeoutMs !== undefined
 
     const send = async (signal: AbortSignal | undefined): Promise<T> => {
       const body = request.body === undefined ? undefined : await this.#encodeBody(request, signal)

@@ -42,6 +42,8 @@ export interface ReadRequest<T, R> extends ReadContext {
 interface Read extends ReadContext {
   readonly goal: Goal
   readonly policy: ReadPolicy
+  /** The policy's `waitMs`, or less if the caller's deadline requires it. */
+  readonly limitMs: number
   /** The time spent waiting for the watch. */
   waitedMs: number
 }
@@ -68,11 +70,12 @@ export class CachedReads<T extends KubeObject> {
   }
 
   read<R>(request: ReadRequest<T, R>): Promise<R> {
-    const { tracker, signal, trace, fromStore, fromServer } = request
-    const policy = withinDeadline(request.policy, signal)
+    const { policy, tracker, signal, trace, fromStore, fromServer } = request
     const { goals, reflector, stopReason } = this.#parts
     const goal = this.#goalOf(request)
-    const read: Read = { goal, policy, tracker, signal, trace, waitedMs: 0 }
+    // If the watch is behind because the server's cache has stalled, the fallback also waits for that cache.
+    const limitMs = Math.min(policy.waitMs, affordableWaitMs(Math.max(0, timeLeftMs(signal))))
+    const read: Read = { goal, policy, tracker, signal, trace, limitMs, waitedMs: 0 }
     const fallBack = async (reason: FallbackReason | undefined): Promise<Outcome<R>> => {
       if (!reason || !reflector()) return undefined
       trace.recordFallback(reason)
@@ -137,14 +140,14 @@ export class CachedReads<T extends KubeObject> {
     const { goal, policy } = read
     if (connection.state === 'reconnecting') return 'disconnected'
     if (repair.isStalled) return 'stalled'
-    if (read.waitedMs < policy.waitMs && !(await this.#timesOut(read))) return undefined
+    if (read.waitedMs < read.limitMs && !(await this.#timesOut(read))) return undefined
     if (!goals.isLoaded) return 'loading'
     // A token may be forged, so only the session's own responses show that the watch is behind.
     const trusted = goal.facts.filter((fact) => !fact.isHashed)
     if (goals.isDue(trusted, goal.scope)) {
       repair.expectEvent(policy.waitMs, read.waitedMs)
       // Together, so that they share their requests.
-      for (const wait of this.#waits.keys()) wait.abort()
+      if (read.waitedMs >= policy.waitMs) for (const wait of this.#waits.keys()) wait.abort()
     }
     return 'timeout'
   }
@@ -154,7 +157,7 @@ export class CachedReads<T extends KubeObject> {
     const { goals, waiters } = this.#parts
     const { goal, policy, signal, trace } = read
     const wait = new AbortController()
-    const cancelTimer = startTimer(this.#clock, () => wait.abort(TIMED_OUT), policy.waitMs - read.waitedMs)
+    const cancelTimer = startTimer(this.#clock, () => wait.abort(TIMED_OUT), read.limitMs - read.waitedMs)
     const removeAbortListener = onAbort(signal, () => wait.abort())
     const startedAt = monotonicNow(this.#clock)
     this.#waits.set(wait, policy)
@@ -167,7 +170,7 @@ export class CachedReads<T extends KubeObject> {
     trace.recordWait(read.waitedMs)
     signal?.throwIfAborted()
     if (wait.signal.reason !== TIMED_OUT) return false
-    read.waitedMs = Math.max(read.waitedMs, policy.waitMs)
+    read.waitedMs = Math.max(read.waitedMs, read.limitMs)
     return true
   }
 
@@ -195,12 +198,6 @@ export class CachedReads<T extends KubeObject> {
       return 'lookup'
     }
   }
-}
-
-/** If the watch is behind because the server's cache has stalled, the fallback also waits for that cache. */
-function withinDeadline(policy: ReadPolicy, signal: AbortSignal | undefined): ReadPolicy {
-  const waitMs = affordableWaitMs(Math.max(0, timeLeftMs(signal)))
-  return waitMs < policy.waitMs ? { ...policy, waitMs } : policy
 }
 
 export function closedError(): DOMException {
