@@ -4,7 +4,7 @@ import { hasFiniteBody } from '../../protocol/headers.ts'
 import { type RequestInfo, isPassedOn, isRead } from '../../protocol/request-path.ts'
 import { type Outcome, classify } from '../../retry/classify.ts'
 import type { Answered, Exchange } from '../exchange.ts'
-import type { Origin } from './limited-send.ts'
+import type { SentAs } from './hedged-send.ts'
 import { sendOutgoing } from './nested-requests.ts'
 import type { Plan, PlanInput } from './read-planner.ts'
 
@@ -22,7 +22,7 @@ interface Received<A> {
 }
 
 /** One finished HTTP request. */
-export interface Attempt<A> extends Received<A>, Origin {}
+export interface Attempt<A> extends Received<A>, SentAs {}
 
 /** An addition to an exchange that only `KubeClient` makes. */
 export interface WholeBody {

@@ -9,7 +9,7 @@ import type { Decision } from '../../retry/policy.ts'
 import { type Attempt, sendAttempt } from './attempt.ts'
 import type { Answered, Exchange, Try } from '../exchange.ts'
 import type { Settings } from '../options.ts'
-import { LimitedSend } from './limited-send.ts'
+import { HedgedSend } from './hedged-send.ts'
 import { ReadPinning } from './read-pinning.ts'
 import type { Plan, PlanInput } from './read-planner.ts'
 import { type Address, addressOf } from '../tracker/scope-tree.ts'
@@ -55,7 +55,7 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
   readonly #context: CallContext
   readonly #address: Address
   readonly #deadline: number
-  readonly #sender: LimitedSend<A> = new LimitedSend(this)
+  readonly #sender: HedgedSend<A> = new HedgedSend(this)
 
   constructor(
     context: CallContext,
@@ -112,7 +112,8 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
     }
     const attempt = await this.#send(plan, number, limitMs || Infinity)
     if (attempt.outcome.kind !== 'ok') return { ...attempt, outcome: pinning.recordFailure(attempt, number === 1) }
-    pinning.recordSuccess(attempt.plan)
+    // The late success of an abandoned attempt does not count, so that a slow server is not sent every read twice.
+    pinning.recordSuccess(plan)
     return attempt
   }
 
@@ -163,7 +164,7 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
 
     this.lastAttempt = { plan, baseline, status: 0, outcome: { kind: 'failed' } }
     const received = await sendAttempt(this, plan, () => this.#sender.send({ plan, baseline }, limitMs))
-    const attempt = (this.lastAttempt = { plan, baseline, ...this.#sender.lateOrigin, ...received })
+    const attempt = (this.lastAttempt = { plan, baseline, ...this.#sender.lateAttempt, ...received })
     const { status, outcome, error, reply } = attempt
     const durationMs = monotonicNow(clock) - baseline.sentAt.monotonic
     events.emit('response', { status, outcome, error, durationMs, ...event })

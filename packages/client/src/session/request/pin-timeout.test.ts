@@ -114,6 +114,13 @@ describe('timeoutMs', () => {
     expect(await outcomes(maps.get('a', { timeoutMs: 5000 }))).toEqual([expected])
   })
 
+  it('sends a slow server only the first of several reads twice', async () => {
+    const { maps, attempts, outcomes } = await start([(url) => resultOf(url, 1500)])
+    const get = () => maps.get('a', { timeoutMs: 5000 })
+    await outcomes(get().then(get))
+    expect(attempts()).toEqual(['pinned 0', 'plain 800', 'plain 1500'])
+  })
+
   it('does not give the result of an abandoned attempt to a consistent read', async () => {
     const { kube, maps, attempts, outcomes } = await start([(url) => resultOf(url, 1000)], { pinWindowMs: 500 })
     const later = new Promise((resolve) =>

@@ -12,7 +12,7 @@ import type { Baseline } from '../tracker/version-tracker.ts'
 import type { Plan } from './read-planner.ts'
 
 /** How an attempt was sent, which determines what its response proves. */
-export interface Origin {
+export interface SentAs {
   readonly plan: Plan
   readonly baseline: Baseline
 }
@@ -25,15 +25,15 @@ interface Sender<A extends Answered> {
 }
 
 interface InFlight<A> {
-  readonly origin: Origin
+  readonly sentAs: SentAs
   readonly reply: Promise<A>
   cancel(): void
 }
 
-/** Hands one call's attempts to its transport. */
-export class LimitedSend<A extends Answered> {
+/** Hands one call's attempts to its transport, and lets an abandoned attempt race with the next. */
+export class HedgedSend<A extends Answered> {
   /** Set if the latest response belongs to the attempt before it. */
-  lateOrigin: Origin | undefined
+  lateAttempt: SentAs | undefined
   readonly #call: Sender<A>
   #abandoned: InFlight<A> | undefined
 
@@ -42,27 +42,27 @@ export class LimitedSend<A extends Answered> {
   }
 
   /** Resolves to `undefined` if no response has begun within `limitMs`. */
-  send(origin: Origin, limitMs: number): Promise<A | undefined> {
+  send(sentAs: SentAs, limitMs: number): Promise<A | undefined> {
     const { exchange, sharedSignal } = this.#call
     const abandoned = this.#abandoned
-    this.#abandoned = this.lateOrigin = undefined
-    if (abandoned) return this.#race(this.#start(origin), abandoned)
-    if (limitMs < Infinity) return this.#within(this.#start(origin), limitMs)
-    return sendWithSignal(exchange, origin.plan.url, sharedSignal)
+    this.#abandoned = this.lateAttempt = undefined
+    if (abandoned) return this.#race(this.#start(sentAs), abandoned)
+    if (limitMs < Infinity) return this.#within(this.#start(sentAs), limitMs)
+    return sendWithSignal(exchange, sentAs.plan.url, sharedSignal)
   }
 
-  #start(origin: Origin): InFlight<A> {
+  #start(sentAs: SentAs): InFlight<A> {
     const { exchange, signal, sharedSignal = signal } = this.#call
     const controller = new AbortController()
     const reply = Promise.resolve(
-      sendWithSignal(exchange, origin.plan.url, eitherSignal(sharedSignal, controller.signal)),
+      sendWithSignal(exchange, sentAs.plan.url, eitherSignal(sharedSignal, controller.signal)),
     )
     const cancel = (): void => {
       controller.abort()
       // A transport may ignore the signal. Reading its response frees the connection.
       reply.then((late) => hasFiniteBody(late.response) && exchange.read(late)).catch(() => {})
     }
-    return { origin, reply, cancel }
+    return { sentAs, reply, cancel }
   }
 
   #within(attempt: InFlight<A>, limitMs: number): Promise<A | undefined> {
@@ -86,7 +86,7 @@ export class LimitedSend<A extends Answered> {
     ]).catch(() => current)
     const loser = winner === current ? abandoned : current
     loser.cancel()
-    if (winner === abandoned) this.lateOrigin = abandoned.origin
+    if (winner === abandoned) this.lateAttempt = abandoned.sentAs
     return winner.reply
   }
 }
