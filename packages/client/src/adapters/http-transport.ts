@@ -56,7 +56,8 @@ export class RawResponse {
 
 /** The transport of a `fetch` function. */
 export function fetchTransport(fetch: Fetch): HttpTransport {
-  const sendOnce: HttpTransport['send'] = async (url, { mayBecomeGet: _, ...request }) => {
+  const sendOnce: HttpTransport['send'] = async (url, given) => {
+    const { mayBecomeGet: _, ...request } = given
     // The function may change the headers. If it has a session of its own, the retries of the two must not multiply.
     const init = { ...request, headers: { ...request.headers }, freshRead: false }
     return (await callFetch(fetch, url, init)).response
