@@ -1,5 +1,6 @@
 import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest'
 import { defaultEmulatedVersion, FeatureGates } from '@freshread/core'
+import { allowWarning } from '../../../test/setup/warnings.ts'
 import { triesOf } from '../src/session/exchange.ts'
 import type { SessionOptions } from '../src/session/options.ts'
 import { FreshReadSession } from '../src/session/fresh-read-session.ts'
@@ -335,6 +336,7 @@ describe.each(matrix)('through $adapter.name on $emulatedVersion (429 gate: $ski
   })
 
   it('an abort during a wait rejects in the same turn', async () => {
+    allowWarning('pinTimeoutMs')
     const { call, cluster, subject, session } = await start()
     cluster.kube.control.freeze()
     await call(create('a'))

@@ -2,7 +2,7 @@ import { LruMap } from '../lib/lru-map.ts'
 import { clusterKey } from '../protocol/cluster.ts'
 import { type HeaderLookup, parseWarnings } from '../protocol/headers.ts'
 import type { RequestInfo } from '../protocol/request-path.ts'
-import { secretRedactor } from '../protocol/secret-values.ts'
+import { secretRedactor } from '../protocol/redaction.ts'
 import type { SessionEmitter } from './session-events.ts'
 
 const MAX_REMEMBERED = 256

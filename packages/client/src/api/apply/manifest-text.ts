@@ -2,7 +2,7 @@
 import { readManifestDocuments } from '@freshread/core/apiserver'
 import { messageOf } from '../../lib/platform.ts'
 import { bigintsToNumbers } from '../../protocol/json.ts'
-import { mentionsSecret, withoutQuotations } from '../../protocol/secret-values.ts'
+import { mentionsSecret, withoutQuotations } from '../../protocol/redaction.ts'
 
 const MAX_MANIFEST_LENGTH = 64 * 2 ** 20
 

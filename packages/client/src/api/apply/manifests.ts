@@ -1,7 +1,7 @@
 import { isBytes } from '../../lib/platform.ts'
 import { describeSecret, describeValue } from '../../lib/validate.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
-import { mentionsSecret } from '../../protocol/secret-values.ts'
+import { mentionsSecret } from '../../protocol/redaction.ts'
 
 /** An object to apply. */
 export interface Manifest {

@@ -7,6 +7,8 @@ export interface BoundCall {
   /** Aborts with the caller's signal or when the client closes, until `release` is called. */
   readonly signal: AbortSignal
   readonly release: () => void
+  /** Releases the call, and aborts its signal. */
+  readonly end: () => void
 }
 
 /** Whether a client is open. Closing a client also closes the clients derived from it, but not its parent. */
@@ -52,7 +54,7 @@ export class Lifetime {
     for (const lifetime of this.#chain) lifetime.#calls.add(abort)
     removeAbortListener = onAbort(given, () => abort(given?.reason))
     if (this.#isEnded) abort(closedError())
-    return { signal: controller.signal, release }
+    return { signal: controller.signal, release, end: () => abort(undefined) }
   }
 
   get #isEnded(): boolean {

@@ -137,7 +137,9 @@ export class Transport {
     const isTracked = (watch || follow) && http === this.#http && options.signal
     const untrack = isTracked ? trackStream(new URL(link.baseURL, baseUrl()).origin, session.options.warn) : undefined
     const call = this.lifetime.follow(options.signal, untrack)
-    const consumer = { call, isWhole: false, read: (reply: Reply) => streamOf(reply, call) }
+    // A transport may rely on the signal of a watch or a followed log to abort once that has ended.
+    const bodyCall = watch || follow ? call : { ...call, end: call.release }
+    const consumer = { call, isWhole: false, read: (reply: Reply) => streamOf(reply, bodyCall) }
     try {
       return await withoutBodyTimeout(request.path, () => this.#send(http, request, options, consumer))
     } catch (error) {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { parseRequest } from './request-path.ts'
-import { secretRedactor } from './secret-values.ts'
+import { secretRedactor } from './redaction.ts'
 
 const requestFor = (plural: string) => parseRequest('PATCH', `http://server/api/v1/namespaces/default/${plural}/login`)
 const redact = (message: string, body?: unknown, plural = 'secrets') =>
