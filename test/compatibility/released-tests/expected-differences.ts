@@ -234,6 +234,7 @@ export const expectedDifferences: readonly ExpectedDifference[] = [
   abortAfter504('51fb0dd', 'src/session/single-flight.test.ts', 'let one caller go without the others'),
   abortAfter504('cf41204', 'src/session/shared-reads.test.ts', 'let one caller go without the others'),
   abortAfter504('v0.1.0', 'src/session/request/shared-reads.test.ts', 'let one caller go without the others'),
+  abortAfter504('51fb0dd', 'test/behaviours.test.ts', 'an abort during a wait rejects in the same turn'),
   abortAfter504('cf41204', 'test/behaviours.test.ts', 'an abort during a wait rejects in the same turn'),
   abortAfter504('v0.1.0', 'test/behaviours.test.ts', 'an abort during a wait rejects in the same turn'),
   abortAfter504('cf41204', 'src/session/cache-lag.test.ts', 'aborted in a wait, and leaves no timer'),
