@@ -110,6 +110,26 @@ const withDefault = (version: object, cron: string): object => ({
   additionalPrinterColumns: [],
 })
 
+const CRONTABS_CRD = `${CRDS}/crontabs.${GROUP}`
+
+/** Changes the CRD, and waits until the new storage has a watch cache. */
+const redefine = (id: string, spec: object): Scenario['steps'] => [
+  patch(id, CRONTABS_CRD, 'merge', { spec }),
+  { sleep: 3000 },
+  get(`${id}-start-caches`, `${CRONTABS_V2}/none`),
+  { sleep: 1500 },
+]
+
+const applyAs = (id: string, manager: string, version: string, name: string, spec: object): RequestStep =>
+  patch(
+    id,
+    `${at('crontabs', version)}/${name}?fieldManager=${manager}`,
+    'apply',
+    body('crontabs', version, name, spec),
+  )
+
+const STORED_V2 = patch('stored-versions', `${CRONTABS_CRD}/status`, 'merge', { status: { storedVersions: ['v2'] } })
+
 export default [
   {
     name: 'conversion-objects',
@@ -283,6 +303,50 @@ export default [
       { sleep: 2000 },
       get('list-after', at('crontabs', 'v2')),
       get('gone', at('crontabs', 'v1')),
+    ],
+  },
+  {
+    name: 'conversion-gone',
+    about: 'an object in a former storage version, after its conversion or its version has been removed',
+    steps: [
+      definition('crontabs', 'convert'),
+      { sleep: 3000 },
+      post('old', CRONTABS_V1, body('crontabs', 'v1', 'a', old)),
+      ...redefine('store-v2', { versions: versions('v2') }),
+      post('young', CRONTABS_V2, body('crontabs', 'v2', 'b', young)),
+      get('converted', `${CRONTABS_V2}/a`),
+      ...redefine('fail', { conversion: by('convert-fails') }),
+      get('not-converted', `${CRONTABS_V2}/a`),
+      get('needs-no-conversion', `${CRONTABS_V2}/b`),
+      STORED_V2,
+      ...redefine('remove-v1', { versions: versions('v2').slice(1) }),
+      get('removed', `${CRONTABS_V2}/a`),
+      ...redefine('no-webhook', { conversion: { strategy: 'None', webhook: null } }),
+      get('removed-without-webhook', `${CRONTABS_V2}/a`),
+      get('other-object', `${CRONTABS_V2}/b`),
+    ],
+  },
+  {
+    name: 'conversion-removed-managers',
+    about: 'managed fields of a version that is no longer served, and then removed',
+    steps: [
+      definition('crontabs', 'convert', { versions: versions('v2') }),
+      { sleep: 3000 },
+      ...['a', 'b', 'c'].map((name) => applyAs(`first-${name}`, 'me', 'v1', name, old)),
+      ...redefine('unserve-v1', { versions: versions('v2', ['v2']) }),
+      applyAs('unserved-conflict', 'other', 'v2', 'a', young),
+      applyAs('unserved-apply', 'me', 'v2', 'a', young),
+      STORED_V2,
+      ...redefine('remove-v1', { versions: versions('v2').slice(1) }),
+      applyAs('removed-apply', 'me', 'v2', 'b', young),
+      applyAs('removed-other', 'other', 'v2', 'b', young),
+      patch('removed-patch', `${CRONTABS_V2}/b`, 'merge', { spec: { port: '81' } }),
+      ...redefine('no-webhook', { conversion: { strategy: 'None', webhook: null } }),
+      applyAs('apply-without-webhook', 'me', 'v2', 'c', young),
+      patch('repair', `${CRONTABS_V2}/c`, 'json', [
+        { op: 'replace', path: '/metadata/managedFields/0/apiVersion', value: `${GROUP}/v2` },
+      ]),
+      applyAs('repaired-apply', 'me', 'v2', 'c', young),
     ],
   },
   {

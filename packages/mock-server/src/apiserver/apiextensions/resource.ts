@@ -114,6 +114,7 @@ function customResource(
     ...(scale !== undefined && { scale: scaleAccess(scale) }),
     ...(warnings.length > 0 && { requestWarnings: warnings }),
     builtIn: false,
+    isRedefined: (crd.metadata.generation ?? 1) > 1,
     allVersions,
     fromStorage,
     ...(conversion && { conversion }),

@@ -53,7 +53,12 @@ function writeContext(scope: RequestScope, manager: string, live: KubeObject | u
       const group = apiVersion.slice(0, Math.max(0, slash))
       // What two groups share, as events, is owned in the group that wrote last.
       if (group !== resource.group) return undefined
-      return host.registry.find(group, apiVersion.slice(slash + 1), resource.resource)
+      const version = apiVersion.slice(slash + 1)
+      if (resource.allVersions === undefined) return host.registry.find(group, version, resource.resource)
+      // A custom resource also converts to versions that are not served, and fails for one that its CRD has lost.
+      const found = resource.allVersions().find((one) => one.version === version)
+      if (found !== undefined) return found
+      throw new TypedErrors([`request to convert CR to an invalid group/version: ${apiVersion}`])
     },
   }
 }

@@ -99,5 +99,7 @@ export interface Resource extends GroupResource {
   readonly fromStorage: (object: KubeObject) => KubeObject
   /** With this, objects of the storage are converted before anybody sees them, and when they are written. */
   readonly conversion?: WebhookConversion | undefined
+  /** Its CRD has been changed, so an object may be stored in a version that no longer exists. */
+  readonly isRedefined?: boolean
   readonly toStorage: (object: KubeObject) => KubeObject
 }

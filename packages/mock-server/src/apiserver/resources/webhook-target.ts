@@ -60,8 +60,10 @@ export interface WebhookHandler {
   ): Response | Promise<Response>
 }
 
-/** One handler for every path, or several that each serve their own `path`. */
-export type WebhookHandlers = WebhookHandler | readonly (WebhookHandler & { readonly path: string })[]
+/** One handler for every path, or several that each serve their own `path` and its `aliases`. */
+export type WebhookHandlers =
+  | WebhookHandler
+  | readonly (WebhookHandler & { readonly path: string; readonly aliases?: readonly string[] | undefined })[]
 
 /** Webhooks by a Service's `namespace/name`, or by a URL's origin. */
 export type WebhookTargets = Readonly<Record<string, WebhookTarget | WebhookHandlers>>

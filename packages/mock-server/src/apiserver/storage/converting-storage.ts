@@ -6,6 +6,7 @@ import {
   newCorruptObjectError,
   toError,
 } from '@freshread/core/apiserver'
+import { onceForEach } from '../../lib/memoize.ts'
 import { ConversionNeeded } from '../patch/field-owners.ts'
 import type { Resource } from '../resources/resource.ts'
 import type { VerbHost } from '../scope.ts'
@@ -15,26 +16,35 @@ import { MappedWatch } from './mapped-watch.ts'
 
 /** How the objects of a storage become those of a version, and the reverse. */
 export interface Converter extends GroupResource {
-  /** What conversions are remembered by. */
-  readonly apiVersion: string
+  /** Conversions are cached by this key, which changes with the CRD. */
+  readonly key: object
   readonly fromStorage: (object: KubeObject) => Promise<KubeObject>
   readonly toStorage: (object: KubeObject) => Promise<KubeObject>
   readonly convert: (object: KubeObject, apiVersion: string) => Promise<KubeObject>
 }
 
-/** The storage of a resource with its objects in the version of the resource, where a webhook has to convert them. */
+/** The resource itself is already the key of an object's encoded form. */
+const conversionKeyOf = onceForEach((_: Resource): object => ({}))
+
+/** A resource's storage, whose objects a webhook converts to its version. An object of a removed version cannot be read. */
 export function converting(host: Pick<VerbHost, 'clock' | 'webhooks'>, resource: Resource, storage: Storage): Storage {
-  const { conversion } = resource
-  if (conversion === undefined) return storage
+  const { conversion, isRedefined, allVersions } = resource
+  if (conversion === undefined && !isRedefined) return storage
   const apiVersion = groupVersion(resource)
+  // Without a webhook, the resource itself changes the apiVersion.
   const convert = async (object: KubeObject, to: string): Promise<KubeObject> =>
-    object.apiVersion === to ? object : convertObject(host, conversion, object, to)
+    object.apiVersion === to || conversion === undefined ? object : convertObject(host, conversion, object, to)
   return new ConvertingStorage(storage, {
     group: resource.group,
     resource: resource.resource,
-    apiVersion,
-    fromStorage: (object) => convert(conversion.read(object), apiVersion),
-    toStorage: (object) => convert(object, conversion.storageApiVersion),
+    key: conversionKeyOf(resource),
+    async fromStorage(object) {
+      if (!allVersions!().some((one) => groupVersion(one) === object.apiVersion)) {
+        throw new Error(`request to convert CR from an invalid group/version: ${object.apiVersion}`)
+      }
+      return convert(conversion?.read(object) ?? object, apiVersion)
+    },
+    toStorage: (object) => convert(object, resource.storageApiVersion),
     convert,
   })
 }
@@ -55,6 +65,8 @@ export class ConvertingStorage implements Storage {
 
   get: Storage['get'] = async (key: string, options?: Parameters<Storage['get']>[1]) => {
     const found: StoredObject | undefined = await this.#inner.get(key, options)
+    // kube-apiserver reads such an object from etcd and converts it again, so a failing webhook shows at once.
+    if (!options?.resourceVersion) found?.dropForm(this.#converter.key)
     try {
       return (found && (await this.#read(found)))!
     } catch (error) {
@@ -132,12 +144,12 @@ export class ConvertingStorage implements Storage {
 
   /** Each state of an object is converted once, as where each version has a cache of its own. */
   async #read(stored: StoredObject): Promise<StoredObject> {
-    const { apiVersion, fromStorage } = this.#converter
-    const known = stored.form(apiVersion) as StoredObject | undefined
+    const { key, fromStorage } = this.#converter
+    const known = stored.form(key) as StoredObject | undefined
     if (known !== undefined) return known
     const object = await fromStorage(stored.object)
     const made = object === stored.object ? stored : new StoredObject(stored.key, stored.resourceVersion, object)
-    stored.keepForm(apiVersion, made)
+    stored.keepForm(key, made)
     return made
   }
 }

@@ -29,7 +29,8 @@ export async function postToHandler(
 
 function handlerFor(handlers: WebhookHandlers, path: string): WebhookHandler {
   if ('fetch' in handlers) return handlers
-  const handler = handlers.find((candidate) => candidate.path === path)
+  const handler =
+    handlers.find((candidate) => candidate.path === path) ?? handlers.find(({ aliases }) => aliases?.includes(path))
   if (handler !== undefined) return handler
   const paths = handlers.map((candidate) => candidate.path).join(', ') || 'none'
   throw new Error(`no handler in the option webhookHandlers has the path ${goQuote(path)} (their paths: ${paths})`)
