@@ -40,6 +40,7 @@ const packages: readonly LayeredPackage[] = [
       ['extension.ts'],
       // Built on the public API, so it lies above the other entry points.
       ['extension/manifests/'],
+      ['extension/migration/'],
       ['extension/resource/'],
       ['extension/webhooks/'],
       // The entry points.

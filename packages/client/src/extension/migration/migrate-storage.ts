@@ -1,0 +1,226 @@
+/*
+ *   check the CRD -> wait until the server uses it -> list the objects -> rewrite each -> update storedVersions
+ *
+ * An object that is created after the list is in the storage version already. The last step requires that the CRD's spec
+ * has not changed since the first, because the storage version could have been another one in between. No other state is
+ * kept, so a run can stop at any request.
+ */
+import {
+  type CallLimits,
+  type KubeClient,
+  type KubeObject,
+  type ResourceClient,
+  isConflict,
+  isKubeError,
+  isNotFound,
+  retryOnConflict,
+} from '../../index.ts'
+import { delay } from '../../lib/clock.ts'
+import { withDeadline } from '../../lib/deadline.ts'
+import { messageOf } from '../../lib/platform.ts'
+import { type Rules, isRecord, ofType, validateOptions, withMethods } from '../../lib/validate.ts'
+import type { APIResourceList, CustomResourceDefinition } from '../../types.ts'
+import { movedManagedFields } from './managed-fields.ts'
+
+/** The part of `defineResource`'s result that a migration needs. */
+interface MigratedResource {
+  readonly storage: string
+  readonly crd: CustomResourceDefinition
+  readonly versions: Readonly<Record<string, object>>
+}
+
+interface MigrateStorageOptions {
+  /** Called before the first object, and after each one. It starts at zero again if the CRD changes meanwhile. */
+  readonly onProgress?: ((progress: { readonly done: number; readonly total: number }) => void) | undefined
+  /** Stops the migration, which then rejects with the signal's reason. */
+  readonly signal?: CallLimits['signal']
+}
+
+interface Migration extends MigrateStorageOptions {
+  readonly kube: KubeClient
+  readonly crd: CustomResourceDefinition
+  readonly storage: string
+}
+
+const OWNER = 'migrateStorage'
+const PAGE_SIZE = 100
+const MAX_PASSES = 3
+const CONFLICT_TRIES = 10
+const DISCOVERY_TIMEOUT_MS = 30_000
+const DISCOVERY_POLL_MS = 250
+/** More failures than this probably have a common cause, such as a webhook that is down. */
+const MAX_FAILURES = 20
+
+/**
+ * Rewrites every object of a resource in its storage version, and then removes the other versions from the CRD's
+ * `status.storedVersions`. Run it after the release that changes `storage` has rolled out. Other clients may keep
+ * writing, and it is safe to interrupt and to repeat.
+ *
+ * Each object gets an empty patch, which admission webhooks review like any other update. The `managedFields` of older
+ * and unserved versions move to the storage version. A field that has another path there has no owner until it is next
+ * written. A client that still writes an old version creates such entries again, so repeat the migration after it stops.
+ *
+ * It needs `list` and `patch` on the resource in all namespaces, `get` on the CRD, and `patch` on the CRD's status.
+ *
+ * @throws Error if the cluster's CRD has another storage version, or if rewriting could lose fields
+ * @throws AggregateError if the server refuses some objects. `storedVersions` is then unchanged
+ * @example
+ * ```ts
+ * await migrateStorage(connect(), Volume, { onProgress: ({ done, total }) => console.log(`${done} of ${total}`) })
+ * ```
+ */
+export async function migrateStorage(
+  kube: KubeClient,
+  resource: MigratedResource,
+  options?: MigrateStorageOptions,
+): Promise<void> {
+  if (!withMethods('resource').test(kube)) throw new TypeError(`${OWNER}: the first argument must be a KubeClient`)
+  if (!isRecord(resource?.crd) || !isRecord(resource.versions)) {
+    throw new TypeError(`${OWNER}: the second argument must be a result of defineResource()`)
+  }
+  const rules: Rules<MigrateStorageOptions> = {
+    onProgress: ofType('function'),
+    signal: { expected: 'an AbortSignal', test: withMethods('addEventListener').test },
+  }
+  const { onProgress, signal } = validateOptions(OWNER, options, rules)
+  const name = resource.crd.metadata!.name!
+  for (let pass = 0; pass < MAX_PASSES; pass++) {
+    const crd = await crdsOf(kube).get(name, { signal })
+    checkCrd(crd, resource)
+    const migration = { kube, crd, storage: resource.storage, onProgress, signal }
+    await waitForStorageVersion(migration)
+    await rewriteAll(migration)
+    if (await updateStoredVersions(migration)) return
+  }
+  throw new Error(
+    `${OWNER}: the CRD ${name} changed during each of ${MAX_PASSES} passes; run it again after the rollout`,
+  )
+}
+
+function crdsOf(kube: KubeClient): ResourceClient<CustomResourceDefinition> {
+  return kube.resource('apiextensions.k8s.io/v1', 'customresourcedefinitions')
+}
+
+function checkCrd({ metadata, spec, status }: CustomResourceDefinition, { storage, versions }: MigratedResource): void {
+  const subject = `${OWNER}: the CRD ${metadata?.name}`
+  const current = spec.versions.find((version) => version.storage)!
+  if (current.name !== storage) {
+    throw new Error(`${subject} stores ${current.name}, and not ${storage}; apply this release's manifests first`)
+  }
+  if (!current.served) throw new Error(`${subject} does not serve its storage version ${storage}; serve it first`)
+  // Such a version may have been given the storage version's schema, which removes its own fields from what is read.
+  const unconverted = spec.versions.find(
+    ({ name, served }) =>
+      !served &&
+      status?.storedVersions?.includes(name) &&
+      (spec.conversion?.strategy !== 'Webhook' || !(versions[name] as { toStorage?: unknown } | undefined)?.toStorage),
+  )
+  if (!unconverted) return
+  throw new Error(
+    `${subject} neither serves nor converts the stored version ${unconverted.name}, so rewriting its objects could erase ` +
+      'their fields; restore its schema and conversion functions, or serve it if its schema never differed',
+  )
+}
+
+/** A server takes a moment to act on a changed CRD, and stores the previous version until then. */
+async function waitForStorageVersion({ kube, crd: { spec }, storage, signal }: Migration): Promise<void> {
+  const { clock } = kube.session.options
+  const apiVersion = `${spec.group}/${storage}`
+  const digest = await crypto.subtle.digest('SHA-256', new TextEncoder().encode(`${apiVersion}/${spec.names.kind}`))
+  const expected = btoa(String.fromCharCode(...new Uint8Array(digest, 0, 8)))
+  const poll = async (deadline: AbortSignal | undefined): Promise<void> => {
+    for (; ; await delay(clock, DISCOVERY_POLL_MS, deadline)) {
+      const list = await kube
+        .request<APIResourceList>({ method: 'GET', path: `/apis/${apiVersion}` }, { signal: deadline })
+        .catch(ignoreNotFound)
+      const found = list?.resources.find(({ name }) => name === spec.names.plural)
+      // The hash is optional in discovery.
+      if (found && (found.storageVersionHash ?? expected) === expected) return
+    }
+  }
+  const waitingFor = (): string => `the API server to store ${spec.names.plural} as ${apiVersion}`
+  await withDeadline(clock, { signal, timeoutMs: DISCOVERY_TIMEOUT_MS }, poll, waitingFor)
+}
+
+async function rewriteAll(migration: Migration): Promise<void> {
+  const { kube, crd, storage, onProgress, signal } = migration
+  const { group, names } = crd.spec
+  const objects = kube.resource(`${group}/${storage}`, names.plural, { namespace: '' })
+  // All names are listed first, because the continue token would expire during the writes.
+  let keys: { readonly namespace: string; readonly name: string }[] = []
+  for await (const { items, restarted } of objects.list({ metadataOnly: true, limit: PAGE_SIZE, signal })) {
+    if (restarted) keys = []
+    for (const { metadata } of items) keys.push({ namespace: metadata?.namespace ?? '', name: metadata!.name! })
+  }
+
+  const failures: Error[] = []
+  const kept = keptVersions(migration)
+  onProgress?.({ done: 0, total: keys.length })
+  for (const [index, { namespace, name }] of keys.entries()) {
+    try {
+      await rewrite(objects.in(namespace), name, kept, migration).catch(ignoreNotFound)
+    } catch (cause) {
+      if (!isKubeError(cause)) throw cause
+      const key = namespace ? `${namespace}/${name}` : name
+      if (failures.push(new Error(`${key}: ${messageOf(cause)}`, { cause })) === MAX_FAILURES) break
+    }
+    onProgress?.({ done: index + 1, total: keys.length })
+  }
+  if (failures.length === 0) return
+  const count = `${failures.length === MAX_FAILURES ? 'at least ' : ''}${failures.length} of ${keys.length}`
+  const message = `${OWNER}: cannot rewrite ${count} ${names.plural}; fix the cause, and run it again. ${failures[0]!.message}`
+  throw new AggregateError(failures, message)
+}
+
+/** An empty patch cannot conflict or undo another write. The server stores its result if the stored version differs. */
+function rewrite(
+  objects: ResourceClient,
+  name: string,
+  kept: ReadonlySet<string>,
+  { kube, signal }: Migration,
+): Promise<void> {
+  const attempt = async (): Promise<void> => {
+    const object: KubeObject = await objects.patch(name, {}, 'merge', { signal })
+    const managedFields = movedManagedFields(object, kept)
+    if (!managedFields) return
+    const { resourceVersion } = object.metadata!
+    await objects.patch(name, { metadata: { resourceVersion, managedFields } }, 'merge', { signal })
+  }
+  return retryOnConflict(attempt, {
+    tries: CONFLICT_TRIES,
+    clock: kube.session.options.clock,
+    ...(signal && { signal }),
+  })
+}
+
+/** The storage version, and the served versions that came after it. */
+function keptVersions({ crd: { spec }, storage }: Migration): Set<string> {
+  // "v2alpha1" < "v2beta1" < "v2z" < "v10alpha1"
+  const rank = (version: string): string => version.replace(/^v\d+$/, '$&z')
+  const isKept = (name: string): boolean => rank(name).localeCompare(rank(storage), 'en', { numeric: true }) >= 0
+  return new Set(
+    spec.versions.filter(({ name, served }) => served && isKept(name)).map(({ name }) => `${spec.group}/${name}`),
+  )
+}
+
+/** Returns false if the CRD's spec has changed since the pass began. */
+async function updateStoredVersions({ kube, crd, storage, signal }: Migration): Promise<boolean> {
+  const { name, uid, generation } = crd.metadata!
+  const current = await crdsOf(kube).get(name!, { signal })
+  if (current.metadata!.uid !== uid || current.metadata!.generation !== generation) return false
+  const patch = {
+    metadata: { resourceVersion: current.metadata!.resourceVersion },
+    status: { storedVersions: [storage] },
+  }
+  try {
+    await crdsOf(kube).status.patch(name!, patch, 'merge', { signal })
+    return true
+  } catch (error) {
+    if (isConflict(error)) return false
+    throw error
+  }
+}
+
+function ignoreNotFound(error: unknown): undefined {
+  if (!isNotFound(error)) throw error
+}
