@@ -5,6 +5,7 @@ import { type Problem, SUPERVISE, type SupervisedRun, type Supervision } from '.
 import { delay, startTimer, systemClock } from '../lib/clock.ts'
 import { abortable, withDeadline } from '../lib/deadline.ts'
 import { problemsOf } from './controller-health.ts'
+import { CrdChecks } from './crd-checks.ts'
 import { DeniedKeys } from './denied-keys.ts'
 import { Elections } from './elections.ts'
 import { lead } from './leadership.ts'
@@ -30,6 +31,7 @@ export class Operator {
   readonly #cache = new KubeCache()
   readonly #elections: Elections
   readonly #workload: Workload
+  readonly #crdChecks: CrdChecks
   readonly #shutdown = new AbortController()
   /** Ends the controllers' runs, after their work has been drained. */
   readonly #runsEnded = new AbortController()
@@ -46,6 +48,7 @@ export class Operator {
     this.#settings = settings
     this.#kube = kube
     this.#elections = new Elections(kube, settings)
+    this.#crdChecks = new CrdChecks(settings, kube, this.#shutdown.signal)
     this.#workload = new Workload({
       kube,
       shards,
@@ -128,12 +131,15 @@ export class Operator {
 
   async #serveWebhooks(settings: WebhookSettings, metrics: OperatorMetrics | undefined): Promise<WebhookServer> {
     const { WebhookServer } = await import('./webhook-server.ts')
+    const { OtherReleases } = await import('./other-releases.ts')
     const { logger, gracePeriodMs } = this.#settings
     const { clock, warn } = this.#kube.session.options
     const shutdown = this.#shutdown.signal
     shutdown.throwIfAborted()
     const observer = metrics?.observerOfWebhooks(settings.webhooks.keys())
-    const server = new WebhookServer({ ...settings, gracePeriodMs, shutdown, clock, logger, observer, warn })
+    const otherReleases = new OtherReleases(this.#settings, this.#kube)
+    const fallback = otherReleases.webhookAt.bind(otherReleases)
+    const server = new WebhookServer({ ...settings, gracePeriodMs, shutdown, clock, logger, observer, warn, fallback })
     await server.listen()
     return server
   }
@@ -153,6 +159,8 @@ export class Operator {
     const { signal } = this.#shutdown
     signal.throwIfAborted()
     const created = Promise.resolve(this.#settings.controllers({ kube: this.#kube, cache: this.#cache }))
+    // Before the first probe. An asynchronous function may use further resources, which are checked below.
+    this.#crdChecks.start()
     const admit = (key: string): AbortSignal | undefined => this.#workload.admit(key)
     const isOurs = (key: string): boolean => admit(key) !== undefined
     const transitions = (): Promise<void>[] => this.#elections.transitions.pending()
@@ -160,6 +168,7 @@ export class Operator {
     const cancelTimer = startTimer(this.#kube.session.options.clock, () => (this.#isStartStuck = true), syncTimeoutMs)
     const controllers = await abortable(created, signal).finally(cancelTimer)
     this.#isStartStuck = false
+    this.#crdChecks.start()
     for (const [name, controller] of nameControllers(controllers, this.#settings.webhookServer !== undefined)) {
       const observer = metrics?.observerOf(name)
       const log = controllerLog(name, this.#settings.logger)
@@ -219,6 +228,7 @@ export class Operator {
   #problemsForProbes(): Problem[] {
     // The API server calls only ready pods, and a source may need a webhook in order to recover.
     const problems = this.#settings.webhookServer ? this.#problems().map(withoutReadiness) : this.#problems()
+    problems.push(...this.#crdChecks.problems())
     if (this.#shutdown.signal.aborted) problems.push({ message: 'shutting down', fails: ['readyz'] })
     return problems
   }

@@ -23,6 +23,7 @@ type AnyController = Pick<Controller, 'run' | 'inspect' | 'isReady'>
 /** A webhook from `@freshread/client/extension`, or any other fetch-style handler with a path. */
 export interface ServedWebhook {
   readonly path: string
+  readonly aliases?: readonly string[] | undefined
   readonly fetch: (
     request: Request,
     host: { readonly onError: (error: unknown) => void },
@@ -52,6 +53,7 @@ export interface OperatorOptions {
    * | A watch is failing, or reconciles have waited 30 seconds for one | 200 | 503 | 503 |
    * | The sources are still loading, or the operator is shutting down | 200 | 200 | 503 |
    * | The last request for a Lease failed, or one of `readyChecks` fails | 200 | 200 | 503 |
+   * | A CRD sends this operator conversions that its `defineResource` lacks | 200 | 200 | 503 |
    * | The last reconcile of some key threw the `KubeError` of a missing permission | 200 | 200 | 503 |
    * | The watch of one namespace fails, in a view with `namespaceSelector` | 200 | 200 | 200 |
    *
@@ -182,7 +184,12 @@ export interface OperatorOptions {
    * are logged. An operator with only webhooks, and no `onLeader`, uses no Lease.
    *
    * A cache may need a conversion webhook in order to sync, and the API server calls only ready pods. With webhooks,
-   * `/readyz` therefore fails only for `readyChecks` and during the shutdown. Its response still lists other problems.
+   * `/readyz` therefore fails only for `readyChecks`, for missing conversions and during the shutdown. Its response still
+   * lists other problems.
+   *
+   * During a rollout, the configurations from `operatorManifests` may list a webhook that this replica lacks. If it
+   * reviews the same requests as one that they do not list, it counts as renamed, and that one runs. If it is new or
+   * removed, the request is admitted, with a warning for the user and in the log. When in doubt, the request fails.
    */
   readonly webhooks?: readonly ServedWebhook[] | undefined
   /**
@@ -212,7 +219,7 @@ export interface OperatorOptions {
 type WebhookServerOptions = NonNullable<OperatorOptions['webhookServer']>
 
 export interface WebhookSettings {
-  /** By path. */
+  /** By path and by alias. */
   readonly webhooks: ReadonlyMap<string, ServedWebhook>
   readonly port: number
   readonly host?: string | undefined
@@ -321,6 +328,9 @@ function resolveWebhookServer({ webhooks: list, webhookServer }: OperatorOptions
       )
     }
     webhooks.set(webhook.path, webhook)
+  }
+  for (const webhook of list) {
+    for (const alias of webhook.aliases ?? []) if (!webhooks.has(alias)) webhooks.set(alias, webhook)
   }
   return { ...WEBHOOK_SERVER_DEFAULTS, ...(given as Partial<WebhookSettings>), webhooks }
 }

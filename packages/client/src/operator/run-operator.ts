@@ -18,6 +18,9 @@ const SIGNALS = ['SIGINT', 'SIGTERM'] as const
  * A new leader also reconciles the objects that were deleted while it was a standby, and remembers at least the last
  * 10,000 of them. `reconcileMissing` may therefore run again for an object that its predecessor has handled.
  *
+ * At start-up, it reads the CRD of each defined resource that its webhooks or its client use, if it may. It warns of a
+ * version that is still stored, but that the definition lacks.
+ *
  * On SIGINT, SIGTERM or `signal`, it starts no further reconcile and lets the running ones finish. It then writes their
  * Events for up to five seconds, releases the Lease and resolves. A second SIGINT or SIGTERM ends the process at once.
  *

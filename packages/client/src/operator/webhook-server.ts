@@ -38,6 +38,8 @@ interface WebhookServerOptions extends WebhookSettings {
   readonly logger: Logger | undefined
   readonly observer: WebhookObserver | undefined
   readonly warn: (message: string) => void
+  /** Finds the webhook for a path that another release has registered. */
+  readonly fallback: (path: string, host: string | undefined) => Promise<ServedWebhook | undefined>
 }
 
 export class WebhookServer {
@@ -89,8 +91,8 @@ export class WebhookServer {
 
   async #handle(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const path = request.url!.replace(/\?.*/, '')
-    const webhook = this.#options.webhooks.get(path)
-    const onFinished = webhook && this.#options.observer?.onRequest(path)
+    const own = this.#options.webhooks.get(path)
+    const onFinished = own && this.#options.observer?.onRequest(path)
     const disconnected = new AbortController()
     this.#inFlight.add(response)
     response.on('close', () => {
@@ -99,6 +101,7 @@ export class WebhookServer {
     })
     const body = request.iterator({ destroyOnReturn: false })
     try {
+      const webhook = own ?? (await this.#options.fallback(path, request.headers.host))
       const result = webhook
         ? await this.#call(webhook, request, body, disconnected.signal)
         : failureResponse({

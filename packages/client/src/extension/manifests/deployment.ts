@@ -1,6 +1,6 @@
 import type { Container, PodSpec } from '../../types.ts'
 import { type OperatorManifest, labelsOf, namespacedMetadata } from './manifest.ts'
-import type { OperatorManifestsOptions } from './options.ts'
+import { type OperatorManifestsOptions, usesWebhooks } from './options.ts'
 import { WEBHOOK_PORT_NAME, secretNameOf } from './service.ts'
 
 const PROBE_PORT = 8080
@@ -15,7 +15,7 @@ export function deploymentOf(operator: OperatorManifestsOptions): OperatorManife
     securityContext: { runAsNonRoot: true, runAsUser: 65_532, seccompProfile: { type: 'RuntimeDefault' } },
     containers: [container],
   }
-  if (operator.webhooks?.length) {
+  if (usesWebhooks(operator)) {
     container.ports.push({ name: WEBHOOK_PORT_NAME, containerPort: WEBHOOK_PORT })
     container.volumeMounts = [{ name: 'certificate', mountPath: CERTIFICATE_FOLDER, readOnly: true }]
     pod.volumes = [{ name: 'certificate', secret: { secretName: secretNameOf(operator) } }]

@@ -1,8 +1,11 @@
 import { createKubeServer } from '@freshread/mock-server'
 import { describe, expect, onTestFinished, test } from 'vitest'
+import { z } from 'zod'
 import { KubeClient } from '../../index.ts'
 import { resolveOperatorSettings } from '../../operator/options.ts'
 import type { CustomResourceDefinition, LabelSelector, PolicyRule } from '../../types.ts'
+import { defineResource } from '../resource/define-resource.ts'
+import { admissionWebhook } from '../webhooks/admission.ts'
 import type { Webhook } from '../webhooks/webhook.ts'
 import type { OperatorManifest } from './manifest.ts'
 import { operatorManifests } from './operator-manifests.ts'
@@ -177,6 +180,77 @@ describe('webhooks', () => {
     const secretName = find('Deployment')?.spec.template.spec?.volumes?.[0]?.secret?.secretName
     const issuerRef = { kind: 'Issuer', name: 'widgets' }
     expect(find('Certificate')?.spec).toEqual({ dnsNames: ['widgets.ops.svc'], issuerRef, secretName })
+  })
+})
+
+describe('for the next release', () => {
+  const names = { group: 'example.com', kind: 'Disk', plural: 'disks' }
+  const version = { spec: z.object({}) }
+  const define = (storage: string, ...others: string[]) =>
+    defineResource({
+      ...names,
+      storage,
+      versions: Object.fromEntries([storage, ...others].map((name) => [name, version])),
+    })
+  const entries = (Disk: ReturnType<typeof define>, options = {}, more = {}) =>
+    find('ValidatingWebhookConfiguration', {
+      resources: [Disk],
+      webhooks: [admissionWebhook({ for: Disk, ...options })],
+      ...more,
+    })!.webhooks!.map(({ name, rules }) => (rules ? name : `(${name})`))
+
+  test.each([
+    [['v1'], ['validate.disks.v1.example.com']],
+    [
+      ['v1', 'v2'],
+      ['validate.disks.v1.example.com', '(validate.disks.v2.example.com)'],
+    ],
+    [['v2'], ['validate.disks.v2.example.com', '(validate.disks.v1.example.com)']],
+    [
+      ['v1beta1', 'v1alpha1'],
+      ['validate.disks.v1beta1.example.com', '(validate.disks.v1alpha1.example.com)'],
+    ],
+    [['v20240101'], ['validate.disks.v20240101.example.com']],
+  ])('the versions %j have inactive entries beside that of 0.1.0', ([storage, ...others], expected) => {
+    expect(entries(define(storage!, ...others))).toEqual(expected)
+  })
+
+  test('a webhook for a subresource has them too', () => {
+    expect(entries(define('v2'), { subresource: 'status' })).toContain('(validate.status.disks.v1.example.com)')
+  })
+
+  test('inactiveWebhooks adds the names that are not in use', () => {
+    const inactiveWebhooks = ['a.example.com', 'b.example.com']
+    expect(entries(define('v1beta1'), { name: 'a.example.com' }, { inactiveWebhooks })).toEqual([
+      'a.example.com',
+      '(b.example.com)',
+    ])
+  })
+
+  test('inactiveWebhooks alone keeps the certificate and the configurations', () => {
+    const kinds = operatorManifests({ ...OPERATOR, inactiveWebhooks: ['a.example.com'] }).map(({ kind }) => kind)
+    expect(kinds).toEqual(
+      expect.arrayContaining(['Certificate', 'MutatingWebhookConfiguration', 'ValidatingWebhookConfiguration']),
+    )
+  })
+
+  test('inactiveWebhooks takes only names', () => {
+    expect(() => operatorManifests({ ...OPERATOR, inactiveWebhooks: ['limits'] })).toThrow('inactiveWebhooks[0]')
+  })
+
+  test('a CRD with one version keeps the strategy that allows a caBundle', () => {
+    expect(find('CustomResourceDefinition', { resources: [define('v2')] })?.spec.conversion?.strategy).toBe('Webhook')
+  })
+
+  test('versions with the same schemas need no webhook', () => {
+    expect(find('CustomResourceDefinition', { resources: [define('v2', 'v1')] })?.spec.conversion).toBeUndefined()
+  })
+
+  test('the operator may read only its own CRDs and configurations', () => {
+    expect(find('ClusterRole')?.rules?.slice(1)).toMatchObject([
+      { resources: ['customresourcedefinitions'], resourceNames: ['widgets.example.com'], verbs: ['get'] },
+      { apiGroups: ['admissionregistration.k8s.io'], resourceNames: ['widgets.ops'], verbs: ['get'] },
+    ])
   })
 })
 

@@ -1,6 +1,6 @@
 import { deploymentOf } from './deployment.ts'
 import type { OperatorManifest } from './manifest.ts'
-import { type OperatorManifestsOptions, checkOptions } from './options.ts'
+import { type OperatorManifestsOptions, checkOptions, usesWebhooks } from './options.ts'
 import { rbacOf } from './rbac.ts'
 import { configurationsOf, crdOf } from './registrations.ts'
 import { serviceWithCertificate } from './service.ts'
@@ -13,6 +13,10 @@ import { serviceWithCertificate } from './service.ts'
  * Service and its cert-manager Issuer and Certificate, the Deployment, and the webhook configurations. Without webhooks,
  * there is no Service, Issuer or Certificate. The Deployment has two replicas, which meet the `restricted` Pod Security
  * Standard.
+ *
+ * Some parts exist only so that the next release can be applied over this one. The configurations have entries without
+ * rules for the default names of each resource's webhooks. A CRD with one version names a conversion webhook, which is
+ * never called. The operator may `get` its own CRDs and webhook configurations.
  *
  * Deleting these objects deletes the CRDs, and with them every custom resource. Delete the custom resources first, while
  * the operator can still convert them and remove its finalizers.
@@ -27,15 +31,16 @@ import { serviceWithCertificate } from './service.ts'
  */
 export function operatorManifests(options: OperatorManifestsOptions): OperatorManifest[] {
   checkOptions(options)
-  const { resources = [], webhooks = [], rules = [] } = options
+  const { resources = [] } = options
+  const hasWebhooks = usesWebhooks(options)
   return [
     ...namespaceOf(options),
     ...resources.map(({ crd }) => crdOf(options, crd)),
-    ...rbacOf(options, rules),
-    ...(webhooks.length > 0 ? serviceWithCertificate(options) : []),
+    ...rbacOf(options),
+    ...(hasWebhooks ? serviceWithCertificate(options) : []),
     deploymentOf(options),
     // Last, because they can refuse requests until the operator runs.
-    ...configurationsOf(options),
+    ...(hasWebhooks ? configurationsOf(options) : []),
   ]
 }
 

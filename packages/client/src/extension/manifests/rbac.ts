@@ -1,5 +1,6 @@
 import type { PolicyRule } from '../../types.ts'
 import { type Installation, type OperatorManifest, clusterMetadata, namespacedMetadata } from './manifest.ts'
+import { type OperatorManifestsOptions, usesWebhooks } from './options.ts'
 
 const RBAC_GROUP = 'rbac.authorization.k8s.io'
 const LEASE_GROUP = 'coordination.k8s.io'
@@ -7,14 +8,29 @@ const LEASE_GROUP = 'coordination.k8s.io'
 const ELECTION_VERBS = ['get', 'create', 'update', 'patch']
 
 /** The ServiceAccount, a Role for leader election, and a ClusterRole if any other rules remain. */
-export function rbacOf(operator: Installation, rules: readonly PolicyRule[]): OperatorManifest[] {
+export function rbacOf(operator: OperatorManifestsOptions): OperatorManifest[] {
   const election = { apiGroups: [LEASE_GROUP], resources: ['leases'], verbs: ELECTION_VERBS }
-  const clusterRules = rules.flatMap(withoutElection)
+  const clusterRules = [...(operator.rules ?? []).flatMap(withoutElection), ...ownRegistrations(operator)]
   return [
     { apiVersion: 'v1', kind: 'ServiceAccount', metadata: namespacedMetadata(operator) },
     ...grant(operator, 'Role', [election]),
     ...(clusterRules.length > 0 ? grant(operator, 'ClusterRole', clusterRules) : []),
   ]
+}
+
+/** During a rollout, `runOperator` reads these objects to see how they differ from its own release. */
+function ownRegistrations(operator: OperatorManifestsOptions): PolicyRule[] {
+  const crds = (operator.resources ?? []).map(({ crd: { spec } }) => `${spec.names.plural}.${spec.group}`)
+  const rules = [
+    { apiGroups: ['apiextensions.k8s.io'], resources: ['customresourcedefinitions'], resourceNames: crds },
+    {
+      apiGroups: ['admissionregistration.k8s.io'],
+      resources: ['mutatingwebhookconfigurations', 'validatingwebhookconfigurations'],
+      resourceNames: usesWebhooks(operator) ? [clusterMetadata(operator).name] : [],
+    },
+  ]
+  // A rule without names would allow every object.
+  return rules.filter(({ resourceNames }) => resourceNames.length > 0).map((rule) => ({ ...rule, verbs: ['get'] }))
 }
 
 function grant(operator: Installation, kind: 'Role' | 'ClusterRole', rules: PolicyRule[]): OperatorManifest[] {

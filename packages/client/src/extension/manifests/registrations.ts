@@ -1,5 +1,6 @@
 // The objects that make the API server call the operator's webhooks.
 import type { CustomResourceDefinition, LabelSelector, ValidatingWebhook } from '../../types.ts'
+import { inactiveEntries } from './inactive-entries.ts'
 import { type OperatorManifest, clusterMetadata } from './manifest.ts'
 import type { OperatorManifestsOptions } from './options.ts'
 import { caInjectionOf, clientConfigOf } from './service.ts'
@@ -20,6 +21,13 @@ export function crdOf(operator: OperatorManifestsOptions, original: CustomResour
     metadata: { ...metadata, name },
     spec,
   } satisfies OperatorManifest
+  if (!spec.conversion && spec.versions.length === 1) {
+    // An apply cannot remove the caBundle that was injected while there were more versions, and the strategy None forbids
+    // it. The API server never calls the webhook of a CRD with one version, so the Service need not exist.
+    const clientConfig = clientConfigOf(operator, `/convert/${name}`)
+    spec.conversion = { strategy: 'Webhook', webhook: { conversionReviewVersions: ['v1'], clientConfig } }
+    return crd
+  }
   if (!spec.conversion?.webhook) return crd
 
   const webhook = operator.webhooks?.find(
@@ -35,10 +43,10 @@ export function crdOf(operator: OperatorManifestsOptions, original: CustomResour
   return crd
 }
 
-/** One configuration for each type of admission webhook that the operator has. */
+/** One configuration for each type of admission webhook that has entries. */
 export function configurationsOf(operator: OperatorManifestsOptions): OperatorManifest[] {
   return CONFIGURATIONS.flatMap(([type, kind]) => {
-    const webhooks = (operator.webhooks ?? []).flatMap(({ path, registration }) => {
+    const active = (operator.webhooks ?? []).flatMap(({ path, registration }) => {
       if (registration.type !== type) return []
       const webhook = { ...structuredClone(registration.webhook), clientConfig: clientConfigOf(operator, path) }
       // The server's default. Without it, kubectl sees a change or a conflict in the list each time.
@@ -48,6 +56,7 @@ export function configurationsOf(operator: OperatorManifestsOptions): OperatorMa
       }
       return [webhook]
     })
+    const webhooks = [...active, ...inactiveEntries(operator, type, active)]
     const metadata = { ...clusterMetadata(operator), annotations: caInjectionOf(operator) }
     return webhooks.length > 0 ? [{ apiVersion: 'admissionregistration.k8s.io/v1', kind, metadata, webhooks }] : []
   })

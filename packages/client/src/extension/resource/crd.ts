@@ -9,6 +9,7 @@ export function buildCrd(resource: ValidResource): DefinedResource['crd'] {
   const { group, kind, plural, singular = kind.toLowerCase(), shortNames, categories, scope, storage } = resource
   const names = { kind, listKind: `${kind}List`, plural, singular, shortNames, categories }
   const versions = Object.entries(resource.versions).map(([name, version]) => crdVersion(name, version, storage))
+  warnOfUnconverted(resource)
   const crd = {
     apiVersion: 'apiextensions.k8s.io/v1',
     kind: 'CustomResourceDefinition',
@@ -17,6 +18,18 @@ export function buildCrd(resource: ValidResource): DefinedResource['crd'] {
   }
   // The copy has no undefined fields, and shares no object with the options or between its parts.
   return JSON.parse(JSON.stringify(crd)) as DefinedResource['crd']
+}
+
+/** Only the cluster knows the version's earlier schema and whether objects are stored in it, so this cannot be an error. */
+function warnOfUnconverted({ kind, storage, versions }: ValidResource): void {
+  for (const [name, { served, toStorage }] of Object.entries(versions)) {
+    if (served !== false || toStorage || name === storage) continue
+    console.warn(
+      `FreshRead: ${kind} ${name} is not served and has no conversion functions, so an object stored as ${name} loses ` +
+        `every field that ${storage} lacks. Keep its original schema and functions until migrateStorage() has run, ` +
+        'and then remove the version.',
+    )
+  }
 }
 
 function crdVersion(name: string, version: Version, storage: string): CustomResourceDefinitionVersion {

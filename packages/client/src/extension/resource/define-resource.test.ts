@@ -2,6 +2,7 @@ import { createKubeServer } from '@freshread/mock-server'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { z } from 'zod'
 import { expectWarning } from '../../../../../test/setup/warnings.ts'
+import { expectWarning } from '../../../../../test/setup/warnings.ts'
 import { KubeClient } from '../../index.ts'
 import { builtIn } from './built-in.ts'
 import { defineResource } from './define-resource.ts'
@@ -63,6 +64,7 @@ describe('the CRD', () => {
   })
 
   test('marks the storage, deprecated and unserved versions', () => {
+    expectWarning('Timer v1 is not served and has no conversion functions')
     const versions = { v1: { ...v1, served: false, deprecated: true }, v2: { ...v1, deprecated: 'Use v3.' }, v3: v1 }
     expect(define({ storage: 'v3', versions }).crd.spec.versions).toMatchObject([
       { name: 'v1', served: false, storage: false, deprecated: true },

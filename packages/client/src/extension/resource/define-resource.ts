@@ -1,4 +1,5 @@
 import { type KubeSender, ResourceClient } from '../../index.ts'
+import { declareUse } from '../../lib/resource-uses.ts'
 import { ofType, oneOf, validateOptions, withMethods } from '../../lib/validate.ts'
 import { conversionFor } from './conversion.ts'
 import { buildCrd } from './crd.ts'
@@ -38,6 +39,7 @@ export function defineResource(options: object): object {
   const crd = buildCrd(resource)
   const { conversion, webhook } = conversionFor(resource, crd) ?? {}
   if (conversion) crd.spec.conversion = conversion
+  if (webhook) declareUse(webhook, resource)
 
   function client(kube: KubeSender, given?: { namespace?: string; version?: string }): ResourceClient {
     const owner = `${kind}.client`
@@ -47,6 +49,7 @@ export function defineResource(options: object): object {
     if (versions[version]!.served === false) {
       throw new TypeError(`${owner}: version ${version} is not served; set the option "version" to a served one`)
     }
+    declareUse(kube, resource)
     const namespaced = scope === 'Namespaced'
     return new ResourceClient(kube, `${group}/${version}`, plural, namespaced ? namespace : '', kind, namespaced)
   }

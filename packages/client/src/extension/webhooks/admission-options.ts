@@ -10,6 +10,7 @@ import {
   wholeNumber,
 } from '../../lib/validate.ts'
 import type { LabelSelector, MatchCondition, MutatingWebhook, UserInfo } from '../../types.ts'
+import { defaultName } from './default-name.ts'
 import type { DefinedResource } from './refinements.ts'
 
 export const OPERATIONS = ['CREATE', 'UPDATE', 'DELETE', 'CONNECT'] as const
@@ -222,7 +223,7 @@ export function resolveAdmissionSettings(given: object): AdmissionSettings {
     operations: [...(operations ?? (CONNECT_SUBRESOURCES.has(subresource) ? ['CONNECT'] : ['CREATE', 'UPDATE']))],
   }
   const webhook = {
-    name: [mutate ? 'mutate' : 'validate', subresource, plural, version, group || 'core'].filter(Boolean).join('.'),
+    name: defaultName(mutate ? 'mutate' : 'validate', { group, version, resource: rule.resources[0]! }),
     admissionReviewVersions: ['v1'],
     sideEffects: 'None',
     matchPolicy: 'Equivalent',

@@ -1,6 +1,7 @@
 import { copyJSON, deepEqual, stringifyJSON } from '@freshread/core/apiserver'
 import type { KubeObject, Status } from '../../index.ts'
 import { abortable } from '../../lib/deadline.ts'
+import { type UsedResource, declareUse } from '../../lib/resource-uses.ts'
 import { describeValue, isRecord } from '../../lib/validate.ts'
 import type { UserInfo } from '../../types.ts'
 import {
@@ -12,6 +13,7 @@ import {
   OPERATIONS,
   resolveAdmissionSettings,
 } from './admission-options.ts'
+import { namesInVersions } from './default-name.ts'
 import { jsonPatch } from './json-patch.ts'
 import { roundLargeIntegers } from './large-integers.ts'
 import { refinementProblems } from './refinements.ts'
@@ -59,8 +61,11 @@ export function admissionWebhook<
 >(options: AdmissionWebhookOptions<Target, Subresource>): Webhook {
   const settings = resolveAdmissionSettings(options)
   const { webhook, mutate } = settings
-  return {
+  const defined = 'versions' in options.for ? (options.for as UsedResource) : undefined
+  const otherNames = namesInVersions(mutate ? 'mutate' : 'validate', webhook, Object.keys(defined?.versions ?? {}))
+  const result: Webhook = {
     path: `/${webhook.name}`,
+    aliases: otherNames.map((name) => `/${name}`),
     registration: { type: mutate ? 'mutating' : 'validating', webhook },
     fetch: reviewHandler<AdmissionRequest>({
       apiVersion: 'admission.k8s.io/v1',
@@ -80,6 +85,8 @@ export function admissionWebhook<
       },
     }),
   }
+  if (defined) declareUse(result, defined)
+  return result
 }
 
 async function respond(settings: AdmissionSettings, exact: AdmissionRequest, signal: AbortSignal): Promise<object> {

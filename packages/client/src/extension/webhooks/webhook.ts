@@ -19,6 +19,8 @@ export interface WebhookHost {
 export interface Webhook {
   /** The URL path at which the API server calls it. */
   readonly path: string
+  /** Other paths to serve it at. A default name has the storage version in it, so another release may register one of these. */
+  readonly aliases?: readonly string[] | undefined
   /** Responds to a review. A request that is not a valid review gets a 4xx response with a Status. */
   readonly fetch: (request: Request, host?: WebhookHost) => Promise<Response>
   /** The configuration that `operatorManifests` writes for it. */

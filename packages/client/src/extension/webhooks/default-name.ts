@@ -1,0 +1,27 @@
+import type { RuleWithOperations } from '../../types.ts'
+
+type Verb = 'mutate' | 'validate'
+
+interface Address {
+  readonly group: string
+  readonly version: string
+  /** The plural, with any subresource after a slash. */
+  readonly resource: string
+}
+
+/** Released manifests and pods have these names as entries and as paths, so the format cannot change. */
+export function defaultName(verb: Verb, { group, version, resource }: Address): string {
+  const [plural, subresource] = resource.split('/')
+  return [verb, subresource, plural, version, group || 'core'].filter(Boolean).join('.')
+}
+
+/** The names that a webhook has when its resource is stored in other versions. A chosen name has none. */
+export function namesInVersions(
+  verb: Verb,
+  { name, rules = [] }: { readonly name: string; readonly rules?: readonly RuleWithOperations[] | undefined },
+  versions: readonly string[],
+): string[] {
+  const { apiGroups: [group = ''] = [], apiVersions: [own = ''] = [], resources: [resource = ''] = [] } = rules[0] ?? {}
+  if (name !== defaultName(verb, { group, version: own, resource })) return []
+  return versions.filter((version) => version !== own).map((version) => defaultName(verb, { group, version, resource }))
+}

@@ -1,0 +1,83 @@
+import { expect, test } from 'vitest'
+import { z } from 'zod'
+import { allowWarning } from '../../../../test/setup/warnings.ts'
+import { operatorCluster } from '../../test/operator-cluster.ts'
+import { type Context, controllerOf, serveReplica } from '../../test/operator-replica.ts'
+import { defineResource, operatorManifests } from '../extension.ts'
+import type { KubeClient } from '../index.ts'
+
+const names = { group: 'example.com', kind: 'Disk', plural: 'disks' }
+const spec = z.object({ size: z.int() })
+const same = (object: { spec: { size: number } }) => ({ spec: object.spec })
+const First = defineResource({ ...names, versions: { v1: { spec } } })
+const Both = defineResource({
+  ...names,
+  storage: 'v2',
+  versions: { v1: { spec, toStorage: same, fromStorage: same }, v2: { spec } },
+})
+const Last = defineResource({ ...names, versions: { v2: { spec } } })
+
+/** Starts an operator that uses `resource`, while v1 and v2 are stored and the Service `service` converts them. */
+async function start(resource: { client(kube: KubeClient): unknown }, { service = 'op', status = 200 } = {}) {
+  allowWarning('configures a webhook, but webhooks are disabled')
+  const cluster = operatorCluster()
+  const install = async (options: object) => {
+    const manifests = operatorManifests({ name: service, namespace: 'ops', image: 'a', ...options })
+    await cluster.run(cluster.admin.apply(manifests.find(({ kind }) => kind === 'CustomResourceDefinition')!))
+  }
+  await install({ resources: [First] })
+  await install({ resources: [Both], webhooks: [Both.conversionWebhook] })
+  const process = cluster.connect()
+  process.intercept = ({ url }) =>
+    status !== 200 && url.includes('customresourcedefinitions')
+      ? Response.json({ kind: 'Status', code: status, message: 'no' }, { status })
+      : undefined
+  const controllers = (context: Context) => {
+    resource.client(context.kube)
+    return [controllerOf(context)]
+  }
+  const { get } = await serveReplica(cluster, { controllers }, process)
+  return { ...cluster, install, get, warnings: process.warnings }
+}
+
+test('says that a stored version is missing, and is not ready until the CRD has dropped it', async () => {
+  const { get, warnings, admin, run, install, clock } = await start(Last)
+  expect(warnings[0]).toMatch(/disks.example.com may still have objects stored as v1.*migrateStorage/)
+  expect(await get('/readyz')).toMatch(/^503 .*needs conversions between v1 and v2/s)
+  expect(await get('/livez')).toMatch(/^200/)
+
+  const crds = admin.resource('apiextensions.k8s.io/v1', 'customresourcedefinitions')
+  await run(crds.status.patch('disks.example.com', { status: { storedVersions: ['v2'] } }))
+  await install({ resources: [Last] })
+  await clock.step(6000)
+  expect(await get('/readyz')).toBe('200 ok\n')
+})
+
+test('says that a stored version is unserved and has lost its conversion', async () => {
+  allowWarning('Disk v1 is not served')
+  const versions = { v1: { spec, served: false }, v2: { spec } }
+  const { get, warnings } = await start(defineResource({ ...names, storage: 'v2', versions }))
+  expect(warnings[0]).toMatch(/stored as v1, which has no conversion functions/)
+  expect(await get('/readyz')).toMatch(/^503/)
+})
+
+test('only warns if another operator converts the resource', async () => {
+  const { get, warnings } = await start(Last, { service: 'other' })
+  expect(warnings).toEqual([expect.stringContaining('stored as v1')])
+  expect(await get('/readyz')).toBe('200 ok\n')
+})
+
+test.each([
+  ['has every version', Both, 200, []],
+  ['may not read its CRD', Last, 403, []],
+  [
+    'cannot read its CRD',
+    Last,
+    400,
+    [expect.stringContaining('cannot check the stored versions of disks.example.com')],
+  ],
+])('is ready if it %s', async (_, resource, status, expected) => {
+  const { get, warnings } = await start(resource, { status })
+  expect(warnings).toEqual(expected)
+  expect(await get('/readyz')).toBe('200 ok\n')
+})
