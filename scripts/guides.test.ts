@@ -35,6 +35,11 @@ describe.each([
   })
 })
 
+test('upgrades.md shows the current code of its example', () => {
+  const markdown = readFileSync(join(root, 'docs/guides/upgrades.md'), 'utf8')
+  expect(markdown).toBe(updateIncludes(markdown, root))
+})
+
 test('an excerpt that matches no statement is an error', () => {
   const markdown = '<!-- excerpt: examples/controller/main.ts no such text -->\n<!-- end -->'
   expect(() => updateIncludes(markdown, root)).toThrow('examples/controller/main.ts has "no such text"')

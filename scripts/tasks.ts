@@ -67,6 +67,7 @@ export const groups: Readonly<Record<string, Group>> = {
         'The CronJob example and its webhooks on a real server',
         `${SOURCE} test/consistency/cronjob/cli.ts`,
       ),
+      upgrades: task('The upgrade guide on a real server, under writes', `${SOURCE} test/consistency/upgrades/cli.ts`),
       'operator-bugs': task('The seeded bugs that explore() finds', `${SOURCE} benchmarks/operator-bugs/main.ts`),
       'correct-programs': task(
         'explore() passes correct programs',

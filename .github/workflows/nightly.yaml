@@ -52,3 +52,4 @@ jobs:
       - run: npx -y pnpm@12.21.0 suite operator --seed ${{ github.run_number }}
       - run: npx -y pnpm@12.21.0 suite --no-build operator --seed ${{ github.run_number }} --shards 16
       - run: npx -y pnpm@12.21.0 suite cronjob
+      - run: npx -y pnpm@12.21.0 suite upgrades

@@ -83,6 +83,7 @@ export default defineConfig({
           { text: 'Build a Next.js console', link: '/guides/next' },
           { text: 'Build an operator', link: '/guides/operator' },
           { text: 'Build an operator with webhooks', link: '/guides/cronjob' },
+          { text: 'Upgrade an operator', link: '/guides/upgrades' },
           { text: 'Replace client-node mocks', link: '/guides/replace-mocks' },
           { text: 'More examples', link: '/examples' },
         ],

@@ -1,10 +1,15 @@
 import { execFileSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, readFileSync, renameSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
-import type { KubeClient } from '@freshread/client'
+import type { KubeClient, KubeObject } from '@freshread/client'
 import type { OperatorManifest } from '@freshread/client/extension'
 
 const INJECTION = 'cert-manager.io/inject-ca-from'
+const INJECTED = [
+  ['apiextensions.k8s.io/v1', 'customresourcedefinitions'],
+  ['admissionregistration.k8s.io/v1', 'mutatingwebhookconfigurations'],
+  ['admissionregistration.k8s.io/v1', 'validatingwebhookconfigurations'],
+] as const
 
 /**
  * Stands in for cert-manager and for the kubelet's Secret volume. It issues the manifests' Certificate with openssl, and
@@ -17,14 +22,12 @@ export class CertManager {
   /** The newest certificate. */
   certificate = ''
   readonly #admin: KubeClient
-  readonly #manifests: readonly OperatorManifest[]
   readonly #resource: Extract<OperatorManifest, { kind: 'Certificate' }>
   readonly #volume: string
   #bundle = ''
 
   constructor(admin: KubeClient, manifests: readonly OperatorManifest[], folder: string) {
     this.#admin = admin
-    this.#manifests = manifests
     this.#resource = manifests.find((object) => object.kind === 'Certificate')!
     this.#volume = mkdtempSync(join(folder, 'secret-'))
     this.certFile = join(this.#volume, 'tls.crt')
@@ -56,21 +59,25 @@ export class CertManager {
     return this.#trust(this.certificate)
   }
 
-  async #trust(bundle: string): Promise<void> {
-    this.#bundle = bundle
-    const { namespace, name } = this.#resource.metadata
-    for (const object of this.#manifests) {
-      if (object.metadata.annotations?.[INJECTION] === `${namespace}/${name}`) await this.#inject(object)
+  /** Fills in the `caBundle` fields of the annotated objects. Its server-side apply comes to own a part of each entry. */
+  async inject(): Promise<void> {
+    const source = `${this.#resource.metadata.namespace}/${this.#resource.metadata.name}`
+    const clientConfig = { caBundle: btoa(this.#bundle) }
+    for (const [apiVersion, plural] of INJECTED) {
+      const client = this.#admin.resource<KubeObject & { webhooks?: { name: string }[] }>(apiVersion, plural)
+      for (const { metadata, webhooks } of (await client.list().all()).items) {
+        if (metadata?.annotations?.[INJECTION] !== source) continue
+        const fields = webhooks
+          ? { webhooks: webhooks.map(({ name }) => ({ name, clientConfig })) }
+          : { spec: { conversion: { webhook: { clientConfig } } } }
+        const object = { metadata: { name: metadata.name! }, ...fields }
+        await client.apply(object, { fieldManager: 'cert-manager-cainjector', force: true })
+      }
     }
   }
 
-  async #inject(object: OperatorManifest): Promise<void> {
-    const holders =
-      'webhooks' in object ? object.webhooks.map((_, index) => `/webhooks/${index}`) : ['/spec/conversion/webhook']
-    const value = btoa(this.#bundle)
-    const patch = holders.map((holder) => ({ op: 'add' as const, path: `${holder}/clientConfig/caBundle`, value }))
-    await this.#admin
-      .resource(object.apiVersion, `${object.kind.toLowerCase()}s`)
-      .patch(object.metadata.name, patch, 'json')
+  #trust(bundle: string): Promise<void> {
+    this.#bundle = bundle
+    return this.inject()
   }
 }

@@ -1,12 +1,12 @@
+import assert from 'node:assert/strict'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { KubeClient } from '@freshread/client'
+import type { OperatorManifest } from '@freshread/client/extension'
 import type { Container } from '@freshread/client/types'
-import manifests from '../../../examples/cronjob/manifests.ts'
-import { repository, runFolder } from '../../conformance/oracle/files.ts'
+import { runFolder } from '../../conformance/oracle/files.ts'
 import { RealServer, defaultPort } from '../../conformance/oracle/real-server.ts'
 import { createToken } from '../operator/cluster.ts'
-import { bundle } from '../operator/guide.ts'
 import { Pod } from '../operator/pod.ts'
 import { CertManager } from './cert-manager.ts'
 import { ServiceProxy } from './service-proxy.ts'
@@ -14,58 +14,79 @@ import { ServiceProxy } from './service-proxy.ts'
 /** How long the Service takes to follow a pod's readiness. A pod that is stopping gets new connections meanwhile. */
 const ENDPOINT_LAG_MS = 1000
 
-/** The oracle with RBAC, on which the example's manifests are installed unchanged. */
+/** The oracle with RBAC, on which the manifests of an operator in the namespace `ops` are installed unchanged. */
 export class Cluster {
   /** Holds the bundle and every process's log. */
   readonly folder: string = runFolder(defaultPort)
   readonly caFile: string = join(this.folder, 'certs/apiserver.crt')
   readonly proxy: ServiceProxy = new ServiceProxy(this.folder)
-  readonly server: RealServer = new RealServer({
-    authorization: 'RBAC',
-    admissionPlugins: { OwnerReferencesPermissionEnforcement: true },
-    auditPolicy: { rules: [{ level: 'Metadata', users: ['system:serviceaccount:ops:cronjobs'] }] },
-    flags: [this.proxy.flag],
-  })
-  readonly admin: KubeClient = new KubeClient({ baseURL: this.server.base })
-  readonly certManager: CertManager = new CertManager(this.admin, manifests, this.folder)
+  readonly server: RealServer
+  readonly admin: KubeClient
+  certManager!: CertManager
   /** The pods that have not been stopped. */
   readonly pods: Set<Pod> = new Set()
   /** Of the operator's service account. */
   token = ''
   /** Of the Deployment, with the server's defaults. */
   container!: Container
-  readonly #bundle = join(this.folder, 'cronjobs.mjs')
+  readonly #name: string
   #started = 0
 
-  async start(): Promise<void> {
-    bundle(join(repository, 'examples/cronjob/main.ts'), this.#bundle, '--conditions=@freshread/source')
+  /** @param name that of the operator */
+  constructor(name: string) {
+    this.#name = name
+    this.server = new RealServer({
+      authorization: 'RBAC',
+      admissionPlugins: { OwnerReferencesPermissionEnforcement: true },
+      auditPolicy: { rules: [{ level: 'Metadata', users: [`system:serviceaccount:ops:${name}`] }] },
+      flags: [this.proxy.flag],
+    })
+    this.admin = new KubeClient({ baseURL: this.server.base })
+  }
+
+  async start(manifests: readonly OperatorManifest[]): Promise<void> {
     await this.server.start()
-    for (const object of manifests.filter(({ apiVersion }) => apiVersion !== 'cert-manager.io/v1')) {
-      await this.admin.apply(object, { fieldManager: 'suite' })
-    }
-    const deployment = await this.admin.resource('apps/v1', 'deployments').in('ops').get('cronjobs')
+    assert.deepEqual(await this.apply(manifests), [])
+    const deployment = await this.admin.resource('apps/v1', 'deployments').in('ops').get(this.#name)
     this.container = deployment.spec.template.spec!.containers[0]!
-    this.token = await createToken(this.server, 'cronjobs')
-    const { spec } = await this.admin.resource('v1', 'services').in('ops').get('cronjobs')
+    this.token = await createToken(this.server, this.#name)
+    const { spec } = await this.admin.resource('v1', 'services').in('ops').get(this.#name)
     this.proxy.address = `${spec!.clusterIP}:${spec!.ports![0]!.port}`
+    this.certManager = new CertManager(this.admin, manifests, this.folder)
     const mount = await this.certManager.issue()
     mount()
   }
 
-  /** Starts the Deployment's two pods. */
-  startPods(): void {
-    const { certFile, keyFile } = this.certManager
-    for (const slot of [0, 1]) {
-      const env = { TLS_PORT: String(webhookPortOf({ slot })), TLS_CERT_FILE: certFile, TLS_KEY_FILE: keyFile }
-      const pod = new Pod(this, { name: `cronjobs-${++this.#started}`, slot, bundle: this.#bundle, env })
-      this.pods.add(pod)
-      void this.#followReadiness(pod)
+  /** Continues after a refused object, as `kubectl apply --server-side` does. Returns the server's messages. */
+  async apply(manifests: readonly OperatorManifest[]): Promise<string[]> {
+    const refusals: string[] = []
+    for (const object of manifests.filter(({ apiVersion }) => apiVersion !== 'cert-manager.io/v1')) {
+      await this.admin.apply(object, { fieldManager: 'suite' }).catch((error: unknown) => refusals.push(String(error)))
     }
+    return refusals
+  }
+
+  /** @param slot from 0 to 2 */
+  startPod(slot: number, bundle: string, variables: Readonly<Record<string, string>> = {}): Pod {
+    const { certFile, keyFile } = this.certManager
+    const tls = { TLS_PORT: String(webhookPortOf({ slot })), TLS_CERT_FILE: certFile, TLS_KEY_FILE: keyFile }
+    const pod = new Pod(this, { name: `${this.#name}-${++this.#started}`, slot, bundle, env: { ...variables, ...tls } })
+    this.pods.add(pod)
+    void this.#followReadiness(pod)
+    return pod
   }
 
   async stopPod(pod: Pod, signal: NodeJS.Signals): Promise<void> {
     await pod.delete(signal)
     this.pods.delete(pod)
+  }
+
+  /** Reads etcd, because the API server converts every object that it returns. */
+  async storedApiVersions(prefix: string): Promise<Set<string>> {
+    const body = JSON.stringify({ key: btoa(prefix), range_end: btoa(`${prefix}~`) })
+    const response = await fetch(`${this.server.etcdBase}/v3/kv/range`, { method: 'POST', body })
+    const { kvs } = (await response.json()) as { kvs: { value: string }[] }
+    return new Set(kvs.map(({ value }) => (JSON.parse(atob(value)) as { apiVersion: string }).apiVersion))
   }
 
   async stop(): Promise<void> {
@@ -85,7 +106,7 @@ export class Cluster {
   }
 }
 
-/** After the oracle's six ports, and those of the two pods' probes. */
+/** After the oracle's six ports, and those of three pods' probes. */
 export function webhookPortOf({ slot }: { readonly slot: number }): number {
-  return defaultPort + 8 + slot
+  return defaultPort + 9 + slot
 }

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
+import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { connect } from 'node:tls'
 import { controllerOf } from '@freshread/client'
@@ -112,12 +113,13 @@ async function storeBothVersions(cluster: Cluster): Promise<void> {
 
 async function startPods(cluster: Cluster): Promise<void> {
   await waitFor('The removal of the endpoints', () => cluster.proxy.endpoints.size === 0)
-  cluster.startPods()
+  for (const slot of [0, 1]) cluster.startPod(slot, bundleOf(cluster))
   await waitFor('The endpoints', () => cluster.proxy.endpoints.size === 2)
 }
 
 async function coldStart(cluster: Cluster): Promise<string> {
-  assert.deepEqual(await storedVersions(cluster), new Set(VERSIONS.map((version) => `batch.example.com/${version}`)))
+  const stored = await cluster.storedApiVersions('/registry/batch.example.com/cronjobs/default/stored-as-')
+  assert.deepEqual(stored, new Set(VERSIONS.map((version) => `batch.example.com/${version}`)))
   // Empties the API server's watch caches, which then need the conversion webhook too.
   await cluster.server.restart()
   assert.equal(cluster.proxy.endpoints.size, 0)
@@ -172,11 +174,6 @@ async function setStorageVersion({ admin }: Cluster, storage: string): Promise<v
   await sleep(PROPAGATION_MS)
 }
 
-/** Reads etcd, because the API server converts every object that it returns. */
-async function storedVersions({ server }: Cluster): Promise<Set<string>> {
-  const prefix = '/registry/batch.example.com/cronjobs/default/stored-as-'
-  const body = JSON.stringify({ key: btoa(prefix), range_end: btoa(`${prefix}~`) })
-  const response = await fetch(`${server.etcdBase}/v3/kv/range`, { method: 'POST', body })
-  const { kvs } = (await response.json()) as { kvs: { value: string }[] }
-  return new Set(kvs.map(({ value }) => (JSON.parse(atob(value)) as { apiVersion: string }).apiVersion))
+export function bundleOf({ folder }: Cluster): string {
+  return join(folder, 'cronjobs.mjs')
 }

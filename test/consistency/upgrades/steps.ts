@@ -1,0 +1,90 @@
+import assert from 'node:assert/strict'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { migrateStorage } from '@freshread/client/extension'
+import { Volume } from '../../../examples/upgrades/release-3.ts'
+import { waitFor } from '../operator/wait-for.ts'
+import type { ReleaseName } from './releases.ts'
+import type { Upgrade } from './upgrade.ts'
+
+/** Each step builds on the earlier ones, and runs under continuous writes. */
+export const STEPS: Readonly<Record<string, (upgrade: Upgrade) => Promise<void>>> = {
+  async 'a field'(upgrade) {
+    await rollOut(upgrade, 'field')
+    upgrade.settings.hasTier = true
+    await upgrade.idleWriter.apply('idle', { size: 50, tier: 'Cheap' })
+  },
+
+  'a version': (upgrade) => rollOut(upgrade, 'version'),
+
+  async 'a new storage version'(upgrade) {
+    await rollOut(upgrade, 'storage')
+    upgrade.settings.version = 'v2'
+  },
+
+  async 'a removal before the migration stops at the first pod'(upgrade) {
+    await refusedRollOut(upgrade, 'removal', /storedVersions/, /stored as v1, which defineResource lacks/)
+  },
+
+  async 'so does an unserved version without its conversion'(upgrade) {
+    await refusedRollOut(
+      upgrade,
+      'unserved',
+      /should not be set when strategy/,
+      /stored as v1, which has no conversion/,
+    )
+  },
+
+  async 'the migration'({ cluster }) {
+    assert((await cluster.storedApiVersions('/registry/example.com/volumes/')).has('example.com/v1'))
+    await migrateStorage(cluster.admin, Volume)
+    assert.deepEqual(await cluster.storedApiVersions('/registry/example.com/volumes/'), new Set(['example.com/v2']))
+  },
+
+  async 'the removal'(upgrade) {
+    await rollOut(upgrade, 'removal')
+    // The object was last applied in v1, and its manager can still remove a field.
+    await upgrade.idleWriter.apply('idle', { size: 60 })
+  },
+
+  async 'adding a webhook'(upgrade) {
+    assert.deepEqual(await upgrade.apply('added'), [])
+    assert.match((await probe(upgrade)).warning, /mutate.volumes.v2.example.com did not run/)
+    await upgrade.replacePods('added')
+    assert.deepEqual(await probe(upgrade), { isMutated: true, warning: '' })
+  },
+
+  'renaming a webhook': (upgrade) => rollOut(upgrade, 'renamed'),
+
+  async 'renaming and removing webhooks, with the pods first'(upgrade) {
+    await upgrade.replacePods('reverted')
+    assert.deepEqual(await upgrade.apply('reverted'), [])
+    assert.deepEqual(await probe(upgrade), { isMutated: false, warning: '' })
+  },
+}
+
+async function rollOut(upgrade: Upgrade, release: ReleaseName): Promise<void> {
+  assert.deepEqual(await upgrade.apply(release), [])
+  await upgrade.replacePods(release)
+}
+
+async function refusedRollOut(upgrade: Upgrade, release: ReleaseName, refusal: RegExp, message: RegExp): Promise<void> {
+  assert.match((await upgrade.apply(release)).join(), refusal)
+  const pod = upgrade.startPod(release)
+  await waitFor('The message', () => pod.log.some((line) => line.includes('this replica is not ready')))
+  assert.match(pod.log.join('\n'), message)
+  await sleep(1000)
+  assert.equal(await pod.isReady(), false)
+  await upgrade.cluster.stopPod(pod, 'SIGTERM')
+  assert.deepEqual(await upgrade.apply('storage'), [])
+}
+
+/** Creates a Volume in a dry run. */
+async function probe({ cluster }: Upgrade): Promise<{ readonly isMutated: boolean; readonly warning: string }> {
+  const spec = { capacity: { gibibytes: 10 } }
+  const body = JSON.stringify({ apiVersion: 'example.com/v2', kind: 'Volume', metadata: { name: 'probe' }, spec })
+  const url = `${cluster.server.base}/apis/example.com/v2/namespaces/default/volumes?dryRun=All`
+  const response = await fetch(url, { method: 'POST', headers: { 'content-type': 'application/json' }, body })
+  assert.equal(response.status, 201)
+  const { metadata } = (await response.json()) as { metadata: { labels?: object } }
+  return { isMutated: metadata.labels !== undefined, warning: response.headers.get('warning') ?? '' }
+}

@@ -1,0 +1,97 @@
+import { execFileSync } from 'node:child_process'
+import { join, resolve } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { OperatorManifest } from '@freshread/client/extension'
+import { Writer } from '../../../examples/upgrades/writer.ts'
+import { Cluster, webhookPortOf } from '../cronjob/cluster.ts'
+import { bundle } from '../operator/guide.ts'
+import type { Pod } from '../operator/pod.ts'
+import { waitFor } from '../operator/wait-for.ts'
+import type { ReleaseName } from './releases.ts'
+
+/** A new entry of a webhook configuration has no CA for this long. */
+const INJECTION_LAG_MS = 500
+/** The API server applies a change to a CRD or a webhook configuration shortly after it has stored it. */
+const PROPAGATION_MS = 2000
+
+/** An operator whose releases replace each other, and its users. */
+export class Upgrade {
+  readonly cluster: Cluster = new Cluster('volumes')
+  readonly writers: readonly Writer[] = ['a', 'b', 'c'].map((name) => this.#writer(name))
+  /** Writes only when a step tells it to. */
+  readonly idleWriter: Writer = this.#writer('idle')
+  /** The settings that each writer takes on between two rounds. */
+  settings: Pick<Writer, 'version' | 'hasTier'> = { version: 'v1', hasTier: false }
+  #program = ''
+
+  /** @param from a checkout of FreshRead for the first release */
+  async install(from: string | undefined): Promise<void> {
+    this.build(from)
+    await this.cluster.start(this.#manifests('first'))
+    for (const slot of [0, 1]) await this.#untilCalled(this.startPod('first', slot))
+    if (from) this.build()
+  }
+
+  /** Selects the FreshRead of the following releases. */
+  build(checkout?: string): void {
+    const aliases = ['extension', 'node'].map(
+      (entry) => `--alias:@freshread/client/${entry}=${resolve(checkout ?? '', `packages/client/src/${entry}.ts`)}`,
+    )
+    this.#program = join(this.cluster.folder, checkout ? 'earlier.mjs' : 'volumes.mjs')
+    const flags = ['--conditions=@freshread/source', ...(checkout ? aliases : [])].join(' ')
+    bundle(join(import.meta.dirname, 'program.ts'), this.#program, flags)
+  }
+
+  /** Applies a release's manifests, and returns the server's refusals. */
+  async apply(release: ReleaseName): Promise<string[]> {
+    const refusals = await this.cluster.apply(this.#manifests(release))
+    await sleep(INJECTION_LAG_MS)
+    await this.cluster.certManager.inject()
+    await sleep(PROPAGATION_MS)
+    return refusals
+  }
+
+  /** Replaces one pod at a time, as a Deployment does. */
+  async replacePods(release: ReleaseName): Promise<void> {
+    for (const old of [...this.cluster.pods]) {
+      await this.#untilCalled(this.startPod(release))
+      await this.cluster.stopPod(old, 'SIGTERM')
+    }
+  }
+
+  startPod(release: ReleaseName, slot: number = this.#freeSlot()): Pod {
+    return this.cluster.startPod(slot, this.#program, { RELEASE: release })
+  }
+
+  /** Returns the number of requests, or throws if a write fails, an invalid one succeeds or a value changes. */
+  async underWrites(action: () => Promise<void>): Promise<number> {
+    const count = (): number => this.writers.reduce((sum, { requests }) => sum + requests, 0)
+    const before = count()
+    const finished = new AbortController()
+    const writing = this.writers.map(async (writer) => {
+      while (!finished.signal.aborted) await Object.assign(writer, this.settings).write()
+    })
+    await Promise.all([...writing, action().finally(() => finished.abort())])
+    for (const writer of [...this.writers, this.idleWriter]) await Object.assign(writer, this.settings).checkAll()
+    return count() - before
+  }
+
+  #manifests(RELEASE: ReleaseName): OperatorManifest[] {
+    const output = execFileSync(process.execPath, [this.#program, '--manifests'], { env: { RELEASE }, stdio: 'pipe' })
+    return JSON.parse(String(output)) as OperatorManifest[]
+  }
+
+  #freeSlot(): number {
+    return [0, 1, 2].find((slot) => ![...this.cluster.pods].some((pod) => pod.slot === slot))!
+  }
+
+  async #untilCalled(pod: Pod): Promise<void> {
+    await waitFor(`The endpoint of ${pod.name}`, async () => {
+      return (await pod.isReady()) && this.cluster.proxy.endpoints.has(webhookPortOf(pod))
+    })
+  }
+
+  #writer(name: string): Writer {
+    return new Writer(name, (path, init) => fetch(this.cluster.server.base + path, init))
+  }
+}
