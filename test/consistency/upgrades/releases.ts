@@ -17,7 +17,7 @@ import { names, v2 } from '../../../examples/upgrades/schemas.ts'
 interface Release {
   readonly Volume: NonNullable<OperatorManifestsOptions['resources']>[number]
   readonly webhooks: readonly Webhook[]
-  readonly inactiveWebhooks?: readonly string[]
+  readonly inactiveWebhooks?: OperatorManifestsOptions['inactiveWebhooks']
 }
 
 const { Volume } = release4
@@ -26,12 +26,17 @@ const label = admissionWebhook({
   mutate: ({ metadata }) => void (metadata.labels = { ...metadata.labels, mutated: 'yes' }),
 })
 const RENAMED = 'sizes.example.com'
-const inactiveWebhooks = [RENAMED]
+const inactiveWebhooks = { validating: [RENAMED] }
 
 /** Functions, because one of the definitions logs a warning. */
 export const RELEASES = {
   first: () => release0,
   field: () => release1,
+  served() {
+    const crd = structuredClone(release2.Volume.crd)
+    for (const version of crd.spec.versions) version.served = true
+    return { ...release2, Volume: { ...release2.Volume, crd } }
+  },
   version: () => release2,
   storage: () => release3,
   unserved() {

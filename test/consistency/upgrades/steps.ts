@@ -14,6 +14,11 @@ export const STEPS: Readonly<Record<string, (upgrade: Upgrade) => Promise<void>>
     await upgrade.idleWriter.apply('idle', { size: 50, tier: 'Cheap' })
   },
 
+  async 'a version that is served before the pods have it blocks no write in v1'(upgrade) {
+    assert.deepEqual(await upgrade.apply('served'), [])
+    await sleep(3000)
+  },
+
   'a version': (upgrade) => rollOut(upgrade, 'version'),
 
   async 'a new storage version'(upgrade) {

@@ -33,7 +33,7 @@ export function inactiveEntries(
       ...own.flatMap((webhook) => namesInVersions(verb, webhook, versions)),
     ]
   })
-  return [...new Set([...defaults, ...(operator.inactiveWebhooks ?? [])])]
+  return [...new Set([...defaults, ...(operator.inactiveWebhooks?.[type] ?? [])])]
     .filter((name) => name.length <= 253 && !active.some((webhook) => webhook.name === name))
     .map((name) => ({
       name,

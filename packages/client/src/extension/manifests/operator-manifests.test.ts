@@ -220,22 +220,24 @@ describe('for the next release', () => {
   })
 
   test('inactiveWebhooks adds the names that are not in use', () => {
-    const inactiveWebhooks = ['a.example.com', 'b.example.com']
+    const inactiveWebhooks = { validating: ['a.example.com', 'b.example.com'], mutating: ['c.example.com'] }
     expect(entries(define('v1beta1'), { name: 'a.example.com' }, { inactiveWebhooks })).toEqual([
       'a.example.com',
       '(b.example.com)',
     ])
   })
 
-  test('inactiveWebhooks alone keeps the certificate and the configurations', () => {
-    const kinds = operatorManifests({ ...OPERATOR, inactiveWebhooks: ['a.example.com'] }).map(({ kind }) => kind)
-    expect(kinds).toEqual(
-      expect.arrayContaining(['Certificate', 'MutatingWebhookConfiguration', 'ValidatingWebhookConfiguration']),
+  test('inactiveWebhooks alone keeps the certificate and the configuration', () => {
+    const kinds = operatorManifests({ ...OPERATOR, inactiveWebhooks: { mutating: ['a.example.com'] } }).map(
+      ({ kind }) => kind,
     )
+    expect(kinds).toEqual(expect.arrayContaining(['Certificate', 'MutatingWebhookConfiguration']))
   })
 
   test('inactiveWebhooks takes only names', () => {
-    expect(() => operatorManifests({ ...OPERATOR, inactiveWebhooks: ['limits'] })).toThrow('inactiveWebhooks[0]')
+    expect(() => operatorManifests({ ...OPERATOR, inactiveWebhooks: { mutating: ['limits'] } })).toThrow(
+      'inactiveWebhooks: option "mutating"',
+    )
   })
 
   test('a CRD with one version keeps the strategy that allows a caBundle', () => {

@@ -33,13 +33,14 @@ export interface OperatorManifestsOptions {
   readonly webhooks?: readonly Webhook[] | undefined
   /**
    * The names of admission webhooks that an earlier release had, or that the next one adds. Each keeps an entry without
-   * rules in both configurations, so that cert-manager's CA is there before the webhook is called, and so that a
+   * rules, so that cert-manager's CA is there before the webhook is called, and so that a
    * server-side apply need not remove an entry of which cert-manager owns a part. A name that is in use is ignored.
    *
-   * The default names of `resources` in stable versions, such as `mutate.widgets.v1.example.com`, are included already.
+   * The default names of `resources` in stable versions, such as `mutate.widgets.v1.example.com`, are included already,
+   * as long as the operator has any webhook.
    * When you remove an alpha or beta version, add the default names that had that version.
    */
-  readonly inactiveWebhooks?: readonly string[] | undefined
+  readonly inactiveWebhooks?: Readonly<Partial<Record<'mutating' | 'validating', readonly string[]>>> | undefined
   /**
    * The operator's permissions in all namespaces, such as the result of the mock server's `rbacRules`.
    *
@@ -59,6 +60,10 @@ export interface OperatorManifestsOptions {
 const OWNER = 'operatorManifests'
 const WEBHOOK_NAME = /^(?=.{1,253}$)[a-z\d]([a-z\d-]*[a-z\d])?(\.[a-z\d]([a-z\d-]*[a-z\d])?){2,}$/
 const array = { expected: 'an array', test: Array.isArray }
+const webhookNames = {
+  expected: 'an array of names such as "limits.example.com"',
+  test: (names: unknown) => Array.isArray(names) && names.every((name) => WEBHOOK_NAME.test(String(name))),
+}
 
 // A function, so that a bundler can drop the rules from programs that only define a resource.
 const optionRules = (): Rules<OperatorManifestsOptions> => ({
@@ -73,20 +78,16 @@ const optionRules = (): Rules<OperatorManifestsOptions> => ({
   image: matching(/^\S+$/, 'an image such as "registry.example.com/my-operator:1"'),
   resources: array,
   webhooks: array,
-  inactiveWebhooks: array,
+  inactiveWebhooks: { expected: "an object such as { validating: ['limits.example.com'] }", test: isRecord },
   rules: array,
   createNamespace: ofType('boolean'),
 })
 
-const ITEM_RULES: Rules<Pick<OperatorManifestsOptions, 'resources' | 'webhooks' | 'inactiveWebhooks' | 'rules'>> = {
+const ITEM_RULES: Rules<Pick<OperatorManifestsOptions, 'resources' | 'webhooks' | 'rules'>> = {
   resources: { expected: 'a result of defineResource()', test: (value) => isRecord(Object(value).crd) },
   webhooks: {
     expected: "a result of admissionWebhook(), or a resource's conversionWebhook",
     test: (value) => isRecord(Object(value).registration),
-  },
-  inactiveWebhooks: {
-    expected: 'the name of a webhook, such as "limits.example.com"',
-    test: (value) => typeof value === 'string' && WEBHOOK_NAME.test(value),
   },
   rules: {
     expected: 'a rule with the arrays verbs, apiGroups and resources, or verbs and nonResourceURLs',
@@ -102,10 +103,14 @@ const ITEM_RULES: Rules<Pick<OperatorManifestsOptions, 'resources' | 'webhooks' 
 export function checkOptions(given: OperatorManifestsOptions): void {
   const options = validateOptions(OWNER, given, optionRules())
   requireOptions(OWNER, options, ['name', 'namespace', 'image'])
-  for (const name of ['resources', 'webhooks', 'inactiveWebhooks', 'rules'] as const) {
+  for (const name of ['resources', 'webhooks', 'rules'] as const) {
     // A resource without conversion functions has no conversionWebhook, and checkOption accepts undefined.
     options[name]?.forEach((item, index) => checkOption(OWNER, `${name}[${index}]`, item ?? null, ITEM_RULES[name]))
   }
+  validateOptions(`${OWNER}: inactiveWebhooks`, options.inactiveWebhooks, {
+    mutating: webhookNames,
+    validating: webhookNames,
+  })
 
   const { resources = [], webhooks = [] } = options
   const crdNames = resources.map(({ crd }) => crd.metadata?.name)
@@ -121,8 +126,8 @@ export function checkOptions(given: OperatorManifestsOptions): void {
 }
 
 /** Whether the operator needs a Service and a certificate. */
-export function usesWebhooks({ webhooks = [], inactiveWebhooks = [] }: OperatorManifestsOptions): boolean {
-  return webhooks.length + inactiveWebhooks.length > 0
+export function usesWebhooks({ webhooks = [], inactiveWebhooks = {} }: OperatorManifestsOptions): boolean {
+  return [webhooks, inactiveWebhooks.mutating, inactiveWebhooks.validating].some((list) => list?.length)
 }
 
 function refuseDuplicate<T>(values: readonly T[], describe: (value: T) => string): void {

@@ -183,6 +183,13 @@ test('names an object that is refused, and rewrites the others', async () => {
   expect(metadata.managedFields).toMatchObject([{ apiVersion: 'example.com/v2' }])
 })
 
+test('does not take a missing namespace for a deleted object', async () => {
+  const { migrate } = await start()
+  const status = { kind: 'Status', code: 404, reason: 'NotFound', details: { kind: 'namespaces', name: 'default' } }
+  const orphaned: Hook = (request) => (isRewrite(request) ? Response.json(status, { status: 404 }) : undefined)
+  await expect(migrate(orphaned)).rejects.toThrow('cannot rewrite 1 of 2')
+})
+
 test('rewrites nothing while the server still reports the previous storage version', async () => {
   const { migrate } = await start()
   const methods = new Set<string>()

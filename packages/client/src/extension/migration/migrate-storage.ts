@@ -158,11 +158,14 @@ async function rewriteAll(migration: Migration): Promise<void> {
   onProgress?.({ done: 0, total: keys.length })
   for (const [index, { namespace, name }] of keys.entries()) {
     try {
-      await rewrite(objects.in(namespace), name, kept, migration).catch(ignoreNotFound)
+      await rewrite(objects.in(namespace), name, kept, migration)
     } catch (cause) {
       if (!isKubeError(cause)) throw cause
+      // An object whose namespace was removed by force is still stored, and also gets a 404.
+      const isDeleted = isNotFound(cause) && cause.status?.details?.kind === names.plural
       const key = namespace ? `${namespace}/${name}` : name
-      if (failures.push(new Error(`${key}: ${messageOf(cause)}`, { cause })) === MAX_FAILURES) break
+      if (!isDeleted) failures.push(new Error(`${key}: ${messageOf(cause)}`, { cause }))
+      if (failures.length === MAX_FAILURES) break
     }
     onProgress?.({ done: index + 1, total: keys.length })
   }
