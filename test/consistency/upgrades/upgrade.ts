@@ -1,6 +1,7 @@
-import { execFileSync } from 'node:child_process'
+import { execFile } from 'node:child_process'
 import { join, resolve } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { promisify } from 'node:util'
 import type { OperatorManifest } from '@freshread/client/extension'
 import { Writer } from '../../../examples/upgrades/writer.ts'
 import { Cluster, webhookPortOf } from '../cronjob/cluster.ts'
@@ -26,14 +27,14 @@ export class Upgrade {
 
   /** @param from a checkout of FreshRead for the first release */
   async install(from: string | undefined): Promise<void> {
-    this.build(from)
-    await this.cluster.start(this.#manifests('first'))
+    this.#build(from)
+    await this.cluster.start(await this.#manifests('first'))
     for (const slot of [0, 1]) await this.#untilCalled(this.startPod('first', slot))
-    if (from) this.build()
+    if (from) this.#build()
   }
 
   /** Selects the FreshRead of the following releases. */
-  build(checkout?: string): void {
+  #build(checkout?: string): void {
     const aliases = ['extension', 'node'].map(
       (entry) => `--alias:@freshread/client/${entry}=${resolve(checkout ?? '', `packages/client/src/${entry}.ts`)}`,
     )
@@ -44,7 +45,7 @@ export class Upgrade {
 
   /** Applies a release's manifests, and returns the server's refusals. */
   async apply(release: ReleaseName): Promise<string[]> {
-    const refusals = await this.cluster.apply(this.#manifests(release))
+    const refusals = await this.cluster.apply(await this.#manifests(release))
     await sleep(INJECTION_LAG_MS)
     await this.cluster.certManager.inject()
     await sleep(PROPAGATION_MS)
@@ -53,7 +54,8 @@ export class Upgrade {
 
   /** Replaces one pod at a time, as a Deployment does. */
   async replacePods(release: ReleaseName): Promise<void> {
-    for (const old of [...this.cluster.pods]) {
+    const oldPods = [...this.cluster.pods]
+    for (const old of oldPods) {
       await this.#untilCalled(this.startPod(release))
       await this.cluster.stopPod(old, 'SIGTERM')
     }
@@ -76,9 +78,9 @@ export class Upgrade {
     return count() - before
   }
 
-  #manifests(RELEASE: ReleaseName): OperatorManifest[] {
-    const output = execFileSync(process.execPath, [this.#program, '--manifests'], { env: { RELEASE }, stdio: 'pipe' })
-    return JSON.parse(String(output)) as OperatorManifest[]
+  async #manifests(RELEASE: ReleaseName): Promise<OperatorManifest[]> {
+    const { stdout } = await promisify(execFile)(process.execPath, [this.#program, '--manifests'], { env: { RELEASE } })
+    return JSON.parse(stdout) as OperatorManifest[]
   }
 
   #freeSlot(): number {

@@ -4,11 +4,11 @@
 // replicas cannot convert the old objects. They stay unready, which stops the rollout and keeps the old replicas serving.
 import type { KubeClient } from '../api/kube-client.ts'
 import { isNotFound, isRefusal } from '../api/kube-error.ts'
+import type { CustomResourceDefinition } from '../api/types/objects.generated.ts'
 import type { Problem } from '../controller/supervision.ts'
 import { delay } from '../lib/clock.ts'
 import { messageOf } from '../lib/platform.ts'
 import { type UsedResource, resourcesUsedBy } from '../lib/resource-uses.ts'
-import type { CustomResourceDefinition } from '../types.ts'
 import type { OperatorSettings } from './options.ts'
 import { withOwnSession } from './own-session.ts'
 

@@ -14,9 +14,9 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { KubeClient } from '../api/kube-client.ts'
 import { isNotFound, isRefusal } from '../api/kube-error.ts'
+import type { LabelSelector, ValidatingWebhook } from '../api/types/objects.generated.ts'
 import { failureResponse } from '../lib/failure-response.ts'
 import { messageOf } from '../lib/platform.ts'
-import type { LabelSelector, ValidatingWebhook } from '../types.ts'
 import type { OperatorSettings, ServedWebhook } from './options.ts'
 import { withOwnSession } from './own-session.ts'
 

@@ -8,7 +8,7 @@
 import { deepEqual } from '@freshread/core/apiserver'
 import type { KubeObject } from '../../index.ts'
 import { isRecord } from '../../lib/validate.ts'
-import type { ManagedFieldsEntry } from '../../types.ts'
+import type { ManagedFieldsEntry, ObjectMeta } from '../../types.ts'
 
 /** The FieldsV1 format: a tree whose keys are `f:NAME`, `k:KEYS`, `v:VALUE`, `i:INDEX`, or `.` for the node itself. */
 interface Fields {
@@ -21,7 +21,7 @@ interface Fields {
  * @param kept the API versions whose entries stay as they are
  */
 export function movedManagedFields(object: KubeObject, kept: ReadonlySet<string>): ManagedFieldsEntry[] | undefined {
-  const entries = (object.metadata?.managedFields ?? []) as ManagedFieldsEntry[]
+  const entries = (object.metadata as ObjectMeta | undefined)?.managedFields ?? []
   if (entries.every(({ apiVersion = '' }) => kept.has(apiVersion))) return undefined
   const apiVersion = object.apiVersion!
   const moved = new Map<string, ManagedFieldsEntry>()

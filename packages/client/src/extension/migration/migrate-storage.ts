@@ -19,7 +19,7 @@ import { delay } from '../../lib/clock.ts'
 import { withDeadline } from '../../lib/deadline.ts'
 import { messageOf } from '../../lib/platform.ts'
 import { type Rules, isRecord, ofType, validateOptions, withMethods } from '../../lib/validate.ts'
-import type { APIResourceList, CustomResourceDefinition } from '../../types.ts'
+import type { CustomResourceDefinition } from '../../types.ts'
 import { movedManagedFields } from './managed-fields.ts'
 
 /** The part of `defineResource`'s result that a migration needs. */
@@ -40,6 +40,10 @@ interface Migration extends MigrateStorageOptions {
   readonly kube: KubeClient
   readonly crd: CustomResourceDefinition
   readonly storage: string
+}
+
+interface APIResourceList {
+  readonly resources: readonly { readonly name: string; readonly storageVersionHash?: string }[]
 }
 
 const OWNER = 'migrateStorage'
