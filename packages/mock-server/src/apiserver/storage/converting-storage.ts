@@ -24,7 +24,7 @@ export interface Converter extends GroupResource {
 }
 
 /** The resource itself is already the key of an object's encoded form. */
-const conversionKeyOf = onceForEach((_: Resource): object => ({}))
+const conversionKeyOf = onceForEach((resource: Resource): object => ({ resource }))
 
 /** A resource's storage, whose objects a webhook converts to its version. An object of a removed version cannot be read. */
 export function converting(host: Pick<VerbHost, 'clock' | 'webhooks'>, resource: Resource, storage: Storage): Storage {
