@@ -71,7 +71,10 @@ describe('a server-side apply', () => {
 
   test('asks for an example of a field that a function cannot convert when it is empty', async () => {
     const { result } = await toV1({ image: 'a' }, defineApp({ examples: [] }))
-    expect(result).toMatchObject({ status: 'Failure', message: expect.stringContaining('an example in its schema') })
+    expect(result).toMatchObject({
+      status: 'Failure',
+      message: expect.stringMatching(/lacks .*spec.timeout.* an example/),
+    })
   })
 
   test('removes a converted field, while a manager of another version owns the status', async () => {

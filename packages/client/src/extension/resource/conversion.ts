@@ -1,11 +1,26 @@
+/*
+ * Converts between the versions of a defined resource, always by way of the storage version. Each step:
+ *
+ * 1. runs the user's function, also for an object that lacks fields (incomplete.ts)
+ * 2. checks that the result fits its schema
+ * 3. restores the fields that the opposite step saved, and saves the fields that this step loses (round-trip.ts)
+ *
+ * A problem in 2 or 3 fails a step to the storage version, because refusing a write loses nothing. In the other direction
+ * it is logged once, because refusing a read would fail every list.
+ */
 import type { KubeObject } from '../../index.ts'
+import { messageOf } from '../../lib/platform.ts'
 import type { CustomResourceConversion } from '../../types.ts'
 import { type Convert, conversionWebhook, convertedObject } from '../webhooks/conversion.ts'
+import { roundLargeIntegers } from '../webhooks/large-integers.ts'
+import { refinementProblems } from '../webhooks/refinements.ts'
 import type { Webhook } from '../webhooks/webhook.ts'
-import { convertIncomplete } from './incomplete.ts'
+import { type Side, convertIncomplete } from './incomplete.ts'
 import type { ValidResource } from './options.ts'
-import type { DefinedResource } from './resource-types.ts'
-import { misfits } from './schema/misfits.ts'
+import { fieldName, schemaAt, valueAt, withValue } from './paths.ts'
+import type { DefinedResource, Version } from './resource-types.ts'
+import { TooLargeToSave, markUnsaved, restore, save, withoutSaved } from './round-trip.ts'
+import { type Misfit, misfits, withoutNulls } from './schema/misfits.ts'
 import { type Node, haveSameMeaning } from './schema/nodes.ts'
 
 type Crd = DefinedResource['crd']
@@ -29,7 +44,6 @@ export function conversionFor(
 }
 
 function checkFunctions({ versions, storage }: ValidResource, crd: Crd): void {
-  const fieldsOf = (name: string): Node => ({ properties: schemaOf(crd, name).properties! })
   for (const [name, { toStorage, fromStorage, status }] of Object.entries(versions)) {
     const owner = `defineResource: versions.${name}`
     if (name === storage) {
@@ -40,7 +54,7 @@ function checkFunctions({ versions, storage }: ValidResource, crd: Crd): void {
       throw new TypeError(`${owner} and ${storage} must both have a "status", or a write through one would erase it`)
     } else if (!toStorage !== !fromStorage) {
       throw new TypeError(`${owner} converts in one direction only; add "${toStorage ? 'fromStorage' : 'toStorage'}"`)
-    } else if (!toStorage && !haveSameMeaning(fieldsOf(name), fieldsOf(storage))) {
+    } else if (!toStorage && !haveSameFields(crd, name, storage)) {
       throw new TypeError(
         `${owner} has other schemas than the storage version ${storage}; add "toStorage" and "fromStorage"`,
       )
@@ -52,48 +66,127 @@ function schemaOf(crd: Crd, version: string): Node {
   return crd.spec.versions.find(({ name }) => name === version)!.schema!.openAPIV3Schema as Node
 }
 
+function haveSameFields(crd: Crd, a: string, b: string): boolean {
+  return haveSameMeaning({ properties: schemaOf(crd, a).properties! }, { properties: schemaOf(crd, b).properties! })
+}
+
 function createConverter({ group, versions, storage }: ValidResource, crd: Crd): Convert {
   const reported = new Set<string>()
+  const names = Object.keys(versions)
+  const alike = new Map(names.map((name) => [name, names.filter((other) => haveSameFields(crd, name, other))]))
 
   function nameOf(apiVersion: string | undefined): string {
-    const name = Object.keys(versions).find((version) => `${group}/${version}` === apiVersion)
+    const name = names.find((version) => `${group}/${version}` === apiVersion)
     if (name === undefined) throw new Error(`${apiVersion} is not among the versions of defineResource`)
     return name
   }
 
-  function misfitsOf(object: KubeObject): string[] {
-    const { properties = {} } = schemaOf(crd, nameOf(object.apiVersion))
-    const { spec, status } = object as { spec?: unknown; status?: unknown }
-    return [...misfits(spec, properties['spec']!, 'spec'), ...misfits(status, properties['status'] ?? {}, 'status')]
+  function sideOf(name: string, other: string): NamedSide {
+    const [owner, direction] = name === storage ? ([other, 'fromStorage'] as const) : ([name, 'toStorage'] as const)
+    const convert = (object: KubeObject): Promise<KubeObject> =>
+      call(versions[owner]!, direction, object, `${group}/${other}`)
+    const savedAs = alike.get(name)!.includes(other) ? [name] : alike.get(name)!
+    return { name, schema: schemaOf(crd, name), convert, savedAs, label: `${owner}'s ${direction}` }
   }
 
   async function step(source: KubeObject, to: string, onError: (error: Error) => void): Promise<KubeObject> {
     const [from, apiVersion] = [nameOf(source.apiVersion), `${group}/${to}`]
-    const [version, direction] = to === storage ? ([from, 'toStorage'] as const) : ([to, 'fromStorage'] as const)
-    const converter = versions[version]![direction]
-    if (!converter) return { ...source, apiVersion }
-
-    const fields = await convertIncomplete(source, schemaOf(crd, from), async (complete) => {
-      const { spec, status } = complete as { spec?: unknown; status?: unknown }
-      const converted = convertedObject(complete, await converter(complete as never), apiVersion)
-      if (spec !== undefined && !('spec' in converted)) throw new TypeError(`${direction} must return { spec, status }`)
-      return { status, ...converted } as KubeObject
-    })
-    const result = { ...fields, apiVersion }
-
-    // The source itself may have a field that only a newer CRD knows, or may not have been validated yet.
-    const found = misfitsOf(result)
-    const inSource = found.length > 0 ? misfitsOf(source) : []
-    const problem = found.find((misfit) => !inSource.includes(misfit))
-    if (problem === undefined) return result
-    const message = `the result of ${version}'s ${direction} does not fit ${to}: ${problem}; convert that field, or leave it out`
-    // Refusing a write loses nothing, but refusing a read would fail every list.
-    if (direction === 'toStorage') throw new TypeError(message)
-    if (!reported.has(message)) onError(new TypeError(message))
-    reported.add(message)
-    return result
+    if (!versions[to === storage ? from : to]!.toStorage) return { ...source, apiVersion }
+    const complain = (error: Error): void => {
+      if (to === storage) throw error
+      if (!reported.has(error.message)) onError(error)
+      reported.add(error.message)
+    }
+    try {
+      const result = await convertStep(source, sideOf(from, to), sideOf(to, from), complain, to === storage)
+      return { ...result, apiVersion }
+    } catch (cause) {
+      // The API server converts a write for admission before it validates it, so the object itself may be at fault.
+      const problems = await refinementProblems({ versions }, { object: source }).catch(() => [])
+      if (problems.length === 0) throw cause
+      const invalid = problems.map(({ field, message }) => `${field}: ${message}`).join('; ')
+      throw new Error(`${invalid} (${messageOf(cause)})`, { cause })
+    }
   }
 
   return async (object, toApiVersion, onError) =>
     step(await step(object, storage, onError), nameOf(toApiVersion), onError)
+}
+
+interface NamedSide extends Side {
+  readonly name: string
+  /** The versions with the same schemas, which share their saved fields. */
+  readonly savedAs: readonly string[]
+  /** Names the function in errors. */
+  readonly label: string
+}
+
+async function convertStep(
+  given: KubeObject,
+  from: NamedSide,
+  to: NamedSide,
+  complain: (error: Error) => void,
+  isToStorage: boolean,
+): Promise<KubeObject> {
+  const source = withoutSaved(withoutNulls({ metadata: {}, ...given }, from.schema) as KubeObject, from.savedAs)
+  const convertBack = (object: KubeObject): Promise<KubeObject> => convertToFit(object, to, from, () => {})
+  const show = async (object: KubeObject): Promise<KubeObject> =>
+    withoutNulls(await convertBack(object), from.schema) as KubeObject
+  let result = await convertToFit(withoutSaved(source, to.savedAs), from, to, complain)
+
+  try {
+    for (const name of to.savedAs) result = await restore(result, source, { ...to, name }, show)
+  } catch (error) {
+    complain(error as Error)
+  }
+
+  try {
+    return save(result, source, await convertBack(result), from)
+  } catch (error) {
+    if (!isToStorage) return markUnsaved(result, from, messageOf(error))
+    // A value that `fromStorage` rejects is left to validation, which has not run yet.
+    if (error instanceof TooLargeToSave) throw error
+    return result
+  }
+}
+
+async function convertToFit(
+  given: KubeObject,
+  from: NamedSide,
+  to: NamedSide,
+  complain: (error: Error) => void,
+): Promise<KubeObject> {
+  const source = withoutNulls(given, from.schema) as KubeObject
+  let result = await convertIncomplete(source, from, to)
+  // The source itself may have a field that only a newer CRD knows, or may not have been validated yet.
+  const inSource = new Set(misfitsOf(source, from).map(describe))
+  for (const misfit of misfitsOf(result, to).filter((found) => !inSource.has(describe(found)))) {
+    const problem = `the result of ${from.label} does not fit ${to.name}: ${describe(misfit)}`
+    complain(new TypeError(`${problem}; convert that field, or leave it out`))
+    // The server would drop the field, so the round trip must count it as lost.
+    if (!misfit.type) result = withValue(result, misfit.path, undefined)
+  }
+  return result
+}
+
+async function call(
+  version: Version,
+  direction: 'toStorage' | 'fromStorage',
+  object: KubeObject,
+  apiVersion: string,
+): Promise<KubeObject> {
+  const { value, restore: exact } = roundLargeIntegers(object)
+  const { spec, status } = value as { spec?: unknown; status?: unknown }
+  const converter = version[direction]!
+  const converted = convertedObject(value, await converter(value as never), apiVersion)
+  if (spec !== undefined && !('spec' in converted)) throw new TypeError(`${direction} must return { spec, status }`)
+  return exact({ status, ...converted } as KubeObject)
+}
+
+function misfitsOf(object: KubeObject, { schema }: Side): Misfit[] {
+  return ['spec', 'status'].flatMap((part) => misfits(valueAt(object, [part]), schemaAt(schema, [part]), [part]))
+}
+
+function describe({ path, type }: Misfit): string {
+  return `${fieldName(path)} is not ${type ? `of the type ${type}` : 'in the schema'}`
 }

@@ -1,86 +1,192 @@
 /*
- * A server-side apply converts objects from which it has removed some fields, even required ones. It then deletes the
- * fields that the result lacks. A conversion function expects the complete object that its type declares, so the missing
- * fields get stand-ins. Two mistakes are possible then:
+ * Converts an object that lacks required or defaulted fields, with functions that expect a complete one.
  *
- * - If the result keeps a field that comes only from stand-ins, the apply cannot delete that field.
- * - If the result loses a field that also comes from real values, the apply deletes those values.
+ * The API server sends such objects in three cases: an object is older than a required field, a write is converted for
+ * admission before it is validated, or a server-side apply is in progress. An apply converts only the fields that have
+ * an owner, and then deletes the fields that the result lacks. A result with too many fields therefore makes a field
+ * impossible to remove, and a result with too few erases data.
  *
- * The function therefore runs twice more, once with other stand-ins and once with other values. A field is left out if it
- * changes with the stand-ins, but not with the values. In case of doubt it stays, which is the lesser mistake.
+ * Flow:
+ * 1. Convert the object with a stand-in for each missing field. The real values are never changed.
+ * 2. Vary each stand-in. A field of the result that changes *depends on* the missing field.
+ * 3. Vary each such field, and convert back. If a real value of the object changes, the field *carries* that value.
+ *
+ * | The field depends on | It carries a real value | It does not |
+ * |----------------------|-------------------------|-------------|
+ * | a default            | kept                    | removed     |
+ * | a required field     | unknown                 | removed     |
+ * | nothing that varied  | kept                    | unknown, if the function needs the stand-ins; otherwise kept |
+ *
+ * An unknown field is null. An apply counts it as present, while the server removes it from a stored or returned object,
+ * unless the field has a default.
+ *
+ * Guarantees: no field that depends on a required field's stand-in has a value, and an apply finds every field that
+ * carries a real value. If the stand-ins cannot be converted, the error names the missing fields.
+ *
+ * Assumptions: the functions are pure, and a dependency shows in one of the {@link variantsOf variants}. Should it not,
+ * round-trip.ts still restores the object as it was, so the stand-in is not stored. A field that carries a real value and
+ * depends on a default stays whole, so an apply cannot remove only the default's part.
  */
 import { deepEqual } from '@freshread/core/apiserver'
 import type { KubeObject } from '../../index.ts'
 import { messageOf } from '../../lib/platform.ts'
 import { isRecord } from '../../lib/validate.ts'
-import { fill } from './schema/fill.ts'
-import { type Node, mapValues, pick, schemaOfField } from './schema/nodes.ts'
+import { type Path, differences, fieldName, leavesOf, schemaAt, stepsOf, valueAt, withValue } from './paths.ts'
+import type { Node } from './schema/nodes.ts'
+import { standIn, variantsOf } from './schema/stand-ins.ts'
 
-/** Calls `convert` with a complete copy of `object`, and leaves out what comes only from the missing fields. */
-export async function convertIncomplete(
-  object: KubeObject,
-  schema: Node,
-  convert: (complete: KubeObject) => Promise<KubeObject>,
-): Promise<KubeObject> {
-  const filled = (given: KubeObject, valueOf: (field: Node) => unknown): KubeObject =>
-    fill(given, schema, (field, isRequired) =>
-      isRequired || 'default' in field ? valueOf(field) : undefined,
-    ) as KubeObject
-  const complete = filled(object, standIn)
-  if (deepEqual(complete, object)) return convert(complete)
+/** A version's schema, and the function that converts its objects to the other version. */
+export interface Side {
+  readonly schema: Node
+  readonly convert: (object: KubeObject) => Promise<KubeObject>
+}
 
-  let result: KubeObject
+type Dependency = 'default' | 'required' | 'unproven'
+
+export async function convertIncomplete(source: KubeObject, from: Side, to: Side): Promise<KubeObject> {
+  const missing = missingFields(source, from.schema)
+  if (missing.length === 0) return from.convert(source)
+
+  const lacksSpec = missing.some((path) => fieldName(path) === 'spec')
+  const complete = withStandIns(source, from.schema, missing)
+  let converted: KubeObject
   try {
-    result = await convert(complete)
+    converted = await from.convert(complete)
   } catch (cause) {
     // An apply that replaces the whole spec needs nothing from this object.
-    if (!('spec' in object)) return { metadata: object.metadata! }
-    const remedy = 'the object lacked some fields, so give each field that may not be empty an example in its schema'
-    throw new Error(`${messageOf(cause)}; ${remedy}`, { cause })
+    if (lacksSpec) return { metadata: source.metadata! }
+    const fields = [...byField(missing).keys()].join(', ')
+    const remedy = 'give each field that may not be empty an example in its schema'
+    throw new Error(`${messageOf(cause)}; the object lacks ${fields}, so ${remedy}`, { cause })
   }
 
-  const otherValues = { ...object, ...(changed(pick(object, ['spec', 'status']), schema) as object) }
-  try {
-    const byStandIns = await convert(filled(object, (field) => changed(standIn(field), field)))
-    const byValues = await convert(filled(otherValues, standIn))
-    return { ...(withoutStandIns(result, byStandIns, byValues) as KubeObject), metadata: result.metadata! }
-  } catch {
-    // The function has rejected a changed value, so it is not known where a field comes from.
-    return result
+  let result = lacksSpec ? withValue(converted, ['spec'], undefined) : converted
+  for (const [dependency, paths] of await dependencies(source, missing, converted, from)) {
+    for (const field of byField(paths.filter((path) => valueAt(result, path) !== undefined)).values()) {
+      const carriesValue = await carriesRealValue(source, converted, field, to)
+      if (carriesValue && dependency !== 'required') continue
+      // An apply identifies an item by its keys, and would delete one that lacks a key.
+      if (dependency !== 'required' && isListKey(field[0]!, to.schema)) continue
+      const isUnknown = carriesValue || dependency === 'unproven'
+      for (const path of field) result = without(result, path, isUnknown, source, to.schema)
+    }
   }
+  return result
 }
 
-const EMPTY_VALUES: Readonly<Record<string, unknown>> = { integer: 0, number: 0, boolean: false, array: [], object: {} }
-
-function standIn(field: Node): unknown {
-  return field.default ?? field.example ?? field.enum?.[0] ?? EMPTY_VALUES[field.type ?? ''] ?? ''
-}
-
-/** A similar value in which every part differs. */
-function changed(value: unknown, schema: Node): unknown {
-  const { items = {}, enum: allowed } = schema
-  if (allowed) return allowed.find((other) => other !== value) ?? value
-  if (Array.isArray(value)) return (value.length > 0 ? value : [standIn(items)]).map((item) => changed(item, items))
-  if (isRecord(value)) {
-    return mapValues({ ...value }, (field, name) => changed(field, schemaOfField(schema, name)))
-  }
-  if (typeof value === 'number') return value + 1
-  if (typeof value === 'boolean') return !value
-  // A leading digit keeps a duration or a quantity valid.
-  return typeof value === 'string' ? `1${value}` : value
-}
-
-/** Returns `undefined` if all of `value` comes from stand-ins. */
-function withoutStandIns(value: unknown, byStandIns: unknown, byValues: unknown): unknown {
-  if (deepEqual(value, byStandIns)) return value
-  if (deepEqual(value, byValues)) return undefined
-  const part = (key: string | number): unknown =>
-    withoutStandIns(...([value, byStandIns, byValues].map((one) => Object(one)[key]) as [unknown, unknown, unknown]))
-  if (Array.isArray(value)) return value.map((item, index) => part(index) ?? item)
-  if (!isRecord(value)) return value
-  return Object.fromEntries(
-    Object.keys(value)
-      .map((key) => [key, part(key)])
-      .filter(([, field]) => field !== undefined),
+function missingFields(value: unknown, schema: Node, path: Path = []): Path[] {
+  const { type, properties = {}, required = [] } = schema
+  if (type !== 'object' && type !== 'array') return []
+  const missing = Object.keys(isRecord(value) ? properties : {}).filter(
+    (name) => valueAt(value, [name]) === undefined && (required.includes(name) || 'default' in properties[name]!),
   )
+  return [
+    ...missing.map((name) => [...path, name]),
+    ...stepsOf(value).flatMap((step) =>
+      missingFields(valueAt(value, [step]), schemaAt(schema, [step]), [...path, step]),
+    ),
+  ]
+}
+
+function withStandIns(
+  object: KubeObject,
+  schema: Node,
+  missing: readonly Path[] = missingFields(object, schema),
+): KubeObject {
+  return missing.reduce((filled, path) => withValue(filled, path, standIn(schemaAt(schema, path))), object)
+}
+
+/** Groups the paths of one field in all items of a list, so that a long list needs no more conversions than a short one. */
+function byField(paths: readonly Path[]): Map<string, Path[]> {
+  const groups = new Map<string, Path[]>()
+  for (const path of paths) {
+    const name = fieldName(path)
+    if (!groups.has(name)) groups.set(name, [])
+    groups.get(name)!.push(path)
+  }
+  return groups
+}
+
+/** Yields the conversions of `object` with other values at `paths`. It skips the values that the function rejects. */
+async function* variations(object: KubeObject, paths: readonly Path[], side: Side): AsyncGenerator<KubeObject> {
+  const variants = paths.map((path) => [undefined, ...variantsOf(valueAt(object, path), schemaAt(side.schema, path))])
+  for (let index = 0; variants.some(({ length }) => index < length); index++) {
+    const varied = paths.reduce(
+      (copy, path, at) => withValue(copy, path, variants[at]!.at(index % variants[at]!.length)),
+      object,
+    )
+    const result = await side.convert(varied).catch(() => undefined)
+    if (result) yield result
+  }
+}
+
+/** Step 2. Returns the paths in `converted` that may come from a stand-in. */
+async function dependencies(
+  source: KubeObject,
+  missing: readonly Path[],
+  converted: KubeObject,
+  from: Side,
+): Promise<Map<Dependency, Path[]>> {
+  const found = new Map<string, readonly [Dependency, Path]>()
+  const add = (dependency: Dependency, paths: readonly Path[]): void => {
+    for (const path of paths) found.set(JSON.stringify(path), [dependency, path])
+  }
+  const notCopied = leavesOf(converted).filter((path) => !deepEqual(valueAt(converted, path), valueAt(source, path)))
+  const defaults = missing.filter((path) => 'default' in schemaAt(from.schema, path))
+  const required = missing.filter((path) => !defaults.includes(path))
+  const complete = withStandIns(source, from.schema, missing)
+
+  // Later findings replace earlier ones.
+  const bare =
+    required.length > 0 ? await from.convert(withStandIns(source, from.schema, defaults)).catch(() => {}) : converted
+  if (!bare) add('unproven', notCopied)
+  for (const [dependency, paths] of [
+    ['default', defaults],
+    ['required', required],
+  ] as const) {
+    for (const field of byField(paths).values()) {
+      let hasVaried = false
+      for await (const result of variations(complete, field, from)) {
+        hasVaried = true
+        add(dependency, differences(converted, result))
+      }
+      if (!hasVaried && !isRecord(valueAt(complete, field[0]!))) add(dependency, notCopied)
+    }
+  }
+  if (bare) add('required', differences(converted, bare))
+
+  const pathsOf = (wanted: Dependency): Path[] =>
+    [...found.values()].flatMap(([kind, path]) => (kind === wanted ? [path] : []))
+  return new Map((['required', 'default', 'unproven'] as const).map((dependency) => [dependency, pathsOf(dependency)]))
+}
+
+/** Step 3. A field that cannot be varied may carry anything. */
+async function carriesRealValue(source: KubeObject, converted: KubeObject, field: Path[], to: Side): Promise<boolean> {
+  const complete = withStandIns(converted, to.schema)
+  const back = await to.convert(complete).catch(() => undefined)
+  if (!back) return true
+  const real = leavesOf(source).filter((path) => !isRecord(valueAt(source, path)))
+  let hasVaried = false
+  for await (const result of variations(complete, field, to)) {
+    if (real.some((path) => !deepEqual(valueAt(result, path), valueAt(back, path)))) return true
+    hasVaried = true
+  }
+  return !hasVaried
+}
+
+function isListKey(path: Path, schema: Node): boolean {
+  const keys = typeof path.at(-2) === 'number' ? schemaAt(schema, path.slice(0, -2))['x-kubernetes-list-map-keys'] : []
+  return keys?.includes(path.at(-1) as string) ?? false
+}
+
+/** Removes a value. An object that had no other field becomes unknown, unless the source has it too. */
+function without(result: KubeObject, path: Path, isUnknown: boolean, source: KubeObject, schema: Node): KubeObject {
+  const { type, nullable, 'x-kubernetes-int-or-string': isIntOrString } = schemaAt(schema, path)
+  // In any other field, the server would take null for a value.
+  const isNull = isUnknown && (type || isIntOrString) && !nullable
+  const rest = withValue(result, path, isNull ? null : undefined)
+  const parent = path.slice(0, -1)
+  const isEmptied = typeof parent.at(-1) === 'string' && deepEqual(valueAt(rest, parent), {})
+  if (!isEmptied || isRecord(valueAt(source, parent))) return rest
+  return without(rest, parent, schemaAt(schema, parent)['x-kubernetes-map-type'] !== 'atomic', source, schema)
 }

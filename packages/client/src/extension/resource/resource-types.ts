@@ -92,7 +92,14 @@ interface VersionOptions<V, Storage> extends VersionSettings {
   readonly spec: StandardJSONSchema
   /** The schema of `status`. It enables the `status` subresource. */
   readonly status?: StandardJSONSchema
-  /** Converts an object of this version to the storage version. Required if their schemas differ. */
+  /**
+   * Converts an object of this version to the storage version. Required if their schemas differ.
+   *
+   * Both functions must be pure, because one conversion calls each of them, and calls them repeatedly for an object that
+   * lacks fields. The values that they lose are kept in annotations, which hold up to 256 KiB; beyond that, a write that
+   * would lose them fails. In a list without keys, such a value follows the item with the same content, else the same
+   * `name`, else the same position if the list has kept its length.
+   */
   readonly toStorage?: (object: Stored<V>) => Converted<V, Storage> | Promise<Converted<V, Storage>>
   /** Converts an object of the storage version to this version. Required if their schemas differ. */
   readonly fromStorage?: (object: Stored<Storage>) => Converted<Storage, V> | Promise<Converted<Storage, V>>

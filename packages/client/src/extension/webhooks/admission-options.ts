@@ -61,7 +61,7 @@ export interface AdmissionProblem {
 /** The request that a `validate` or `mutate` function is called for. */
 export interface AdmissionContext<T = KubeObject> {
   readonly operation: Operation
-  /** Empty if the API server has yet to generate it. */
+  /** The object's name, also in a `deleteCollection`. Empty if the API server has yet to generate it. */
   readonly name: string
   /** `undefined` for a cluster-scoped object. */
   readonly namespace: string | undefined
@@ -77,7 +77,13 @@ export interface AdmissionContext<T = KubeObject> {
   readonly warn: (message: string) => void
 }
 
-type Callback<T, Result> = (object: T, context: AdmissionContext<T>) => Result | Promise<Result>
+/** The request that a `mutate` function is called for. */
+export interface MutationContext<T = KubeObject> extends AdmissionContext<T> {
+  /** Denies the request with 403 and a message that the user sees. It throws, so the rest of the function does not run. */
+  readonly deny: (message: string) => never
+}
+
+type Callback<T, Result, Context = AdmissionContext<T>> = (object: T, context: Context) => Result | Promise<Result>
 
 /** Options of {@link admissionWebhook}. */
 export interface AdmissionWebhookOptions<
@@ -89,7 +95,10 @@ export interface AdmissionWebhookOptions<
    * other versions are converted, so the functions receive only this version, or a defined resource's storage version.
    */
   readonly for: Target & NoInfer<KnownResource<Target>>
-  /** Reviews a subresource instead of the resource itself, such as `status`, `scale` or `exec`. */
+  /**
+   * Reviews a subresource instead of the resource itself, such as `status`, `scale` or `exec`. Without it, a `validate`
+   * that reviews the updates of pods also reviews `ephemeralcontainers` and `resize`, which change a pod's spec.
+   */
   readonly subresource?: Subresource
   /**
    * Returns the reasons to deny the request. An empty array or no value admits it. For a DELETE, it receives the object
@@ -107,7 +116,9 @@ export interface AdmissionWebhookOptions<
    * The API server validates a custom resource only afterwards, so a required field may be missing. If the function throws
    * for an object that fails a defined resource's schemas, the denial lists the invalid fields.
    */
-  readonly mutate?: Callback<Admitted<Target, Subresource>, void> | undefined
+  readonly mutate?:
+    | Callback<Admitted<Target, Subresource>, void, MutationContext<Admitted<Target, Subresource>>>
+    | undefined
   /**
    * Appears in denials, and is also the URL path. Two `validate` or two `mutate` webhooks for one resource need names.
    * Default: a name such as `validate.deployments.v1.apps`.
@@ -142,7 +153,7 @@ export interface AdmissionSettings {
   /** The resource whose schemas apply. */
   readonly defined: DefinedResource | undefined
   readonly validate: Callback<KubeObject, unknown> | undefined
-  readonly mutate: Callback<KubeObject, unknown> | undefined
+  readonly mutate: Callback<KubeObject, unknown, MutationContext> | undefined
   readonly webhook: Omit<MutatingWebhook, 'clientConfig'> & { readonly timeoutSeconds: number }
 }
 
@@ -216,11 +227,14 @@ export function resolveAdmissionSettings(given: object): AdmissionSettings {
   if (!mutate && rest.reinvocationPolicy) throw new TypeError(`${OWNER}: option "reinvocationPolicy" needs "mutate"`)
 
   const { group, version, plural } = addressOf(target)
+  const reviewed = operations ?? (CONNECT_SUBRESOURCES.has(subresource) ? ['CONNECT'] : ['CREATE', 'UPDATE'])
+  const resource = subresource ? `${plural}/${subresource}` : plural
+  const validatesPods = validate && group === '' && resource === 'pods' && reviewed.includes('UPDATE')
   const rule = {
     apiGroups: [group],
     apiVersions: [version],
-    resources: [subresource ? `${plural}/${subresource}` : plural],
-    operations: [...(operations ?? (CONNECT_SUBRESOURCES.has(subresource) ? ['CONNECT'] : ['CREATE', 'UPDATE']))],
+    resources: validatesPods ? [resource, 'pods/ephemeralcontainers', 'pods/resize'] : [resource],
+    operations: [...reviewed],
   }
   const webhook = {
     name: defaultName(mutate ? 'mutate' : 'validate', { group, version, resource: rule.resources[0]! }),

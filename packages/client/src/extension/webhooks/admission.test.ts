@@ -115,6 +115,22 @@ describe('mutate', () => {
     expect(await review(webhook)).toEqual({ uid: 'uid', allowed: true, warnings: [] })
   })
 
+  it('denies with its warnings, even if it catches the error of deny', async () => {
+    const webhook = admissionWebhook({
+      for: PODS,
+      async mutate(_, { deny, warn }) {
+        warn('late')
+        await (async () => deny('no team'))().catch(() => {})
+      },
+    })
+    expect(await review(webhook)).toEqual({
+      uid: 'uid',
+      allowed: false,
+      warnings: ['late'],
+      status: { code: 403, reason: 'Forbidden', message: 'no team' },
+    })
+  })
+
   it('patches only the changed fields', async () => {
     const webhook = admissionWebhook({
       for: PODS,
@@ -333,9 +349,37 @@ describe('a defined resource', () => {
     expect(validate.mock.calls).toMatchObject([[{ spec: { size: 2 } }, {}]])
   })
 
-  it('denies an object of another version', async () => {
-    const object = widget({ size: 2 }, { apiVersion: 'example.com/v2' })
+  it('denies an object of a version that it does not know', async () => {
+    const object = widget({ size: 2 }, { apiVersion: 'example.com/v3' })
     expect(await review(schemas, { object }, { onError: () => {} })).toMatchObject(FAILED)
+  })
+
+  describe('under rules that list another version', () => {
+    const inV2 = (count: number) => widget({ count }, { apiVersion: 'example.com/v2' })
+
+    it('passes the storage version to validate', async () => {
+      const validate = vi.fn()
+      await review(admissionWebhook({ for: Widget, validate }), {
+        operation: 'UPDATE',
+        object: inV2(2),
+        oldObject: inV2(6),
+      })
+      expect(validate.mock.calls).toMatchObject([[widget({ size: 2 }), { oldObject: widget({ size: 6 }) }]])
+    })
+
+    it('converts the changes of mutate back', async () => {
+      const webhook = admissionWebhook({ for: Widget, mutate: ({ spec }) => void (spec.size *= 3) })
+      expect((await review(webhook, { object: inV2(2) })).patch).toEqual([
+        { op: 'replace', path: '/spec/count', value: 6 },
+      ])
+    })
+  })
+
+  it('hides the saved fields of other versions from validate', async () => {
+    const validate = vi.fn()
+    const metadata = { annotations: { a: 'b', 'v2.conversion.freshread.dev/fields': '{}' } }
+    await review(admissionWebhook({ for: Widget, validate }), { object: widget({ size: 2 }, { metadata }) })
+    expect(validate.mock.calls[0]![0].metadata).toEqual({ annotations: { a: 'b' } })
   })
 
   it('types the object', () => {
@@ -373,6 +417,7 @@ describe('options', () => {
 
   it.each<[object, string, object]>([
     [{ for: PODS, validate }, 'validate.pods.v1.core', { apiGroups: [''], operations: ['CREATE', 'UPDATE'] }],
+    [{ for: PODS, validate, operations: ['DELETE'] }, 'validate.pods.v1.core', { resources: ['pods'] }],
     [{ for: PODS, mutate: validate }, 'mutate.pods.v1.core', { apiVersions: ['v1'], resources: ['pods'] }],
     [
       { for: PODS, subresource: 'exec', validate },

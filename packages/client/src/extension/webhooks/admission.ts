@@ -1,4 +1,14 @@
-import { copyJSON, deepEqual, stringifyJSON } from '@freshread/core/apiserver'
+/*
+ * Responds to admission reviews.
+ *
+ * The rules list only the storage version of a defined resource, because during a rollout they also apply to replicas that
+ * know no other. The API server therefore converts a write before it has validated it. A round trip is exact, so converting
+ * back gives the object as the client wrote it, and that object is checked against the schemas of its version.
+ *
+ * After the storage version has changed, the deployed rules may list another one. An object of any defined version is
+ * therefore converted here for the user's function, and the changes of `mutate` are converted back.
+ */
+import { copyJSON, deepEqual, parseJSON, stringifyJSON } from '@freshread/core/apiserver'
 import type { KubeObject, Status } from '../../index.ts'
 import { abortable } from '../../lib/deadline.ts'
 import { type UsedResource, declareUse } from '../../lib/resource-uses.ts'
@@ -13,11 +23,12 @@ import {
   OPERATIONS,
   resolveAdmissionSettings,
 } from './admission-options.ts'
+import { type ConversionWebhook, SAVED_FIELDS, withAnnotations } from './conversion.ts'
 import { namesInVersions } from './default-name.ts'
 import { jsonPatch } from './json-patch.ts'
-import { roundLargeIntegers } from './large-integers.ts'
-import { refinementProblems } from './refinements.ts'
-import { reviewHandler } from './review.ts'
+import { type Rounded, roundLargeIntegers } from './large-integers.ts'
+import { type DefinedResource, refinementProblems } from './refinements.ts'
+import { type ReviewContext, reviewHandler } from './review.ts'
 import type { Webhook } from './webhook.ts'
 
 interface AdmissionRequest {
@@ -78,7 +89,7 @@ export function admissionWebhook<
         const field = request.operation === 'DELETE' ? 'oldObject' : 'object'
         return isRecord(request[field]) ? undefined : `request.${field} must be an object`
       },
-      respond: (request, { signal }) => abortable(respond(settings, request, signal), signal),
+      respond: (request, host) => abortable(respond({ ...settings, ...host, request }), host.signal),
       fail(_error, isTimeout) {
         const message = `the webhook ${isTimeout ? 'timed out' : 'failed'}; its log has the details`
         return { allowed: false, status: { code: 500, reason: 'InternalError', message } }
@@ -89,15 +100,20 @@ export function admissionWebhook<
   return result
 }
 
-async function respond(settings: AdmissionSettings, exact: AdmissionRequest, signal: AbortSignal): Promise<object> {
-  const { value: request, restore } = roundLargeIntegers(exact)
-  const object = (request.object ?? request.oldObject)!
+interface Review extends AdmissionSettings, ReviewContext {
+  readonly request: AdmissionRequest
+}
+
+async function respond(review: Review): Promise<object> {
+  const { request, signal } = review
+  const { kind, metadata } = (request.object ?? request.oldObject)!
   const warnings: string[] = []
   const context: AdmissionContext = {
     operation: request.operation,
-    name: request.name ?? '',
+    // The requests of a deleteCollection have no name.
+    name: request.name || (metadata?.name ?? ''),
     namespace: request.namespace,
-    oldObject: request.oldObject ?? undefined,
+    oldObject: undefined,
     userInfo: request.userInfo ?? {},
     dryRun: request.dryRun ?? false,
     signal,
@@ -105,28 +121,9 @@ async function respond(settings: AdmissionSettings, exact: AdmissionRequest, sig
     warn: (message) => void warnings.push(String(message).replace(/\p{Cc}+/gu, ' ')),
   }
 
-  if (!settings.mutate) {
-    const problems = await findProblems(settings, request, object, context)
-    if (problems.length === 0) return { allowed: true, warnings }
-    return { allowed: false, warnings, status: denial(problems, object.kind, context.name) }
-  }
-
-  if (!request.object || onlyRemovesFinalizers(request)) return { allowed: true }
-  let result: unknown
-  try {
-    result = await settings.mutate(object, context)
-  } catch (error) {
-    // The API server validates after it mutates, so the function may have failed because the object is invalid.
-    const problems = await schemaProblems(settings, roundLargeIntegers(exact).value)
-    if (problems.length === 0) throw error
-    return { allowed: false, status: denial(problems, object.kind, context.name) }
-  }
-  if (result !== undefined && result !== object) {
-    throw new TypeError(
-      `admissionWebhook: "mutate" must edit the object in place and return nothing, got ${describeValue(result)}`,
-    )
-  }
-  const patch = jsonPatch(exact.object, restore(object))
+  if (review.mutate && (!request.object || onlyRemovesFinalizers(request))) return { allowed: true }
+  const { problems = [], patch = [] } = await (review.mutate ? runMutate : runValidate)(review, context)
+  if (problems.length > 0) return { allowed: false, warnings, status: denial(problems, kind, context.name) }
   return {
     allowed: true,
     warnings,
@@ -134,30 +131,97 @@ async function respond(settings: AdmissionSettings, exact: AdmissionRequest, sig
   }
 }
 
-async function findProblems(
-  settings: AdmissionSettings,
-  request: AdmissionRequest,
-  object: KubeObject,
-  context: AdmissionContext,
-): Promise<readonly AdmissionProblem[]> {
-  const { validate } = settings
-  const invalidFields = await schemaProblems(settings, request)
-  // The function may rely on the schemas.
-  if (invalidFields.length > 0 || !validate) return invalidFields
-  const isFinalizing = onlyRemovesFinalizers(request)
-  const problems = checkProblems(await validate(object, context))
-  if (problems.length === 0 || !isFinalizing) return problems
-  const oldProblems = checkProblems(await validate(copyJSON(context.oldObject!), { ...context, warn: () => {} }))
-  // A problem without a field may concern the user instead of the object.
-  return problems.filter((problem) => !problem.field || !oldProblems.some((old) => deepEqual(old, problem)))
+interface Outcome {
+  readonly problems?: readonly AdmissionProblem[]
+  readonly patch?: readonly object[]
 }
 
-async function schemaProblems(
-  { defined }: AdmissionSettings,
-  { object, oldObject, requestKind }: AdmissionRequest,
-): Promise<readonly AdmissionProblem[]> {
-  if (!defined || !object) return []
-  return refinementProblems(defined, { object, oldObject: oldObject ?? undefined, version: requestKind?.version })
+async function runValidate(review: Review, given: AdmissionContext): Promise<Outcome> {
+  const { validate, request } = review
+  const invalidFields = await schemaProblems(review)
+  // The function may rely on the schemas.
+  if (invalidFields.length > 0 || !validate) return { problems: invalidFields }
+  const { object, oldObject } = argumentsOf(await inVersion(review, review.defined?.storage)).value
+  const context = { ...given, oldObject }
+  const problems = checkProblems(await validate(object ?? oldObject!, context))
+  if (problems.length === 0 || !onlyRemovesFinalizers(request)) return { problems }
+  const oldProblems = checkProblems(await validate(copyJSON(oldObject!), { ...context, warn: () => {} }))
+  // A problem without a field may concern the user instead of the object.
+  return {
+    problems: problems.filter((problem) => !problem.field || !oldProblems.some((old) => deepEqual(old, problem))),
+  }
+}
+
+async function runMutate(review: Review, context: AdmissionContext): Promise<Outcome> {
+  const { mutate, request } = review
+  // A denial holds even if the function catches its error.
+  const denials: AdmissionProblem[] = []
+  const deny = (message: string): never => {
+    denials.push({ message: String(message) })
+    throw new Error(`The request was denied: ${message}`)
+  }
+  try {
+    const stored = await inVersion(review, review.defined?.storage)
+    const { value, restore } = argumentsOf(stored)
+    const result = await mutate!(value.object!, { ...context, oldObject: value.oldObject, deny })
+    if (denials.length > 0) return { problems: denials }
+    if (result !== undefined && result !== value.object) {
+      throw new TypeError(
+        `admissionWebhook: "mutate" must edit the object in place and return nothing, got ${describeValue(result)}`,
+      )
+    }
+    const json = restore(parseJSON(stringifyJSON(value.object))) as KubeObject
+    const edited = withAnnotations(json, savedAnnotations(stored.object!))
+    if (deepEqual(edited, stored.object)) return {}
+    return { patch: jsonPatch(request.object, await convert(review, edited, request.object!.apiVersion!)) }
+  } catch (error) {
+    // The API server validates after it mutates, so a function may have failed because the object is invalid.
+    const problems = denials.length > 0 ? denials : await schemaProblems(review)
+    if (problems.length === 0) throw error
+    return { problems }
+  }
+}
+
+/** Checks the version that the client wrote first, because the user knows its field paths, and `toStorage` may rely on it. */
+async function schemaProblems(review: Review): Promise<readonly AdmissionProblem[]> {
+  const { defined, request } = review
+  if (!defined || !request.object) return []
+  // During an upgrade, the CRD may have a version that this replica does not know.
+  const written = [request.requestKind?.version ?? ''].filter((name) => Object.hasOwn(defined.versions, name))
+  for (const name of new Set([...written, defined.storage])) {
+    const problems = await refinementProblems(defined, await inVersion(review, name))
+    if (problems.length > 0) return problems
+  }
+  return []
+}
+
+interface Objects {
+  readonly object: KubeObject | undefined
+  readonly oldObject: KubeObject | undefined
+}
+
+/** The request's objects in a version of the defined resource. Without one, they stay as they are. */
+async function inVersion(review: Review, version: string | undefined): Promise<Objects> {
+  const one = async (object: KubeObject | null | undefined): Promise<KubeObject | undefined> =>
+    object && version ? convert(review, object, `${review.defined!.group}/${version}`) : (object ?? undefined)
+  return { object: await one(review.request.object), oldObject: await one(review.request.oldObject) }
+}
+
+async function convert({ defined, onError }: Review, object: KubeObject, apiVersion: string): Promise<KubeObject> {
+  if (!defined || object.apiVersion === apiVersion) return object
+  const { conversionWebhook } = defined as DefinedResource & { conversionWebhook?: ConversionWebhook }
+  return conversionWebhook ? conversionWebhook.convert(object, apiVersion, onError) : { ...object, apiVersion }
+}
+
+/** Copies for a user's function. They lack the saved fields of other versions, which a function could reject or drop. */
+function argumentsOf({ object, oldObject }: Objects): Rounded<Objects> {
+  const visible = (one: KubeObject | undefined): KubeObject | undefined =>
+    one && withAnnotations(one, Object.fromEntries(Object.keys(savedAnnotations(one)).map((key) => [key, undefined])))
+  return roundLargeIntegers({ object: visible(object), oldObject: visible(oldObject) })
+}
+
+function savedAnnotations({ metadata }: KubeObject): Record<string, string> {
+  return Object.fromEntries(Object.entries(metadata?.annotations ?? {}).filter(([key]) => key.includes(SAVED_FIELDS)))
 }
 
 function checkProblems(result: unknown = []): readonly AdmissionProblem[] {

@@ -13,7 +13,7 @@ const widget = (spec: object = {}) => ({ apiVersion: 'example.com/v1', kind: 'Wi
 function send(objects: unknown, convert: (object: Widget) => unknown, host?: WebhookHost): Promise<Response> {
   const webhook = conversionWebhook({
     crd: 'widgets.example.com',
-    convert: async (object, to) => convertedObject(object, await convert(object as Widget), to),
+    convert: async (object, to) => convertedObject(object, await convert(structuredClone(object) as Widget), to),
   })
   const request = { uid: 'uid', desiredAPIVersion: 'example.com/v2', objects }
   return webhook.fetch(
@@ -44,16 +44,6 @@ it('merges labels and annotations, and keeps all other metadata', async () => {
       apiVersion: 'example.com/v2',
       metadata: { ...metadata, labels: {}, annotations: { note: 'n', kept: '1' } },
     },
-  ])
-})
-
-it('passes large integers as numbers, and restores them in any field', async () => {
-  const ids = [2n ** 63n - 1n, 2n ** 63n - 2n, -(2n ** 63n), 2n ** 53n + 1n, 2n ** 53n, -(2n ** 53n) - 1n]
-  const { convertedObjects } = await review([widget({ ids })], ({ spec }) => ({
-    spec: { sorted: (spec.ids as number[]).toSorted((a, b) => a - b), type: typeof (spec.ids as number[])[0] },
-  }))
-  expect(convertedObjects).toMatchObject([
-    { spec: { sorted: ids.toSorted((a, b) => (a < b ? -1 : 1)), type: 'number' } },
   ])
 })
 

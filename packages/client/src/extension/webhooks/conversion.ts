@@ -2,15 +2,22 @@ import type { KubeObject } from '../../index.ts'
 import { abortable } from '../../lib/deadline.ts'
 import { messageOf } from '../../lib/platform.ts'
 import { describeValue, isRecord } from '../../lib/validate.ts'
-import { roundLargeIntegers } from './large-integers.ts'
 import { type ReviewContext, reviewHandler } from './review.ts'
 import type { Webhook } from './webhook.ts'
 
+/** Follows a version's name in the keys of the annotations that hold its fields. */
+export const SAVED_FIELDS = '.conversion.freshread.dev/'
+
 /**
- * Returns the whole object in another version. It receives a copy, and never one that already has that version.
- * `onError` reports a problem that does not fail the conversion.
+ * Returns the whole object in another version, and leaves its argument unchanged. `onError` reports a problem that does not
+ * fail the conversion.
  */
 export type Convert = (object: KubeObject, toApiVersion: string, onError: (error: Error) => void) => Promise<KubeObject>
+
+export interface ConversionWebhook extends Webhook {
+  /** Lets an admission webhook convert in process. */
+  readonly convert: Convert
+}
 
 interface ConversionOptions {
   /** The CRD's name. */
@@ -25,7 +32,7 @@ interface ConversionRequest {
   readonly objects: readonly KubeObject[] | null
 }
 
-export function conversionWebhook({ crd, convert }: ConversionOptions): Webhook {
+export function conversionWebhook({ crd, convert }: ConversionOptions): ConversionWebhook {
   const convertOne = async (
     object: KubeObject,
     toApiVersion: string,
@@ -33,8 +40,7 @@ export function conversionWebhook({ crd, convert }: ConversionOptions): Webhook 
   ): Promise<object> => {
     if (object.apiVersion === toApiVersion) return object
     try {
-      const { value, restore } = roundLargeIntegers(object)
-      const converted: KubeObject = restore(await abortable(convert(value, toApiVersion, onError), signal))
+      const converted = await abortable(convert(object, toApiVersion, onError), signal)
       // The API server rejects a changed kind, name, namespace or UID, and discards other changes to the metadata.
       const { labels, annotations } = converted.metadata ?? {}
       return { ...converted, kind: object.kind, metadata: { ...object.metadata, labels, annotations } }
@@ -46,6 +52,7 @@ export function conversionWebhook({ crd, convert }: ConversionOptions): Webhook 
   }
 
   return {
+    convert,
     path: `/convert/${crd}`,
     registration: { type: 'conversion', crd },
     fetch: reviewHandler<ConversionRequest>({
@@ -85,4 +92,13 @@ export function convertedObject(source: KubeObject, result: unknown, apiVersion:
     Object.assign(metadata, { [field]: Object.fromEntries(merged) })
   }
   return { ...result, apiVersion, kind: source.kind!, metadata }
+}
+
+/** Merges annotations into a copy of an object. The value `undefined` removes one. */
+export function withAnnotations(object: KubeObject, changes: Readonly<Record<string, string | undefined>>): KubeObject {
+  if (Object.keys(changes).length === 0) return object
+  const { annotations, ...metadata } = object.metadata ?? {}
+  const merged = Object.entries({ ...annotations, ...changes }).filter(([, value]) => value !== undefined)
+  if (merged.length === 0) return { ...object, metadata }
+  return { ...object, metadata: { ...metadata, annotations: Object.fromEntries(merged) as Record<string, string> } }
 }

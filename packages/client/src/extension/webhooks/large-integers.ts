@@ -4,13 +4,13 @@
  * other integer, so that its digits can be restored wherever it ends up.
  */
 
-import { copyJSON, parseJSON, setOwn, stringifyJSON } from '@freshread/core/apiserver'
+import { copyJSON, setOwn } from '@freshread/core/apiserver'
 
-interface Rounded<T> {
+export interface Rounded<T> {
   /** A deep copy without bigints. Its integers keep their order, and different ones stay different. */
   readonly value: T
-  /** Returns `edited` as plain JSON, with the exact integers in place of the rounded ones. */
-  readonly restore: (edited: object) => object
+  /** Puts the exact integers in place of the rounded ones, and returns `edited`. */
+  readonly restore: <Edited>(edited: Edited) => Edited
 }
 
 export function roundLargeIntegers<T extends object>(exact: T): Rounded<T> {
@@ -27,12 +27,11 @@ export function roundLargeIntegers<T extends object>(exact: T): Rounded<T> {
   for (const { parent, key, number } of members) setOwn(parent, key, rounded.get(number))
 
   const integers = new Map(members.map(({ number }) => [rounded.get(number), number]))
-  const restore = (edited: object): object => {
-    const json = parseJSON(stringifyJSON(edited)) as object
-    for (const { parent, key, number } of largeNumbersIn(json)) {
-      setOwn(parent, key, integers.get(Number(number)) ?? number)
+  const restore = <Edited>(edited: Edited): Edited => {
+    for (const { parent, key, number } of integers.size > 0 ? largeNumbersIn([edited]) : []) {
+      if (integers.has(Number(number))) setOwn(parent, key, integers.get(Number(number)))
     }
-    return json
+    return edited
   }
   return { value, restore }
 }

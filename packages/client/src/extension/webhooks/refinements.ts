@@ -1,8 +1,8 @@
 // Runs the schemas of a defined resource, whose refinements its CRD cannot enforce.
 
-import { copyJSON, deepEqual } from '@freshread/core/apiserver'
+import { deepEqual } from '@freshread/core/apiserver'
 import type { KubeObject } from '../../index.ts'
-import { convertedObject } from './conversion.ts'
+import { roundLargeIntegers } from './large-integers.ts'
 
 /** The part of the Standard Schema interface that validates. */
 interface Validator {
@@ -21,7 +21,6 @@ interface Issue {
 interface Version {
   readonly spec?: Validator | undefined
   readonly status?: Validator | undefined
-  readonly fromStorage?: ((object: never) => unknown) | undefined
 }
 
 /** The part of `defineResource`'s result that a webhook needs. */
@@ -33,41 +32,18 @@ export interface DefinedResource {
   readonly '~object'?: unknown
 }
 
-interface Write {
-  /** In the storage version, as is `oldObject`. */
-  readonly object: KubeObject
-  readonly oldObject: KubeObject | undefined
-  /** The version that the client wrote. */
-  readonly version: string | undefined
-}
-
 interface FieldProblem {
   readonly field: string
   readonly message: string
 }
 
-/** Checks the version that the client wrote first, because the user knows the field paths of that version. */
-export async function refinementProblems(resource: DefinedResource, write: Write): Promise<FieldProblem[]> {
-  const { group, storage } = resource
-  if (write.object.apiVersion !== `${group}/${storage}`) {
-    throw new Error(
-      `admissionWebhook: received ${write.object.apiVersion}; list only ${group}/${storage} in the webhook's rules`,
-    )
-  }
-  for (const name of new Set([write.version ?? storage, storage])) {
-    // During an upgrade, the CRD may have a version that this replica does not know.
-    const version: Version = resource.versions[name] ?? {}
-    const inVersion = async (object: KubeObject | undefined): Promise<KubeObject | undefined> => {
-      if (!object || !version.fromStorage) return object
-      return convertedObject(object, await version.fromStorage(copyJSON(object) as never), `${group}/${name}`)
-    }
-    const problems = await problemsIn(version, await inVersion(write.object), await inVersion(write.oldObject))
-    if (problems.length > 0) return problems
-  }
-  return []
-}
-
-async function problemsIn(version: Version, object?: object, oldObject?: object): Promise<FieldProblem[]> {
+/** Checks an object against the schemas of its own version. `oldObject` must have the same version. */
+export async function refinementProblems(
+  { versions }: Pick<DefinedResource, 'versions'>,
+  exact: { readonly object: KubeObject | undefined; readonly oldObject?: KubeObject | undefined },
+): Promise<FieldProblem[]> {
+  const { object, oldObject } = roundLargeIntegers(exact).value
+  const version: Version = versions[object?.apiVersion?.split('/')[1] ?? ''] ?? {}
   const problems: FieldProblem[] = []
   for (const part of ['spec', 'status'] as const) {
     const [value, oldValue] = [object, oldObject].map((each) => (each as Record<string, unknown> | undefined)?.[part])

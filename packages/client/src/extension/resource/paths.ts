@@ -1,0 +1,55 @@
+// Addresses the fields of JSON values. No function changes its arguments.
+import { deepEqual } from '@freshread/core/apiserver'
+import { isRecord } from '../../lib/validate.ts'
+import { type Node, schemaOfField } from './schema/nodes.ts'
+
+export type Path = readonly (string | number)[]
+
+export function valueAt(root: unknown, path: Path): unknown {
+  return path.reduce(
+    (parent, step) => (Object.hasOwn(Object(parent), step) ? (parent as Record<string, unknown>)[step] : undefined),
+    root,
+  )
+}
+
+export function schemaAt(root: Node, path: Path): Node {
+  return path.reduce((node, step) => (typeof step === 'number' ? (node.items ?? {}) : schemaOfField(node, step)), root)
+}
+
+/** Sets a field, or removes it for `undefined`. Without the field's parent, the result equals `root`. */
+export function withValue<T>(root: T, [step, ...rest]: Path, value: unknown): T {
+  if (step === undefined) return value as T
+  const child = withValue(valueAt(root, [step]), rest, value)
+  if (Array.isArray(root)) return root.toSpliced(step as number, 1, ...(child === undefined ? [] : [child])) as T
+  if (!isRecord(root)) return root
+  return Object.fromEntries(Object.entries({ ...root, [step]: child }).filter(([, field]) => field !== undefined)) as T
+}
+
+/** The fields of an object, or the indexes of a list of objects. Any other list counts as one value. */
+export function stepsOf(value: unknown): Path {
+  if (Array.isArray(value)) return value.every(isRecord) ? [...value.keys()] : []
+  return isRecord(value) ? Object.keys(value).filter((name) => valueAt(value, [name]) !== undefined) : []
+}
+
+/** The paths of the values that have no {@link stepsOf steps}. */
+export function leavesOf(value: unknown, path: Path = []): Path[] {
+  const steps = stepsOf(value)
+  return steps.length === 0 ? [path] : steps.flatMap((step) => leavesOf(valueAt(value, [step]), [...path, step]))
+}
+
+/** The deepest paths at which two values differ. Lists of different lengths differ as a whole. */
+export function differences(a: unknown, b: unknown, path: Path = []): Path[] {
+  if (deepEqual(a, b)) return []
+  const areAlike = Array.isArray(a) && Array.isArray(b) ? a.length === b.length : isRecord(a) && isRecord(b)
+  const steps = areAlike ? [...new Set([...stepsOf(a), ...stepsOf(b)])] : []
+  if (steps.length === 0) return [path]
+  return steps.flatMap((step) => differences(valueAt(a, [step]), valueAt(b, [step]), [...path, step]))
+}
+
+/** Names a field, whichever item of a list has it: `spec.ports[*].name`. */
+export function fieldName(path: readonly unknown[]): string {
+  return path
+    .map((step) => (typeof step === 'string' ? `.${step}` : '[*]'))
+    .join('')
+    .slice(1)
+}
