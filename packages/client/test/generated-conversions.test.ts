@@ -29,6 +29,8 @@ interface Form {
   convert: (value: Value) => unknown
   /** Converts a value whose parts may be missing. */
   convertPart?: (value: Value) => unknown
+  /** What null stands for. An apply leaves it where it has removed the last entry of a field that another manager owns. */
+  emptied?: object
 }
 
 const same = (value: unknown) => value
@@ -40,7 +42,12 @@ const portLists = (protocol?: string) =>
   [[80], [80, 81], [81, 82]].map((list) => list.map((port) => ({ port, protocol })))
 const text: Form = { schema: z.string(), values: ['', 'a', 'b c'], convert: same }
 const url: Form = { schema: z.url(), values: ['https://a.test/', 'http://b.test:1/c'], convert: (v) => new URL(v).href }
-const map: Form = { schema: z.record(z.string(), z.int()), values: [{ a: 1 }, { a: 2, b: 0 }], convert: same }
+const map: Form = {
+  schema: z.record(z.string(), z.int()),
+  values: [{ a: 1 }, { a: 2, b: 0 }],
+  convert: same,
+  emptied: {},
+}
 
 const KINDS = {
   text: [text, text],
@@ -67,11 +74,12 @@ const KINDS = {
     { schema: z.object({ size: z.int() }), values: [{ size: 0 }, { size: 1 }], convert: ({ size }) => size },
   ],
   ports: [
-    { schema: ports(z.string()), values: portLists('TCP'), convert: same },
+    { schema: ports(z.string()), values: portLists('TCP'), convert: same, emptied: [] },
     {
       schema: ports(z.string().default('TCP')),
       values: [...portLists(), ...portLists('UDP')],
       convert: same,
+      emptied: [],
       convertPart: (list) => list.map((item: Spec) => ({ protocol: 'TCP', ...item })),
     },
   ],
@@ -142,8 +150,8 @@ async function install(fields: Field[], isHandWritten: boolean) {
     async convert(object: Spec, apiVersion) {
       const side = apiVersion.endsWith('v1') ? 1 : 0
       const [spec, annotations]: Spec[] = [{ id: object.spec?.id }, { ...object.metadata?.annotations }]
-      for (const { name, other, convert, convertPart = convert } of fieldsOf(fields, side)) {
-        const value = object.spec?.[name] ?? undefined
+      for (const { name, other, convert, convertPart = convert, emptied } of fieldsOf(fields, side)) {
+        const value = object.spec?.[name] === null ? emptied : object.spec?.[name]
         if (value !== undefined && other) spec![other] = convertPart(value)
         else if (value !== undefined) annotations![name] = JSON.stringify(value)
       }

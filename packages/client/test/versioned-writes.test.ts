@@ -121,6 +121,26 @@ describe.each<[string, Release]>([
   })
 })
 
+test('the default of the storage version does not supply a field that the written version requires', async () => {
+  const v1 = { image, access: access.default('Public') }
+  const { v2 } = await install({ v1, v2: { image, access }, to: same, from: same, mutate: stamp })
+  await expect(v2.create({ metadata, spec: { image: 'a' } })).rejects.toMatchObject({
+    code: 422,
+    message: expect.stringContaining('spec.access'),
+  })
+})
+
+test('neither does the default of an object that holds the field', async () => {
+  const { v2 } = await install({
+    v1: { policy: z.object({ access }).default({ access: 'Public' }) },
+    v2: { access },
+    to: (spec) => ({ policy: { access: spec.access } }),
+    from: (spec) => ({ access: spec.policy.access }),
+    mutate: stamp,
+  })
+  await expect(v2.create({ metadata, spec: {} })).rejects.toMatchObject({ code: 422 })
+})
+
 describe('an object that lacks a required field', () => {
   const example = 'https://example.com/a'
   const [optional, size] = [z.string().optional(), z.int().optional()]

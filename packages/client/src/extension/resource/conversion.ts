@@ -11,7 +11,7 @@
 import type { KubeObject } from '../../index.ts'
 import { messageOf } from '../../lib/platform.ts'
 import type { CustomResourceConversion } from '../../types.ts'
-import { type Convert, conversionWebhook, convertedObject } from '../webhooks/conversion.ts'
+import { type Convert, type ResourceConversion, conversionWebhook, convertedObject } from '../webhooks/conversion.ts'
 import { roundLargeIntegers } from '../webhooks/large-integers.ts'
 import { refinementProblems } from '../webhooks/refinements.ts'
 import type { Webhook } from '../webhooks/webhook.ts'
@@ -20,6 +20,7 @@ import type { ValidResource } from './options.ts'
 import { fieldName, schemaAt, valueAt, withValue } from './paths.ts'
 import type { DefinedResource, Version } from './resource-types.ts'
 import { TooLargeToSave, markUnsaved, restore, save, withoutSaved } from './round-trip.ts'
+import { fill } from './schema/fill.ts'
 import { type Misfit, misfits, withoutNulls } from './schema/misfits.ts'
 import { type Node, haveSameMeaning } from './schema/nodes.ts'
 
@@ -32,10 +33,14 @@ export function conversionFor(
 ): { readonly webhook: Webhook; readonly conversion: CustomResourceConversion } | undefined {
   checkFunctions(resource, crd)
   if (!Object.values(resource.versions).some(({ toStorage }) => toStorage)) return undefined
-  const webhook = conversionWebhook({
-    crd: crd.metadata.name,
-    convert: createConverter(resource, crd),
-  })
+  const convert = createConverter(resource, crd)
+  const withDefaults = (object: KubeObject): KubeObject =>
+    fill(object, schemaOf(crd, object.apiVersion!.split('/')[1]!), (field) => field.default) as KubeObject
+  const webhook: ResourceConversion = {
+    ...conversionWebhook({ crd: crd.metadata.name, convert }),
+    convert,
+    withDefaults,
+  }
   const service = { namespace: 'default', name: `${resource.plural}-conversion`, path: webhook.path }
   return {
     webhook,

@@ -23,11 +23,11 @@ import {
   OPERATIONS,
   resolveAdmissionSettings,
 } from './admission-options.ts'
-import { type ConversionWebhook, SAVED_FIELDS, withAnnotations } from './conversion.ts'
+import { type ResourceConversion, SAVED_FIELDS, withAnnotations } from './conversion.ts'
 import { namesInVersions } from './default-name.ts'
 import { jsonPatch } from './json-patch.ts'
 import { type Rounded, roundLargeIntegers } from './large-integers.ts'
-import { type DefinedResource, refinementProblems } from './refinements.ts'
+import { refinementProblems } from './refinements.ts'
 import { type ReviewContext, reviewHandler } from './review.ts'
 import type { Webhook } from './webhook.ts'
 
@@ -173,13 +173,29 @@ async function runMutate(review: Review, context: AdmissionContext): Promise<Out
     const json = restore(parseJSON(stringifyJSON(value.object))) as KubeObject
     const edited = withAnnotations(json, savedAnnotations(stored.object!))
     if (deepEqual(edited, stored.object)) return {}
-    return { patch: jsonPatch(request.object, await convert(review, edited, request.object!.apiVersion!)) }
+    const patched = await convert(review, edited, request.object!.apiVersion!)
+    return { problems: await problemsHiddenByDefaults(review, patched), patch: jsonPatch(request.object, patched) }
   } catch (error) {
     // The API server validates after it mutates, so a function may have failed because the object is invalid.
     const problems = denials.length > 0 ? denials : await schemaProblems(review)
     if (problems.length === 0) throw error
     return { problems }
   }
+}
+
+/**
+ * After a patch, the API server applies the defaults of the version that it sent, and then converts back. Such a default must
+ * not supply a field that the written version requires. Other problems are left to validation, as a later webhook may fix them.
+ */
+async function problemsHiddenByDefaults(review: Review, patched: KubeObject): Promise<readonly AdmissionProblem[]> {
+  const { request } = review
+  const defaulted = conversionOf(review)?.withDefaults(patched) ?? patched
+  if (patched.apiVersion?.endsWith(`/${request.requestKind?.version}`) || deepEqual(defaulted, patched)) return []
+  const check = (object: KubeObject): Promise<readonly AdmissionProblem[]> =>
+    schemaProblems({ ...review, request: { ...request, object } })
+  const problems = await check(patched)
+  const remaining = problems.length > 0 ? await check(defaulted) : []
+  return problems.filter(({ field }) => !remaining.some((other) => other.field === field))
 }
 
 /** Checks the version that the client wrote first, because the user knows its field paths, and `toStorage` may rely on it. */
@@ -207,10 +223,13 @@ async function inVersion(review: Review, version: string | undefined): Promise<O
   return { object: await one(review.request.object), oldObject: await one(review.request.oldObject) }
 }
 
-async function convert({ defined, onError }: Review, object: KubeObject, apiVersion: string): Promise<KubeObject> {
-  if (!defined || object.apiVersion === apiVersion) return object
-  const { conversionWebhook } = defined as DefinedResource & { conversionWebhook?: ConversionWebhook }
-  return conversionWebhook ? conversionWebhook.convert(object, apiVersion, onError) : { ...object, apiVersion }
+async function convert(review: Review, object: KubeObject, apiVersion: string): Promise<KubeObject> {
+  if (!review.defined || object.apiVersion === apiVersion) return object
+  return conversionOf(review)?.convert(object, apiVersion, review.onError) ?? { ...object, apiVersion }
+}
+
+function conversionOf({ defined }: Review): ResourceConversion | undefined {
+  return (defined as { conversionWebhook?: ResourceConversion } | undefined)?.conversionWebhook
 }
 
 /** Copies for a user's function. They lack the saved fields of other versions, which a function could reject or drop. */

@@ -14,9 +14,11 @@ export const SAVED_FIELDS = '.conversion.freshread.dev/'
  */
 export type Convert = (object: KubeObject, toApiVersion: string, onError: (error: Error) => void) => Promise<KubeObject>
 
-export interface ConversionWebhook extends Webhook {
-  /** Lets an admission webhook convert in process. */
+/** A defined resource's conversion webhook, with the members that its admission webhooks call in process. */
+export interface ResourceConversion extends Webhook {
   readonly convert: Convert
+  /** Returns a copy of an object with the defaults of its version. */
+  readonly withDefaults: (object: KubeObject) => KubeObject
 }
 
 interface ConversionOptions {
@@ -32,7 +34,7 @@ interface ConversionRequest {
   readonly objects: readonly KubeObject[] | null
 }
 
-export function conversionWebhook({ crd, convert }: ConversionOptions): ConversionWebhook {
+export function conversionWebhook({ crd, convert }: ConversionOptions): Webhook {
   const convertOne = async (
     object: KubeObject,
     toApiVersion: string,
@@ -52,7 +54,6 @@ export function conversionWebhook({ crd, convert }: ConversionOptions): Conversi
   }
 
   return {
-    convert,
     path: `/convert/${crd}`,
     registration: { type: 'conversion', crd },
     fetch: reviewHandler<ConversionRequest>({

@@ -2,7 +2,8 @@ import { isRecord } from '../../../lib/validate.ts'
 import { type Node, mapValues, schemaOfField } from './nodes.ts'
 
 /**
- * Returns a copy of a value with its missing fields filled in, at any depth.
+ * Returns a copy of a value with its missing fields filled in, at any depth. Like the server, it counts null as missing
+ * unless the field is nullable.
  *
  * @param valueFor returns the value of a missing field, or `undefined` to leave it out
  */
@@ -11,10 +12,12 @@ export function fill(value: unknown, schema: Node, valueFor: (field: Node, isReq
   if (Array.isArray(value)) return value.map((item) => fill(item, items, valueFor))
   if (!isRecord(value)) return value
   const added = Object.entries(properties)
-    .filter(([name]) => !Object.hasOwn(value, name))
+    .filter(([name, { nullable }]) => !Object.hasOwn(value, name) || (Object(value)[name] === null && !nullable))
     .map(([name, field]) => [name, valueFor(field, required.includes(name))] as const)
     .filter(([, field]) => field !== undefined)
-  return mapValues({ ...Object.fromEntries(added), ...value }, (field, name) =>
+  const filled = Object.fromEntries(added)
+  // The added fields come first, as in the manifests of earlier releases.
+  return mapValues({ ...filled, ...value, ...filled }, (field, name) =>
     fill(field, schemaOfField(schema, name), valueFor),
   )
 }
