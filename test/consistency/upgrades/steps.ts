@@ -26,11 +26,11 @@ export const STEPS: Readonly<Record<string, (upgrade: Upgrade) => Promise<void>>
     upgrade.settings.version = 'v2'
   },
 
-  async 'a removal before the migration stops at the first pod'(upgrade) {
+  async 'a removal before the migration is refused and reported'(upgrade) {
     await refusedRollOut(upgrade, 'removal', /storedVersions/, /stored as v1, which defineResource lacks/)
   },
 
-  async 'so does an unserved version without its conversion'(upgrade) {
+  async 'so is an unserved version without its conversion'(upgrade) {
     await refusedRollOut(
       upgrade,
       'unserved',
@@ -74,11 +74,9 @@ async function rollOut(upgrade: Upgrade, release: ReleaseName): Promise<void> {
 
 async function refusedRollOut(upgrade: Upgrade, release: ReleaseName, refusal: RegExp, message: RegExp): Promise<void> {
   assert.match((await upgrade.apply(release)).join(), refusal)
-  const pod = upgrade.startPod(release)
-  await waitFor('The message', () => pod.log.some((line) => line.includes('this replica is not ready')))
-  assert.match(pod.log.join('\n'), message)
-  await sleep(1000)
-  assert.equal(await pod.isReady(), false)
+  // The Service must not call this pod, because it cannot convert the old objects.
+  const pod = upgrade.startPod(release, { isReady: false })
+  await waitFor('The message', () => message.test(pod.log.join('\n')))
   await upgrade.cluster.stopPod(pod, 'SIGTERM')
   assert.deepEqual(await upgrade.apply('storage'), [])
 }

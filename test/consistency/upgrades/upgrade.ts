@@ -29,7 +29,7 @@ export class Upgrade {
   async install(from: string | undefined): Promise<void> {
     this.#build(from)
     await this.cluster.start(await this.#manifests('first'))
-    for (const slot of [0, 1]) await this.#untilCalled(this.startPod('first', slot))
+    for (const slot of [0, 1]) await this.#untilCalled(this.startPod('first', { slot }))
     if (from) this.#build()
   }
 
@@ -61,8 +61,9 @@ export class Upgrade {
     }
   }
 
-  startPod(release: ReleaseName, slot: number = this.#freeSlot()): Pod {
-    return this.cluster.startPod(slot, this.#program, { RELEASE: release })
+  startPod(release: ReleaseName, options: { readonly slot?: number; readonly isReady?: boolean } = {}): Pod {
+    const { slot = this.#freeSlot(), isReady = true } = options
+    return this.cluster.startPod(slot, this.#program, { RELEASE: release, READY: String(isReady) })
   }
 
   /** Returns the number of requests, or throws if a write fails, an invalid one succeeds or a value changes. */

@@ -5,7 +5,6 @@ import { type Problem, SUPERVISE, type SupervisedRun, type Supervision } from '.
 import { delay, startTimer, systemClock } from '../lib/clock.ts'
 import { abortable, withDeadline } from '../lib/deadline.ts'
 import { problemsOf } from './controller-health.ts'
-import { CrdChecks } from './crd-checks.ts'
 import { DeniedKeys } from './denied-keys.ts'
 import { Elections } from './elections.ts'
 import { lead } from './leadership.ts'
@@ -15,6 +14,7 @@ import { type OperatorSettings, type WebhookSettings, nameControllers } from './
 import { keepRechecking } from './permission-rechecks.ts'
 import { ProbeCallbacks } from './probe-callbacks.ts'
 import { serveProbes } from './probe-server.ts'
+import { checkStoredVersions } from './stored-versions.ts'
 import type { WebhookServer } from './webhook-server.ts'
 import { Workload } from './workload.ts'
 
@@ -31,7 +31,6 @@ export class Operator {
   readonly #cache = new KubeCache()
   readonly #elections: Elections
   readonly #workload: Workload
-  readonly #crdChecks: CrdChecks
   readonly #shutdown = new AbortController()
   /** Ends the controllers' runs, after their work has been drained. */
   readonly #runsEnded = new AbortController()
@@ -48,7 +47,6 @@ export class Operator {
     this.#settings = settings
     this.#kube = kube
     this.#elections = new Elections(kube, settings)
-    this.#crdChecks = new CrdChecks(settings, kube, this.#shutdown.signal)
     this.#workload = new Workload({
       kube,
       shards,
@@ -77,6 +75,7 @@ export class Operator {
       if (this.#settings.webhookServer) webhookServer = await this.#serveWebhooks(this.#settings.webhookServer, metrics)
       if (metrics) closeServer = await this.#serveProbes(port!, metrics)
       await this.#startControllers(metrics)
+      void checkStoredVersions(this.#kube, this.#settings.webhooks ?? [], this.#shutdown.signal)
       if (metrics) void keepRechecking(this.#kube, () => this.#problems(), this.#shutdown.signal)
       await this.#waitForSync()
       const leading = this.#lead()
@@ -159,8 +158,6 @@ export class Operator {
     const { signal } = this.#shutdown
     signal.throwIfAborted()
     const created = Promise.resolve(this.#settings.controllers({ kube: this.#kube, cache: this.#cache }))
-    // Before the first probe. An asynchronous function may use further resources, which are checked below.
-    this.#crdChecks.start()
     const admit = (key: string): AbortSignal | undefined => this.#workload.admit(key)
     const isOurs = (key: string): boolean => admit(key) !== undefined
     const transitions = (): Promise<void>[] => this.#elections.transitions.pending()
@@ -168,7 +165,6 @@ export class Operator {
     const cancelTimer = startTimer(this.#kube.session.options.clock, () => (this.#isStartStuck = true), syncTimeoutMs)
     const controllers = await abortable(created, signal).finally(cancelTimer)
     this.#isStartStuck = false
-    this.#crdChecks.start()
     for (const [name, controller] of nameControllers(controllers, this.#settings.webhookServer !== undefined)) {
       const observer = metrics?.observerOf(name)
       const log = controllerLog(name, this.#settings.logger)
@@ -228,7 +224,6 @@ export class Operator {
   #problemsForProbes(): Problem[] {
     // The API server calls only ready pods, and a source may need a webhook in order to recover.
     const problems = this.#settings.webhookServer ? this.#problems().map(withoutReadiness) : this.#problems()
-    problems.push(...this.#crdChecks.problems())
     if (this.#shutdown.signal.aborted) problems.push({ message: 'shutting down', fails: ['readyz'] })
     return problems
   }

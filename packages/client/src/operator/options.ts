@@ -53,7 +53,6 @@ export interface OperatorOptions {
    * | A watch is failing, or reconciles have waited 30 seconds for one | 200 | 503 | 503 |
    * | The sources are still loading, or the operator is shutting down | 200 | 200 | 503 |
    * | The last request for a Lease failed, or one of `readyChecks` fails | 200 | 200 | 503 |
-   * | A CRD sends this operator conversions that its `defineResource` lacks | 200 | 200 | 503 |
    * | The last reconcile of some key threw the `KubeError` of a missing permission | 200 | 200 | 503 |
    * | The watch of one namespace fails, in a view with `namespaceSelector` | 200 | 200 | 200 |
    *
@@ -184,12 +183,12 @@ export interface OperatorOptions {
    * are logged. An operator with only webhooks, and no `onLeader`, uses no Lease.
    *
    * A cache may need a conversion webhook in order to sync, and the API server calls only ready pods. With webhooks,
-   * `/readyz` therefore fails only for `readyChecks`, for missing conversions and during the shutdown. Its response still
-   * lists other problems.
+   * `/readyz` therefore fails only for `readyChecks` and during the shutdown. Its response still lists other problems.
    *
    * During a rollout, the configurations from `operatorManifests` may list a webhook that this replica lacks. If it
    * reviews the same requests as one that they do not list, it counts as renamed, and that one runs. If it is new or
-   * removed, the request is admitted, with a warning for the user and in the log. When in doubt, the request fails.
+   * removed, the request is admitted, with a warning for the user and in the log. When in doubt, the request fails, as it
+   * does for a webhook that was passed to this release's `operatorManifests` but not to `runOperator`.
    */
   readonly webhooks?: readonly ServedWebhook[] | undefined
   /**

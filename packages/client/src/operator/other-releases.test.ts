@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { expectWarning } from '../../../../test/setup/warnings.ts'
 import { operatorCluster } from '../../test/operator-cluster.ts'
 import { admissionReview } from '../../test/reviews.ts'
@@ -78,6 +78,17 @@ test.each<[string, Webhook[], Webhook[]]>([
 ])('neither admits nor guesses with %s', async (_, own, registered) => {
   const { at } = await replica(own, registered)
   expect(await at('new')).toBeUndefined()
+})
+
+test('does not admit for a webhook that its own release registers', async () => {
+  const webhooks = [policy('a'), policy('b')]
+  const manifests = operatorManifests({ name: 'policies', namespace: 'ops', image: 'a', webhooks })
+  const { env } = manifests.find((object) => object.kind === 'Deployment')!.spec!.template.spec!.containers[0]!
+  for (const { name, value } of env!) vi.stubEnv(name, value)
+  onTestFinished(() => void vi.unstubAllEnvs())
+  const { at } = await replica([policy('a')], [...webhooks, policy('c')])
+  expect(await at('b')).toBeUndefined()
+  expect(await at('c')).toBeDefined()
 })
 
 test('does not admit if it may not read its configurations', async () => {

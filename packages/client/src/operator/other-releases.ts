@@ -9,7 +9,8 @@
  * | They review the same requests as the entry | It was renamed | That webhook's |
  * | Any other | Unknown: admitting could skip a policy that both releases have | 404 |
  *
- * A path without an entry also gets 404, as does every path if the operator may not read its configurations.
+ * A path without an entry also gets 404, as does every path if the operator may not read its configurations. So does a
+ * path that the replica's own manifests register: it is missing by mistake, and admitting would turn its policy off for good.
  */
 import { isDeepStrictEqual } from 'node:util'
 import type { KubeClient } from '../api/kube-client.ts'
@@ -17,6 +18,7 @@ import { isNotFound, isRefusal } from '../api/kube-error.ts'
 import type { LabelSelector, ValidatingWebhook } from '../api/types/objects.generated.ts'
 import { failureResponse } from '../lib/failure-response.ts'
 import { messageOf } from '../lib/platform.ts'
+import { WEBHOOK_PATHS_VARIABLE } from '../lib/registered-webhooks.ts'
 import type { OperatorSettings, ServedWebhook } from './options.ts'
 import { withOwnSession } from './own-session.ts'
 
@@ -40,6 +42,7 @@ export class OtherReleases {
 
   /** @param host the request's Host header, which names the Service */
   async webhookAt(path: string, host = ''): Promise<ServedWebhook | undefined> {
+    if (process.env[WEBHOOK_PATHS_VARIABLE]?.split(' ').includes(path)) return undefined
     const { name, leaderElection } = this.#settings
     const namespace = leaderElection?.namespace ?? this.#kube.namespace ?? 'default'
     // operatorManifests names the configurations after the Service.

@@ -1,3 +1,4 @@
+import { WEBHOOK_PATHS_VARIABLE } from '../../lib/registered-webhooks.ts'
 import type { Container, PodSpec } from '../../types.ts'
 import { type OperatorManifest, labelsOf, namespacedMetadata } from './manifest.ts'
 import { type OperatorManifestsOptions, usesWebhooks } from './options.ts'
@@ -20,6 +21,10 @@ export function deploymentOf(operator: OperatorManifestsOptions): OperatorManife
     container.volumeMounts = [{ name: 'certificate', mountPath: CERTIFICATE_FOLDER, readOnly: true }]
     pod.volumes = [{ name: 'certificate', secret: { secretName: secretNameOf(operator) } }]
   }
+  const paths = (operator.webhooks ?? []).flatMap(({ path, registration }) =>
+    registration.type === 'conversion' ? [] : path,
+  )
+  if (paths.length > 0) container.env.push({ name: WEBHOOK_PATHS_VARIABLE, value: paths.join(' ') })
   return {
     apiVersion: 'apps/v1',
     kind: 'Deployment',
@@ -32,7 +37,7 @@ export function deploymentOf(operator: OperatorManifestsOptions): OperatorManife
   }
 }
 
-function containerOf(image: string): Container & Required<Pick<Container, 'ports'>> {
+function containerOf(image: string): Container & Required<Pick<Container, 'ports' | 'env'>> {
   return {
     name: 'operator',
     image,

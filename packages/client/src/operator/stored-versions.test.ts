@@ -17,12 +17,12 @@ const Both = defineResource({
 })
 const Last = defineResource({ ...names, versions: { v2: { spec } } })
 
-/** Starts an operator that uses `resource`, while v1 and v2 are stored and the Service `service` converts them. */
-async function start(resource: { client(kube: KubeClient): unknown }, { service = 'op', status = 200 } = {}) {
+/** Starts an operator that uses `resource`, while v1 and v2 are stored. */
+async function start(resource: { client(kube: KubeClient): unknown }, { status = 200 } = {}) {
   allowWarning('configures a webhook, but webhooks are disabled')
   const cluster = operatorCluster()
   const install = async (options: object) => {
-    const manifests = operatorManifests({ name: service, namespace: 'ops', image: 'a', ...options })
+    const manifests = operatorManifests({ name: 'op', namespace: 'ops', image: 'a', ...options })
     await cluster.run(cluster.admin.apply(manifests.find(({ kind }) => kind === 'CustomResourceDefinition')!))
   }
   await install({ resources: [First] })
@@ -37,34 +37,22 @@ async function start(resource: { client(kube: KubeClient): unknown }, { service 
     return [controllerOf(context)]
   }
   const { get } = await serveReplica(cluster, { controllers }, process)
-  return { ...cluster, install, get, warnings: process.warnings }
+  return { get, warnings: process.warnings }
 }
 
-test('says that a stored version is missing, and is not ready until the CRD has dropped it', async () => {
-  const { get, warnings, admin, run, install, clock } = await start(Last)
-  expect(warnings[0]).toMatch(/disks.example.com may still have objects stored as v1.*migrateStorage/)
-  expect(await get('/readyz')).toMatch(/^503 .*needs conversions between v1 and v2/s)
-  expect(await get('/livez')).toMatch(/^200/)
-
-  const crds = admin.resource('apiextensions.k8s.io/v1', 'customresourcedefinitions')
-  await run(crds.status.patch('disks.example.com', { status: { storedVersions: ['v2'] } }))
-  await install({ resources: [Last] })
-  await clock.step(6000)
+test('says that a stored version is missing, and stays ready', async () => {
+  const { get, warnings } = await start(Last)
+  expect(warnings).toEqual([
+    expect.stringMatching(/disks.example.com may still have objects stored as v1.*migrateStorage/),
+  ])
   expect(await get('/readyz')).toBe('200 ok\n')
 })
 
 test('says that a stored version is unserved and has lost its conversion', async () => {
   allowWarning('Disk v1 is not served')
   const versions = { v1: { spec, served: false }, v2: { spec } }
-  const { get, warnings } = await start(defineResource({ ...names, storage: 'v2', versions }))
-  expect(warnings[0]).toMatch(/stored as v1, which has no conversion functions/)
-  expect(await get('/readyz')).toMatch(/^503/)
-})
-
-test('only warns if another operator converts the resource', async () => {
-  const { get, warnings } = await start(Last, { service: 'other' })
-  expect(warnings).toEqual([expect.stringContaining('stored as v1')])
-  expect(await get('/readyz')).toBe('200 ok\n')
+  const { warnings } = await start(defineResource({ ...names, storage: 'v2', versions }))
+  expect(warnings).toEqual([expect.stringMatching(/stored as v1, which has no conversion functions/)])
 })
 
 test.each([

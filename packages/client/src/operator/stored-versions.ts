@@ -1,0 +1,48 @@
+// The API server refuses a CRD that drops a stored version, but the Deployment beside it is applied all the same. Its new
+// replicas cannot convert the old objects, so they say so.
+import type { KubeClient } from '../api/kube-client.ts'
+import { isNotFound, isRefusal } from '../api/kube-error.ts'
+import type { CustomResourceDefinition } from '../api/types/objects.generated.ts'
+import { messageOf } from '../lib/platform.ts'
+import { type UsedResource, resourcesUsedBy } from '../lib/resource-uses.ts'
+import { withOwnSession } from './own-session.ts'
+
+const TIMEOUT_MS = 5000
+
+interface Version {
+  readonly served?: boolean
+  readonly toStorage?: unknown
+}
+
+/** Compares each defined resource that the webhooks or the client use with its CRD. It only warns, and never rejects. */
+export async function checkStoredVersions(
+  kube: KubeClient,
+  webhooks: readonly object[],
+  signal: AbortSignal,
+): Promise<void> {
+  const { warn } = kube.session.options
+  for (const [name, resource] of new Map([...webhooks, kube].flatMap((user) => [...resourcesUsedBy(user)]))) {
+    try {
+      const crd = await withOwnSession(kube)
+        .resource('apiextensions.k8s.io/v1', 'customresourcedefinitions')
+        .get(name, { signal, timeoutMs: TIMEOUT_MS })
+      for (const message of warningsFor(crd, resource)) warn(`FreshRead: ${message}`)
+    } catch (error) {
+      // The permission is optional, and a controller reports a missing CRD itself.
+      if (signal.aborted || isRefusal(error) || isNotFound(error)) continue
+      warn(`FreshRead: cannot check the stored versions of ${name}: ${messageOf(error)}`)
+    }
+  }
+}
+
+function warningsFor({ metadata, status }: CustomResourceDefinition, { versions }: UsedResource): string[] {
+  const stored = status?.storedVersions ?? []
+  return stored.flatMap((name) => {
+    const version: Version | undefined = Object.hasOwn(versions, name) ? versions[name] : undefined
+    const fact = `${metadata?.name} may still have objects stored as ${name}`
+    const remedy = `Restore ${name} with its schema and conversion functions, and run migrateStorage() before you remove it`
+    if (!version) return [`${fact}, which defineResource lacks. ${remedy}`]
+    if (version.served !== false || version.toStorage || stored.length === 1) return []
+    return [`${fact}, which has no conversion functions, so they may be read without their fields. ${remedy}`]
+  })
+}
