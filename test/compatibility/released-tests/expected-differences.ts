@@ -264,4 +264,21 @@ export const expectedDifferences: readonly ExpectedDifference[] = [
     before: "'secrets').delete('a'))).rejects.toMatchObject({ code: 403 })",
     after: "'secrets').delete('a'))).rejects.toMatchObject({ code: 404 })",
   },
+  {
+    release: 'v0.1.0',
+    file: 'packages/client/src/extension/resource/define-resource.test.ts',
+    kind: 'new warning',
+    reason: 'An unserved version without conversion functions could silently hide the fields of stored objects.',
+    before: "deprecated and unserved versions', () => {",
+    after:
+      "deprecated and unserved versions', async () => {\n  (await import('../../../../../test/setup/warnings.ts')).allowWarning('is not served')",
+  },
+  {
+    release: 'v0.1.0',
+    file: 'packages/client/src/extension/webhooks/admission.test.ts',
+    kind: 'corrected result',
+    reason: 'A webhook failed every write while its rules named another version of the resource, as during a rollout.',
+    before: "v2' })\n    expect(await review(schemas, { object }, { onError: () => {} })).toMatchObject(FAILED)",
+    after: "v2' })\n    expect(await review(schemas, { object })).toMatchObject({ status: { code: 422 } })",
+  },
 ]
