@@ -70,6 +70,18 @@ test.each(['the manifests', 'the pods'])('no write fails and no value changes if
   expect((await release4.Volume.client(kube).list().all()).items).toHaveLength(3)
 })
 
+test('a CRD without a conversion webhook is accepted once the injected CA is removed', async () => {
+  const { kube, rollOut } = await start()
+  for (const release of [release1, release2, release3]) await rollOut(release)
+  await migrateStorage(kube, release3.Volume)
+  const applyPlain = () => kube.apply(release4.Volume.crd, { fieldManager: 'kubectl' })
+  await expect(applyPlain()).rejects.toThrow('webhookClientConfig: Forbidden')
+  await kube
+    .resource('apiextensions.k8s.io/v1', 'customresourcedefinitions')
+    .patch('volumes.example.com', { spec: { conversion: { webhook: { clientConfig: { caBundle: null } } } } })
+  await expect(applyPlain()).resolves.toBeDefined()
+})
+
 test('the server refuses the removal before the migration', async () => {
   const { apply, rollOut } = await start()
   for (const release of [release1, release2, release3]) await rollOut(release)

@@ -1,57 +1,23 @@
 // Writes through two versions must not invent or erase a value. `KUBE_API=http://127.0.0.1:18080` uses a real server.
-import { afterAll, afterEach, describe, expect, test } from 'vitest'
+import { afterAll, afterEach, assert, describe, expect, test } from 'vitest'
 import { z } from 'zod'
-import { type Webhook, admissionWebhook, defineResource } from '../src/extension.ts'
-import { startWebhookCluster, uniqueName } from './webhook-cluster.ts'
+import {
+  type Release,
+  type Spec,
+  cluster,
+  image,
+  install,
+  keyed,
+  label,
+  metadata,
+  same,
+  stamp,
+} from './two-versions.ts'
 
-const cluster = await startWebhookCluster()
 afterEach(() => cluster.reset())
 afterAll(() => cluster.close())
 
-const metadata = { name: 'a' }
-const label = { metadata: { labels: { touched: 'yes' } } }
 const user = { fieldManager: 'user' }
-const status = z.object({ ok: z.boolean().optional() })
-const image = z.string()
-const keyed = (item: z.ZodObject, ...keys: string[]) =>
-  z.array(item).meta({ 'x-kubernetes-list-type': 'map', 'x-kubernetes-list-map-keys': keys })
-
-// oxlint-disable-next-line typescript/no-explicit-any -- each test has its own schemas
-type Spec = Record<string, any>
-interface Release {
-  v1: z.ZodRawShape
-  v2: z.ZodRawShape
-  to: (spec: Spec) => Spec
-  from: (spec: Spec) => Spec
-  mutate?: (object: { spec: Spec; metadata: Spec }) => void
-  group?: string
-}
-
-async function install({ v1, v2, to, from, mutate, group = `${uniqueName()}.example.com` }: Release) {
-  const App = defineResource({
-    group,
-    kind: 'App',
-    plural: 'apps',
-    storage: 'v1',
-    versions: {
-      v1: { spec: z.object(v1), status },
-      v2: {
-        spec: z.object(v2),
-        status,
-        toStorage: ({ spec }) => ({ spec: to(spec) }),
-        fromStorage: ({ spec }) => ({ spec: from(spec) }),
-      },
-    },
-  })
-  const admission: Webhook[] = mutate ? [admissionWebhook({ for: App, mutate }), admissionWebhook({ for: App })] : []
-  await cluster.install(App.crd, [App.conversionWebhook, ...admission])
-  const namespace = 'default'
-  return {
-    group,
-    v1: App.client(cluster.kube, { namespace }),
-    v2: App.client(cluster.kube, { namespace, version: 'v2' }),
-  }
-}
 
 /** Applies two manifests, while a manager of the other version makes the server convert parts of the object. */
 async function applyTwice(release: Release, version: 'v1' | 'v2', first: Spec, second: Spec) {
@@ -66,8 +32,6 @@ async function applyTwice(release: Release, version: 'v1' | 'v2', first: Spec, s
 }
 
 const access = z.enum(['Public', 'Private'])
-const same = (spec: Spec) => spec
-const stamp = (object: { metadata: Spec }) => void (object.metadata.annotations = { seen: 'yes' })
 
 describe.each<[string, Release]>([
   ['copied', { v1: { image, access: access.optional() }, v2: { image, access }, to: same, from: same }],
@@ -205,6 +169,11 @@ describe('a value that a refinement rejects', () => {
     })
   })
 
+  test('is denied even if mutate changes the field that it was converted to', async () => {
+    const { v2 } = await install({ ...lenient, mutate: ({ spec }) => void (spec.seconds = Math.max(spec.seconds, 60)) })
+    await expect(v2.create({ metadata, spec: { keep: '30d' } })).rejects.toThrow('spec.keep: is not a duration')
+  })
+
   test('is named if toStorage throws for it', async () => {
     const { v2 } = await install(duration((text) => Number(/^(\d+)s$/.exec(text)![1])))
     await expect(v2.create({ metadata, spec: { keep: '30d' } })).rejects.toThrow('spec.keep: is not a duration')
@@ -216,6 +185,111 @@ describe('a value that a refinement rejects', () => {
     await v1.patch('a', { spec: { seconds: 5 } })
     expect((await v2.get('a')).spec).toEqual({ keep: '5s' })
   })
+})
+
+test('a value of the wrong type is not converted into a valid one', async () => {
+  const { v2 } = await install({
+    v1: { access },
+    v2: { public: z.boolean() },
+    to: (spec) => ({ access: spec.public ? 'Public' : 'Private' }),
+    from: (spec) => ({ public: spec.access === 'Public' }),
+    mutate: stamp,
+  })
+  await expect(v2.create({ metadata, spec: { public: 'false' } })).rejects.toMatchObject({ code: 422 })
+})
+
+test('a list that is stored as a map keeps its order', async () => {
+  const { v2 } = await install({
+    v1: { env: z.record(image, image) },
+    v2: { env: z.array(z.object({ name: image, value: image })) },
+    to: (spec) => ({ env: Object.fromEntries(spec.env.map(({ name, value }: Spec) => [name, value])) }),
+    from: (spec) => ({ env: Object.entries(spec.env).map(([name, value]) => ({ name, value })) }),
+  })
+  const env = ['HOST', 'DSN'].map((name) => ({ name, value: 'a' }))
+  expect((await v2.create({ metadata, spec: { env } })).spec).toEqual({ env })
+})
+
+test('an edit of the only item that the other version shows keeps the rest of the list', async () => {
+  const { v1, v2 } = await install({
+    v1: { port: z.int() },
+    v2: { backends: z.array(z.object({ port: z.int(), tls: z.boolean().optional() })) },
+    to: (spec) => ({ port: spec.backends[0]?.port ?? 0 }),
+    from: (spec) => ({ backends: [{ port: spec.port }] }),
+  })
+  await v2.create({ metadata, spec: { backends: [{ port: 1, tls: true }, { port: 2 }] } })
+  await v1.patch('a', { spec: { port: 9 } })
+  expect((await v2.get('a')).spec).toEqual({ backends: [{ port: 9, tls: true }, { port: 2 }] })
+})
+
+test('a write fails if a saved value could belong to several edited items', async () => {
+  const item = z.object({ host: image, port: z.int() })
+  const { v1, v2 } = await install({
+    v1: { to: z.array(item.extend({ token: image.optional() })) },
+    v2: { to: z.array(item) },
+    to: same,
+    from: (spec) => ({ to: spec.to.map(({ host, port }: Spec) => ({ host, port })) }),
+  })
+  await v1.create({ metadata, spec: { to: ['a', 'b'].map((host) => ({ host, port: 1, token: host })) } })
+  const to = [
+    { host: 'b', port: 2 },
+    { host: 'c', port: 1 },
+  ]
+  await expect(v2.patch('a', { spec: { to } })).rejects.toThrow('cannot restore spec.to')
+})
+
+test('a webhook validates the fields that a client sets through their annotation', async () => {
+  const only = (spec: Spec) => ({ image: spec.image })
+  const { v1, v2 } = await install({
+    v1: { image },
+    v2: { image, size: z.int().max(5).optional() },
+    to: only,
+    from: only,
+    mutate() {},
+  })
+  await v2.create({ metadata, spec: { image: 'a', size: 3 } })
+  const annotations = JSON.parse(JSON.stringify((await v1.get('a')).metadata.annotations).replace(':3', ':999'))
+  await expect(v1.patch('a', { metadata: { annotations } })).rejects.toMatchObject({ code: 422 })
+})
+
+describe('the functions decide', () => {
+  test('an optional field that fromStorage computes or supplies', async () => {
+    const { v2 } = await install({
+      v1: { host: image },
+      v2: { host: image, url: image.optional(), tier: image.optional() },
+      to: ({ host }) => ({ host }),
+      from: ({ host }) => ({ host, url: `https://${host}`, tier: 'basic' }),
+    })
+    expect((await v2.create({ metadata, spec: { host: 'a' } })).spec).toEqual({
+      host: 'a',
+      url: 'https://a',
+      tier: 'basic',
+    })
+    const { spec } = await v2.patch('a', { spec: { host: 'b', tier: 'pro' } })
+    expect(spec).toEqual({ host: 'b', url: 'https://b', tier: 'pro' })
+  })
+
+  test('a large value that they normalise', async () => {
+    const { v2 } = await install({
+      v1: { image },
+      v2: { image },
+      to: (spec) => ({ image: spec.image.trim() }),
+      from: same,
+    })
+    const text = 'x'.repeat(300_000)
+    expect((await v2.create({ metadata, spec: { image: `${text} ` } })).spec.image).toBe(text)
+  })
+})
+
+test('a stored value that toStorage rejects can be repaired through that version', async () => {
+  const { v1, v2 } = await install({
+    v1: { size: z.int(), note: image.optional() },
+    v2: { size: z.int() },
+    to: ({ size }) => (size > 10 ? assert.fail('at most 10') : { size }),
+    from: ({ size }) => ({ size }),
+  })
+  await v1.create({ metadata, spec: { size: 50, note: 'hi' } })
+  await v2.patch('a', { spec: { size: 5 } })
+  expect((await v1.get('a')).spec).toEqual({ size: 5, note: 'hi' })
 })
 
 describe('a field that the other version lacks', () => {

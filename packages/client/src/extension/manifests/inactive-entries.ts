@@ -21,15 +21,13 @@ export function inactiveEntries(
   const defined = (operator.resources ?? []).filter((resource) => 'storage' in resource)
   const defaults = defined.flatMap(({ crd }) => {
     const { group, names } = crd.spec
-    const versions = adjacentVersions(crd)
+    const usual = usualVersions(crd)
+    const versions = [...new Set([...usual, ...crd.spec.versions.map(({ name }) => name)])]
     const own = active.filter(
       ({ rules: [rule] = [] }) => rule?.apiGroups?.[0] === group && rule.resources?.[0]?.split('/')[0] === names.plural,
     )
     return [
-      // Only stable versions, because their entries can stay after the version has been removed.
-      ...versions
-        .filter((version) => /^v\d$/.test(version))
-        .map((version) => defaultName(verb, { group, version, resource: names.plural })),
+      ...usual.map((version) => defaultName(verb, { group, version, resource: names.plural })),
       ...own.flatMap((webhook) => namesInVersions(verb, webhook, versions)),
     ]
   })
@@ -43,10 +41,17 @@ export function inactiveEntries(
     }))
 }
 
-/** The CRD's versions, and the stable versions before them, which an earlier release may have had. */
-function adjacentVersions({ spec }: CustomResourceDefinition): string[] {
-  const names = spec.versions.map(({ name }) => name)
-  // A version such as v20240101 is a date, and does not count its predecessors.
-  const newest = Math.max(...names.map((name) => Number(/^v(\d)(?!\d)/.exec(name)?.[1] ?? 1)))
-  return [...new Set([...Array.from({ length: newest - 1 }, (_, index) => `v${index + 1}`), ...names])]
+/**
+ * The usual versions up to the CRD's newest, which an earlier release may have had. The list only grows with later releases,
+ * so an entry stays after its version has been removed.
+ */
+function usualVersions({ spec }: CustomResourceDefinition): string[] {
+  const usual = Array.from({ length: 9 }, (_, index) =>
+    ['alpha1', 'beta1', ''].map((level) => `v${index + 1}${level}`),
+  ).flat()
+  // A version such as v20240101 is a date, and has no place in the list.
+  const places = spec.versions.map(({ name }) =>
+    usual.indexOf(name.replace(/(alpha|beta)\d+$/, (_, level: string) => `${level}1`)),
+  )
+  return usual.slice(0, Math.max(...places) + 1)
 }

@@ -200,19 +200,19 @@ describe('for the next release', () => {
     })!.webhooks!.map(({ name, rules }) => (rules ? name : `(${name})`))
 
   test.each([
-    [['v1'], ['validate.disks.v1.example.com']],
+    [['v1alpha1'], []],
+    [['v1'], ['v1alpha1', 'v1beta1']],
+    [['v2'], ['v1alpha1', 'v1beta1', 'v1', 'v2alpha1', 'v2beta1']],
     [
-      ['v1', 'v2'],
-      ['validate.disks.v1.example.com', '(validate.disks.v2.example.com)'],
+      ['v1', 'v2alpha2'],
+      ['v1alpha1', 'v1beta1', 'v2alpha1', 'v2alpha2'],
     ],
-    [['v2'], ['validate.disks.v2.example.com', '(validate.disks.v1.example.com)']],
-    [
-      ['v1beta1', 'v1alpha1'],
-      ['validate.disks.v1beta1.example.com', '(validate.disks.v1alpha1.example.com)'],
-    ],
-    [['v20240101'], ['validate.disks.v20240101.example.com']],
-  ])('the versions %j have inactive entries beside that of 0.1.0', ([storage, ...others], expected) => {
-    expect(entries(define(storage!, ...others))).toEqual(expected)
+    [['v20240101'], []],
+  ])('the versions %j have inactive entries beside that of 0.1.0', ([storage, ...others], inactive) => {
+    expect(entries(define(storage!, ...others))).toEqual([
+      `validate.disks.${storage}.example.com`,
+      ...inactive.map((name) => `(validate.disks.${name}.example.com)`),
+    ])
   })
 
   test('a webhook for a subresource has them too', () => {
@@ -221,8 +221,9 @@ describe('for the next release', () => {
 
   test('inactiveWebhooks adds the names that are not in use', () => {
     const inactiveWebhooks = { validating: ['a.example.com', 'b.example.com'], mutating: ['c.example.com'] }
-    expect(entries(define('v1beta1'), { name: 'a.example.com' }, { inactiveWebhooks })).toEqual([
+    expect(entries(define('v1alpha1'), { name: 'a.example.com' }, { inactiveWebhooks })).toEqual([
       'a.example.com',
+      '(validate.disks.v1alpha1.example.com)',
       '(b.example.com)',
     ])
   })
@@ -242,6 +243,12 @@ describe('for the next release', () => {
 
   test('a CRD with one version keeps the strategy that allows a caBundle', () => {
     expect(find('CustomResourceDefinition', { resources: [define('v2')] })?.spec.conversion?.strategy).toBe('Webhook')
+  })
+
+  test('the first version of an operator without webhooks keeps its plain CRD', () => {
+    expect(
+      find('CustomResourceDefinition', { resources: [define('v1')], webhooks: [] })?.spec.conversion,
+    ).toBeUndefined()
   })
 
   test('versions with the same schemas need no webhook', () => {

@@ -15,7 +15,7 @@ import { serviceWithCertificate } from './service.ts'
  * Standard.
  *
  * Some parts exist only so that the next release can be applied over this one. The configurations have entries without
- * rules for the default names of each resource's webhooks. A CRD with one version names a conversion webhook, which is
+ * rules for the default names of each resource's webhooks. A CRD with one version may name a conversion webhook, which is
  * never called. The operator may `get` its own CRDs and webhook configurations.
  *
  * Deleting these objects deletes the CRDs, and with them every custom resource. Delete the custom resources first, while

@@ -36,9 +36,9 @@ export interface OperatorManifestsOptions {
    * rules, so that cert-manager's CA is there before the webhook is called, and so that a
    * server-side apply need not remove an entry of which cert-manager owns a part. A name that is in use is ignored.
    *
-   * The default names of `resources` in stable versions, such as `mutate.widgets.v1.example.com`, are included already,
-   * as long as the operator has any webhook.
-   * When you remove an alpha or beta version, add the default names that had that version.
+   * As long as the operator has any webhook, the default names of `resources` are included already, such as
+   * `mutate.widgets.v1.example.com`. That covers each major version with its `alpha1` and `beta1`. When you remove another
+   * version, such as `v1alpha2`, add the default names that had it.
    */
   readonly inactiveWebhooks?: Readonly<Partial<Record<'mutating' | 'validating', readonly string[]>>> | undefined
   /**
@@ -61,7 +61,7 @@ const OWNER = 'operatorManifests'
 const WEBHOOK_NAME = /^(?=.{1,253}$)[a-z\d]([a-z\d-]*[a-z\d])?(\.[a-z\d]([a-z\d-]*[a-z\d])?){2,}$/
 const array = { expected: 'an array', test: Array.isArray }
 const webhookNames = {
-  expected: 'an array of names such as "limits.example.com"',
+  expected: 'an array of lower-case names with at least three parts, such as "limits.example.com"',
   test: (names: unknown) => Array.isArray(names) && names.every((name) => WEBHOOK_NAME.test(String(name))),
 }
 

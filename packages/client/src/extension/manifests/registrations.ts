@@ -2,7 +2,7 @@
 import type { CustomResourceDefinition, LabelSelector, ValidatingWebhook } from '../../types.ts'
 import { inactiveEntries } from './inactive-entries.ts'
 import { type OperatorManifest, clusterMetadata } from './manifest.ts'
-import type { OperatorManifestsOptions } from './options.ts'
+import { type OperatorManifestsOptions, usesWebhooks } from './options.ts'
 import { caInjectionOf, clientConfigOf } from './service.ts'
 
 const NAME_LABEL = 'kubernetes.io/metadata.name'
@@ -21,9 +21,14 @@ export function crdOf(operator: OperatorManifestsOptions, original: CustomResour
     metadata: { ...metadata, name },
     spec,
   } satisfies OperatorManifest
-  if (!spec.conversion && spec.versions.length === 1) {
+  if (
+    !spec.conversion &&
+    spec.versions.length === 1 &&
+    (usesWebhooks(operator) || !/^v1(?!\d)/.test(spec.versions[0]!.name))
+  ) {
     // An apply cannot remove the caBundle that was injected while there were more versions, and the strategy None forbids
-    // it. The API server never calls the webhook of a CRD with one version, so the Service need not exist.
+    // it. The API server never calls the webhook of a CRD with one version, so the Service need not exist. A first
+    // version of an operator without webhooks has probably never been converted, and keeps its plain CRD.
     const clientConfig = clientConfigOf(operator, `/convert/${name}`)
     spec.conversion = { strategy: 'Webhook', webhook: { conversionReviewVersions: ['v1'], clientConfig } }
     return crd

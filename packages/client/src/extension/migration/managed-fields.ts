@@ -3,16 +3,18 @@
  * object to all those versions, and fails once the CRD has lost one of them.
  *
  * Dropping such an entry would leave its fields without an owner, so that its manager's next apply could not remove them.
- * The entry is moved to the storage version instead, with the fields that have the same path there.
+ * The entry is moved to the storage version instead. It then owns the fields that have the same path there, and the fields
+ * into which the conversion functions turn its part of the object.
  */
-import { deepEqual } from '@freshread/core/apiserver'
 import type { KubeObject } from '../../index.ts'
-import { isRecord } from '../../lib/validate.ts'
 import type { ManagedFieldsEntry, ObjectMeta } from '../../types.ts'
+import { type ResourceConversion, withoutSavedFields } from '../webhooks/conversion.ts'
+import { type Fields, childOf, fieldsOf, isLeaf, ownedPart } from './owned-part.ts'
+import { type MigratedResource, schemaOf } from './resource.ts'
 
-/** The FieldsV1 format: a tree whose keys are `f:NAME`, `k:KEYS`, `v:VALUE`, `i:INDEX`, or `.` for the node itself. */
-interface Fields {
-  readonly [key: string]: Fields
+interface Parts {
+  readonly spec?: unknown
+  readonly status?: unknown
 }
 
 /**
@@ -20,7 +22,11 @@ interface Fields {
  *
  * @param kept the API versions whose entries stay as they are
  */
-export function movedManagedFields(object: KubeObject, kept: ReadonlySet<string>): ManagedFieldsEntry[] | undefined {
+export async function movedManagedFields(
+  object: KubeObject,
+  kept: ReadonlySet<string>,
+  resource: MigratedResource,
+): Promise<ManagedFieldsEntry[] | undefined> {
   const entries = (object.metadata as ObjectMeta | undefined)?.managedFields ?? []
   if (entries.every(({ apiVersion = '' }) => kept.has(apiVersion))) return undefined
   const apiVersion = object.apiVersion!
@@ -28,7 +34,7 @@ export function movedManagedFields(object: KubeObject, kept: ReadonlySet<string>
   for (const original of entries) {
     const entry = kept.has(original.apiVersion ?? '')
       ? original
-      : { ...original, apiVersion, fieldsV1: present(original.fieldsV1 as Fields | undefined, object) }
+      : { ...original, apiVersion, fieldsV1: present(await withConverted(original, object, resource), object) }
     if (!entry.fieldsV1) continue
     // Of two entries with this key, the server would keep only the last.
     const key = JSON.stringify([entry.manager, entry.operation, entry.apiVersion, entry.subresource])
@@ -38,6 +44,31 @@ export function movedManagedFields(object: KubeObject, kept: ReadonlySet<string>
   if (moved.size > 0) return [...moved.values()]
   // Without any entry, the next apply would give every field to "before-first-apply", and then conflict with it.
   return [{ ...entries[0], apiVersion, fieldsV1: { 'f:metadata': { 'f:name': {} } } }]
+}
+
+/** An entry's fields, and their equivalents in the object's version. */
+async function withConverted(
+  entry: ManagedFieldsEntry,
+  object: KubeObject,
+  resource: MigratedResource,
+): Promise<Fields> {
+  const { apiVersion = '' } = entry
+  const fields = (entry.fieldsV1 ?? {}) as Fields
+  const version = apiVersion.split('/')[1] ?? ''
+  const { convert } = (resource.conversionWebhook ?? {}) as Partial<ResourceConversion>
+  const schema = schemaOf(resource, version)
+  if (!convert || !schema) return fields
+  // The conversion webhook has logged these problems already.
+  const toVersion = (given: KubeObject, target: string): Promise<KubeObject> => convert(given, target, () => {})
+  const view = withoutSavedFields(await toVersion(object, apiVersion))
+  const convertPart = async (some: Fields): Promise<object> => {
+    const part = { spec: {}, ...(ownedPart(some, view, schema) as object), metadata: view.metadata! }
+    const { spec, status } = (await toVersion({ ...part, apiVersion, kind: view.kind! }, object.apiVersion!)) as Parts
+    return { spec, status }
+  }
+  // The functions may return some values for any object.
+  const unowned = await convertPart(fields['f:status'] ? { 'f:status': {} } : {})
+  return union(fields, fieldsOf(await convertPart(fields), unowned, schemaOf(resource, resource.storage)!))
 }
 
 /** The part of `fields` that exists in `value`, if any. */
@@ -51,24 +82,10 @@ function present(fields: Fields | undefined, value: unknown): Fields | undefined
   return children.length > 0 ? Object.fromEntries(children) : undefined
 }
 
-function childOf(value: unknown, key: string): unknown {
-  const [type, text] = [key[0], key.slice(2)]
-  if (type === 'f') return isRecord(value) && Object.hasOwn(value, text) ? Reflect.get(value, text) : undefined
-  if (!Array.isArray(value)) return undefined
-  const wanted: unknown = JSON.parse(text)
-  if (type === 'i') return value[wanted as number]
-  if (type === 'v') return value.find((item) => deepEqual(item, wanted))
-  return value.find((item) => Object.entries(wanted as object).every(([name, part]) => Object(item)[name] === part))
-}
-
 function union(a: Fields | undefined, b: Fields | undefined): Fields {
   if (!a || !b || (isLeaf(a) && isLeaf(b))) return (a ?? b)!
   // A leaf stands for the node itself.
   const [left, right] = [a, b].map((fields) => new Map(Object.entries(isLeaf(fields) ? { '.': {} } : fields)))
   const keys = new Set([...left!.keys(), ...right!.keys()])
   return Object.fromEntries(Array.from(keys, (key) => [key, union(left!.get(key), right!.get(key))]))
-}
-
-function isLeaf(fields: Fields): boolean {
-  return Object.keys(fields).length === 0
 }

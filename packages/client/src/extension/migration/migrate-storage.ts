@@ -20,14 +20,9 @@ import { withDeadline } from '../../lib/deadline.ts'
 import { messageOf } from '../../lib/platform.ts'
 import { type Rules, isRecord, ofType, validateOptions, withMethods } from '../../lib/validate.ts'
 import type { CustomResourceDefinition } from '../../types.ts'
+import { fieldsOfOtherVersions, hiddenFieldsProblem, incompleteProblem } from './losses.ts'
 import { movedManagedFields } from './managed-fields.ts'
-
-/** The part of `defineResource`'s result that a migration needs. */
-interface MigratedResource {
-  readonly storage: string
-  readonly crd: CustomResourceDefinition
-  readonly versions: Readonly<Record<string, object>>
-}
+import type { MigratedResource } from './resource.ts'
 
 interface MigrateStorageOptions {
   /** Called before the first object, and after each one. It starts at zero again if the CRD changes meanwhile. */
@@ -40,11 +35,15 @@ interface Migration extends MigrateStorageOptions {
   readonly kube: KubeClient
   readonly crd: CustomResourceDefinition
   readonly storage: string
+  readonly resource: MigratedResource
 }
 
 interface APIResourceList {
   readonly resources: readonly { readonly name: string; readonly storageVersionHash?: string }[]
 }
+
+/** Fails one object, and lets the migration continue with the next. */
+class ObjectProblem extends Error {}
 
 const OWNER = 'migrateStorage'
 const PAGE_SIZE = 100
@@ -61,13 +60,14 @@ const MAX_FAILURES = 20
  * writing, and it is safe to interrupt and to repeat.
  *
  * Each object gets an empty patch, which admission webhooks review like any other update. The `managedFields` of older
- * and unserved versions move to the storage version. A field that has another path there has no owner until it is next
- * written. A client that still writes an old version creates such entries again, so repeat the migration after it stops.
+ * and unserved versions move to the storage version. A client that still writes an old version creates such entries
+ * again, so repeat the migration after it stops. A warning names the fields that only an older version shows, because
+ * removing that version loses them.
  *
  * It needs `list` and `patch` on the resource in all namespaces, `get` on the CRD, and `patch` on the CRD's status.
  *
  * @throws Error if the cluster's CRD has another storage version, or if rewriting could lose fields
- * @throws AggregateError if the server refuses some objects. `storedVersions` is then unchanged
+ * @throws AggregateError if some objects cannot be rewritten. `storedVersions` is then unchanged
  * @example
  * ```ts
  * await migrateStorage(connect(), Volume, { onProgress: ({ done, total }) => console.log(`${done} of ${total}`) })
@@ -91,7 +91,7 @@ export async function migrateStorage(
   for (let pass = 0; pass < MAX_PASSES; pass++) {
     const crd = await crdsOf(kube).get(name, { signal })
     checkCrd(crd, resource)
-    const migration = { kube, crd, storage: resource.storage, onProgress, signal }
+    const migration = { kube, crd, storage: resource.storage, resource, onProgress, signal }
     await waitForStorageVersion(migration)
     await rewriteAll(migration)
     if (await updateStoredVersions(migration)) return
@@ -109,7 +109,9 @@ function checkCrd({ metadata, spec, status }: CustomResourceDefinition, { storag
   const subject = `${OWNER}: the CRD ${metadata?.name}`
   const current = spec.versions.find((version) => version.storage)!
   if (current.name !== storage) {
-    throw new Error(`${subject} stores ${current.name}, and not ${storage}; apply this release's manifests first`)
+    throw new Error(
+      `${subject} stores ${current.name}, and not ${storage}; apply this release's manifests first, or pass the resource of the release that is deployed`,
+    )
   }
   if (!current.served) throw new Error(`${subject} does not serve its storage version ${storage}; serve it first`)
   // Such a version may have been given the storage version's schema, which removes its own fields from what is read.
@@ -117,7 +119,7 @@ function checkCrd({ metadata, spec, status }: CustomResourceDefinition, { storag
     ({ name, served }) =>
       !served &&
       status?.storedVersions?.includes(name) &&
-      (spec.conversion?.strategy !== 'Webhook' || !(versions[name] as { toStorage?: unknown } | undefined)?.toStorage),
+      (spec.conversion?.strategy !== 'Webhook' || !versions[name]?.toStorage),
   )
   if (!unconverted) return
   throw new Error(
@@ -147,31 +149,44 @@ async function waitForStorageVersion({ kube, crd: { spec }, storage, signal }: M
 }
 
 async function rewriteAll(migration: Migration): Promise<void> {
-  const { kube, crd, storage, onProgress, signal } = migration
+  const { kube, crd, storage, resource, onProgress, signal } = migration
   const { group, names } = crd.spec
   const objects = kube.resource(`${group}/${storage}`, names.plural, { namespace: '' })
   // All names are listed first, because the continue token would expire during the writes.
-  let keys: { readonly namespace: string; readonly name: string }[] = []
+  let keys: { readonly namespace: string; readonly name: string; readonly problem: string | undefined }[] = []
   for await (const { items, restarted } of objects.list({ metadataOnly: true, limit: PAGE_SIZE, signal })) {
     if (restarted) keys = []
-    for (const { metadata } of items) keys.push({ namespace: metadata?.namespace ?? '', name: metadata!.name! })
+    for (const item of items) {
+      const { namespace = '', name } = item.metadata!
+      keys.push({ namespace, name: name!, problem: hiddenFieldsProblem(resource, item) })
+    }
   }
 
   const failures: Error[] = []
   const kept = keptVersions(migration)
   onProgress?.({ done: 0, total: keys.length })
-  for (const [index, { namespace, name }] of keys.entries()) {
+  /** The first object that has each field. */
+  const unconverted = new Map<string, string>()
+  for (const [index, { namespace, name, problem }] of keys.entries()) {
+    const key = namespace ? `${namespace}/${name}` : name
     try {
-      await rewrite(objects.in(namespace), name, kept, migration)
+      if (problem) throw new ObjectProblem(problem)
+      for (const field of fieldsOfOtherVersions(await rewrite(objects.in(namespace), name, kept, migration))) {
+        if (!unconverted.has(field)) unconverted.set(field, key)
+      }
     } catch (cause) {
-      if (!isKubeError(cause)) throw cause
+      if (!isKubeError(cause) && !(cause instanceof ObjectProblem)) throw cause
       // An object whose namespace was removed by force is still stored, and also gets a 404.
       const isDeleted = isNotFound(cause) && cause.status?.details?.kind === names.plural
-      const key = namespace ? `${namespace}/${name}` : name
       if (!isDeleted) failures.push(new Error(`${key}: ${messageOf(cause)}`, { cause }))
       if (failures.length === MAX_FAILURES) break
     }
     onProgress?.({ done: index + 1, total: keys.length })
+  }
+  for (const [field, key] of unconverted) {
+    kube.session.options.warn(
+      `FreshRead: ${names.plural} such as ${key} have ${field}, which ${storage} does not show. Removing that version loses it`,
+    )
   }
   if (failures.length === 0) return
   const count = `${failures.length === MAX_FAILURES ? 'at least ' : ''}${failures.length} of ${keys.length}`
@@ -184,14 +199,18 @@ function rewrite(
   objects: ResourceClient,
   name: string,
   kept: ReadonlySet<string>,
-  { kube, signal }: Migration,
-): Promise<void> {
-  const attempt = async (): Promise<void> => {
+  { kube, resource, signal }: Migration,
+): Promise<KubeObject> {
+  const attempt = async (): Promise<KubeObject> => {
     const object: KubeObject = await objects.patch(name, {}, 'merge', { signal })
-    const managedFields = movedManagedFields(object, kept)
-    if (!managedFields) return
+    const problem = incompleteProblem(resource, object)
+    if (problem) throw new ObjectProblem(problem)
+    const managedFields = await movedManagedFields(object, kept, resource).catch((cause: unknown) => {
+      throw new ObjectProblem(`cannot convert its managedFields: ${messageOf(cause)}`, { cause })
+    })
+    if (!managedFields) return object
     const { resourceVersion } = object.metadata!
-    await objects.patch(name, { metadata: { resourceVersion, managedFields } }, 'merge', { signal })
+    return objects.patch(name, { metadata: { resourceVersion, managedFields } }, 'merge', { signal })
   }
   return retryOnConflict(attempt, {
     tries: CONFLICT_TRIES,

@@ -6,20 +6,30 @@
  * 3. restores the fields that the opposite step saved, and saves the fields that this step loses (round-trip.ts)
  *
  * A problem in 2 or 3 fails a step to the storage version, because refusing a write loses nothing. In the other direction
- * it is logged once, because refusing a read would fail every list.
+ * it is logged once, because refusing a read would fail every list. After the storage version has changed, reading an old
+ * object is also a step to the storage version, so a problem that loses nothing is only logged in both directions.
  */
+import { deepEqual } from '@freshread/core/apiserver'
 import type { KubeObject } from '../../index.ts'
 import { messageOf } from '../../lib/platform.ts'
 import type { CustomResourceConversion } from '../../types.ts'
-import { type Convert, type ResourceConversion, conversionWebhook, convertedObject } from '../webhooks/conversion.ts'
+import {
+  type Convert,
+  type ResourceConversion,
+  versionsWithSavedFields,
+  conversionWebhook,
+  convertedObject,
+} from '../webhooks/conversion.ts'
 import { roundLargeIntegers } from '../webhooks/large-integers.ts'
 import { refinementProblems } from '../webhooks/refinements.ts'
 import type { Webhook } from '../webhooks/webhook.ts'
-import { type Side, convertIncomplete } from './incomplete.ts'
+import { withComputedFields } from './computed.ts'
+import { convertIncomplete } from './incomplete.ts'
 import type { ValidResource } from './options.ts'
-import { fieldName, schemaAt, valueAt, withValue } from './paths.ts'
+import { fieldName, schemaAt, valueAt, withSortedKeys, withValue } from './paths.ts'
+import { type Side, missingFields } from './probes.ts'
 import type { DefinedResource, Version } from './resource-types.ts'
-import { TooLargeToSave, markUnsaved, restore, save, withoutSaved } from './round-trip.ts'
+import { markUnsaved, restore, save, withoutSaved } from './round-trip.ts'
 import { fill } from './schema/fill.ts'
 import { type Misfit, misfits, withoutNulls } from './schema/misfits.ts'
 import { type Node, haveSameMeaning } from './schema/nodes.ts'
@@ -33,12 +43,13 @@ export function conversionFor(
 ): { readonly webhook: Webhook; readonly conversion: CustomResourceConversion } | undefined {
   checkFunctions(resource, crd)
   if (!Object.values(resource.versions).some(({ toStorage }) => toStorage)) return undefined
-  const convert = createConverter(resource, crd)
+  const convert = createConverter(resource, crd, false)
   const withDefaults = (object: KubeObject): KubeObject =>
     fill(object, schemaOf(crd, object.apiVersion!.split('/')[1]!), (field) => field.default) as KubeObject
   const webhook: ResourceConversion = {
     ...conversionWebhook({ crd: crd.metadata.name, convert }),
     convert,
+    convertAsWritten: createConverter(resource, crd, true),
     withDefaults,
   }
   const service = { namespace: 'default', name: `${resource.plural}-conversion`, path: webhook.path }
@@ -75,7 +86,7 @@ function haveSameFields(crd: Crd, a: string, b: string): boolean {
   return haveSameMeaning({ properties: schemaOf(crd, a).properties! }, { properties: schemaOf(crd, b).properties! })
 }
 
-function createConverter({ group, versions, storage }: ValidResource, crd: Crd): Convert {
+function createConverter({ group, versions, storage }: ValidResource, crd: Crd, keepsWrongTypes: boolean): Convert {
   const reported = new Set<string>()
   const names = Object.keys(versions)
   const alike = new Map(names.map((name) => [name, names.filter((other) => haveSameFields(crd, name, other))]))
@@ -97,25 +108,35 @@ function createConverter({ group, versions, storage }: ValidResource, crd: Crd):
   async function step(source: KubeObject, to: string, onError: (error: Error) => void): Promise<KubeObject> {
     const [from, apiVersion] = [nameOf(source.apiVersion), `${group}/${to}`]
     if (!versions[to === storage ? from : to]!.toStorage) return { ...source, apiVersion }
-    const complain = (error: Error): void => {
-      if (to === storage) throw error
+    const report = (error: Error): void => {
       if (!reported.has(error.message)) onError(error)
       reported.add(error.message)
     }
     try {
-      const result = await convertStep(source, sideOf(from, to), sideOf(to, from), complain, to === storage)
+      const result = await convertStep(source, sideOf(from, to), sideOf(to, from), {
+        report,
+        isToStorage: to === storage,
+        keepsWrongTypes,
+      })
       return { ...result, apiVersion }
     } catch (cause) {
       // The API server converts a write for admission before it validates it, so the object itself may be at fault.
-      const problems = await refinementProblems({ versions }, { object: source }).catch(() => [])
+      const problems = await refinementProblems({ versions }, from, { object: source }).catch(() => [])
       if (problems.length === 0) throw cause
       const invalid = problems.map(({ field, message }) => `${field}: ${message}`).join('; ')
       throw new Error(`${invalid} (${messageOf(cause)})`, { cause })
     }
   }
 
-  return async (object, toApiVersion, onError) =>
-    step(await step(object, storage, onError), nameOf(toApiVersion), onError)
+  return async (object, toApiVersion, onError) => {
+    let stored = await step(object, storage, onError)
+    // An earlier storage version may have lacked fields of a third version that this one can hold.
+    const third = nameOf(object.apiVersion) === storage ? [] : versionsWithSavedFields(object)
+    for (const name of third.filter((one) => names.includes(one) && one !== storage)) {
+      stored = await step(await step(stored, name, onError), storage, onError)
+    }
+    return step(stored, nameOf(toApiVersion), onError)
+  }
 }
 
 interface NamedSide extends Side {
@@ -126,32 +147,48 @@ interface NamedSide extends Side {
   readonly label: string
 }
 
+interface StepOptions {
+  /** Logs each problem once. */
+  readonly report: (error: Error) => void
+  readonly isToStorage: boolean
+  readonly keepsWrongTypes: boolean
+}
+
 async function convertStep(
   given: KubeObject,
   from: NamedSide,
   to: NamedSide,
-  complain: (error: Error) => void,
-  isToStorage: boolean,
+  { report, isToStorage, keepsWrongTypes }: StepOptions,
 ): Promise<KubeObject> {
+  const complain = (error: Error): void => {
+    if (isToStorage) throw error
+    report(error)
+  }
   const source = withoutSaved(withoutNulls({ metadata: {}, ...given }, from.schema) as KubeObject, from.savedAs)
-  const convertBack = (object: KubeObject): Promise<KubeObject> => convertToFit(object, to, from, () => {})
+  // The API server sorts the keys of a map, which matters if a function turns it into a list.
+  const convertBack = (object: KubeObject): Promise<KubeObject> =>
+    convertToFit(withSortedKeys(object), to, from, () => {})
   const show = async (object: KubeObject): Promise<KubeObject> =>
     withoutNulls(await convertBack(object), from.schema) as KubeObject
-  let result = await convertToFit(withoutSaved(source, to.savedAs), from, to, complain)
 
-  try {
-    for (const name of to.savedAs) result = await restore(result, source, { ...to, name }, show)
-  } catch (error) {
-    complain(error as Error)
+  let result = await convertToFit(withoutSaved(source, to.savedAs), from, to, (error, isHarmless) =>
+    (isHarmless ? report : complain)(error),
+  )
+  for (const name of to.savedAs) {
+    result = await restore(result, source, { ...to, name }, { convertBack: show, complain, keepsWrongTypes })
   }
 
+  const back = await convertBack(result).catch(() => undefined)
+  // A value that `fromStorage` rejects is left to validation, which has not run yet.
+  if (!back && isToStorage) return result
+  const original = back && isToStorage ? await withComputedFields(source, back, from, to) : source
+  const onDropped = (names: string): void =>
+    report(new Error(`a round trip through ${to.name} changes ${names}, whose original is too large to save`))
   try {
-    return save(result, source, await convertBack(result), from)
+    return save(result, original, back, from, onDropped)
   } catch (error) {
-    if (!isToStorage) return markUnsaved(result, from, messageOf(error))
-    // A value that `fromStorage` rejects is left to validation, which has not run yet.
-    if (error instanceof TooLargeToSave) throw error
-    return result
+    if (isToStorage) throw error
+    return markUnsaved(result, from, messageOf(error))
   }
 }
 
@@ -159,7 +196,7 @@ async function convertToFit(
   given: KubeObject,
   from: NamedSide,
   to: NamedSide,
-  complain: (error: Error) => void,
+  onMisfit: (error: Error, isHarmless: boolean) => void,
 ): Promise<KubeObject> {
   const source = withoutNulls(given, from.schema) as KubeObject
   let result = await convertIncomplete(source, from, to)
@@ -167,7 +204,10 @@ async function convertToFit(
   const inSource = new Set(misfitsOf(source, from).map(describe))
   for (const misfit of misfitsOf(result, to).filter((found) => !inSource.has(describe(found)))) {
     const problem = `the result of ${from.label} does not fit ${to.name}: ${describe(misfit)}`
-    complain(new TypeError(`${problem}; convert that field, or leave it out`))
+    // A function that copies the other fields, as with `...rest`, also copies one that only its source has.
+    const isCopy = !misfit.type && deepEqual(valueAt(result, misfit.path), valueAt(source, misfit.path))
+    const isHarmless = isCopy && (!lacksRequired(result, to) || lacksRequired(source, from))
+    onMisfit(new TypeError(`${problem}; convert that field, or leave it out`), isHarmless)
     // The server would drop the field, so the round trip must count it as lost.
     if (!misfit.type) result = withValue(result, misfit.path, undefined)
   }
@@ -186,6 +226,10 @@ async function call(
   const converted = convertedObject(value, await converter(value as never), apiVersion)
   if (spec !== undefined && !('spec' in converted)) throw new TypeError(`${direction} must return { spec, status }`)
   return exact({ status, ...converted } as KubeObject)
+}
+
+function lacksRequired(object: KubeObject, { schema }: Side): boolean {
+  return missingFields(object, schema).some((path) => !('default' in schemaAt(schema, path)))
 }
 
 function misfitsOf(object: KubeObject, { schema }: Side): Misfit[] {

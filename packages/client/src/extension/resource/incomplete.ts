@@ -23,7 +23,7 @@
  * Guarantees: no field that depends on a required field's stand-in has a value, and an apply finds every field that
  * carries a real value. If the stand-ins cannot be converted, the error names the missing fields.
  *
- * Assumptions: the functions are pure, and a dependency shows in one of the {@link variantsOf variants}. Should it not,
+ * Assumptions: the functions are pure, and a dependency shows in one of the {@link variations}. Should it not,
  * round-trip.ts still restores the object as it was, so the stand-in is not stored. A field that carries a real value and
  * depends on a default stays whole, so an apply cannot remove only the default's part.
  */
@@ -31,15 +31,9 @@ import { deepEqual } from '@freshread/core/apiserver'
 import type { KubeObject } from '../../index.ts'
 import { messageOf } from '../../lib/platform.ts'
 import { isRecord } from '../../lib/validate.ts'
-import { type Path, differences, fieldName, leavesOf, schemaAt, stepsOf, valueAt, withValue } from './paths.ts'
+import { type Path, differences, fieldName, leavesOf, schemaAt, valueAt, withValue } from './paths.ts'
+import { type Side, byField, missingFields, variations, withStandIns } from './probes.ts'
 import type { Node } from './schema/nodes.ts'
-import { standIn, variantsOf } from './schema/stand-ins.ts'
-
-/** A version's schema, and the function that converts its objects to the other version. */
-export interface Side {
-  readonly schema: Node
-  readonly convert: (object: KubeObject) => Promise<KubeObject>
-}
 
 type Dependency = 'default' | 'required' | 'unproven'
 
@@ -72,52 +66,6 @@ export async function convertIncomplete(source: KubeObject, from: Side, to: Side
     }
   }
   return result
-}
-
-function missingFields(value: unknown, schema: Node, path: Path = []): Path[] {
-  const { type, properties = {}, required = [] } = schema
-  if (type !== 'object' && type !== 'array') return []
-  const missing = Object.keys(isRecord(value) ? properties : {}).filter(
-    (name) => valueAt(value, [name]) === undefined && (required.includes(name) || 'default' in properties[name]!),
-  )
-  return [
-    ...missing.map((name) => [...path, name]),
-    ...stepsOf(value).flatMap((step) =>
-      missingFields(valueAt(value, [step]), schemaAt(schema, [step]), [...path, step]),
-    ),
-  ]
-}
-
-function withStandIns(
-  object: KubeObject,
-  schema: Node,
-  missing: readonly Path[] = missingFields(object, schema),
-): KubeObject {
-  return missing.reduce((filled, path) => withValue(filled, path, standIn(schemaAt(schema, path))), object)
-}
-
-/** Groups the paths of one field in all items of a list, so that a long list needs no more conversions than a short one. */
-function byField(paths: readonly Path[]): Map<string, Path[]> {
-  const groups = new Map<string, Path[]>()
-  for (const path of paths) {
-    const name = fieldName(path)
-    if (!groups.has(name)) groups.set(name, [])
-    groups.get(name)!.push(path)
-  }
-  return groups
-}
-
-/** Yields the conversions of `object` with other values at `paths`. It skips the values that the function rejects. */
-async function* variations(object: KubeObject, paths: readonly Path[], side: Side): AsyncGenerator<KubeObject> {
-  const variants = paths.map((path) => [undefined, ...variantsOf(valueAt(object, path), schemaAt(side.schema, path))])
-  for (let index = 0; variants.some(({ length }) => index < length); index++) {
-    const varied = paths.reduce(
-      (copy, path, at) => withValue(copy, path, variants[at]!.at(index % variants[at]!.length)),
-      object,
-    )
-    const result = await side.convert(varied).catch(() => undefined)
-    if (result) yield result
-  }
 }
 
 /** Step 2. Returns the paths in `converted` that may come from a stand-in. */

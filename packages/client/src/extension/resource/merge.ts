@@ -3,7 +3,13 @@ import { deepEqual } from '@freshread/core/apiserver'
 import { isRecord } from '../../lib/validate.ts'
 import { valueAt } from './paths.ts'
 
-/** A three-way merge: the saved value replaces the parts of `current` that still equal `converted`. */
+type List = readonly unknown[]
+
+/**
+ * A three-way merge: the saved value replaces the parts of `current` that still equal `converted`.
+ *
+ * @throws Error if it is unclear which item of an edited list a saved part belongs to
+ */
 export function merge(saved: unknown, converted: unknown, current: unknown): unknown {
   if (deepEqual(converted ?? null, current ?? null)) return saved
   if (isRecord(saved) && isRecord(converted) && isRecord(current)) {
@@ -12,32 +18,57 @@ export function merge(saved: unknown, converted: unknown, current: unknown): unk
       merge(valueAt(saved, [name]), valueAt(converted, [name]), valueAt(current, [name]))
     return Object.fromEntries([...names].map((name) => [name, field(name)]).filter(([, value]) => value !== undefined))
   }
-  if (!Array.isArray(saved) || !Array.isArray(converted) || !Array.isArray(current)) return current
-  // The other version leaves out some items.
-  if (saved.length !== converted.length) {
-    return [...current, ...saved.filter((item) => !converted.some((other) => deepEqual(item, other)))]
-  }
-  const origins = originsOf(current, converted)
-  return current.map((item, index) =>
-    origins[index]! < 0 ? item : merge(saved[origins[index]!], converted[origins[index]!], item),
-  )
+  return Array.isArray(saved) && Array.isArray(converted) && Array.isArray(current)
+    ? mergeLists(saved, converted, current)
+    : current
 }
 
-/** For each item of a list without keys, finds its index before the edit, or -1. */
-function originsOf(items: readonly unknown[], before: readonly unknown[]): number[] {
-  const nameOf = (item: unknown): unknown => valueAt(item, ['name'])
+function mergeLists(saved: List, converted: List, current: List): List {
+  // The functions may reorder the items, or leave some out.
+  const sources = originsOf(converted, saved, saved.length === converted.length)
+  const origins = originsOf(current, converted, false)
+  const hasSavedPart = (at: number): boolean => sources[at]! >= 0 && !deepEqual(saved[sources[at]!], converted[at])
+  const isUnclear = (item: unknown, at: number): boolean =>
+    origins[at]! < 0 && isRecord(item) && nameOf(item) === undefined && !origins.includes(at) && hasSavedPart(at)
+  if (current.some(isUnclear)) throw new Error('its items have no key, and several of them have changed')
+  const merged = current.map((item, index) => {
+    const origin = origins[index]!
+    return hasSavedPart(origin) ? merge(saved[sources[origin]!], converted[origin], item) : item
+  })
+  const isLeftOut = (item: unknown, at: number): boolean =>
+    !sources.includes(at) && !current.some((other) => deepEqual(item, other))
+  return [...merged, ...saved.filter(isLeftOut)]
+}
+
+/** For each item of a list without keys, finds its index in an earlier state of the list, or -1. */
+function originsOf(items: List, before: List, keepsPositions: boolean): number[] {
   const origins = items.map(() => -1)
-  const match = (isSame: (item: unknown, old: unknown, isInPlace: boolean) => boolean): void => {
+  const match = (isSame: (index: number, at: number, taken: ReadonlySet<number>) => boolean): void => {
     const taken = new Set(origins)
-    for (const [index, item] of items.entries()) {
-      if (origins[index]! < 0)
-        origins[index] = before.findIndex((old, at) => !taken.has(at) && isSame(item, old, at === index))
+    for (const index of items.keys()) {
+      if (origins[index]! < 0) origins[index] = before.findIndex((_, at) => !taken.has(at) && isSame(index, at, taken))
       taken.add(origins[index]!)
     }
   }
-  match(deepEqual)
-  match((item, old) => nameOf(item) !== undefined && nameOf(item) === nameOf(old))
-  // An item without a name is edited in place if the list has kept its length.
-  match((item, _old, isInPlace) => isInPlace && nameOf(item) === undefined && items.length === before.length)
+  match((index, at) => deepEqual(items[index], before[at]))
+  match((index, at) => nameOf(items[index]) !== undefined && nameOf(items[index]) === nameOf(before[at]))
+  // An item without a name was edited in place if no other remaining item resembles either state as much.
+  match((index, at, taken) => {
+    if (index !== at || nameOf(items[index]) !== undefined) return false
+    const score = equalFields(items[index], before[at])
+    return (
+      before.every((old, other) => other === at || taken.has(other) || equalFields(items[index], old) < score) &&
+      items.every((item, other) => other === at || origins[other]! >= 0 || equalFields(item, before[at]) < score)
+    )
+  })
+  match((index, at) => index === at && keepsPositions)
   return origins
+}
+
+function nameOf(item: unknown): unknown {
+  return valueAt(item, ['name'])
+}
+
+function equalFields(a: unknown, b: unknown): number {
+  return Object.entries(isRecord(a) ? a : {}).filter(([name, value]) => deepEqual(value, valueAt(b, [name]))).length
 }

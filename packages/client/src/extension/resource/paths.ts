@@ -25,6 +25,13 @@ export function withValue<T>(root: T, [step, ...rest]: Path, value: unknown): T 
   return Object.fromEntries(Object.entries({ ...root, [step]: child }).filter(([, field]) => field !== undefined)) as T
 }
 
+export function withSortedKeys<T>(value: T): T {
+  if (Array.isArray(value)) return value.map(withSortedKeys) as T
+  if (!isRecord(value)) return value
+  const names = Object.keys(value).sort()
+  return Object.fromEntries(names.map((name) => [name, withSortedKeys(valueAt(value, [name]))])) as T
+}
+
 /** The fields of an object, or the indexes of a list of objects. Any other list counts as one value. */
 export function stepsOf(value: unknown): Path {
   if (Array.isArray(value)) return value.every(isRecord) ? [...value.keys()] : []

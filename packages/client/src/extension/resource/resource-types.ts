@@ -98,7 +98,10 @@ interface VersionOptions<V, Storage> extends VersionSettings {
    * Both functions must be pure, because one conversion calls each of them, and calls them repeatedly for an object that
    * lacks fields. The values that they lose are kept in annotations, which hold up to 256 KiB; beyond that, a write that
    * would lose them fails. In a list without keys, such a value follows the item with the same content, else the same
-   * `name`, else the same position if the list has kept its length.
+   * `name`, else the item that was edited in place; a write fails if that is unclear. If an item is removed and added again
+   * through the storage version, its saved values return.
+   *
+   * An optional field or a field of the status is not saved if `toStorage` ignores it and `fromStorage` computes it.
    */
   readonly toStorage?: (object: Stored<V>) => Converted<V, Storage> | Promise<Converted<V, Storage>>
   /** Converts an object of the storage version to this version. Required if their schemas differ. */

@@ -78,7 +78,7 @@ describe('format 1', () => {
     { minutes: 1, ports: [{ port: 80 }] },
     {
       'v1.conversion.freshread.dev/fields':
-        '{"format":1,"fields":[{"path":["spec","seconds"],"value":90},{"path":["spec","ports",{"port":80},"name"],"value":"web"},{"path":["spec","extra"],"value":{"id":9223372036854775807}}]}',
+        '{"format":1,"fields":[{"path":["spec","seconds"],"value":90},{"path":["spec","ports",{"port":80},"name"],"value":"web","lost":true},{"path":["spec","extra"],"value":{"id":9223372036854775807},"lost":true}]}',
       'v1.conversion.freshread.dev/has-rJnaSbR3': 'spec.seconds',
       'v1.conversion.freshread.dev/has-Z5SMrnbt': 'spec.ports[*].name',
       'v1.conversion.freshread.dev/has-xmF8u0Ac': 'spec.extra',
@@ -140,6 +140,28 @@ test('a saved value outlasts a change of the field from which its fallback is de
   })
   const stored = await convert(app('v2', { id: 'a', title: 'Mine' }), 'v1', Named)
   expect((await convert({ ...stored, spec: { id: 'b' } }, 'v2', Named)).spec).toEqual({ id: 'b', title: 'Mine' })
+})
+
+test('a field that fromStorage computes in the status is not saved', async () => {
+  const [spec, phase] = [z.object({}), z.object({ phase: z.string() })]
+  const Phased = defineResource({
+    ...names,
+    storage: 'v1',
+    versions: {
+      v1: { spec, status: phase },
+      v2: {
+        spec,
+        status: phase.extend({ ready: z.boolean().optional() }),
+        toStorage: (v2) => ({ spec: {}, status: v2.status && { phase: v2.status.phase } }),
+        fromStorage: (v1) => ({
+          spec: {},
+          status: v1.status && { ...v1.status, ready: v1.status.phase === 'Running' },
+        }),
+      },
+    },
+  })
+  const stored = await convert({ ...app('v2', {}), status: { phase: 'Failed', ready: true } }, 'v1', Phased)
+  expect(await convert(stored, 'v2', Phased)).toMatchObject({ status: { ready: false } })
 })
 
 test('a field that was saved for one version is restored for a later one with the same schemas', async () => {

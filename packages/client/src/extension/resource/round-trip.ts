@@ -7,36 +7,41 @@
  *
  * The annotations are a stored format. For the fields of v1, they are:
  *
- *     v1.conversion.freshread.dev/fields: {"format":1,"fields":[{"path":["spec","note"],"value":"hi"}]}
+ *     v1.conversion.freshread.dev/fields: {"format":1,"fields":[{"path":["spec","note"],"value":"hi","lost":true}]}
  *     v1.conversion.freshread.dev/has-DIGEST: spec.note
  *
  * `path` selects the item of a keyed list by an object with its keys. `value` is the source's value, and is left out
  * if the source lacks the field. A list also has `converted`, the functions' result, which shows how it was edited later.
+ * `lost` says that the functions returned no value for the field.
  * Each part of `value` has a `has-` annotation, and is absent without it, because a server-side apply can delete an
  * annotation but not a part of one.
  *
  * Guarantees:
- * - An object that is converted and returns unchanged has its original spec and status.
- * - An edit wins over a saved value. Restoring never changes what the edited version shows, and never adds a value of
- *   the wrong type, whoever wrote the annotation.
+ * - An object that is converted and returns unchanged has its original spec and status, apart from computed.ts's fields.
+ * - An edit wins over a saved value. Restoring never changes a value that the edited version shows, and never adds a value
+ *   of the wrong type, whoever wrote the annotation. It may add a lost field of the spec, which the functions of a later
+ *   release can convert.
  * - If the values cannot be saved, the annotation has `unsaved` with the reason, and a write that would lose them fails.
  *
  * Assumptions: the functions are pure, and clients keep the annotations that they do not know. Anyone who may write the
  * object may set the fields that its version lacks, in the status too, and only a webhook validates them.
  */
-import { deepEqual, parseJSON, stringifyJSON } from '@freshread/core/apiserver'
+import { copyJSON, deepEqual, parseJSON, setOwn, stringifyJSON } from '@freshread/core/apiserver'
 import type { KubeObject } from '../../index.ts'
 import { digest } from '../../lib/digest.ts'
+import { messageOf } from '../../lib/platform.ts'
 import { isRecord } from '../../lib/validate.ts'
 import { SAVED_FIELDS, withAnnotations } from '../webhooks/conversion.ts'
 import { merge } from './merge.ts'
-import { type Path, differences, fieldName, schemaAt, stepsOf, valueAt, withValue } from './paths.ts'
+import { type Path, differences, fieldName, schemaAt, stepsOf, valueAt } from './paths.ts'
 import { misfits } from './schema/misfits.ts'
 import type { Node } from './schema/nodes.ts'
 
 const FORMAT = 1
 /** The API server's limit for all annotations of an object. */
 const MAX_ANNOTATION_BYTES = 256 * 1024
+/** The originals of converted values, such as a text before it was trimmed, must leave room for the object's own annotations. */
+const MAX_ORIGINALS_LENGTH = 64 * 1024
 const PARTS = ['spec', 'status'] as const
 
 type Step = string | object
@@ -45,6 +50,7 @@ interface SavedField {
   readonly path: readonly Step[]
   readonly value?: unknown
   readonly converted?: unknown
+  readonly lost?: true
 }
 
 /** The version whose fields are saved or restored. */
@@ -53,22 +59,27 @@ interface SavedVersion {
   readonly schema: Node
 }
 
-export class TooLargeToSave extends Error {}
-
 /**
- * Annotates `result` with the fields in which `source` differs from `back`, the conversion of `result`.
+ * Annotates `result` with the fields in which `source` differs from `back`, the conversion of `result`. Without `back`, it
+ * saves every field.
  *
- * @throws TooLargeToSave if they do not fit in the annotations
+ * @param onDropped receives the names of large fields that are not saved, because the functions convert them at least in part
+ * @throws Error if the lost fields do not fit in the annotations
  */
-export function save(result: KubeObject, source: KubeObject, back: KubeObject, version: SavedVersion): KubeObject {
-  const annotations: Record<string, string> = {}
-  const mark = (path: readonly Step[]): boolean => Boolean((annotations[markerOf(version, path)] = fieldName(path)))
-  const compare = (value: unknown, converted: unknown, schema: Node, path: readonly Step[]): SavedField[] => {
+export function save(
+  result: KubeObject,
+  source: KubeObject,
+  back: KubeObject | undefined,
+  version: SavedVersion,
+  onDropped: (names: string) => void,
+): KubeObject {
+  const compare = (value: unknown, given: unknown, schema: Node, path: readonly Step[]): SavedField[] => {
+    const converted = !back && isRecord(value) ? {} : given
     if (deepEqual(value, converted)) return []
     const [parts, others] = [partsOf(value, schema), partsOf(converted, schema)]
     const ids = [...new Set([...(parts?.keys() ?? []), ...(others?.keys() ?? [])])]
     if (!parts || !others || (Array.isArray(value) && !deepEqual([...parts.keys()], [...others.keys()]))) {
-      retain(value, schema, path, mark)
+      if (back && converted === undefined) return [{ path, value, lost: true }]
       return [{ path, value, ...(Array.isArray(value) && Array.isArray(converted) && { converted }) }]
     }
     return ids.flatMap((id) => {
@@ -79,13 +90,30 @@ export function save(result: KubeObject, source: KubeObject, back: KubeObject, v
   const fields = PARTS.flatMap((part) =>
     compare(valueAt(source, [part]), valueAt(back, [part]), schemaAt(version.schema, [part]), [part]),
   )
-  if (fields.length === 0) return result
+  const originals = new Set(back ? fields.filter(({ lost, value }) => !lost && value !== undefined) : [])
+  const isTooLarge = stringifyJSON([...originals]).length > MAX_ORIGINALS_LENGTH
+  if (isTooLarge) onDropped(namesOf([...originals]))
+  const kept = fields.filter((field) => !isTooLarge || !originals.has(field))
+  if (kept.length === 0) return result
 
-  const saved = withAnnotations(result, { [keyOf(version)]: stringifyJSON({ format: FORMAT, fields }), ...annotations })
+  const annotations: Record<string, string> = { [keyOf(version)]: stringifyJSON({ format: FORMAT, fields: kept }) }
+  const mark = (path: readonly Step[]): boolean => Boolean((annotations[markerOf(version, path)] = fieldName(path)))
+  for (const { path, value } of kept) retain(value, schemaOfSteps(version.schema, path), path, mark)
+  const saved = withAnnotations(result, annotations)
   const text = Object.entries(saved.metadata!.annotations!).flat().join('')
   if (new TextEncoder().encode(text).length <= MAX_ANNOTATION_BYTES) return saved
-  const names = [...new Set(fields.map(({ path }) => fieldName(path)))].slice(0, 5).join(', ')
-  throw new TooLargeToSave(`the other version cannot hold ${names}, which is too large for the 256 KiB of annotations`)
+  throw new Error(`the other version cannot hold ${namesOf(kept)}, which is too large for the 256 KiB of annotations`)
+}
+
+function namesOf(fields: readonly SavedField[]): string {
+  return [...new Set(fields.map(({ path }) => fieldName(path)))].slice(0, 5).join(', ')
+}
+
+function schemaOfSteps(root: Node, steps: readonly Step[]): Node {
+  return schemaAt(
+    root,
+    steps.map((step) => (typeof step === 'string' ? step : 0)),
+  )
 }
 
 /** Marks an object that would lose values if it were converted back. */
@@ -101,9 +129,17 @@ export function withoutSaved(object: KubeObject, names: readonly string[]): Kube
   return withAnnotations(object, Object.fromEntries(keys.map((key) => [key, undefined])))
 }
 
-function savedFields({ metadata }: KubeObject, version: SavedVersion): SavedField[] {
-  const key = keyOf(version)
-  const text = metadata?.annotations?.[key]
+/** Names the saved fields of a version for which the functions return no value. */
+export function lostFields(object: KubeObject, name: string): string[] {
+  try {
+    return savedFields(object, { name }).flatMap(({ path, lost }) => (lost ? fieldName(path) : []))
+  } catch {
+    return ['unreadable fields']
+  }
+}
+
+function savedFields({ metadata }: KubeObject, version: Pick<SavedVersion, 'name'>): SavedField[] {
+  const text = metadata?.annotations?.[keyOf(version)]
   if (text === undefined) return []
   let saved: { format?: unknown; fields?: SavedField[]; unsaved?: unknown } = {}
   try {
@@ -114,46 +150,97 @@ function savedFields({ metadata }: KubeObject, version: SavedVersion): SavedFiel
   const { format, fields, unsaved = `the annotation is not in format ${FORMAT}` } = saved
   const isField = (field: SavedField | null): boolean => Array.isArray(field?.path) && PARTS.includes(field.path[0])
   if (format === FORMAT && Array.isArray(fields) && fields.every(isField)) return fields
-  const remedy = `write the object as ${version.name}, or remove the annotation ${key} to accept the loss`
-  throw new Error(`cannot restore the fields of ${version.name}: ${String(unsaved)}; ${remedy}`)
+  throw new Error(String(unsaved))
 }
 
-/**
- * Puts the fields that `source` holds back into `result`, its conversion. `convertBack` is the opposite conversion.
- *
- * @throws Error if the fields were not saved, or cannot be read
- */
+interface Restoration {
+  /** The opposite conversion. */
+  readonly convertBack: (object: KubeObject) => Promise<KubeObject>
+  /** Receives the error for fields that were not saved, or cannot be restored. */
+  readonly complain: (error: Error) => void
+  /** For an object that is only validated, and never returned. */
+  readonly keepsWrongTypes: boolean
+}
+
+interface Edit {
+  readonly path: Path
+  readonly value: unknown
+  readonly isLost: boolean
+}
+
+/** Puts the fields that `source` holds back into `result`, its conversion. */
 export async function restore(
   result: KubeObject,
   source: KubeObject,
   version: SavedVersion,
-  convertBack: (object: KubeObject) => Promise<KubeObject>,
+  { convertBack, complain, keepsWrongTypes }: Restoration,
 ): Promise<KubeObject> {
   const isMarked = (path: readonly Step[]): boolean => markerOf(version, path) in source.metadata!.annotations!
-  const edits = savedFields(source, version).flatMap(({ path: steps, value, converted }): [Path, unknown][] => {
+  const remedy = `write the object as ${version.name}, or remove the annotation ${keyOf(version)} to accept the loss`
+  const orComplain = <T>(subject: string, action: () => T[]): T[] => {
+    try {
+      return action()
+    } catch (cause) {
+      complain(new Error(`cannot restore ${subject} of ${version.name}: ${messageOf(cause)}; ${remedy}`, { cause }))
+      return []
+    }
+  }
+  const editsFor = ({ path: steps, value, converted, lost }: SavedField): Edit[] => {
     const path = locate(result, version.schema, steps)
     if (!path) return []
     const [schema, current] = [schemaAt(version.schema, path), valueAt(result, path)]
     const saved = value === undefined ? schema.default : retain(value, schema, steps, isMarked)
     const merged = converted ? merge(saved, converted, current) : saved
-    return deepEqual(merged, current) || misfits(merged, schema, path).length > 0 ? [] : [[path, merged]]
-  })
+    // A field that the schema lacks may be in the CRD of a later release. Otherwise, the server removes it.
+    if (deepEqual(merged, current) || (!keepsWrongTypes && misfits(merged, schema, path).some(({ type }) => type)))
+      return []
+    return [{ path, value: merged, isLost: lost === true && path[0] === 'spec' && current === undefined }]
+  }
+  const edits = orComplain('the fields', () => savedFields(source, version)).flatMap((field) =>
+    orComplain(fieldName(field.path), () => editsFor(field)),
+  )
   if (edits.length === 0) return result
 
-  const shown = await convertBack(result).catch(() => source)
-  const attempt = async (object: KubeObject, some: typeof edits): Promise<KubeObject | undefined> => {
-    const edited = some.reduce((copy, [path, value]) => withValue(copy, path, value), object)
+  // Lost fields come last, because they may add to what the edited version shows.
+  const [changed, lost] = [edits.filter(({ isLost }) => !isLost), edits.filter(({ isLost }) => isLost)]
+  const restored = await applyInvisible(result, changed, { source, convertBack, mayAdd: false })
+  return applyInvisible(restored, lost, { source, convertBack, mayAdd: true })
+}
+
+/** Applies the edits after which `object` still converts back to `source`. With `mayAdd`, it may gain fields. */
+async function applyInvisible(
+  object: KubeObject,
+  edits: readonly Edit[],
+  { source, convertBack, mayAdd }: Pick<Restoration, 'convertBack'> & { source: KubeObject; mayAdd: boolean },
+): Promise<KubeObject> {
+  if (edits.length === 0) return object
+  const shown = await convertBack(object).catch(() => source)
+  const attempt = async (base: KubeObject, some: readonly Edit[]): Promise<KubeObject> => {
+    const edited = withEdits(base, some)
     const back = await convertBack(edited).catch(() => undefined)
     const isVisible = (path: Path): boolean =>
-      PARTS.includes(path[0] as 'spec') && !deepEqual(valueAt(back, path), valueAt(source, path))
+      PARTS.includes(path[0] as 'spec') &&
+      !deepEqual(valueAt(back, path), valueAt(source, path)) &&
+      !(mayAdd && valueAt(source, path) === undefined)
     if (back && !differences(back, shown).some(isVisible)) return edited
-    if (some.length === 1) return undefined
+    if (some.length === 1) return base
     // Some values are outdated. Halving keeps neighbouring fields together, which may only be right together.
     const half = Math.ceil(some.length / 2)
-    const first = (await attempt(object, some.slice(0, half))) ?? object
-    return (await attempt(first, some.slice(half))) ?? first
+    return attempt(await attempt(base, some.slice(0, half)), some.slice(half))
   }
-  return (await attempt(result, edits)) ?? result
+  return attempt(object, edits)
+}
+
+/** Copies the object only once, because a large map may have an edit for each key. */
+function withEdits(object: KubeObject, edits: readonly Edit[]): KubeObject {
+  const copy = copyJSON(object)
+  for (const { path, value } of edits) {
+    const parent = Object(valueAt(copy, path.slice(0, -1))) as Record<string, unknown>
+    const name = String(path.at(-1))
+    if (value === undefined) Reflect.deleteProperty(parent, name)
+    else setOwn(parent, name, copyJSON(value))
+  }
+  return copy
 }
 
 interface Part {
@@ -194,13 +281,12 @@ function retain(
   return Array.isArray(value) ? kept.map(([, item]) => item) : Object.fromEntries(kept)
 }
 
-/** Finds a saved field in an object. Returns `undefined` if its parent is gone, or the schema no longer has it. */
+/** Finds a saved field in an object. Returns `undefined` if its parent is gone. */
 function locate(object: KubeObject, schema: Node, steps: readonly Step[]): Path | undefined {
   let path: Path = []
   for (const step of steps) {
     const [parent, node] = [valueAt(object, path), schemaAt(schema, path)]
-    const isField =
-      typeof step === 'string' && isRecord(parent) && misfits({ [step]: true }, node, []).every(({ type }) => type)
+    const isField = typeof step === 'string' && isRecord(parent)
     const at = isField ? step : Array.isArray(parent) ? partsOf(parent, node)?.get(stringifyJSON(step))?.at : undefined
     if (at === undefined) return undefined
     path = [...path, at]
@@ -208,7 +294,7 @@ function locate(object: KubeObject, schema: Node, steps: readonly Step[]): Path 
   return path
 }
 
-function keyOf({ name }: SavedVersion): string {
+function keyOf({ name }: Pick<SavedVersion, 'name'>): string {
   return `${name}${SAVED_FIELDS}fields`
 }
 

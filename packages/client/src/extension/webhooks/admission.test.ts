@@ -131,6 +131,12 @@ describe('mutate', () => {
     })
   })
 
+  it('fails if deny gets no string', async () => {
+    const onError = vi.fn()
+    await review(admissionWebhook({ for: PODS, mutate: (_, { deny }) => deny([] as never) }), {}, { onError })
+    expect(onError.mock.calls[0]![0].message).toContain('deny() takes a string')
+  })
+
   it('patches only the changed fields', async () => {
     const webhook = admissionWebhook({
       for: PODS,
@@ -375,9 +381,14 @@ describe('a defined resource', () => {
     })
   })
 
+  it('accepts a fixture without an apiVersion', async () => {
+    const webhook = admissionWebhook({ for: Widget, mutate: ({ spec }) => void (spec.size = 4) })
+    expect(await review(webhook, { object: { metadata: {}, spec: { size: 2 } } })).toMatchObject({ allowed: true })
+  })
+
   it('hides the saved fields of other versions from validate', async () => {
     const validate = vi.fn()
-    const metadata = { annotations: { a: 'b', 'v2.conversion.freshread.dev/fields': '{}' } }
+    const metadata = { annotations: { a: 'b', 'v2.conversion.freshread.dev/fields': '{"format":1,"fields":[]}' } }
     await review(admissionWebhook({ for: Widget, validate }), { object: widget({ size: 2 }, { metadata }) })
     expect(validate.mock.calls[0]![0].metadata).toEqual({ annotations: { a: 'b' } })
   })

@@ -1,13 +1,3 @@
-/*
- * Responds to admission reviews.
- *
- * The rules list only the storage version of a defined resource, because during a rollout they also apply to replicas that
- * know no other. The API server therefore converts a write before it has validated it. A round trip is exact, so converting
- * back gives the object as the client wrote it, and that object is checked against the schemas of its version.
- *
- * After the storage version has changed, the deployed rules may list another one. An object of any defined version is
- * therefore converted here for the user's function, and the changes of `mutate` are converted back.
- */
 import { copyJSON, deepEqual, parseJSON, stringifyJSON } from '@freshread/core/apiserver'
 import type { KubeObject, Status } from '../../index.ts'
 import { abortable } from '../../lib/deadline.ts'
@@ -23,12 +13,12 @@ import {
   OPERATIONS,
   resolveAdmissionSettings,
 } from './admission-options.ts'
-import { type ResourceConversion, SAVED_FIELDS, withAnnotations } from './conversion.ts'
+import { savedAnnotations, withAnnotations, withoutSavedFields } from './conversion.ts'
 import { namesInVersions } from './default-name.ts'
 import { jsonPatch } from './json-patch.ts'
 import { type Rounded, roundLargeIntegers } from './large-integers.ts'
-import { refinementProblems } from './refinements.ts'
 import { type ReviewContext, reviewHandler } from './review.ts'
+import { type Objects, convert, inVersion, problemsHiddenBy, schemaProblems } from './versions.ts'
 import type { Webhook } from './webhook.ts'
 
 interface AdmissionRequest {
@@ -157,7 +147,9 @@ async function runMutate(review: Review, context: AdmissionContext): Promise<Out
   // A denial holds even if the function catches its error.
   const denials: AdmissionProblem[] = []
   const deny = (message: string): never => {
-    denials.push({ message: String(message) })
+    if (typeof message !== 'string')
+      throw new TypeError(`admissionWebhook: deny() takes a string, got ${describeValue(message)}`)
+    denials.push({ message })
     throw new Error(`The request was denied: ${message}`)
   }
   try {
@@ -173,8 +165,8 @@ async function runMutate(review: Review, context: AdmissionContext): Promise<Out
     const json = restore(parseJSON(stringifyJSON(value.object))) as KubeObject
     const edited = withAnnotations(json, savedAnnotations(stored.object!))
     if (deepEqual(edited, stored.object)) return {}
-    const patched = await convert(review, edited, request.object!.apiVersion!)
-    return { problems: await problemsHiddenByDefaults(review, patched), patch: jsonPatch(request.object, patched) }
+    const patched = await convert(review, edited, request.object!.apiVersion)
+    return { problems: await problemsHiddenBy(review, patched), patch: jsonPatch(request.object, patched) }
   } catch (error) {
     // The API server validates after it mutates, so a function may have failed because the object is invalid.
     const problems = denials.length > 0 ? denials : await schemaProblems(review)
@@ -183,64 +175,12 @@ async function runMutate(review: Review, context: AdmissionContext): Promise<Out
   }
 }
 
-/**
- * After a patch, the API server applies the defaults of the version that it sent, and then converts back. Such a default must
- * not supply a field that the written version requires. Other problems are left to validation, as a later webhook may fix them.
- */
-async function problemsHiddenByDefaults(review: Review, patched: KubeObject): Promise<readonly AdmissionProblem[]> {
-  const { request } = review
-  const defaulted = conversionOf(review)?.withDefaults(patched) ?? patched
-  if (patched.apiVersion?.endsWith(`/${request.requestKind?.version}`) || deepEqual(defaulted, patched)) return []
-  const check = (object: KubeObject): Promise<readonly AdmissionProblem[]> =>
-    schemaProblems({ ...review, request: { ...request, object } })
-  const problems = await check(patched)
-  const remaining = problems.length > 0 ? await check(defaulted) : []
-  return problems.filter(({ field }) => !remaining.some((other) => other.field === field))
-}
-
-/** Checks the version that the client wrote first, because the user knows its field paths, and `toStorage` may rely on it. */
-async function schemaProblems(review: Review): Promise<readonly AdmissionProblem[]> {
-  const { defined, request } = review
-  if (!defined || !request.object) return []
-  // During an upgrade, the CRD may have a version that this replica does not know.
-  const written = [request.requestKind?.version ?? ''].filter((name) => Object.hasOwn(defined.versions, name))
-  for (const name of new Set([...written, defined.storage])) {
-    const problems = await refinementProblems(defined, await inVersion(review, name))
-    if (problems.length > 0) return problems
-  }
-  return []
-}
-
-interface Objects {
-  readonly object: KubeObject | undefined
-  readonly oldObject: KubeObject | undefined
-}
-
-/** The request's objects in a version of the defined resource. Without one, they stay as they are. */
-async function inVersion(review: Review, version: string | undefined): Promise<Objects> {
-  const one = async (object: KubeObject | null | undefined): Promise<KubeObject | undefined> =>
-    object && version ? convert(review, object, `${review.defined!.group}/${version}`) : (object ?? undefined)
-  return { object: await one(review.request.object), oldObject: await one(review.request.oldObject) }
-}
-
-async function convert(review: Review, object: KubeObject, apiVersion: string): Promise<KubeObject> {
-  if (!review.defined || object.apiVersion === apiVersion) return object
-  return conversionOf(review)?.convert(object, apiVersion, review.onError) ?? { ...object, apiVersion }
-}
-
-function conversionOf({ defined }: Review): ResourceConversion | undefined {
-  return (defined as { conversionWebhook?: ResourceConversion } | undefined)?.conversionWebhook
-}
-
 /** Copies for a user's function. They lack the saved fields of other versions, which a function could reject or drop. */
 function argumentsOf({ object, oldObject }: Objects): Rounded<Objects> {
-  const visible = (one: KubeObject | undefined): KubeObject | undefined =>
-    one && withAnnotations(one, Object.fromEntries(Object.keys(savedAnnotations(one)).map((key) => [key, undefined])))
-  return roundLargeIntegers({ object: visible(object), oldObject: visible(oldObject) })
-}
-
-function savedAnnotations({ metadata }: KubeObject): Record<string, string> {
-  return Object.fromEntries(Object.entries(metadata?.annotations ?? {}).filter(([key]) => key.includes(SAVED_FIELDS)))
+  return roundLargeIntegers({
+    object: object && withoutSavedFields(object),
+    oldObject: oldObject && withoutSavedFields(oldObject),
+  })
 }
 
 function checkProblems(result: unknown = []): readonly AdmissionProblem[] {

@@ -17,6 +17,8 @@ export type Convert = (object: KubeObject, toApiVersion: string, onError: (error
 /** A defined resource's conversion webhook, with the members that its admission webhooks call in process. */
 export interface ResourceConversion extends Webhook {
   readonly convert: Convert
+  /** Also restores values of the wrong type, so its result is only for validation. */
+  readonly convertAsWritten: Convert
   /** Returns a copy of an object with the defaults of its version. */
   readonly withDefaults: (object: KubeObject) => KubeObject
 }
@@ -93,6 +95,22 @@ export function convertedObject(source: KubeObject, result: unknown, apiVersion:
     Object.assign(metadata, { [field]: Object.fromEntries(merged) })
   }
   return { ...result, apiVersion, kind: source.kind!, metadata }
+}
+
+/** The annotations that hold the fields of other versions. */
+export function savedAnnotations({ metadata }: KubeObject): Record<string, string> {
+  return Object.fromEntries(Object.entries(metadata?.annotations ?? {}).filter(([key]) => key.includes(SAVED_FIELDS)))
+}
+
+export function withoutSavedFields(object: KubeObject): KubeObject {
+  return withAnnotations(
+    object,
+    Object.fromEntries(Object.keys(savedAnnotations(object)).map((key) => [key, undefined])),
+  )
+}
+
+export function versionsWithSavedFields(object: KubeObject): string[] {
+  return [...new Set(Object.keys(savedAnnotations(object)).map((key) => key.split(SAVED_FIELDS)[0]!))]
 }
 
 /** Merges annotations into a copy of an object. The value `undefined` removes one. */

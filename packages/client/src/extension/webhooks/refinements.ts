@@ -37,13 +37,14 @@ interface FieldProblem {
   readonly message: string
 }
 
-/** Checks an object against the schemas of its own version. `oldObject` must have the same version. */
+/** Checks an object against the schemas of the version `name`, which both objects must have. */
 export async function refinementProblems(
   { versions }: Pick<DefinedResource, 'versions'>,
+  name: string,
   exact: { readonly object: KubeObject | undefined; readonly oldObject?: KubeObject | undefined },
 ): Promise<FieldProblem[]> {
   const { object, oldObject } = roundLargeIntegers(exact).value
-  const version: Version = versions[object?.apiVersion?.split('/')[1] ?? ''] ?? {}
+  const version: Version = versions[name] ?? {}
   const problems: FieldProblem[] = []
   for (const part of ['spec', 'status'] as const) {
     const [value, oldValue] = [object, oldObject].map((each) => (each as Record<string, unknown> | undefined)?.[part])

@@ -1,4 +1,4 @@
-// The values with which incomplete.ts runs a conversion function.
+// The values with which probes.ts runs a conversion function.
 import { deepEqual } from '@freshread/core/apiserver'
 import { isRecord } from '../../../lib/validate.ts'
 import { fill } from './fill.ts'

@@ -1,0 +1,41 @@
+// Finds the values that a migration, or the removal of a version after it, would lose.
+import type { KubeObject } from '../../index.ts'
+import type { ObjectMeta } from '../../types.ts'
+import { fieldName, schemaAt } from '../resource/paths.ts'
+import { missingFields } from '../resource/probes.ts'
+import { lostFields } from '../resource/round-trip.ts'
+import { versionsWithSavedFields } from '../webhooks/conversion.ts'
+import { type Fields, unknownFields } from './owned-part.ts'
+import { type MigratedResource, schemaOf } from './resource.ts'
+
+/**
+ * The server hides the stored fields that a version's schema lacks, and the next write erases them. That happens if a
+ * version has been given the storage version's schema instead of conversion functions. Only `managedFields` shows it.
+ */
+export function hiddenFieldsProblem(resource: MigratedResource, { metadata }: KubeObject): string | undefined {
+  for (const { apiVersion = '', fieldsV1 } of (metadata as ObjectMeta | undefined)?.managedFields ?? []) {
+    const name = apiVersion.split('/')[1] ?? ''
+    const schema = schemaOf(resource, name)
+    if (!schema || name === resource.storage || resource.versions[name]?.toStorage) continue
+    const owned = (fieldsV1 as Fields | undefined)?.['f:spec'] ?? {}
+    const hidden = unknownFields(owned, schemaAt(schema, ['spec']), 'spec').join(', ')
+    if (hidden) return `rewriting it could erase ${hidden}; give ${name} its original schema and conversion functions`
+  }
+  return undefined
+}
+
+/** The fields that only other versions show, such as `spec.note of v1`. */
+export function fieldsOfOtherVersions(object: KubeObject): string[] {
+  return versionsWithSavedFields(object).flatMap((name) =>
+    lostFields(object, name).map((field) => `${field} of ${name}`),
+  )
+}
+
+/** An object that is older than a required field may have values that the functions cannot convert without it. */
+export function incompleteProblem(resource: MigratedResource, object: KubeObject): string | undefined {
+  const schema = schemaOf(resource, resource.storage)!
+  const missing = missingFields(object, schema).filter(([part]) => part === 'spec')
+  const unconverted = fieldsOfOtherVersions(object)
+  if (missing.length === 0 || unconverted.length === 0) return undefined
+  return `it lacks ${fieldName(missing[0]!)}, while ${unconverted[0]} is not converted; set its missing fields`
+}

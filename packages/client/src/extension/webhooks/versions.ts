@@ -1,0 +1,99 @@
+/*
+ * Reviews an object of a defined resource as its client wrote it.
+ *
+ * A webhook's rules list only the storage version, because during a rollout they also apply to replicas that know no other.
+ * The API server therefore converts a write before it has validated it. The conversion saves whatever it loses, so
+ * converting back gives the written object, which is checked against the schemas of its version.
+ *
+ * After the storage version has changed, the deployed rules may list another one. An object of any defined version is
+ * therefore converted here for the user's function, and the changes of `mutate` are converted back.
+ */
+import { deepEqual } from '@freshread/core/apiserver'
+import type { KubeObject } from '../../index.ts'
+import type { AdmissionProblem, AdmissionSettings } from './admission-options.ts'
+import { type ResourceConversion, savedAnnotations, versionsWithSavedFields, withoutSavedFields } from './conversion.ts'
+import { refinementProblems } from './refinements.ts'
+import type { ReviewContext } from './review.ts'
+
+interface Review extends Pick<AdmissionSettings, 'defined'>, Pick<ReviewContext, 'onError'> {
+  readonly request: {
+    readonly requestKind?: { readonly version: string }
+    readonly object?: KubeObject | null
+    readonly oldObject?: KubeObject | null
+  }
+}
+
+export interface Objects {
+  readonly object: KubeObject | undefined
+  readonly oldObject: KubeObject | undefined
+}
+
+type Problems = readonly AdmissionProblem[]
+type Method = 'convert' | 'convertAsWritten'
+
+/** The request's objects in a version of the defined resource. Without one, they stay as they are. */
+export async function inVersion(
+  review: Review,
+  version: string | undefined,
+  method: Method = 'convert',
+): Promise<Objects> {
+  const one = async (object: KubeObject | null | undefined): Promise<KubeObject | undefined> =>
+    object && version ? convert(review, object, `${review.defined!.group}/${version}`, method) : (object ?? undefined)
+  return { object: await one(review.request.object), oldObject: await one(review.request.oldObject) }
+}
+
+/** An object without an apiVersion, as in a unit test, is left as it is. */
+export async function convert(
+  review: Review,
+  object: KubeObject,
+  apiVersion: string | undefined,
+  method: Method = 'convert',
+): Promise<KubeObject> {
+  if (!review.defined || !apiVersion || (object.apiVersion ?? apiVersion) === apiVersion) return object
+  return conversionOf(review)?.[method](object, apiVersion, review.onError) ?? { ...object, apiVersion }
+}
+
+/** Checks the version that the client wrote first, because the user knows its field paths, and `toStorage` may rely on it. */
+export async function schemaProblems(review: Review): Promise<Problems> {
+  const { defined, request } = review
+  if (!defined || !request.object) return []
+  // A client can set the fields of any version by editing their annotations.
+  const isEdited = !deepEqual(savedAnnotations(request.object), savedAnnotations(request.oldObject ?? {}))
+  const isDirect = (request.requestKind?.version ?? defined.storage) === defined.storage
+  const edited = isEdited && isDirect ? versionsWithSavedFields(request.object) : []
+  // During an upgrade, the CRD may have a version that this replica does not know.
+  const isKnown = (name: string): boolean =>
+    Object.hasOwn(defined.versions, name) && (!!conversionOf(review) || !('toStorage' in defined.versions[name]!))
+  for (const name of new Set([request.requestKind?.version ?? '', defined.storage, ...edited].filter(isKnown))) {
+    const problems = await refinementProblems(defined, name, await inVersion(review, name, 'convertAsWritten'))
+    if (problems.length > 0) return problems
+  }
+  return []
+}
+
+/**
+ * Finds the problems of a written object that the API server would no longer see after the webhook has changed it into
+ * `patched`. Other problems are left to validation, because a later webhook may fix them.
+ */
+export async function problemsHiddenBy(review: Review, patched: KubeObject): Promise<Problems> {
+  const { request } = review
+  const conversion = conversionOf(review)
+  const version = request.requestKind?.version
+  if (!conversion || !version || patched.apiVersion?.endsWith(`/${version}`)) return []
+  const onlyIn = async (object: KubeObject, other: KubeObject): Promise<Problems> => {
+    if (deepEqual(object, other)) return []
+    const problems = await schemaProblems({ ...review, request: { ...request, object } })
+    const remaining =
+      problems.length > 0 ? await schemaProblems({ ...review, request: { ...request, object: other } }) : []
+    return problems.filter(({ field }) => !remaining.some((one) => one.field === field))
+  }
+  // The function never saw an invalid value that the conversion has replaced, so it cannot have meant to fix it.
+  const replaced = await onlyIn(request.object!, withoutSavedFields(request.object!))
+  // The API server applies the defaults of the version that it sent, which must not supply a required field of another.
+  return replaced.length > 0 ? replaced : onlyIn(patched, conversion.withDefaults(patched))
+}
+
+function conversionOf({ defined }: Review): ResourceConversion | undefined {
+  const webhook = (defined as { conversionWebhook?: object } | undefined)?.conversionWebhook
+  return webhook && 'convert' in webhook ? (webhook as ResourceConversion) : undefined
+}

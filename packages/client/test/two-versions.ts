@@ -1,0 +1,54 @@
+// A resource with two versions, on the mock server or on the real one at `KUBE_API`.
+import { z } from 'zod'
+import { type Webhook, admissionWebhook, defineResource } from '../src/extension.ts'
+import { startWebhookCluster, uniqueName } from './webhook-cluster.ts'
+
+export const cluster = await startWebhookCluster()
+
+export const metadata = { name: 'a' }
+export const label = { metadata: { labels: { touched: 'yes' } } }
+export const image = z.string()
+export const keyed = (item: z.ZodObject, ...keys: string[]) =>
+  z.array(item).meta({ 'x-kubernetes-list-type': 'map', 'x-kubernetes-list-map-keys': keys })
+export const same = (spec: Spec) => spec
+export const stamp = (object: { metadata: Spec }) => void (object.metadata.annotations = { seen: 'yes' })
+const status = z.object({ ok: z.boolean().optional() })
+
+// oxlint-disable-next-line typescript/no-explicit-any -- each test has its own schemas
+export type Spec = Record<string, any>
+export interface Release {
+  v1: z.ZodRawShape
+  v2: z.ZodRawShape
+  /** From v2 to v1, whichever is stored. */
+  to: (spec: Spec) => Spec
+  from: (spec: Spec) => Spec
+  mutate?: (object: { spec: Spec; metadata: Spec }) => void
+  group?: string
+  storage?: 'v1' | 'v2'
+}
+
+export function define({ v1, v2, to, from, storage = 'v1', group = `${uniqueName()}.example.com` }: Release) {
+  const functions = (toStorage: typeof same, fromStorage: typeof same) => ({
+    toStorage: ({ spec }: Spec) => ({ spec: toStorage(spec) }),
+    fromStorage: ({ spec }: Spec) => ({ spec: fromStorage(spec) }),
+  })
+  return defineResource({
+    group,
+    kind: 'App',
+    plural: 'apps',
+    storage: storage as 'v1',
+    versions: {
+      v1: { spec: z.object(v1), status, ...((storage === 'v2' && functions(from, to)) as object) },
+      v2: { spec: z.object(v2), status, ...((storage === 'v1' && functions(to, from)) as object) },
+    },
+  })
+}
+
+export async function install(release: Release) {
+  const App = define(release)
+  const { mutate } = release
+  const admission: Webhook[] = mutate ? [admissionWebhook({ for: App, mutate }), admissionWebhook({ for: App })] : []
+  await cluster.install(App.crd, [App.conversionWebhook, ...admission])
+  const client = (version: 'v1' | 'v2') => App.client(cluster.kube, { namespace: 'default', version })
+  return { App, group: App.group, v1: client('v1'), v2: client('v2') }
+}
