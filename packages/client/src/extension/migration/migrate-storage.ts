@@ -177,7 +177,7 @@ async function rewriteAll(migration: Migration): Promise<void> {
     } catch (cause) {
       if (!isKubeError(cause) && !(cause instanceof ObjectProblem)) throw cause
       // An object whose namespace was removed by force is still stored, and also gets a 404.
-      const isDeleted = isNotFound(cause) && cause.status?.details?.kind === names.plural
+      const isDeleted = isKubeError(cause) && isNotFound(cause) && cause.status?.details?.kind === names.plural
       if (!isDeleted) failures.push(new Error(`${key}: ${messageOf(cause)}`, { cause }))
       if (failures.length === MAX_FAILURES) break
     }
