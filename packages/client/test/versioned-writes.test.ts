@@ -1,5 +1,5 @@
 // Writes through two versions must not invent or erase a value. `KUBE_API=http://127.0.0.1:18080` uses a real server.
-import { afterAll, afterEach, assert, describe, expect, test } from 'vitest'
+import { afterAll, afterEach, describe, expect, test } from 'vitest'
 import { z } from 'zod'
 import {
   type Release,
@@ -278,18 +278,6 @@ describe('the functions decide', () => {
     const text = 'x'.repeat(300_000)
     expect((await v2.create({ metadata, spec: { image: `${text} ` } })).spec.image).toBe(text)
   })
-})
-
-test('a stored value that toStorage rejects can be repaired through that version', async () => {
-  const { v1, v2 } = await install({
-    v1: { size: z.int(), note: image.optional() },
-    v2: { size: z.int() },
-    to: ({ size }) => (size > 10 ? assert.fail('at most 10') : { size }),
-    from: ({ size }) => ({ size }),
-  })
-  await v1.create({ metadata, spec: { size: 50, note: 'hi' } })
-  await v2.patch('a', { spec: { size: 5 } })
-  expect((await v1.get('a')).spec).toEqual({ size: 5, note: 'hi' })
 })
 
 describe('a field that the other version lacks', () => {

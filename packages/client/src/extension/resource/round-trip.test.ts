@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { describe, expect, test, vi } from 'vitest'
+import { assert, describe, expect, test, vi } from 'vitest'
 import { z } from 'zod'
 import { responseOf, reviewRequest } from '../../../test/reviews.ts'
 import type { Webhook } from '../webhooks/webhook.ts'
@@ -162,6 +162,24 @@ test('a field that fromStorage computes in the status is not saved', async () =>
   })
   const stored = await convert({ ...app('v2', {}), status: { phase: 'Failed', ready: true } }, 'v1', Phased)
   expect(await convert(stored, 'v2', Phased)).toMatchObject({ status: { ready: false } })
+})
+
+test('a value that toStorage rejects can be replaced, and the other fields are restored', async () => {
+  const size = z.object({ size: z.int() })
+  const Limited = defineResource({
+    ...names,
+    storage: 'v1',
+    versions: {
+      v1: { spec: size.extend({ note: z.string().optional() }) },
+      v2: {
+        spec: size,
+        toStorage: ({ spec }) => (spec.size > 10 ? assert.fail('at most 10') : { spec }),
+        fromStorage: ({ spec }) => ({ spec: { size: spec.size } }),
+      },
+    },
+  })
+  const inV2 = await convert(app('v1', { size: 50, note: 'hi' }), 'v2', Limited)
+  expect((await convert({ ...inV2, spec: { size: 5 } }, 'v1', Limited)).spec).toEqual({ size: 5, note: 'hi' })
 })
 
 test('a field that was saved for one version is restored for a later one with the same schemas', async () => {
