@@ -27,6 +27,7 @@ import { Discovery } from './resource/discovery.ts'
 import type { HeaderValues, HeadersProvider } from './transport/header-source.ts'
 import { Identity } from './transport/identity.ts'
 import type { CallOptions, KubeRequest, KubeSender } from './transport/kube-request.ts'
+import { withApiFields } from './resource/client-node-models.ts'
 import { sendWithoutRejectedMessages } from './resource/empty-messages.ts'
 import { explainWrongScope } from './resource/wrong-scope.ts'
 import { getNonResource } from './transport/non-resource.ts'
@@ -443,8 +444,9 @@ export class KubeClient implements KubeSender {
    */
   async request<R>(request: KubeRequest, options: CallOptions = {}): Promise<R> {
     const current = withDefaultTimeout(this, currentRequestOptions(options, this.session))
+    const send = (each: KubeRequest): Promise<object> => this.#transport.request(each, current)
     try {
-      return (await sendWithoutRejectedMessages(request, (each) => this.#transport.request(each, current), this)) as R
+      return (await sendWithoutRejectedMessages(withApiFields(request, this), send, this)) as R
     } catch (error) {
       throw await this.#explain(error, request, current)
     }

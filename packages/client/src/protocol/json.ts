@@ -56,9 +56,7 @@ export function copyJson<V>(value: V, isKept?: (part: object) => boolean): V {
     if (depth > MAX_DEPTH) throw new RangeError('Cannot copy an object that contains itself; remove the cycle')
     // An informer's transform may have added a Date or a Map.
     if (!isData(part)) return structuredClone(part)
-    const copy = (Array.isArray(part) ? [...part] : { ...part }) as Container
-    const digits = originalDigits.get(part)
-    if (digits) originalDigits.set(copy, new Map(digits))
+    const copy = shallowCopy(part)
     pending.push(copy)
     depths.push(depth)
     return copy
@@ -77,6 +75,14 @@ export function copyJson<V>(value: V, isKept?: (part: object) => boolean): V {
     }
   }
   return result as V
+}
+
+/** A spread of an object or array that keeps the digits of its large integers. */
+export function shallowCopy(part: Container): Container {
+  const copy = (Array.isArray(part) ? [...part] : { ...part }) as Container
+  const digits = originalDigits.get(part)
+  if (digits) originalDigits.set(copy, new Map(digits))
+  return copy
 }
 
 function isData(part: object): boolean {

@@ -2,6 +2,7 @@ import { cloneValue, stringifyJson } from '../../protocol/json.ts'
 import { KubeError, badRequest, isNotFound } from '../kube-error.ts'
 import type { CallOptions, KubeSender } from '../transport/kube-request.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
+import { editWithApiFields } from './client-node-models.ts'
 import { warnOfIgnoredStatus } from './ignored-status.ts'
 import type { NamespaceSource } from './namespace-source.ts'
 import { isOfAnotherKind } from './object-type.ts'
@@ -37,7 +38,7 @@ export function createOrUpdate<T extends KubeObject>(
         `createOrUpdate: mutate must keep metadata.name "${name}", and return nothing or the whole object`,
       )
     }
-    return result
+    return editWithApiFields(resource, result, original)
   }
   // A cached read could show the wanted state after someone changed it, and the write would be skipped.
   const read = (): Promise<T> => resource.get(name, { ...options, consistent: true })

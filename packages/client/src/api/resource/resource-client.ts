@@ -155,6 +155,18 @@ export interface StatusClient<T, Input = never> extends SubresourceClient<T, Inp
  * named types such as `Deployment` have only `string` there. That also applies to a client with a type argument, and to
  * the object that `createOrUpdate` passes to your function.
  *
+ * **Objects from `@kubernetes/client-node`**
+ *
+ * client-node's models rename some fields of built-in kinds, such as `from` to `_from`. Every write restores the API's
+ * names, in patches too, and formats a `Date` as its field requires. Your object is not changed. Results always have the
+ * API's names.
+ *
+ * - Your own keys, custom resources and string bodies are sent as written.
+ * - As in client-node, so are the schemas below a CRD's `items`, `additionalItems`, `additionalProperties` and
+ *   `dependencies`. Use the API's names there.
+ * - If a field has different values under both names, the client warns and sends both. The server reads only the API's
+ *   name. The exception is `createOrUpdate`, where a value that your function adds replaces the existing one.
+ *
  * **Large integers**
  *
  * An integer above 2^53 reads as a rounded `number`, and keeps its original digits if you write it back unchanged.

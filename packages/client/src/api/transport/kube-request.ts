@@ -1,5 +1,6 @@
 import type { CallLimits } from '../../lib/deadline.ts'
 import type { ByteStream } from '../../protocol/json-lines.ts'
+import { type RequestInfo, parseRequest } from '../../protocol/request-path.ts'
 import type { FreshReadSession } from '../../session/fresh-read-session.ts'
 import type { RequestOptions } from '../../session/options.ts'
 import type { WebSocketConnection } from './websocket.ts'
@@ -19,6 +20,11 @@ export interface KubeRequest {
   readonly contentType?: string
   /** Default `application/json`. */
   readonly accept?: string | undefined
+}
+
+/** The resource and verb of a request, or `undefined` if its path is not that of a resource. */
+export function requestInfo({ method = 'GET', path }: KubeRequest): RequestInfo | undefined {
+  return parseRequest(method, `http://server${path.startsWith('/') ? '' : '/'}${path}`)
 }
 
 /** The part of a {@link KubeClient} that resource clients use. */

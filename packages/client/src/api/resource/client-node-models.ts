@@ -1,0 +1,132 @@
+/*
+ * client-node's models rename some fields, such as a NetworkPolicy's `from` to `_from`. The server would drop them, and
+ * a rule without `from` admits every source. Writes therefore restore the API's names.
+ *
+ * The table lists paths for each built-in resource, so a user's own keys are never touched. Only the objects on those
+ * paths are copied. The walk is not recursive, because a CRD's schema can be deeper than the stack.
+ */
+import { isRecord } from '../../lib/validate.ts'
+import { clusterKey } from '../../protocol/cluster.ts'
+import { isEqualJson, shallowCopy } from '../../protocol/json.ts'
+import { microTime } from '../../protocol/timestamp.ts'
+import { warnOnce } from '../../session/warnings.ts'
+import { type KubeRequest, type KubeSender, requestInfo } from '../transport/kube-request.ts'
+import { CLIENT_NODE_FIELDS } from '../types/client-node-fields.generated.ts'
+import { type Fields, MICRO_TIME } from '../types/model-fields.ts'
+import { groupOf } from './object-type.ts'
+
+type Container = Record<string, unknown>
+type Field = Exclude<Fields[string], () => Fields> | undefined
+
+/** Receives the two names of a field that has a different value under each. */
+type OnConflict = (modelName: string, apiName: string) => void
+
+/** Returns the request with the API's field names in its body, which may be an object or a patch of any type. */
+export function withApiFields(request: KubeRequest, client: KubeSender): KubeRequest {
+  const { body } = request
+  if (typeof body !== 'object') return request
+  const { group, resource = '' } = requestInfo(request) ?? {}
+  const fields = CLIENT_NODE_FIELDS[`${group}/${resource}`]
+  if (!fields) return request
+  const onConflict: OnConflict = (modelName, apiName) => {
+    const { session } = client
+    const message = `FreshRead: a write of ${resource} has different values in "${apiName}" and in client-node's "${modelName}". The server reads only "${apiName}"; set that field, and remove "${modelName}"`
+    warnOnce(session, session.options.warn, `${clusterKey(client)} ${message}`, message)
+  }
+  const converted = Array.isArray(body)
+    ? body.map((operation) => convertOperation(operation, fields, onConflict))
+    : convert(body, fields, onConflict)
+  return { ...request, body: converted }
+}
+
+/**
+ * Returns an edited copy of `original` with the API's field names. If the edit has added client-node's name beside an
+ * unchanged field, the added value replaces that field. Other conflicts remain, and the write reports them.
+ */
+export function editWithApiFields<T>(resource: { apiVersion: string; name: string }, edited: T, original: T): T {
+  const fields = CLIENT_NODE_FIELDS[`${groupOf(resource) ?? ''}/${resource.name}`]
+  return convert(edited, fields, () => {}, original) as T
+}
+
+function convertOperation(operation: unknown, root: Fields, onConflict: OnConflict): unknown {
+  if (!isRecord(operation)) return operation
+  const copy = shallowCopy(operation as Container)
+  const { path, from, value } = copy
+  if (typeof from === 'string') copy['from'] = resolvePointer(from, root).pointer
+  if (typeof path !== 'string') return copy
+  const { pointer, field } = resolvePointer(path, root)
+  return Object.assign(copy, { path: pointer, value: convert(value, field, onConflict) })
+}
+
+/** Returns a JSON Pointer with the API's names, and the table's entry for its target. */
+function resolvePointer(pointer: string, root: Fields): { readonly pointer: string; readonly field: Field } {
+  const segments = pointer.split('/')
+  let field: Field = root
+  for (let index = 1; index < segments.length; index++) {
+    field = typeof field === 'object' ? fieldOf(field, segments[index]!) : undefined
+    if (typeof field === 'string') segments[index] = field
+  }
+  return { pointer: segments.join('/'), field }
+}
+
+function convert(root: unknown, rootField: Field, onConflict: OnConflict, rootOriginal?: unknown): unknown {
+  const pending: { copy: Container; fields: Fields; original: Container }[] = []
+  // A part can occur many times, through YAML aliases or a cycle.
+  const copies = new Map<Fields, Map<object, Container>>()
+
+  const visit = (value: unknown, field: Field, original: unknown): unknown => {
+    if (field === MICRO_TIME) return isValidDate(value) ? microTime(new Date(value)) : value
+    if (typeof field !== 'object' || !isPlainData(value)) return value
+    const known = copies.get(field) ?? new Map<object, Container>()
+    copies.set(field, known)
+    if (!known.has(value)) {
+      const copy = shallowCopy(value as Container)
+      known.set(value, copy)
+      pending.push({ copy, fields: field, original: Object(original) as Container })
+    }
+    return known.get(value)
+  }
+
+  const result = visit(root, rootField, rootOriginal)
+  for (const { copy, fields, original } of pending) {
+    for (const key of Object.keys(copy)) {
+      const field = fieldOf(fields, key)
+      if (typeof field !== 'string') copy[key] = visit(copy[key], field, original[key])
+      else if (hasConflict(copy, key, field, original)) onConflict(key, field)
+      else if (copy[key] !== undefined) rename(copy, key, field)
+    }
+  }
+  return result
+}
+
+function fieldOf(fields: Fields, key: string): Field {
+  const field = fields[Object.hasOwn(fields, key) ? key : '*']
+  return typeof field === 'function' ? field() : field
+}
+
+function hasConflict(object: Container, modelName: string, apiName: string, original: Container): boolean {
+  if (object[modelName] === undefined || object[apiName] === undefined) return false
+  const isAddedByEdit = original[modelName] === undefined && isEqualJson(object[apiName], original[apiName])
+  return !isAddedByEdit && !isEqualJson(object[modelName], object[apiName])
+}
+
+/** Keeps the order of the keys, because `createOrUpdate` compares objects as JSON text. */
+function rename(object: Container, modelName: string, apiName: string): void {
+  const renamed = object[modelName]
+  // Assigning `__proto__` would set the prototype.
+  const entries = Object.entries(object).filter(([key]) => key !== '__proto__')
+  for (const [key] of entries) delete object[key]
+  for (const [key, value] of entries) {
+    if (key === modelName || key === apiName) object[apiName] = renamed
+    else object[key] = value
+  }
+}
+
+function isPlainData(value: unknown): value is object {
+  return Array.isArray(value) || (isRecord(value) && typeof (value as Container)['toJSON'] !== 'function')
+}
+
+/** A Date from another realm, as under Jest, fails `instanceof`. */
+function isValidDate(value: unknown): value is Date {
+  return Object.prototype.toString.call(value) === '[object Date]' && !Number.isNaN(Number(value))
+}
