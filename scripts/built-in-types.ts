@@ -86,6 +86,7 @@ export function builtInTypeFiles(): Record<string, string> {
       required: [...type.fields.values()].filter((field) => isRequired(type, field, names)).map(({ name }) => name),
     }))
   return {
+    'packages/client/src/api/types/plurals.generated.ts': printPlurals(resources),
     'packages/client/src/extension/resource/built-in.generated.ts': printFile(printSchemas(embeddable)),
     'packages/client/src/api/types/inputs.generated.ts': printInputs(resources, structs, names),
     'packages/client/src/api/types/objects.generated.ts': printFile(objectTypes),
@@ -114,6 +115,15 @@ function printInputs(resources: readonly Resource[], structs: readonly GoType[],
     .filter(({ type }) => containsQuantity(type))
     .map(({ type: { id } }) => `\n  | [object: k8s.${names.get(id)}, input: ${inputNames.get(id)}]`)
   return printFile([IMPORT, ...inputTypes, `export type BuiltInInputs =${pairs.join('')}`])
+}
+
+/** The plurals of each API version. A resource is listed under the first version that has it. */
+function printPlurals(resources: readonly Resource[]): string {
+  const first = resources.filter((one) => one === resources.find(({ plural }) => plural === one.plural))
+  const lines = [...Map.groupBy(first, ({ apiVersion }) => apiVersion)].map(
+    ([apiVersion, group]) => `  '${apiVersion}': '${group.map(({ plural }) => plural).join(' ')}',\n`,
+  )
+  return `${BANNER}\n\nexport const BUILT_IN_PLURALS: Readonly<Record<string, string>> = {\n${lines.join('')}}\n`
 }
 
 function builtInResources(): Resource[] {

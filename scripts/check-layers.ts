@@ -73,6 +73,7 @@ const packages: readonly LayeredPackage[] = [
       ['api/access/'],
       ['api/resource/'],
       ['api/transport/'],
+      ['api/explain/'],
       ['api/kube-error.ts', 'api/types/'],
       // `session.fetch` makes the session class depend on the fetch adapter.
       ['session/fresh-read-session.ts'],

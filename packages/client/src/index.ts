@@ -38,7 +38,7 @@ export type {
   WatchOptions,
   WriteOptions,
 } from './api/resource/resource-client.ts'
-export { matchFields, matchLabels } from './api/resource/selectors.ts'
+export { matchFields, matchLabels, matchSelector } from './api/resource/selectors.ts'
 export { retryOnConflict } from './api/resource/retry-on-conflict.ts'
 export type { RetryOnConflictOptions } from './api/resource/retry-on-conflict.ts'
 

@@ -1,4 +1,5 @@
 // Writes client-node's models with KubeClient, and compares the request bodies with those of client-node itself.
+/* oxlint-disable typescript/no-explicit-any -- client-node's models do not have the types of the API's objects */
 import { describe, expect, it } from 'vitest'
 import type { KubeClient } from '../src/api/kube-client.ts'
 import { type ClientNode, clientNodeVersions } from './client-node-versions.ts'
@@ -74,7 +75,7 @@ describe.each(clientNodeVersions)('client-node %s', async (_, k8s) => {
     }
     for (const [name, write] of Object.entries(writes)) {
       await write()
-      expect(await requests.pop()!.json(), name).toEqual(json)
+      expect({ [name]: await requests.pop()!.json() }).toEqual({ [name]: json })
     }
     await resource.patch('a', [{ op: 'replace', path: '', value: object }], 'json')
     expect(await requests.pop()!.json()).toEqual([{ op: 'replace', path: '', value: json }])

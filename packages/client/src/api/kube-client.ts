@@ -6,6 +6,7 @@ import {
   checkOption,
   checkOptionName,
   describeSecret,
+  describeValue,
   isRecord,
   ofType,
   oneOf,
@@ -29,7 +30,7 @@ import { Identity } from './transport/identity.ts'
 import type { CallOptions, KubeRequest, KubeSender } from './transport/kube-request.ts'
 import { withApiFields } from './resource/client-node-models.ts'
 import { sendWithoutRejectedMessages } from './resource/empty-messages.ts'
-import { explainWrongScope } from './resource/wrong-scope.ts'
+import { explainAddress } from './resource/wrong-address.ts'
 import { getNonResource } from './transport/non-resource.ts'
 import { withNamespaceSource } from './resource/namespace-source.ts'
 import { ResourceClient } from './resource/resource-client.ts'
@@ -38,6 +39,8 @@ import { TRANSPORT, Transport } from './transport/transport.ts'
 import type { InputType, KindType, Manifest, ManifestType, ResourceType } from './types/inference.ts'
 import type { IfDateModel } from './types/wire.ts'
 import type { WebSocketConnection, WebSocketFactory } from './transport/websocket.ts'
+import { RESOURCE_ARGUMENTS, clientOptionsRemedy, kubeConfigRemedy } from './explain/arguments.ts'
+import { explaining } from './explain/remedy.ts'
 
 /** Options of a {@link KubeClient}. */
 export interface KubeClientOptions {
@@ -159,11 +162,17 @@ interface InternalOptions extends KubeClientOptions {
   readonly [NODE_TRANSPORT]?: NodeTransport
 }
 
+/** Its members would otherwise be reported as unknown options. */
+export function checkNotKubeConfig(owner: string, options: unknown): void {
+  const remedy = kubeConfigRemedy(options)
+  if (remedy) throw new TypeError(`${owner}: expected options, got a KubeConfig. ${remedy}`)
+}
+
 function createTransport(options: InternalOptions): Transport {
-  const { session = new FreshReadSession(), ...given } = validateOptions<KubeClientOptions>(
-    'KubeClient',
-    options,
-    CLIENT_RULES,
+  checkNotKubeConfig('KubeClient', options)
+  const { session = new FreshReadSession(), ...given } = explaining(
+    () => validateOptions<KubeClientOptions>('KubeClient', options, CLIENT_RULES),
+    () => clientOptionsRemedy(options),
   )
   return new Transport(new ServerLink(given, session, options?.[NODE_TRANSPORT]), session)
 }
@@ -308,6 +317,11 @@ export class KubeClient implements KubeSender {
     resource: string,
     options: { readonly namespace?: string } = {},
   ): ResourceClient<T> {
+    if (options && typeof options === 'string') {
+      throw new TypeError(
+        `KubeClient.resource: options must be an object, got ${describeValue(options)}. ${RESOURCE_ARGUMENTS}`,
+      )
+    }
     const { namespace = '' } = validateOptions('KubeClient.resource', options, { namespace: ofType('string') })
     return new ResourceClient<T>(this, apiVersion, resource, namespace)
   }
@@ -476,8 +490,7 @@ export class KubeClient implements KubeSender {
   }
 
   #explain(error: unknown, request: KubeRequest, options: CallOptions): Promise<unknown> {
-    const discovery = Discovery.of(this)
-    discovery.forgetIfStale(request, error)
-    return explainWrongScope(error, request, discovery, options)
+    Discovery.of(this).forgetIfStale(request, error)
+    return explainAddress(error, request, this, options)
   }
 }

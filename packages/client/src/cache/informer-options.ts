@@ -4,6 +4,7 @@ import type { KubeObject } from '../protocol/kube-types.ts'
 import { parseShardSelector } from '../protocol/shard-selector.ts'
 import type { Selectors } from '../session/tracker/facts.ts'
 import type { IndexFunction } from './store/indexes.ts'
+import { fieldSelectorRule, labelSelectorRule } from '../api/explain/selectors.ts'
 
 /**
  * Options of an {@link Informer}.
@@ -91,8 +92,8 @@ export function selectorRule(parse: (selector: string) => unknown): Rule {
 }
 
 export const COLLECTION_RULES: Rules<Omit<InformerOptions<KubeObject>, 'signal'>> = {
-  labelSelector: ofType('string'),
-  fieldSelector: ofType('string'),
+  labelSelector: labelSelectorRule,
+  fieldSelector: fieldSelectorRule,
   shardSelector: selectorRule(parseShardSelector),
   indexes: {
     expected: 'an object of functions',

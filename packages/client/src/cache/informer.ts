@@ -18,6 +18,10 @@ import { type ReadonlyStore, Store } from './store/store.ts'
 import { Waiters } from './watch/waiters.ts'
 import { WatchRepair } from './watch/watch-repair.ts'
 import { type ConnectionState, WatchStatus, isPermanent } from './watch/watch-status.ts'
+import { informerEventWarning, notStartedWarning } from '../api/explain/idle-calls.ts'
+import { warnOnce } from '../session/warnings.ts'
+import { informerOptionsRemedy } from '../api/explain/arguments.ts'
+import { explaining } from '../api/explain/remedy.ts'
 
 export type { InformerOptions }
 
@@ -57,6 +61,8 @@ export function internalsOf<T extends KubeObject>(informer: Informer<T>): Inform
 }
 
 const WARN_AFTER_FAILURES = 3
+/** A program may begin to wait shortly before it calls `start()`. */
+const START_GRACE_MS = 1000
 /** An index function may fail for every object of a large collection. */
 const MAX_INDEX_WARNINGS = 10
 
@@ -115,7 +121,10 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
   constructor(resource: ResourceClient<T>, options: InformerOptions<T> = {}) {
     super()
     checkResource('Informer', resource)
-    this.#options = validateOptions<InformerOptions<T>>('Informer', options, INFORMER_RULES)
+    this.#options = explaining(
+      () => validateOptions<InformerOptions<T>>('Informer', options, INFORMER_RULES),
+      () => informerOptionsRemedy(options),
+    )
     const { indexes, transform, metadataOnly = false, watchList = 'auto' } = this.#options
     this.resource = resource
     this.selection = selectionOf(this.#options)
@@ -208,6 +217,8 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
   /** The only signature that does not depend on `T`, and so can be called on a union of different kinds. */
   override on<E extends keyof InformerEvents<KubeObject>>(event: E, listener: InformerEvents<KubeObject>[E]): Informer
   override on(...args: unknown[]): unknown {
+    const warning = informerEventWarning(args[0])
+    if (warning) this.#warnOnce(warning)
     return Reflect.apply(super.on, this, args)
   }
 
@@ -238,7 +249,7 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
     this.#reflector?.skipBackoff()
   }
 
-  /** Resolves when the store is complete. */
+  /** Resolves when the store is complete. It warns if the informer has not been started after one second. */
   whenSynced(limits: CallLimits = {}): Promise<void> {
     return this.#wait('sync', limits, (signal) => this.#syncWaiters.until(() => this.#synced, signal))
   }
@@ -304,12 +315,22 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
 
   #wait(goal: string, limits: CallLimits, wait: (signal: AbortSignal | undefined) => Promise<void>): Promise<void> {
     if (this.#stopReason) return Promise.reject(limits.signal?.aborted ? limits.signal.reason : this.#stopReason)
-    return withDeadline(
+    const waiting = withDeadline(
       this.#clock,
       limits,
       wait,
       () => `the Informer of ${this.resource.name} to ${goal} (${this.#describe()})`,
     )
+    if (this.running) return waiting
+    const warn = (): void => {
+      if (!this.running) this.#warnOnce(notStartedWarning(this.resource.name))
+    }
+    return waiting.finally(startTimer(this.#clock, warn, START_GRACE_MS))
+  }
+
+  #warnOnce(message: string): void {
+    const { session } = this.resource.client
+    warnOnce(session, session.options.warn, message, message)
   }
 
   #describe(): string {

@@ -4,6 +4,8 @@ export interface Rule {
   readonly isSecret?: boolean
   /** Completes the message `option "x" must be …`. */
   readonly expected: string
+  /** A sentence to append to that message. */
+  readonly remedy?: string
   test(value: unknown): boolean
 }
 
@@ -83,9 +85,9 @@ export function checkOptionName(owner: string, name: string, rules: object): voi
 /** Throws a TypeError unless `value` is `undefined` or satisfies `rule`. */
 export function checkOption(owner: string, name: string, value: unknown, rule: Rule): void {
   if (value === undefined || rule.test(value)) return
-  throw new TypeError(
-    `${owner}: option "${name}" must be ${rule.expected}, got ${(rule.isSecret ? describeSecret : describeValue)(value)}`,
-  )
+  const given = (rule.isSecret ? describeSecret : describeValue)(value)
+  const remedy = rule.remedy ? `. ${rule.remedy}` : ''
+  throw new TypeError(`${owner}: option "${name}" must be ${rule.expected}, got ${given}${remedy}`)
 }
 
 /** Like `describeValue`, where a string is probably a misplaced credential. */
@@ -109,12 +111,17 @@ const LOOKALIKES: ReadonlyMap<string, string> = /* @__PURE__ */ new Map([
 
 /** The remedy for an unknown option: the closest name, or all of them. */
 export function suggest(unknown: string, names: readonly string[]): string {
-  const distanceTo = (name: string): number => editDistance(unknown.toLowerCase(), name.toLowerCase())
-  const [closest] = names
-    .filter((name) => distanceTo(name) <= Math.max(unknown.length, name.length) / 2)
-    .sort((a, b) => distanceTo(a) - distanceTo(b))
+  const closest = closestName(unknown, names)
   if (closest && LOOKALIKES.has(closest) && LOOKALIKES.has(unknown)) return LOOKALIKES.get(unknown)!
   return closest ? `did you mean "${closest}"?` : `the options are ${names.join(', ')}`
+}
+
+/** The most similar name, unless it differs in more than half of its letters. */
+export function closestName(unknown: string, names: readonly string[]): string | undefined {
+  const distanceTo = (name: string): number => editDistance(unknown.toLowerCase(), name.toLowerCase())
+  return names
+    .filter((name) => distanceTo(name) <= Math.max(unknown.length, name.length) / 2)
+    .sort((a, b) => distanceTo(a) - distanceTo(b))[0]
 }
 
 /** Levenshtein distance. */

@@ -1,5 +1,5 @@
 import { isUint8Array } from 'node:util/types'
-import { CLIENT_RULES } from '../api/kube-client.ts'
+import { CLIENT_RULES, checkNotKubeConfig } from '../api/kube-client.ts'
 import { type Rule, type Rules, ofType, validateOptions } from '../lib/validate.ts'
 import type { ClientOptions } from './authenticated-client.ts'
 import { CONFIG_RULE } from './kubeconfig/inline.ts'
@@ -108,6 +108,7 @@ export function checkConnectOptions(options: ConnectOptions): void {
   if (typeof options !== 'object' || options === null) {
     throw new TypeError('connect: expected an options object, such as { kubeconfig: path }')
   }
+  checkNotKubeConfig('connect', options)
   if ('kubeConfig' in options) {
     throw new TypeError('connect: unknown option "kubeConfig"; pass a path as "kubeconfig", or use makeKubeClient()')
   }

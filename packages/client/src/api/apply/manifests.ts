@@ -2,6 +2,8 @@ import { isBytes } from '../../lib/platform.ts'
 import { describeSecret, describeValue } from '../../lib/validate.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { mentionsSecret } from '../../protocol/redaction.ts'
+import { MANIFEST_TEXT, MANIFEST_TYPE, objectRemedy } from '../explain/arguments.ts'
+import { withRemedy } from '../explain/remedy.ts'
 
 /** An object to apply. */
 export interface Manifest {
@@ -35,9 +37,10 @@ function decodeFile(bytes: Uint8Array): string {
 
 function flatten(value: unknown, location: string, describe: (value: unknown) => string): KubeObject[] {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) {
-    throw new TypeError(
+    const error = new TypeError(
       `apply: ${location}: expected an object with apiVersion, kind and metadata.name, got ${describe(value)}`,
     )
+    throw withRemedy(error, typeof value === 'string' ? MANIFEST_TEXT : undefined)
   }
   const {
     apiVersion,
@@ -61,7 +64,9 @@ function flatten(value: unknown, location: string, describe: (value: unknown) =>
     if (typeof (text ?? '') !== 'string') {
       throw new TypeError(`apply: ${location}: ${field} must be a string, got ${describeValue(text)}; quote it in YAML`)
     }
-    if (!text && field !== 'metadata.namespace') throw new TypeError(`apply: ${location}: ${field} is missing`)
+    if (text || field === 'metadata.namespace') continue
+    const remedy = 'href' in value ? MANIFEST_TEXT : (objectRemedy(value) ?? (metadata?.uid && MANIFEST_TYPE))
+    throw withRemedy(new TypeError(`apply: ${location}: ${field} is missing`), remedy)
   }
   return [value]
 }

@@ -12,6 +12,7 @@ import { KubeError } from '../kube-error.ts'
 import { requireNamespace } from '../resource/missing-namespace.ts'
 import { type PodResource, podPath, rethrowPodError } from './pod-request.ts'
 import type { WebSocketLike } from '../transport/websocket.ts'
+import { EXEC_ARGUMENTS } from '../explain/arguments.ts'
 
 /** Options of {@link execInPod}. `timeoutMs` covers the whole command. */
 export interface ExecOptions extends CallLimits {
@@ -102,6 +103,9 @@ export async function execInPod(
   command: readonly string[],
   options: ExecOptions = {},
 ): Promise<ExecResult> {
+  if (typeof command === 'string' && Array.isArray(options)) {
+    throw new TypeError(`execInPod: the third argument must be the command. ${EXEC_ARGUMENTS}`)
+  }
   const { stdin, tty, resize } = validateOptions('execInPod', options, RULES)
   if (resize && !tty) throw new TypeError('execInPod: option "resize" needs a terminal; pass { tty: true }')
   const path = podPath(pods, name, 'exec')

@@ -11,6 +11,7 @@ import { confirmLogEnd } from './log-end.ts'
 import { requireNamespace } from '../resource/missing-namespace.ts'
 import { type PodResource, podPath, rethrowPodError } from './pod-request.ts'
 import { readStream } from '../transport/read-stream.ts'
+import { LOG_ARGUMENTS } from '../explain/arguments.ts'
 
 /** Options of {@link podLogs} and {@link followPodLogs}. */
 export interface LogOptions extends CallOptions {
@@ -152,6 +153,7 @@ function logRequest(
   options: LogOptions,
   follow: boolean,
 ): { request: KubeRequest; call: CallOptions } {
+  if (typeof options === 'string') throw new TypeError(`The options must be an object, not a string. ${LOG_ARGUMENTS}`)
   if ('follow' in options)
     throw new TypeError('Unknown option "follow"; followPodLogs() follows, and podLogs() does not')
   const { waitForStart, sinceTime: since, ...others } = options

@@ -273,7 +273,7 @@ it("sends no further request after a stub's bare 404", async () => {
 it.each(['', 'default'])(
   'an object of a CRD that is not installed is NotFound in namespace "%s"',
   async (namespace) => {
-    const missing = kube.resource('missing.example.com/v1', 'things', { namespace })
+    const missing = server.client({ warn: vi.fn() }).resource('missing.example.com/v1', 'things', { namespace })
     expect(isNotFound(await failureOf(() => missing.delete('a')))).toBe(true)
   },
 )

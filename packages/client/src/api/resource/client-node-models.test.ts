@@ -1,3 +1,4 @@
+/* oxlint-disable typescript/no-explicit-any -- client-node's models do not have the types of the API's objects */
 import { afterAll, expect, it, vi } from 'vitest'
 import { stubClient } from '../../../test/stub-client.ts'
 import { startTableServer } from '../../../test/table-server.ts'
@@ -13,7 +14,7 @@ const policy = (name: string, rule: object): any => ({ metadata: { name }, spec:
 function open() {
   const warn = vi.fn()
   const kube = server.client({ warn })
-  const policies = kube.resource(TYPE.apiVersion, 'networkpolicies', { namespace: 'default' })
+  const policies = kube.resource('networking.k8s.io/v1', 'networkpolicies', { namespace: 'default' })
   return { kube, warn, policies, storedRule: async (name: string) => (await policies.get(name)).spec!.ingress![0] }
 }
 

@@ -7,6 +7,8 @@ import { warnOfIgnoredStatus } from './ignored-status.ts'
 import type { NamespaceSource } from './namespace-source.ts'
 import { isOfAnotherKind } from './object-type.ts'
 import { retryOnConflict } from './retry-on-conflict.ts'
+import { objectRemedy } from '../explain/arguments.ts'
+import { withRemedy } from '../explain/remedy.ts'
 
 /** The part of a `ResourceClient` that is used. */
 interface ReadWrite<T> {
@@ -28,7 +30,7 @@ export function createOrUpdate<T extends KubeObject>(
   options: CallOptions = {},
 ): Promise<T> {
   const name = object.metadata?.name
-  if (!name) throw new TypeError('createOrUpdate: metadata.name is missing')
+  if (!name) throw withRemedy(new TypeError('createOrUpdate: metadata.name is missing'), objectRemedy(object))
   if (typeof mutate !== 'function') throw new TypeError('createOrUpdate: mutate must be a function')
   const mutated = async (original: T): Promise<T> => {
     const copy = cloneValue(original)

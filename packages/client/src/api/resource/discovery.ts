@@ -7,6 +7,8 @@ import { getNonResource } from '../transport/non-resource.ts'
 import { apiVersionPath } from '../transport/paths.ts'
 import { findTransport } from '../transport/transport.ts'
 import { explanationLimits } from './explanation-limits.ts'
+import { withRemedy } from '../explain/remedy.ts'
+import { lookupRemedy } from '../explain/unknown-resource.ts'
 
 /** A resource as listed by discovery. */
 export interface DiscoveredResource {
@@ -46,20 +48,30 @@ export class Discovery {
    * @throws KubeError with code 404 if the server has no such kind
    */
   byKind(apiVersion: string, kind: string, options: CallOptions = {}): Promise<DiscoveredResource> {
-    return this.#find(apiVersion, (resource) => resource.kind === kind, `kind ${kind}`, options)
+    return this.#find(apiVersion, 'kind', kind, options)
   }
 
   /** The resource with a plural, as {@link byKind}. */
   byName(apiVersion: string, name: string, options: CallOptions = {}): Promise<DiscoveredResource> {
-    return this.#find(apiVersion, (resource) => resource.name === name, `resource ${name}`, options)
+    return this.#find(apiVersion, 'name', name, options)
   }
 
-  /** Like {@link byName}, but returns `undefined` instead of failing. It is retried, because a write may depend on it. */
-  tryByName(apiVersion: string, name: string, limits: CallLimits): Promise<DiscoveredResource | undefined> {
-    const find = (signal: AbortSignal | undefined): Promise<DiscoveredResource> =>
-      this.byName(apiVersion, name, { ...limits, signal })
+  /**
+   * The resources of a version, or `undefined` if discovery fails. The cache is used only if it has `name`. The lookup is
+   * retried, because a write may depend on it.
+   */
+  tryResources(
+    apiVersion: string,
+    name: string,
+    limits: CallOptions,
+  ): Promise<readonly DiscoveredResource[] | undefined> {
+    const known = this.#known.get(apiVersion)
+    const load = async (signal: AbortSignal | undefined): Promise<readonly DiscoveredResource[]> =>
+      known?.some((resource) => resource.name === name)
+        ? known
+        : ((await this.#refresh(apiVersion, { ...limits, signal })) ?? [])
     const { clock } = this.#client.session.options
-    return withDeadline(clock, { signal: limits.signal, timeoutMs: MAX_LOOKUP_MS }, find).catch(() => undefined)
+    return withDeadline(clock, { signal: limits.signal, timeoutMs: MAX_LOOKUP_MS }, load).catch(() => undefined)
   }
 
   /**
@@ -74,13 +86,6 @@ export class Discovery {
     return named(current)?.subresources?.includes(subresource) === false
   }
 
-  /** The plural that a caller probably meant by a kind or a singular, if the group version has been fetched. */
-  pluralFor(apiVersion: string, mistaken: string): string | undefined {
-    const isMeant = ({ name, kind }: DiscoveredResource): boolean =>
-      [name, kind.toLowerCase()].includes(mistaken.toLowerCase())
-    return this.#known.get(apiVersion)?.find(isMeant)?.name
-  }
-
   /** Drops a group version from the cache if a request's error suggests that its CRD was deleted or recreated. */
   forgetIfStale({ method, path }: KubeRequest, error: unknown): void {
     if (!isUnknownPath(error) && !isWrongKind(error)) return
@@ -91,10 +96,11 @@ export class Discovery {
 
   async #find(
     apiVersion: string,
-    matches: (resource: DiscoveredResource) => boolean,
-    description: string,
+    key: 'kind' | 'name',
+    value: string,
     options: CallOptions,
   ): Promise<DiscoveredResource> {
+    const matches = (resource: DiscoveredResource): boolean => resource[key] === value
     const known = this.#known.get(apiVersion)?.find(matches)
     if (known) return known
     const resources = await this.#refresh(apiVersion, options)
@@ -103,11 +109,12 @@ export class Discovery {
     const has = resources
       ? `available kinds: ${resources.map(({ kind }) => kind).join(', ')}`
       : 'the server does not serve this API version'
-    throw new KubeError(404, {
+    const error = new KubeError(404, {
       kind: 'Status',
       reason: 'NotFound',
-      message: `the server has no ${description} in ${apiVersion}: ${has}`,
+      message: `the server has no ${key === 'kind' ? 'kind' : 'resource'} ${value} in ${apiVersion}: ${has}`,
     })
+    throw withRemedy(error, lookupRemedy(apiVersion, key, value, resources ?? []))
   }
 
   async #refresh(apiVersion: string, options: CallOptions): Promise<readonly DiscoveredResource[] | undefined> {

@@ -5,7 +5,7 @@ import type { CallOptions } from '../transport/kube-request.ts'
 import { Discovery } from './discovery.ts'
 import { groupOf } from './object-type.ts'
 import type { Collection } from './observe-listing.ts'
-import { isNoSuchRoute } from './wrong-scope.ts'
+import { isNoSuchRoute } from './wrong-address.ts'
 
 export type Subresource = 'status' | 'scale'
 

@@ -1,4 +1,4 @@
-import { checkOption, ofType } from '../../lib/validate.ts'
+import { checkOption, describeValue, ofType } from '../../lib/validate.ts'
 import type { KubeList, KubeObject, Status, WatchEvent } from '../../protocol/kube-types.ts'
 import { createOrUpdate } from './create-or-update.ts'
 import { deleteShard } from './delete-shard.ts'
@@ -15,8 +15,12 @@ import { watchEvents } from '../transport/reply.ts'
 import { ShardFilter } from './shard-filter.ts'
 import type { Applicable, Writable } from '../types/inference.ts'
 import { misaddressedResource } from '../kube-error.ts'
-import { Discovery } from './discovery.ts'
-import { explainWrongScope } from './wrong-scope.ts'
+import { explainAddress } from './wrong-address.ts'
+import { PATCH_ARGUMENTS, objectRemedy } from '../explain/arguments.ts'
+import { listItemsWarning, watchCallbackWarning } from '../explain/idle-calls.ts'
+import { withRemedy } from '../explain/remedy.ts'
+import { fieldSelectorRule, labelSelectorRule } from '../explain/selectors.ts'
+import { warnOnce } from '../../session/warnings.ts'
 
 export type { Listing, Page } from './pager.ts'
 
@@ -28,7 +32,7 @@ export interface GetOptions extends CallOptions {
   readonly metadataOnly?: boolean
 }
 
-/** Selectors of a list or watch. Build them from user input with `matchLabels` and `matchFields`. */
+/** Selectors of a list or watch. Build them from user input with `matchLabels`, `matchSelector` and `matchFields`. */
 export interface Selection {
   readonly labelSelector?: string
   readonly fieldSelector?: string
@@ -146,6 +150,9 @@ export interface StatusClient<T, Input = never> extends SubresourceClient<T, Inp
  *
  * The client needs discovery to recognize a wrong scope or plural. If that fails, you get the server's original error.
  *
+ * A resource that the server does not serve, such as one whose CRD is not installed, causes a 404 that says so. A delete
+ * also warns once, because a clean-up usually ignores a 404.
+ *
  * **Types of writes**
  *
  * Each part of an object literal must have its required fields, except in `apply`.
@@ -262,17 +269,30 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
       const sent = this.client.request<KubeList<T>>(request, { ...call, background: true })
       return Promise.resolve(sent).catch(async (error: unknown) => {
         // The client does not explain the errors of background lists.
-        throw await explainWrongScope(error, request, Discovery.of(this.client), call)
+        throw await explainAddress(error, request, this.client, call)
       })
     }
-    return paginate<T>(path, fetchPage, { start, observe, filter })
+    // A getter would break programs that recognize a list with `'items' in result`.
+    return new Proxy(paginate<T>(path, fetchPage, { start, observe, filter }), {
+      get: (listing, key): unknown => {
+        if (key === 'items' && !(key in listing)) this.#warn(listItemsWarning(this.name))
+        return Reflect.get(listing, key)
+      },
+    })
   }
 
   /**
    * Runs one watch until the server or the caller ends it. BOOKMARK and ERROR events are passed on too. Use an
    * `Informer` to reconnect automatically.
    */
-  async *watch(options: WatchOptions = {}): AsyncGenerator<WatchEvent<T>, void, undefined> {
+  watch(options?: WatchOptions): AsyncGenerator<WatchEvent<T>, void, undefined>
+  watch(...args: [options?: WatchOptions | undefined]): AsyncGenerator<WatchEvent<T>, void, undefined> {
+    // The body of a generator would not run until the caller iterates.
+    if (args.some((each) => typeof each === 'function')) this.#warn(watchCallbackWarning(this.name))
+    return this.#watch(args[0])
+  }
+
+  async *#watch(options: WatchOptions = {}): AsyncGenerator<WatchEvent<T>, void, undefined> {
     for await (const events of this.watchBatches(options)) yield* events
   }
 
@@ -313,10 +333,12 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
 
   /** Creates an object. It warns if the server ignores the object's `status`. */
   create(object: Writable<T, Input>, options: WriteOptions = {}): Promise<T> {
-    return this.#checkStatus(
-      object,
-      this.#inNamespaceOf(object, (namespace) => this.#writeObject('POST', this.#path(namespace), object, options)),
+    const created = this.#inNamespaceOf<T>(object, (namespace) =>
+      this.#writeObject('POST', this.#path(namespace), object, options),
     )
+    return Promise.resolve(this.#checkStatus(object, created)).catch((error: unknown) => {
+      throw withRemedy(error, objectRemedy(object))
+    })
   }
 
   /**
@@ -390,8 +412,8 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
   deleteCollection(options: DeleteOptions & Selection = {}): Promise<KubeList<T>> {
     const { labelSelector, fieldSelector, shardSelector, ...rest } = options
     // An empty array, for example, would become an empty selector and delete everything.
-    checkOption('deleteCollection', 'labelSelector', labelSelector, ofType('string'))
-    checkOption('deleteCollection', 'fieldSelector', fieldSelector, ofType('string'))
+    checkOption('deleteCollection', 'labelSelector', labelSelector, labelSelectorRule)
+    checkOption('deleteCollection', 'fieldSelector', fieldSelector, fieldSelectorRule)
     checkOption('deleteCollection', 'shardSelector', shardSelector, ofType('string'))
     if (shardSelector) return deleteShard<T>(this, options)
     const deleted = this.#delete<KubeList<T>>(this.#path(), { labelSelector, fieldSelector }, rest)
@@ -480,6 +502,11 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
     return this.client.request<R>({ method: 'DELETE', path, query, body }, call)
   }
 
+  #warn(message: string): void {
+    const { session } = this.client
+    warnOnce(session, session.options.warn, message, message)
+  }
+
   #item(name: string, namespace: string = this.namespace): string {
     return objectPath(this, namespace, name)
   }
@@ -511,6 +538,7 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
 
   /** A client for all namespaces writes to the object's own, which a cluster-scoped resource ignores. */
   #inNamespaceOf<R>(object: KubeObject, write: (namespace: string) => Promise<R>): Promise<R> {
+    if (object === undefined || object === null) throw new TypeError(`Expected an object to write, got ${object}`)
     const own = object.metadata?.namespace
     if (this.namespace || !own || this.#namespaced === false) return write(this.namespace)
     // `kube.resource()` does not know the scope, and looking it up first would cost every caller a request.
@@ -542,13 +570,15 @@ function acceptAs(kind: string): string {
 
 function contentTypeOf(type: PatchType): string {
   if (!Object.hasOwn(PATCH_TYPES, type)) {
-    throw new TypeError(`patch: type must be one of ${Object.keys(PATCH_TYPES).join(', ')}, got ${String(type)}`)
+    const given = typeof type === 'string' ? type : describeValue(type)
+    const types = Object.keys(PATCH_TYPES).join(', ')
+    throw new TypeError(`patch: type must be one of ${types}, got ${given}. ${PATCH_ARGUMENTS}`)
   }
   return PATCH_TYPES[type]
 }
 
 function nameOf(object: KubeObject): string {
-  const name = object.metadata?.name
-  if (!name) throw new TypeError('metadata.name is missing')
+  const name = object?.metadata?.name
+  if (!name) throw withRemedy(new TypeError('metadata.name is missing'), objectRemedy(object))
   return name
 }

@@ -1,5 +1,7 @@
 import { describeValue } from '../../lib/validate.ts'
 import type { KubeRequest } from './kube-request.ts'
+import { REQUEST_ARGUMENTS, RESOURCE_ARGUMENTS, nameRemedy, slashRemedy } from '../explain/arguments.ts'
+import { withRemedy } from '../explain/remedy.ts'
 
 /**
  * Validates a path segment as client-go does, and escapes it. Escaping alone is not enough: URL parsers resolve `%2e%2e`,
@@ -7,10 +9,12 @@ import type { KubeRequest } from './kube-request.ts'
  */
 export function pathSegment(label: string, value: unknown): string {
   if (typeof value !== 'string' || !value || !value.isWellFormed()) {
-    throw new TypeError(`Invalid ${label} ${describeValue(value)}: expected a non-empty, well-formed string`)
+    const error = new TypeError(`Invalid ${label} ${describeValue(value)}: expected a non-empty, well-formed string`)
+    throw withRemedy(error, label === 'name' ? nameRemedy(value) : undefined)
   }
   if (value === '.' || value === '..' || /[/%]/.test(value)) {
-    throw new TypeError(`Invalid ${label} ${describeValue(value)}: it may not be "." or "..", or contain "/" or "%"`)
+    const problem = `Invalid ${label} ${describeValue(value)}: it may not be "." or "..", or contain "/" or "%"`
+    throw withRemedy(new TypeError(problem), slashRemedy(label, value))
   }
   return encodeURIComponent(value)
 }
@@ -18,7 +22,8 @@ export function pathSegment(label: string, value: unknown): string {
 /** `/api/v1` or `/apis/apps/v1`. */
 export function apiVersionPath(apiVersion: string): string {
   if (!/^([^/]+\/[^/]+|v\d+)$/.test(apiVersion)) {
-    throw new TypeError(`apiVersion: must be like v1 or apps/v1, got '${apiVersion}'`)
+    const given = typeof apiVersion === 'string' ? `'${apiVersion}'` : describeValue(apiVersion)
+    throw new TypeError(`apiVersion: must be like v1 or apps/v1, got ${given}. ${RESOURCE_ARGUMENTS}`)
   }
   const segments = apiVersion.split('/').map((segment) => pathSegment('apiVersion', segment))
   return `/${segments.length > 1 ? 'apis' : 'api'}/${segments.join('/')}`
@@ -42,6 +47,7 @@ export function objectPath(resource: Resource, namespace: string, name: string):
 
 /** The path and query string. Empty parameters are omitted. */
 export function requestTarget({ path: given, query = {} }: KubeRequest): string {
+  if (typeof given !== 'string') throw new TypeError(`The request has no path. ${REQUEST_ARGUMENTS}`)
   // Without a slash, the path would extend the host name.
   const path = given.startsWith('/') ? given : `/${given}`
   // URL parsers drop tabs and newlines, and read a backslash as a slash.

@@ -19,7 +19,7 @@ import { withSender } from './error-sender.ts'
 import { type CallContext, exchange } from './exchange.ts'
 import type { Identity } from './identity.ts'
 import { KubeError, isNotFound, responseError } from '../kube-error.ts'
-import type { CallOptions, KubeRequest, KubeSender } from './kube-request.ts'
+import { type CallOptions, type KubeRequest, type KubeSender, requestInfo } from './kube-request.ts'
 import { type BoundCall, Lifetime } from './lifetime.ts'
 import { requestTarget } from './paths.ts'
 import { mayBecomeGet } from './redirects.ts'
@@ -28,6 +28,9 @@ import { streamOf } from './reply.ts'
 import type { ServerLink } from './server-link.ts'
 import { explainHandshake, webSocketLogFetch, webSocketWatchFetch } from './websocket-fetch.ts'
 import { HandshakeError, type WebSocketConnection, connectWebSocket } from './websocket.ts'
+import { authenticationRemedy, certificateRemedy } from '../explain/credentials.ts'
+import { withRemedy } from '../explain/remedy.ts'
+import { responseRemedy } from '../explain/responses.ts'
 
 /** The key of a `KubeClient`'s transport. It is registered, so that it works across copies of this package. */
 export const TRANSPORT: unique symbol = Symbol.for('freshread.transport')
@@ -102,15 +105,22 @@ export class Transport {
   withHeaders<T>(signal: AbortSignal | undefined, send: (headers: Record<string, string>) => Promise<T>): Promise<T> {
     const { link, identity, lifetime } = this
     lifetime.throwIfClosed()
+    let authorization: string | undefined
     const sendAsIdentity = (original: Record<string, string>): Promise<T> => {
       // The client may have closed while a `headers` function ran.
       lifetime.throwIfClosed()
       const headers = this.#asIdentity(original)
       link.checkHeaders(headers)
+      authorization = headers['authorization']
       return send(headers)
     }
     // A user's rejected token says nothing about the original client's credentials.
-    return link.headerSource.use(signal, sendAsIdentity, { mayRefresh: !identity?.hasToken })
+    return link.headerSource
+      .use(signal, sendAsIdentity, { mayRefresh: !identity?.hasToken })
+      .catch((error: unknown) => {
+        const tlsRemedy = link.ownsConnections ? undefined : certificateRemedy(error)
+        throw withRemedy(error, tlsRemedy ?? authenticationRemedy(error, authorization))
+      })
   }
 
   async close(): Promise<void> {
@@ -211,7 +221,7 @@ export class Transport {
     // JavaScript callers may omit the method.
     const { method = 'GET', path } = request
     const url = baseURL + requestTarget(request)
-    const freshRead = { ...this.sharedOptions, ...sessionOptions(options) }
+    const freshRead = { ...this.sharedOptions, ...sessionOptions(options, request) }
     // The default timeout deserves one warning, not one for each derived client's session.
     const timeoutOwner = options.timeoutMs === this.link.timeoutMs ? this.link.session : session
     const { timeoutMs = Infinity, pinTimeoutMs = session.options.pinTimeoutMs } = options
@@ -238,8 +248,9 @@ export class Transport {
           ...(mayBecomeGet(reading.request) && { mayBecomeGet: true }),
         }
         const reply = await this.#exchange(http, url, message, { options: freshRead, reading, ended: signal })
-        if (!isOk(reply)) throw withSender(await errorOf(reply, { method, url: baseURL + path, body }), this)
-        return read(reply)
+        if (isOk(reply)) return read(reply)
+        const error = withSender(await errorOf(reply, { method, url: baseURL + path, body }), this)
+        throw withRemedy(error, responseRemedy(error, request, requestInfo(request)))
       })
     }
     // A custom fetch may ignore its signal.

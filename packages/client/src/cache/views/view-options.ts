@@ -9,6 +9,7 @@ import type { Selectors } from '../../session/tracker/facts.ts'
 import type { FreshReadSession } from '../../session/fresh-read-session.ts'
 import { type ReadScope, selectorsOf } from '../freshness/read-scope.ts'
 import { COLLECTION_RULES, type InformerOptions, selectorRule } from '../informer-options.ts'
+import { LABEL_SELECTOR_REMEDY, labelSelectorRule } from '../../api/explain/selectors.ts'
 
 /**
  * Options of `KubeCache.of`. Views share an informer only if their functions are the same objects.
@@ -138,7 +139,7 @@ export const VIEW_RULES: Rules<ViewOptions<KubeObject>> = {
     expected: 'an array of namespace names, none of them empty',
     test: (value) => Array.isArray(value) && value.every((name) => typeof name === 'string' && name !== ''),
   },
-  namespaceSelector: selectorRule(parseLabelSelector),
+  namespaceSelector: { ...selectorRule(parseLabelSelector), remedy: LABEL_SELECTOR_REMEDY },
 }
 
 export const READ_RULES: Rules<CachedReadOptions> = {
@@ -151,7 +152,7 @@ export const READ_RULES: Rules<CachedReadOptions> = {
 
 export const LIST_RULES: Rules<CachedListOptions> = {
   ...READ_RULES,
-  labelSelector: ofType('string'),
+  labelSelector: labelSelectorRule,
   shardSelector: ofType('string'),
 }
 

@@ -1,0 +1,65 @@
+// Remedies for arguments in the order or shape of client-node's methods.
+import { isRecord } from '../../lib/validate.ts'
+
+const NAMESPACE = 'To select a namespace, call .in(namespace) on the resource'
+
+export const PATCH_ARGUMENTS = "Call patch(name, patch, type, options), as in patch('web', operations, 'json')"
+
+export const RESOURCE_ARGUMENTS =
+  "Call kube.resource(apiVersion, plural, { namespace }), as in kube.resource('example.com/v1', 'widgets', { namespace: 'default' })"
+
+export const LOG_ARGUMENTS = "Pass the container as an option, as in podLogs(pods, 'web', { container: 'app' })"
+
+export const EXEC_ARGUMENTS =
+  "Pass the container as an option, as in execInPod(pods, 'web', ['ls'], { container: 'app' })"
+
+export const MANIFEST_TEXT =
+  "apply() takes the text of a manifest, not its path or URL. Read it first, as in kube.apply(await readFile(path, 'utf8'))"
+
+export const MANIFEST_TYPE =
+  "client-node omits apiVersion and kind from the items of a list. Add both, or call a resource's apply(object)"
+
+export const REQUEST_ARGUMENTS = "Call request({ method, path }), as in request({ method: 'GET', path: '/version' })"
+
+/** For kubectl's `pod/web` or `pods/log`, or a key such as `default/web`. */
+export function slashRemedy(label: string, value: string): string | undefined {
+  if (!value.includes('/')) return undefined
+  if (label === 'name') return `Pass only the name, without a kind or namespace. ${NAMESPACE}`
+  if (label !== 'resource') return undefined
+  return 'Pass only the plural. For a subresource, use .status, .scale, podLogs(), execInPod() or kube.request()'
+}
+
+/** For an object in place of a name. */
+export function nameRemedy(name: unknown): string | undefined {
+  if (!isRecord(name)) return undefined
+  if ('metadata' in name) return "Pass the object's metadata.name instead of the object"
+  return `Pass the name as a string instead of { name, namespace }, as in get(name), delete(name) or patch(name, patch). ${NAMESPACE}`
+}
+
+/** For anything else in place of the object to write. */
+export function objectRemedy(object: unknown): string | undefined {
+  if (typeof object === 'string') {
+    return `The first argument must be the object, not a string. To write by name, use patch(name, patch). For YAML, use kube.apply(text). ${NAMESPACE}`
+  }
+  if (Array.isArray(object)) return 'Pass one object instead of an array, or use kube.apply(objects)'
+  if (!isRecord(object) || 'metadata' in object || !('body' in object)) return undefined
+  return `Pass the object itself instead of { namespace, body }, as in create(body) or update(body). ${NAMESPACE}`
+}
+
+/** For client-node's `KubeConfig` in place of options. */
+export function kubeConfigRemedy(options: unknown): string | undefined {
+  if (!('makeApiClient' in Object(options))) return undefined
+  return "Use makeKubeClient(kubeConfig) from '@freshread/client/client-node'"
+}
+
+/** For the connection settings of a kubeconfig among the options of `new KubeClient()`. */
+export function clientOptionsRemedy(options: unknown): string | undefined {
+  const isSetting = (name: string): boolean =>
+    /^(server|token|ca|caData|caFile|cert|key|skipTLSVerify|kubeconfig|context|cluster|user)$/i.test(name)
+  if (!Object.keys(options ?? {}).some(isSetting)) return undefined
+  return "For a kubeconfig, or for { server, token, ca }, use connect() from '@freshread/client/node'"
+}
+
+export function informerOptionsRemedy(options: unknown): string | undefined {
+  return 'namespace' in Object(options) ? NAMESPACE : undefined
+}

@@ -1,0 +1,77 @@
+// Remedies for an option that a call does not accept.
+import { closestName, describeValue, suggest } from '../../lib/validate.ts'
+import type { RequestInfo } from '../../protocol/request-path.ts'
+
+const ANY_CALL = ['signal', 'timeoutMs', 'consistent', 'pin', 'share', 'maxWaitMs', 'pinTimeoutMs', 'fallback']
+const SELECTORS = ['labelSelector', 'fieldSelector', 'shardSelector']
+const GET = ['resourceVersion', 'metadataOnly']
+const WRITE = ['dryRun', 'fieldManager', 'fieldValidation']
+const DELETE = ['dryRun', 'gracePeriodSeconds', 'propagationPolicy', 'preconditions']
+
+/** The options of each method besides `ANY_CALL`, by the subresource or verb of its request. */
+function methodOptions(): Readonly<Record<string, readonly string[]>> {
+  const collection = [...SELECTORS, ...GET, 'resourceVersionMatch']
+  return {
+    get: GET,
+    list: [...collection, 'limit', 'continue'],
+    watch: [...collection, 'sendInitialEvents', 'allowWatchBookmarks', 'timeoutSeconds', 'onOpen'],
+    create: WRITE,
+    update: WRITE,
+    patch: [...WRITE, 'force'],
+    delete: DELETE,
+    deletecollection: [...SELECTORS, ...DELETE],
+    eviction: DELETE,
+    log: [
+      'container',
+      'previous',
+      'tailLines',
+      'sinceSeconds',
+      'sinceTime',
+      'timestamps',
+      'limitBytes',
+      'waitForStart',
+    ],
+  }
+}
+
+const MISPLACED_OBJECT = 'pass the object as the first argument. To select a namespace, call .in()'
+
+/** Parameters of client-node and kubectl that have no option of a similar name. */
+const HABITS: Readonly<Record<string, string>> = {
+  0: 'options must be an object, not a string or an array. To select a namespace, call .in()',
+  allNamespaces: "call .in('') on the resource",
+  apiVersion: MISPLACED_OBJECT,
+  body: 'pass an object or a patch as an argument, and the fields of DeleteOptions directly as options',
+  headers: 'pass headers to connect() or new KubeClient(). The Content-Type of a patch follows from its type argument',
+  kind: MISPLACED_OBJECT,
+  metadata: MISPLACED_OBJECT,
+  name: 'pass the name as the first argument, or select it with fieldSelector: "metadata.name=…"',
+  orphanDependents: 'use propagationPolicy: "Orphan"',
+  pretty: 'omit it, because it only changes the whitespace of the response',
+  watch: 'call watch() on the resource, or use an Informer',
+}
+
+/** The remedy for an option that is left over after a method has taken its own. */
+export function callOptionRemedy(name: string, value: unknown, request: RequestInfo | undefined): string {
+  const methods = methodOptions()
+  const key = [request?.subresource, request?.verb].find((each = '') => Object.hasOwn(methods, each))
+  if (key) return optionRemedy(name, value, [...methods[key]!, ...ANY_CALL])
+  // `kind()` and `apply()` check their options before they have a request.
+  const closest = closestName(name, [...ANY_CALL, 'namespace', ...Object.values(methods).flat()])
+  return closest ? optionRemedy(name, value, [closest]) : "remove it, or see the method's doc comment for its options"
+}
+
+/** @param names the options that the function accepts */
+export function optionRemedy(name: string, value: unknown, names: readonly string[]): string {
+  if (name === 'namespace') return `call .in(${describeValue(value)}) on the resource`
+  if (Object.hasOwn(HABITS, name)) return HABITS[name]!
+  const others = names.filter((each) => each !== name)
+  if ([ANY_CALL, ...Object.values(methodOptions())].some((options) => options.includes(name))) {
+    return `this method does not accept it${others.length > 0 ? `; its options are ${others.join(', ')}` : ''}`
+  }
+  // An abbreviation, such as `tail` for `tailLines`, is too far from its option in edit distance.
+  const stem = name.toLowerCase().replace(/(s|name)$/, '')
+  const longer = stem.length > 3 ? others.filter((each) => each.toLowerCase().includes(stem)) : []
+  const closest = closestName(name, longer) ?? longer[0]
+  return closest ? `did you mean "${closest}"?` : suggest(name, others)
+}

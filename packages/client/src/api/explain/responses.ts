@@ -1,0 +1,76 @@
+// Remedies for error responses that describe the server's problem with a request, but not the caller's mistake.
+import { isRecord } from '../../lib/validate.ts'
+import type { RequestInfo } from '../../protocol/request-path.ts'
+import type { KubeError } from '../kube-error.ts'
+import { selectorRemedy } from './selectors.ts'
+
+/** The parts of a request that can show a mistake. */
+interface Sent {
+  readonly query?: Readonly<Record<string, unknown>>
+  readonly body?: unknown
+  readonly contentType?: string
+}
+
+/** An apply patch that cannot be decoded can cause a 500. */
+const BAD_INPUT = [400, 415, 422, 500]
+
+export function responseRemedy(error: KubeError, sent: Sent, request: RequestInfo | undefined): string | undefined {
+  // A proxied application has its own rules.
+  if (!request || request.subresource === 'proxy' || !BAD_INPUT.includes(error.code)) return undefined
+  const { query = {} } = sent
+  if (typeof query['dryRun'] === 'boolean' || /dryRun: Unsupported value|DeleteOptions\.dryRun/.test(error.message)) {
+    return "Pass dryRun: 'All', or omit the option"
+  }
+  return (
+    selectorRemedy(query) ??
+    (request.verb === 'patch' ? patchRemedy(error, sent, request) : undefined) ??
+    valueRemedy(error, request)
+  )
+}
+
+function patchRemedy(
+  { code, message }: KubeError,
+  { body, contentType = '' }: Sent,
+  { group }: RequestInfo,
+): string | undefined {
+  if (body === undefined) return 'The patch is missing. Call patch(name, patch)'
+  if (message.includes('force: Forbidden')) return 'Omit "force", or call apply(object, { force: true })'
+  if (contentType.includes('json-patch')) {
+    // The server gives no reason if an operation fails.
+    if (message.includes('due to an error in our request')) {
+      return 'An operation of the JSON Patch failed. Check that each "test" holds, that the parent of each path exists, and that "/" in a key is written as "~1"'
+    }
+    return isRecord(body)
+      ? "The type 'json' needs an array of operations. For a partial object, use 'merge'"
+      : undefined
+  }
+  if (Array.isArray(body) || (typeof body === 'string' && /^\s*\[/.test(body))) {
+    return "An array is a JSON Patch, but the default type is 'merge'. Call patch(name, operations, 'json')"
+  }
+  if (typeof body === 'number') return 'A patch is a partial object, such as { spec: { replicas: 3 } }'
+  if (code === 415 && contentType.includes('strategic')) {
+    return "Custom resources do not support the type 'strategic'. Use 'merge' or 'json'"
+  }
+  if (message.includes('fieldManager: Required value')) return 'Pass the option "fieldManager", or call apply(object)'
+  const isBuiltIn = /^[^.]*$|\.k8s\.io$/.test(group)
+  if (isBuiltIn && contentType.includes('/merge-patch') && /\[\d+]\.[\w.]+: Required value/.test(message)) {
+    return "A merge patch replaces a whole list. Send complete items, or merge them by key with patch(name, patch, 'strategic')"
+  }
+  return undefined
+}
+
+function valueRemedy({ message }: KubeError, { resource }: RequestInfo): string | undefined {
+  if (/resourceVersion should not be set|managedFields must be nil/.test(message)) {
+    return 'This object was read from a server. Remove resourceVersion, uid and managedFields from its metadata, or call update(object)'
+  }
+  if (message.includes('field label not supported')) {
+    return 'Each kind has only a few selectable fields. Use a labelSelector, or filter the items yourself'
+  }
+  if (resource === 'secrets' && message.includes('illegal base64 data')) {
+    return 'The values of "data" must be base64. Put plain text in "stringData"'
+  }
+  if (/cannot unmarshal (number|bool) into Go struct field \S+ of type string/.test(message)) {
+    return 'Convert the value with String(), or quote it in YAML'
+  }
+  return undefined
+}

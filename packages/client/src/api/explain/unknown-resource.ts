@@ -1,0 +1,60 @@
+import { closestName } from '../../lib/validate.ts'
+import { BUILT_IN_PLURALS } from '../types/plurals.generated.ts'
+
+/** A resource as listed by discovery. */
+interface Served {
+  readonly name: string
+  readonly kind: string
+}
+
+/**
+ * For a resource that the server has no URL for.
+ *
+ * @param served the resources of `apiVersion`, or `undefined` if they are unknown
+ */
+export function unknownResourceRemedy(apiVersion: string, resource: string, served?: readonly Served[]): string {
+  const problem =
+    served?.length === 0
+      ? `The server does not serve ${apiVersion}, so it has no resource "${resource}" there`
+      : `The server ${served ? 'has' : 'may have'} no resource "${resource}" in ${apiVersion}`
+  return `${problem}. ${lookupRemedy(apiVersion, 'name', resource, served ?? [])}`
+}
+
+/** For a kind or plural that is not among the `served` resources of `apiVersion`. */
+export function lookupRemedy(apiVersion: string, key: keyof Served, value: string, served: readonly Served[]): string {
+  const meant = resourceMeant(String(value), served)
+  if (meant) return `Use the ${key === 'kind' ? 'kind' : 'plural'}, "${meant[key]}"`
+  const builtIn = builtInRemedy(apiVersion, String(value))
+  if (builtIn) return builtIn
+  const closest = closestName(
+    String(value),
+    served.map((resource) => resource[key]),
+  )
+  const install = isCustom(apiVersion) ? ', and that its CRD is installed' : ''
+  const check = `Check its name and apiVersion with kube.discover() or "kubectl api-resources"${install}`
+  return closest ? `Did you mean "${closest}"? ${check}` : check
+}
+
+/** The resource that a caller probably meant by its kind, singular or plural, in any case. */
+export function resourceMeant(mistaken: string, served: readonly Served[]): Served | undefined {
+  return served.find(({ name, kind }) => [name, kind.toLowerCase()].includes(mistaken.toLowerCase()))
+}
+
+/** For a plural or kind that is built into another API version. A table spares a request for the whole discovery. */
+function builtInRemedy(apiVersion: string, pluralOrKind: string): string | undefined {
+  const name = pluralOrKind.toLowerCase()
+  const spellings = [name, `${name}s`, `${name}es`, name.replace(/y$/, 'ies')]
+  for (const [builtInVersion, plurals] of Object.entries(BUILT_IN_PLURALS)) {
+    const plural = plurals.split(' ').find((each) => spellings.includes(each))
+    if (!plural) continue
+    if (builtInVersion === apiVersion) return undefined
+    const install = isCustom(apiVersion) ? '. For a custom resource, check that its CRD is installed' : ''
+    return `For the built-in resource, use kube.resource('${builtInVersion}', '${plural}')${install}`
+  }
+  return undefined
+}
+
+/** The group of a CRD must contain a dot. */
+function isCustom(apiVersion: string): boolean {
+  return apiVersion.includes('.')
+}

@@ -1,0 +1,90 @@
+import { clusterKey } from '../../protocol/cluster.ts'
+import type { RequestInfo } from '../../protocol/request-path.ts'
+import { warnOnce } from '../../session/warnings.ts'
+import { withRemedy } from '../explain/remedy.ts'
+import { resourceMeant, unknownResourceRemedy } from '../explain/unknown-resource.ts'
+import { KubeError, badRequest, isNotFound, wrongScopeError } from '../kube-error.ts'
+import { type CallOptions, type KubeRequest, type KubeSender, requestInfo } from '../transport/kube-request.ts'
+import { type DiscoveredResource, Discovery } from './discovery.ts'
+import { explanationLimits } from './explanation-limits.ts'
+import { namespaceRequired } from './missing-namespace.ts'
+
+/** The text of a 404 from a server's router, which says nothing about any object. */
+const NO_SUCH_ROUTE = /could not find the requested resource|404 page not found/
+
+/**
+ * Explains the generic error for a URL that the server does not have.
+ *
+ * If the URL lacks a namespace, has one although the resource is cluster-scoped, or has a kind in place of the plural, a
+ * 404 becomes a 400. A caller would otherwise conclude that the object is gone. For a resource that the server does not
+ * serve, and whenever discovery fails, the error only gains a remedy.
+ */
+export async function explainAddress(
+  error: unknown,
+  sent: KubeRequest,
+  client: KubeSender,
+  { signal, timeoutMs, background }: CallOptions,
+): Promise<unknown> {
+  if (!(error instanceof KubeError) || error.status?.details?.name) return error
+  const request = requestInfo(sent)
+  if (!request) return error
+  const { resource, namespace } = request
+  const apiVersion = apiVersionOf(request)
+  const lookUp = (limits: CallOptions): Promise<readonly DiscoveredResource[] | undefined> =>
+    Discovery.of(client).tryResources(apiVersion, resource, limits)
+  // An informer polls for a CRD that is not installed yet, and must not double its requests.
+  if (background && (namespace || !mayHaveWrongScope(request, error))) return explainUnknown(error, request, client)
+  if (!mayHaveWrongScope(request, error)) {
+    if (!isNoSuchRoute(error)) return error
+    return explainUnknown(error, request, client, await lookUp(explanationLimits(client, { signal, timeoutMs })))
+  }
+  const served = await lookUp({ signal, timeoutMs })
+  const found = served?.find(({ name }) => name === resource)
+  if (!found) {
+    const plural = isNoSuchRoute(error) && !background && resourceMeant(resource, served ?? [])?.name
+    if (!plural) return explainUnknown(error, request, client, served)
+    return badRequest(`${apiVersion} has no resource "${resource}"; use the plural, "${plural}"`, error.request)
+  }
+  const { namespaced } = found
+  if (namespaced === Boolean(namespace)) return error
+  const message = namespaced
+    ? namespaceRequired(resource)
+    : `The resource ${resource} is cluster-scoped: omit the namespace "${namespace}", or call .in('')`
+  if (isNotFound(error)) return wrongScopeError(resource, message, error.request)
+  return new KubeError(error.code, { ...error.status, message }, error.response, error.request)
+}
+
+/** A clean-up usually ignores a 404 and would silently delete nothing, so a delete also warns. */
+function explainUnknown(
+  error: KubeError,
+  request: RequestInfo,
+  client: KubeSender,
+  served?: readonly DiscoveredResource[],
+): KubeError {
+  const { resource, subresource, verb } = request
+  // Without discovery, the 404 may be about the subresource, or come from an application behind `proxy`.
+  const mayExist = served ? served.some(({ name }) => name === resource) : subresource !== ''
+  if (mayExist || !isNoSuchRoute(error)) return error
+  const remedy = unknownResourceRemedy(apiVersionOf(request), resource, served)
+  if (verb.startsWith('delete')) {
+    const { session } = client
+    const key = `${clusterKey(client)} delete of ${apiVersionOf(request)} ${resource}`
+    warnOnce(session, session.options.warn, key, `FreshRead: nothing was deleted. ${remedy}`)
+  }
+  return withRemedy(error, remedy)
+}
+
+function apiVersionOf({ group, version }: RequestInfo): string {
+  return group ? `${group}/${version}` : version
+}
+
+function mayHaveWrongScope({ namespace, verb }: RequestInfo, error: KubeError): boolean {
+  // A test's stub may return a bare 404 for a missing object, and does not expect a further request.
+  if (namespace) return isNoSuchRoute(error)
+  // Every resource can be listed without a namespace. The path of a watch is that of a list.
+  return verb !== 'list' && [400, 404, 405].includes(error.code)
+}
+
+export function isNoSuchRoute(error: KubeError): boolean {
+  return isNotFound(error) && NO_SUCH_ROUTE.test(error.message)
+}
