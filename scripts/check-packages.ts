@@ -1,11 +1,13 @@
 // Packs each public package as npm would get it and checks the tarball with publint and attw, and that it brings what it
-// imports and the texts of its licence, and runs nothing where it is installed; and that the built command works.
+// imports, the texts of its licence and a manual without dead links, and runs nothing where it is installed; and that the
+// built command works.
 import { execFileSync } from 'node:child_process'
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { isBuiltin } from 'node:module'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { packageName } from './packaging/commonjs.ts'
+import { deadLinks } from './packaging/dead-links.ts'
 import { SBOM_FILE } from './packaging/sbom.ts'
 import { packTarballs } from './packaging/tarballs.ts'
 import { PUBLIC_PACKAGES } from './packaging/workspace.ts'
@@ -41,11 +43,19 @@ function problemsOf(name: string): string[] {
   return [...run, ...differing.map((file) => `has another ${file} than the repository`)]
 }
 
-/** Throws unless a tarball contains its licence texts and its SBOM. */
+/** Throws unless a tarball contains its licence texts, its SBOM and the manual's entry points. */
 function checkRequiredFiles(tarball: string): void {
   const files = new Set(execFileSync('tar', ['-tzf', tarball], { encoding: 'utf8' }).split('\n'))
-  for (const file of [...LEGAL, SBOM_FILE])
+  for (const file of [...LEGAL, SBOM_FILE, 'README.md', 'llms.txt'])
     if (!files.has(`package/${file}`)) throw new Error(`${tarball} has no ${file}`)
+}
+
+/** Throws if a link in a tarball's Markdown or llms.txt leads to no file or heading in that tarball. */
+function checkLinks(tarball: string): void {
+  const unpacked = mkdtempSync(`${tarball}-`)
+  execFileSync('tar', ['-xzf', tarball, '-C', unpacked])
+  const dead = deadLinks(join(unpacked, 'package'))
+  if (dead.length > 0) throw new Error(`${basename(tarball)} has dead links:\n${dead.join('\n')}`)
 }
 
 const CLIENT = `fetch(process.env.FRESHREAD_URL + '/api/v1/namespaces/default').then(({ ok }) => process.exit(ok ? 0 : 1))`
@@ -77,6 +87,7 @@ try {
   }
   for (const tarball of Object.values(packTarballs(folder))) {
     checkRequiredFiles(tarball)
+    checkLinks(tarball)
     execFileSync('publint', [tarball, '--strict'], { stdio: 'inherit' })
     execFileSync('attw', [tarball], { stdio: 'inherit' })
   }

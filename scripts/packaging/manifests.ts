@@ -1,6 +1,6 @@
 // Derives what is built and published from each package's `exports` and dependencies.
 import { posix } from 'node:path'
-import type { ExportTarget, Manifest } from './workspace.ts'
+import { type ExportTarget, type Manifest, STAGING_DIRECTORY } from './workspace.ts'
 
 const SCOPE = '@freshread/'
 
@@ -22,10 +22,13 @@ export function buildEntries(manifest: Manifest): Record<string, string> {
   return Object.fromEntries(names.map((name) => [name, `./src/${name}.ts`]))
 }
 
-/** The fields that pnpm replaces when it packs a package. */
+/** The directory that pnpm packs, and the fields that it replaces when it does. */
 export function publishConfig(manifest: Manifest): Fields {
   const entries = entryPoints(manifest)
   return {
+    directory: STAGING_DIRECTORY,
+    // The workspace's packages still import each other's sources.
+    linkDirectory: false,
     main: './dist/index.cjs',
     types: './dist/index.d.cts',
     typesVersions: typesVersions(entries),

@@ -6,6 +6,9 @@ export const ROOT: string = join(import.meta.dirname, '../..')
 /** The directories under packages/ that users install. */
 export const PUBLIC_PACKAGES: readonly string[] = ['core', 'client', 'mock-server']
 
+/** The directory in each public package that pnpm packs. The dot hides it from other tools. */
+export const STAGING_DIRECTORY = '.package'
+
 /** A value in `exports`: a path, or targets by condition. */
 export type ExportTarget = string | { readonly [condition: string]: ExportTarget }
 
@@ -13,7 +16,12 @@ export type ExportTarget = string | { readonly [condition: string]: ExportTarget
 export interface Manifest {
   readonly name: string
   readonly version?: string
+  readonly description?: string
   readonly license?: string
+  readonly repository?: { readonly url: string }
+  readonly files?: readonly string[]
+  readonly scripts?: Readonly<Record<string, string>>
+  readonly publishConfig?: Readonly<Record<string, unknown>>
   readonly type?: string
   readonly exports: Readonly<Record<string, ExportTarget>>
   readonly bin?: Readonly<Record<string, string>>

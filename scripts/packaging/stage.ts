@@ -1,0 +1,41 @@
+// A README needs other links in a package than in the repository. pnpm therefore packs a copy of the package
+// (`publishConfig.directory`), and packing never edits a committed file.
+import { cpSync, existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { llmsTxt } from './llms-txt.ts'
+import { type Layout, manualFiles } from './manual.ts'
+import { type Manifest, readManifest, STAGING_DIRECTORY } from './workspace.ts'
+
+/** Fills a package's staging directory with its `files`, its manifest and the manual. */
+export function stagePackage(root: string, name: string): void {
+  const source = join(root, 'packages', name)
+  const staging = join(source, STAGING_DIRECTORY)
+  const manifest = readManifest(source)
+
+  rmSync(staging, { recursive: true, force: true })
+  for (const file of manifest.files ?? []) {
+    if (!existsSync(join(source, file))) throw new Error(`${manifest.name} has no ${file}: run pnpm build first`)
+    cpSync(join(source, file), join(staging, file), { recursive: true })
+  }
+
+  const layout: Layout = { root, readme: `packages/${name}/README.md`, sourceUrl: sourceUrlOf(manifest) }
+  const files = manualFiles(layout)
+    .set('llms.txt', llmsTxt(layout, manifest))
+    .set('package.json', `${JSON.stringify(stagedManifest(manifest), undefined, 2)}\n`)
+  for (const [file, text] of files) {
+    mkdirSync(dirname(join(staging, file)), { recursive: true })
+    writeFileSync(join(staging, file), text)
+  }
+}
+
+/** The release workflow sets `repository`, and runs for the tag `vX.Y.Z`. */
+function sourceUrlOf({ repository, version }: Manifest): string | undefined {
+  return repository && `${repository.url.replaceAll(/^git\+|\.git$/g, '')}/blob/v${version}`
+}
+
+/** Leaves out the settings for staging, so that an unpacked tarball can be packed again. */
+function stagedManifest({ files = [], scripts: _scripts, publishConfig = {}, ...fields }: Manifest): object {
+  const { directory: _directory, linkDirectory: _linkDirectory, ...published } = publishConfig
+  // Without `files`, pnpm leaves out llms.txt.
+  return { ...fields, files: [...files, 'docs', 'packages', 'llms.txt', 'SECURITY.md'], publishConfig: published }
+}
