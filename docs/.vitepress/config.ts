@@ -78,6 +78,7 @@ export default defineConfig({
         text: 'Guides',
         items: [
           { text: 'Install', link: '/guides/install' },
+          { text: 'Move from client-node', link: '/guides/from-client-node' },
           { text: 'Build a service', link: '/guides/service' },
           { text: 'Build a live page', link: '/guides/live-page' },
           { text: 'Build a Next.js console', link: '/guides/next' },
