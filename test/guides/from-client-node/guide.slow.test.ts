@@ -87,6 +87,23 @@ describe.each(clientNodeVersions)('client-node %s', (major, clientNode) => {
     })
   }
 
+  test("clients that share a session read each other's writes from a lagging cache", async () => {
+    const { server } = await startCluster()
+    const session = new freshRead.FreshReadSession()
+    const kubeConfig = new clientNode.KubeConfig()
+    kubeConfig.loadFromDefault()
+    attachKubeConfig(kubeConfig, session)
+    const core = kubeConfig.makeApiClient(clientNode.CoreV1Api)
+    const secrets = freshReadNode.connect({ session }).resource('v1', 'secrets', { namespace: 'default' })
+    server.control.lag(300)
+
+    await core.createNamespacedSecret({ namespace: 'default', body: { metadata: { name: 'a' } } })
+    expect((await secrets.list({ resourceVersion: '0' }).all()).items).toHaveLength(1)
+
+    await secrets.create({ metadata: { name: 'b' } })
+    expect((await core.listNamespacedSecret({ namespace: 'default', resourceVersion: '0' })).items).toHaveLength(2)
+  })
+
   const policyClients = async () => {
     const { kube } = await startCluster()
     const api = await javaScript(setup.before, 'kubeConfig.makeApiClient(NetworkingV1Api)', scope).run()
