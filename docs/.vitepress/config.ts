@@ -11,7 +11,7 @@ const root = join(import.meta.dirname, '../..')
 /** Where GitHub Pages serves it. */
 const base = process.env['DOCS_BASE'] ?? '/freshread/'
 /** Markdown files that the site omits. */
-const notPages = ['**/CHANGELOG.md', 'AGENTS.md', 'test/compatibility/reports/**', '**/{node_modules,dist}/**', '.*/**']
+const notPages = ['**/CHANGELOG.md', 'AGENTS.md', 'test/compatibility/reports/**', '**/{node_modules,dist,.*}/**']
 const isPage = (file: string): boolean =>
   file.endsWith('.md') && !/(^|\/)(CHANGELOG|AGENTS)\.md$|^\./.test(file) && existsSync(join(root, file))
 
