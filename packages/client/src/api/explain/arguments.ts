@@ -26,7 +26,7 @@ export function slashRemedy(label: string, value: string): string | undefined {
   if (!value.includes('/')) return undefined
   if (label === 'name') return `Pass only the name, without a kind or namespace. ${NAMESPACE}`
   if (label !== 'resource') return undefined
-  return 'Pass only the plural. For a subresource, use .status, .scale, podLogs(), execInPod() or kube.request()'
+  return 'Pass only the plural. For a subresource, use .status, .scale, podLogs() or kube.request()'
 }
 
 /** For an object in place of a name. */

@@ -144,6 +144,14 @@ it('deleting a missing object costs one request and does not warn', async () => 
   expect(warn).not.toHaveBeenCalled()
 })
 
+it('does not doubt a built-in resource if discovery fails', async () => {
+  const stub = stubClient(({ pathname }) =>
+    pathname === '/api/v1' ? statusResponse(403) : new Response('404 page not found', { status: 404 }),
+  )
+  await expect(stub.kube.resource('v1', 'secrets').delete('a')).rejects.toMatchObject({ code: 404 })
+  expect(stub.warnings).toEqual([])
+})
+
 it.each([403, 503])('a list keeps its 404 if discovery responds with %i', async (code) => {
   const stub = stubClient(({ pathname }) =>
     pathname.endsWith('/things') ? new Response('404 page not found', { status: 404 }) : statusResponse(code),

@@ -40,6 +40,10 @@ export function resourceMeant(mistaken: string, served: readonly Served[]): Serv
   return served.find(({ name, kind }) => [name, kind.toLowerCase()].includes(mistaken.toLowerCase()))
 }
 
+export function isBuiltIn(apiVersion: string, plural: string): boolean {
+  return BUILT_IN_PLURALS[apiVersion]?.split(' ').includes(plural) ?? false
+}
+
 /** For a plural or kind that is built into another API version. A table spares a request for the whole discovery. */
 function builtInRemedy(apiVersion: string, pluralOrKind: string): string | undefined {
   const name = pluralOrKind.toLowerCase()

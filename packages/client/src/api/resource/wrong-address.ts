@@ -2,7 +2,7 @@ import { clusterKey } from '../../protocol/cluster.ts'
 import type { RequestInfo } from '../../protocol/request-path.ts'
 import { warnOnce } from '../../session/warnings.ts'
 import { withRemedy } from '../explain/remedy.ts'
-import { resourceMeant, unknownResourceRemedy } from '../explain/unknown-resource.ts'
+import { isBuiltIn, resourceMeant, unknownResourceRemedy } from '../explain/unknown-resource.ts'
 import { KubeError, badRequest, isNotFound, wrongScopeError } from '../kube-error.ts'
 import { type CallOptions, type KubeRequest, type KubeSender, requestInfo } from '../transport/kube-request.ts'
 import { type DiscoveredResource, Discovery } from './discovery.ts'
@@ -62,13 +62,16 @@ function explainUnknown(
   served?: readonly DiscoveredResource[],
 ): KubeError {
   const { resource, subresource, verb } = request
-  // Without discovery, the 404 may be about the subresource, or come from an application behind `proxy`.
-  const mayExist = served ? served.some(({ name }) => name === resource) : subresource !== ''
+  const apiVersion = apiVersionOf(request)
+  // Without discovery, the 404 may be about the scope or the subresource, or come from an application behind `proxy`.
+  const mayExist = served
+    ? served.some(({ name }) => name === resource)
+    : subresource !== '' || isBuiltIn(apiVersion, resource)
   if (mayExist || !isNoSuchRoute(error)) return error
-  const remedy = unknownResourceRemedy(apiVersionOf(request), resource, served)
+  const remedy = unknownResourceRemedy(apiVersion, resource, served)
   if (verb.startsWith('delete')) {
     const { session } = client
-    const key = `${clusterKey(client)} delete of ${apiVersionOf(request)} ${resource}`
+    const key = `${clusterKey(client)} delete of ${apiVersion} ${resource}`
     warnOnce(session, session.options.warn, key, `FreshRead: nothing was deleted. ${remedy}`)
   }
   return withRemedy(error, remedy)
