@@ -281,4 +281,12 @@ export const expectedDifferences: readonly ExpectedDifference[] = [
     before: "v2' })\n    expect(await review(schemas, { object }, { onError: () => {} })).toMatchObject(FAILED)",
     after: "v2' })\n    expect(await review(schemas, { object })).toMatchObject({ status: { code: 422 } })",
   },
+  {
+    release: 'v0.1.0',
+    file: 'packages/client/src/api/resource/addressing.test.ts',
+    kind: 'new warning',
+    reason: 'A clean-up that ignores 404 silently deleted nothing if the server did not serve the resource.',
+    before: "const missing = kube.resource('missing.example.com/v1'",
+    after: "const missing = server.client({ warn: vi.fn() }).resource('missing.example.com/v1'",
+  },
 ]

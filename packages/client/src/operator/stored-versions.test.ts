@@ -1,3 +1,4 @@
+import { rbacRules } from '@freshread/mock-server'
 import { expect, test } from 'vitest'
 import { z } from 'zod'
 import { allowWarning } from '../../../../test/setup/warnings.ts'
@@ -36,8 +37,12 @@ async function start(resource: { client(kube: KubeClient): unknown }, { status =
     resource.client(context.kube)
     return [controllerOf(context)]
   }
-  const { get } = await serveReplica(cluster, { controllers }, process)
-  return { get, warnings: process.warnings }
+  const { get } = await serveReplica(
+    cluster,
+    { controllers },
+    { ...process, kube: process.kube.with({ impersonate: { user: 'operator' } }) },
+  )
+  return { server: cluster.server, get, warnings: process.warnings }
 }
 
 test('says that a stored version is missing, and stays ready', async () => {
@@ -46,6 +51,12 @@ test('says that a stored version is missing, and stays ready', async () => {
     expect.stringMatching(/disks.example.com may still have objects stored as v1.*migrateStorage/),
   ])
   expect(await get('/readyz')).toBe('200 ok\n')
+})
+
+test('the check adds no rule to rbacRules', async () => {
+  const { server } = await start(Last)
+  const resources = rbacRules(server.journal, { user: 'operator' }).flatMap((rule) => rule.resources)
+  expect(resources).not.toContain('customresourcedefinitions')
 })
 
 test('says that a stored version is unserved and has lost its conversion', async () => {

@@ -2,6 +2,7 @@
 // replicas cannot convert the old objects, so they say so.
 import type { KubeClient } from '../api/kube-client.ts'
 import { isNotFound, isRefusal } from '../api/kube-error.ts'
+import { OPTIONAL_READ } from '../api/transport/optional-read.ts'
 import type { CustomResourceDefinition } from '../api/types/objects.generated.ts'
 import { messageOf } from '../lib/platform.ts'
 import { type UsedResource, resourcesUsedBy } from '../lib/resource-uses.ts'
@@ -23,9 +24,12 @@ export async function checkStoredVersions(
   const { warn } = kube.session.options
   for (const [name, resource] of new Map([...webhooks, kube].flatMap((user) => [...resourcesUsedBy(user)]))) {
     try {
-      const crd = await withOwnSession(kube)
-        .resource('apiextensions.k8s.io/v1', 'customresourcedefinitions')
-        .get(name, { signal, timeoutMs: TIMEOUT_MS })
+      const path = `/apis/apiextensions.k8s.io/v1/customresourcedefinitions/${name}`
+      const request = { method: 'GET', path, query: OPTIONAL_READ } as const
+      const crd = await withOwnSession(kube).request<CustomResourceDefinition>(request, {
+        signal,
+        timeoutMs: TIMEOUT_MS,
+      })
       for (const message of warningsFor(crd, resource)) warn(`FreshRead: ${message}`)
     } catch (error) {
       // The permission is optional, and a controller reports a missing CRD itself.

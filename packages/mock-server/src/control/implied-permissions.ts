@@ -26,6 +26,8 @@ export function permissionsOf(entries: readonly JournalEntry[]): Permission[] {
   const missing = new Set<string>()
   const deleted = new Set<string>()
   return entries.flatMap((entry) => {
+    // The client marks the reads that only add detail to an error or a warning.
+    if (/[?&]freshread=optional(&|$)/.test(entry.url)) return []
     const { path, trace } = accessOf(entry)!
     const { group, resource, subresource, namespace } = entry
     const verbs = [entry.verb, ...impliedVerbs(entry)]

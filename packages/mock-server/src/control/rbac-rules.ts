@@ -28,6 +28,7 @@ interface RbacRule {
  *
  * Failed and denied requests count too. An injected fault precedes authentication, so such a request counts only if it
  * impersonates the user. Requests that every authenticated user may make, such as discovery, get no rule.
+ * Neither do the client's optional reads, which only add detail to an error or a warning.
  * The rules also have the verbs that the same code needs in situations that a test may not reach:
  *
  * | Request | Also allows |

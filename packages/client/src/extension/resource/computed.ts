@@ -25,7 +25,7 @@ export async function withComputedFields(
     (path) =>
       valueAt(written, path) !== undefined && (path[0] === 'status' || (path[0] === 'spec' && isOptional(path))),
   )
-  for (const field of byField(candidates).values()) {
+  for (const field of byField(candidates, version.schema).values()) {
     // Nothing but a computation explains why the function fills in an optional field of the status.
     const needsProof = field[0]![0] !== 'status' || !isOptional(field[0]!)
     if (await isComputed(written, field, version, needsProof ? storage : undefined).catch(() => false))

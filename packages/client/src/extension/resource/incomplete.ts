@@ -49,14 +49,17 @@ export async function convertIncomplete(source: KubeObject, from: Side, to: Side
   } catch (cause) {
     // An apply that replaces the whole spec needs nothing from this object.
     if (lacksSpec) return { metadata: source.metadata! }
-    const fields = [...byField(missing).keys()].join(', ')
+    const fields = [...byField(missing, from.schema).keys()].join(', ')
     const remedy = 'give each field that may not be empty an example in its schema'
     throw new Error(`${messageOf(cause)}; the object lacks ${fields}, so ${remedy}`, { cause })
   }
 
   let result = lacksSpec ? withValue(converted, ['spec'], undefined) : converted
   for (const [dependency, paths] of await dependencies(source, missing, converted, from)) {
-    for (const field of byField(paths.filter((path) => valueAt(result, path) !== undefined)).values()) {
+    for (const field of byField(
+      paths.filter((path) => valueAt(result, path) !== undefined),
+      to.schema,
+    ).values()) {
       const carriesValue = await carriesRealValue(source, converted, field, to)
       if (carriesValue && dependency !== 'required') continue
       // An apply identifies an item by its keys, and would delete one that lacks a key.
@@ -92,7 +95,7 @@ async function dependencies(
     ['default', defaults],
     ['required', required],
   ] as const) {
-    for (const field of byField(paths).values()) {
+    for (const field of byField(paths, from.schema).values()) {
       let hasVaried = false
       for await (const result of variations(complete, field, from)) {
         hasVaried = true

@@ -33,11 +33,13 @@ export function withStandIns(
   return missing.reduce((filled, path) => withValue(filled, path, standIn(schemaAt(schema, path))), object)
 }
 
-/** Groups the paths of one field in all items of a list, so that a long list needs no more conversions than a short one. */
-export function byField(paths: readonly Path[]): Map<string, Path[]> {
+/** Groups the paths of one field in all items of a list or map, so that a long one needs no more conversions than a short one. */
+export function byField(paths: readonly Path[], schema: Node): Map<string, Path[]> {
   const groups = new Map<string, Path[]>()
   for (const path of paths) {
-    const name = fieldName(path)
+    const name = fieldName(
+      path.map((step, at) => (schemaAt(schema, path.slice(0, at)).additionalProperties ? 0 : step)),
+    )
     if (!groups.has(name)) groups.set(name, [])
     groups.get(name)!.push(path)
   }

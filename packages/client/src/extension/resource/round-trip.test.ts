@@ -182,6 +182,25 @@ test('a value that toStorage rejects can be replaced, and the other fields are r
   expect((await convert({ ...inV2, spec: { size: 5 } }, 'v1', Limited)).spec).toEqual({ size: 5, note: 'hi' })
 })
 
+test('a long map needs no more calls of the functions than a short one', async () => {
+  const spec = z.object({ hosts: z.record(z.string(), z.string()) })
+  const toStorage = vi.fn((object: { spec: z.infer<typeof spec> }) => ({
+    spec: { hosts: Object.fromEntries(Object.entries(object.spec.hosts).map(([key, host]) => [key, host.trim()])) },
+  }))
+  const versions = { v1: { spec }, v2: { spec, toStorage, fromStorage: toStorage } }
+  const Hosts = defineResource({ ...names, storage: 'v1', versions })
+  const callsFor = async (length: number) => {
+    toStorage.mockClear()
+    await convert(
+      app('v2', { hosts: Object.fromEntries(Array.from({ length }, (_, at) => [`h${at}`, 'a '])) }),
+      'v1',
+      Hosts,
+    )
+    return toStorage.mock.calls.length
+  }
+  expect(await callsFor(50)).toBe(await callsFor(2))
+})
+
 test('a field that was saved for one version is restored for a later one with the same schemas', async () => {
   const stored = await convert(app('v2', { minutes: 1, color: 'blue' }), 'v1')
   const v2 = { spec: App.versions.v2.spec, status }
