@@ -42,6 +42,12 @@ export { matchFields, matchLabels, matchSelector } from './api/resource/selector
 export { retryOnConflict } from './api/resource/retry-on-conflict.ts'
 export type { RetryOnConflictOptions } from './api/resource/retry-on-conflict.ts'
 
+// Manifests: `kubectl diff` and `kubectl delete` for the input of `kube.apply()`.
+export { diffManifests } from './api/apply/diff-manifests.ts'
+export type { ManifestDiff } from './api/apply/diff-manifests.ts'
+export { deleteManifests } from './api/apply/delete-manifests.ts'
+export type { DeleteManifestsOptions } from './api/apply/delete-manifests.ts'
+
 // Errors, and the guards that recognize them.
 export { KubeError, isConflict, isGone, isNotFound } from './api/kube-error.ts'
 export type { ErrorCode } from './lib/coded-error.ts'

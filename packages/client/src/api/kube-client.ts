@@ -426,9 +426,8 @@ export class KubeClient implements KubeSender {
    *
    * If a CRD has been recreated with another scope or name, it looks the kind up again and resends the object.
    *
-   * Unlike kubectl, it does not take over the fields of an earlier client-side `kubectl apply`. Changing such a field
-   * is a conflict, and removing it from the manifest leaves it in the object. To migrate an object, apply it once with
-   * `kubectl apply --server-side --field-manager=freshread`. If you set `fieldManager`, use that name instead.
+   * To update objects that a client-side `kubectl apply` deployed, pass {@link ApplyOptions.takeOver}. To delete the
+   * objects that an earlier manifest had and this one omits, pass {@link ApplyOptions.prune}.
    *
    * @param input YAML or JSON documents (text or bytes), an object, or an array of objects. Lists are flattened
    * @throws TypeError for invalid input, before anything is sent; ApplyError if some objects were not applied

@@ -1,6 +1,7 @@
 import { responseText } from '../adapters/streams.ts'
 import { isInstance, markInstances } from '../lib/across-copies.ts'
 import { jsonOf } from '../lib/platform.ts'
+import { conflictRemedy } from '../protocol/field-conflicts.ts'
 import type { Status } from '../protocol/kube-types.ts'
 import { parseRequest } from '../protocol/request-path.ts'
 import { type Redact, secretRedactor } from '../protocol/redaction.ts'
@@ -54,7 +55,8 @@ export class KubeError extends Error {
     const message = status?.message || `The server responded with ${code}${body.trim() && `: ${excerpt(body)}`}`
     const remedy = message.includes(MICRO_TIME_LAYOUT) ? MICRO_TIME_REMEDY : ''
     // If the server names no object, the URL may be the mistake.
-    super(message + remedy + (request && !status?.details?.name ? ` (${request.method} ${request.url})` : ''))
+    const target = request && !status?.details?.name ? ` (${request.method} ${request.url})` : ''
+    super(message + remedy + target + conflictRemedy(status))
     this.code = code
     this.status = status
     this.reason = status?.reason ?? ''

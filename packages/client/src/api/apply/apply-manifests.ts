@@ -1,18 +1,23 @@
 import { isInstance, markInstances } from '../../lib/across-copies.ts'
 import { monotonicNow } from '../../lib/clock.ts'
-import { messageOf } from '../../lib/platform.ts'
-import { type KubeError, isNotFound, isUnknownPath } from '../kube-error.ts'
-import type { CallOptions, KubeSender } from '../transport/kube-request.ts'
-import { standardSignal } from '../../lib/signal.ts'
 import { hideFromLogs } from '../../lib/hide-from-logs.ts'
+import { messageOf } from '../../lib/platform.ts'
+import { standardSignal } from '../../lib/signal.ts'
+import { checkOption, ofType } from '../../lib/validate.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
-import { type Manifest, readManifests } from './manifests.ts'
 import { retryWithBackoff } from '../../retry/with-backoff.ts'
-import type { ResourceClient } from '../resource/resource-client.ts'
-import { type CustomResourceDefinition, waitUntilEstablished } from './crd-established.ts'
+import { type KubeError, isNotFound } from '../kube-error.ts'
 import { sessionOptions } from '../transport/call-options.ts'
+import type { CallOptions } from '../transport/kube-request.ts'
+import { ApplySet } from './apply-set.ts'
+import { type CustomResourceDefinition, waitUntilEstablished } from './crd-established.ts'
+import { definedKind, describeObject, groupKindOf, isCrd, isNamespace } from './identity.ts'
+import { type ManifestClient, type ManifestContext, withResourceOf } from './manifest-context.ts'
+import { type Manifest, readManifests } from './manifests.ts'
+import { prune } from './prune.ts'
+import { type FieldOptions, applyObject, warnOfKubectlFields } from './take-over.ts'
 
-/** Options of `KubeClient.apply`. `timeoutMs` applies to each request. */
+/** Options of `KubeClient.apply` and `diffManifests`. `timeoutMs` applies to each request. */
 export interface ApplyOptions extends CallOptions {
   /** The manager of the applied fields. Default `freshread`. */
   readonly fieldManager?: string
@@ -21,6 +26,45 @@ export interface ApplyOptions extends CallOptions {
   /** For objects without a namespace. Default: the client's, or `default`. */
   readonly namespace?: string
   readonly dryRun?: 'All'
+  /**
+   * Takes over the fields of an earlier client-side `kubectl apply`, as `kubectl apply --server-side` does. The manifest
+   * can then change them, and a field that it omits is removed. So is the `last-applied-configuration` annotation.
+   *
+   * A field that another manager has changed since, for example with `kubectl scale`, is still a conflict.
+   *
+   * It reads each object first, so it needs the verb `get`. A dry run has to validate the object with both its old and
+   * its new fields. It therefore fails if they exclude each other, such as `value` and `valueFrom`, although the real
+   * call succeeds.
+   *
+   * @default false
+   */
+  readonly takeOver?: boolean | undefined
+  /**
+   * Makes the objects the members of an ApplySet (KEP-3659), and deletes the earlier members that the input omits.
+   *
+   * Members get the label `applyset.kubernetes.io/part-of`. An object leaves the set if you apply it without this
+   * option, or with another set. The set's parent object records the members' kinds and namespaces. The client needs the
+   * verbs `get`, `create` and `patch` for the parent, and `list`, `get` and `delete` for those kinds in those namespaces.
+   *
+   * - Nothing is deleted unless every object was applied. The first failed deletion ends the call with its error.
+   * - Deleting a Namespace or a CRD also deletes its objects, including those outside the set. The client does not wait
+   *   for finalizers.
+   * - It keeps a Namespace or CRD that the input or the parent still needs, and an object with an owner reference to
+   *   anything but the parent. Each causes a warning.
+   * - Calls with different objects should not overlap. If they do, the call that started first fails with a conflict.
+   *   It may have overwritten objects of the other call, or deleted one, so apply the right manifest again.
+   *
+   * The call throws a `TypeError` if the input is empty, contains the parent, or sets the label itself. It throws a
+   * `KubeError` if the parent belongs to another tool, including kubectl. In both cases, it has changed nothing.
+   *
+   * In a browser, this option needs a secure context.
+   */
+  readonly prune?:
+    | {
+        /** The parent, in the namespace of the call: the name of a Secret, or `configmaps/NAME`. It is created if needed. */
+        readonly applySet: string
+      }
+    | undefined
 }
 
 /** An object that was not applied, and why. */
@@ -32,7 +76,8 @@ export interface ApplyFailure {
 }
 
 /**
- * Some of the objects were not applied. `errors` holds one error for each.
+ * Some of the objects were not applied. `errors` holds one error for each. `diffManifests` and `deleteManifests` throw
+ * it too, and `applied` then has the objects that they could compare or delete.
  *
  * Loggers print an error's properties. A failure's `object` is therefore not enumerable if it is a Secret, and neither is
  * `applied` if it contains one. You can read both as usual.
@@ -59,15 +104,15 @@ export class ApplyError extends AggregateError {
   /** The objects that were applied, as stored. */
   readonly applied: readonly KubeObject[]
 
-  constructor(failures: readonly ApplyFailure[], applied: readonly KubeObject[]) {
-    const lines = failures.slice(0, 10).map(({ object, position, error }) => {
-      const { namespace, name } = object.metadata ?? {}
-      return `${position}. ${object.kind} ${namespace ? `${namespace}/` : ''}${name}: ${messageOf(error)}`
-    })
+  /** @param outcome completes the message "1 of 2 objects …" */
+  constructor(failures: readonly ApplyFailure[], applied: readonly KubeObject[], outcome = 'were not applied') {
+    const lines = failures
+      .slice(0, 10)
+      .map(({ object, position, error }) => `${position}. ${describeObject(object)}: ${messageOf(error)}`)
     if (failures.length > lines.length) lines.push(`and ${failures.length - lines.length} more`)
     super(
       failures.map(({ error }) => error),
-      `${failures.length} of ${failures.length + applied.length} objects were not applied\n${lines.join('\n')}`,
+      `${failures.length} of ${failures.length + applied.length} objects ${outcome}\n${lines.join('\n')}`,
     )
     this.failures = failures.map((failure) =>
       isSecret(failure.object) ? hideFromLogs({ ...failure }, 'object') : failure,
@@ -83,101 +128,122 @@ function isSecret(object: KubeObject): boolean {
   return /^secrets?$/i.test(object.kind ?? '') || 'stringData' in object
 }
 
-/** The part of a `KubeClient` that is used. */
-interface Client extends KubeSender {
-  kind(
-    apiVersion: string,
-    kind: string,
-    options: CallOptions & { readonly namespace?: string },
-  ): Promise<ResourceClient>
-  resource<T extends KubeObject>(apiVersion: string, name: string): ResourceClient<T>
-}
-
 /** How long a new CRD may take to be established, and then to be served. */
 const CRD_TIMEOUT_MS = 60_000
 
-/** See `KubeClient.apply`. */
-export async function applyManifests(client: Client, input: unknown, options: ApplyOptions): Promise<KubeObject[]> {
-  const { fieldManager = 'freshread', force, namespace, dryRun, ...call } = options
-  sessionOptions(call)
-  const signal = standardSignal(call.signal)
-  const manifests = await readManifests(input)
-  const applied = new Map<Manifest, KubeObject>()
-  const failures: ApplyFailure[] = []
-  /** `group/kind` of the CRDs in this manifest. */
-  const newKinds = new Set<string>()
+/** The validated arguments of an apply or a diff. */
+export interface ApplyPlan {
+  readonly context: ManifestContext
+  readonly fields: FieldOptions
+  /** With `prune`, the objects have the set's label. */
+  readonly manifests: readonly Manifest[]
+  readonly set: ApplySet | undefined
+}
 
-  const resourceOf = ({ apiVersion, kind, metadata }: KubeObject): Promise<ResourceClient> =>
-    client.kind(apiVersion!, kind!, {
-      ...call,
-      namespace: metadata!.namespace || namespace || client.namespace || 'default',
-    })
-  const send = async (object: KubeObject): Promise<KubeObject> => {
-    const patchOptions = { ...call, fieldManager, ...(force && { force }), ...(dryRun && { dryRun }) }
-    const patch = (target: ResourceClient): Promise<KubeObject> =>
-      target.patch(object.metadata!.name!, object, 'apply', patchOptions)
-    const cached = await resourceOf(object)
+/** Checks the input, the options and the ApplySet, without writing anything. */
+export async function planApply(
+  caller: string,
+  client: ManifestClient,
+  input: unknown,
+  options: ApplyOptions,
+): Promise<ApplyPlan> {
+  const { fieldManager = 'freshread', force, namespace, dryRun, takeOver, prune: pruning, ...call } = options
+  sessionOptions(call)
+  checkOption(caller, 'takeOver', takeOver, ofType('boolean'))
+  const signal = standardSignal(call.signal)
+  const context = { caller, client, call, signal, namespace: namespace || client.namespace || 'default' }
+  const manifests = await readManifests(input, caller)
+  const set = pruning === undefined ? undefined : await ApplySet.open(context, pruning, manifests)
+  return {
+    context,
+    fields: { fieldManager, force, dryRun, takeOver },
+    manifests: set ? manifests.map((manifest) => set.asMember(manifest)) : manifests,
+    set,
+  }
+}
+
+/** Runs `step` for each manifest in turn, and returns the failures. Only an abort ends it early. */
+export async function forEachManifest(
+  { signal }: ManifestContext,
+  manifests: readonly Manifest[],
+  step: (manifest: Manifest) => Promise<void>,
+): Promise<ApplyFailure[]> {
+  const failures: ApplyFailure[] = []
+  for (const manifest of manifests) {
+    signal?.throwIfAborted()
     try {
-      return await patch(cached)
+      await step(manifest)
     } catch (error) {
-      if (!isUnknownPath(error)) throw error
-      // The 404 has cleared the discovery cache. The CRD may now have another scope or plural.
-      const current = await resourceOf(object).catch((failure: unknown) => {
-        // Discovery's own 404 names the kind that is gone. Any other failure would hide the write's error.
-        throw isNotFound(failure) ? failure : error
-      })
-      if (current.name === cached.name && current.namespace === cached.namespace) throw error
-      return patch(current)
+      signal?.throwIfAborted()
+      failures.push({ ...manifest, error })
     }
   }
+  return failures
+}
+
+/** See `KubeClient.apply`. */
+export async function applyManifests(
+  client: ManifestClient,
+  input: unknown,
+  options: ApplyOptions,
+): Promise<KubeObject[]> {
+  const { context, fields, manifests, set } = await planApply('apply', client, input, options)
+  const { signal } = context
+  const { dryRun } = fields
+  const applied = new Map<Manifest, KubeObject>()
+  let failures: ApplyFailure[] = []
+  /** The kinds of the CRDs in this manifest. */
+  const newKinds = new Set<string>()
+
   const apply = async (manifest: Manifest): Promise<void> => {
-    const timeoutMs = newKinds.has(groupKind(manifest)) ? CRD_TIMEOUT_MS : 0
-    applied.set(manifest, await retryNotFound(client, timeoutMs, signal, () => send(manifest.object)))
+    const { object } = manifest
+    const timeoutMs = newKinds.has(groupKindOf(object)) ? CRD_TIMEOUT_MS : 0
+    const send = (): Promise<KubeObject> =>
+      withResourceOf(context, object, (resource) => applyObject(context, resource, object, fields))
+    applied.set(manifest, await retryNotFound(client, timeoutMs, signal, send))
   }
   const establish = async (manifest: Manifest): Promise<void> => {
     const crd = applied.get(manifest) as CustomResourceDefinition | undefined
     if (!crd) return
     const crds = client.resource<CustomResourceDefinition>(manifest.object.apiVersion!, 'customresourcedefinitions')
     await waitUntilEstablished(crds, crd, { signal, timeoutMs: CRD_TIMEOUT_MS })
-    newKinds.add(`${crd.spec.group}/${crd.spec.names.kind}`)
+    newKinds.add(definedKind(crd))
   }
-  const runPhase = async (selects: (manifest: Manifest) => boolean, step: typeof apply): Promise<void> => {
-    for (const manifest of manifests.filter(selects)) {
-      signal?.throwIfAborted()
-      try {
-        await step(manifest)
-      } catch (error) {
-        signal?.throwIfAborted()
-        failures.push({ ...manifest, error })
-      }
-    }
+  const runPhase = async (selects: (object: KubeObject) => boolean, step: typeof apply): Promise<void> => {
+    const selected = manifests.filter(({ object }) => selects(object))
+    failures = failures.concat(await forEachManifest(context, selected, step))
   }
 
-  await runPhase(isNamespace, apply)
+  // The parent must record every other member before it exists, but needs its own namespace first.
+  const precedesParent = (object: KubeObject): boolean =>
+    !!set && isNamespace(object) && object.metadata!.name === context.namespace
+  await runPhase(precedesParent, apply)
+  if (set && !dryRun) {
+    await set.begin().catch((error: unknown) => {
+      // The Namespace's failure explains why the parent could not be created.
+      throw failures.length && isNotFound(error) ? new ApplyError(failures, []) : error
+    })
+  }
+
+  await runPhase((object) => isNamespace(object) && !precedesParent(object), apply)
   await runPhase(isCrd, apply)
   if (!dryRun) await runPhase(isCrd, establish)
-  await runPhase((manifest) => !isNamespace(manifest) && !isCrd(manifest), apply)
+  await runPhase((object) => !isNamespace(object) && !isCrd(object), apply)
 
   const stored = manifests.flatMap((manifest) => applied.get(manifest) ?? [])
-  if (failures.length) throw new ApplyError(failures, stored)
+  warnOfKubectlFields(context, stored, fields)
+  if (failures.length) {
+    // After an overlapping call, this records the applied kinds again. Its own error would hide the failures.
+    if (!dryRun) await set?.assertCurrent().catch(() => signal?.throwIfAborted())
+    throw new ApplyError(failures, stored)
+  }
+  if (set) await prune(context, set, stored, dryRun)
   return stored
-}
-
-function isNamespace({ object }: Manifest): boolean {
-  return object.apiVersion === 'v1' && object.kind === 'Namespace'
-}
-
-function isCrd(manifest: Manifest): boolean {
-  return groupKind(manifest) === 'apiextensions.k8s.io/CustomResourceDefinition'
-}
-
-function groupKind({ object }: Manifest): string {
-  return `${object.apiVersion!.split('/')[0]}/${object.kind}`
 }
 
 /** Retries on 404, because a CRD is established shortly before it is served. */
 function retryNotFound<T>(
-  client: Client,
+  client: ManifestClient,
   timeoutMs: number,
   signal: AbortSignal | undefined,
   call: () => Promise<T>,

@@ -6,7 +6,7 @@ import { matchFields } from '../resource/selectors.ts'
 import { outlastTransientErrors } from '../transport/transient-errors.ts'
 
 export interface CustomResourceDefinition extends KubeObject {
-  spec: { group: string; names: { kind: string } }
+  spec: { group: string; scope?: string; names: { kind: string }; versions?: { name: string; served: boolean }[] }
   status?: { conditions?: Condition[] | null }
 }
 

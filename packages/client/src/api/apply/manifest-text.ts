@@ -7,9 +7,9 @@ import { mentionsSecret, withoutQuotations } from '../../protocol/redaction.ts'
 const MAX_MANIFEST_LENGTH = 64 * 2 ** 20
 
 /** Parses YAML or JSON documents as kubectl does, skipping empty ones. */
-export function parseManifestText(text: string): unknown[] {
+export function parseManifestText(text: string, caller = 'apply'): unknown[] {
   if (text.length > MAX_MANIFEST_LENGTH) {
-    throw new RangeError('apply: the manifest exceeds the limit of 64 MiB; split it over several calls')
+    throw new RangeError(`${caller}: the manifest exceeds the limit of 64 MiB; split it over several calls`)
   }
   const documents: unknown[] = []
   try {
@@ -18,13 +18,13 @@ export function parseManifestText(text: string): unknown[] {
       if (document !== null) documents.push(document)
     }
   } catch (cause) {
-    throw invalidDocument(documents.length + 1, cause, mentionsSecret(text))
+    throw invalidDocument(`${caller}: document ${documents.length + 1}`, cause, mentionsSecret(text))
   }
   return documents
 }
 
-function invalidDocument(position: number, cause: unknown, hasSecret: boolean): TypeError {
+function invalidDocument(location: string, cause: unknown, hasSecret: boolean): TypeError {
   const problem = hasSecret ? withoutQuotations(messageOf(cause)) : messageOf(cause)
   // The parser's own error is left out if it quotes a value.
-  return new TypeError(`apply: document ${position}: ${problem}`, problem === messageOf(cause) ? { cause } : {})
+  return new TypeError(`${location}: ${problem}`, problem === messageOf(cause) ? { cause } : {})
 }

@@ -1,6 +1,7 @@
 import { isBytes } from '../../lib/platform.ts'
 import { describeSecret, describeValue } from '../../lib/validate.ts'
-import type { KubeObject } from '../../protocol/kube-types.ts'
+import { copyJson } from '../../protocol/json.ts'
+import type { KubeObject, ObjectMeta } from '../../protocol/kube-types.ts'
 import { mentionsSecret } from '../../protocol/redaction.ts'
 import { MANIFEST_TEXT, MANIFEST_TYPE, objectRemedy } from '../explain/arguments.ts'
 import { withRemedy } from '../explain/remedy.ts'
@@ -12,33 +13,42 @@ export interface Manifest {
   readonly position: number
 }
 
-/** Reads YAML or JSON, objects and Lists. Throws a TypeError that names the invalid document. */
-export async function readManifests(input: unknown): Promise<Manifest[]> {
-  const source = isBytes(input) ? decodeFile(input as Uint8Array) : input
+/** Reads YAML or JSON, objects and Lists. Throws a TypeError that names `caller` and the invalid document. */
+export async function readManifests(input: unknown, caller = 'apply'): Promise<Manifest[]> {
+  const source = isBytes(input) ? decodeFile(input as Uint8Array, caller) : input
   // Loaded on demand: most programs never parse YAML.
   const documents =
-    typeof source === 'string' ? (await import('./manifest-text.ts')).parseManifestText(source) : [source].flat()
+    typeof source === 'string'
+      ? (await import('./manifest-text.ts')).parseManifestText(source, caller)
+      : [source].flat()
   // A stray document may be the rest of a Secret's value, cut off by a `---` line.
   const describe = typeof source === 'string' && mentionsSecret(source) ? describeSecret : describeValue
   return documents
-    .flatMap((document, index) => flatten(document, `document ${index + 1}`, describe))
+    .flatMap((document, index) => flatten(document, `${caller}: document ${index + 1}`, describe))
     .map((object, index) => ({ object, position: index + 1 }))
 }
 
+/** A shallow copy with other metadata. Unlike a spread, it keeps the digits of a large top-level integer. */
+export function withMetadata(object: KubeObject, metadata: ObjectMeta): KubeObject {
+  const copy = copyJson(object, (part) => part !== object)
+  copy.metadata = metadata
+  return copy
+}
+
 /** Like kubectl, accepts UTF-16 with a byte order mark, which Windows PowerShell writes. */
-function decodeFile(bytes: Uint8Array): string {
+function decodeFile(bytes: Uint8Array, caller: string): string {
   const encoding = bytes[0] === 0xff ? 'utf-16le' : bytes[0] === 0xfe ? 'utf-16be' : 'utf-8'
   try {
     return new TextDecoder(encoding, { fatal: true }).decode(bytes)
   } catch (cause) {
-    throw new TypeError(`apply: the manifest is not valid ${encoding}; save it as UTF-8`, { cause })
+    throw new TypeError(`${caller}: the manifest is not valid ${encoding}; save it as UTF-8`, { cause })
   }
 }
 
 function flatten(value: unknown, location: string, describe: (value: unknown) => string): KubeObject[] {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) {
     const error = new TypeError(
-      `apply: ${location}: expected an object with apiVersion, kind and metadata.name, got ${describe(value)}`,
+      `${location}: expected an object with apiVersion, kind and metadata.name, got ${describe(value)}`,
     )
     throw withRemedy(error, typeof value === 'string' ? MANIFEST_TEXT : undefined)
   }
@@ -62,11 +72,11 @@ function flatten(value: unknown, location: string, describe: (value: unknown) =>
   const identity = { apiVersion, kind, 'metadata.name': metadata?.name, 'metadata.namespace': metadata?.namespace }
   for (const [field, text] of Object.entries(identity)) {
     if (typeof (text ?? '') !== 'string') {
-      throw new TypeError(`apply: ${location}: ${field} must be a string, got ${describeValue(text)}; quote it in YAML`)
+      throw new TypeError(`${location}: ${field} must be a string, got ${describeValue(text)}; quote it in YAML`)
     }
     if (text || field === 'metadata.namespace') continue
     const remedy = 'href' in value ? MANIFEST_TEXT : (objectRemedy(value) ?? (metadata?.uid && MANIFEST_TYPE))
-    throw withRemedy(new TypeError(`apply: ${location}: ${field} is missing`), remedy)
+    throw withRemedy(new TypeError(`${location}: ${field} is missing`), remedy)
   }
   return [value]
 }

@@ -1,0 +1,279 @@
+/*
+ * The parent object of an ApplySet (KEP-3659). Its annotations list the kinds and namespaces in which to look for members.
+ *
+ * No member may exist outside that scope, or it would never be pruned. `begin` therefore widens the scope before a member
+ * is applied, and `finish` narrows it only after the last deletion. A crash in between leaves a scope that is too wide,
+ * which costs the next call a few lists.
+ *
+ * `begin` also records a digest of the input's names. A call that later finds another digest has been superseded by a
+ * call with other objects, and must not prune them. Every write has a resourceVersion precondition.
+ */
+import { digest } from '../../lib/digest.ts'
+import { type Rule, checkOption, isRecord, matching, requireOptions, validateOptions } from '../../lib/validate.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import { KubeError, badRequest, isConflict, isNotFound } from '../kube-error.ts'
+import type { ResourceClient } from '../resource/resource-client.ts'
+import type { CustomResourceDefinition } from './crd-established.ts'
+import { definedKind, describeObject, groupKindOf, identityOf, isCrd } from './identity.ts'
+import { type ManifestContext, readCurrent, resourceOf, retryIfChanged } from './manifest-context.ts'
+import { type Manifest, withMetadata } from './manifests.ts'
+
+export const PART_OF = 'applyset.kubernetes.io/part-of'
+const ID = 'applyset.kubernetes.io/id'
+const TOOLING = 'applyset.kubernetes.io/tooling'
+const KINDS = 'applyset.kubernetes.io/contains-group-kinds'
+const NAMESPACES = 'applyset.kubernetes.io/additional-namespaces'
+const INPUT_DIGEST = 'freshread.dev/applyset-input'
+/** Makes the write of a superseded call change the parent, even if the scope stays the same. */
+const OVERLAP = 'freshread.dev/applyset-overlap'
+
+/** The version is that of the parent's format, so an upgrade of the client does not rewrite the parent. */
+const TOOL = 'freshread/v1'
+const FIELD_MANAGER = 'freshread-applyset'
+
+const PARENT_REFERENCE = /^(?:(secret|configmap)s?\/)?([a-z\d](?:[a-z\d.-]{0,251}[a-z\d])?)$/
+const PRUNE_RULE: Rule = { expected: 'an object such as { applySet: "shop" }', test: isRecord }
+
+/** Where members may exist. */
+export interface Scope {
+  /** Such as `Deployment.apps`. */
+  readonly kinds: readonly string[]
+  readonly namespaces: readonly string[]
+}
+
+/** One call's view of an ApplySet. */
+export class ApplySet {
+  /** The value of the members' label. */
+  readonly id: string
+  readonly #context: ManifestContext
+  readonly #manifests: readonly Manifest[]
+  readonly #parents: ResourceClient
+  /** The parent's type and name. */
+  readonly #reference: KubeObject
+  /** The parent before this call changed it. */
+  #previous: KubeObject | undefined
+  /** The parent after `begin`. */
+  #begun: KubeObject | undefined
+  #inputScope: Scope = { kinds: [], namespaces: [] }
+
+  /** Checks the `prune` option, the input and the parent, without writing anything. */
+  static async open(context: ManifestContext, option: unknown, manifests: readonly Manifest[]): Promise<ApplySet> {
+    const reference = parseParent(context, option)
+    checkInput(context, reference, manifests)
+    const set = new ApplySet(context, manifests, reference, await idOf(reference))
+    set.#previous = await set.#read()
+    return set
+  }
+
+  private constructor(context: ManifestContext, manifests: readonly Manifest[], reference: KubeObject, id: string) {
+    this.id = id
+    this.#context = context
+    this.#manifests = manifests
+    this.#reference = reference
+    this.#parents = context.client.resource('v1', `${reference.kind!.toLowerCase()}s`).in(context.namespace)
+  }
+
+  /** `Secret shop/web`. */
+  get description(): string {
+    return describeObject(this.#reference)
+  }
+
+  get parentUid(): string | undefined {
+    return this.#previous?.metadata?.uid
+  }
+
+  /** The scope of the earlier calls, which contains every member that this call may prune. */
+  get previousScope(): Scope {
+    return this.#scopeOf(this.#previous)
+  }
+
+  /** Returns a copy with the set's label. */
+  asMember({ object, position }: Manifest): Manifest {
+    const labels = { ...object.metadata!.labels, [PART_OF]: this.id }
+    return { object: withMetadata(object, { ...object.metadata, labels }), position }
+  }
+
+  /** Adds the input to the recorded scope, and supersedes any call with other objects. */
+  async begin(): Promise<void> {
+    const objects = await this.#resolveNamespaces()
+    this.#inputScope = scopeOfObjects(objects)
+    const names = objects.map(identityOf)
+    const annotations = { [INPUT_DIGEST]: digest(formatList(names)) }
+    await this.#retry(async () => {
+      this.#previous = await this.#read()
+      this.#begun = await this.#widen(this.#previous, annotations)
+    })
+  }
+
+  /** @throws KubeError with code 409 if a call with other objects has begun since this one */
+  async assertCurrent(): Promise<void> {
+    const isCurrent = await this.#retry(async () => {
+      const parent = await this.#read()
+      if (inputDigestOf(parent) === inputDigestOf(this.#begun)) return true
+      // The other call may have narrowed the scope before this one applied its objects, or may be about to.
+      if (parent) await this.#widen(parent, { [OVERLAP]: parent.metadata!.resourceVersion! })
+      return false
+    })
+    if (isCurrent) return
+    const message = `Another client changed the ApplySet ${this.description} during this call, so pruning has stopped; apply the right manifest again when the other client has finished`
+    throw new KubeError(409, { kind: 'Status', status: 'Failure', code: 409, reason: 'Conflict', message })
+  }
+
+  /** Narrows the scope to `remaining`, unless another call has written the parent and may have added members. */
+  async finish(remaining: Scope): Promise<void> {
+    await this.#write(this.#begun, remaining, { [OVERLAP]: null }).catch((error: unknown) => {
+      if (!isConflict(error) && !isNotFound(error)) throw error
+    })
+    await this.assertCurrent()
+  }
+
+  async #read(): Promise<KubeObject | undefined> {
+    const parent = await readCurrent(this.#context, this.#parents, this.#reference.metadata!.name!)
+    const problem = parent && problemOf(parent, this.id)
+    if (problem) throw badRequest(`Cannot use ${this.description} as an ApplySet: ${problem}`)
+    return parent
+  }
+
+  #widen(parent: KubeObject | undefined, annotations: Record<string, string>): Promise<KubeObject> {
+    return this.#write(parent, joinScopes(this.#scopeOf(parent), this.#inputScope), annotations)
+  }
+
+  async #write(
+    parent: KubeObject | undefined,
+    { kinds, namespaces }: Scope,
+    others: Record<string, string | null>,
+  ): Promise<KubeObject> {
+    const { call, namespace } = this.#context
+    const name = this.#reference.metadata!.name!
+    const options = { ...call, fieldManager: FIELD_MANAGER }
+    const annotations = {
+      [TOOLING]: TOOL,
+      [KINDS]: formatList(kinds),
+      [NAMESPACES]: formatList(namespaces.filter((each) => each !== namespace)),
+      ...others,
+    }
+    if (!parent) {
+      const metadata = { name, labels: { [ID]: this.id }, annotations }
+      return this.#parents.create({ ...this.#reference, metadata }, options)
+    }
+    const { resourceVersion, annotations: stored } = parent.metadata!
+    if (Object.entries(annotations).every(([key, value]) => (stored![key] ?? null) === value)) return parent
+    return this.#parents.patch(name, { metadata: { resourceVersion, annotations } }, 'merge', options)
+  }
+
+  #retry<T>(attempt: () => Promise<T>): Promise<T> {
+    // Includes AlreadyExists, if two calls create the parent.
+    return retryIfChanged(this.#context, (error) => error instanceof KubeError && error.code === 409, attempt)
+  }
+
+  #scopeOf(parent: KubeObject | undefined): Scope {
+    const list = (key: string): string[] => parent?.metadata!.annotations![key]?.split(',').filter(Boolean) ?? []
+    return { kinds: list(KINDS), namespaces: [...new Set([this.#context.namespace, ...list(NAMESPACES)])] }
+  }
+
+  /** The input's types and names, with the namespaces in which the objects will be stored. */
+  async #resolveNamespaces(): Promise<KubeObject[]> {
+    const context = this.#context
+    const isNamespaced = new Map<string, boolean>()
+    const objects: KubeObject[] = []
+    for (const { object } of this.#manifests) {
+      const { apiVersion, kind, metadata } = object as Required<KubeObject>
+      const type = `${apiVersion} ${kind}`
+      const namespaced =
+        isNamespaced.get(type) ??
+        (await resourceOf(context, { apiVersion, kind, metadata: {} }).then(
+          (resource) => resource.namespace !== '',
+          (error: unknown) => {
+            if (!isNotFound(error)) throw error
+            return !this.#definesClusterScoped(object)
+          },
+        ))
+      isNamespaced.set(type, namespaced)
+      const namespace = namespaced ? metadata.namespace || context.namespace : ''
+      objects.push({ apiVersion, kind, metadata: { name: metadata.name!, namespace } })
+    }
+    return objects
+  }
+
+  /** Whether a CRD in the input makes the object's kind cluster-scoped. */
+  #definesClusterScoped(custom: KubeObject): boolean {
+    return this.#manifests.some(
+      ({ object }) =>
+        isCrd(object) &&
+        definedKind(object) === groupKindOf(custom) &&
+        (object as CustomResourceDefinition).spec.scope === 'Cluster',
+    )
+  }
+}
+
+/** Leaves out invalid names. The server rejects their objects, and they would break the lists of every later call. */
+export function scopeOfObjects(objects: readonly KubeObject[]): Scope {
+  return {
+    kinds: objects.map(groupKindOf).filter((kind) => /^[\w.-]+$/.test(kind)),
+    namespaces: objects.map(({ metadata }) => metadata?.namespace ?? '').filter((name) => /^[a-z\d-]+$/.test(name)),
+  }
+}
+
+export function joinScopes(first: Scope, second: Scope): Scope {
+  return { kinds: [...first.kinds, ...second.kinds], namespaces: [...first.namespaces, ...second.namespaces] }
+}
+
+function formatList(items: readonly string[]): string {
+  return [...new Set(items)].sort().join(',')
+}
+
+function inputDigestOf(parent: KubeObject | undefined): string | undefined {
+  return parent?.metadata!.annotations![INPUT_DIGEST]
+}
+
+function parseParent({ caller, namespace }: ManifestContext, option: unknown): KubeObject {
+  checkOption(caller, 'prune', option, PRUNE_RULE)
+  const options = validateOptions(`${caller}: prune`, option as { applySet: string }, {
+    applySet: matching(PARENT_REFERENCE, 'the name of a Secret, or "configmaps/NAME"'),
+  })
+  requireOptions(`${caller}: prune`, options, ['applySet'])
+  const [, type, name] = PARENT_REFERENCE.exec(options.applySet)!
+  return { apiVersion: 'v1', kind: type === 'configmap' ? 'ConfigMap' : 'Secret', metadata: { name: name!, namespace } }
+}
+
+function checkInput({ caller, namespace }: ManifestContext, parent: KubeObject, manifests: readonly Manifest[]): void {
+  if (manifests.length === 0) {
+    throw new TypeError(
+      `${caller}: the input has no objects, so "prune" would delete the whole ApplySet; use deleteManifests() for that`,
+    )
+  }
+  for (const { object, position } of manifests) {
+    const { name, labels } = object.metadata!
+    const subject = `${caller}: object ${position}, ${describeObject(object)},`
+    if (!isRecord(labels ?? {})) throw new TypeError(`${subject} has invalid labels; metadata.labels must be a map`)
+    if (labels && PART_OF in labels)
+      throw new TypeError(`${subject} has the label ${PART_OF}; remove it, because "prune" sets it`)
+    const isInParentNamespace = (object.metadata!.namespace || namespace) === namespace
+    if (groupKindOf(object) === parent.kind && name === parent.metadata!.name && isInParentNamespace) {
+      throw new TypeError(`${subject} is also the parent of the ApplySet; choose another name for "applySet"`)
+    }
+  }
+}
+
+/** Why an existing object is not a parent that this client may change, with the remedy. */
+function problemOf({ metadata }: KubeObject, id: string): string | undefined {
+  const { labels = {}, annotations = {} } = metadata!
+  const tooling = annotations[TOOLING]
+  if (tooling === undefined) return `it exists and lacks the annotation ${TOOLING}; choose another name`
+  if (!/^freshread(\/[^/]*)?$/.test(tooling)) {
+    return `it is managed by ${tooling}; choose another name, or set its annotation ${TOOLING} to ${TOOL} if that tool no longer uses it`
+  }
+  if (labels[ID] !== id)
+    return `its label ${ID} is not ${id}, so it may be a copy of another set's parent; choose another name`
+  if (annotations[KINDS] === undefined)
+    return `it lacks the annotation ${KINDS}; set that to the members' kinds, such as "Deployment.apps,Service"`
+  return undefined
+}
+
+/** The specification's hash of `<name>.<namespace>.<kind>.<group>`. */
+async function idOf({ kind, metadata }: KubeObject): Promise<string> {
+  const text = new TextEncoder().encode(`${metadata!.name}.${metadata!.namespace}.${kind}.`)
+  const hash = new Uint8Array(await crypto.subtle.digest('SHA-256', text))
+  const base64 = btoa(String.fromCharCode(...hash))
+  return `applyset-${base64.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')}-v1`
+}

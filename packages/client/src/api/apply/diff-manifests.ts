@@ -1,0 +1,181 @@
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import { KubeError, isConflict, isNotFound } from '../kube-error.ts'
+import { discover } from '../resource/discover.ts'
+import { ApplyError, type ApplyOptions, forEachManifest, planApply } from './apply-manifests.ts'
+import type { CustomResourceDefinition } from './crd-established.ts'
+import { definedKind, describeObject, groupKindOf, inApplyOrder, isCrd } from './identity.ts'
+import {
+  type ManifestClient,
+  type ManifestContext,
+  readCurrent,
+  resourceOf,
+  warn,
+  withResourceOf,
+} from './manifest-context.ts'
+import { type Manifest, withMetadata } from './manifests.ts'
+import { maskSecret } from './mask-secrets.ts'
+import { Pruner } from './prune.ts'
+import { type FieldOptions, applyObject, warnOfKubectlFields } from './take-over.ts'
+
+/** The change that `kube.apply()` would make to one object. */
+export interface ManifestDiff {
+  readonly action: 'create' | 'update' | 'unchanged' | 'prune'
+  /** The object as it would be stored, or as it is now for `prune`. A Secret's values are masked. */
+  readonly object: KubeObject
+  /** A unified diff of the object as YAML, or `''` if it is unchanged. */
+  readonly diff: string
+}
+
+interface Change {
+  readonly live?: KubeObject | undefined
+  readonly merged?: KubeObject | undefined
+}
+
+/** The most dry runs for an object that changes between the read and the dry run. */
+const MAX_ATTEMPTS = 4
+
+/**
+ * Shows what `kube.apply()` would change with the same options, like `kubectl diff --server-side`, and changes nothing.
+ * Returns one entry for each object in input order, followed by the objects to prune.
+ *
+ * Each diff compares the stored object with the result of a server-side dry run, so it includes defaults and the changes
+ * of admission webhooks. It needs the verbs `get` and `patch`, and `create` for a new object. It leaves out
+ * `managedFields`, `resourceVersion` and `generation`.
+ *
+ * The server cannot check an object that needs a new Namespace, CRD or other object from the same input. Its diff then
+ * shows the manifest as written. So does that of a custom resource that only its changed CRD may accept, with a warning.
+ *
+ * The values of a Secret appear as `***`, or as `*** (before)` and `*** (after)` if they change. The same applies to its
+ * annotations that hold a copy of the manifest, such as `last-applied-configuration`.
+ *
+ * @param input anything that `kube.apply()` accepts
+ * @throws TypeError for invalid input; ApplyError if the server would reject some objects, for example with a conflict
+ * @example
+ * ```ts
+ * for (const { diff } of await diffManifests(kube, manifests, { prune: { applySet: 'shop' } })) {
+ *   if (diff) console.log(diff)
+ * }
+ * ```
+ */
+export async function diffManifests<T extends KubeObject>(
+  kube: ManifestClient,
+  input: string | Uint8Array | T | readonly T[],
+  options: ApplyOptions = {},
+): Promise<ManifestDiff[]> {
+  const { context, fields, manifests, set } = await planApply('diffManifests', kube, input, options)
+  // Loaded on demand, so that a bundler keeps the libraries out of the code that every program shares.
+  const { unifiedDiff } = await import('./diff-text.ts')
+  const toDiff = ({ live, merged }: Change): ManifestDiff => {
+    const before = live && maskSecret(live, merged, 'before')
+    const after = merged && maskSecret(merged, live, 'after')
+    const diff = unifiedDiff(before && comparable(before, false), after && comparable(after, !live))
+    const action = !live ? 'create' : !merged ? 'prune' : diff ? 'update' : 'unchanged'
+    return { action, object: after ?? before!, diff }
+  }
+
+  const diffs = new Map<Manifest, ManifestDiff>()
+  const blocked = new Map<Manifest, unknown>()
+  await forEachManifest(context, inApplyOrder(manifests), async (manifest) => {
+    try {
+      diffs.set(manifest, toDiff(await dryRun(context, manifest.object, fields)))
+    } catch (error) {
+      context.signal?.throwIfAborted()
+      blocked.set(manifest, error)
+    }
+  })
+  const failures = await forEachManifest(context, [...blocked.keys()], async (manifest) => {
+    diffs.set(manifest, toDiff(await predict(context, manifest.object, blocked.get(manifest), [...diffs.values()])))
+  })
+
+  const results = manifests.flatMap((manifest) => diffs.get(manifest) ?? [])
+  const objects = results.map(({ object }) => object)
+  warnOfKubectlFields(context, objects, fields)
+  if (failures.length) throw new ApplyError(failures, objects, 'would not be applied')
+  const pruned = set ? await new Pruner(context, set, objects).find() : []
+  return [...results, ...pruned.map(({ object }) => toDiff({ live: object }))]
+}
+
+function dryRun(context: ManifestContext, object: KubeObject, fields: FieldOptions): Promise<Change> {
+  return withResourceOf(context, object, async (resource) => {
+    for (let attempt = 1; ; attempt++) {
+      const live = await readCurrent(context, resource, object.metadata!.name!)
+      const merged = await applyObject(context, resource, object, { ...fields, dryRun: 'All' })
+      // A dry run keeps the stored version. If that differs, the diff would include another client's change.
+      const isSameState = (live?.metadata?.resourceVersion ?? '') === (merged.metadata?.resourceVersion ?? '')
+      if (isSameState || attempt === MAX_ATTEMPTS) return { live, merged }
+    }
+  })
+}
+
+/** Predicts the change without the server, if another object of the input explains why the dry run failed. */
+async function predict(
+  context: ManifestContext,
+  object: KubeObject,
+  error: unknown,
+  others: readonly ManifestDiff[],
+): Promise<Change> {
+  if (!(error instanceof KubeError) || isConflict(error)) throw error
+  const crd = others.find((other) => isCrd(other.object) && definedKind(other.object) === groupKindOf(object))
+  if (crd && crd.action !== 'unchanged' && servesVersionOf(crd.object, object) && isTypeError(error)) {
+    const { scope } = (crd.object as CustomResourceDefinition).spec
+    const written = inNamespace(object, scope === 'Cluster' ? '' : object.metadata!.namespace || context.namespace)
+    if (crd.action === 'create') return { merged: written }
+    const live = await readInAnyVersion(context, written)
+    warn(context, `the diff of ${describeObject(written)} is unchecked, because its CRD changes too: ${error.message}`)
+    return { live, merged: live ? overlay(live, written) : written }
+  }
+  if (!others.some((other) => other.action === 'create' && reportsMissing(error, other.object))) throw error
+  const resource = await resourceOf(context, object)
+  const written = inNamespace(object, resource.namespace)
+  const live = await readCurrent(context, resource, object.metadata!.name!)
+  return { live, merged: live ? overlay(live, written) : written }
+}
+
+/** The server does not know the kind or version (404), or its schema rejects the object. */
+function isTypeError(error: KubeError): boolean {
+  return isNotFound(error) || error.code === 422 || error.message.includes('failed to create typed patch object')
+}
+
+function servesVersionOf(crd: KubeObject, { apiVersion }: KubeObject): boolean {
+  const { group, versions = [] } = (crd as CustomResourceDefinition).spec
+  return versions.some(({ name, served }) => served && `${group}/${name}` === apiVersion)
+}
+
+/** For example `namespaces "shop" not found`, or `serviceaccount "web" not found` for a Pod. */
+function reportsMissing({ code, message }: KubeError, { kind, metadata }: KubeObject): boolean {
+  const text = message.toLowerCase()
+  const name = metadata!.name!.toLowerCase()
+  const isMissing = text.includes(`"${name}" not found`) || text.includes(`with name ${name} was found`)
+  return (code === 403 || code === 404) && isMissing && text.includes(kind!.toLowerCase())
+}
+
+/** The object may be stored although its version is not served yet. */
+async function readInAnyVersion(context: ManifestContext, object: KubeObject): Promise<KubeObject | undefined> {
+  const { client, call } = context
+  const { resources } = await discover(client, true, call)
+  const versions = resources.filter((resource) => groupKindOf(resource) === groupKindOf(object))
+  const found = versions.find(({ apiVersion }) => apiVersion === object.apiVersion) ?? versions[0]
+  const { name, namespace = '' } = object.metadata!
+  return found && readCurrent(context, client.resource(found.apiVersion, found.name).in(namespace), name!)
+}
+
+function inNamespace(object: KubeObject, namespace: string): KubeObject {
+  const { namespace: _, ...metadata } = object.metadata!
+  return withMetadata(object, { ...metadata, ...(namespace && { namespace }) })
+}
+
+/** Replaces the manifest's top-level fields, and adds its labels and annotations. */
+function overlay(live: KubeObject, written: KubeObject): KubeObject {
+  const metadata = { ...live.metadata, ...written.metadata }
+  for (const key of ['labels', 'annotations'] as const) {
+    if (metadata[key]) metadata[key] = { ...live.metadata![key], ...written.metadata![key] }
+  }
+  return { ...live, ...written, metadata }
+}
+
+/** Leaves out the metadata that changes with every write, or that a dry run invents for a new object. */
+function comparable(object: KubeObject, isNew: boolean): KubeObject {
+  const omitted = ['managedFields', 'resourceVersion', 'generation', ...(isNew ? ['uid', 'creationTimestamp'] : [])]
+  const kept = Object.entries(object.metadata!).filter(([key]) => !omitted.includes(key))
+  return withMetadata(object, Object.fromEntries(kept))
+}

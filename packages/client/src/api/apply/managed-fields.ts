@@ -1,0 +1,78 @@
+import { isRecord } from '../../lib/validate.ts'
+import { isEqualJson } from '../../protocol/json.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
+
+/**
+ * A set of field paths in the `FieldsV1` format. A key is `f:NAME` for a field, `k:KEYS` or `v:VALUE` for a list item, or
+ * `.` for the path itself. A path without children is `{}`.
+ */
+export interface FieldSet {
+  readonly [key: string]: FieldSet
+}
+
+/** An entry of `metadata.managedFields`. */
+export interface ManagedFields {
+  readonly manager?: string
+  readonly operation?: string
+  readonly apiVersion?: string
+  readonly subresource?: string
+  readonly fieldsV1?: FieldSet
+}
+
+export function managedFieldsOf(object: KubeObject): readonly ManagedFields[] {
+  return (object.metadata as { managedFields?: ManagedFields[] } | undefined)?.managedFields ?? []
+}
+
+function childKeys(set: FieldSet): string[] {
+  return Object.keys(set).filter((key) => key !== '.')
+}
+
+/** Whether a path is in the set itself, rather than only paths below it. */
+function isMember(set: FieldSet | undefined): boolean {
+  return !!set && ('.' in set || childKeys(set).length === 0)
+}
+
+export function union(first: FieldSet, second: FieldSet): FieldSet {
+  const keys = new Set([...childKeys(first), ...childKeys(second)])
+  const children = [...keys].map((key): [string, FieldSet] => {
+    const [a, b] = [first[key], second[key]]
+    if (!a || !b) return [key, a ?? b!]
+    const both = union(a, b)
+    return [key, (isMember(a) || isMember(b)) && !isMember(both) ? { '.': {}, ...both } : both]
+  })
+  return Object.fromEntries(children)
+}
+
+/** Whether both sets have the same path without children. */
+export function overlaps(first: FieldSet, second: FieldSet): boolean {
+  return childKeys(first).some((key) => {
+    const [a, b] = [first[key]!, second[key]]
+    return !!b && (childKeys(a).length === 0 || overlaps(a, b))
+  })
+}
+
+/** Removes the paths of `dropped` that `kept` lacks, in place, as the server does for a field that an apply omits. */
+export function removeFields(value: unknown, dropped: FieldSet, kept: FieldSet | undefined): void {
+  for (const key of childKeys(dropped)) {
+    const place = locate(value, key)
+    if (place === undefined) continue
+    // Owning a part of a field keeps the field, but owning a part of a list item does not keep the item.
+    const isKept = key.startsWith('f:') ? !!kept?.[key] : isMember(kept?.[key])
+    const container = value as Record<string | number, unknown>
+    if (isKept || !isMember(dropped[key])) removeFields(container[place], dropped[key]!, kept?.[key])
+    else if (Array.isArray(value)) value.splice(place as number, 1)
+    else delete container[place]
+  }
+}
+
+/** The property name or array index that a key of a {@link FieldSet} selects. */
+function locate(value: unknown, key: string): string | number | undefined {
+  const operand = key.slice(2)
+  if (key.startsWith('f:')) return isRecord(value) && Object.hasOwn(value, operand) ? operand : undefined
+  if (!Array.isArray(value)) return undefined
+  const wanted: unknown = JSON.parse(operand)
+  const hasKeys = (item: Record<string, unknown> | null): boolean =>
+    Object.entries(wanted as object).every(([name, part]) => isEqualJson(item?.[name], part))
+  const index = value.findIndex(key.startsWith('k:') ? hasKeys : (item) => isEqualJson(item, wanted))
+  return index < 0 ? undefined : index
+}

@@ -1,0 +1,46 @@
+import { isRecord } from '../../lib/validate.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import { groupKindOf } from './identity.ts'
+import { LAST_APPLIED } from './take-over.ts'
+
+const MASK = '***'
+
+/** Every other field is masked, because a manifest that the server has not checked may misspell `stringData`. */
+const PUBLIC_FIELDS: ReadonlySet<string> = /* @__PURE__ */ new Set([
+  'apiVersion',
+  'kind',
+  'metadata',
+  'type',
+  'immutable',
+])
+
+/**
+ * Returns a Secret without its values, and any other object as it is.
+ *
+ * @param other the other side of the diff. A value that differs from it gets `suffix`, so that the diff shows the key
+ */
+export function maskSecret(object: KubeObject, other: KubeObject | undefined, suffix: 'before' | 'after'): KubeObject {
+  if (groupKindOf(object) !== 'Secret') return object
+  const maskMap = (map: object, counterpart: unknown, isSecret: (key: string, value: unknown) => boolean): object => {
+    const others = new Map(Object.entries(counterpart ?? {}))
+    const mask = (key: string, value: unknown): string =>
+      others.has(key) && others.get(key) !== value ? `${MASK} (${suffix})` : MASK
+    return Object.fromEntries(
+      Object.entries(map).map(([key, value]) => [key, isSecret(key, value) ? mask(key, value) : value]),
+    )
+  }
+  const fields = Object.entries(object).map(([key, value]: [string, unknown]) => {
+    if (PUBLIC_FIELDS.has(key)) return [key, value]
+    return [key, isRecord(value) ? maskMap(value, other?.[key as keyof KubeObject], () => true) : MASK]
+  })
+  const masked = Object.fromEntries(fields) as KubeObject
+  const annotations = object.metadata?.annotations
+  if (!annotations) return masked
+  const safe = maskMap(annotations, other?.metadata?.annotations, isCopyOfSecret) as Record<string, string>
+  return { ...masked, metadata: { ...object.metadata, annotations: safe } }
+}
+
+/** Other deployment tools also keep the applied manifest in an annotation. */
+function isCopyOfSecret(key: string, value: unknown): boolean {
+  return key === LAST_APPLIED || /\b(data|stringData)\\*"?\s*:/.test(String(value))
+}

@@ -1,0 +1,38 @@
+import type { Status } from './kube-types.ts'
+
+/** The default field manager of `kubectl apply` without `--server-side`. */
+export const CLIENT_SIDE_APPLY = 'kubectl-client-side-apply'
+
+/** The owner of a field that a server-side apply could not change. */
+export interface FieldConflict {
+  readonly manager: string
+  /** The manager set the field with a create, an update or a patch, rather than a server-side apply. */
+  readonly isUpdate: boolean
+}
+
+/** Returns one entry for each conflicting field, and none for any other failure. */
+export function fieldConflicts(status: Status | undefined): FieldConflict[] {
+  const causes = status?.details?.causes
+  // A proxy's response can have any shape.
+  if (!Array.isArray(causes)) return []
+  return (causes as NonNullable<typeof causes>).flatMap((cause: { reason?: string; message?: string } | null) => {
+    if (cause?.reason !== 'FieldManagerConflict') return []
+    // For example: conflict with "kubectl" with subresource "scale" using apps/v1
+    const [, manager = '', rest = ''] = /"((?:[^"\\]|\\.)*)"(.*)/.exec(cause.message ?? '') ?? []
+    return { manager, isUpdate: rest.includes(' using ') }
+  })
+}
+
+/** The lines to append to the server's message, which names only the fields and their managers. */
+export function conflictRemedy(status: Status | undefined): string {
+  const remedies = fieldConflicts(status).map(({ manager, isUpdate }) => {
+    if (manager === CLIENT_SIDE_APPLY) {
+      return '\nTo take over what kubectl apply deployed, call kube.apply() with takeOver: true.'
+    }
+    // Without `fieldManager`, such a write is recorded under the User-Agent, so the name cannot identify this client.
+    return isUpdate
+      ? `\n"${manager}" set its fields with a create, update or patch, which conflicts with an apply even from the same client. To overwrite them, pass force: true.`
+      : `\nTo overwrite the fields of "${manager}", pass force: true. To leave them as they are, omit them.`
+  })
+  return [...new Set(remedies)].join('')
+}
