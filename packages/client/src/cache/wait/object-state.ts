@@ -1,3 +1,4 @@
+import type { JobStatus } from '../../api/types/objects.generated.ts'
 import type { Condition, KubeObject } from '../../protocol/kube-types.ts'
 
 interface ContainerStatus {
@@ -34,6 +35,16 @@ function isOutdated({ metadata, status }: ObjectWithStatus, condition: Condition
 
 /** A one-line summary for error messages. It never includes the spec or data. */
 export function describeState(object: ObjectWithStatus): string {
+  return stateParts(object).join('; ') || 'it exists, with no phase or conditions'
+}
+
+/** A Job has no phase, and usually no condition until it ends. */
+export function describeJob(job: ObjectWithStatus): string {
+  const { active = 0, succeeded = 0, failed = 0 } = (job.status ?? {}) as JobStatus
+  return [`pods: ${active} active, ${succeeded} succeeded, ${failed} failed`, ...stateParts(job)].join('; ')
+}
+
+function stateParts(object: ObjectWithStatus): unknown[] {
   const { metadata, status } = object
   const containers = [...entriesOf(status?.initContainerStatuses), ...entriesOf(status?.containerStatuses)]
   const describeCondition = (condition: Condition): string => {
@@ -46,5 +57,5 @@ export function describeState(object: ObjectWithStatus): string {
     ...containers.map(({ name, state }) => state?.waiting && `container ${name}: ${state.waiting.reason ?? 'waiting'}`),
     ...entriesOf(status?.conditions).map(describeCondition),
   ]
-  return parts.filter(Boolean).join('; ') || 'it exists, with no phase or conditions'
+  return parts.filter(Boolean)
 }

@@ -7,12 +7,13 @@ import { outlastTransientErrors } from '../../api/transport/transient-errors.ts'
 import { startTimer } from '../../lib/clock.ts'
 import { type CallLimits, abortable, withDeadline } from '../../lib/deadline.ts'
 import { messageOf } from '../../lib/platform.ts'
-import { onAbort } from '../../lib/signal.ts'
+import { onAbort, standardSignal } from '../../lib/signal.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { briefWaitMs } from '../../retry/policy.ts'
 import { timeLeftMs } from '../../retry/time-left.ts'
 import type { ResponseEvent } from '../../session/session-events.ts'
 import { Informer } from '../informer.ts'
+import { findCause } from './failure-cause.ts'
 import { describeState } from './object-state.ts'
 
 interface WaitTarget<T> {
@@ -24,6 +25,8 @@ interface WaitTarget<T> {
   readonly failFast?: boolean
   /** With `failFast`, also rejects if the object is missing. */
   readonly mustExist?: boolean
+  /** Whether pods and Events can explain a timeout. Default true. */
+  readonly explainsTimeout?: boolean
 }
 
 /** Follows one object until it meets a goal, and remembers its last state for the timeout message. */
@@ -39,6 +42,7 @@ export class ObjectWait<T extends KubeObject> {
   #namespaceError: KubeError | undefined
   /** The latest attempt's failure. The informer only receives it once the session has stopped retrying. */
   #attemptError: unknown
+  #failure: Error | undefined
 
   constructor(resource: ResourceClient<T>, name: string, goal: WaitTarget<T>) {
     pathSegment('name', name)
@@ -54,6 +58,12 @@ export class ObjectWait<T extends KubeObject> {
     return `${this.#kind ?? plural} ${namespace ? `${namespace}/` : ''}${this.#name}`
   }
 
+  /** Marks an error of `isMet` as one that the object's pods and Events can explain. */
+  explained(error: Error): Error {
+    this.#failure ??= error
+    return error
+  }
+
   run(limits: CallLimits): Promise<T | undefined> {
     const { session } = this.#resource.client
     // Without a timeout, a server that never responds must still cause an error.
@@ -63,10 +73,33 @@ export class ObjectWait<T extends KubeObject> {
       if (!this.#goal.failFast) return this.#watch(signal)
       return (await this.#checkNow(signal, maxWaitMs)) ? this.#lastSeen?.object : this.#watch(signal)
     }
+    let hasTimedOut = false
+    const onTimeout = (): string => {
+      hasTimedOut = true
+      return this.#describe()
+    }
     session.on('response', this.#onResponse)
-    return withDeadline(session.options.clock, limits, wait, () => this.#describe()).finally(() =>
-      session.off('response', this.#onResponse),
-    )
+    return withDeadline(session.options.clock, limits, wait, onTimeout)
+      .finally(() => session.off('response', this.#onResponse))
+      .catch(async (error: Error) => {
+        const isTimeout = hasTimedOut && error?.name === 'TimeoutError' && this.#goal.explainsTimeout !== false
+        const isFailure = this.#failure && error === this.#failure
+        throw isTimeout || isFailure ? await this.#withCause(error, standardSignal(limits.signal)) : error
+      })
+  }
+
+  async #withCause(error: Error, signal: AbortSignal | undefined): Promise<Error> {
+    const object = this.#lastSeen?.object
+    if (!object || signal?.aborted) return error
+    const cause = await findCause(this.#resource, object, signal)
+    signal?.throwIfAborted()
+    if (!cause) return error
+    const message = `${error.message}. ${cause}`
+    // The message of a DOMException is read-only.
+    if (error !== this.#failure) return new DOMException(message, error.name)
+    // Node prints the stack, which begins with a copy of the message.
+    const stack = error.stack?.replace(error.message, () => message)
+    return Object.assign(error, { message, stack })
   }
 
   readonly #onResponse = ({ request, outcome, status, error }: ResponseEvent): void => {

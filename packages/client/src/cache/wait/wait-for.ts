@@ -5,7 +5,8 @@ import { codedError } from '../../lib/coded-error.ts'
 import type { CallLimits } from '../../lib/deadline.ts'
 import { type Rules, atLeast, ofType, validateOptions, withMethods } from '../../lib/validate.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
-import { describeState, hasCondition } from './object-state.ts'
+import { isPods } from './failure-cause.ts'
+import { describeJob, describeState, hasCondition } from './object-state.ts'
 import { ObjectWait } from './object-wait.ts'
 import { rolloutStatusOf } from './rollout-status.ts'
 
@@ -26,6 +27,8 @@ const LIMIT_RULES: Rules<CallLimits> = {
  *
  * On a resource for all namespaces, it warns and follows the only object of that name. If there are several, it follows
  * the one in the client's default namespace, or rejects if there is none. An unknown option causes a warning.
+ *
+ * For a pod or a workload, the message of a timeout gives the cause, as described for {@link waitForRollout}.
  *
  * @example
  * await waitFor(pods, 'web', (pod) => pod?.status?.phase === 'Running', { timeoutMs: 60_000 })
@@ -115,12 +118,21 @@ export async function waitForDeletion(
     uid ??= object?.metadata?.uid
     return !object || object.metadata?.uid !== uid
   }
-  await new ObjectWait(resource, name, { isMet, description: 'to be deleted', failFast: true }).run(options)
+  const goal = { isMet, description: 'to be deleted', failFast: true, explainsTimeout: isPods(resource) }
+  await new ObjectWait(resource, name, goal).run(options)
 }
 
 /**
  * Waits for a Deployment, StatefulSet or DaemonSet like `kubectl rollout status`. Rejects if it does not exist, is
  * deleted (code `ERR_OBJECT_DELETED`), or exceeds its progress deadline (code `ERR_ROLLOUT_FAILED`).
+ *
+ * After a timeout or the progress deadline, the message gives the cause. It names the pod of the current revision that
+ * is in the worst state, its container's state and its latest warning Event. It also quotes the rejection of new pods,
+ * such as by a quota.
+ *
+ * Finding the cause takes up to four lists of pods, Events and ReplicaSets, of at most 500 objects each. They delay the
+ * error by at most two seconds, and are not retried. If one fails, the message only has less detail. If `signal` aborts
+ * meanwhile, the wait rejects at once with its reason.
  *
  * @example
  * ```ts
@@ -149,8 +161,10 @@ export async function waitForRollout<T extends KubeObject>(
     isMet(object) {
       if (!object) throw codedError('ERR_OBJECT_DELETED', `The rollout of ${wait.subject} failed: it was deleted`)
       const { phase, detail } = statusOf(object)
-      if (phase === 'failed') throw codedError('ERR_ROLLOUT_FAILED', `The rollout of ${wait.subject} failed: ${detail}`)
-      return phase === 'complete'
+      if (phase !== 'failed') return phase === 'complete'
+      const error = codedError('ERR_ROLLOUT_FAILED', `The rollout of ${wait.subject} failed: ${detail}`)
+      // The other kinds fail only because of their strategy.
+      throw resource.name === 'deployments' ? wait.explained(error) : error
     },
     describeState: (object) => statusOf(object).detail,
   })
@@ -192,6 +206,8 @@ export class JobFailedError<T extends KubeObject = KubeObject> extends Error {
  * Waits until a Job has finished, and returns it if it succeeded. Rejects with a {@link JobFailedError} if it failed,
  * with a 404 if it does not exist, and with the code `ERR_OBJECT_DELETED` if it is deleted first.
  *
+ * After a failure or a timeout, the message gives the cause, as described for {@link waitForRollout}.
+ *
  * @example
  * const job = await waitForJob(kube.resource('batch/v1', 'jobs', { namespace: 'shop' }), 'migrate')
  */
@@ -213,9 +229,10 @@ export async function waitForJob<T extends KubeObject>(
       if (!job || job.metadata?.uid !== uid) {
         throw codedError('ERR_OBJECT_DELETED', `${wait.subject} was deleted before its result was seen`)
       }
-      if (hasCondition(job, 'Failed', 'True')) throw new JobFailedError(job)
+      if (hasCondition(job, 'Failed', 'True')) throw wait.explained(new JobFailedError(job))
       return hasCondition(job, 'Complete', 'True')
     },
+    describeState: describeJob,
   })
   return (await wait.run(limits))!
 }

@@ -1,0 +1,86 @@
+// Finds the pods that a workload is waiting for. During a rollout, its selector also matches those of earlier revisions.
+import type {
+  DaemonSet,
+  Deployment,
+  Job,
+  LabelSelector,
+  Pod,
+  PodTemplateSpec,
+  ReplicaSet,
+  StatefulSet,
+} from '../../api/types/objects.generated.ts'
+import { isEqualJson } from '../../protocol/json.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import type { BriefReads } from './brief-reads.ts'
+
+export type Workload = Deployment | StatefulSet | DaemonSet | Job
+
+/** The object that creates the pods, and that gets the Event if it cannot. */
+export interface PodOwner {
+  readonly kind: string
+  readonly object: Workload | ReplicaSet
+  /** Accepts the pods of the current revision. */
+  readonly isCurrent: (pod: Pod) => boolean
+}
+
+/** Returns `undefined` if the current revision is unknown, or has no owner yet. */
+export async function findPodOwner(
+  reads: BriefReads,
+  resource: string,
+  workload: Workload,
+): Promise<PodOwner | undefined> {
+  const hasLabel = (key: string, value: string | undefined) => (pod: Pod) => pod.metadata?.labels?.[key] === value
+  switch (resource) {
+    case 'deployments': {
+      const object = await findNewReplicaSet(reads, workload as Deployment)
+      return object && { kind: 'ReplicaSet', object, isCurrent: () => true }
+    }
+    case 'statefulsets': {
+      const { metadata, status } = workload as StatefulSet
+      if ((status?.observedGeneration ?? 0) < (metadata?.generation ?? 0)) return undefined
+      const isCurrent = hasLabel('controller-revision-hash', status?.updateRevision)
+      return { kind: 'StatefulSet', object: workload, isCurrent }
+    }
+    case 'daemonsets': {
+      // The controller accepts this label in place of the revision's hash, which would cost a read and a permission.
+      const generation = workload.metadata?.annotations?.['deprecated.daemonset.template.generation']
+      return { kind: 'DaemonSet', object: workload, isCurrent: hasLabel('pod-template-generation', generation) }
+    }
+    default:
+      return { kind: 'Job', object: workload, isCurrent: () => true }
+  }
+}
+
+/** The owner's pods of all revisions, except those that have succeeded. */
+export async function podsOf(reads: BriefReads, { object }: PodOwner): Promise<Pod[] | undefined> {
+  const selectors = { labelSelector: formatSelector(object.spec?.selector), fieldSelector: 'status.phase!=Succeeded' }
+  return (await reads.list<Pod>('v1', 'pods', selectors))?.filter((pod) => isOwnedBy(pod, object))
+}
+
+/** Compares the templates, as the Deployment controller does. The highest revision may still be the previous one. */
+async function findNewReplicaSet(reads: BriefReads, deployment: Deployment): Promise<ReplicaSet | undefined> {
+  const labelSelector = formatSelector(deployment.spec?.selector)
+  const template = withoutHash(deployment.spec?.template)
+  const sets = await reads.list<ReplicaSet>('apps/v1', 'replicasets', { labelSelector })
+  const matching = sets?.filter(
+    (set) => isOwnedBy(set, deployment) && isEqualJson(withoutHash(set.spec?.template), template),
+  )
+  return matching?.find(({ spec }) => spec?.replicas) ?? matching?.[0]
+}
+
+function withoutHash(template: PodTemplateSpec | undefined): object {
+  const { 'pod-template-hash': _, ...labels } = template?.metadata?.labels ?? {}
+  return { ...template, metadata: { ...template?.metadata, labels } }
+}
+
+function isOwnedBy({ metadata }: KubeObject, owner: KubeObject): boolean {
+  return metadata?.ownerReferences?.some(({ uid }) => uid === owner.metadata?.uid) ?? false
+}
+
+function formatSelector({ matchLabels = {}, matchExpressions = [] }: LabelSelector = {}): string {
+  const expressions = matchExpressions.map(({ key, operator, values = [] }) => {
+    if (operator === 'Exists') return key
+    return operator === 'DoesNotExist' ? `!${key}` : `${key} ${operator.toLowerCase()} (${values.join(',')})`
+  })
+  return [...Object.entries(matchLabels).map(([key, value]) => `${key}=${value}`), ...expressions].join(',')
+}
