@@ -38,6 +38,8 @@ export type {
   WatchOptions,
   WriteOptions,
 } from './api/resource/resource-client.ts'
+export { listTable } from './api/resource/list-table.ts'
+export type { ListTableOptions, Table, TableListing } from './api/resource/list-table.ts'
 export { matchFields, matchLabels, matchSelector } from './api/resource/selectors.ts'
 export { retryOnConflict } from './api/resource/retry-on-conflict.ts'
 export type { RetryOnConflictOptions } from './api/resource/retry-on-conflict.ts'
