@@ -5,9 +5,10 @@ import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { createKubeServer } from '@freshread/mock-server'
 import { serve } from '@freshread/mock-server/http'
-import { afterAll, expect, it } from 'vitest'
+import { afterAll, describe, expect, it, vi } from 'vitest'
 
-const server = createKubeServer({ cluster: { images: { app: { files: { '/etc/app.conf': 'port = 8080\n' } } } } })
+const images = { app: { files: { '/etc/app.conf': 'port = 8080\n' } }, missing: { pullError: 'not found' } }
+const server = createKubeServer({ cluster: { images } })
 await server.load(`
 apiVersion: apps/v1
 kind: Deployment
@@ -56,13 +57,13 @@ it('lists the contexts', async () => {
 
 it('resolves a short name through discovery', async () => {
   expect(await run('get', 'deploy')).toEqual([
-    ['KIND', 'NAME'],
-    ['Deployment', 'web'],
+    ['NAME', 'READY', 'UP-TO-DATE', 'AVAILABLE', 'AGE'],
+    ['web', '0/0', '0', '0', expect.any(String)],
   ])
 })
 
 it('uses the given namespace', async () => {
-  expect(await run('-n', 'kube-system', 'get', 'deploy')).toEqual([['KIND', 'NAME']])
+  expect(await run('-n', 'kube-system', 'get', 'deploy')).toEqual([['NAME', 'READY', 'UP-TO-DATE', 'AVAILABLE', 'AGE']])
 })
 
 it("prints the sum of each pod's containers", async () => {
@@ -81,4 +82,77 @@ it('copies a file from a pod', async () => {
 
 it('fails for an unknown resource', async () => {
   await expect(run('get', 'typo')).rejects.toMatchObject({ code: 1, stderr: 'The server has no resource "typo"\n' })
+})
+
+describe('deploy', () => {
+  const settings = '{ apiVersion: v1, kind: ConfigMap, metadata: { name: settings } }'
+  const deployment = (image: string): string => `
+apiVersion: apps/v1
+kind: Deployment
+metadata: { name: shop }
+spec:
+  selector: { matchLabels: { app: shop } }
+  template:
+    metadata: { labels: { app: shop } }
+    spec: { containers: [{ name: shop, image: ${image} }] }`
+  const job = (script: string): string => `
+apiVersion: batch/v1
+kind: Job
+metadata: { name: migrate }
+spec:
+  backoffLimit: 0
+  template:
+    spec: { restartPolicy: Never, containers: [{ name: main, image: app, command: [sh, -c, ${script}] }] }`
+
+  /** Deploys the documents to a namespace of their own, and returns the lines that the program prints. */
+  async function deploy(namespace: string, documents: string[], ...args: string[]): Promise<string[]> {
+    await server.load({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } })
+    await server.cluster.settled()
+    writeFileSync(join(home, 'shop.yaml'), documents.join('\n---\n'))
+    return (await run('-n', namespace, 'deploy', 'shop', 'shop.yaml', ...args)).map((row) => row.join(' '))
+  }
+
+  it('applies the manifests, and waits for the workloads', async () => {
+    const lines = await deploy('new', [settings, deployment('app'), job('exit 0')])
+    expect(lines.slice(-7)).toEqual([
+      'create ConfigMap/settings',
+      'create Deployment/shop',
+      'create Job/migrate',
+      '0 of 2 workloads ready; waiting for Deployment/shop, Job/migrate',
+      expect.stringMatching(/^1 of 2 workloads ready; waiting for [\w/]+$/),
+      '2 of 2 workloads ready',
+      'Deployed shop',
+    ])
+  })
+
+  it('shows the diff of an update, and prunes', async () => {
+    await deploy('update', [settings, deployment('app:1')])
+    const lines = await deploy('update', [deployment('app:2')])
+    expect(lines).toContainEqual(expect.stringMatching(/^-.* image: app:1$/))
+    expect(lines).toContainEqual(expect.stringMatching(/^\+.* image: app:2$/))
+    expect(lines).toContain('prune ConfigMap/settings')
+    expect((await fetch(`${served.url}/api/v1/namespaces/update/configmaps/settings`)).status).toBe(404)
+  })
+
+  it('prints the cause of a failed Job', async () => {
+    await expect(deploy('failure', [job('exit 3')])).rejects.toMatchObject({
+      code: 1,
+      stderr: expect.stringMatching(/Pod failure\/migrate-\w+: container main exited with code 3\n$/),
+    })
+  })
+
+  it('prints the cause of a timeout', async () => {
+    // The simulated cluster also reports the stuck pod.
+    vi.spyOn(console, 'warn').mockReturnValue()
+    await expect(deploy('timeout', [deployment('missing')], '--timeout', '4')).rejects.toMatchObject({
+      code: 1,
+      stderr: expect.stringMatching(/^Timed out after 4000 ms .* Pod timeout\/shop-.*Failed to pull image "missing"/),
+    })
+  })
+
+  it('rejects an invalid timeout', async () => {
+    await expect(deploy('invalid', [settings], '--timeout', '5m')).rejects.toMatchObject({
+      stderr: '--timeout must be a number of seconds above 0, got "5m"\n',
+    })
+  })
 })

@@ -1,5 +1,5 @@
 // Each command returns the rows to print.
-import { type KubeClient, formatQuantity, parseQuantity } from '@freshread/client'
+import { type KubeClient, formatQuantity, listTable, parseQuantity } from '@freshread/client'
 import { copyFromPod, listContexts } from '@freshread/client/node'
 
 const MEBIBYTE = 2 ** 20
@@ -24,8 +24,13 @@ export async function get(kube: KubeClient, alias: string): Promise<string[][]> 
   if (!found) throw new Error(`The server has no resource "${alias}"`)
 
   const resource = await kube.kind(found.apiVersion, found.kind)
-  const { items } = await resource.list({ metadataOnly: true }).all()
-  return [['KIND', 'NAME'], ...items.map(({ metadata }) => [found.kind, metadata?.name ?? ''])]
+  const { columnDefinitions, rows } = await listTable(resource, { limit: 500 }).all()
+  const lines = [
+    columnDefinitions.map(({ name }) => name.toUpperCase()),
+    ...rows.map(({ cells }) => cells.map((cell) => String((cell as string | number | boolean | null) ?? ''))),
+  ]
+  // The other columns are those of `kubectl get -o wide`.
+  return lines.map((line) => line.filter((_, index) => columnDefinitions[index]?.priority === 0))
 }
 
 /** Sums the usage of each pod's containers. */

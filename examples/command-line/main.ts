@@ -1,22 +1,34 @@
+import { readFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
 import { connect } from '@freshread/client/node'
 import { contexts, copy, get, top } from './commands.ts'
+import { deploy } from './deploy.ts'
 
-const USAGE = 'Usage: main.ts [--context NAME] [-n NAMESPACE] contexts | get RESOURCE | top | cp POD:PATH FILE'
+const USAGE = `Usage: main.ts [--context NAME] [-n NAMESPACE] COMMAND
+Commands: contexts | get RESOURCE | top | cp POD:PATH FILE | deploy NAME FILE [--timeout SECONDS]`
 
 async function run(): Promise<string[][]> {
   const { values, positionals } = parseArgs({
-    options: { context: { type: 'string' }, namespace: { type: 'string', short: 'n' } },
+    options: {
+      context: { type: 'string' },
+      namespace: { type: 'string', short: 'n' },
+      timeout: { type: 'string', default: '300' },
+    },
     allowPositionals: true,
   })
   const [command, first, second] = positionals
   if (command === 'contexts') return contexts()
 
-  const kube = connect({ ...values, timeoutMs: 30_000 })
+  const { timeout, ...target } = values
+  const timeoutMs = Number(timeout) * 1000
+  if (!(timeoutMs > 0)) throw new Error(`--timeout must be a number of seconds above 0, got "${timeout}"`)
+
+  const kube = connect({ ...target, timeoutMs: 30_000 })
   try {
     if (command === 'get' && first) return await get(kube, first)
     if (command === 'top') return await top(kube)
     if (command === 'cp' && first && second) return await copy(kube, first, second)
+    if (command === 'deploy' && first && second) return await deploy(kube, readFileSync(second), first, timeoutMs)
     throw new Error(USAGE)
   } finally {
     await kube.close()
