@@ -58,6 +58,7 @@ export const groups: Readonly<Record<string, Group>> = {
       kubeconfig: afterBuild('connect() against kubectl', 'node packages/client/test/kubeconfig/main.ts'),
       bounds: task('The CPU and heap of pathological requests', `${SOURCE} test/conformance/bounds/cli.ts`),
       differential: task('Generated objects against a real server', `${SOURCE} test/conformance/differential/cli.ts`),
+      deploy: task('Deployments against kubectl, on real servers', `${SOURCE} test/consistency/deploy/cli.ts`),
       'real-client': task('The client against a real server', `${SOURCE} test/conformance/oracle/client-suite.ts`),
       sessions: task("The client's guarantees under random faults", `${SOURCE} test/consistency/sessions/cli.ts`),
       'cached-reads': task("The cache's guarantees and cost rules", `${SOURCE} test/consistency/cache/cli.ts`),

@@ -94,6 +94,7 @@ export default defineConfig({
         items: [
           { text: 'Connecting', link: '/client/connecting' },
           { text: 'KubeClient', link: '/client/kube-client' },
+          { text: 'Deploying', link: '/client/deploying' },
           { text: 'Cached reads', link: '/client/cache' },
           { text: 'Serving many users', link: '/client/many-users' },
           { text: 'Types', link: '/client/types' },

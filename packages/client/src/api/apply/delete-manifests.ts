@@ -1,7 +1,7 @@
 import { delay } from '../../lib/clock.ts'
 import { withDeadline } from '../../lib/deadline.ts'
 import { standardSignal } from '../../lib/signal.ts'
-import { checkOption, ofType } from '../../lib/validate.ts'
+import { checkOption, ofType, oneOf } from '../../lib/validate.ts'
 import type { KubeObject, Status } from '../../protocol/kube-types.ts'
 import { isNotFound, isUnknownPath } from '../kube-error.ts'
 import type { DeleteOptions, ResourceClient } from '../resource/resource-client.ts'
@@ -60,6 +60,7 @@ export async function deleteManifests<T extends KubeObject>(
   sessionOptions(call)
   checkOption(caller, 'namespace', namespace, ofType('string'))
   checkOption(caller, 'wait', wait, ofType('boolean'))
+  checkOption(caller, 'dryRun', dryRun, oneOf('All'))
   const signal = standardSignal(call.signal)
   const context = { caller, client: kube, call, signal, namespace: namespace || kube.namespace || 'default' }
   const deleteOptions = {

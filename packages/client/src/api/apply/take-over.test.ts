@@ -1,0 +1,173 @@
+import { describe, expect, it } from 'vitest'
+import { LAST_APPLIED, configMap, deployment, secret, setUpDeployment } from '../../../test/deploy-setup.ts'
+import { statusResponse } from '../../../test/stub-client.ts'
+import { isConflict } from '../kube-error.ts'
+
+const KEPT = { name: 'KEPT', value: '1' }
+const OLD = deployment({ env: [KEPT, { name: 'REMOVED', value: '1' }], imagePullPolicy: 'Never' }, { replicas: 2 })
+const NEW = deployment({ image: 'web:2', env: [KEPT] }, { replicas: 2 })
+const takeOver = true
+
+const containerOf = (object: any) => object.spec.template.spec.containers[0]
+const managersOf = (object: any) => object.metadata.managedFields.map(({ manager }: any) => manager)
+
+async function setUp(object: object = OLD, manager?: string) {
+  const world = setUpDeployment()
+  await world.kubectlApply(object, manager)
+  const deployments = world.other.resource('apps/v1', 'deployments', { namespace: 'default' })
+  const scale = (replicas: number) => deployments.patch('web', { spec: { replicas } }, 'merge', { fieldManager: 'hpa' })
+  return { ...world, deployments, scale, web: () => world.stored('deployments', 'web') }
+}
+
+describe('takeOver', () => {
+  it.each(['kubectl-client-side-apply', 'custom'])(
+    'changes and removes the fields of the manager %s',
+    async (manager) => {
+      const { kube, run, web, warnings } = await setUp(OLD, manager)
+      await run(kube.apply(NEW, { takeOver }))
+      const stored = await web()
+      expect(containerOf(stored)).toMatchObject({ image: 'web:2', env: [KEPT], imagePullPolicy: 'IfNotPresent' })
+      expect(stored.metadata.annotations?.[LAST_APPLIED]).toBeUndefined()
+      expect(managersOf(stored)).toEqual(['freshread'])
+      expect(warnings).toEqual([])
+    },
+  )
+
+  it('changes the spec once, so that there is one rollout', async () => {
+    const { kube, run, web } = await setUp()
+    await run(kube.apply(NEW, { takeOver }))
+    expect((await web()).metadata.generation).toBe(2)
+  })
+
+  it('removes what an earlier forced apply left behind', async () => {
+    const { kube, run, web } = await setUp()
+    await run(kube.apply(NEW, { force: true }))
+    await run(kube.apply(NEW, { takeOver }))
+    expect(containerOf(await web()).env).toEqual([KEPT])
+  })
+
+  it('keeps the fields of other managers', async () => {
+    const { kube, run, web, scale } = await setUp()
+    await run(scale(5))
+    await run(kube.apply(deployment(), { takeOver }))
+    expect((await web()).spec.replicas).toBe(5)
+  })
+
+  it('reports only the field that another manager has changed, and changes nothing', async () => {
+    const { kube, run, failure, scale, writes } = await setUp()
+    await run(scale(5))
+    const error = await failure(kube.apply(NEW, { takeOver }))
+    expect(error.errors[0].status.details.causes).toMatchObject([{ field: '.spec.replicas' }])
+    expect(writes()).toEqual([])
+  })
+
+  it('does not report a default that kubectl owns among the conflicts', async () => {
+    const { kube, run, failure, scale } = await setUp()
+    await run(scale(5))
+    const error = await failure(kube.apply(deployment({}, { replicas: 2, revisionHistoryLimit: 1 }), { takeOver }))
+    expect(error.errors[0].status.details.causes).toMatchObject([{ field: '.spec.replicas' }])
+  })
+
+  it("overwrites another manager's field with force", async () => {
+    const { kube, run, web, scale } = await setUp()
+    await run(scale(5))
+    await run(kube.apply(NEW, { takeOver, force: true }))
+    expect((await web()).spec.replicas).toBe(2)
+  })
+
+  it('does not overwrite a change that arrives after its check', async () => {
+    const { kube, failure, web, scale, before } = await setUp()
+    before(/force=true/, async () => void (await scale(5)))
+    expect(isConflict((await failure(kube.apply(NEW, { takeOver }))).errors[0])).toBe(true)
+    expect((await web()).spec.replicas).toBe(5)
+  })
+
+  it('starts over if the status changes meanwhile', async () => {
+    const { kube, run, web, deployments, before } = await setUp()
+    const change = async () => void (await deployments.status.patch('web', { status: { replicas: 1 } }))
+    before(/PATCH .*fieldManager=freshread$/, change)
+    await run(kube.apply(NEW, { takeOver }))
+    expect(containerOf(await web()).env).toEqual([KEPT])
+  })
+
+  it('completes an interrupted call, including a field that kubectl create owns', async () => {
+    const { kube, other, run, failure, stored, before } = setUpDeployment()
+    const maps = other.resource('v1', 'configmaps', { namespace: 'default' })
+    await run(maps.create(configMap('a'), { fieldManager: 'kubectl-create' }))
+    const patch = { metadata: { annotations: { [LAST_APPLIED]: JSON.stringify(configMap('a')) } } }
+    await run(maps.patch('a', patch, 'merge', { fieldManager: 'kubectl-client-side-apply' }))
+    const changed = configMap('a', {}, { key: 'new' })
+    before(/force=true/, () => statusResponse(403))
+    await failure(kube.apply(changed, { takeOver }))
+    await run(kube.apply(changed, { takeOver }))
+    expect((await stored('configmaps', 'a')).data).toEqual({ key: 'new' })
+  })
+
+  it('replaces a field with one that excludes it', async () => {
+    const { kube, run, web } = await setUp()
+    const env = [{ name: 'KEPT', valueFrom: { secretKeyRef: { name: 's', key: 'k' } } }]
+    await run(kube.apply(deployment({ env }), { takeOver }))
+    expect(containerOf(await web()).env).toEqual(env)
+  })
+
+  it('creates a missing object', async () => {
+    const { kube, run, stored } = setUpDeployment()
+    await run(kube.apply(configMap('a'), { takeOver }))
+    expect((await stored('configmaps', 'a')).data).toEqual({ key: 'value' })
+  })
+
+  it.each([
+    ['Deployment', OLD, NEW],
+    ['ConfigMap', configMap('a', { finalizers: ['a.io/x', 'a.io/y'] }), configMap('a', { finalizers: ['a.io/y'] }, {})],
+    ['Secret', secret('s', { stringData: { a: '1', b: '2' } }), secret('s', { stringData: { a: '1' } })],
+  ])('predicts the stored %s in a dry run', async (_, old, next) => {
+    const { kube, run, writes } = await setUp(old)
+    const content = ({ metadata, ...rest }: any) => [rest, metadata.annotations, metadata.finalizers]
+    const [predicted] = await run(kube.apply(next, { takeOver, dryRun: 'All' }))
+    expect(writes()).toEqual([])
+    const [actual] = await run(kube.apply(next, { takeOver }))
+    expect(content(predicted)).toEqual(content(actual))
+  })
+
+  it('must be a boolean', async () => {
+    await expect(setUpDeployment().kube.apply(NEW, { takeOver: 'no' as never })).rejects.toThrow('must be a boolean')
+  })
+})
+
+describe('without takeOver', () => {
+  it('a conflict with kubectl names the option', async () => {
+    const { kube, failure } = await setUp()
+    expect((await failure(kube.apply(NEW))).message).toContain('takeOver: true')
+  })
+
+  it.each([
+    ['force', NEW, { force: true }],
+    ['only a removal', deployment({ env: [KEPT] }), {}],
+  ])('an apply with %s sends one PATCH and warns', async (_, object, options) => {
+    const { kube, run, warnings, sent } = await setUp()
+    await run(kube.apply(object, options))
+    expect(sent.filter((line) => line.includes('deployments'))).toHaveLength(1)
+    expect(warnings).toEqual([expect.stringMatching(/Deployment default\/web.*takeOver: true/)])
+  })
+
+  it('an apply of unrelated fields does not warn', async () => {
+    const { kube, run, warnings } = await setUp(configMap('a'))
+    await run(kube.apply(configMap('a', {}, { added: '1' })))
+    expect(warnings).toEqual([])
+  })
+
+  it("a conflict with the client's own create names force", async () => {
+    const { kube, run, failure } = setUpDeployment()
+    const maps = kube.resource('v1', 'configmaps', { namespace: 'default' })
+    await run(maps.create(configMap('a')))
+    const error = await failure(maps.apply(configMap('a', {}, { key: 'new' })))
+    expect(error.message).toMatch(/create, update or patch.*same client.*force: true/)
+  })
+
+  it('a conflict with another apply names force', async () => {
+    const { kube, run, failure } = setUpDeployment()
+    await run(kube.apply(configMap('a'), { fieldManager: 'helm' }))
+    const error = await failure(kube.apply(configMap('a', {}, { key: 'new' })))
+    expect(error.message).toContain('To overwrite the fields of "helm", pass force: true')
+  })
+})

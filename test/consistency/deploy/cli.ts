@@ -1,0 +1,152 @@
+// Deploys two versions of an application with kubectl and with the client, each on its own real kube-apiserver, and
+// compares the stored objects after each step.
+//   pnpm suite deploy [--namespace NAME] FOLDER...
+// Each folder has old.yaml and new.yaml, such as the output of `helm template`. kubectl's ApplySets need all objects
+// in one namespace, which must be one that a new server has.
+// It needs `pnpm oracle build`, kubectl 1.27 or later on PATH, and twelve ports from ORACLE_PORT.
+import assert from 'node:assert/strict'
+import { execFile } from 'node:child_process'
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { basename, join, resolve } from 'node:path'
+import { promisify } from 'node:util'
+import { KubeClient, type KubeObject, type ManifestDiff, deleteManifests, diffManifests } from '@freshread/client'
+import { howToCall, readOptions } from '../../../scripts/options.ts'
+import { RealServer, defaultPort } from '../../conformance/oracle/real-server.ts'
+
+const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration'
+/** The server assigns these, or they name the tool. kubectl's second apply of a takeover raises `generation`. */
+const IGNORED = new Set(
+  [
+    ['uid', 'resourceVersion', 'creationTimestamp', 'generation', 'managedFields', 'status'],
+    ['clusterIP', 'clusterIPs', 'nodePort'],
+    [LAST_APPLIED, 'applyset.kubernetes.io/tooling', 'freshread.dev/applyset-input'],
+  ].flat(),
+)
+
+type Snapshot = Record<string, unknown>
+
+const {
+  values: { namespace },
+  positionals: folders,
+} = readOptions({ allowPositionals: true, options: { namespace: { type: 'string', default: 'default' } } })
+if (folders.length === 0) throw new Error(howToCall())
+const theirs = new RealServer()
+const ours = new RealServer({ port: defaultPort + 6 })
+const home = mkdtempSync(join(tmpdir(), 'freshread-deploy-'))
+// Staying alive lets `finally` stop the servers, which are detached.
+let isInterrupted = false
+process.on('SIGINT', () => (isInterrupted = true))
+
+async function kubectl({ base }: RealServer, ...args: string[]): Promise<string> {
+  const env = { PATH: process.env['PATH'], HOME: home, KUBECONFIG: join(home, 'kubeconfig'), KUBECTL_APPLYSET: 'true' }
+  const options = { env, maxBuffer: 2 ** 28 }
+  return promisify(execFile)('kubectl', [`--server=${base}`, `--namespace=${namespace}`, ...args], options).then(
+    ({ stdout }) => stdout,
+    // `kubectl diff` exits with 1 if it finds a difference.
+    (error: { code: number; stdout: string }) =>
+      args[0] === 'diff' && error.code === 1 ? error.stdout : Promise.reject(error),
+  )
+}
+
+function normalize(object: KubeObject): unknown {
+  const text = JSON.stringify(object, (key, value: unknown) => (IGNORED.has(key) ? undefined : value))
+  const copy = JSON.parse(text) as KubeObject
+  if (Object.keys(copy.metadata!.annotations ?? {}).length === 0) delete copy.metadata!.annotations
+  return copy
+}
+
+function keyOf({ kind, metadata }: KubeObject): string {
+  return `${kind}.${metadata!.namespace ?? ''}.${metadata!.name}`
+}
+
+/** Every object on the server, except those that it creates for itself with random names or contents. */
+async function snapshot({ base }: RealServer): Promise<Snapshot> {
+  const kube = new KubeClient({ baseURL: base })
+  kube.session.on('warning', () => {})
+  const skipped = /^(Event|Lease|IPAddress|Endpoints|EndpointSlice|ComponentStatus|ClusterTrustBundle)$/
+  const objects: Snapshot = {}
+  for (const { apiVersion, name, kind, verbs } of (await kube.discover()).resources) {
+    if (!verbs.includes('list') || skipped.test(kind)) continue
+    for (const object of (await kube.resource(apiVersion, name).list().all()).items) {
+      const isAutomatic = object.metadata!.labels?.['kube-aggregator.kubernetes.io/automanaged']
+      if (isAutomatic || /^(kubernetes|extension-apiserver-authentication)$/.test(object.metadata!.name!)) continue
+      objects[keyOf(object)] = normalize(object)
+    }
+  }
+  return objects
+}
+
+/** Checks that both servers store the same, and that the diff predicted it. */
+async function compare(step: string, before: Snapshot, diffs: readonly ManifestDiff[] = []): Promise<Snapshot> {
+  if (isInterrupted) throw new Error('Interrupted')
+  const [expected, actual] = await Promise.all([snapshot(theirs), snapshot(ours)])
+  assert.deepEqual(Object.keys(actual).sort(), Object.keys(expected).sort())
+  for (const key of Object.keys(expected)) assert.deepEqual(actual[key], expected[key])
+  for (const { action, object } of diffs) {
+    if (action === 'prune') assert.equal(actual[keyOf(object)], undefined)
+    else if (object.kind !== 'Secret') assert.deepEqual(normalize(object), actual[keyOf(object)])
+  }
+  const deleted = Object.keys(before).filter((key) => !(key in actual))
+  const actions = Object.entries(Object.groupBy(diffs, ({ action }) => action))
+  if (diffs.length > 0) assert.equal(diffs.filter(({ action }) => action === 'prune').length, deleted.length)
+  const predicted = actions.map(([action, { length }]) => `${length} ${action}`).join(', ')
+  console.log(`  ${step}: same objects, ${deleted.length} deleted${predicted && ` (diff: ${predicted})`}`)
+  return actual
+}
+
+async function deploy(folder: string): Promise<void> {
+  const applySet = basename(folder)
+  const kube = new KubeClient({ baseURL: ours.base, namespace })
+  const path = (version: string): string => join(folder, `${version}.yaml`)
+  const text = (version: string): Uint8Array => readFileSync(path(version))
+  const run = (...args: string[]): Promise<string> => kubectl(theirs, ...args)
+  const remove = async (version: string): Promise<void> => {
+    await run('delete', '--ignore-not-found', '-f', path(version))
+    await deleteManifests(kube, text(version), { wait: true, timeoutMs: 120_000 })
+  }
+  console.log(applySet)
+  let stored = await compare('start', {})
+
+  for (const server of [theirs, ours]) await kubectl(server, 'apply', '-f', path('old'))
+  const takeOverDiffs = await diffManifests(kube, text('new'), { takeOver: true })
+  await run('apply', '--server-side', '-f', path('new'))
+  await kube.apply(text('new'), { takeOver: true })
+  stored = await compare('take over', stored, takeOverDiffs)
+
+  await remove('new')
+  stored = await compare('delete', stored)
+  await remove('old')
+  stored = await compare('delete the rest', stored)
+
+  await run('apply', '--server-side', '-f', path('old'))
+  await kube.apply(text('old'))
+  stored = await compare('apply', stored)
+  for (const version of ['new', 'old']) {
+    const output = await run('diff', '--server-side', '-f', path(version))
+    const expected = [...output.matchAll(/^diff .*\/(?:[a-z\d.-]+\.)([A-Z][^/]*)$/gm)].map(([, key]) => key)
+    const changed = (await diffManifests(kube, text(version))).filter(({ diff }) => diff)
+    assert.deepEqual(new Set(changed.map(({ object }) => keyOf(object))), new Set(expected))
+    console.log(`  diff to ${version}: the same ${changed.length} objects`)
+  }
+
+  const options = { prune: { applySet } }
+  for (const version of ['old', 'new', 'old']) {
+    const diffs = await diffManifests(kube, text(version), options)
+    await run('apply', '--server-side', '--prune', `--applyset=${applySet}`, '-f', path(version))
+    await kube.apply(text(version), options)
+    stored = await compare(`prune to ${version}`, stored, diffs)
+  }
+  await remove('old')
+  await compare('delete', stored)
+}
+
+try {
+  await theirs.start()
+  await ours.start()
+  for (const folder of folders) await deploy(resolve(folder))
+} finally {
+  await ours.stop()
+  await theirs.stop()
+  rmSync(home, { recursive: true })
+}
