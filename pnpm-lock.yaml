@@ -56,6 +56,9 @@ importers:
       cross-spawn:
         specifier: ^7.1.2
         version: 7.1.2
+      diff:
+        specifier: ^10.0.1
+        version: 10.0.1
       eventemitter3:
         specifier: ^5.0.4
         version: 5.0.4

@@ -110,7 +110,8 @@ async function deploy(folder: string): Promise<void> {
 
   for (const server of [theirs, ours]) await kubectl(server, 'apply', '-f', path('old'))
   const takeOverDiffs = await diffManifests(kube, text('new'), { takeOver: true })
-  await run('apply', '--server-side', '-f', path('new'))
+  // Unlike takeOver, kubectl conflicts with its own fields if the server has defaulted or normalized them.
+  await run('apply', '--server-side', '--force-conflicts', '-f', path('new'))
   await kube.apply(text('new'), { takeOver: true })
   stored = await compare('take over', stored, takeOverDiffs)
 

@@ -30,7 +30,8 @@ export interface ApplyOptions extends CallOptions {
    * Takes over the fields of an earlier client-side `kubectl apply`, as `kubectl apply --server-side` does. The manifest
    * can then change them, and a field that it omits is removed. So is the `last-applied-configuration` annotation.
    *
-   * A field that another manager has changed since, for example with `kubectl scale`, is still a conflict.
+   * A field that another manager has changed since, for example with `kubectl scale`, is still a conflict. Unlike in
+   * kubectl, a value that the server has defaulted or normalized is not.
    *
    * It reads each object first, so it needs the verb `get`. A dry run has to validate the object with both its old and
    * its new fields. It therefore fails if they exclude each other, such as `value` and `valueFrom`, although the real

@@ -61,6 +61,12 @@ describe('takeOver', () => {
     expect(writes()).toEqual([])
   })
 
+  it('changes a value that the server has defaulted', async () => {
+    const { kube, run, web } = await setUp()
+    await run(kube.apply(deployment({}, { revisionHistoryLimit: 1 }), { takeOver }))
+    expect((await web()).spec.revisionHistoryLimit).toBe(1)
+  })
+
   it('does not report a default that kubectl owns among the conflicts', async () => {
     const { kube, run, failure, scale } = await setUp()
     await run(scale(5))
