@@ -134,7 +134,7 @@ describe('after an update from one broken revision to another', () => {
     ['deployments', {}],
     ['daemonsets', { updateStrategy: { rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } } }],
     ['statefulsets', { replicas: 2, podManagementPolicy: 'Parallel' }],
-  ])('blames the new pod of %s, although an old one is in a worse state', async (plural, fields) => {
+  ])('blames the new pod of %s', async (plural, fields) => {
     const { apply, failure, resource, server } = await start(new FakeClock())
     await apply(manifest(plural, podSpec({ image: 'missing' }), fields))
     await apply(manifest(plural, podSpec({ readinessProbe: { exec: { command: ['false'] } } }), fields))

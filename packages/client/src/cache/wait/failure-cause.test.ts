@@ -295,3 +295,20 @@ it.each<[string, Parameters<ReturnType<typeof serve>['failure']>[0]]>([
   expect((await failure(wait)).message).toContain('latest warning: FailedKillPod')
   expect(reads).toHaveLength(1)
 })
+
+it.each([
+  ['statefulsets', 'controller-revision-hash'],
+  ['daemonsets', 'pod-template-generation'],
+])('finds the current pods of %s by the label %s', async (plural, label) => {
+  const workload = {
+    metadata: { ...metadata, annotations: { 'deprecated.daemonset.template.generation': '2' } },
+    spec,
+    status: { observedGeneration: 1, updateRevision: '2', desiredNumberScheduled: 1 },
+  }
+  const pods = list(
+    pod('old', 'Stuck', { labels: { [label]: '1' } }),
+    pod('new', 'ContainerCreating', { labels: { [label]: '2' } }),
+  )
+  const { message } = await serve(workload, { pods }, plural, 'apps/v1').failure(waitForRollout)
+  expect(message).toMatch(/\)\. Pod default\/new: container c is waiting: ContainerCreating$/)
+})
