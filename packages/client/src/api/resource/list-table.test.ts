@@ -61,8 +61,8 @@ describe('against a server', () => {
         metadata: { name: `things.${group}` },
         spec: { group, scope: 'Cluster', names: { plural: 'things', kind: 'Thing' }, versions },
       },
-      { apiVersion: `${group}/v1`, kind: 'Thing', metadata: { name: 'a' }, spec: { size: 3 } },
-    ] as KubeObject[])
+    ])
+    await kube.apply({ apiVersion: `${group}/v1`, kind: 'Thing', metadata: { name: 'a' }, spec: { size: 3 } })
     expect(await listTable(kube.resource(`${group}/v1`, 'things')).all()).toMatchObject({
       columnDefinitions: [
         { name: 'Name' },
