@@ -10,7 +10,15 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, join, resolve } from 'node:path'
 import { promisify } from 'node:util'
-import { KubeClient, type KubeObject, type ManifestDiff, deleteManifests, diffManifests } from '@freshread/client'
+import {
+  KubeClient,
+  type KubeObject,
+  type ManifestDiff,
+  deleteManifests,
+  diffManifests,
+  isNotFound,
+  waitForDeletion,
+} from '@freshread/client'
 import { howToCall, readOptions } from '../../../scripts/options.ts'
 import { RealServer, defaultPort } from '../../conformance/oracle/real-server.ts'
 
@@ -65,10 +73,21 @@ async function snapshot({ base }: RealServer): Promise<Snapshot> {
   const kube = new KubeClient({ baseURL: base })
   kube.session.on('warning', () => {})
   const skipped = /^(Event|Lease|IPAddress|Endpoints|EndpointSlice|ComponentStatus|ClusterTrustBundle)$/
+  // Neither tool waits for a pruned CRD's finalizer.
+  const crds = kube.resource('apiextensions.k8s.io/v1', 'customresourcedefinitions')
+  for (const { metadata } of (await crds.list({ metadataOnly: true }).all()).items) {
+    if (metadata?.deletionTimestamp) await waitForDeletion(crds, metadata.name!, { timeoutMs: 60_000 })
+  }
   const objects: Snapshot = {}
   for (const { apiVersion, name, kind, verbs } of (await kube.discover()).resources) {
     if (!verbs.includes('list') || skipped.test(kind)) continue
-    for (const object of (await kube.resource(apiVersion, name).list().all()).items) {
+    // Discovery lists a deleted CRD for a moment longer.
+    const { items } = await kube
+      .resource(apiVersion, name)
+      .list()
+      .all()
+      .catch((error: unknown) => (isNotFound(error) ? { items: [] } : Promise.reject(error)))
+    for (const object of items) {
       const isAutomatic = object.metadata!.labels?.['kube-aggregator.kubernetes.io/automanaged']
       if (isAutomatic || /^(kubernetes|extension-apiserver-authentication)$/.test(object.metadata!.name!)) continue
       objects[keyOf(object)] = normalize(object)
