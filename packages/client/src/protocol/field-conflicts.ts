@@ -27,7 +27,7 @@ export function fieldConflicts(status: Status | undefined): FieldConflict[] {
 export function conflictRemedy(status: Status | undefined): string {
   const remedies = fieldConflicts(status).map(({ manager, isUpdate }) => {
     if (manager === CLIENT_SIDE_APPLY) {
-      return '\nTo take over what kubectl apply deployed, call kube.apply() with takeOver: true.'
+      return '\nTo take over what kubectl apply deployed, call kube.apply() with the whole manifest and takeOver: true. To change only these fields, pass force: true.'
     }
     // Without `fieldManager`, such a write is recorded under the User-Agent, so the name cannot identify this client.
     return isUpdate

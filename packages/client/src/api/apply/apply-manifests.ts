@@ -29,6 +29,7 @@ export interface ApplyOptions extends CallOptions {
   /**
    * Takes over the fields of an earlier client-side `kubectl apply`, as `kubectl apply --server-side` does. The manifest
    * can then change them, and a field that it omits is removed. So is the `last-applied-configuration` annotation.
+   * Use it only with whole objects.
    *
    * A field that another manager has changed since, for example with `kubectl scale`, is still a conflict. Unlike in
    * kubectl, a value that the server has defaulted or normalized is not.

@@ -183,8 +183,9 @@ export class ApplySet {
         isNamespaced.get(type) ??
         (await resourceOf(context, { apiVersion, kind, metadata: {} }).then(
           (resource) => resource.namespace !== '',
-          (error: unknown) => {
-            if (!isNotFound(error)) throw error
+          () => {
+            // The kind's CRD or API server may be in this input. If it is not, the object's own apply reports the error.
+            context.signal?.throwIfAborted()
             return !this.#definesClusterScoped(object)
           },
         ))
@@ -272,6 +273,7 @@ function problemOf({ metadata }: KubeObject, id: string): string | undefined {
 
 /** The specification's hash of `<name>.<namespace>.<kind>.<group>`. */
 async function idOf({ kind, metadata }: KubeObject): Promise<string> {
+  if (!crypto.subtle) throw new TypeError('"prune" needs crypto.subtle; serve this page over HTTPS or from localhost')
   const text = new TextEncoder().encode(`${metadata!.name}.${metadata!.namespace}.${kind}.`)
   const hash = new Uint8Array(await crypto.subtle.digest('SHA-256', text))
   const base64 = btoa(String.fromCharCode(...hash))

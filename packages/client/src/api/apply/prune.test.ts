@@ -99,6 +99,13 @@ describe('prune', () => {
     expect((await stored('secrets', 'shop')).metadata.namespace).toBe('new')
   })
 
+  it('applies the other objects if the discovery of one kind fails', async () => {
+    const { apply, failure, before, members } = await setUp([A])
+    before(/^GET \/apis\/example.com/, () => statusResponse(403), Infinity)
+    await failure(apply([A, B, widget()]))
+    expect(await members('configmaps')).toEqual(['a', 'b'])
+  })
+
   it('changes nothing in a dry run', async () => {
     const { apply, run, server, deletions } = await setUp()
     const dump = () => Promise.all([server.dump('configmaps'), server.dump('secrets')])

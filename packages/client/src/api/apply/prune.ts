@@ -107,7 +107,8 @@ export class Pruner {
     if (!found) {
       const failure = failures.find(({ apiVersion }) => groupKindOf({ apiVersion, kind: kind.split('.')[0]! }) === kind)
       if (failure) this.#skip(kind, failure.error)
-      else if (!this.#applied.kinds.includes(kind)) this.#warn(kind, 'the server no longer serves that kind')
+      else if (this.#applied.kinds.includes(kind)) this.#skip(kind, 'discovery does not list that kind yet')
+      else this.#warn(kind, 'the server no longer serves that kind')
       return []
     }
     let members: Member[] = []

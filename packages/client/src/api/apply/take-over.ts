@@ -161,7 +161,7 @@ export function warnOfKubectlFields(
   const subject = describeObject(first) + (others.length > 0 ? ` and ${others.length} more` : '')
   warn(
     context,
-    `kubectl apply still owns fields of ${subject}, which stay even if the manifest omits them; pass takeOver: true to remove them`,
+    `kubectl apply still owns fields of ${subject}, which stay even if the manifest omits them; if the manifest describes whole objects, pass takeOver: true`,
   )
 }
 
