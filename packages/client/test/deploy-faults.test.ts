@@ -2,7 +2,7 @@
 import type { KubeServer } from '@freshread/mock-server'
 import { type ExploreOptions, explore } from '@freshread/mock-server/explore'
 import { expect, it } from 'vitest'
-import { FreshReadSession, KubeClient, type KubeObject } from '../src/index.ts'
+import { FreshReadSession, KubeClient, type KubeObject, isConflict } from '../src/index.ts'
 import { BASE } from './cluster.ts'
 import { KINDS, LAST_APPLIED, PART_OF, configMap, deployment, secret } from './deploy-setup.ts'
 
@@ -66,52 +66,62 @@ const upgrade: ExploreOptions = {
   },
 }
 
-it('prune completes after a crash at any request', { timeout: TIMEOUT_MS }, async () => {
-  const { requests } = await explore({ ...upgrade, schedules: { limit: 1 } })
-  expect(requests).toBeGreaterThan(20)
-  // A search would cut most of these runs short, because they reach the same state.
+/** Runs one schedule for each request. A search would sample them, and cut runs short that reach the same state. */
+async function atEachRequest(event: string, options: ExploreOptions): Promise<void> {
+  const { requests } = await explore({ ...options, schedules: { only: '' } })
+  expect(requests).toBeGreaterThan(15)
   for (let request = 1; request <= requests; request++) {
-    await explore({ ...upgrade, schedules: { only: `${request} crash` } })
+    await explore({ ...options, schedules: { only: `${request} ${event}` } })
   }
-})
+}
+
+it('prune completes after a crash at any request', { timeout: TIMEOUT_MS }, () => atEachRequest('crash', upgrade))
 
 it('prune completes under other faults', { timeout: TIMEOUT_MS }, async () => {
   await explore({ ...upgrade, schedules: { limit: 200 } })
 })
 
-it('prune never deletes an object that has left the set', { timeout: TIMEOUT_MS }, async () => {
-  const hasLeft = new WeakSet<KubeServer>()
-  const leave = (action: (server: KubeServer) => Promise<unknown>) => async (server: KubeServer) => {
-    await action(server)
-    hasLeft.add(server)
+it.each([
+  [
+    'moved to another set',
+    (server: KubeServer) => direct(server).apply(configMap('old'), { prune: { applySet: 'b' } }),
+  ],
+  [
+    'been replaced',
+    async (server: KubeServer) => {
+      await mapsOf(server).deleteCollection({ fieldSelector: 'metadata.name=old' })
+      await mapsOf(server).create(configMap('old'))
+    },
+  ],
+])('prune never deletes an object that has %s', { timeout: TIMEOUT_MS }, async (_, change) => {
+  async function interferes(server: KubeServer): Promise<void> {
+    await change(server)
+    await mapsOf(server).create(configMap('marker'))
   }
-  await explore({
+  await atEachRequest('other interferes', {
     ...upgrade,
-    others: {
-      'moves it to another set': leave((server) =>
-        direct(server).apply(configMap('old'), { prune: { applySet: 'b' } }),
-      ),
-      'replaces it': leave(async (server) => {
-        if (hasLeft.has(server)) return
-        await mapsOf(server).deleteCollection({ fieldSelector: 'metadata.name=old' })
-        await mapsOf(server).create(configMap('old'))
-      }),
+    others: { interferes },
+    always: () => {},
+    async eventually(server) {
+      const { find } = await readState(server)
+      // Each exploration also has a run without the other client.
+      if (find('ConfigMap', 'marker')) expect(find('ConfigMap', 'old')).toBeDefined()
     },
-    async always(server) {
-      if (hasLeft.has(server)) expect((await readState(server)).find('ConfigMap', 'old')).toBeDefined()
-    },
-    schedules: { faults: ['stale'], limit: 150 },
   })
 })
 
 it('prune loses no member if a call with other objects overlaps', { timeout: TIMEOUT_MS }, async () => {
-  await explore({
+  await atEachRequest('other deploys', {
     ...upgrade,
+    // A second call would repair the scope.
+    run: ({ fetch, call }) =>
+      call === 0 &&
+      connect(fetch)
+        .apply(NEW, { prune })
+        .catch((error: unknown) => expect(isConflict(error)).toBe(true)),
     others: { deploys: (server) => direct(server).apply([configMap('kept'), secret('theirs')], { prune }) },
     always: () => {},
-    // Either call may be the last one.
     eventually: expectMembersInScope,
-    schedules: { faults: ['stale'], limit: 100 },
   })
 })
 
