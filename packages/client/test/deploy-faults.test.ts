@@ -4,7 +4,7 @@ import { type ExploreOptions, explore } from '@freshread/mock-server/explore'
 import { expect, it } from 'vitest'
 import { FreshReadSession, KubeClient, type KubeObject, isConflict } from '../src/index.ts'
 import { BASE } from './cluster.ts'
-import { KINDS, LAST_APPLIED, PART_OF, configMap, deployment, secret } from './deploy-setup.ts'
+import { KINDS, LAST_APPLIED, PART_OF, type Stored, configMap, deployment, secret } from './deploy-setup.ts'
 
 const TIMEOUT_MS = 300_000
 const prune = { applySet: 'shop' }
@@ -20,12 +20,12 @@ const direct = (server: KubeServer) => connect((url, init) => server.fetch(url, 
 const mapsOf = (server: KubeServer) => direct(server).resource('v1', 'configmaps', { namespace: 'default' })
 
 async function readState(server: KubeServer) {
-  const objects: any[] = []
+  const objects: Stored[] = []
   for (const [kind, resource] of Object.entries(RESOURCES)) {
-    objects.push(...(await server.dump(resource)).map((object) => ({ ...object, kind })))
+    objects.push(...(await server.dump(resource)).map((object) => ({ ...object, kind }) as unknown as Stored))
   }
   const find = (kind: string, name: string) => objects.find((each) => each.kind === kind && each.metadata.name === name)
-  const parent = find('Secret', 'shop')
+  const parent = find('Secret', 'shop')!
   const id = parent.metadata.labels['applyset.kubernetes.io/id']
   const members = objects.filter(({ metadata }) => metadata.labels?.[PART_OF] === id)
   return { find, members, recorded: parent.metadata.annotations, names: members.map(nameOf).sort() }
@@ -38,9 +38,9 @@ function nameOf({ kind, metadata }: KubeObject): string {
 /** If this holds after every write, a later call can prune every member, whatever its input. */
 async function expectMembersInScope(server: KubeServer): Promise<void> {
   const { members, recorded } = await readState(server)
-  const namespaces = ['default', ...recorded['applyset.kubernetes.io/additional-namespaces'].split(',')]
+  const namespaces = ['default', ...recorded['applyset.kubernetes.io/additional-namespaces']!.split(',')]
   for (const { kind, metadata } of members) {
-    expect(recorded[KINDS].split(',')).toContain(kind)
+    expect(recorded[KINDS]!.split(',')).toContain(kind)
     expect(namespaces).toContain(metadata.namespace)
   }
 }
@@ -135,7 +135,8 @@ it('takeOver completes under faults', { timeout: TIMEOUT_MS }, async () => {
         .create({ ...old, metadata }, { fieldManager: 'kubectl-client-side-apply' }),
     run: ({ fetch, signal }) => connect(fetch).apply(deployment({ image: 'web:2' }), { takeOver: true, signal }),
     async eventually(server) {
-      const [container] = ((await server.dump('deployments'))[0] as any).spec.template.spec.containers
+      const [web] = (await server.dump('deployments')) as unknown as Stored[]
+      const container = web!.spec.template.spec!.containers[0]!
       expect(container.image).toBe('web:2')
       expect(container.env).toBeUndefined()
     },

@@ -1,6 +1,7 @@
 import { type KubeServer, createKubeServer } from '@freshread/mock-server'
 import { onTestFinished } from 'vitest'
-import { FreshReadSession, KubeClient } from '../src/index.ts'
+import { FreshReadSession, KubeClient, type KubeError, type KubeObject, type ObjectMeta } from '../src/index.ts'
+import type { Deployment } from '../src/types.ts'
 import { BASE } from './cluster.ts'
 import { FakeClock } from '@freshread/core/testing'
 
@@ -10,13 +11,43 @@ export const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration'
 
 type Interceptor = (request: Request) => Promise<Response | void> | Response | void
 
+type Written = KubeObject & Record<string, unknown>
+
+/** A stored object, with the fields that the tests read. */
+export interface Stored extends KubeObject {
+  metadata: Required<ObjectMeta> & { managedFields: { manager: string }[] }
+  data?: Record<string, string>
+  spec: NonNullable<Deployment['spec']>
+}
+
+export interface DeploymentSetup {
+  readonly kube: KubeClient
+  readonly other: KubeClient
+  readonly server: KubeServer
+  /** `METHOD path?query` of each request of `kube`. */
+  readonly sent: string[]
+  readonly warnings: string[]
+  /** Steps the clock until the call has ended. */
+  readonly run: <T>(promise: Promise<T>) => Promise<T>
+  /** Resolves with the error of a call that must fail. */
+  readonly failure: (promise: Promise<unknown>) => Promise<Error & { errors: KubeError[] }>
+  /** Runs `action` before the next matching requests of `kube`. A response that it returns replaces the server's. */
+  readonly before: (pattern: RegExp, action: Interceptor, times?: number) => void
+  /** The requests that can change something. */
+  readonly writes: () => string[]
+  readonly stored: (resource: string, name: string) => Promise<Stored>
+  /** The names of a resource's objects that have an ApplySet's label. */
+  readonly members: (resource: string) => Promise<string[]>
+  /** Creates an object as a client-side `kubectl apply` does. */
+  readonly kubectlApply: (object: KubeObject, fieldManager?: string) => Promise<void>
+}
+
 /** A server on a fake clock, a client under test (`kube`), and another client whose requests are not recorded. */
-export function setUpDeployment() {
+export function setUpDeployment(): DeploymentSetup {
   const clock = new FakeClock()
   const server: KubeServer = createKubeServer({ clock })
   onTestFinished(() => server.close())
   const warnings: string[] = []
-  /** `METHOD path?query` of each request of `kube`. */
   const sent: string[] = []
   const interceptors: { pattern: RegExp; action: Interceptor; times: number }[] = []
   const clientWith = (fetch: (request: Request) => Promise<Response>) => {
@@ -54,50 +85,53 @@ export function setUpDeployment() {
     sent,
     warnings,
     run,
-    /** Resolves with the error of a call that must fail. */
-    failure: (promise: Promise<unknown>): Promise<any> =>
+    failure: (promise) =>
       run(promise).then(
         () => Promise.reject(new Error('The call did not fail')),
-        (error: unknown) => error,
+        (error: Error & { errors: KubeError[] }) => error,
       ),
-    /** Runs `action` before the next matching requests of `kube`. A response that it returns replaces the server's. */
     before: (pattern: RegExp, action: Interceptor, times = 1) => void interceptors.push({ pattern, action, times }),
-    /** The requests that can change something. */
     writes: () => sent.filter((line) => !line.startsWith('GET') && !line.includes('dryRun=All')),
-    stored: async (resource: string, name: string): Promise<any> =>
-      (await server.dump(resource)).find(({ metadata }) => metadata.name === name),
-    /** The names of a resource's objects that have an ApplySet's label. */
+    stored: async (resource, name) =>
+      (await server.dump(resource)).find(({ metadata }) => metadata.name === name) as unknown as Stored,
     members: async (resource: string) =>
-      (await server.dump(resource)).flatMap(({ metadata }) => (metadata.labels?.[PART_OF] ? metadata.name : [])),
-    /** Creates an object as a client-side `kubectl apply` does. */
-    async kubectlApply(object: any, fieldManager = 'kubectl-client-side-apply') {
+      (await server.dump(resource)).flatMap(({ metadata }) => (metadata.labels?.[PART_OF] ? metadata.name! : [])),
+    async kubectlApply(object, fieldManager = 'kubectl-client-side-apply') {
       const metadata = { ...object.metadata, annotations: { [LAST_APPLIED]: JSON.stringify(object) } }
-      const resource = await run(other.kind(object.apiVersion, object.kind, { namespace: 'default' }))
+      const resource = await run(other.kind(object.apiVersion!, object.kind!, { namespace: 'default' }))
       await run(resource.create({ ...object, metadata }, { fieldManager }))
     },
   }
 }
 
-export function configMap(name: string, metadata: object = {}, data: Record<string, string> = { key: 'value' }) {
+export function configMap(
+  name: string,
+  metadata: object = {},
+  data: Record<string, string> = { key: 'value' },
+): Written {
   return { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name, ...metadata }, data }
 }
 
-export function secret(name: string, fields: object = {}) {
+export function secret(name: string, fields: object = {}): Written {
   return { apiVersion: 'v1', kind: 'Secret', metadata: { name }, ...fields }
 }
 
-export function namespace(name: string) {
+export function namespace(name: string): Written {
   return { apiVersion: 'v1', kind: 'Namespace', metadata: { name } }
 }
 
-export function deployment(container: object = {}, spec: object = {}) {
+export function deployment(container: object = {}, spec: object = {}): Written {
   const labels = { app: 'web' }
   const template = { metadata: { labels }, spec: { containers: [{ name: 'web', image: 'web:1', ...container }] } }
   const whole = { selector: { matchLabels: labels }, template, ...spec }
   return { apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'web' }, spec: whole }
 }
 
-export function widgetCrd({ versions = ['v1'], fields = ['size'], scope = 'Namespaced' } = {}) {
+export function widgetCrd({
+  versions = ['v1'],
+  fields = ['size'],
+  scope = 'Namespaced',
+}: { versions?: string[]; fields?: string[]; scope?: string } = {}): Written {
   const properties = Object.fromEntries(fields.map((field) => [field, { type: 'integer' }]))
   const schema = { openAPIV3Schema: { type: 'object', properties: { spec: { type: 'object', properties } } } }
   return {
@@ -113,6 +147,6 @@ export function widgetCrd({ versions = ['v1'], fields = ['size'], scope = 'Names
   }
 }
 
-export function widget(version = 'v1', spec: object = { size: 1 }) {
+export function widget(version = 'v1', spec: object = { size: 1 }): Written {
   return { apiVersion: `example.com/${version}`, kind: 'Widget', metadata: { name: 'w' }, spec }
 }

@@ -73,7 +73,7 @@ export async function deleteManifests<T extends KubeObject>(
   const ownKinds = new Set(manifests.flatMap(({ object }) => (isCrd(object) ? definedKind(object) : [])))
 
   const deletions: Deletion[] = []
-  const failures = await forEachManifest(context, inApplyOrder(manifests).reverse(), async ({ object }) => {
+  const failures = await forEachManifest(context, inApplyOrder(manifests).toReversed(), async ({ object }) => {
     try {
       deletions.push(await withResourceOf(context, object, (resource) => deleteOne(resource, object, deleteOptions)))
     } catch (error) {

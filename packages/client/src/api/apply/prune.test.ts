@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import {
   KINDS,
   PART_OF,
+  type Stored,
   configMap,
   namespace,
   secret,
@@ -236,8 +237,10 @@ describe('while pruning', () => {
   it('a kind whose discovery fails is left for the next call', async () => {
     const { apply, run, before, server, warnings, members } = await setUp([widgetCrd(), widget()])
     before(/^GET \/apis$/, async (request) => {
-      const groups: any = await (await server.fetch(request)).json()
-      groups.items.find(({ metadata }: any) => metadata.name === 'example.com').versions[0].freshness = 'Stale'
+      const groups = (await (await server.fetch(request)).json()) as {
+        items: (Stored & { versions: { freshness: string }[] })[]
+      }
+      groups.items.find(({ metadata }) => metadata.name === 'example.com')!.versions[0]!.freshness = 'Stale'
       return Response.json(groups)
     })
     await run(apply([widgetCrd()]))

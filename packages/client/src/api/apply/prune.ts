@@ -69,7 +69,7 @@ export class Pruner {
     let members: Member[] = []
     for (const kind of kinds) members = members.concat(await this.#list(kind, discovery))
     return inApplyOrder(members)
-      .reverse()
+      .toReversed()
       .filter(({ object }) => this.#shouldDelete(object))
   }
 

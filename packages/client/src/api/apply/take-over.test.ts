@@ -1,6 +1,14 @@
 import { describe, expect, it } from 'vitest'
-import { LAST_APPLIED, configMap, deployment, secret, setUpDeployment } from '../../../test/deploy-setup.ts'
+import {
+  LAST_APPLIED,
+  type Stored,
+  configMap,
+  deployment,
+  secret,
+  setUpDeployment,
+} from '../../../test/deploy-setup.ts'
 import { statusResponse } from '../../../test/stub-client.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
 import { isConflict } from '../kube-error.ts'
 
 const KEPT = { name: 'KEPT', value: '1' }
@@ -8,10 +16,10 @@ const OLD = deployment({ env: [KEPT, { name: 'REMOVED', value: '1' }], imagePull
 const NEW = deployment({ image: 'web:2', env: [KEPT] }, { replicas: 2 })
 const takeOver = true
 
-const containerOf = (object: any) => object.spec.template.spec.containers[0]
-const managersOf = (object: any) => object.metadata.managedFields.map(({ manager }: any) => manager)
+const containerOf = (object: Stored) => object.spec.template.spec!.containers[0]!
+const managersOf = (object: Stored) => object.metadata.managedFields.map(({ manager }) => manager)
 
-async function setUp(object: object = OLD, manager?: string) {
+async function setUp(object = OLD, manager?: string) {
   const world = setUpDeployment()
   await world.kubectlApply(object, manager)
   const deployments = world.other.resource('apps/v1', 'deployments', { namespace: 'default' })
@@ -57,7 +65,7 @@ describe('takeOver', () => {
     const { kube, run, failure, scale, writes } = await setUp()
     await run(scale(5))
     const error = await failure(kube.apply(NEW, { takeOver }))
-    expect(error.errors[0].status.details.causes).toMatchObject([{ field: '.spec.replicas' }])
+    expect(error.errors[0]!.status!.details!.causes).toMatchObject([{ field: '.spec.replicas' }])
     expect(writes()).toEqual([])
   })
 
@@ -71,7 +79,7 @@ describe('takeOver', () => {
     const { kube, run, failure, scale } = await setUp()
     await run(scale(5))
     const error = await failure(kube.apply(deployment({}, { replicas: 2, revisionHistoryLimit: 1 }), { takeOver }))
-    expect(error.errors[0].status.details.causes).toMatchObject([{ field: '.spec.replicas' }])
+    expect(error.errors[0]!.status!.details!.causes).toMatchObject([{ field: '.spec.replicas' }])
   })
 
   it("overwrites another manager's field with force", async () => {
@@ -128,7 +136,7 @@ describe('takeOver', () => {
     ['Secret', secret('s', { stringData: { a: '1', b: '2' } }), secret('s', { stringData: { a: '1' } })],
   ])('predicts the stored %s in a dry run', async (_, old, next) => {
     const { kube, run, writes } = await setUp(old)
-    const content = ({ metadata, ...rest }: any) => [rest, metadata.annotations, metadata.finalizers]
+    const content = ({ metadata, ...rest }: KubeObject = {}) => [rest, metadata!.annotations, metadata!.finalizers]
     const [predicted] = await run(kube.apply(next, { takeOver, dryRun: 'All' }))
     expect(writes()).toEqual([])
     const [actual] = await run(kube.apply(next, { takeOver }))
