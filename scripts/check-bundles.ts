@@ -22,7 +22,16 @@ const programs: readonly Program[] = [
 ]
 
 /** Text from the messages of functions that no program above imports. */
-const UNUSED = ['restartRollout', 'copyToPod', 'copyFromPod', 'listContexts', 'execInPod', 'runOperator']
+const UNUSED = [
+  'restartRollout',
+  'copyToPod',
+  'copyFromPod',
+  'listContexts',
+  'execInPod',
+  'runOperator',
+  'diffManifests',
+  'No newline at end of file',
+]
 
 const resolveDir = join(import.meta.dirname, '../packages/client/dist')
 for (const { entry, imports, limitKb } of programs) {

@@ -1,4 +1,4 @@
-import { KubeCache, KubeClient, removeFinalizer, waitForDeletion } from '@freshread/client'
+import { KubeCache, KubeClient, removeFinalizer, waitForDeletion, waitForJob } from '@freshread/client'
 import type { PolicyRule } from '@freshread/client/types'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { send } from '../../test/requests.ts'
@@ -37,6 +37,18 @@ const brief = (rules: readonly PolicyRule[]): string =>
     .join('; ')
 
 describe('rbacRules', () => {
+  it('adds no rule for the reads that explain a failed wait', async () => {
+    const { server, admin, kube, rules } = await start()
+    const jobs = admin.resource('batch/v1', 'jobs', { namespace: 'default' })
+    const spec = { restartPolicy: 'Never', containers: [{ name: 'c', image: 'i' }] }
+    await jobs.create({ metadata: { name: 'a' }, spec: { template: { spec } } })
+    const conditions = ['FailureTarget', 'Failed'].map((type) => ({ type, status: 'True' }))
+    await jobs.status.patch('a', { status: { conditions, startTime: '2026-01-01T00:00:00Z' } })
+    await expect(waitForJob(await kube.kind('batch/v1', 'Job'), 'a')).rejects.toThrow('Job default/a failed')
+    expect(server.journal.entries((entry) => entry.resource === 'pods')).toHaveLength(1)
+    expect(brief(rules())).toBe('jobs: get')
+  })
+
   it('merges and sorts the requests of one user', async () => {
     const { server, asJane, rules } = await start()
     for (const path of ['/metrics', '/apis/apps/v1/deployments', '/api/v1/secrets', MAPS, '/api/v1/pods', MAPS])

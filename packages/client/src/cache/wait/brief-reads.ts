@@ -1,5 +1,6 @@
 import { KubeError } from '../../api/kube-error.ts'
 import type { KubeSender } from '../../api/transport/kube-request.ts'
+import { OPTIONAL_READ } from '../../api/transport/optional-read.ts'
 import { collectionPath } from '../../api/transport/paths.ts'
 import { bindToClient } from '../../api/transport/transport.ts'
 import { startTimer } from '../../lib/clock.ts'
@@ -57,8 +58,7 @@ export class BriefReads {
     const signal = this.#signal
     if (signal.aborted) return undefined
     const path = collectionPath({ apiVersion, name }, this.#namespace)
-    // The API server ignores `freshread`. It shows `rbacRules` and readers of an audit log that no permission is required.
-    const query = { ...selectors, limit: MAX_ITEMS, freshread: 'optional' }
+    const query = { ...selectors, limit: MAX_ITEMS, ...OPTIONAL_READ }
     const options = { signal, timeoutMs: Infinity, maxWaitMs: 0, consistent: true, background: true }
     try {
       const sent = this.#client.request<KubeList<T>>({ method: 'GET', path, query }, options)

@@ -1,9 +1,9 @@
 // Finds the pods that a workload is waiting for. During a rollout, its selector also matches those of earlier revisions.
+import { matchSelector } from '../../api/resource/selectors.ts'
 import type {
   DaemonSet,
   Deployment,
   Job,
-  LabelSelector,
   Pod,
   PodTemplateSpec,
   ReplicaSet,
@@ -53,13 +53,13 @@ export async function findPodOwner(
 
 /** The owner's pods of all revisions, except those that have succeeded. */
 export async function podsOf(reads: BriefReads, { object }: PodOwner): Promise<Pod[] | undefined> {
-  const selectors = { labelSelector: formatSelector(object.spec?.selector), fieldSelector: 'status.phase!=Succeeded' }
+  const selectors = { labelSelector: matchSelector(object.spec?.selector), fieldSelector: 'status.phase!=Succeeded' }
   return (await reads.list<Pod>('v1', 'pods', selectors))?.filter((pod) => isOwnedBy(pod, object))
 }
 
 /** Compares the templates, as the Deployment controller does. The highest revision may still be the previous one. */
 async function findNewReplicaSet(reads: BriefReads, deployment: Deployment): Promise<ReplicaSet | undefined> {
-  const labelSelector = formatSelector(deployment.spec?.selector)
+  const labelSelector = matchSelector(deployment.spec?.selector)
   const template = withoutHash(deployment.spec?.template)
   const sets = await reads.list<ReplicaSet>('apps/v1', 'replicasets', { labelSelector })
   const matching = sets?.filter(
@@ -75,12 +75,4 @@ function withoutHash(template: PodTemplateSpec | undefined): object {
 
 function isOwnedBy({ metadata }: KubeObject, owner: KubeObject): boolean {
   return metadata?.ownerReferences?.some(({ uid }) => uid === owner.metadata?.uid) ?? false
-}
-
-function formatSelector({ matchLabels = {}, matchExpressions = [] }: LabelSelector = {}): string {
-  const expressions = matchExpressions.map(({ key, operator, values = [] }) => {
-    if (operator === 'Exists') return key
-    return operator === 'DoesNotExist' ? `!${key}` : `${key} ${operator.toLowerCase()} (${values.join(',')})`
-  })
-  return [...Object.entries(matchLabels).map(([key, value]) => `${key}=${value}`), ...expressions].join(',')
 }
