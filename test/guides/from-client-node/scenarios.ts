@@ -8,7 +8,7 @@ import { type AddressInfo, createServer } from 'node:net'
 import { PassThrough } from 'node:stream'
 import { text } from 'node:stream/consumers'
 import { expect, onTestFinished, vi } from 'vitest'
-import { execInPod } from '../../../packages/client/src/index.ts'
+import { deleteManifests, execInPod } from '../../../packages/client/src/index.ts'
 import type { Cluster } from './cluster.ts'
 
 // oxlint-disable-next-line typescript/no-explicit-any -- the values come from code in the guide
@@ -298,6 +298,15 @@ export const scenarios: readonly Scenario[] = [
     },
     after: forwardedResponse,
   },
+
+  both(/^kubectl delete -f/, async ({ kube, run }) => {
+    const manifests = readFileSync('app.yaml')
+    const remaining = async (): Promise<number> => (await deleteManifests(kube, manifests, { dryRun: 'All' })).length
+    await kube.apply(manifests)
+    const before = await remaining()
+    await run()
+    return { before, after: await remaining() }
+  }),
 
   // kubectl prints only a confirmation of a write, so the clusters' objects are the result.
   both(/^kubectl /, async ({ run }) => void (await run())),

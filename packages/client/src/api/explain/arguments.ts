@@ -48,7 +48,7 @@ export function objectRemedy(object: unknown): string | undefined {
 
 /** For client-node's `KubeConfig` in place of options. */
 export function kubeConfigRemedy(options: unknown): string | undefined {
-  if (!('makeApiClient' in Object(options))) return undefined
+  if (typeof Object(options).makeApiClient !== 'function') return undefined
   return "Use makeKubeClient(kubeConfig) from '@freshread/client/client-node'"
 }
 

@@ -22,7 +22,8 @@ export function authenticationRemedy(error: unknown, authorization: string | und
 export function certificateRemedy(error: unknown): string | undefined {
   const { code, cause } = Object(error) as ErrorLike
   // axios' fetch adapter wraps the error of fetch, which wraps that of the socket.
-  const reason = String(cause?.cause?.code ?? cause?.code ?? code)
+  const reason = cause?.cause?.code ?? cause?.code ?? code
+  if (typeof reason !== 'string') return undefined
   if (/SELF_SIGNED|UNABLE_TO_(GET_ISSUER|VERIFY)|CERT_(UNTRUSTED|SIGNATURE_FAILURE)/.test(reason)) {
     return `The server's certificate is not trusted (${reason}). Use ${CONNECT}, which reads the CA from the kubeconfig or its "ca" option, or set NODE_EXTRA_CA_CERTS`
   }

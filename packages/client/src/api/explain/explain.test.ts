@@ -77,6 +77,7 @@ it.each<[string, () => unknown]>([
   ['matchSelector(', () => new Informer(pods, { labelSelector: selector })],
   ['matchSelector(', () => new KubeCache().of(pods, { labelSelector: selector })],
   ['matchSelector(', () => matchLabels(selector)],
+  ['selects no pods', () => matchLabels(undefined as never)],
 ])('%$: a TypeError says "%s"', async (remedy, call) => {
   expect(await failureOf(call)).toMatchObject({ name: 'TypeError', message: expect.stringContaining(remedy) })
 })
@@ -101,6 +102,11 @@ it.each<[number, string, () => unknown]>([
   [400, 'was read from a server', async () => widgets.apply({ metadata: { name, managedFields: [{ manager: 'a' }] } })],
   [400, 'few selectable fields', () => pods.list({ fieldSelector: 'spec.a=b' }).all()],
   [400, 'String()', () => maps.update({ ...body, data: { port: 80 } })],
+  [500, 'String()', () => maps.apply({ ...body, data: { port: 80 } })],
+  [400, 'few selectable fields', () => deployments.list({ fieldSelector: 'spec.replicas=1' }).all()],
+  [422, 'Read the object and update that copy', () => widgets.update(body)],
+  [400, '.in(object.metadata.namespace)', () => maps.create({ metadata: { name, namespace: 'kube-system' } })],
+  [404, 'metrics-server is installed', () => open('metrics.k8s.io/v1beta1', 'pods').list().all()],
   [400, 'matchSelector(', () => pods.list({ labelSelector: selector }).all()],
   [400, 'matchLabels(', () => pods.watch({ labelSelector: { app: name } }).next()],
   [400, 'matchFields(', () => pods.list({ fieldSelector: { 'spec.nodeName': 'a' } }).all()],
@@ -188,6 +194,12 @@ it.each([
   const stub = stubClient(() => Promise.reject(failure))
   await expect(stub.kube.resource('v1', 'pods').list().all()).rejects.toBe(failure)
   expect(failure.message).toContain(remedy)
+})
+
+it('a list of an unknown resource in all namespaces sends no further request', async () => {
+  const stub = stubClient(() => new Response('404 page not found', { status: 404 }))
+  await expect(stub.kube.resource('example.com/v1', 'widgets').list().all()).rejects.toThrow('its CRD is installed')
+  expect(stub.requests).toHaveLength(1)
 })
 
 describe('calls that do nothing', () => {

@@ -38,7 +38,7 @@ const MISPLACED_OBJECT = 'pass the object as the first argument. To select a nam
 
 /** Parameters of client-node and kubectl that have no option of a similar name. */
 const HABITS: Readonly<Record<string, string>> = {
-  0: 'options must be an object, not a string or an array. To select a namespace, call .in()',
+  0: 'options must be an object, not a string or an array. To select a namespace, call .in(). To select objects, pass { labelSelector }',
   allNamespaces: "call .in('') on the resource",
   apiVersion: MISPLACED_OBJECT,
   body: 'pass an object or a patch as an argument, and the fields of DeleteOptions directly as options',

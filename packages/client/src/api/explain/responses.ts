@@ -3,6 +3,7 @@ import { isRecord } from '../../lib/validate.ts'
 import type { RequestInfo } from '../../protocol/request-path.ts'
 import type { KubeError } from '../kube-error.ts'
 import { selectorRemedy } from './selectors.ts'
+import { isBuiltInGroup } from './unknown-resource.ts'
 
 /** The parts of a request that can show a mistake. */
 interface Sent {
@@ -30,15 +31,16 @@ export function responseRemedy(error: KubeError, sent: Sent, request: RequestInf
 
 function patchRemedy(
   { code, message }: KubeError,
-  { body, contentType = '' }: Sent,
+  { body, contentType: given }: Sent,
   { group }: RequestInfo,
 ): string | undefined {
+  const contentType = given ?? ''
   if (body === undefined) return 'The patch is missing. Call patch(name, patch)'
   if (message.includes('force: Forbidden')) return 'Omit "force", or call apply(object, { force: true })'
   if (contentType.includes('json-patch')) {
     // The server gives no reason if an operation fails.
     if (message.includes('due to an error in our request')) {
-      return 'An operation of the JSON Patch failed. Check that each "test" holds, that the parent of each path exists, and that "/" in a key is written as "~1"'
+      return 'An operation of the JSON Patch failed. Check each "op", that each "test" holds, that each path starts with "/" and exists up to its last part, and that "/" in a key is written as "~1"'
     }
     return isRecord(body)
       ? "The type 'json' needs an array of operations. For a partial object, use 'merge'"
@@ -52,9 +54,9 @@ function patchRemedy(
     return "Custom resources do not support the type 'strategic'. Use 'merge' or 'json'"
   }
   if (message.includes('fieldManager: Required value')) return 'Pass the option "fieldManager", or call apply(object)'
-  const isBuiltIn = /^[^.]*$|\.k8s\.io$/.test(group)
-  if (isBuiltIn && contentType.includes('/merge-patch') && /\[\d+]\.[\w.]+: Required value/.test(message)) {
-    return "A merge patch replaces a whole list. Send complete items, or merge them by key with patch(name, patch, 'strategic')"
+  if (contentType.includes('/merge-patch') && /\[\d+]\.[\w.]+: Required value/.test(message)) {
+    const byKey = isBuiltInGroup(group) ? ", or merge them by key with patch(name, patch, 'strategic')" : ''
+    return `A merge patch replaces a whole list. Send complete items${byKey}`
   }
   return undefined
 }
@@ -63,13 +65,23 @@ function valueRemedy({ message }: KubeError, { resource }: RequestInfo): string 
   if (/resourceVersion should not be set|managedFields must be nil/.test(message)) {
     return 'This object was read from a server. Remove resourceVersion, uid and managedFields from its metadata, or call update(object)'
   }
-  if (message.includes('field label not supported')) {
+  if (/field label not supported|is not a known field selector/.test(message)) {
     return 'Each kind has only a few selectable fields. Use a labelSelector, or filter the items yourself'
+  }
+  if (/resourceVersion.*must be specified for an update/.test(message)) {
+    return 'Read the object and update that copy, or use patch(), apply() or createOrUpdate()'
+  }
+  if (message.includes('namespace of the provided object does not match')) {
+    return 'Call .in(object.metadata.namespace) on the resource, or remove that field'
   }
   if (resource === 'secrets' && message.includes('illegal base64 data')) {
     return 'The values of "data" must be base64. Put plain text in "stringData"'
   }
-  if (/cannot unmarshal (number|bool) into Go struct field \S+ of type string/.test(message)) {
+  if (
+    /cannot unmarshal (number|bool) into Go struct field \S+ of type string|expected string, got|cannot convert \w+ to string/.test(
+      message,
+    )
+  ) {
     return 'Convert the value with String(), or quote it in YAML'
   }
   return undefined

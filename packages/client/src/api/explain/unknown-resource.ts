@@ -4,7 +4,8 @@ import { BUILT_IN_PLURALS } from '../types/plurals.generated.ts'
 /** A resource as listed by discovery. */
 interface Served {
   readonly name: string
-  readonly kind: string
+  /** A test's stub may leave it out. */
+  readonly kind?: string
 }
 
 /**
@@ -24,41 +25,54 @@ export function unknownResourceRemedy(apiVersion: string, resource: string, serv
 export function lookupRemedy(apiVersion: string, key: keyof Served, value: string, served: readonly Served[]): string {
   const meant = resourceMeant(String(value), served)
   if (meant) return `Use the ${key === 'kind' ? 'kind' : 'plural'}, "${meant[key]}"`
-  const builtIn = builtInRemedy(apiVersion, String(value))
+  if (apiVersion.startsWith('metrics.k8s.io/') && served.length === 0) return 'Check that metrics-server is installed'
+  const builtIn = builtInRemedy(apiVersion, String(value), key)
   if (builtIn) return builtIn
-  const closest = closestName(
-    String(value),
-    served.map((resource) => resource[key]),
-  )
+  const names =
+    served.length === 0 && key === 'name' ? builtInPlurals(apiVersion) : served.map((each) => each[key] ?? '')
+  const closest = closestName(String(value), names)
   const install = isCustom(apiVersion) ? ', and that its CRD is installed' : ''
   const check = `Check its name and apiVersion with kube.discover() or "kubectl api-resources"${install}`
-  return closest ? `Did you mean "${closest}"? ${check}` : check
+  return closest && closest !== value ? `Did you mean "${closest}"? ${check}` : check
 }
 
 /** The resource that a caller probably meant by its kind, singular or plural, in any case. */
 export function resourceMeant(mistaken: string, served: readonly Served[]): Served | undefined {
-  return served.find(({ name, kind }) => [name, kind.toLowerCase()].includes(mistaken.toLowerCase()))
+  return served.find(({ name, kind }) => [name, kind?.toLowerCase()].includes(mistaken.toLowerCase()))
 }
 
 export function isBuiltIn(apiVersion: string, plural: string): boolean {
-  return BUILT_IN_PLURALS[apiVersion]?.split(' ').includes(plural) ?? false
+  return builtInPlurals(apiVersion).includes(plural)
 }
 
-/** For a plural or kind that is built into another API version. A table spares a request for the whole discovery. */
-function builtInRemedy(apiVersion: string, pluralOrKind: string): string | undefined {
+export function isBuiltInGroup(group: string): boolean {
+  return Object.keys(BUILT_IN_PLURALS).some((apiVersion) => groupOf(apiVersion) === group)
+}
+
+/** For a plural or kind that is built in, perhaps in another API version. A table spares a request for the whole discovery. */
+function builtInRemedy(apiVersion: string, pluralOrKind: string, key: keyof Served): string | undefined {
   const name = pluralOrKind.toLowerCase()
   const spellings = [name, `${name}s`, `${name}es`, name.replace(/y$/, 'ies')]
-  for (const [builtInVersion, plurals] of Object.entries(BUILT_IN_PLURALS)) {
-    const plural = plurals.split(' ').find((each) => spellings.includes(each))
+  for (const version of Object.keys(BUILT_IN_PLURALS)) {
+    const plural = builtInPlurals(version).find((each) => spellings.includes(each))
     if (!plural) continue
-    if (builtInVersion === apiVersion) return undefined
+    if (version === apiVersion)
+      return key === 'name' && plural !== pluralOrKind ? `Use the plural, "${plural}"` : undefined
     const install = isCustom(apiVersion) ? '. For a custom resource, check that its CRD is installed' : ''
-    return `For the built-in resource, use kube.resource('${builtInVersion}', '${plural}')${install}`
+    return `For the built-in resource, use kube.resource('${version}', '${plural}')${install}`
   }
   return undefined
 }
 
+function builtInPlurals(apiVersion: string): string[] {
+  return Object.hasOwn(BUILT_IN_PLURALS, apiVersion) ? BUILT_IN_PLURALS[apiVersion]!.split(' ') : []
+}
+
+function groupOf(apiVersion: string): string {
+  return apiVersion.includes('/') ? apiVersion.split('/')[0]! : ''
+}
+
 /** The group of a CRD must contain a dot. */
 function isCustom(apiVersion: string): boolean {
-  return apiVersion.includes('.')
+  return apiVersion.includes('.') && !isBuiltInGroup(groupOf(apiVersion))
 }

@@ -75,6 +75,8 @@ it('in createOrUpdate, a _from that mutate adds replaces the stored from', async
 it.each([
   ['equal', { from: peers('web'), _from: peers('web') }],
   ['no-from', { _from: peers('web'), from: undefined }],
+  ['empty-from', { _from: peers('web'), from: [] }],
+  ['null-from', { _from: peers('web'), from: null }],
   ['no-alias', { from: peers('web'), _from: undefined }],
 ])('both names are no conflict: %s', async (name, rule) => {
   const { policies, storedRule, warn } = open()
@@ -98,6 +100,27 @@ it('a plain Date is stored in a MicroTime field', async () => {
   expect((await leases.create(lease)).spec!.renewTime).toBe('1970-01-01T00:00:01.500000Z')
   const patch = [{ op: 'replace', path: '/spec/renewTime', value: new Date(2500) }]
   expect((await leases.patch('dated', patch, 'json')).spec!.renewTime).toBe('1970-01-01T00:00:02.500000Z')
+})
+
+it('in createOrUpdate, that also holds for a rule that has moved', async () => {
+  const { policies, storedRule } = open()
+  const object = policy('moved', { from: peers('a') })
+  object.spec.ingress.push({ from: peers('b') })
+  await policies.create(object)
+  await policies.createOrUpdate(object, ({ spec }: any) => {
+    spec.ingress.shift()
+    spec.ingress[0]._from = peers('c')
+  })
+  expect(await storedRule('moved')).toEqual({ from: peers('c') })
+})
+
+it('an operation keeps its toJSON()', async () => {
+  class Operation {
+    toJSON() {
+      return { op: 'remove', path: '/a' }
+    }
+  }
+  expect(await sentText(CRDS, [new Operation()])).toBe('[{"op":"remove","path":"/a"}]')
 })
 
 it('a custom resource with a built-in plural is sent as written', async () => {

@@ -23,8 +23,9 @@ type OnConflict = (modelName: string, apiName: string) => void
 
 /** Returns the request with the API's field names in its body, which may be an object or a patch of any type. */
 export function withApiFields(request: KubeRequest, client: KubeSender): KubeRequest {
-  const { body } = request
-  if (typeof body !== 'object') return request
+  // A request may be an instance of a class with getters.
+  const { method, path, query, body, contentType, accept } = request
+  if (!isPlainData(body)) return request
   const { group, resource = '' } = requestInfo(request) ?? {}
   const fields = CLIENT_NODE_FIELDS[`${group}/${resource}`]
   if (!fields) return request
@@ -36,20 +37,17 @@ export function withApiFields(request: KubeRequest, client: KubeSender): KubeReq
   const converted = Array.isArray(body)
     ? body.map((operation) => convertOperation(operation, fields, onConflict))
     : convert(body, fields, onConflict)
-  return { ...request, body: converted }
+  return { ...request, method, path, query, contentType, accept, body: converted } as KubeRequest
 }
 
-/**
- * Returns an edited copy of `original` with the API's field names. If the edit has added client-node's name beside an
- * unchanged field, the added value replaces that field. Other conflicts remain, and the write reports them.
- */
-export function editWithApiFields<T>(resource: { apiVersion: string; name: string }, edited: T, original: T): T {
+/** Returns an edited object with the API's field names. A stored object has none of client-node's, so those are the edits. */
+export function editWithApiFields<T>(resource: { apiVersion: string; name: string }, edited: T): T {
   const fields = CLIENT_NODE_FIELDS[`${groupOf(resource) ?? ''}/${resource.name}`]
-  return convert(edited, fields, () => {}, original) as T
+  return convert(edited, fields, undefined) as T
 }
 
 function convertOperation(operation: unknown, root: Fields, onConflict: OnConflict): unknown {
-  if (!isRecord(operation)) return operation
+  if (!isPlainData(operation) || Array.isArray(operation)) return operation
   const copy = shallowCopy(operation as Container)
   const { path, from, value } = copy
   if (typeof from === 'string') copy['from'] = resolvePointer(from, root).pointer
@@ -69,12 +67,13 @@ function resolvePointer(pointer: string, root: Fields): { readonly pointer: stri
   return { pointer: segments.join('/'), field }
 }
 
-function convert(root: unknown, rootField: Field, onConflict: OnConflict, rootOriginal?: unknown): unknown {
-  const pending: { copy: Container; fields: Fields; original: Container }[] = []
+/** Without `onConflict`, client-node's name wins every conflict. */
+function convert(root: unknown, rootField: Field, onConflict: OnConflict | undefined): unknown {
+  const pending: { copy: Container; fields: Fields }[] = []
   // A part can occur many times, through YAML aliases or a cycle.
   const copies = new Map<Fields, Map<object, Container>>()
 
-  const visit = (value: unknown, field: Field, original: unknown): unknown => {
+  const visit = (value: unknown, field: Field): unknown => {
     if (field === MICRO_TIME) return isValidDate(value) ? microTime(new Date(value)) : value
     if (typeof field !== 'object' || !isPlainData(value)) return value
     const known = copies.get(field) ?? new Map<object, Container>()
@@ -82,17 +81,17 @@ function convert(root: unknown, rootField: Field, onConflict: OnConflict, rootOr
     if (!known.has(value)) {
       const copy = shallowCopy(value as Container)
       known.set(value, copy)
-      pending.push({ copy, fields: field, original: Object(original) as Container })
+      pending.push({ copy, fields: field })
     }
     return known.get(value)
   }
 
-  const result = visit(root, rootField, rootOriginal)
-  for (const { copy, fields, original } of pending) {
+  const result = visit(root, rootField)
+  for (const { copy, fields } of pending) {
     for (const key of Object.keys(copy)) {
       const field = fieldOf(fields, key)
-      if (typeof field !== 'string') copy[key] = visit(copy[key], field, original[key])
-      else if (hasConflict(copy, key, field, original)) onConflict(key, field)
+      if (typeof field !== 'string') copy[key] = visit(copy[key], field)
+      else if (onConflict && hasConflict(copy[key], copy[field])) onConflict(key, field)
       else if (copy[key] !== undefined) rename(copy, key, field)
     }
   }
@@ -104,10 +103,10 @@ function fieldOf(fields: Fields, key: string): Field {
   return typeof field === 'function' ? field() : field
 }
 
-function hasConflict(object: Container, modelName: string, apiName: string, original: Container): boolean {
-  if (object[modelName] === undefined || object[apiName] === undefined) return false
-  const isAddedByEdit = original[modelName] === undefined && isEqualJson(object[apiName], original[apiName])
-  return !isAddedByEdit && !isEqualJson(object[modelName], object[apiName])
+/** An empty value under the API's name is probably a template's default, and an empty `from` would admit every source. */
+function hasConflict(ofModel: unknown, ofApi: unknown): boolean {
+  const isEmpty = ofApi === undefined || ofApi === null || isEqualJson(ofApi, [])
+  return ofModel !== undefined && !isEmpty && !isEqualJson(ofModel, ofApi)
 }
 
 /** Keeps the order of the keys, because `createOrUpdate` compares objects as JSON text. */
@@ -123,7 +122,7 @@ function rename(object: Container, modelName: string, apiName: string): void {
 }
 
 function isPlainData(value: unknown): value is object {
-  return Array.isArray(value) || (isRecord(value) && typeof (value as Container)['toJSON'] !== 'function')
+  return (Array.isArray(value) || isRecord(value)) && typeof (value as Container)['toJSON'] !== 'function'
 }
 
 /** A Date from another realm, as under Jest, fails `instanceof`. */

@@ -40,7 +40,7 @@ export function createOrUpdate<T extends KubeObject>(
         `createOrUpdate: mutate must keep metadata.name "${name}", and return nothing or the whole object`,
       )
     }
-    return editWithApiFields(resource, result, original)
+    return result
   }
   // A cached read could show the wanted state after someone changed it, and the write would be skipped.
   const read = (): Promise<T> => resource.get(name, { ...options, consistent: true })
@@ -73,7 +73,7 @@ export function createOrUpdate<T extends KubeObject>(
         `createOrUpdate: the object is a ${object.kind} of ${object.apiVersion ?? 'any version'}, but this client is for ${resource.name} of ${resource.apiVersion}; use a client for that kind`,
       )
     }
-    const wanted = await mutated(stored)
+    const wanted = editWithApiFields(resource, await mutated(stored))
     if (stringifyJson(wanted, stored).text === stringifyJson(stored).text) return stored
     // If mutate built a new object without the resourceVersion, the update would overwrite concurrent changes.
     const metadata = { ...wanted.metadata, resourceVersion: stored.metadata?.resourceVersion }

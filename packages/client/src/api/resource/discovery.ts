@@ -57,8 +57,8 @@ export class Discovery {
   }
 
   /**
-   * The resources of a version, or `undefined` if discovery fails. The cache is used only if it has `name`. The lookup is
-   * retried, because a write may depend on it.
+   * The resources of a version, or `undefined` if they are unknown. The cache is used if it has `name`, or if discovery
+   * fails. The lookup is retried, because a write may depend on it.
    */
   tryResources(
     apiVersion: string,
@@ -71,7 +71,7 @@ export class Discovery {
         ? known
         : ((await this.#refresh(apiVersion, { ...limits, signal })) ?? [])
     const { clock } = this.#client.session.options
-    return withDeadline(clock, { signal: limits.signal, timeoutMs: MAX_LOOKUP_MS }, load).catch(() => undefined)
+    return withDeadline(clock, { signal: limits.signal, timeoutMs: MAX_LOOKUP_MS }, load).catch(() => known)
   }
 
   /**

@@ -171,8 +171,8 @@ export interface StatusClient<T, Input = never> extends SubresourceClient<T, Inp
  * - Your own keys, custom resources and string bodies are sent as written.
  * - As in client-node, so are the schemas below a CRD's `items`, `additionalItems`, `additionalProperties` and
  *   `dependencies`. Use the API's names there.
- * - If a field has different values under both names, the client warns and sends both. The server reads only the API's
- *   name. The exception is `createOrUpdate`, where a value that your function adds replaces the existing one.
+ * - If a field has different values under both names, the client warns and sends both, and the server reads only the
+ *   API's name. client-node's name wins over `null` or an empty list, and over the stored value in `createOrUpdate`.
  *
  * **Large integers**
  *
@@ -289,11 +289,7 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
   watch(...args: [options?: WatchOptions | undefined]): AsyncGenerator<WatchEvent<T>, void, undefined> {
     // The body of a generator would not run until the caller iterates.
     if (args.some((each) => typeof each === 'function')) this.#warn(watchCallbackWarning(this.name))
-    return this.#watch(args[0])
-  }
-
-  async *#watch(options: WatchOptions = {}): AsyncGenerator<WatchEvent<T>, void, undefined> {
-    for await (const events of this.watchBatches(options)) yield* events
+    return eventsOf(this, args[0])
   }
 
   /** Like {@link watch}, but yields events that arrived together as one array. */
@@ -566,6 +562,13 @@ export function splitDeleteOptions(options: DeleteOptions): { readonly body: obj
 /** Falls back to whole objects, for aggregated APIs that cannot convert. */
 function acceptAs(kind: string): string {
   return `application/json;as=${kind};g=meta.k8s.io;v=v1,application/json`
+}
+
+async function* eventsOf<T extends KubeObject>(
+  resource: Pick<ResourceClient<T>, 'watchBatches'>,
+  options: WatchOptions = {},
+): AsyncGenerator<WatchEvent<T>, void, undefined> {
+  for await (const events of resource.watchBatches(options)) yield* events
 }
 
 function contentTypeOf(type: PatchType): string {

@@ -13,6 +13,11 @@ const FIELD_PATH = /^[\w.-]+$/
  * ```
  */
 export function matchLabels(labels: Readonly<Record<string, string>>): string {
+  if (labels === undefined || labels === null) {
+    throw new TypeError(
+      `matchLabels: expected labels, got ${labels}. A Service without a selector selects no pods, so list none`,
+    )
+  }
   const terms = Object.entries(labels).map(([key, value]) => {
     if (LABEL_KEY.test(key) && typeof value === 'string' && LABEL_VALUE.test(value)) return `${key}=${value}`
     if (/^match(Labels|Expressions)$/.test(key) && typeof value !== 'string') {

@@ -1,12 +1,11 @@
 import { clusterKey } from '../../protocol/cluster.ts'
-import type { RequestInfo } from '../../protocol/request-path.ts'
+import { type RequestInfo, parseRequest } from '../../protocol/request-path.ts'
 import { warnOnce } from '../../session/warnings.ts'
 import { withRemedy } from '../explain/remedy.ts'
 import { isBuiltIn, resourceMeant, unknownResourceRemedy } from '../explain/unknown-resource.ts'
 import { KubeError, badRequest, isNotFound, wrongScopeError } from '../kube-error.ts'
-import { type CallOptions, type KubeRequest, type KubeSender, requestInfo } from '../transport/kube-request.ts'
+import type { CallOptions, KubeRequest, KubeSender } from '../transport/kube-request.ts'
 import { type DiscoveredResource, Discovery } from './discovery.ts'
-import { explanationLimits } from './explanation-limits.ts'
 import { namespaceRequired } from './missing-namespace.ts'
 
 /** The text of a 404 from a server's router, which says nothing about any object. */
@@ -26,19 +25,13 @@ export async function explainAddress(
   { signal, timeoutMs, background }: CallOptions,
 ): Promise<unknown> {
   if (!(error instanceof KubeError) || error.status?.details?.name) return error
-  const request = requestInfo(sent)
+  const request = parseRequest(sent.method, `http://server${sent.path}`)
   if (!request) return error
   const { resource, namespace } = request
   const apiVersion = apiVersionOf(request)
-  const lookUp = (limits: CallOptions): Promise<readonly DiscoveredResource[] | undefined> =>
-    Discovery.of(client).tryResources(apiVersion, resource, limits)
   // An informer polls for a CRD that is not installed yet, and must not double its requests.
-  if (background && (namespace || !mayHaveWrongScope(request, error))) return explainUnknown(error, request, client)
-  if (!mayHaveWrongScope(request, error)) {
-    if (!isNoSuchRoute(error)) return error
-    return explainUnknown(error, request, client, await lookUp(explanationLimits(client, { signal, timeoutMs })))
-  }
-  const served = await lookUp({ signal, timeoutMs })
+  if (!mayHaveWrongScope(request, error) || (namespace && background)) return explainUnknown(error, request, client)
+  const served = await Discovery.of(client).tryResources(apiVersion, resource, { signal, timeoutMs })
   const found = served?.find(({ name }) => name === resource)
   if (!found) {
     const plural = isNoSuchRoute(error) && !background && resourceMeant(resource, served ?? [])?.name

@@ -1,4 +1,4 @@
-import { describeValue } from '../../lib/validate.ts'
+import { describeValue, isRecord } from '../../lib/validate.ts'
 import type { KubeRequest } from './kube-request.ts'
 import { REQUEST_ARGUMENTS, RESOURCE_ARGUMENTS, nameRemedy, slashRemedy } from '../explain/arguments.ts'
 import { withRemedy } from '../explain/remedy.ts'
@@ -9,7 +9,10 @@ import { withRemedy } from '../explain/remedy.ts'
  */
 export function pathSegment(label: string, value: unknown): string {
   if (typeof value !== 'string' || !value || !value.isWellFormed()) {
-    const error = new TypeError(`Invalid ${label} ${describeValue(value)}: expected a non-empty, well-formed string`)
+    const problem = isRecord(value)
+      ? ': expected a string, got an object'
+      : ` ${describeValue(value)}: expected a non-empty, well-formed string`
+    const error = new TypeError(`Invalid ${label}${problem}`)
     throw withRemedy(error, label === 'name' ? nameRemedy(value) : undefined)
   }
   if (value === '.' || value === '..' || /[/%]/.test(value)) {
