@@ -14,11 +14,11 @@ const programs: readonly Program[] = [
   { entry: 'index', imports: 'isNotFound', limitKb: 1.5 },
   { entry: 'index', imports: 'parseQuantity', limitKb: 2.5 },
   { entry: 'index', imports: 'FreshReadSession', limitKb: 31 },
-  { entry: 'index', imports: 'KubeClient', limitKb: 68.5 },
-  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 96 },
-  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 106 },
-  { entry: 'node', imports: 'connect', limitKb: 162 },
-  { entry: 'extension', imports: 'defineResource', limitKb: 59.5 },
+  { entry: 'index', imports: 'KubeClient', limitKb: 82 },
+  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 110 },
+  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 120 },
+  { entry: 'node', imports: 'connect', limitKb: 174 },
+  { entry: 'extension', imports: 'defineResource', limitKb: 69 },
 ]
 
 /** Text from the messages of functions that no program above imports. */

@@ -51,7 +51,9 @@ export function define({ v1, v2, to, from, storage = 'v1', group = `${uniqueName
 export async function install(release: Release): Promise<{ App: App; group: string; v1: Client; v2: Client }> {
   const App = define(release)
   const { mutate } = release
-  const admission: Webhook[] = mutate ? [admissionWebhook({ for: App, mutate }), admissionWebhook({ for: App })] : []
+  const admission: Webhook[] = mutate
+    ? [admissionWebhook({ for: App, mutate: mutate as never }), admissionWebhook({ for: App })]
+    : []
   await cluster.install(App.crd, [App.conversionWebhook, ...admission])
   const client = (version: string) =>
     App.client(cluster.kube, { namespace: 'default', version } as never) as unknown as Client
