@@ -29,9 +29,12 @@ export function conflictRemedy(status: Status | undefined): string {
     if (manager === CLIENT_SIDE_APPLY) {
       return '\nTo take over what kubectl apply deployed, call kube.apply() with the whole manifest and takeOver: true. To change only these fields, pass force: true.'
     }
+    if (manager === 'kubectl' && !isUpdate) {
+      return "\nTo continue from kubectl apply --server-side, pass fieldManager: 'kubectl'. With force: true, the fields that you omit would stay."
+    }
     // Without `fieldManager`, such a write is recorded under the User-Agent, so the name cannot identify this client.
     return isUpdate
-      ? `\n"${manager}" set its fields with a create, update or patch, which conflicts with an apply even from the same client. To overwrite them, pass force: true.`
+      ? `\n"${manager}" set its fields with a create, update or patch, which conflicts with an apply even from the same client. To overwrite them, pass force: true. To leave them as they are, omit them.`
       : `\nTo overwrite the fields of "${manager}", pass force: true. To leave them as they are, omit them.`
   })
   return [...new Set(remedies)].join('')

@@ -6,6 +6,7 @@ import { standardSignal } from '../../lib/signal.ts'
 import { checkOption, ofType } from '../../lib/validate.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { retryWithBackoff } from '../../retry/with-backoff.ts'
+import { withRemedy } from '../explain/remedy.ts'
 import { type KubeError, isNotFound } from '../kube-error.ts'
 import { sessionOptions } from '../transport/call-options.ts'
 import type { CallOptions } from '../transport/kube-request.ts'
@@ -221,9 +222,11 @@ export async function applyManifests(
     !!set && isNamespace(object) && object.metadata!.name === context.namespace
   await runPhase(precedesParent, apply)
   if (set && !dryRun) {
-    await set.begin().catch((error: unknown) => {
+    await set.begin(Boolean(options.namespace)).catch((error: unknown) => {
       // The Namespace's failure explains why the parent could not be created.
-      throw failures.length && isNotFound(error) ? new ApplyError(failures, []) : error
+      if (!isNotFound(error)) throw error
+      if (failures.length) throw new ApplyError(failures, [])
+      throw withRemedy(error, `The ApplySet ${set.description} needs that namespace. Create it, or add it to the input`)
     })
   }
 

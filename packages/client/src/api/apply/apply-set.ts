@@ -11,11 +11,12 @@
 import { digest } from '../../lib/digest.ts'
 import { type Rule, checkOption, isRecord, matching, requireOptions, validateOptions } from '../../lib/validate.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
+import { withRemedy } from '../explain/remedy.ts'
 import { KubeError, badRequest, isConflict, isNotFound } from '../kube-error.ts'
 import type { ResourceClient } from '../resource/resource-client.ts'
 import type { CustomResourceDefinition } from './crd-established.ts'
 import { definedKind, describeObject, groupKindOf, identityOf, isCrd } from './identity.ts'
-import { type ManifestContext, readCurrent, resourceOf, retryIfChanged } from './manifest-context.ts'
+import { type ManifestContext, readCurrent, resourceOf, retryIfChanged, warn } from './manifest-context.ts'
 import { type Manifest, withMetadata } from './manifests.ts'
 
 export const PART_OF = 'applyset.kubernetes.io/part-of'
@@ -94,9 +95,16 @@ export class ApplySet {
   }
 
   /** Adds the input to the recorded scope, and supersedes any call with other objects. */
-  async begin(): Promise<void> {
+  async begin(isNamespaceChosen: boolean): Promise<void> {
     const objects = await this.#resolveNamespaces()
     this.#inputScope = scopeOfObjects(objects)
+    const { namespaces } = this.#inputScope
+    if (!isNamespaceChosen && namespaces.length > 0 && !namespaces.includes(this.#context.namespace)) {
+      warn(
+        this.#context,
+        `the ApplySet ${this.description} is in the default namespace, but its objects are in "${namespaces[0]}". A call for another namespace would prune them; pass the option "namespace"`,
+      )
+    }
     const names = objects.map(identityOf)
     const annotations = { [INPUT_DIGEST]: digest(formatList(names)) }
     await this.#retry(async () => {
@@ -128,7 +136,12 @@ export class ApplySet {
   }
 
   async #read(): Promise<KubeObject | undefined> {
-    const parent = await readCurrent(this.#context, this.#parents, this.#reference.metadata!.name!)
+    const parent = await readCurrent(this.#context, this.#parents, this.#reference.metadata!.name!).catch(
+      (error: unknown) => {
+        const remedy = `The ApplySet is recorded in ${this.description}. Grant access to it, or use applySet: 'configmaps/NAME'`
+        throw withRemedy(error, error instanceof KubeError && error.code === 403 ? remedy : undefined)
+      },
+    )
     const problem = parent && problemOf(parent, this.id)
     if (problem) throw badRequest(`Cannot use ${this.description} as an ApplySet: ${problem}`)
     return parent
@@ -240,7 +253,7 @@ function parseParent({ caller, namespace }: ManifestContext, option: unknown): K
 function checkInput({ caller, namespace }: ManifestContext, parent: KubeObject, manifests: readonly Manifest[]): void {
   if (manifests.length === 0) {
     throw new TypeError(
-      `${caller}: the input has no objects, so "prune" would delete the whole ApplySet; use deleteManifests() for that`,
+      `${caller}: the input has no objects, so "prune" would delete the whole ApplySet; to do that, pass the previous manifests to deleteManifests()`,
     )
   }
   for (const { object, position } of manifests) {

@@ -9,12 +9,18 @@ import { sessionOptions } from '../transport/call-options.ts'
 import { outlastTransientErrors } from '../transport/transient-errors.ts'
 import { ApplyError, forEachManifest } from './apply-manifests.ts'
 import { definedKind, describeObject, groupKindOf, inApplyOrder, isCrd } from './identity.ts'
-import { type ManifestClient, type ManifestContext, readCurrent, withResourceOf } from './manifest-context.ts'
+import {
+  type ManifestClient,
+  type ManifestContext,
+  checkClient,
+  readCurrent,
+  withResourceOf,
+} from './manifest-context.ts'
 import { readManifests } from './manifests.ts'
 
 /** Options of {@link deleteManifests}. `timeoutMs` applies to each request, and to the wait as a whole. */
 export interface DeleteManifestsOptions extends Omit<DeleteOptions, 'preconditions'> {
-  /** For objects without a namespace. Default: the client's, or `default`. */
+  /** For objects without a namespace. Unlike kubectl's `-n`, it does not exclude the others. Default: the client's, or `default`. */
   readonly namespace?: string | undefined
   /**
    * Waits until the deleted objects are gone, which needs the verb `get`. A dry run does not wait.
@@ -56,6 +62,7 @@ export async function deleteManifests<T extends KubeObject>(
   options: DeleteManifestsOptions = {},
 ): Promise<KubeObject[]> {
   const caller = 'deleteManifests'
+  checkClient(caller, kube)
   const { namespace, wait, dryRun, gracePeriodSeconds, propagationPolicy = 'Background', ...call } = options
   sessionOptions(call)
   checkOption(caller, 'namespace', namespace, ofType('string'))

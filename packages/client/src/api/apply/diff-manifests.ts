@@ -7,6 +7,7 @@ import { definedKind, describeObject, groupKindOf, inApplyOrder, isCrd } from '.
 import {
   type ManifestClient,
   type ManifestContext,
+  checkClient,
   readCurrent,
   resourceOf,
   warn,
@@ -62,6 +63,7 @@ export async function diffManifests<T extends KubeObject>(
   input: string | Uint8Array | T | readonly T[],
   options: ApplyOptions = {},
 ): Promise<ManifestDiff[]> {
+  checkClient('diffManifests', kube)
   const { context, fields, manifests, set } = await planApply('diffManifests', kube, input, options)
   // Loaded on demand, so that a bundler keeps the libraries out of the code that every program shares.
   const { unifiedDiff } = await import('./diff-text.ts')

@@ -20,7 +20,9 @@ export interface ManagedFields {
 }
 
 export function managedFieldsOf(object: KubeObject): readonly ManagedFields[] {
-  return (object.metadata as { managedFields?: ManagedFields[] } | undefined)?.managedFields ?? []
+  const { managedFields } = Object(object?.metadata) as { managedFields?: unknown }
+  // A test's stub can return any value.
+  return Array.isArray(managedFields) ? (managedFields.filter(Boolean) as ManagedFields[]) : []
 }
 
 function childKeys(set: FieldSet): string[] {

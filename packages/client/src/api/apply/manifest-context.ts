@@ -27,6 +27,10 @@ export interface ManifestContext {
   readonly namespace: string
 }
 
+export function checkClient(caller: string, client: ManifestClient): void {
+  if (typeof client?.kind !== 'function') throw new TypeError(`${caller}: the first argument must be a KubeClient`)
+}
+
 /** @throws KubeError with code 404 if the server does not serve the object's kind */
 export function resourceOf(
   { client, call, namespace }: ManifestContext,

@@ -3,7 +3,7 @@ import { describeSecret, describeValue } from '../../lib/validate.ts'
 import { copyJson } from '../../protocol/json.ts'
 import type { KubeObject, ObjectMeta } from '../../protocol/kube-types.ts'
 import { mentionsSecret } from '../../protocol/redaction.ts'
-import { MANIFEST_TEXT, MANIFEST_TYPE, objectRemedy } from '../explain/arguments.ts'
+import { MANIFEST_FILES, MANIFEST_TEXT, MANIFEST_TYPE, objectRemedy } from '../explain/arguments.ts'
 import { withRemedy } from '../explain/remedy.ts'
 
 /** An object to apply. */
@@ -47,10 +47,11 @@ function decodeFile(bytes: Uint8Array, caller: string): string {
 
 function flatten(value: unknown, location: string, describe: (value: unknown) => string): KubeObject[] {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) {
-    const error = new TypeError(
-      `${location}: expected an object with apiVersion, kind and metadata.name, got ${describe(value)}`,
-    )
-    throw withRemedy(error, typeof value === 'string' ? MANIFEST_TEXT : undefined)
+    // Unlike a path, the contents of a file may be secret.
+    const isContent = typeof value === 'string' && /[\n={]|: /.test(value)
+    const given = (isContent ? describeSecret : describe)(value)
+    const error = new TypeError(`${location}: expected an object with apiVersion, kind and metadata.name, got ${given}`)
+    throw withRemedy(error, isContent ? MANIFEST_FILES : typeof value === 'string' ? MANIFEST_TEXT : undefined)
   }
   const {
     apiVersion,
@@ -75,7 +76,11 @@ function flatten(value: unknown, location: string, describe: (value: unknown) =>
       throw new TypeError(`${location}: ${field} must be a string, got ${describeValue(text)}; quote it in YAML`)
     }
     if (text || field === 'metadata.namespace') continue
-    const remedy = 'href' in value ? MANIFEST_TEXT : (objectRemedy(value) ?? (metadata?.uid && MANIFEST_TYPE))
+    const remedy = isBytes(value)
+      ? MANIFEST_FILES
+      : 'href' in value
+        ? MANIFEST_TEXT
+        : (objectRemedy(value) ?? (metadata?.uid && MANIFEST_TYPE))
     throw withRemedy(new TypeError(`${location}: ${field} is missing`), remedy)
   }
   return [value]

@@ -24,7 +24,8 @@ const TOOLING = 'applyset.kubernetes.io/tooling'
 async function setUp(first: KubeObject[] = [A, B]) {
   const world = setUpDeployment()
   const { kube, other, run, sent, stored } = world
-  const apply = (objects: KubeObject[], options?: ApplyOptions) => kube.apply(objects, { prune, ...options })
+  const apply = (objects: KubeObject[], options?: ApplyOptions) =>
+    kube.apply(objects, { prune, namespace: 'default', ...options })
   const [member] = await run(apply(first))
   sent.length = 0
   return {
@@ -39,6 +40,15 @@ async function setUp(first: KubeObject[] = [A, B]) {
 }
 
 describe('prune', () => {
+  it('warns if the objects of a set in the default namespace are all elsewhere', async () => {
+    const { kube, run, warnings } = setUpDeployment()
+    const objects = [{ ...A, metadata: { name: 'a', namespace: 'kube-public' } }]
+    await run(kube.apply(objects, { prune, namespace: 'default' }))
+    expect(warnings).toEqual([])
+    await run(kube.apply(objects, { prune }))
+    expect(warnings).toEqual([expect.stringContaining('pass the option "namespace"')])
+  })
+
   it('deletes the omitted members, and no other object', async () => {
     const { apply, run, other, deletions, warnings } = await setUp()
     await run(other.apply(configMap('plain')))

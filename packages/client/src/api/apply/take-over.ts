@@ -187,7 +187,7 @@ function ownsLastApplied(entry: ManagedFields | undefined): boolean {
 }
 
 function fieldsOf(entries: readonly ManagedFields[]): FieldSet {
-  return entries.map(({ fieldsV1 = {} }) => fieldsV1).reduce(union, {})
+  return entries.map(({ fieldsV1 }) => fieldsV1 ?? {}).reduce(union, {})
 }
 
 function conflictsOf(error: unknown): FieldConflict[] {

@@ -14,7 +14,9 @@ export const EXEC_ARGUMENTS =
   "Pass the container as an option, as in execInPod(pods, 'web', ['ls'], { container: 'app' })"
 
 export const MANIFEST_TEXT =
-  "apply() takes the text of a manifest, not its path or URL. Read it first, as in kube.apply(await readFile(path, 'utf8'))"
+  "This call takes the text of a manifest, not its path or URL. Read it first, as in kube.apply(await readFile(path, 'utf8'))"
+
+export const MANIFEST_FILES = "To pass the contents of several files, join their texts with '\\n---\\n'"
 
 export const MANIFEST_TYPE =
   "client-node omits apiVersion and kind from the items of a list. Add both, or call a resource's apply(object)"

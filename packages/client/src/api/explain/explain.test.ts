@@ -2,7 +2,16 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { openResponse, statusResponse, stubClient } from '../../../test/stub-client.ts'
 import { startTableServer } from '../../../test/table-server.ts'
-import { Informer, KubeCache, KubeClient, execInPod, matchLabels, podLogs } from '../../index.ts'
+import {
+  Informer,
+  KubeCache,
+  KubeClient,
+  deleteManifests,
+  diffManifests,
+  execInPod,
+  matchLabels,
+  podLogs,
+} from '../../index.ts'
 import { connect } from '../../node.ts'
 
 const server = startTableServer()
@@ -61,6 +70,11 @@ it.each<[string, () => unknown]>([
   ['did you mean "labelSelector"?', () => pods.list({ labels: 'a=b' }).all()],
   ['the options are container, previous', () => podLogs(pods, name, { unheardOf: 1 } as never)],
   ['its options are resourceVersion, metadataOnly, signal', () => pods.get(name, { limit: 1 })],
+  ['did you mean "takeOver"?', () => kube.apply(body, { takeover: true })],
+  ['prune: { applySet }', () => kube.apply(body, { applySet: 'a' })],
+  ['only kube.apply()', () => maps.apply(body, { takeOver: true })],
+  ['must be a KubeClient', () => deleteManifests(maps, [])],
+  ['must be a KubeClient', () => diffManifests([] as never, [])],
   ['call watch() on the resource', () => pods.list({ watch: true }).all()],
   ['Pass the container as an option', () => podLogs(pods, name, 'app' as never)],
   ['Pass the container as an option', () => execInPod(pods, name, 'app' as never, ['ls'] as never)],
@@ -201,6 +215,15 @@ it('a list of an unknown resource in all namespaces sends no further request', a
   await expect(stub.kube.resource('example.com/v1', 'widgets').list().all()).rejects.toThrow('its CRD is installed')
   expect(stub.requests).toHaveLength(1)
 })
+
+it.each([[['data:\n  password: aHVudGVyMg==\nkind: Secret\n']], ['PASSWORD=aHVudGVyMg']])(
+  'apply() does not quote the contents of a file that it cannot use: %#',
+  async (input) => {
+    const { message } = await failureOf(() => kube.apply(input))
+    expect(message).toContain('join their texts')
+    expect(message).not.toContain('aHVudGVyMg')
+  },
+)
 
 describe('calls that do nothing', () => {
   const setUp = () => {

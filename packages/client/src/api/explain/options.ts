@@ -41,6 +41,7 @@ const HABITS: Readonly<Record<string, string>> = {
   0: 'options must be an object, not a string or an array. To select a namespace, call .in(). To select objects, pass { labelSelector }',
   allNamespaces: "call .in('') on the resource",
   apiVersion: MISPLACED_OBJECT,
+  applySet: 'pass prune: { applySet } to kube.apply()',
   body: 'pass an object or a patch as an argument, and the fields of DeleteOptions directly as options',
   headers: 'pass headers to connect() or new KubeClient(). The Content-Type of a patch follows from its type argument',
   kind: MISPLACED_OBJECT,
@@ -48,6 +49,8 @@ const HABITS: Readonly<Record<string, string>> = {
   name: 'pass the name as the first argument, or select it with fieldSelector: "metadata.name=…"',
   orphanDependents: 'use propagationPolicy: "Orphan"',
   pretty: 'omit it, because it only changes the whitespace of the response',
+  prune: 'only kube.apply() and diffManifests() accept it',
+  takeOver: 'only kube.apply() and diffManifests() accept it',
   watch: 'call watch() on the resource, or use an Informer',
 }
 
@@ -57,7 +60,8 @@ export function callOptionRemedy(name: string, value: unknown, request: RequestI
   const key = [request?.subresource, request?.verb].find((each = '') => Object.hasOwn(methods, each))
   if (key) return optionRemedy(name, value, [...methods[key]!, ...ANY_CALL])
   // `kind()` and `apply()` check their options before they have a request.
-  const closest = closestName(name, [...ANY_CALL, 'namespace', ...Object.values(methods).flat()])
+  if (Object.hasOwn(HABITS, name)) return HABITS[name]!
+  const closest = closestName(name, [...ANY_CALL, 'namespace', 'takeOver', 'prune', ...Object.values(methods).flat()])
   return closest ? optionRemedy(name, value, [closest]) : "remove it, or see the method's doc comment for its options"
 }
 

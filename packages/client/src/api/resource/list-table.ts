@@ -9,7 +9,7 @@ import { ShardFilter } from './shard-filter.ts'
 /** Options of {@link listTable}. */
 export interface ListTableOptions extends Omit<ListOptions, 'metadataOnly'> {
   /**
-   * How much of its object each row has.
+   * How much of its object each row has. A Secret's metadata can have its values, in kubectl's last-applied annotation.
    *
    * @default 'Metadata'
    */

@@ -115,11 +115,11 @@ describe.each([
     return { ...stub, controller, waiting }
   }
 
-  it("an abort ends the wait at once, with the signal's reason", async () => {
+  it("an abort ends the wait at once, with the wait's error", async () => {
     const { controller, clock, waiting } = await startReading()
     controller.abort(new Error('Cancelled'))
     await clock.step(0)
-    expect(waiting.state).toBe('Cancelled')
+    expect(waiting.state).toBe(message)
     expect(clock.pendingTimers).toBe(0)
   })
 
@@ -141,7 +141,7 @@ it('explains concurrent waits separately, and an abort ends only its own', async
   controller.abort(new Error('Cancelled'))
   for (const respond of responses) respond()
   await clock.step(0)
-  expect(aborted!.state).toBe('Cancelled')
+  expect(aborted!.state).toBe('Job default/a failed (Failed=True)')
   expect(other!.state).toBe('Job default/a failed (Failed=True). Pod default/p: container c is waiting: Stuck')
 })
 

@@ -92,7 +92,7 @@ export class ObjectWait<T extends KubeObject> {
     const object = this.#lastSeen?.object
     if (!object || signal?.aborted) return error
     const cause = await findCause(this.#resource, object, signal)
-    signal?.throwIfAborted()
+    // An abort ends the reads at once, but the wait has failed before it.
     if (!cause) return error
     const message = `${error.message}. ${cause}`
     // The message of a DOMException is read-only.

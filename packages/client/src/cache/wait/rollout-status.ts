@@ -41,7 +41,7 @@ export function rolloutStatusOf(resource: string): (workload: RolloutObject) => 
   const statusOf = STATUS_BY_RESOURCE.get(resource)
   if (!statusOf) {
     throw new TypeError(
-      `waitForRollout: expected deployments, statefulsets or daemonsets, got ${resource}; use waitForCondition`,
+      `waitForRollout: expected deployments, statefulsets or daemonsets, got ${resource}; use waitForCondition, or waitForJob for a Job`,
     )
   }
   return (workload) => {
