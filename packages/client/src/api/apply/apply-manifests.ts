@@ -13,7 +13,7 @@ import type { CallOptions } from '../transport/kube-request.ts'
 import { ApplySet } from './apply-set.ts'
 import { type CustomResourceDefinition, waitUntilEstablished } from './crd-established.ts'
 import { definedKind, describeObject, groupKindOf, isCrd, isNamespace } from './identity.ts'
-import { type ManifestClient, type ManifestContext, withResourceOf } from './manifest-context.ts'
+import { type ManifestClient, type ManifestContext, warnOfDeletions, withResourceOf } from './manifest-context.ts'
 import { type Manifest, readManifests } from './manifests.ts'
 import { prune } from './prune.ts'
 import { type FieldOptions, applyObject, warnOfKubectlFields } from './take-over.ts'
@@ -37,7 +37,7 @@ export interface ApplyOptions extends CallOptions {
    *
    * It reads each object first, so it needs the verb `get`. A dry run has to validate the object with both its old and
    * its new fields. It therefore fails if they exclude each other, such as `value` and `valueFrom`, although the real
-   * call succeeds.
+   * call succeeds. `diffManifests` then shows the manifest as written.
    *
    * @default false
    */
@@ -52,8 +52,8 @@ export interface ApplyOptions extends CallOptions {
    * - Nothing is deleted unless every object was applied. The first failed deletion ends the call with its error.
    * - Deleting a Namespace or a CRD also deletes its objects, including those outside the set. The client does not wait
    *   for finalizers.
-   * - It keeps a Namespace or CRD that the input or the parent still needs, and an object with an owner reference to
-   *   anything but the parent. Each causes a warning.
+   * - It keeps a Namespace or CRD that the input, the parent or a kept member still needs, the owner of an applied object,
+   *   and an object with an owner reference to anything but the parent. Each causes a warning.
    * - Calls with different objects should not overlap. If they do, the call that started first fails with a conflict.
    *   It may have overwritten objects of the other call, or deleted one, so apply the right manifest again.
    *
@@ -237,6 +237,8 @@ export async function applyManifests(
 
   const stored = manifests.flatMap((manifest) => applied.get(manifest) ?? [])
   warnOfKubectlFields(context, stored, fields)
+  // Only for a deployment, because a controller may well apply to an object that is being finalized.
+  if (set || fields.takeOver) warnOfDeletions(context, stored)
   if (failures.length) {
     // After an overlapping call, this records the applied kinds again. Its own error would hide the failures.
     if (!dryRun) await set?.assertCurrent().catch(() => signal?.throwIfAborted())

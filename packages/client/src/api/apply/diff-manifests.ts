@@ -11,12 +11,13 @@ import {
   readCurrent,
   resourceOf,
   warn,
+  warnOfDeletions,
   withResourceOf,
 } from './manifest-context.ts'
 import { type Manifest, withMetadata } from './manifests.ts'
 import { maskSecret } from './mask-secrets.ts'
 import { Pruner } from './prune.ts'
-import { type FieldOptions, applyObject, warnOfKubectlFields } from './take-over.ts'
+import { type FieldOptions, applyObject, kubectlEntries, warnOfKubectlFields } from './take-over.ts'
 
 /** The change that `kube.apply()` would make to one object. */
 export interface ManifestDiff {
@@ -44,7 +45,8 @@ const MAX_ATTEMPTS = 4
  * `managedFields`, `resourceVersion` and `generation`.
  *
  * The server cannot check an object that needs a new Namespace, CRD or other object from the same input. Its diff then
- * shows the manifest as written. So does that of a custom resource that only its changed CRD may accept, with a warning.
+ * shows the manifest as written. So does that of a custom resource that only its changed CRD may accept, and that of an
+ * object whose new fields exclude the old ones that `takeOver` would remove. Both cause a warning.
  *
  * The values of a Secret appear as `***`, or as `*** (before)` and `*** (after)` if they change. The same applies to its
  * annotations that hold a copy of the manifest, such as `last-applied-configuration`.
@@ -86,12 +88,16 @@ export async function diffManifests<T extends KubeObject>(
     }
   })
   const failures = await forEachManifest(context, [...blocked.keys()], async (manifest) => {
-    diffs.set(manifest, toDiff(await predict(context, manifest.object, blocked.get(manifest), [...diffs.values()])))
+    diffs.set(
+      manifest,
+      toDiff(await predict(context, manifest.object, blocked.get(manifest), [...diffs.values()], fields)),
+    )
   })
 
   const results = manifests.flatMap((manifest) => diffs.get(manifest) ?? [])
   const objects = results.map(({ object }) => object)
   warnOfKubectlFields(context, objects, fields)
+  warnOfDeletions(context, objects)
   if (failures.length) throw new ApplyError(failures, objects, 'would not be applied')
   const pruned = set ? await new Pruner(context, set, objects).find() : []
   return [...results, ...pruned.map(({ object }) => toDiff({ live: object }))]
@@ -109,12 +115,13 @@ function dryRun(context: ManifestContext, object: KubeObject, fields: FieldOptio
   })
 }
 
-/** Predicts the change without the server, if another object of the input explains why the dry run failed. */
+/** Predicts the change without the server, if another object of the input or a takeover explains why the dry run failed. */
 async function predict(
   context: ManifestContext,
   object: KubeObject,
   error: unknown,
   others: readonly ManifestDiff[],
+  { takeOver }: FieldOptions,
 ): Promise<Change> {
   if (!(error instanceof KubeError) || isConflict(error)) throw error
   const crd = others.find((other) => isCrd(other.object) && definedKind(other.object) === groupKindOf(object))
@@ -126,10 +133,16 @@ async function predict(
     warn(context, `the diff of ${describeObject(written)} is unchecked, because its CRD changes too: ${error.message}`)
     return { live, merged: live ? overlay(live, written) : written }
   }
-  if (!others.some((other) => other.action === 'create' && reportsMissing(error, other.object))) throw error
+  const needsOther = others.some((other) => other.action === 'create' && reportsMissing(error, other.object))
+  if (!needsOther && !(takeOver && error.code === 422)) throw error
   const resource = await resourceOf(context, object)
   const written = inNamespace(object, resource.namespace)
   const live = await readCurrent(context, resource, object.metadata!.name!)
+  if (!needsOther) {
+    if (!live || kubectlEntries(live).length === 0) throw error
+    const reason = "a dry run still has kubectl's old fields"
+    warn(context, `the diff of ${describeObject(written)} is unchecked, because ${reason}: ${error.message}`)
+  }
   return { live, merged: live ? overlay(live, written) : written }
 }
 

@@ -57,7 +57,10 @@ export function overlaps(first: FieldSet, second: FieldSet): boolean {
 export function removeFields(value: unknown, dropped: FieldSet, kept: FieldSet | undefined): void {
   for (const key of childKeys(dropped)) {
     const place = locate(value, key)
-    if (place === undefined) continue
+    // A field that is owned as a whole may have other parts in the API version of `dropped`.
+    const isKeptWhole =
+      key.startsWith('f:') && kept?.[key] && childKeys(kept[key]).length === 0 && !isMember(dropped[key])
+    if (place === undefined || isKeptWhole) continue
     // Owning a part of a field keeps the field, but owning a part of a list item does not keep the item.
     const isKept = key.startsWith('f:') ? !!kept?.[key] : isMember(kept?.[key])
     const container = value as Record<string | number, unknown>

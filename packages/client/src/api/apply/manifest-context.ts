@@ -4,6 +4,7 @@ import { warnOnce } from '../../session/warnings.ts'
 import { isNotFound, isUnknownPath } from '../kube-error.ts'
 import type { ResourceClient } from '../resource/resource-client.ts'
 import type { CallOptions, KubeSender } from '../transport/kube-request.ts'
+import { describeObject } from './identity.ts'
 
 /** The part of a `KubeClient` that is used. */
 export interface ManifestClient extends KubeSender {
@@ -90,6 +91,13 @@ export function retryIfChanged<T>(
     initialMs: 10,
     delayAfter: (error, backoffMs) => (hasChanged(error) && ++attempts < MAX_ATTEMPTS ? backoffMs : undefined),
   })
+}
+
+/** An apply does not stop a deletion that is waiting for a finalizer. */
+export function warnOfDeletions(context: ManifestContext, applied: readonly KubeObject[]): void {
+  for (const object of applied.filter((each) => each?.metadata?.deletionTimestamp)) {
+    warn(context, `${describeObject(object)} is being deleted; apply it again when it is gone`)
+  }
 }
 
 /** Logs a warning once, even if a diff precedes the apply or a reconciler repeats it. */

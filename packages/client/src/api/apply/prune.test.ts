@@ -40,6 +40,14 @@ async function setUp(first: KubeObject[] = [A, B]) {
 }
 
 describe('prune', () => {
+  it('warns of an applied member that an earlier call is still deleting', async () => {
+    const finalized = configMap('b', { finalizers: ['example.com/a'] })
+    const { apply, run, warnings } = await setUp([A, finalized])
+    await run(apply([A]))
+    await run(apply([A, finalized]))
+    expect(warnings).toEqual([expect.stringContaining('ConfigMap default/b is being deleted')])
+  })
+
   it('warns if the objects of a set in the default namespace are all elsewhere', async () => {
     const { kube, run, warnings } = setUpDeployment()
     const objects = [{ ...A, metadata: { name: 'a', namespace: 'kube-public' } }]
@@ -127,7 +135,27 @@ describe('prune', () => {
   })
 })
 
+const ownedBy = (uid: string, name: string) => ({
+  metadata: { ownerReferences: [{ apiVersion: 'v1', kind: 'ConfigMap', name, uid }] },
+})
+
 describe('prune keeps', () => {
+  it('the owner of an applied object', async () => {
+    const { apply, run, maps, stored, deletions, warnings } = await setUp()
+    await run(maps.patch('a', ownedBy((await stored('configmaps', 'b')).metadata.uid, 'b')))
+    await run(apply([A]))
+    expect(deletions()).toEqual([])
+    expect(warnings).toEqual([expect.stringContaining('it owns an object of the input')])
+  })
+
+  it('the Namespace of a member that it keeps', async () => {
+    const { apply, run, maps, deletions } = await setUp([A, namespace('x'), configMap('b', { namespace: 'x' })])
+    const owner = await run(maps.in('x').create(configMap('owner')))
+    await run(maps.in('x').patch('b', ownedBy(owner.metadata!.uid!, 'owner')))
+    await run(apply([A]))
+    expect(deletions()).toEqual([])
+  })
+
   it('an object whose apiVersion has changed', async () => {
     const crd = widgetCrd({ versions: ['v1', 'v2'] })
     const { apply, run, deletions } = await setUp([crd, widget('v2')])
@@ -236,12 +264,12 @@ describe('while pruning', () => {
     expect((await failure(apply([A]))).message).toContain('annotations of Secret default/shop')
   })
 
-  it('a kind that is no longer served is forgotten, with a warning', async () => {
+  it('a kind that is no longer served is remembered, with a warning', async () => {
     const { apply, run, other, warnings, recorded } = await setUp([A, widgetCrd(), widget()])
     await run(deleteManifests(other, [widgetCrd()], { wait: true }))
     await run(apply([A]))
-    expect(warnings).toEqual([expect.stringMatching(/Widget.example.com.*no longer serves/)])
-    expect((await recorded())[KINDS]).toBe('ConfigMap')
+    expect(warnings).toEqual([expect.stringMatching(/Widget.example.com.*does not serve/)])
+    expect((await recorded())[KINDS]).toBe('ConfigMap,Widget.example.com')
   })
 
   it('a kind whose discovery fails is left for the next call', async () => {

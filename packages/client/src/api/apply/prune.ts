@@ -18,6 +18,8 @@ import { managedFieldsOf } from './managed-fields.ts'
 import { type ManifestContext, readCurrent, retryIfChanged, warn } from './manifest-context.ts'
 
 const PAGE_SIZE = 500
+/** A CRD that is not served at the moment still has its objects, so its kind is not forgotten. */
+const UNSERVED = "the server does not serve that kind; if it is gone for good, remove it from the parent's annotations"
 
 interface Member {
   readonly resource: ResourceClient
@@ -43,20 +45,25 @@ export class Pruner {
   readonly #applied: Scope
   /** The uids and names of the applied objects. */
   readonly #identities: ReadonlySet<string | undefined>
-  /** Where omitted members stay, or may have been missed. */
-  #kept: Scope = { kinds: [], namespaces: [] }
+  /** The uids of the applied objects' owners. */
+  readonly #owners: ReadonlySet<string | undefined>
+  /** Where omitted members stay. */
+  #keptMembers: Scope = { kinds: [], namespaces: [] }
+  /** Where members may have been missed. */
+  #skipped: Scope = { kinds: [], namespaces: [] }
 
   constructor(context: ManifestContext, set: ApplySet, applied: readonly KubeObject[]) {
     this.#context = context
     this.#set = set
     this.#applied = scopeOfObjects(applied)
+    this.#owners = new Set(applied.flatMap(({ metadata }) => metadata?.ownerReferences?.map(({ uid }) => uid) ?? []))
     // The uid identifies an object that two API groups serve. The name identifies one that has been recreated since.
     this.#identities = new Set(applied.flatMap((object) => [object.metadata?.uid, identityOf(object)]))
   }
 
   /** The scope that the next call has to search. */
   get remaining(): Scope {
-    return joinScopes(this.#applied, this.#kept)
+    return [this.#keptMembers, this.#skipped].reduce(joinScopes, this.#applied)
   }
 
   /** Returns the members to delete, with CRDs and then Namespaces last. */
@@ -108,7 +115,7 @@ export class Pruner {
       const failure = failures.find(({ apiVersion }) => groupKindOf({ apiVersion, kind: kind.split('.')[0]! }) === kind)
       if (failure) this.#skip(kind, failure.error)
       else if (this.#applied.kinds.includes(kind)) this.#skip(kind, 'discovery does not list that kind yet')
-      else this.#warn(kind, 'the server no longer serves that kind')
+      else this.#skip(kind, UNSERVED)
       return []
     }
     let members: Member[] = []
@@ -141,24 +148,25 @@ export class Pruner {
   }
 
   #reasonToKeep(object: KubeObject): string | undefined {
-    const { name, ownerReferences } = object.metadata!
+    const { name, uid: own, ownerReferences } = object.metadata!
+    if (this.#owners.has(own)) return 'it owns an object of the input, which would be deleted too'
     const owner = ownerReferences?.find(({ uid }) => uid !== this.#set.parentUid)
     if (owner) return `it belongs to ${owner.kind} ${owner.name}`
-    const { kinds, namespaces } = this.#applied
+    const { kinds, namespaces } = joinScopes(this.#applied, this.#keptMembers)
     if (isNamespace(object) && name === this.#context.namespace) return "it contains the set's parent"
     const isNeeded = isNamespace(object)
       ? namespaces.includes(name!)
       : isCrd(object) && kinds.includes(definedKind(object))
-    return isNeeded ? 'that would delete objects of the input' : undefined
+    return isNeeded ? 'that would delete objects of the input, or members that are kept' : undefined
   }
 
   #keep(object: KubeObject, reason: string): void {
-    this.#kept = joinScopes(this.#kept, scopeOfObjects([object]))
+    this.#keptMembers = joinScopes(this.#keptMembers, scopeOfObjects([object]))
     this.#warn(describeObject(object), reason)
   }
 
   #skip(kind: string, error: unknown): void {
-    this.#kept = joinScopes(this.#kept, { kinds: [kind], namespaces: this.#set.previousScope.namespaces })
+    this.#skipped = joinScopes(this.#skipped, { kinds: [kind], namespaces: this.#set.previousScope.namespaces })
     this.#warn(kind, `${messageOf(error)}. The next call will try again`)
   }
 

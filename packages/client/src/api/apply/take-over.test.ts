@@ -10,6 +10,7 @@ import {
 import { statusResponse } from '../../../test/stub-client.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { isConflict } from '../kube-error.ts'
+import { diffManifests } from './diff-manifests.ts'
 
 const KEPT = { name: 'KEPT', value: '1' }
 const OLD = deployment({ env: [KEPT, { name: 'REMOVED', value: '1' }], imagePullPolicy: 'Never' }, { replicas: 2 })
@@ -122,6 +123,29 @@ describe('takeOver', () => {
     const env = [{ name: 'KEPT', valueFrom: { secretKeyRef: { name: 's', key: 'k' } } }]
     await run(kube.apply(deployment({ env }), { takeOver }))
     expect(containerOf(await web()).env).toEqual(env)
+  })
+
+  it('shows such a replacement in a diff, which the server cannot check', async () => {
+    const { kube, run, warnings } = await setUp()
+    const env = [{ name: 'KEPT', valueFrom: { secretKeyRef: { name: 's', key: 'k' } } }]
+    const [change] = await run(diffManifests(kube, deployment({ env }), { takeOver }))
+    expect(change).toMatchObject({ action: 'update', diff: expect.stringContaining('secretKeyRef') })
+    expect(warnings).toEqual([expect.stringContaining('is unchecked')])
+  })
+
+  it('leaves the fields with kubectl if the server rejects the manifest', async () => {
+    const { kube, failure, web } = await setUp()
+    await failure(kube.apply(deployment({}, { replicas: -1 }), { takeOver }))
+    expect(managersOf(await web())).toEqual(['kubectl-client-side-apply'])
+  })
+
+  it.each([{}, { dryRun: 'All' as const }])('keeps an annotation that has no manager, with %o', async (options) => {
+    const { kube, run, web, deployments } = await setUp()
+    const { managedFields } = (await web()).metadata
+    await run(deployments.patch('web', { metadata: { annotations: { injected: 'yes' } } }))
+    await run(deployments.patch('web', { metadata: { managedFields } }))
+    const [applied] = await run(kube.apply(NEW, { takeOver, ...options }))
+    expect(applied!.metadata!.annotations).toEqual({ injected: 'yes' })
   })
 
   it('creates a missing object', async () => {

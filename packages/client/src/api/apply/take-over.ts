@@ -9,7 +9,7 @@
  *
  * Steps 2 and 3 have a resourceVersion precondition, so they never overwrite a change that step 1 has not seen. The
  * annotation stays until step 3, so the next call completes an interrupted one. kubectl applies before and after step 2
- * instead, which rolls a Deployment out twice.
+ * instead, which rolls a Deployment out twice. If the server rejects step 3, step 2 is undone.
  */
 import { CLIENT_SIDE_APPLY, type FieldConflict, fieldConflicts } from '../../protocol/field-conflicts.ts'
 import { copyJson } from '../../protocol/json.ts'
@@ -61,23 +61,59 @@ async function takeOver(
 ): Promise<KubeObject> {
   const { fieldManager, dryRun } = options
   const name = object.metadata!.name!
-  let live = await readCurrent(context, resource, name)
+  const live = await readCurrent(context, resource, name)
   const entries = live ? kubectlEntries(live) : []
   const isInterrupted = !!live && ownsLastApplied(applyEntry(live, fieldManager))
   if (!live || (entries.length === 0 && !isInterrupted)) return sendApply(context, resource, object, options)
 
   await checkConflicts(context, resource, object, entries, options)
-  if (entries.length > 0 && !dryRun) {
-    const patch = [
-      { op: 'replace', path: '/metadata/managedFields', value: migrate(live, entries, fieldManager) },
-      // Unlike a failed `test` operation, an outdated version is reported as a conflict.
-      { op: 'replace', path: '/metadata/resourceVersion', value: live.metadata!.resourceVersion },
-    ]
-    live = await resource.patch(name, patch, 'json', { ...context.call, fieldManager })
+  const forceOver = ({ metadata }: KubeObject): Promise<KubeObject> => {
+    const guarded = withMetadata(object, { ...object.metadata, resourceVersion: metadata!.resourceVersion! })
+    return sendApply(context, resource, guarded, { ...options, force: true })
   }
-  const guarded = withMetadata(object, { ...object.metadata, resourceVersion: live.metadata!.resourceVersion! })
-  const applied = await sendApply(context, resource, guarded, { ...options, force: true })
-  return entries.length > 0 && dryRun ? previewRemovals(context, resource, object, applied, entries) : applied
+  if (entries.length === 0) return forceOver(live)
+  if (dryRun) return previewRemovals(context, resource, object, await forceOver(live), entries)
+
+  const setManagers = ({ metadata }: KubeObject, value: readonly ManagedFields[]): Promise<KubeObject> => {
+    const patch = [
+      { op: 'replace', path: '/metadata/managedFields', value },
+      // Unlike a failed `test` operation, an outdated version is reported as a conflict.
+      { op: 'replace', path: '/metadata/resourceVersion', value: metadata!.resourceVersion },
+    ]
+    return resource.patch(name, patch, 'json', { ...context.call, fieldManager })
+  }
+  const migrated = await setManagers(live, [
+    ...migrate(live, entries, fieldManager),
+    ...unownedAnnotations(live, object),
+  ])
+  try {
+    return await forceOver(migrated)
+  } catch (error) {
+    // Otherwise a later apply of only some fields would remove kubectl's. The apply's error matters more than this patch's.
+    const isRejected = error instanceof KubeError && [400, 403, 422].includes(error.code)
+    if (isRejected) await setManagers(migrated, managedFieldsOf(live)).catch(() => {})
+    throw error
+  }
+}
+
+/**
+ * An annotation that admission has added has no manager, so it would be removed together with kubectl's. Returns an entry
+ * for such annotations, under the server's own name for the owner of untracked fields.
+ */
+function unownedAnnotations(live: KubeObject, object: KubeObject): ManagedFields[] {
+  const owned = fieldsOf(managedFieldsOf(live))['f:metadata']?.['f:annotations'] ?? {}
+  const keys = Object.keys(live.metadata!.annotations ?? {}).filter(
+    (key) => key !== LAST_APPLIED && !owned[`f:${key}`] && object.metadata!.annotations?.[key] === undefined,
+  )
+  if (keys.length === 0) return []
+  const fieldsV1 = { 'f:metadata': { 'f:annotations': Object.fromEntries(keys.map((key) => [`f:${key}`, {}])) } }
+  const entry = {
+    manager: 'before-first-apply',
+    operation: 'Update',
+    apiVersion: live.apiVersion!,
+    fieldsType: 'FieldsV1',
+  }
+  return [{ ...entry, fieldsV1 }]
 }
 
 /** Throws the conflicts that taking over does not resolve. */
@@ -119,7 +155,7 @@ function previewRemovals(
 ): Promise<KubeObject> {
   const all = managedFieldsOf(applied)
   const dropped = all.filter((entry) => isUpdate(entry) && entries.some(({ manager }) => manager === entry.manager))
-  const kept = all.filter((entry) => !dropped.includes(entry))
+  const kept = [...all.filter((entry) => !dropped.includes(entry)), ...unownedAnnotations(applied, object)]
   const preview: Record<string, unknown> = { ...copyJson(applied) }
   removeFields(preview, fieldsOf(dropped), fieldsOf(kept))
   // The server converts a Secret's `stringData` to `data`, whose keys our manager therefore does not own.
@@ -166,7 +202,7 @@ export function warnOfKubectlFields(
 }
 
 /** The entries of client-side applies. With `--field-manager`, only the annotation identifies them. */
-function kubectlEntries(object: KubeObject): ManagedFields[] {
+export function kubectlEntries(object: KubeObject): ManagedFields[] {
   const updates = managedFieldsOf(object).filter(isUpdate)
   const managers = new Set([CLIENT_SIDE_APPLY, ...updates.filter(ownsLastApplied).map(({ manager }) => manager)])
   return updates.filter(({ manager }) => managers.has(manager))
