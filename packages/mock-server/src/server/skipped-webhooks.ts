@@ -20,11 +20,8 @@ export class SkippedWebhooks {
 
 function configuresWebhook({ kind }: Resource, object: KubeObject): boolean {
   if (kind.endsWith('WebhookConfiguration')) return listAt(object, 'webhooks').length > 0
-  const spec = fieldsAt(object, 'spec')
   return (
     kind === 'CustomResourceDefinition' &&
-    // A single version is never converted.
-    listAt(spec, 'versions').length > 1 &&
-    stringAt(fieldsAt(spec, 'conversion'), 'strategy') === 'Webhook'
+    stringAt(fieldsAt(fieldsAt(object, 'spec'), 'conversion'), 'strategy') === 'Webhook'
   )
 }
