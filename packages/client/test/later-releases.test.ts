@@ -67,6 +67,25 @@ test('a new storage version gets the field that was saved for a third version', 
   expect((await client('v3').get('a')).spec).toEqual(spec)
 })
 
+test('a saved value whose item is unclear does not fail the lists of a new storage version', async () => {
+  const item = z.object({ host: image, port: z.int() })
+  const release: Release = {
+    v1: { to: z.array(item) },
+    v2: { to: z.array(item.extend({ token: optional })) },
+    to: ({ to }) => ({ to: to.map(({ host, port }: Spec) => ({ host, port })) }),
+    from: same,
+  }
+  const { group, v1, v2 } = await install(release)
+  await v2.create({ metadata, spec: { to: ['a', 'b'].map((host) => ({ host, port: 1, token: host })) } })
+  const to = [
+    { host: 'b', port: 2 },
+    { host: 'c', port: 1 },
+  ]
+  await v1.patch('a', { spec: { to } })
+  const next = await install({ ...release, group, storage: 'v2' })
+  expect((await next.v2.list().all()).items).toMatchObject([{ spec: { to } }])
+})
+
 describe('migrateStorage', () => {
   test('lists and migrates an object with a field that only the old version has, and warns of it', async () => {
     const release = { ...withTier, v2: { image } }

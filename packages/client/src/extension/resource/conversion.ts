@@ -160,8 +160,8 @@ async function convertStep(
   to: NamedSide,
   { report, isToStorage, keepsWrongTypes }: StepOptions,
 ): Promise<KubeObject> {
-  const complain = (error: Error): void => {
-    if (isToStorage) throw error
+  const complain = (error: Error, mayFail: boolean): void => {
+    if (isToStorage && mayFail) throw error
     report(error)
   }
   const source = withoutSaved(withoutNulls({ metadata: {}, ...given }, from.schema) as KubeObject, from.savedAs)
@@ -171,9 +171,7 @@ async function convertStep(
   const show = async (object: KubeObject): Promise<KubeObject> =>
     withoutNulls(await convertBack(object), from.schema) as KubeObject
 
-  let result = await convertToFit(withoutSaved(source, to.savedAs), from, to, (error, isHarmless) =>
-    (isHarmless ? report : complain)(error),
-  )
+  let result = await convertToFit(withoutSaved(source, to.savedAs), from, to, complain)
   for (const name of to.savedAs) {
     result = await restore(result, source, { ...to, name }, { convertBack: show, complain, keepsWrongTypes })
   }
@@ -185,7 +183,7 @@ async function convertStep(
   const onDropped = (names: string): void =>
     report(new Error(`a round trip through ${to.name} changes ${names}, whose original is too large to save`))
   try {
-    return save(result, original, back, from, onDropped)
+    return save(result, original, back, from, { isStored: isToStorage, onDropped })
   } catch (error) {
     if (isToStorage) throw error
     return markUnsaved(result, from, messageOf(error))
@@ -196,7 +194,7 @@ async function convertToFit(
   given: KubeObject,
   from: NamedSide,
   to: NamedSide,
-  onMisfit: (error: Error, isHarmless: boolean) => void,
+  onMisfit: (error: Error, mayFail: boolean) => void,
 ): Promise<KubeObject> {
   const source = withoutNulls(given, from.schema) as KubeObject
   let result = await convertIncomplete(source, from, to)
@@ -207,7 +205,7 @@ async function convertToFit(
     // A function that copies the other fields, as with `...rest`, also copies one that only its source has.
     const isCopy = !misfit.type && deepEqual(valueAt(result, misfit.path), valueAt(source, misfit.path))
     const isHarmless = isCopy && (!lacksRequired(result, to) || lacksRequired(source, from))
-    onMisfit(new TypeError(`${problem}; convert that field, or leave it out`), isHarmless)
+    onMisfit(new TypeError(`${problem}; convert that field, or leave it out`), !isHarmless)
     // The server would drop the field, so the round trip must count it as lost.
     if (!misfit.type) result = withValue(result, misfit.path, undefined)
   }

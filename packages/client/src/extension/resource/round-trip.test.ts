@@ -91,6 +91,24 @@ describe('format 1', () => {
     expect(await convert(sample, 'v1')).toEqual(original)
   })
 
+  const stored = app(
+    'v1',
+    { seconds: 60 },
+    {
+      'v2.conversion.freshread.dev/fields':
+        '{"format":1,"stored":true,"fields":[{"path":["spec","color"],"value":"blue","lost":true}]}',
+      'v2.conversion.freshread.dev/has-rTQcxZPg': 'spec.color',
+    },
+  )
+
+  test('is read from a stored object', async () => {
+    expect(await convert(stored, 'v2')).toEqual(app('v2', { minutes: 1, color: 'blue' }))
+  })
+
+  test('is written to a stored object', async () => {
+    expect(await convert(app('v2', { minutes: 1, color: 'blue' }), 'v1')).toEqual(stored)
+  })
+
   test('is written', async () => {
     expect(await convert(original, 'v2')).toEqual(sample)
   })
@@ -241,12 +259,24 @@ describe('an edited annotation', () => {
     expect((await convert(inV2, 'v1')).spec).toEqual({ ...spec, ...expected })
   })
 
-  test.each(['{', 'null', '{"format":2,"fields":[]}', '{"format":1,"fields":[{"path":["metadata","name"]}]}'])(
+  test.each(['{"format":2,"fields":[]}', '{"format":1,"fields":[{"path":["metadata","name"]}]}'])(
     'fails a write with the remedy: %s',
     async (text) => {
       await expect(convert(app('v2', { minutes: 1 }, { [KEY]: text }), 'v1')).rejects.toThrow(
         `remove the annotation ${KEY}`,
       )
+    },
+  )
+
+  // After the storage version has changed, reading an old object is such a step.
+  test.each(['{', 'null', '{"format":1,"stored":true,"fields":[null]}'])(
+    'is only logged on the way to the storage version: %s',
+    async (text) => {
+      const onError = vi.fn()
+      const Fresh = defineResource({ ...names, storage: 'v1', versions: App.versions })
+      const { spec } = await convert(app('v2', { minutes: 1 }, { [KEY]: text }), 'v1', Fresh, onError)
+      expect(spec).toEqual({ seconds: 60 })
+      expect(onError).toHaveBeenCalledOnce()
     },
   )
 

@@ -12,7 +12,8 @@
  *
  * `path` selects the item of a keyed list by an object with its keys. `value` is the source's value, and is left out
  * if the source lacks the field. A list also has `converted`, the functions' result, which shows how it was edited later.
- * `lost` says that the functions returned no value for the field.
+ * `lost` says that the functions returned no value for the field. The annotation has `"stored":true` if it was added on the
+ * way to the storage version.
  * Each part of `value` has a `has-` annotation, and is absent without it, because a server-side apply can delete an
  * annotation but not a part of one.
  *
@@ -22,6 +23,7 @@
  *   of the wrong type, whoever wrote the annotation. It may add a lost field of the spec, which the functions of a later
  *   release can convert.
  * - If the values cannot be saved, the annotation has `unsaved` with the reason, and a write that would lose them fails.
+ * - A stored or malformed annotation never fails a conversion. It is restored during reads, which must not fail every list.
  *
  * Assumptions: the functions are pure, and clients keep the annotations that they do not know. Anyone who may write the
  * object may set the fields that its version lacks, in the status too, and only a webhook validates them.
@@ -53,17 +55,31 @@ interface SavedField {
   readonly lost?: true
 }
 
+/** The annotation's JSON. A client may have edited it. */
+interface Content {
+  readonly format?: unknown
+  readonly stored?: unknown
+  readonly fields?: SavedField[]
+  readonly unsaved?: unknown
+}
+
 /** The version whose fields are saved or restored. */
 interface SavedVersion {
   readonly name: string
   readonly schema: Node
 }
 
+interface Saving {
+  /** Whether `result` has the storage version. */
+  readonly isStored: boolean
+  /** Receives the names of large fields that are not saved, because the functions convert them at least in part. */
+  readonly onDropped: (names: string) => void
+}
+
 /**
  * Annotates `result` with the fields in which `source` differs from `back`, the conversion of `result`. Without `back`, it
  * saves every field.
  *
- * @param onDropped receives the names of large fields that are not saved, because the functions convert them at least in part
  * @throws Error if the lost fields do not fit in the annotations
  */
 export function save(
@@ -71,7 +87,7 @@ export function save(
   source: KubeObject,
   back: KubeObject | undefined,
   version: SavedVersion,
-  onDropped: (names: string) => void,
+  { isStored, onDropped }: Saving,
 ): KubeObject {
   const compare = (value: unknown, given: unknown, schema: Node, path: readonly Step[]): SavedField[] => {
     const converted = !back && isRecord(value) ? {} : given
@@ -96,7 +112,8 @@ export function save(
   const kept = fields.filter((field) => !isTooLarge || !originals.has(field))
   if (kept.length === 0) return result
 
-  const annotations: Record<string, string> = { [keyOf(version)]: stringifyJSON({ format: FORMAT, fields: kept }) }
+  const content: Content = { format: FORMAT, ...(isStored && { stored: true }), fields: kept }
+  const annotations: Record<string, string> = { [keyOf(version)]: stringifyJSON(content) }
   const mark = (path: readonly Step[]): boolean => Boolean((annotations[markerOf(version, path)] = fieldName(path)))
   for (const { path, value } of kept) retain(value, schemaOfSteps(version.schema, path), path, mark)
   const saved = withAnnotations(result, annotations)
@@ -138,16 +155,20 @@ export function lostFields(object: KubeObject, name: string): string[] {
   }
 }
 
-function savedFields({ metadata }: KubeObject, version: Pick<SavedVersion, 'name'>): SavedField[] {
+/** Returns an empty object for an annotation that is not JSON. */
+function contentOf({ metadata }: KubeObject, version: Pick<SavedVersion, 'name'>): Content | undefined {
   const text = metadata?.annotations?.[keyOf(version)]
-  if (text === undefined) return []
-  let saved: { format?: unknown; fields?: SavedField[]; unsaved?: unknown } = {}
   try {
-    saved = Object(parseJSON(text)) as typeof saved
+    return text === undefined ? undefined : (Object(parseJSON(text)) as Content)
   } catch {
-    // Reported below, like any other format.
+    return {}
   }
-  const { format, fields, unsaved = `the annotation is not in format ${FORMAT}` } = saved
+}
+
+function savedFields(object: KubeObject, version: Pick<SavedVersion, 'name'>): SavedField[] {
+  const content = contentOf(object, version)
+  if (!content) return []
+  const { format, fields, unsaved = `the annotation is not in format ${FORMAT}` } = content
   const isField = (field: SavedField | null): boolean => Array.isArray(field?.path) && PARTS.includes(field.path[0])
   if (format === FORMAT && Array.isArray(fields) && fields.every(isField)) return fields
   throw new Error(String(unsaved))
@@ -157,7 +178,7 @@ interface Restoration {
   /** The opposite conversion. */
   readonly convertBack: (object: KubeObject) => Promise<KubeObject>
   /** Receives the error for fields that were not saved, or cannot be restored. */
-  readonly complain: (error: Error) => void
+  readonly complain: (error: Error, mayFail: boolean) => void
   /** For an object that is only validated, and never returned. */
   readonly keepsWrongTypes: boolean
 }
@@ -181,7 +202,9 @@ export async function restore(
     try {
       return action()
     } catch (cause) {
-      complain(new Error(`cannot restore ${subject} of ${version.name}: ${messageOf(cause)}; ${remedy}`, { cause }))
+      const { format, stored } = contentOf(source, version)!
+      const message = `cannot restore ${subject} of ${version.name}: ${messageOf(cause)}; ${remedy}`
+      complain(new Error(message, { cause }), format !== undefined && !stored)
       return []
     }
   }
