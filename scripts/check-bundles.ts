@@ -29,7 +29,7 @@ const UNUSED = [
   'listContexts',
   'execInPod',
   'runOperator',
-  'diffManifests',
+  'would not be applied',
   'No newline at end of file',
 ]
 

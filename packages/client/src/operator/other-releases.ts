@@ -18,7 +18,7 @@ import { isNotFound, isRefusal } from '../api/kube-error.ts'
 import type { LabelSelector, ValidatingWebhook } from '../api/types/objects.generated.ts'
 import { failureResponse } from '../lib/failure-response.ts'
 import { messageOf } from '../lib/platform.ts'
-import { WEBHOOK_PATHS_VARIABLE } from '../lib/registered-webhooks.ts'
+import { webhookPathsIn } from '../lib/registered-webhooks.ts'
 import type { OperatorSettings, ServedWebhook } from './options.ts'
 import { withOwnSession } from './own-session.ts'
 
@@ -42,7 +42,7 @@ export class OtherReleases {
 
   /** @param host the request's Host header, which names the Service */
   async webhookAt(path: string, host = ''): Promise<ServedWebhook | undefined> {
-    if (process.env[WEBHOOK_PATHS_VARIABLE]?.split(' ').includes(path)) return undefined
+    if (webhookPathsIn(process.env).includes(path)) return undefined
     const { name, leaderElection } = this.#settings
     const namespace = leaderElection?.namespace ?? this.#kube.namespace ?? 'default'
     // operatorManifests names the configurations after the Service.

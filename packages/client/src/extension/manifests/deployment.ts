@@ -1,4 +1,4 @@
-import { WEBHOOK_PATHS_VARIABLE } from '../../lib/registered-webhooks.ts'
+import { webhookPathsVariable } from '../../lib/registered-webhooks.ts'
 import type { Container, PodSpec } from '../../types.ts'
 import { type OperatorManifest, labelsOf, namespacedMetadata } from './manifest.ts'
 import { type OperatorManifestsOptions, usesWebhooks } from './options.ts'
@@ -24,7 +24,7 @@ export function deploymentOf(operator: OperatorManifestsOptions): OperatorManife
   const paths = (operator.webhooks ?? []).flatMap(({ path, registration }) =>
     registration.type === 'conversion' ? [] : path,
   )
-  if (paths.length > 0) container.env.push({ name: WEBHOOK_PATHS_VARIABLE, value: paths.join(' ') })
+  if (paths.length > 0) container.env.push(webhookPathsVariable(paths))
   return {
     apiVersion: 'apps/v1',
     kind: 'Deployment',
