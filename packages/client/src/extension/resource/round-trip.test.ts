@@ -273,7 +273,7 @@ describe('an edited annotation', () => {
     'is only logged on the way to the storage version: %s',
     async (text) => {
       const onError = vi.fn()
-      const Fresh = defineResource({ ...names, storage: 'v1', versions: App.versions })
+      const Fresh = defineResource({ ...names, storage: 'v1', versions: App.versions } as never)
       const { spec } = await convert(app('v2', { minutes: 1 }, { [KEY]: text }), 'v1', Fresh, onError)
       expect(spec).toEqual({ seconds: 60 })
       expect(onError).toHaveBeenCalledOnce()
