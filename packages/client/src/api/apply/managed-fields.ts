@@ -1,14 +1,7 @@
+import { type FieldSet, childKeys, isMember } from '../../lib/field-set.ts'
 import { isRecord } from '../../lib/validate.ts'
 import { isEqualJson } from '../../protocol/json.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
-
-/**
- * A set of field paths in the `FieldsV1` format. A key is `f:NAME` for a field, `k:KEYS` or `v:VALUE` for a list item, or
- * `.` for the path itself. A path without children is `{}`.
- */
-export interface FieldSet {
-  readonly [key: string]: FieldSet
-}
 
 /** An entry of `metadata.managedFields`. */
 export interface ManagedFields {
@@ -23,34 +16,6 @@ export function managedFieldsOf(object: KubeObject): readonly ManagedFields[] {
   const { managedFields } = Object(object?.metadata) as { managedFields?: unknown }
   // A test's stub can return any value.
   return Array.isArray(managedFields) ? (managedFields.filter(Boolean) as ManagedFields[]) : []
-}
-
-function childKeys(set: FieldSet): string[] {
-  return Object.keys(set).filter((key) => key !== '.')
-}
-
-/** Whether a path is in the set itself, rather than only paths below it. */
-function isMember(set: FieldSet | undefined): boolean {
-  return !!set && ('.' in set || childKeys(set).length === 0)
-}
-
-export function union(first: FieldSet, second: FieldSet): FieldSet {
-  const keys = new Set([...childKeys(first), ...childKeys(second)])
-  const children = [...keys].map((key): [string, FieldSet] => {
-    const [a, b] = [first[key], second[key]]
-    if (!a || !b) return [key, a ?? b!]
-    const both = union(a, b)
-    return [key, (isMember(a) || isMember(b)) && !isMember(both) ? { '.': {}, ...both } : both]
-  })
-  return Object.fromEntries(children)
-}
-
-/** Whether both sets have the same path without children. */
-export function overlaps(first: FieldSet, second: FieldSet): boolean {
-  return childKeys(first).some((key) => {
-    const [a, b] = [first[key]!, second[key]]
-    return !!b && (childKeys(a).length === 0 || overlaps(a, b))
-  })
 }
 
 /** Removes the paths of `dropped` that `kept` lacks, in place, as the server does for a field that an apply omits. */

@@ -11,13 +11,14 @@
  * annotation stays until step 3, so the next call completes an interrupted one. kubectl applies before and after step 2
  * instead, which rolls a Deployment out twice. If the server rejects step 3, step 2 is undone.
  */
+import { type FieldSet, overlaps, union } from '../../lib/field-set.ts'
 import { CLIENT_SIDE_APPLY, type FieldConflict, fieldConflicts } from '../../protocol/field-conflicts.ts'
 import { copyJson } from '../../protocol/json.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { KubeError, isConflict } from '../kube-error.ts'
 import type { ResourceClient } from '../resource/resource-client.ts'
 import { describeObject } from './identity.ts'
-import { type FieldSet, type ManagedFields, managedFieldsOf, overlaps, removeFields, union } from './managed-fields.ts'
+import { type ManagedFields, managedFieldsOf, removeFields } from './managed-fields.ts'
 import { type ManifestContext, readCurrent, retryIfChanged, warn } from './manifest-context.ts'
 import { withMetadata } from './manifests.ts'
 

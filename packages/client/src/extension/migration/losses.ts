@@ -1,11 +1,12 @@
 // Finds the values that a migration, or the removal of a version after it, would lose.
 import type { KubeObject } from '../../index.ts'
+import type { FieldSet } from '../../lib/field-set.ts'
 import type { ObjectMeta } from '../../types.ts'
 import { fieldName, schemaAt } from '../resource/paths.ts'
 import { missingFields } from '../resource/probes.ts'
 import { lostFields } from '../resource/round-trip.ts'
 import { versionsWithSavedFields } from '../webhooks/conversion.ts'
-import { type Fields, unknownFields } from './owned-part.ts'
+import { unknownFields } from './owned-part.ts'
 import { type MigratedResource, schemaOf } from './resource.ts'
 
 /**
@@ -17,7 +18,7 @@ export function hiddenFieldsProblem(resource: MigratedResource, { metadata }: Ku
     const name = apiVersion.split('/')[1] ?? ''
     const schema = schemaOf(resource, name)
     if (!schema || name === resource.storage || resource.versions[name]?.toStorage) continue
-    const owned = (fieldsV1 as Fields | undefined)?.['f:spec'] ?? {}
+    const owned = (fieldsV1 as FieldSet | undefined)?.['f:spec'] ?? {}
     const hidden = unknownFields(owned, schemaAt(schema, ['spec']), 'spec').join(', ')
     if (hidden) return `rewriting it could erase ${hidden}; give ${name} its original schema and conversion functions`
   }

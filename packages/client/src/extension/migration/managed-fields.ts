@@ -7,9 +7,10 @@
  * into which the conversion functions turn its part of the object.
  */
 import type { KubeObject } from '../../index.ts'
+import { type FieldSet, union } from '../../lib/field-set.ts'
 import type { ManagedFieldsEntry, ObjectMeta } from '../../types.ts'
 import { type ResourceConversion, withoutSavedFields } from '../webhooks/conversion.ts'
-import { type Fields, childOf, fieldsOf, isLeaf, ownedPart } from './owned-part.ts'
+import { childOf, fieldsOf, isLeaf, ownedPart } from './owned-part.ts'
 import { type MigratedResource, schemaOf } from './resource.ts'
 
 interface Parts {
@@ -38,7 +39,7 @@ export async function movedManagedFields(
     if (!entry.fieldsV1) continue
     // Of two entries with this key, the server would keep only the last.
     const key = JSON.stringify([entry.manager, entry.operation, entry.apiVersion, entry.subresource])
-    const fieldsV1 = union(moved.get(key)?.fieldsV1 as Fields | undefined, entry.fieldsV1 as Fields)
+    const fieldsV1 = union((moved.get(key)?.fieldsV1 ?? {}) as FieldSet, entry.fieldsV1 as FieldSet)
     moved.set(key, { ...entry, fieldsV1 })
   }
   if (moved.size > 0) return [...moved.values()]
@@ -51,9 +52,9 @@ async function withConverted(
   entry: ManagedFieldsEntry,
   object: KubeObject,
   resource: MigratedResource,
-): Promise<Fields> {
+): Promise<FieldSet> {
   const { apiVersion = '' } = entry
-  const fields = (entry.fieldsV1 ?? {}) as Fields
+  const fields = (entry.fieldsV1 ?? {}) as FieldSet
   const version = apiVersion.split('/')[1] ?? ''
   const { convert } = (resource.conversionWebhook ?? {}) as Partial<ResourceConversion>
   const schema = schemaOf(resource, version)
@@ -61,31 +62,23 @@ async function withConverted(
   // The conversion webhook has logged these problems already.
   const toVersion = (given: KubeObject, target: string): Promise<KubeObject> => convert(given, target, () => {})
   const view = withoutSavedFields(await toVersion(object, apiVersion))
-  const convertPart = async (some: Fields): Promise<object> => {
+  const convertPart = async (some: FieldSet): Promise<object> => {
     const part = { spec: {}, ...(ownedPart(some, view, schema) as object), metadata: view.metadata! }
     const { spec, status } = (await toVersion({ ...part, apiVersion, kind: view.kind! }, object.apiVersion!)) as Parts
     return { spec, status }
   }
   // The functions may return some values for any object.
   const unowned = await convertPart(fields['f:status'] ? { 'f:status': {} } : {})
-  return union(fields, fieldsOf(await convertPart(fields), unowned, schemaOf(resource, resource.storage)!))
+  return union(fields, fieldsOf(await convertPart(fields), unowned, schemaOf(resource, resource.storage)!) ?? {})
 }
 
 /** The part of `fields` that exists in `value`, if any. */
-function present(fields: Fields | undefined, value: unknown): Fields | undefined {
-  const children = Object.entries(fields ?? {}).flatMap(([key, below]): [string, Fields][] => {
+function present(fields: FieldSet | undefined, value: unknown): FieldSet | undefined {
+  const children = Object.entries(fields ?? {}).flatMap(([key, below]): [string, FieldSet][] => {
     const child = key === '.' ? value : childOf(value, key)
     if (child === undefined) return []
     const found = isLeaf(below) ? below : present(below, child)
     return found ? [[key, found]] : []
   })
   return children.length > 0 ? Object.fromEntries(children) : undefined
-}
-
-function union(a: Fields | undefined, b: Fields | undefined): Fields {
-  if (!a || !b || (isLeaf(a) && isLeaf(b))) return (a ?? b)!
-  // A leaf stands for the node itself.
-  const [left, right] = [a, b].map((fields) => new Map(Object.entries(isLeaf(fields) ? { '.': {} } : fields)))
-  const keys = new Set([...left!.keys(), ...right!.keys()])
-  return Object.fromEntries(Array.from(keys, (key) => [key, union(left!.get(key), right!.get(key))]))
 }

@@ -1,15 +1,11 @@
 // Translates between the FieldsV1 format of `managedFields` and the part of an object that it describes.
 import { deepEqual, stringifyJSON } from '@freshread/core/apiserver'
+import type { FieldSet } from '../../lib/field-set.ts'
 import { isRecord } from '../../lib/validate.ts'
 import { valueAt } from '../resource/paths.ts'
 import { type Node, schemaOfField } from '../resource/schema/nodes.ts'
 
-/** A tree whose keys are `f:NAME`, `k:KEYS`, `v:VALUE`, `i:INDEX`, or `.` for the node itself. */
-export interface Fields {
-  readonly [key: string]: Fields
-}
-
-export function isLeaf(fields: Fields): boolean {
+export function isLeaf(fields: FieldSet): boolean {
   return Object.keys(fields).length === 0
 }
 
@@ -24,7 +20,7 @@ export function childOf(value: unknown, key: string): unknown {
 }
 
 /** The part of `value` that `fields` lists, with the keys of its items. */
-export function ownedPart(fields: Fields, value: unknown, schema: Node): unknown {
+export function ownedPart(fields: FieldSet, value: unknown, schema: Node): unknown {
   if (isLeaf(fields) && !hasParts(value, schema)) return value
   const children = Object.entries(fields).flatMap(([key, below]) => {
     const child = key === '.' ? undefined : childOf(value, key)
@@ -41,18 +37,18 @@ export function ownedPart(fields: Fields, value: unknown, schema: Node): unknown
 }
 
 /** Lists the values of `part` that `unowned` lacks. A null stands for an unknown value, and is left out. */
-export function fieldsOf(part: unknown, unowned: unknown, schema: Node): Fields | undefined {
+export function fieldsOf(part: unknown, unowned: unknown, schema: Node): FieldSet | undefined {
   if (part === undefined || part === null || deepEqual(part, unowned)) return undefined
   if (!hasParts(part, schema)) return {}
   const keys = schema['x-kubernetes-list-map-keys']
-  const ofItem = (item: unknown): [string, Fields] => {
+  const ofItem = (item: unknown): [string, FieldSet] => {
     if (!keys) return [`v:${stringifyJSON(item)}`, {}]
     const id = Object.fromEntries(keys.toSorted().map((key) => [key, valueAt(item, [key])]))
     return [`k:${stringifyJSON(id)}`, { '.': {}, ...fieldsOf(item, undefined, schema.items ?? {}) }]
   }
   const children = Array.isArray(part)
     ? part.map(ofItem)
-    : Object.entries(part as object).flatMap(([name, child]): [string, Fields][] => {
+    : Object.entries(part as object).flatMap(([name, child]): [string, FieldSet][] => {
         const below = fieldsOf(child, valueAt(unowned, [name]), schemaOfField(schema, name))
         return below ? [[`f:${name}`, below]] : []
       })
@@ -60,7 +56,7 @@ export function fieldsOf(part: unknown, unowned: unknown, schema: Node): Fields 
 }
 
 /** The names of the listed fields that a schema lacks. */
-export function unknownFields(fields: Fields, schema: Node, path: string): string[] {
+export function unknownFields(fields: FieldSet, schema: Node, path: string): string[] {
   if (schema.type === undefined || schema['x-kubernetes-preserve-unknown-fields']) return []
   return Object.entries(fields).flatMap(([key, below]) => {
     if (key[0] === 'k') return unknownFields(below, schema.items ?? {}, `${path}[*]`)
