@@ -34,7 +34,6 @@ interface MigrateStorageOptions {
 interface Migration extends MigrateStorageOptions {
   readonly kube: KubeClient
   readonly crd: CustomResourceDefinition
-  readonly storage: string
   readonly resource: MigratedResource
 }
 
@@ -91,7 +90,7 @@ export async function migrateStorage(
   for (let pass = 0; pass < MAX_PASSES; pass++) {
     const crd = await crdsOf(kube).get(name, { signal })
     checkCrd(crd, resource)
-    const migration = { kube, crd, storage: resource.storage, resource, onProgress, signal }
+    const migration = { kube, crd, resource, onProgress, signal }
     await waitForStorageVersion(migration)
     await rewriteAll(migration)
     if (await updateStoredVersions(migration)) return
@@ -129,7 +128,7 @@ function checkCrd({ metadata, spec, status }: CustomResourceDefinition, { storag
 }
 
 /** A server takes a moment to act on a changed CRD, and stores the previous version until then. */
-async function waitForStorageVersion({ kube, crd: { spec }, storage, signal }: Migration): Promise<void> {
+async function waitForStorageVersion({ kube, crd: { spec }, resource: { storage }, signal }: Migration): Promise<void> {
   const { clock } = kube.session.options
   const apiVersion = `${spec.group}/${storage}`
   const digest = await crypto.subtle.digest('SHA-256', new TextEncoder().encode(`${apiVersion}/${spec.names.kind}`))
@@ -149,7 +148,8 @@ async function waitForStorageVersion({ kube, crd: { spec }, storage, signal }: M
 }
 
 async function rewriteAll(migration: Migration): Promise<void> {
-  const { kube, crd, storage, resource, onProgress, signal } = migration
+  const { kube, crd, resource, onProgress, signal } = migration
+  const { storage } = resource
   const { group, names } = crd.spec
   const objects = kube.resource(`${group}/${storage}`, names.plural, { namespace: '' })
   // All names are listed first, because the continue token would expire during the writes.
@@ -220,7 +220,7 @@ function rewrite(
 }
 
 /** The storage version, and the served versions that came after it. */
-function keptVersions({ crd: { spec }, storage }: Migration): Set<string> {
+function keptVersions({ crd: { spec }, resource: { storage } }: Migration): Set<string> {
   // "v2alpha1" < "v2beta1" < "v2z" < "v10alpha1"
   const rank = (version: string): string => version.replace(/^v\d+$/, '$&z')
   const isKept = (name: string): boolean => rank(name).localeCompare(rank(storage), 'en', { numeric: true }) >= 0
@@ -230,13 +230,13 @@ function keptVersions({ crd: { spec }, storage }: Migration): Set<string> {
 }
 
 /** Returns false if the CRD's spec has changed since the pass began. */
-async function updateStoredVersions({ kube, crd, storage, signal }: Migration): Promise<boolean> {
+async function updateStoredVersions({ kube, crd, resource, signal }: Migration): Promise<boolean> {
   const { name, uid, generation } = crd.metadata!
   const current = await crdsOf(kube).get(name!, { signal })
   if (current.metadata!.uid !== uid || current.metadata!.generation !== generation) return false
   const patch = {
     metadata: { resourceVersion: current.metadata!.resourceVersion },
-    status: { storedVersions: [storage] },
+    status: { storedVersions: [resource.storage] },
   }
   try {
     await crdsOf(kube).status.patch(name!, patch, 'merge', { signal })
