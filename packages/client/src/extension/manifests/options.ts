@@ -8,6 +8,7 @@ import {
   validateOptions,
 } from '../../lib/validate.ts'
 import type { CustomResourceDefinition, PolicyRule } from '../../types.ts'
+import { WEBHOOK_NAME } from '../webhooks/default-name.ts'
 import type { Webhook } from '../webhooks/webhook.ts'
 
 /** Options of {@link operatorManifests}. */
@@ -58,7 +59,6 @@ export interface OperatorManifestsOptions {
 }
 
 const OWNER = 'operatorManifests'
-const WEBHOOK_NAME = /^(?=.{1,253}$)[a-z\d]([a-z\d-]*[a-z\d])?(\.[a-z\d]([a-z\d-]*[a-z\d])?){2,}$/
 const array = { expected: 'an array', test: Array.isArray }
 const webhookNames = {
   expected: 'an array of lower-case names with at least three parts, such as "limits.example.com"',

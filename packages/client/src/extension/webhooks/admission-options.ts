@@ -10,7 +10,7 @@ import {
   wholeNumber,
 } from '../../lib/validate.ts'
 import type { LabelSelector, MatchCondition, MutatingWebhook, UserInfo } from '../../types.ts'
-import { defaultName } from './default-name.ts'
+import { WEBHOOK_NAME, defaultName } from './default-name.ts'
 import type { DefinedResource } from './refinements.ts'
 
 export const OPERATIONS = ['CREATE', 'UPDATE', 'DELETE', 'CONNECT'] as const
@@ -178,10 +178,7 @@ const RULES: Rules<AnyOptions> = {
   subresource: matching(new RegExp(`^${LABEL}$`), 'a name such as "status"'),
   validate: ofType('function'),
   mutate: ofType('function'),
-  name: matching(
-    new RegExp(String.raw`^(?=.{1,253}$)${LABEL}(\.${LABEL}){2,}$`),
-    'a lower-case domain name of at least three segments, such as "limits.example.com"',
-  ),
+  name: matching(WEBHOOK_NAME, 'a lower-case domain name of at least three segments, such as "limits.example.com"'),
   operations: {
     expected: `an array of one or more of ${OPERATIONS.join(', ')}`,
     test: (value) => Array.isArray(value) && value.length > 0 && value.every(oneOf(...OPERATIONS).test),

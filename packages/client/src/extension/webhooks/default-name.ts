@@ -1,5 +1,8 @@
 import type { RuleWithOperations } from '../../types.ts'
 
+/** The API server requires a domain name of at least three segments. */
+export const WEBHOOK_NAME: RegExp = /^(?=.{1,253}$)[a-z\d]([a-z\d-]*[a-z\d])?(\.[a-z\d]([a-z\d-]*[a-z\d])?){2,}$/
+
 type Verb = 'mutate' | 'validate'
 
 interface Address {
