@@ -1,6 +1,6 @@
 import { isBytes } from '../../lib/platform.ts'
 import { describeSecret, describeValue } from '../../lib/validate.ts'
-import { copyJson } from '../../protocol/json.ts'
+import { shallowCopy } from '../../protocol/json.ts'
 import type { KubeObject, ObjectMeta } from '../../protocol/kube-types.ts'
 import { mentionsSecret } from '../../protocol/redaction.ts'
 import { MANIFEST_FILES, MANIFEST_TEXT, MANIFEST_TYPE, objectRemedy } from '../explain/arguments.ts'
@@ -30,9 +30,7 @@ export async function readManifests(input: unknown, caller = 'apply'): Promise<M
 
 /** A shallow copy with other metadata. Unlike a spread, it keeps the digits of a large top-level integer. */
 export function withMetadata(object: KubeObject, metadata: ObjectMeta): KubeObject {
-  const copy = copyJson(object, (part) => part !== object)
-  copy.metadata = metadata
-  return copy
+  return Object.assign(shallowCopy(object as Record<string, unknown>), { metadata })
 }
 
 /** Like kubectl, accepts UTF-16 with a byte order mark, which Windows PowerShell writes. */
