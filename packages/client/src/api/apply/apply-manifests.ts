@@ -166,10 +166,10 @@ export async function planApply(
 }
 
 /** Runs `step` for each manifest in turn, and returns the failures. Only an abort ends it early. */
-export async function forEachManifest(
+export async function forEachManifest<M extends Manifest>(
   { signal }: ManifestContext,
-  manifests: readonly Manifest[],
-  step: (manifest: Manifest) => Promise<void>,
+  manifests: readonly M[],
+  step: (manifest: M) => Promise<void>,
 ): Promise<ApplyFailure[]> {
   const failures: ApplyFailure[] = []
   for (const manifest of manifests) {

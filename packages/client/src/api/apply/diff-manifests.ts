@@ -14,7 +14,7 @@ import {
   warnOfDeletions,
   withResourceOf,
 } from './manifest-context.ts'
-import { type Manifest, withMetadata } from './manifests.ts'
+import { withMetadata } from './manifests.ts'
 import { maskSecret } from './mask-secrets.ts'
 import { Pruner } from './prune.ts'
 import { type FieldOptions, applyObject, kubectlEntries, warnOfKubectlFields } from './take-over.ts'
@@ -77,24 +77,15 @@ export async function diffManifests<T extends KubeObject>(
     return { action, object: after ?? before!, diff }
   }
 
-  const diffs = new Map<Manifest, ManifestDiff>()
-  const blocked = new Map<Manifest, unknown>()
-  await forEachManifest(context, inApplyOrder(manifests), async (manifest) => {
-    try {
-      diffs.set(manifest, toDiff(await dryRun(context, manifest.object, fields)))
-    } catch (error) {
-      context.signal?.throwIfAborted()
-      blocked.set(manifest, error)
-    }
+  const diffs = new Map<number, ManifestDiff>()
+  const blocked = await forEachManifest(context, inApplyOrder(manifests), async ({ object, position }) => {
+    diffs.set(position, toDiff(await dryRun(context, object, fields)))
   })
-  const failures = await forEachManifest(context, [...blocked.keys()], async (manifest) => {
-    diffs.set(
-      manifest,
-      toDiff(await predict(context, manifest.object, blocked.get(manifest), [...diffs.values()], fields)),
-    )
+  const failures = await forEachManifest(context, blocked, async ({ object, position, error }) => {
+    diffs.set(position, toDiff(await predict(context, object, error, [...diffs.values()], fields)))
   })
 
-  const results = manifests.flatMap((manifest) => diffs.get(manifest) ?? [])
+  const results = manifests.flatMap(({ position }) => diffs.get(position) ?? [])
   const objects = results.map(({ object }) => object)
   warnOfKubectlFields(context, objects, fields)
   warnOfDeletions(context, objects)
