@@ -2,7 +2,6 @@ import { isInstance, markInstances } from '../../lib/across-copies.ts'
 import { monotonicNow } from '../../lib/clock.ts'
 import { hideFromLogs } from '../../lib/hide-from-logs.ts'
 import { messageOf } from '../../lib/platform.ts'
-import { standardSignal } from '../../lib/signal.ts'
 import { checkOption, ofType } from '../../lib/validate.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { retryWithBackoff } from '../../retry/with-backoff.ts'
@@ -13,7 +12,13 @@ import type { CallOptions } from '../transport/kube-request.ts'
 import { ApplySet } from './apply-set.ts'
 import { type CustomResourceDefinition, waitUntilEstablished } from './crd-established.ts'
 import { definedKind, describeObject, groupKindOf, isCrd, isNamespace } from './identity.ts'
-import { type ManifestClient, type ManifestContext, warnOfDeletions, withResourceOf } from './manifest-context.ts'
+import {
+  type ManifestClient,
+  type ManifestContext,
+  createContext,
+  warnOfDeletions,
+  withResourceOf,
+} from './manifest-context.ts'
 import { type Manifest, readManifests } from './manifests.ts'
 import { prune } from './prune.ts'
 import { type FieldOptions, applyObject, warnOfKubectlFields } from './take-over.ts'
@@ -153,8 +158,7 @@ export async function planApply(
   const { fieldManager = 'freshread', force, namespace, dryRun, takeOver, prune: pruning, ...call } = options
   sessionOptions(call)
   checkOption(caller, 'takeOver', takeOver, ofType('boolean'))
-  const signal = standardSignal(call.signal)
-  const context = { caller, client, call, signal, namespace: namespace || client.namespace || 'default' }
+  const context = createContext(caller, client, call, namespace)
   const manifests = await readManifests(input, caller)
   const set = pruning === undefined ? undefined : await ApplySet.open(context, pruning, manifests)
   return {

@@ -1,6 +1,5 @@
 import { delay } from '../../lib/clock.ts'
 import { withDeadline } from '../../lib/deadline.ts'
-import { standardSignal } from '../../lib/signal.ts'
 import { checkOption, ofType, oneOf } from '../../lib/validate.ts'
 import type { KubeObject, Status } from '../../protocol/kube-types.ts'
 import { isNotFound, isUnknownPath } from '../kube-error.ts'
@@ -13,6 +12,7 @@ import {
   type ManifestClient,
   type ManifestContext,
   checkClient,
+  createContext,
   readCurrent,
   withResourceOf,
 } from './manifest-context.ts'
@@ -68,8 +68,7 @@ export async function deleteManifests<T extends KubeObject>(
   checkOption(caller, 'namespace', namespace, ofType('string'))
   checkOption(caller, 'wait', wait, ofType('boolean'))
   checkOption(caller, 'dryRun', dryRun, oneOf('All'))
-  const signal = standardSignal(call.signal)
-  const context = { caller, client: kube, call, signal, namespace: namespace || kube.namespace || 'default' }
+  const context = createContext(caller, kube, call, namespace)
   const deleteOptions = {
     ...call,
     propagationPolicy,

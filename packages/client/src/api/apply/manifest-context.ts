@@ -1,3 +1,4 @@
+import { standardSignal } from '../../lib/signal.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { retryWithBackoff } from '../../retry/with-backoff.ts'
 import { warnOnce } from '../../session/warnings.ts'
@@ -26,6 +27,16 @@ export interface ManifestContext {
   readonly signal: AbortSignal | undefined
   /** For objects without a namespace. */
   readonly namespace: string
+}
+
+export function createContext(
+  caller: string,
+  client: ManifestClient,
+  call: CallOptions,
+  namespace: string | undefined,
+): ManifestContext {
+  const signal = standardSignal(call.signal)
+  return { caller, client, call, signal, namespace: namespace || client.namespace || 'default' }
 }
 
 export function checkClient(caller: string, client: ManifestClient): void {
