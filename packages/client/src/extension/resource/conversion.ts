@@ -198,9 +198,11 @@ async function convertToFit(
 ): Promise<KubeObject> {
   const source = withoutNulls(given, from.schema) as KubeObject
   let result = await convertIncomplete(source, from, to)
+  const inResult = misfitsOf(result, to)
+  if (inResult.length === 0) return result
   // The source itself may have a field that only a newer CRD knows, or may not have been validated yet.
   const inSource = new Set(misfitsOf(source, from).map(describe))
-  for (const misfit of misfitsOf(result, to).filter((found) => !inSource.has(describe(found)))) {
+  for (const misfit of inResult.filter((found) => !inSource.has(describe(found)))) {
     const problem = `the result of ${from.label} does not fit ${to.name}: ${describe(misfit)}`
     // A function that copies the other fields, as with `...rest`, also copies one that only its source has.
     const isCopy = !misfit.type && deepEqual(valueAt(result, misfit.path), valueAt(source, misfit.path))
