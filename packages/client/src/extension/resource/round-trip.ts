@@ -23,7 +23,7 @@
  *   of the wrong type, whoever wrote the annotation. It may add a lost field of the spec, which the functions of a later
  *   release can convert.
  * - If the values cannot be saved, the annotation has `unsaved` with the reason, and a write that would lose them fails.
- * - A stored or malformed annotation never fails a conversion. It is restored during reads, which must not fail every list.
+ * - Restoring an annotation that is marked as stored, or has no format, never fails, because that would fail every list.
  *
  * Assumptions: the functions are pure, and clients keep the annotations that they do not know. Anyone who may write the
  * object may set the fields that its version lacks, in the status too, and only a webhook validates them.
