@@ -279,7 +279,8 @@ export const expectedDifferences: readonly ExpectedDifference[] = [
     kind: 'corrected result',
     reason: 'A webhook failed every write while its rules named another version of the resource, as during a rollout.',
     before: "v2' })\n    expect(await review(schemas, { object }, { onError: () => {} })).toMatchObject(FAILED)",
-    after: "v2' })\n    expect(await review(schemas, { object })).toMatchObject({ status: { code: 422 } })",
+    after:
+      "v2' })\n    expect(await review(schemas, { object })).toMatchObject({ allowed: false, status: { code: 422 } })",
   },
   {
     release: 'v0.1.0',
@@ -287,6 +288,7 @@ export const expectedDifferences: readonly ExpectedDifference[] = [
     kind: 'new warning',
     reason: 'A clean-up that ignores 404 silently deleted nothing if the server did not serve the resource.',
     before: "const missing = kube.resource('missing.example.com/v1'",
-    after: "const missing = server.client({ warn: vi.fn() }).resource('missing.example.com/v1'",
+    after:
+      ";(await import('../../../../../test/setup/warnings.ts')).allowWarning('nothing was deleted')\n    const missing = kube.resource('missing.example.com/v1'",
   },
 ]
