@@ -85,10 +85,14 @@ export interface MutationContext<T = KubeObject> extends AdmissionContext<T> {
 
 type Callback<T, Result, Context = AdmissionContext<T>> = (object: T, context: Context) => Result | Promise<Result>
 
-/** Options of {@link admissionWebhook}. */
+/**
+ * Options of {@link admissionWebhook}. To use `deny` in options that you declare with this type, pass
+ * `Pick<MutationContext, 'deny'>` as `MutateExtras`. Options that you write in the call have it already.
+ */
 export interface AdmissionWebhookOptions<
   Target extends AdmissionTarget = AdmissionTarget,
   Subresource extends string | undefined = undefined,
+  MutateExtras = unknown,
 > {
   /**
    * A result of `defineResource`, or a resource such as `{ apiVersion: 'apps/v1', resource: 'deployments' }`. Writes to
@@ -117,7 +121,7 @@ export interface AdmissionWebhookOptions<
    * for an object that fails a defined resource's schemas, the denial lists the invalid fields.
    */
   readonly mutate?:
-    | Callback<Admitted<Target, Subresource>, void, MutationContext<Admitted<Target, Subresource>>>
+    | Callback<Admitted<Target, Subresource>, void, AdmissionContext<Admitted<Target, Subresource>> & MutateExtras>
     | undefined
   /**
    * Appears in denials, and is also the URL path. Two `validate` or two `mutate` webhooks for one resource need names.

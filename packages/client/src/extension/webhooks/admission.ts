@@ -10,6 +10,7 @@ import {
   type AdmissionSettings,
   type AdmissionTarget,
   type AdmissionWebhookOptions,
+  type MutationContext,
   OPERATIONS,
   resolveAdmissionSettings,
 } from './admission-options.ts'
@@ -59,7 +60,7 @@ interface AdmissionRequest {
 export function admissionWebhook<
   const Target extends AdmissionTarget,
   Subresource extends string | undefined = undefined,
->(options: AdmissionWebhookOptions<Target, Subresource>): Webhook {
+>(options: AdmissionWebhookOptions<Target, Subresource, Pick<MutationContext, 'deny'>>): Webhook {
   const settings = resolveAdmissionSettings(options)
   const { webhook, mutate } = settings
   const defined = 'versions' in options.for ? (options.for as UsedResource) : undefined
