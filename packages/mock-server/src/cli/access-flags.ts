@@ -7,8 +7,9 @@ import type { UserInfo } from '../apiserver/resources/strategy.ts'
 import { escapeControls, printError, printWarning } from '../lib/terminal.ts'
 import { readFlagFile } from './flag-values.ts'
 
-/** The flags about who may do what; they are kube-apiserver's. */
+/** The flags for authentication, authorization and auditing. Most are kube-apiserver's. */
 export interface AccessFlags {
+  readonly preset?: 'kind'
   readonly authorizationMode?: 'AlwaysAllow' | 'RBAC'
   readonly tokenAuthFile?: string
   readonly clientCaFile?: string
@@ -27,7 +28,7 @@ export const ACCESS_FLAGS: readonly (readonly [flag: string, help: string])[] = 
   ['--audit-policy-file <file>', 'Audit policy (default: log all requests at level Metadata)'],
 ]
 
-type AccessOptions = Pick<KubeServerOptions, 'tokens' | 'anonymousAuth' | 'audit'> & { readonly authorize?: 'rbac' }
+type AccessOptions = Pick<KubeServerOptions, 'tokens' | 'anonymousAuth' | 'audit' | 'authorize'>
 
 /** The options that the flags ask for. */
 export async function accessOptions(flags: AccessFlags): Promise<AccessOptions> {
@@ -38,6 +39,8 @@ export async function accessOptions(flags: AccessFlags): Promise<AccessOptions> 
   const asksForCredentials = tokenAuthFile !== undefined || clientCaFile !== undefined || anonymousAuth === false
   return {
     ...(authorizationMode === 'RBAC' && { authorize: 'rbac' }),
+    // The preset would fill in RBAC for a missing option.
+    ...(authorizationMode === 'AlwaysAllow' && flags.preset && { authorize: () => true }),
     ...(asksForCredentials && { tokens: tokenAuthFile === undefined ? {} : await readTokens(tokenAuthFile) }),
     ...(anonymousAuth !== undefined && { anonymousAuth }),
     ...(auditLogPath !== undefined && {

@@ -49,8 +49,9 @@ async function readEdited(file: string): Promise<Fields | undefined> {
 function merge(edited: Fields, fresh: Fields): string {
   const users = [...listAt(fresh, 'users'), ...listAt(edited, 'users').filter((user) => !isOurs(user))]
   const contexts = [...listAt(edited, 'contexts')]
-  if (!contexts.some(isOurs)) contexts.push(...listAt(fresh, 'contexts'))
-  const current = contexts.find(({ name }) => name === edited['current-context'])?.['name'] ?? NAME
+  const hasContext = (wanted: unknown): boolean => contexts.some((context) => context?.['name'] === wanted)
+  if (!hasContext(fresh['current-context'])) contexts.push(...listAt(fresh, 'contexts'))
+  const current = (hasContext(edited['current-context']) ? edited : fresh)['current-context']
   return toYAML({ ...edited, clusters: fresh['clusters'], users, contexts, 'current-context': current })
 }
 

@@ -4,6 +4,7 @@ import { escapeLines } from '../lib/terminal.ts'
 import { addDeprecatedFlags } from './deprecated-flags.ts'
 import type { ExploreFlags } from './explore-command.ts'
 import { objectKey, several, wholeNumber } from './flag-values.ts'
+import { groupServerFlags } from './help.ts'
 import { addLoadFlags } from './load-flags.ts'
 import type { RunFlags } from './run-command.ts'
 import { addServerFlags } from './server-flags.ts'
@@ -22,7 +23,17 @@ export interface Commands {
 const SERVE_HELP = `
 If you edit the kubeconfig with kubectl config, the next start updates only the
 server's address and credentials in it. FreshRead refuses to overwrite a file
-that it did not write, or one that lists another cluster.`
+that it did not write, or one that lists another cluster.
+
+Examples:
+  # An API server with your objects, for kubectl --server http://127.0.0.1:8001
+  freshread serve --load objects.yaml
+
+  # In place of a kind cluster, for KUBECONFIG=./kubeconfig
+  freshread serve --preset kind --kubeconfig ./kubeconfig
+
+  # Three nodes on which pods take time to start
+  freshread serve --nodes 3 --delays realistic`
 
 const RUN_HELP = `
 The command receives these environment variables:
@@ -34,7 +45,18 @@ The command receives these environment variables:
 
 With --no-in-cluster or --no-tls, FreshRead writes no service account files and
 unsets the last two variables. It does the same if the files' directory already
-exists, as it does in a pod or during another run.`
+exists, as it does in a pod or during another run.
+
+Examples:
+  # Tests that were written for a kind cluster
+  freshread run --preset kind -- pytest
+
+  # Tests that need only an API server and some objects
+  freshread run --load objects.yaml -- npm test
+
+  # An operator with the permissions of its service account
+  freshread run --authorization-mode RBAC --load install.yaml \\
+    --service-account ops/controller -- ./my-operator`
 
 const EXPLORE_HELP = `
 KUBECONFIG and FRESHREAD_URL point at the command's cluster, and
@@ -56,7 +78,8 @@ export function createProgram(commands: Commands): Command {
     .option('--path-prefix <path>', 'Serve everything under this path, such as /api/kubernetes')
     .option('--kubeconfig <file>', 'Write a kubeconfig for the server, and delete it on exit unless you edited it')
     .option('--json', 'Print one line of JSON when ready: url, port, pid, kubeconfig, ca')
-    .option('--tls', 'Serve HTTPS with a generated certificate (implied by the authentication flags)')
+    .option('--tls', 'Serve HTTPS with a generated certificate (implied by --preset and the authentication flags)')
+    .option('--no-tls', 'Serve plain HTTP, even if another flag implies --tls')
     .addHelpText('after', SERVE_HELP)
     .action((flags: ServeFlags) => commands.serve(flags))
   const run = program
@@ -119,5 +142,6 @@ export function createProgram(commands: Commands): Command {
   addServerFlags(serve, 8001).version(version)
   addServerFlags(run, 0).version(version)
   addDeprecatedFlags(program, serve)
+  for (const command of [serve, run]) groupServerFlags(command)
   return program
 }

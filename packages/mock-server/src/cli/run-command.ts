@@ -37,7 +37,7 @@ export async function runCommand([program, ...args]: readonly string[], flags: R
     const kubeconfig = join(folder, 'kubeconfig')
     await writeFile(
       kubeconfig,
-      account === undefined ? served.kubeconfig : kubeconfigFor({ url, ca, token, namespace }),
+      account === undefined ? served.kubeconfig : kubeconfigFor({ url, ca, token, namespace, preset: flags.preset }),
     )
     const environment = { ...process.env, ...OUT_OF_CLUSTER, KUBECONFIG: kubeconfig, FRESHREAD_URL: served.url }
     if (ca === undefined) return await execute(program!, args, { env: environment, signals })

@@ -34,22 +34,26 @@ export async function serveCommand(flags: ServeFlags, entry: URL): Promise<void>
   if (flags.json === true) printOutput(JSON.stringify({ url, port, pid: process.pid, kubeconfig, ca }))
   else {
     const how = kubeconfig === undefined ? `--server ${url}` : `--kubeconfig ${kubeconfig}`
-    printOutput(`Kubernetes API at ${url}  (kubectl ${how} get namespaces)`)
+    const needsKubeconfig = flags.preset && ca !== undefined && kubeconfig === undefined
+    const hint = needsKubeconfig ? 'add --kubeconfig FILE to get credentials' : `kubectl ${how} get namespaces`
+    printOutput(`Kubernetes API at ${url}  (${hint})`)
     if (flags.control) printOutput(`Dashboard at ${url}/_freshread/`)
   }
   const warning = openTo(flags)
   if (warning !== undefined) printError(warning)
 }
 
-/** Who else gets in; `undefined` when it is nobody but this machine. */
+/** Describes access from other machines and web pages. Returns `undefined` if there is none. */
 export function openTo(flags: ServerFlags): string | undefined {
   const { bind, control, controlFrom, etcd, cors = [] } = flags
   const pages =
     cors.length === 0 ? [] : [`Web pages from ${cors.includes('*') ? 'any origin' : cors.join(', ')} can use the API.`]
   if (isLoopbackAddress(bind) || bind === 'localhost') return pages[0]
   const what = etcd === undefined ? 'all objects' : `all objects in ${etcd}`
-  const knows = flags.tokenAuthFile !== undefined || flags.clientCaFile !== undefined
-  const isGuarded = flags.anonymousAuth === false || (knows && flags.authorizationMode === 'RBAC')
+  const authenticates = flags.preset
+    ? flags.tls !== false || flags.tlsCertFile !== undefined
+    : flags.tokenAuthFile !== undefined || flags.clientCaFile !== undefined
+  const isGuarded = flags.anonymousAuth === false || (authenticates && flags.authorizationMode === 'RBAC')
   const who = control && controlFrom === 'anyone' ? 'any machine' : 'this machine only'
   const lines = [
     ...(isGuarded ? [] : [`Anyone who can reach ${bind} can read and write ${what} without credentials.`]),

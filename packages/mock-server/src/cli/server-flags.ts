@@ -11,7 +11,7 @@ import { several, trueOrFalse, wholeNumber } from './flag-values.ts'
 import { addLoadFlags, type LoadFlags } from './load-flags.ts'
 import { TLS_FLAGS, type TlsFlags } from './tls-flags.ts'
 
-/** What commands that start a server are told about it. */
+/** The flags of the commands that start a server. */
 export interface ServerFlags extends AccessFlags, ClusterFlags, EtcdFlags, LoadFlags, TlsFlags {
   readonly port: number
   readonly bind: string
@@ -39,9 +39,14 @@ export interface ServerFlags extends AccessFlags, ClusterFlags, EtcdFlags, LoadF
   readonly controlFrom: 'loopback' | 'anyone'
 }
 
-/** Lets a command take {@link ServerFlags}. Flags that kube-apiserver has too have its names and read what it reads. */
+/** Adds the {@link ServerFlags} to a command. A flag that kube-apiserver also has keeps its name and syntax. */
 export function addServerFlags(command: Command, defaultPort: number): Command {
   addLoadFlags(command)
+    .addOption(
+      new Option('--preset <name>', 'Imitate a kind cluster: --cluster, RBAC, TLS, CoreDNS and an nginx image')
+        .choices(['kind'])
+        .implies({ authorizationMode: 'RBAC' }),
+    )
     .option('--port <port>', 'TCP port; 0 picks a free one', wholeNumber(0, 65_535), defaultPort)
     .option('--bind <address>', 'Address to listen on; 0.0.0.0 exposes the API to the network', '127.0.0.1')
     .option('--host-name <names>', 'Host names to accept besides localhost and IP addresses', several)

@@ -1,6 +1,5 @@
 import { serve, type ServedKubeServer } from '../hosts/http.ts'
-import { makeAdminCertificate, makeCertificate, namesOf, trustedClientCAs } from '../hosts/node/certificate.ts'
-import { clusterOption } from '../hosts/node/cluster-option.ts'
+import { optionsBehindPort, securePort } from '../hosts/node/port-security.ts'
 import { createKubeServer } from '../server/kube-server.ts'
 import { accessOptions, readClientCa, writeAuditLog } from './access-flags.ts'
 import { readClusterFlags } from './cluster-flags.ts'
@@ -12,12 +11,12 @@ import { readTls } from './tls-flags.ts'
 /** Starts the server described by the flags. The port opens after all objects are loaded. */
 export async function startServer(flags: ServerFlags): Promise<ServedKubeServer> {
   const { featureGates, emulatedVersion, coldCaches, controllers, minRequestTimeout: minRequestTimeoutSeconds } = flags
+  const { preset, bind: host, hostName: hostNames = [], clientCertificate } = flags
   const tuning = tuningOption(flags)
   const access = await accessOptions(flags)
   // Clients such as kubectl send their tokens over TLS only.
-  const wantedTls = await readTls({ tls: access.tokens !== undefined || flags.clientCertificate === true, ...flags })
-  const tls =
-    wantedTls === true ? await makeCertificate([...namesOf(flags.bind), ...(flags.hostName ?? [])]) : wantedTls
+  const needsTls = access.tokens !== undefined || clientCertificate === true || preset !== undefined
+  const tls = await readTls({ tls: needsTls, ...flags })
   const cluster = await readClusterFlags(flags)
   const storage = await connectEtcd(flags)
   const options = {
@@ -26,7 +25,8 @@ export async function startServer(flags: ServerFlags): Promise<ServedKubeServer>
     ...(coldCaches && { coldCaches }),
     ...(tuning && { tuning }),
     ...(controllers && { controllers }),
-    ...clusterOption(cluster, tls),
+    ...(preset && { preset }),
+    ...(cluster && { cluster }),
     admissionPlugins: {
       ...switched(flags.enableAdmissionPlugins, true),
       ...switched(flags.disableAdmissionPlugins, false),
@@ -39,27 +39,26 @@ export async function startServer(flags: ServerFlags): Promise<ServedKubeServer>
     ...access,
   }
   const clientCA = await readClientCa(flags)
-  const client = flags.clientCertificate === true ? await makeAdminCertificate() : undefined
-  const trusted = trustedClientCAs(clientCA, client)
-  if (trusted !== undefined && tls === false) throw new Error('client certificates require TLS; remove --no-tls')
-  const server = createKubeServer({
-    ...options,
-    ...(storage && { storage }),
-    ...(trusted && { clientCA: trusted }),
-    journalBodies: flags.control,
-  })
-  if (flags.cluster) await server.ready()
+  const security = await securePort({ preset, host, hostNames, tls, clientCA, clientCertificate })
+  if (security.trusted !== undefined && tls === false)
+    throw new Error('client certificates require TLS; remove --no-tls')
+  const serverOptions = optionsBehindPort(
+    { ...options, ...(storage && { storage }), journalBodies: flags.control },
+    security,
+  )
+  const server = createKubeServer(serverOptions)
+  if (serverOptions.cluster) await server.ready()
   await loadFromFlags(server, flags)
   const endAuditLog = flags.auditLogPath === undefined ? undefined : writeAuditLog(server.audit, flags.auditLogPath)
   const served = await serve({
     ...portOptions(flags),
-    tls,
+    tls: security.certificate ?? false,
     ...(clientCA !== undefined && { clientCA }),
-    clientCertificate: client ?? false,
+    clientCertificate: security.client ?? false,
     server,
   })
   const close = async (): Promise<void> => {
-    // What waits for an etcd that is gone ends with the connection to it.
+    // Closing the connection ends requests that wait for an unreachable etcd.
     await Promise.all([served.close().then(() => server.close()), storage?.close()])
     await endAuditLog?.()
   }

@@ -141,7 +141,7 @@ describe('settled()', () => {
     const kube = create({ cluster: false, clock })
     const manager = new ComponentManager({ baseURL: 'https://remote.test', fetch: kube.fetch, clock })
     onTestFinished(() => manager.stop())
-    addClusterComponents(manager)
+    addClusterComponents(manager, { signer: async () => undefined })
     await manager.start()
     await kube.load(deployment(2))
     await manager.settled()

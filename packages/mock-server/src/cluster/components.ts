@@ -2,10 +2,12 @@ import type { NodeRuntime } from '../apiserver/node-runtime.ts'
 import { addOns } from './bootstrap/add-ons.ts'
 import { defaultServiceAccountController, rootCAPublisher } from './bootstrap/namespace-defaults.ts'
 import { tokenSecretController } from './bootstrap/token-secrets.ts'
+import { certificateSigner, type SignerSource } from './certificate-signer.ts'
 import { workloadControllers } from './controllers/index.ts'
 import { Delays } from './delays.ts'
 import type { ClusterContext } from './framework/component.ts'
 import type { ComponentManager } from './framework/manager.ts'
+import { kindAddOns, localPathProvisioner } from './kind/add-ons.ts'
 import { Kubelet } from './kubelet/kubelet.ts'
 import { nodeRuntime } from './kubelet/node-runtime.ts'
 import { garbageCollector } from './lifecycle/garbage-collector.ts'
@@ -40,21 +42,31 @@ export interface ClusterHandles {
   readonly runtime: NodeRuntime
 }
 
+/** What a cluster needs from its server, besides the API. */
+export interface ClusterSetup {
+  readonly signer: SignerSource
+  readonly preset?: 'kind' | undefined
+}
+
 /** Adds all components of a cluster. */
-export function addClusterComponents(manager: ComponentManager): ClusterHandles {
+export function addClusterComponents(manager: ComponentManager, { signer, preset }: ClusterSetup): ClusterHandles {
   const delays = manager.add('freshread', (context) => new Delays(context))
   const nodes = manager.add('kubelet', registerNodes)
   const kubelet = manager.add('kubelet', (context) => new Kubelet(context, delays))
   manager.add('kubelet', allocatableController)
   manager.add('freshread', (context) => reportStuckPods(context, kubelet))
   manager.add('kube-scheduler', delays.apply('scheduling', scheduler))
+  // Goes first, so that kind's StorageClass takes the place of the usual one.
+  if (preset === 'kind') manager.add('kubeadm', kindAddOns)
   manager.add('freshread', addOns)
   const catalog = manager.add(CONTROLLER_MANAGER, delays.apply('controllers', collectGarbage))
   manager.add(
     CONTROLLER_MANAGER,
     delays.apply('controllers', (context) => namespaceController(context, catalog)),
   )
-  for (const controller of CONTROLLERS) manager.add(CONTROLLER_MANAGER, delays.apply('controllers', controller))
+  const controllers = [...CONTROLLERS, (context: ClusterContext) => certificateSigner(context, signer)]
+  if (preset === 'kind') controllers.push(localPathProvisioner)
+  for (const controller of controllers) manager.add(CONTROLLER_MANAGER, delays.apply('controllers', controller))
   const usage = manager.add('metrics-server', metricsServer)
   return { delays, nodes, usage, kubelet, runtime: nodeRuntime(kubelet) }
 }

@@ -1,6 +1,7 @@
 import { faultPoints, faults, type Fault } from '../control/fault-points.ts'
 import { parseSchedule, type Schedule } from '../control/schedule.ts'
 import type { KubeServer, KubeServerOptions } from '../server/kube-server.ts'
+import { withPreset } from '../server/preset.ts'
 import type { OtherActor, RunContext, Scenario } from './scenario.ts'
 import type { Check } from './trace.ts'
 import type { WorldOptions } from './world.ts'
@@ -175,7 +176,7 @@ export function checkOptions(options: ExploreOptions): SearchSettings {
   if (hotLoopLimit !== undefined && !(typeof hotLoopLimit === 'number' && hotLoopLimit > 0)) {
     throw new TypeError(`explore: hotLoopLimit must be a positive number or Infinity, got ${String(hotLoopLimit)}`)
   }
-  const { cluster, controllers }: KubeServerOptions = options.server ?? {}
+  const { cluster, controllers }: KubeServerOptions = withPreset(options.server ?? {})
   if (cluster || controllers?.includes('garbagecollector')) {
     throw new TypeError(
       'explore: the simulated cluster and its garbage collector are not supported; remove them from server',

@@ -10,7 +10,7 @@ import type { KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/mess
 /** Server options that `explore()` accepts. */
 export type WorldOptions = Omit<
   KubeServerOptions,
-  'cluster' | 'storage' | 'clock' | 'journalLimit' | 'initialResourceVersion'
+  'preset' | 'cluster' | 'storage' | 'clock' | 'journalLimit' | 'initialResourceVersion'
 >
 
 /** Caches that begin earlier or later must not change the random numbers that others draw. */

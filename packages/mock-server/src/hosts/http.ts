@@ -1,18 +1,12 @@
 import type { AddressInfo } from 'node:net'
 import { createSecureContext } from 'node:tls'
-import { createKubeServer, type KubeServer, type KubeServerOptions } from '../server/kube-server.ts'
+import { createKubeServer, serverBehind, type KubeServer, type KubeServerOptions } from '../server/kube-server.ts'
 import type { BodyStream } from '../apiserver/endpoints/wire/message.ts'
-import {
-  authoritiesOf,
-  makeAdminCertificate,
-  makeCertificate,
-  namesOf,
-  trustedClientCAs,
-  type ServingCertificate,
-} from './node/certificate.ts'
+import { authoritiesOf, type ServingCertificate } from './node/certificate.ts'
 import { checkGivenServer, checkHostOptions } from './check-server.ts'
 import type { ControlAccess } from './node/control-guard.ts'
-import { clusterOption } from './node/cluster-option.ts'
+import { certificateReader } from './node/client-certificate.ts'
+import { optionsBehindPort, securePort, warnIfAnyTokenIsAdmin } from './node/port-security.ts'
 import { createRouter } from './node/router.ts'
 import { isOrigin, type OriginPolicy } from './node/origin-policy.ts'
 import { kubeconfigFor } from './kubeconfig.ts'
@@ -49,7 +43,7 @@ export interface ServeOptions extends KubeServerOptions {
   readonly hostNames?: readonly string[]
   /**
    * Serves HTTPS and HTTP/2. Pass a PEM certificate and key, or `true` to generate them along with
-   * {@link ServedKubeServer.ca}. Default false.
+   * {@link ServedKubeServer.ca}. Default: false, or true with a `preset`.
    */
   readonly tls?: boolean | ServingCertificate
   /**
@@ -59,7 +53,9 @@ export interface ServeOptions extends KubeServerOptions {
   readonly clientCA?: string
   /**
    * Puts a client certificate in the kubeconfig instead of a token; needs `tls`. `true` generates one for the admin. A
-   * given certificate must be signed by `clientCA` or include its root CA. Default false.
+   * given certificate must be signed by `clientCA` or include its root CA. Default: false, or true with a `preset`.
+   *
+   * This alone does not make the server check tokens: a wrong one is still the admin's. Add `tokens: {}` for that.
    */
   readonly clientCertificate?: boolean | ServingCertificate
 }
@@ -148,36 +144,35 @@ export async function serve(given: ServeOptions = {}): Promise<ServedKubeServer>
     const expected = value === undefined ? undefined : wrong(value)
     if (expected !== undefined) throw new TypeError(`serve: option ${name} must be ${expected}, got ${String(value)}`)
   }
-  const { port = 0, host = '127.0.0.1', control = 'loopback', tls = false, server: existing, ...others } = given
-  const { cors = [], hostNames = [], clientCA, clientCertificate = false, pathPrefix: prefix = '', ...rest } = others
+  const { port = 0, host = '127.0.0.1', control = 'loopback', server: existing, cors = [], ...others } = given
+  const { hostNames = [], tls: wantedTls, clientCA, clientCertificate, pathPrefix: prefix = '', ...rest } = others
   const pathPrefix = prefix.replace(/\/$/, '')
+  const preset = existing ? serverBehind(existing)?.preset : rest.preset
+  const tls = wantedTls ?? preset === 'kind'
   if (clientCA !== undefined && tls === false) throw new TypeError('serve: option clientCA needs tls')
-  if (clientCertificate !== false && tls === false) throw new TypeError('serve: option clientCertificate needs tls')
+  if (clientCertificate && tls === false) throw new TypeError('serve: option clientCertificate needs tls')
   checkGivenServer('serve', existing, rest)
   const names = hostNames.map((name) => name.toLowerCase())
-  const certificate = tls === true ? await makeCertificate([...namesOf(host), ...names]) : tls || undefined
+  const security = await securePort({ preset, host, hostNames: names, tls, clientCA, clientCertificate })
+  const { certificate, client, trusted } = security
   // Clients remember versions by address, which only a fixed port repeats.
   const create = port === 0 ? createKubeServer : createSuccessorServer
-  const client = clientCertificate === true ? await makeAdminCertificate() : clientCertificate || undefined
-  const trusted = trustedClientCAs(clientCA, client)
-  const server =
-    existing ??
-    create({
-      ...(clientCA !== undefined && { tokens: {} }),
-      ...(trusted && { clientCA: trusted }),
-      ...rest,
-      ...clusterOption(rest.cluster, certificate),
-    })
+  const serverOptions = optionsBehindPort({ ...(clientCA !== undefined && { tokens: {} }), ...rest }, security)
+  const server = existing ?? create(serverOptions)
+  const internals = serverBehind(server)
+  warnIfAnyTokenIsAdmin(internals, security)
+  const signerCA = certificate && (await internals?.cluster.signer())?.certificate
+  const readCertificate = certificateReader(trusted, signerCA)
   const streams = new Set<BodyStream>()
   const origins: OriginPolicy = { cors, hostNames: [host.toLowerCase(), ...names] }
   const listener = new Listener(
-    createRouter({ server, pathPrefix, control, origins, readsCertificates: trusted !== undefined, streams }),
+    createRouter({ server, pathPrefix, control, origins, readCertificate, streams }),
     certificate,
-    trusted,
+    [trusted, signerCA].filter(Boolean).join('\n') || undefined,
   )
   let address: AddressInfo
   try {
-    if (rest.cluster) await server.ready()
+    if (serverOptions.cluster) await server.ready()
     address = await listener.listen(port, host)
   } catch (error) {
     if (existing === undefined) await server.close()
@@ -201,7 +196,7 @@ export async function serve(given: ServeOptions = {}): Promise<ServedKubeServer>
     url,
     port: address.port,
     ...(ca !== undefined && { ca }),
-    kubeconfig: kubeconfigFor({ url, ca, token: server.adminToken, client }),
+    kubeconfig: kubeconfigFor({ url, ca, token: server.adminToken, client, preset }),
     server,
     close: () => (closing ??= close()),
   }

@@ -10,15 +10,18 @@ export interface ClusterAccess {
   readonly client?: { readonly cert: string; readonly key: string } | undefined
   /** The context's default namespace. */
   readonly namespace?: string | undefined
+  /** With `'kind'`, the context has the name that kind gives it. */
+  readonly preset?: 'kind' | undefined
 }
 
-/** A kubeconfig that leads to a server, as every client reads it. */
-export function kubeconfigFor({ url, ca, token, client, namespace }: ClusterAccess): string {
+/** Returns a kubeconfig for a server. */
+export function kubeconfigFor({ url, ca, token, client, namespace, preset }: ClusterAccess): string {
   const name = 'freshread'
+  const contextName = preset === 'kind' ? 'kind-kind' : name
   const cluster = {
     server: url,
     ...(ca !== undefined && { 'certificate-authority-data': btoa(ca) }),
-    // JavaScript's client speaks plain HTTP only to who says so.
+    // client-node refuses plain HTTP without this.
     ...(url.startsWith('http:') && { 'insecure-skip-tls-verify': true }),
   }
   const user = client
@@ -27,9 +30,11 @@ export function kubeconfigFor({ url, ca, token, client, namespace }: ClusterAcce
   return toYAML({
     apiVersion: 'v1',
     kind: 'Config',
-    'current-context': name,
+    'current-context': contextName,
     clusters: [{ name, cluster }],
     users: [{ name, user }],
-    contexts: [{ name, context: { cluster: name, user: name, ...(namespace !== undefined && { namespace }) } }],
+    contexts: [
+      { name: contextName, context: { cluster: name, user: name, ...(namespace !== undefined && { namespace }) } },
+    ],
   })
 }

@@ -5,6 +5,7 @@ import type { ClusterHandles } from '../cluster/components.ts'
 import type { ComponentManager } from '../cluster/framework/manager.ts'
 import type { ContainerFunction, ImageDefinition } from '../cluster/kubelet/container-api.ts'
 import type { ClusterOptions } from '../cluster/options.ts'
+import type { CertificateAuthority } from '../lib/certificate-authority.ts'
 import { printWarning } from '../lib/terminal.ts'
 import { loopbackConnection } from './cluster-connection.ts'
 import type { Components } from './components.ts'
@@ -22,7 +23,9 @@ export class ClusterHost {
   readonly enabled: boolean
   readonly #hasComponents: boolean
   readonly #parts: Components
+  readonly #preset: KubeServerOptions['preset']
   #options: ClusterOptions
+  #signer: Promise<CertificateAuthority> | undefined
   #manager: ComponentManager | undefined
   #handles: ClusterHandles | undefined
   #ready: Promise<void> = Promise.resolve()
@@ -31,8 +34,9 @@ export class ClusterHost {
   #bootstrappedAt = Infinity
   #isClosed = false
 
-  constructor(parts: Components, { cluster = false, controllers = [] }: KubeServerOptions) {
+  constructor(parts: Components, { cluster = false, controllers = [], preset }: KubeServerOptions) {
     this.#parts = parts
+    this.#preset = preset
     this.#options = typeof cluster === 'object' ? cluster : {}
     this.enabled = cluster !== false
     this.#hasComponents = this.enabled || controllers.includes('garbagecollector')
@@ -53,6 +57,14 @@ export class ClusterHost {
     if (this.#isClosed) throw new Error('The server is closed')
     if (!this.#handles) throw new Error(DISABLED)
     return this.#handles
+  }
+
+  /** The CA that signs CertificateSigningRequests, if there is a cluster and Node. It outlasts a reset, as ports do. */
+  async signer(): Promise<CertificateAuthority | undefined> {
+    if (!this.enabled || globalThis.process?.getBuiltinModule === undefined) return undefined
+    return (this.#signer ??= import('../lib/certificate-authority.ts').then(
+      ({ CertificateAuthority }) => new CertificateAuthority('freshread-signer-ca'),
+    ))
   }
 
   async registerImage(name: string, image: ContainerFunction | ImageDefinition): Promise<void> {
@@ -150,11 +162,10 @@ export class ClusterHost {
     const [cluster] = await Promise.all([import('../cluster/index.ts'), backend.ready()])
     if (this.#isClosed) return
     const isVisible = (): boolean => this.#options.visibleTraffic === true && !this.#starting
-    const manager = (this.#manager = new cluster.ComponentManager(
-      loopbackConnection(this.#parts, isVisible),
-      this.#options,
-    ))
-    if (this.enabled) this.#handles = cluster.addClusterComponents(manager)
+    const preset = this.#preset
+    const options = preset === 'kind' ? cluster.kindClusterOptions(this.#options) : this.#options
+    const manager = (this.#manager = new cluster.ComponentManager(loopbackConnection(this.#parts, isVisible), options))
+    if (this.enabled) this.#handles = cluster.addClusterComponents(manager, { preset, signer: () => this.signer() })
     else cluster.addGarbageCollector(manager)
     const giveUp = (): boolean => this.#hasStalledWatch()
     const started = manager.start({ bootstrap })

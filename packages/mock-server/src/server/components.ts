@@ -32,6 +32,7 @@ import { builtInResources, selfDescribedResources } from '../apiserver/registry/
 import { metricsKinds } from '../apiserver/registry/metrics/resource-metrics.ts'
 import type { KindRecord } from '../apiserver/registry/kind.ts'
 import { enabledControllers, type KubeServerOptions } from './options.ts'
+import { kindBindings } from './preset.ts'
 import { Auditor } from '../apiserver/filters/audit/auditor.ts'
 import { HandlerChain } from './handler-chain.ts'
 import { enabledPlugins } from '../apiserver/resources/admission-plugins.ts'
@@ -99,7 +100,9 @@ export class Components {
 
     const aggregates = controllers.includes('clusterrole-aggregation')
     const admission = new AdmissionFollower(clock, registry)
-    const roles = new RbacFollower(clock, registry, () => (usesRbac ? rbacPolicy(clock, aggregates) : []))
+    const roles = new RbacFollower(clock, registry, () =>
+      usesRbac ? [...rbacPolicy(clock, aggregates), ...(options.preset === 'kind' ? kindBindings(clock) : [])] : [],
+    )
     this.verbs = { ...this.#createVerbHost(options, admission, roles), nodeRuntime }
     this.loopback = this.#createLoopback()
     this.#controllers = createControllers(controllers, {

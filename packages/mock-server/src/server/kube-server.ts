@@ -119,8 +119,17 @@ export function createKubeServer(options: KubeServerOptions = {}): KubeServer {
   return kubeServerOver(new Server(options))
 }
 
-/** What users hold of a server. */
+/** Keyed by a member, which a host's wrapper around the server shares. */
+const servers = new WeakMap<Control, Server>()
+
+/** Returns `undefined` for a server that another copy of this package created. */
+export function serverBehind({ control }: KubeServer): Server | undefined {
+  return servers.get(control)
+}
+
+/** The public interface of a server. */
 export function kubeServerOver(server: Server): KubeServer {
+  servers.set(server.control, server)
   // Plain functions, so that hosts may put the server behind an object of their own.
   const api: KubeServer = {
     handle: (request) => server.handle(request),

@@ -32,6 +32,25 @@ export type ControllerName = (typeof CONTROLLERS)[number]
 /** Options of `createKubeServer`. */
 export interface KubeServerOptions {
   /**
+   * `'kind'` imitates a new [kind](https://kind.sigs.k8s.io) cluster, so that tests written for one run unchanged. Your
+   * other options override it. It provides:
+   *
+   * - The simulated `cluster`, with the node `kind-control-plane`. If `cluster.nodes` is a larger number, the other nodes
+   *   are `kind-worker`, `kind-worker2` and so on, and the control plane has its `NoSchedule` taint.
+   * - CoreDNS and its Service `kube-dns` in `kube-system`. Its pods are ready, but serve no DNS.
+   * - The default StorageClass `standard`, which binds a claim once a pod uses it.
+   * - Cluster IPs from `10.96.0.0/16`.
+   * - A stand-in for the image `nginx`, which serves `/usr/share/nginx/html` on port 80 and logs requests.
+   * - RBAC, and the user `kubernetes-admin` in the group `kubeadm:cluster-admins`. An unknown token gets 401.
+   *
+   * `serve()` then uses TLS, and its kubeconfig has that user's client certificate and the context `kind-kind`. A request
+   * to that port without credentials is anonymous. Without a port or without TLS, no client can present a certificate, so
+   * a request without credentials comes from `kubernetes-admin`.
+   *
+   * kind's other system pods, such as etcd, kube-proxy and kindnet, are absent.
+   */
+  readonly preset?: 'kind'
+  /**
    * The key-value store. Default: a new in-memory one. Servers that share one are replicas of a control plane, each
    * with its own caches. Every server also serves one such replica under the path `/_freshread/replica`.
    */
@@ -331,6 +350,7 @@ function describeReceived(value: unknown): string {
 }
 
 const checks: Readonly<Record<keyof KubeServerOptions, Check>> = {
+  preset: (value) => (value === 'kind' ? undefined : "'kind'"),
   storage: (value) => (hasMethods(value, ['get', 'range', 'txn', 'watch', 'compact']) ? undefined : 'a KV'),
   clock: (value) =>
     hasMethods(value, ['now', 'setTimeout', 'clearTimeout']) ? undefined : 'a clock {now, setTimeout, clearTimeout}',

@@ -11,6 +11,7 @@ import { dumpObjects } from './load/dump.ts'
 import { loadObjects, type LoadOptions } from './load/load.ts'
 import type { LoadInput } from './load/source.ts'
 import type { KubeServerOptions } from './options.ts'
+import { withPreset } from './preset.ts'
 import { ADMIN } from '../apiserver/resources/users.ts'
 import type { KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
 import type { Cluster } from '../cluster/cluster.ts'
@@ -20,6 +21,7 @@ import { Components, type InternalOptions } from './components.ts'
 
 /** The lifecycle of an API server: restart, reset and close. {@link Components} builds its parts. */
 export class Server {
+  readonly preset: KubeServerOptions['preset']
   readonly clock: Clock
   readonly journal: Journal
   readonly audit: MemoryAuditLog
@@ -34,7 +36,9 @@ export class Server {
   readonly #onRestart = new Set<() => void>()
   readonly #onClose = new Set<() => void>()
 
-  constructor(options: KubeServerOptions, internal: InternalOptions = {}) {
+  constructor(given: KubeServerOptions, internal: InternalOptions = {}) {
+    const options = withPreset(given)
+    this.preset = options.preset
     const nodeRuntime = options.cluster ? async () => (await this.cluster.handles()).runtime : internal.nodeRuntime
     this.#parts = new Components(options, { ...internal, nodeRuntime })
     const { clock, journal, audit, verbs, faults, registry } = this.#parts

@@ -3,6 +3,9 @@ import type { UserInfo } from './strategy.ts'
 /** Whom requests come from when nothing else is said. */
 export const ADMIN: UserInfo = { username: 'admin', uid: 'admin', groups: ['system:masters', 'system:authenticated'] }
 
+/** The user of a request without credentials (`apiserver: pkg/authentication/request/anonymous`). */
+export const ANONYMOUS: UserInfo = { username: 'system:anonymous', groups: ['system:unauthenticated'] }
+
 /** The API server itself (`pkg/authentication/user: APIServerUser`). */
 export const API_SERVER: UserInfo = {
   username: 'system:apiserver',

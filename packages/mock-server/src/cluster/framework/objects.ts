@@ -22,6 +22,7 @@ type Stored<T> = ApiObject &
 /** An object that is about to be created. */
 export type Draft<T extends ApiObject> = Partial<Omit<T, 'metadata'>> & { metadata: Partial<ObjectMeta> }
 
+export type CertificateSigningRequest = Stored<k8s.CertificateSigningRequest>
 export type ConfigMap = Stored<k8s.ConfigMap>
 export type ControllerRevision = Stored<k8s.ControllerRevision> & { revision: number }
 export type CronJob = Stored<k8s.CronJob>

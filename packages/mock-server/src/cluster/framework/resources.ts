@@ -3,6 +3,7 @@ import type * as objects from './objects.ts'
 
 /** The object type of each built-in resource that components use. */
 export interface ResourceTypes {
+  certificatesigningrequests: objects.CertificateSigningRequest
   configmaps: objects.ConfigMap
   controllerrevisions: objects.ControllerRevision
   cronjobs: objects.CronJob
@@ -29,6 +30,7 @@ export interface ResourceTypes {
 export type ResourceName = keyof ResourceTypes
 
 export const API_VERSIONS: Readonly<Record<ResourceName, string>> = {
+  certificatesigningrequests: 'certificates.k8s.io/v1',
   configmaps: 'v1',
   controllerrevisions: 'apps/v1',
   cronjobs: 'batch/v1',

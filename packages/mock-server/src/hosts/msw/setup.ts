@@ -1,5 +1,6 @@
 import type { RequestHandler } from 'msw'
 import type { KubeServer, KubeServerOptions } from '../../server/kube-server.ts'
+import { withPreset } from '../../server/preset.ts'
 import { checkGivenServer, checkHostOptions, checkServer } from '../check-server.ts'
 import { kubeHandlers, type KubeHandlersOptions } from './handlers.ts'
 import { interceptedServer, type Intercept, type InterceptedServer } from './interception.ts'
@@ -67,7 +68,7 @@ export async function setUp(
   ]
   const kept = clusters.map((cluster) => cluster.server)
   try {
-    if (rest.cluster) await server.ready()
+    if (withPreset(rest).cluster) await server.ready()
     const interception = await intercept({ handlers: all, unhandled: onUnhandledRequest, matches })
     return interceptedServer(server, interception, existing === undefined ? kept : [existing, ...kept])
   } catch (error) {

@@ -1,5 +1,6 @@
 import { X509Certificate } from 'node:crypto'
 import { networkInterfaces } from 'node:os'
+import type { CertificateAuthority, Subject } from '../../lib/certificate-authority.ts'
 
 /** A TLS serving certificate and its private key, in PEM format. */
 export interface ServingCertificate {
@@ -10,15 +11,22 @@ export interface ServingCertificate {
 
 /** Creates a CA and a serving certificate for these host names and addresses, valid for a year. */
 export async function makeCertificate(names: Iterable<string>): Promise<ServingCertificate> {
-  // Loaded on demand, because most servers have no TLS.
-  const { issueCertificate } = await import('./issue-certificate.ts')
-  return issueCertificate({ commonName: 'freshread' }, 'serverAuth', names)
+  const authority = await newAuthority('freshread-serverAuth-ca')
+  return authority.issue({ commonName: 'freshread' }, 'serverAuth', names)
 }
 
 /** Creates a CA and a client certificate for the cluster admin, valid for a year. */
-export async function makeAdminCertificate(): Promise<ServingCertificate> {
-  const { issueCertificate } = await import('./issue-certificate.ts')
-  return issueCertificate({ organization: 'system:masters', commonName: 'admin' }, 'clientAuth', [])
+export async function makeAdminCertificate(
+  subject: Subject = { organization: 'system:masters', commonName: 'admin' },
+): Promise<ServingCertificate> {
+  const authority = await newAuthority('freshread-clientAuth-ca')
+  return authority.issue(subject, 'clientAuth', [])
+}
+
+async function newAuthority(name: string): Promise<CertificateAuthority> {
+  // Loaded on demand, because most servers have no TLS.
+  const { CertificateAuthority } = await import('../../lib/certificate-authority.ts')
+  return new CertificateAuthority(name)
 }
 
 /** The CAs to verify clients with: those given, and the root of the kubeconfig's client certificate. */

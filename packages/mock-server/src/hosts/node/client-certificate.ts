@@ -2,14 +2,28 @@ import type { Socket } from 'node:net'
 import type { TLSSocket } from 'node:tls'
 import type { KubeRequest } from '../../apiserver/endpoints/wire/message.ts'
 
-/** By which a certificate tells the id of its user (`component-helpers: kubernetes/asn1: X509UID`). */
+/** The subject attribute with the user's ID (`component-helpers: kubernetes/asn1: X509UID`). */
 const UID = '1.3.6.1.4.1.57683.2'
 
+export type CertificateReader = (socket: Socket) => KubeRequest['clientCertificate']
+
 /**
- * Whom the certificate of a connection's other end names (`apiserver: pkg/authentication/request/x509`); undefined where
- * it has shown none, or one without a name.
+ * A port that trusts only the cluster's signer ignores other certificates, because its user configured no client CA.
+ *
+ * @param clientCA the CAs that the user configured
+ * @param signerCA the CA that signs CertificateSigningRequests
  */
-export function clientCertificate(socket: Socket): KubeRequest['clientCertificate'] {
+export function certificateReader(clientCA: string | undefined, signerCA: string | undefined): CertificateReader {
+  if (clientCA !== undefined) return clientCertificate
+  if (signerCA === undefined) return () => undefined
+  return (socket) => ((socket as TLSSocket).authorized ? clientCertificate(socket) : undefined)
+}
+
+/**
+ * The user of a connection's client certificate (`apiserver: pkg/authentication/request/x509`). Returns `undefined` if
+ * there is no certificate, or if it has no common name.
+ */
+function clientCertificate(socket: Socket): KubeRequest['clientCertificate'] {
   const tls = socket as TLSSocket
   const certificate = tls.getPeerCertificate()
   // Without a certificate it is empty.

@@ -6,7 +6,7 @@ import { newForbidden, toError } from '@freshread/core/apiserver'
 import { CONTROL_PREFIX } from '../../control/http.ts'
 import type { KubeServer } from '../../server/kube-server.ts'
 import type { BodyStream, KubeResponse } from '../../apiserver/endpoints/wire/message.ts'
-import { clientCertificate } from './client-certificate.ts'
+import type { CertificateReader } from './client-certificate.ts'
 import { mayControl, type ControlAccess } from './control-guard.ts'
 import { isPreflight } from './cors.ts'
 import {
@@ -32,8 +32,8 @@ export interface RouterOptions {
   readonly origins: OriginPolicy
   /** Empty, or a path without a trailing slash. */
   readonly pathPrefix: string
-  /** Whether client certificates authenticate requests. */
-  readonly readsCertificates: boolean
+  /** Returns the user of a connection's client certificate. */
+  readonly readCertificate: CertificateReader
   /** Response bodies in flight. */
   readonly streams: Set<BodyStream>
 }
@@ -123,7 +123,7 @@ async function respond(
 }
 
 async function route(
-  { server, control, readsCertificates }: RouterOptions,
+  { server, control, readCertificate }: RouterOptions,
   request: IncomingRequest,
   head: RequestHead,
   signal: AbortSignal,
@@ -135,7 +135,7 @@ async function route(
   }
   const isControl = path.startsWith(CONTROL_PREFIX)
   if (isControl && !mayControl(control, remoteAddress, headers)) return controlDenied(control)
-  const certificate = readsCertificates ? clientCertificate(request.socket) : undefined
+  const certificate = readCertificate(request.socket)
   const body = await readBody(request)
   const message = { ...head, body, remoteAddress, clientCertificate: certificate, signal }
   return isControl ? server.handleControl(message) : server.handle(message)

@@ -46,6 +46,7 @@ const ED25519 = '2b6570'
 const ORGANIZATION = '55040a'
 const BASIC_CONSTRAINTS = '551d13'
 const SUBJECT_ALTERNATIVE_NAME = '551d11'
+const EXTENSION_REQUEST = '2a864886f70d01090e'
 const CURVES: ReadonlySet<string | undefined> = new Set(['2b81040021', '2a8648ce3d030107', '2b81040022', '2b81040023'])
 
 function fail(text: string): never {
@@ -101,6 +102,31 @@ export function parseCertificateRequest(bytes: Uint8Array): CertificateRequest {
   const subject = body.read(SEQUENCE) ?? failUnmarshal(body.rest, 'RDNSequence')
   const key = body.read(SEQUENCE) ?? failUnmarshal(body.rest, 'publicKeyInfo')
   return { organizations: organizationsIn(subject), publicKey: keyFrom(key) }
+}
+
+/** The parts of a certificate request that a signer copies, each in DER format. */
+export interface RequestContents {
+  readonly subject: Uint8Array
+  readonly publicKey: Uint8Array
+  readonly altNames: Uint8Array | undefined
+}
+
+/** Splits a request that {@link parseCertificateRequest} accepts. */
+export function requestContents(bytes: Uint8Array): RequestContents {
+  const body = new DERReader(bytes).read(SEQUENCE)!.read(SEQUENCE)!
+  const nextElement = (): Uint8Array => {
+    const { rest } = body
+    body.any()
+    return rest.subarray(0, rest.length - body.rest.length)
+  }
+  const [, subject, publicKey] = [nextElement(), nextElement(), nextElement()]
+  const attributes = body.read(contextual(0))
+  for (let attribute; (attribute = attributes?.read(SEQUENCE));) {
+    if (attribute.hex(OBJECT_IDENTIFIER) !== EXTENSION_REQUEST) continue
+    const extensions = readExtensions(attribute.read(SET)?.read(SEQUENCE))
+    return { subject, publicKey, altNames: extensions.get(SUBJECT_ALTERNATIVE_NAME) }
+  }
+  return { subject, publicKey, altNames: undefined }
 }
 
 /** Why `encoding/asn1` cannot make a struct of bytes. */
@@ -176,10 +202,13 @@ function rsaKey(numbers: DERReader): PublicKey {
 }
 
 function extensionsIn(body: DERReader): Map<string, Uint8Array> {
-  const found = new Map<string, Uint8Array>()
   for (const tag of [contextual(1, false), contextual(2, false)]) if (body.next(tag)) body.any()
-  if (!body.next(contextual(3))) return found
-  const extensions = body.read(contextual(3))?.read(SEQUENCE) ?? fail('malformed extensions')
+  return body.next(contextual(3)) ? readExtensions(body.read(contextual(3))?.read(SEQUENCE)) : new Map()
+}
+
+function readExtensions(extensions: DERReader | undefined): Map<string, Uint8Array> {
+  if (extensions === undefined) fail('malformed extensions')
+  const found = new Map<string, Uint8Array>()
   while (!extensions.isEmpty) {
     const extension = extensions.read(SEQUENCE) ?? fail('malformed extension')
     const name = extension.bytes(OBJECT_IDENTIFIER) ?? fail('malformed extension OID field')

@@ -2,13 +2,10 @@ import type { Clock } from '@freshread/core'
 import { messageOf, newUnauthorized } from '@freshread/core/apiserver'
 import type { UserInfo } from '../../resources/strategy.ts'
 import { encodeHex } from '../../../lib/go/hex.ts'
-import { ADMIN } from '../../resources/users.ts'
+import { ADMIN, ANONYMOUS } from '../../resources/users.ts'
 import type { WarningRecorder } from '../../endpoints/wire/headers.ts'
 import type { KubeRequest } from '../../endpoints/wire/message.ts'
 import { ISSUER, readToken, UnknownToken, validateClaims, type Lookup } from './service-account-tokens.ts'
-
-/** Who comes without credentials where others have some (`apiserver: pkg/authentication/request/anonymous`). */
-const ANONYMOUS: UserInfo = { username: 'system:anonymous', groups: ['system:unauthenticated'] }
 
 /** Says who a request comes from. */
 export type UserOf = (request: KubeRequest) => UserInfo
@@ -56,6 +53,11 @@ export class Authenticator {
   /** Whether requests without credentials are rejected. */
   get requiresCredentials(): boolean {
     return this.#user === undefined
+  }
+
+  /** Whether permissions are enforced, but a client without valid credentials is the admin and has them all. */
+  get bypassesAuthorization(): boolean {
+    return this.#options.authorizes && this.#user === ADMIN
   }
 
   /**

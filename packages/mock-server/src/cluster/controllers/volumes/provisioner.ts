@@ -6,16 +6,15 @@ import { capacityOf, requestOf, storageClassOf } from './matching.ts'
 
 export const STORAGE_PROVISIONER = 'volume.kubernetes.io/storage-provisioner'
 const PROVISIONED_BY = 'pv.kubernetes.io/provisioned-by'
-const PROVISIONER = 'freshread.dev/memory'
 
 /** The external provisioner of the default StorageClass. It creates, expands and deletes volumes. */
-export function volumeProvisioner(context: ClusterContext): void {
-  const recorder = context.recorder({ component: PROVISIONER })
+export function volumeProvisioner(context: ClusterContext, provisioner = 'freshread.dev/memory'): void {
+  const recorder = context.recorder({ component: provisioner })
   const volumes = context.informer('persistentvolumes')
   const classes = context.informer('storageclasses')
 
   reconcileEach(context, 'volume-provisioner', 'persistentvolumeclaims', async (claim) => {
-    if (claim.metadata.annotations?.[STORAGE_PROVISIONER] !== PROVISIONER || isDeleting(claim)) return
+    if (claim.metadata.annotations?.[STORAGE_PROVISIONER] !== provisioner || isDeleting(claim)) return
     const name = `pvc-${claim.metadata.uid}`
     const volume = volumes.store.get(name)
     const storageClass = classes.store.get(storageClassOf(claim))
@@ -29,7 +28,7 @@ export function volumeProvisioner(context: ClusterContext): void {
 
   reconcileEach(context, 'volume-deleter', 'persistentvolumes', async (volume) => {
     const { metadata, spec, status } = volume
-    if (metadata.annotations?.[PROVISIONED_BY] !== PROVISIONER || isDeleting(volume)) return
+    if (metadata.annotations?.[PROVISIONED_BY] !== provisioner || isDeleting(volume)) return
     if (status.phase === 'Released' && spec.persistentVolumeReclaimPolicy === 'Delete')
       await deleteObject(context, 'persistentvolumes', volume)
   })
@@ -38,7 +37,7 @@ export function volumeProvisioner(context: ClusterContext): void {
 function newVolume(name: string, claim: PersistentVolumeClaim, storageClass: StorageClass): Draft<PersistentVolume> {
   const { accessModes = [], volumeMode = 'Filesystem' } = claim.spec
   return {
-    metadata: { name, annotations: { [PROVISIONED_BY]: PROVISIONER } },
+    metadata: { name, annotations: { [PROVISIONED_BY]: claim.metadata.annotations![STORAGE_PROVISIONER]! } },
     spec: {
       accessModes,
       volumeMode,

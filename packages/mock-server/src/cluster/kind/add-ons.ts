@@ -1,0 +1,35 @@
+import { volumeProvisioner } from '../controllers/volumes/provisioner.ts'
+import type { ClusterContext } from '../framework/component.ts'
+import { ignoreStatus } from '../framework/errors.ts'
+import type { ApiObject, Draft } from '../framework/objects.ts'
+import type { Api } from '../framework/resources.ts'
+import { COREDNS_CONFIG, COREDNS_DEPLOYMENT, dnsService } from './coredns.ts'
+
+const LOCAL_PATH = 'rancher.io/local-path'
+
+/** Creates CoreDNS and the default StorageClass of a kind cluster. */
+export function kindAddOns(context: ClusterContext): void {
+  context.onBootstrap(async () => {
+    await createUnlessExists(context.api('storageclasses'), {
+      metadata: { name: 'standard', annotations: { 'storageclass.kubernetes.io/is-default-class': 'true' } },
+      provisioner: LOCAL_PATH,
+      volumeBindingMode: 'WaitForFirstConsumer',
+    })
+    await createUnlessExists(context.api('serviceaccounts', 'kube-system'), { metadata: { name: 'coredns' } })
+    await createUnlessExists(context.api('configmaps', 'kube-system'), COREDNS_CONFIG)
+    await createUnlessExists(context.api('deployments', 'kube-system'), COREDNS_DEPLOYMENT)
+    const apiServer = await context.api('services', 'default').get('kubernetes').catch(ignoreStatus(404))
+    const clusterIP = apiServer?.spec.clusterIP === '10.96.0.1' ? '10.96.0.10' : ''
+    await createUnlessExists(context.api('services', 'kube-system'), dnsService(clusterIP))
+  })
+}
+
+/** Provisions the volumes of kind's StorageClass. */
+export function localPathProvisioner(context: ClusterContext): void {
+  volumeProvisioner(context, LOCAL_PATH)
+}
+
+/** Reads first, because creating a Service again fails on its cluster IP, not with 409. */
+async function createUnlessExists<T extends ApiObject>(api: Api<T>, object: Draft<T>): Promise<void> {
+  if (!(await api.get(object.metadata.name!).catch(ignoreStatus(404)))) await api.create(object)
+}

@@ -1,0 +1,26 @@
+import type { ClusterOptions, NodeOptions } from '../options.ts'
+import { COREDNS, COREDNS_IMAGE } from './coredns.ts'
+import { NGINX } from './nginx.ts'
+
+const CONTROL_PLANE = 'node-role.kubernetes.io/control-plane'
+const BETA_LABELS = { 'beta.kubernetes.io/arch': 'amd64', 'beta.kubernetes.io/os': 'linux' }
+
+/** Adds kind's nodes and images to the user's options. */
+export function kindClusterOptions(options: ClusterOptions): ClusterOptions {
+  const { nodes = 1, images } = options
+  return {
+    ...options,
+    nodes: typeof nodes === 'number' ? Array.from({ length: nodes }, (_, index) => kindNode(index, nodes)) : nodes,
+    images: { nginx: NGINX, [COREDNS_IMAGE]: COREDNS, ...images },
+  }
+}
+
+/** kind lets workloads run on the control plane only if there is no worker. */
+function kindNode(index: number, count: number): NodeOptions {
+  if (index > 0) return { name: index === 1 ? 'kind-worker' : `kind-worker${index}`, labels: BETA_LABELS }
+  return {
+    name: 'kind-control-plane',
+    labels: { ...BETA_LABELS, [CONTROL_PLANE]: '' },
+    taints: count > 1 ? [{ key: CONTROL_PLANE, effect: 'NoSchedule' }] : [],
+  }
+}

@@ -1,0 +1,64 @@
+import { printWarning } from '../../lib/terminal.ts'
+import type { KubeServerOptions } from '../../server/options.ts'
+import { KIND_ADMIN, KIND_SUBJECT, withPreset } from '../../server/preset.ts'
+import type { Server } from '../../server/server.ts'
+import {
+  authoritiesOf,
+  makeAdminCertificate,
+  makeCertificate,
+  namesOf,
+  trustedClientCAs,
+  type ServingCertificate,
+} from './certificate.ts'
+
+/** The TLS settings of a port, as `serve()` accepts them. */
+export interface PortRequest {
+  readonly preset: KubeServerOptions['preset']
+  readonly host: string
+  readonly hostNames: readonly string[]
+  readonly tls: boolean | ServingCertificate
+  readonly clientCA: string | undefined
+  /** Default: whether there is a preset and TLS. */
+  readonly clientCertificate: boolean | ServingCertificate | undefined
+}
+
+/** The certificates of a port. */
+export interface PortSecurity {
+  readonly certificate: ServingCertificate | undefined
+  /** The kubeconfig's client certificate. */
+  readonly client: ServingCertificate | undefined
+  /** The CAs that verify client certificates. */
+  readonly trusted: string | undefined
+}
+
+/** Generates the certificates that the request does not supply. */
+export async function securePort(request: PortRequest): Promise<PortSecurity> {
+  const { preset, host, hostNames, tls, clientCA, clientCertificate = preset === 'kind' && tls !== false } = request
+  const certificate = tls === true ? await makeCertificate([...namesOf(host), ...hostNames]) : tls || undefined
+  const subject = preset === 'kind' ? KIND_SUBJECT : undefined
+  const client = clientCertificate === true ? await makeAdminCertificate(subject) : clientCertificate || undefined
+  return { certificate, client, trusted: trustedClientCAs(clientCA, client) }
+}
+
+/** The options of a new server behind such a port. With TLS, pods and token Secrets receive the server's CA. */
+export function optionsBehindPort(given: KubeServerOptions, { certificate, trusted }: PortSecurity): KubeServerOptions {
+  // Without TLS there is no client certificate, and kubectl sends no token.
+  const needsNoCredentials = given.preset === 'kind' && !certificate && given.anonymousAuth !== false
+  const options = withPreset(needsNoCredentials ? { ...given, user: given.user ?? KIND_ADMIN } : given)
+  const rootCA = certificate && authoritiesOf(certificate.cert)
+  const cluster = options.cluster === true ? {} : options.cluster
+  return {
+    ...options,
+    ...(trusted && { clientCA: trusted }),
+    ...(rootCA && cluster && typeof cluster === 'object' && { cluster: { rootCA, ...cluster } }),
+  }
+}
+
+/** A client certificate suggests that the server checks credentials, but on its own it does not make it do so. */
+export function warnIfAnyTokenIsAdmin(server: Server | undefined, { client }: PortSecurity): void {
+  if (!client || !server?.access.authenticator.bypassesAuthorization) return
+  printWarning(
+    'freshread: warning: despite the client certificate, a request with a wrong token or no credentials is the ' +
+      "admin's. To reject it, add --preset kind or --anonymous-auth=false (in serve(): preset: 'kind' or tokens: {})",
+  )
+}

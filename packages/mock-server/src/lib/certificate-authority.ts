@@ -1,0 +1,158 @@
+// Needs Node, so import it on demand.
+// Uses the ASN.1 packages directly. Copies of @peculiar/x509 share one registry, so ours would break an application's own.
+// asn1js is a dependency because it is their peer, which Yarn and --legacy-peer-deps do not install.
+import type { KeyObject } from 'node:crypto'
+import { AsnConvert, OctetString } from '@peculiar/asn1-schema'
+import * as x509 from '@peculiar/asn1-x509'
+import { requestContents } from './go/x509.ts'
+
+const { X509Certificate, createHash, generateKeyPairSync, randomBytes, sign } = process.getBuiltinModule('node:crypto')
+const { isIP } = process.getBuiltinModule('node:net')
+
+const ECDSA_WITH_SHA256 = '1.2.840.10045.4.3.2'
+const NAME_ATTRIBUTES = { organization: '2.5.4.10', commonName: '2.5.4.3' }
+/** The attributes of Go's `pkix.Name`: CN, serial number, C, L, ST, street, O, OU and postal code. */
+const SIGNED_ATTRIBUTE = /^2\.5\.4\.(3|[5-9]|10|11|17)$/
+const EXTENDED_USAGES: Readonly<Record<Usage, string>> = {
+  serverAuth: x509.id_kp_serverAuth,
+  clientAuth: x509.id_kp_clientAuth,
+}
+const DAY_MS = 24 * 60 * 60 * 1000
+
+/** The name of a certificate's holder. */
+export interface Subject {
+  readonly organization?: string
+  readonly commonName: string
+}
+
+/** The parts of a client certificate that the signer decides. */
+export interface SigningPolicy {
+  readonly notBefore: Date
+  readonly notAfter: Date
+  readonly keyUsages: readonly ('digitalSignature' | 'keyEncipherment')[]
+}
+
+type Usage = 'serverAuth' | 'clientAuth'
+type Validity = Pick<SigningPolicy, 'notBefore' | 'notAfter'>
+
+interface Holder {
+  readonly name: x509.Name
+  readonly publicKey: x509.SubjectPublicKeyInfo
+}
+
+type Identity = Holder & { readonly privateKey: KeyObject }
+
+/** A CA with a new key, valid for a year. */
+export class CertificateAuthority {
+  /** In PEM format. */
+  readonly certificate: string
+  readonly #identity: Identity
+  readonly #keyId: ArrayBuffer
+
+  constructor(name: string) {
+    const identity = (this.#identity = newIdentity({ commonName: `${name}@${Date.now()}` }))
+    this.#keyId = toArrayBuffer(createHash('sha1').update(new Uint8Array(identity.publicKey.subjectPublicKey)).digest())
+    this.certificate = this.#sign(identity, forAYear(), [
+      extension(x509.id_ce_basicConstraints, new x509.BasicConstraints({ cA: true }), true),
+      extension(x509.id_ce_keyUsage, new x509.KeyUsage(x509.KeyUsageFlags.keyCertSign), true),
+      extension(x509.id_ce_subjectKeyIdentifier, new x509.SubjectKeyIdentifier(this.#keyId)),
+    ])
+  }
+
+  /** Creates a key and a certificate, valid for a year. Returns the chain, leaf first, and the key as PEM. */
+  issue(subject: Subject, usage: Usage, hosts: Iterable<string>): { cert: string; key: string } {
+    const leaf = newIdentity(subject)
+    const altNames = [...new Set(hosts)].map(
+      (host) => new x509.GeneralName(isIP(host) ? { iPAddress: host } : { dNSName: host }),
+    )
+    const cert = this.#sign(leaf, forAYear(), this.#leafExtensions(['digitalSignature'], usage, altNames))
+    const key = leaf.privateKey.export({ type: 'pkcs8', format: 'pem' }).toString()
+    return { cert: cert + this.certificate, key }
+  }
+
+  /**
+   * Returns a client certificate, as PEM, for the subject, alternative names and key of a certificate request.
+   *
+   * @param request in DER format. Its signature is not verified
+   */
+  signRequest(request: Uint8Array, { keyUsages, ...validity }: SigningPolicy): string {
+    const { subject, publicKey, altNames } = requestContents(request)
+    const name = Array.from(parse(subject, x509.Name), (attributes) =>
+      Array.from(attributes).filter(({ type }) => SIGNED_ATTRIBUTE.test(type)),
+    ).flat()
+    const holder = { name: nameOf(name), publicKey: parse(publicKey, x509.SubjectPublicKeyInfo) }
+    const requested = altNames ? Array.from(parse(altNames, x509.SubjectAlternativeName)) : []
+    return this.#sign(holder, validity, [
+      extension(x509.id_ce_basicConstraints, new x509.BasicConstraints({ cA: false }), true),
+      ...this.#leafExtensions(keyUsages, 'clientAuth', requested),
+    ])
+  }
+
+  #leafExtensions(keyUsages: SigningPolicy['keyUsages'], usage: Usage, altNames: x509.GeneralName[]): x509.Extension[] {
+    const flags = keyUsages.reduce((all, name) => all | x509.KeyUsageFlags[name], 0)
+    const keyIdentifier = new x509.KeyIdentifier(this.#keyId)
+    return [
+      ...(flags === 0 ? [] : [extension(x509.id_ce_keyUsage, new x509.KeyUsage(flags), true)]),
+      extension(x509.id_ce_extKeyUsage, new x509.ExtendedKeyUsage([EXTENDED_USAGES[usage]])),
+      ...(altNames.length > 0 ? [extension(x509.id_ce_subjectAltName, new x509.SubjectAlternativeName(altNames))] : []),
+      extension(x509.id_ce_authorityKeyIdentifier, new x509.AuthorityKeyIdentifier({ keyIdentifier })),
+    ]
+  }
+
+  #sign(holder: Holder, validity: Validity, extensions: x509.Extension[]): string {
+    const signatureAlgorithm = new x509.AlgorithmIdentifier({ algorithm: ECDSA_WITH_SHA256 })
+    const tbsCertificate = new x509.TBSCertificate({
+      version: x509.Version.v3,
+      // The first byte keeps the number positive and its encoding minimal.
+      serialNumber: toArrayBuffer([1, ...randomBytes(15)]),
+      signature: signatureAlgorithm,
+      issuer: this.#identity.name,
+      validity: new x509.Validity(validity),
+      subject: holder.name,
+      subjectPublicKeyInfo: holder.publicKey,
+      extensions: new x509.Extensions(extensions),
+    })
+    const signatureValue = toArrayBuffer(sign('sha256', encode(tbsCertificate), this.#identity.privateKey))
+    return new X509Certificate(
+      encode(new x509.Certificate({ tbsCertificate, signatureAlgorithm, signatureValue })),
+    ).toString()
+  }
+}
+
+/** Starts a day ago, because a client's clock may be behind. */
+function forAYear(): Validity {
+  return { notBefore: new Date(Date.now() - DAY_MS), notAfter: new Date(Date.now() + 365 * DAY_MS) }
+}
+
+function newIdentity(subject: Subject): Identity {
+  const { publicKey, privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' })
+  const attributes = (Object.entries(subject) as [keyof Subject, string][]).map(
+    ([field, utf8String]) =>
+      new x509.AttributeTypeAndValue({ type: NAME_ATTRIBUTES[field], value: new x509.AttributeValue({ utf8String }) }),
+  )
+  return {
+    name: nameOf(attributes),
+    publicKey: parse(publicKey.export({ type: 'spki', format: 'der' }), x509.SubjectPublicKeyInfo),
+    privateKey,
+  }
+}
+
+function nameOf(attributes: readonly x509.AttributeTypeAndValue[]): x509.Name {
+  return new x509.Name(attributes.map((attribute) => new x509.RelativeDistinguishedName([attribute])))
+}
+
+function extension(extnID: string, value: object, critical = false): x509.Extension {
+  return new x509.Extension({ extnID, critical, extnValue: new OctetString(AsnConvert.serialize(value)) })
+}
+
+function parse<T>(der: Uint8Array, type: new () => T): T {
+  return AsnConvert.parse(toArrayBuffer(der), type)
+}
+
+function encode(value: object): Buffer {
+  return Buffer.from(AsnConvert.serialize(value))
+}
+
+function toArrayBuffer(bytes: ArrayLike<number>): ArrayBuffer {
+  return new Uint8Array(bytes).buffer
+}

@@ -1,0 +1,47 @@
+import type { Clock, KubeObject } from '@freshread/core'
+import type { KubeRequest } from '../apiserver/endpoints/wire/message.ts'
+import { newObjects } from '../apiserver/resources/bootstrap.ts'
+import type { UserInfo } from '../apiserver/resources/strategy.ts'
+import { ANONYMOUS } from '../apiserver/resources/users.ts'
+import type { KubeServerOptions } from './options.ts'
+
+const CLUSTER_ADMINS = 'kubeadm:cluster-admins'
+
+/** The subject of the client certificate in kind's kubeconfig. */
+export const KIND_SUBJECT: { readonly organization: string; readonly commonName: string } = {
+  organization: CLUSTER_ADMINS,
+  commonName: 'kubernetes-admin',
+}
+
+/** The user that {@link KIND_SUBJECT} authenticates as. */
+export const KIND_ADMIN: UserInfo = {
+  username: KIND_SUBJECT.commonName,
+  groups: [CLUSTER_ADMINS, 'system:authenticated'],
+}
+
+/** Fills in the options that the preset implies. The cluster adds its own part when it loads. */
+export function withPreset(options: KubeServerOptions): KubeServerOptions {
+  if (options.preset !== 'kind') return options
+  const { cluster = true, authorize = 'rbac', tokens = {}, serviceClusterIPRange = '10.96.0.0/16' } = options
+  const { user = options.anonymousAuth === false ? undefined : userWithoutCredentials } = options
+  return { ...options, cluster, authorize, tokens, serviceClusterIPRange, ...(user && { user }) }
+}
+
+/** A client in the same process cannot present the admin's certificate. */
+function userWithoutCredentials({ remoteAddress }: KubeRequest): UserInfo {
+  return remoteAddress === undefined ? KIND_ADMIN : ANONYMOUS
+}
+
+/** The binding that gives kind's user its permissions. */
+export const kindBindings: (clock: Clock) => readonly KubeObject[] = newObjects(() => {
+  const apiGroup = 'rbac.authorization.k8s.io'
+  return [
+    {
+      kind: 'ClusterRoleBinding',
+      apiVersion: `${apiGroup}/v1`,
+      metadata: { name: CLUSTER_ADMINS },
+      subjects: [{ kind: 'Group', apiGroup, name: CLUSTER_ADMINS }],
+      roleRef: { apiGroup, kind: 'ClusterRole', name: 'cluster-admin' },
+    },
+  ]
+})
