@@ -1,19 +1,112 @@
-import type { ContainerFunction, ImageDefinition } from '../kubelet/container-api.ts'
+// A stand-in for the `nginx` image in its default configuration. Any other configuration is a guess: serving the
+// default site instead would fail the pod's probes.
+import { pause } from '@freshread/core/apiserver'
+import type { ImageDefinition } from '../kubelet/container-api.ts'
+import { asContainerFunction, type Process, type ProcessHost } from '../kubelet/runtime/process.ts'
+import { whenAborted } from '../kubelet/runtime/signals.ts'
+import { parseOptions, spawn, UnsupportedError } from '../kubelet/shell/command.ts'
+import { dd } from './dd.ts'
+import { logMessage } from './nginx-log.ts'
+import { serveFile, WEB_ROOT, WELCOME_PAGE } from './nginx-site.ts'
 
-const WEB_ROOT = '/usr/share/nginx/html'
+const PORT = 80
+/** For a tag without a version, such as `latest` or `alpine`. */
+const DEFAULT_VERSION = '1.29.1'
+const DEFAULT_COMMAND = ['nginx', '-g', 'daemon off;']
+const MAIN_CONFIG = '/etc/nginx/nginx.conf'
+const SITES = '/etc/nginx/conf.d'
+/** The real entry point turns these files into sites. */
+const TEMPLATES = '/etc/nginx/templates'
+const CONFIG_FILES: Readonly<Record<string, string>> = {
+  [MAIN_CONFIG]: `events {}\nhttp {\n  include ${SITES}/*.conf;\n}\n`,
+  [`${SITES}/default.conf`]: `server {\n  listen ${PORT};\n  root ${WEB_ROOT};\n  index index.html index.htm;\n}\n`,
+}
+const BIND_ATTEMPTS = 5
+const BIND_RETRY_MS = 500
 
-/** Serves static files, unless the pod overrides the command. */
-const nginx: ContainerFunction = async ({ command, exec, fs, serve, stdout }) => {
-  if (command.length > 0) return exec(command)
-  stdout.write('nginx: ready for connections\n')
-  return serve(80, (request) => {
-    const path = WEB_ROOT + new URL(request.url).pathname.replace(/\/$/, '/index.html')
-    return fs.exists(path) ? new Response(fs.readFile(path).slice()) : new Response('Not Found', { status: 404 })
-  })
+/** Stops the server that runs in a container. */
+const servers = new WeakMap<ProcessHost, AbortController>()
+
+async function entryPoint(process: Process, command: readonly string[]): Promise<number> {
+  if (command[0] === 'nginx')
+    process.stdout.write('/docker-entrypoint.sh: Configuration complete; ready for start up\n')
+  return spawn(process, command)
 }
 
-/** A stand-in for the `nginx` image. */
+async function nginx(process: Process): Promise<number> {
+  const { options } = parseOptions(process.command.slice(1), 'c:g:s:qtvV')
+  if (options.has('v') || options.has('V')) {
+    process.stderr.write(`nginx version: ${serverName(process)}\n`)
+    return 0
+  }
+  requireDefaultConfig(process, options.get('c') ?? MAIN_CONFIG)
+  if (options.has('t')) {
+    if (!options.has('q')) process.stderr.write(`nginx: ${MAIN_CONFIG} syntax is ok, and its test is successful\n`)
+    return 0
+  }
+  const signal = options.get('s')
+  if (signal !== undefined) return signalServer(process, signal)
+  return runServer(process, /\bdaemon\s+off\b/.test(options.get('g') ?? ''))
+}
+
+/** The product and version, as in the `Server` header. */
+function serverName({ host }: Process): string {
+  const [, minor, patch = '.0'] = /:(\d+\.\d+)(\.\d+)?[^/]*$/.exec(host.identity.image) ?? []
+  return `nginx/${minor ? minor + patch : DEFAULT_VERSION}`
+}
+
+/** @throws UnsupportedError if a file was added, changed or removed */
+function requireDefaultConfig({ fs }: Process, mainConfig: string): void {
+  const list = (directory: string, suffix: string): string[] =>
+    (fs.stat(directory)?.type === 'directory' ? fs.readdir(directory) : [])
+      .filter((name) => name.endsWith(suffix))
+      .map((name) => `${directory}/${name}`)
+  const paths = [mainConfig, ...list(SITES, '.conf'), ...list(TEMPLATES, '.template'), ...Object.keys(CONFIG_FILES)]
+  const changed = paths.find((path) => fs.stat(path)?.type !== 'file' || fs.readText(path) !== CONFIG_FILES[path])
+  if (changed !== undefined) throw new UnsupportedError(`a custom configuration (${changed})`)
+}
+
+function signalServer({ host }: Process, signal: string): number {
+  if (!['quit', 'reload', 'reopen', 'stop'].includes(signal)) throw new Error(`invalid option: "-s ${signal}"`)
+  const server = servers.get(host)
+  if (!server) throw new Error('no server is running in this container')
+  if (signal === 'quit' || signal === 'stop') server.abort()
+  return 0
+}
+
+async function runServer(process: Process, isForeground: boolean): Promise<number> {
+  const { host, signal } = process
+  // The containers of a pod share their ports, so a second nginx fails.
+  for (let attempt = 1; host.ports.get(PORT); attempt++) {
+    logMessage(process, 'emerg', `bind() to 0.0.0.0:${PORT} failed (98: Address already in use)`)
+    await pause(host.clock, BIND_RETRY_MS, signal)
+    if (attempt === BIND_ATTEMPTS || signal.aborted) return 1
+  }
+  const name = serverName(process)
+  const server = new AbortController()
+  const stopped = AbortSignal.any([server.signal, isForeground ? signal : process.killed])
+  host.ports.open(PORT, { fetch: (request) => serveFile(process, name, request) }, stopped)
+  servers.set(host, server)
+  logMessage(process, 'notice', name)
+  logMessage(process, 'notice', 'start worker processes')
+  const exited = whenAborted(stopped).then(() => {
+    servers.delete(host)
+    logMessage(process, 'notice', 'gracefully shutting down')
+    logMessage(process, 'notice', 'exit')
+  })
+  if (isForeground) await exited
+  return 0
+}
+
+/** Serves `/usr/share/nginx/html` on port 80 and logs each request, unless the pod runs another command. */
 export const NGINX: ImageDefinition = {
-  run: nginx,
-  files: { [`${WEB_ROOT}/index.html`]: '<h1>Welcome to nginx!</h1>\n' },
+  run: asContainerFunction((process) =>
+    entryPoint(process, process.command.length > 0 ? process.command : DEFAULT_COMMAND),
+  ),
+  commands: {
+    nginx: asContainerFunction(nginx),
+    'docker-entrypoint.sh': asContainerFunction((process) => entryPoint(process, process.command.slice(1))),
+    dd: asContainerFunction(dd),
+  },
+  files: { ...CONFIG_FILES, [`${WEB_ROOT}/index.html`]: WELCOME_PAGE },
 }

@@ -58,8 +58,21 @@ export type UnknownCommandHandler = (process: Process, gap?: ShellGap) => Promis
 /** Runs a process and returns its exit code. */
 export type Program = (process: Process) => Promise<number>
 
-/** Runs a function that a test has registered. */
+const programs = new WeakMap<ContainerFunction, Program>()
+
+/** Lets one of our own images register a program, which needs more than a `ContainerContext`, such as the clock. */
+export function asContainerFunction(program: Program): ContainerFunction {
+  const run: ContainerFunction = () => {
+    throw new TypeError('Only the simulated kubelet can run a command of a built-in image')
+  }
+  programs.set(run, program)
+  return run
+}
+
+/** Runs a function of a registered image. */
 export async function runFunction(run: ContainerFunction, process: Process): Promise<number> {
+  const program = programs.get(run)
+  if (program) return program(process)
   let isServer = false
   const context = createContext(process, (port, handler) => {
     process.host.ports.open(port, handler, process.killed)
