@@ -99,6 +99,20 @@ describe('freshread serve', { timeout: 60_000 }, () => {
 })
 
 describe('freshread run', { timeout: 60_000 }, () => {
+  it.each([
+    [[], 403],
+    [['--authorization-mode', 'AlwaysAllow'], 200],
+    [['--no-tls'], 200],
+  ])('with --preset kind %j, returns %d without credentials and 401 for a wrong token', async (flags, status) => {
+    const program = `
+      const url = process.env.FRESHREAD_URL + '/apis/apps/v1/namespaces/kube-system/deployments/coredns'
+      const wrong = await fetch(url, { headers: { authorization: 'Bearer wrong' } })
+      console.log((await fetch(url)).status + ' ' + wrong.status)`
+    const command = [process.execPath, '--input-type=module', '--eval', program]
+    const { stdout } = await freshread('run', '--no-in-cluster', '--preset', 'kind', ...flags, '--', ...command)
+    expect(stdout).toBe(`${status} 401\n`)
+  })
+
   it('runs a command that finds the server, and ends as it does', async () => {
     const program = `
       const core = await import('node:fs/promises')
@@ -178,6 +192,17 @@ describe('files for clients', () => {
     })
     await writeFile(file, old.replace('clusters:', 'clusters:\n- name: production'))
     await expect(writeKubeconfig(file, old)).rejects.toThrow('refusing to overwrite')
+  })
+
+  it('an edited kubeconfig gains the context of the preset only once', async () => {
+    const file = join(folder, 'edited-kind')
+    await writeFile(file, kubeconfigFor({ url: 'https://old.test', token: 'old' }))
+    const fresh = kubeconfigFor({ url: 'https://new.test', token: 'new', preset: 'kind' })
+    await writeKubeconfig(file, fresh)
+    await writeKubeconfig(file, fresh)
+    const config = new KubeConfig()
+    config.loadFromFile(file)
+    expect(config.contexts.map(({ name }) => name)).toEqual(['freshread', 'kind-kind'])
   })
 
   it('the first run reports its service account files, and a second does not get the in-cluster address', async () => {

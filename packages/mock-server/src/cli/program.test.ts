@@ -123,6 +123,38 @@ describe('the command line', () => {
     expect(await read('serve', '--port', '0', '--version')).toMatch(/^\d+\.\d+\.\d+\n$/)
   })
 
+  it('lets other flags override the preset, in either order', async () => {
+    expect(await read('serve', '--preset', 'kind')).toMatchObject({ preset: 'kind', authorizationMode: 'RBAC' })
+    for (const args of [
+      ['--preset=kind', '--authorization-mode=AlwaysAllow'],
+      ['--authorization-mode=AlwaysAllow', '--preset=kind'],
+    ]) {
+      expect(await read('run', ...args, 'make')).toMatchObject({ authorizationMode: 'AlwaysAllow' })
+    }
+    expect(await read('serve')).not.toHaveProperty('tls')
+    expect(await read('serve', '--preset', 'k3d')).toContain('Allowed choices are kind')
+  })
+
+  it.each(['serve', 'run'])('groups every flag in the help of %s, with the common ones first', async (command) => {
+    const help = (await read(command, '--help')) as string
+    const flagsIn = (text: string): string[] => text.match(/(?<=^ {2}(-\w, )?)--[\w-]+/gm) ?? []
+    expect(flagsIn(help).slice(0, 3)).toEqual(['--preset', '--cluster', '--load'])
+    expect(flagsIn(help.slice(help.indexOf('\nOptions:')))).toEqual(['--version', '--help'])
+  })
+
+  it.each(['serve', 'run'])('shows three valid examples in the help of %s', async (command) => {
+    const help = ((await read(command, '--help')) as string).replaceAll('\\\n', '')
+    const examples = help.match(/(?<=^ {2}freshread ).*/gm)!
+    expect(examples).toHaveLength(3)
+    for (const example of examples) expect(await read(...example.split(/ +/))).toHaveProperty('port')
+  })
+
+  it('warns that the preset admits anyone if it has no TLS', async () => {
+    const args = ['serve', '--preset=kind', '--bind=::', '--no-control']
+    expect(openTo((await read(...args)) as ServerFlags)).toBeUndefined()
+    expect(openTo((await read(...args, '--no-tls')) as ServerFlags)).toContain('Anyone who can reach ::')
+  })
+
   it('says to whom a server is open', async () => {
     const open = async (...args: string[]): Promise<string | undefined> =>
       openTo((await read('serve', ...args)) as ServerFlags)

@@ -93,6 +93,12 @@ export interface ClusterDelays {
  *
  * A controller that could not create a pod also retries as soon as a ServiceAccount or ResourceQuota changes.
  *
+ * #### Certificates
+ *
+ * An approved CertificateSigningRequest for the signer `kubernetes.io/kube-apiserver-client` gets a certificate, valid
+ * for at most a year of real time. It authenticates on the server's own port, if that has TLS. The request's signature
+ * is not verified. Any other signer, and any request in a browser, causes a warning instead.
+ *
  * #### Scheduling
  *
  * The scheduler honours resource requests, `nodeSelector`, required node affinity, required pod affinity and
