@@ -1,5 +1,5 @@
 // A doubt is something that a session knows, and that no watch event is certain to confirm. By cost rule 3, each may
-// cause one request in each namespace that it concerns. docs/client/cache.md must state each kind of doubt.
+// cause one request in each namespace that it concerns. docs/internals/freshness.md must state each kind of doubt.
 import { type CachedRead, type Journal, type Operation, isCachedRead, knownTo, mayHaveUsed } from './journal.ts'
 import type { MeteredRequest } from './meter.ts'
 import type { Model } from './model.ts'
