@@ -1,8 +1,10 @@
 // Writes api-reference/: a page for each entry point of the packages, made of their types and docstrings.
-import { join } from 'node:path'
-import { Application } from 'typedoc'
+import { writeFileSync } from 'node:fs'
+import { join, relative } from 'node:path'
+import { Application, type DeclarationReflection } from 'typedoc'
 import { entryPoints } from './entry-points.ts'
 import { repository } from './repository.ts'
+import { SYMBOL_URLS, symbolKey } from './symbols.ts'
 
 const options = {
   plugin: ['typedoc-plugin-markdown'],
@@ -42,6 +44,11 @@ if (project) {
     const entry = entryPoints.find(({ source }) => source === module.sources?.[0]?.fullFileName)
     if (entry) module.name = entry.name
   }
+  const symbols = (project.children ?? []).flatMap(symbolsOf)
+  app.renderer.on('endRender', () => {
+    const urls = symbols.map(([key, symbol]) => [key, app.renderer.router?.getFullUrl(symbol)])
+    writeFileSync(SYMBOL_URLS, JSON.stringify(Object.fromEntries(urls)))
+  })
   // Link only to sources in the repository, not to those of inherited platform members.
   for (const reflection of Object.values(project.reflections)) {
     if (!('sources' in reflection)) continue
@@ -53,3 +60,16 @@ if (project) {
   await app.generateOutputs(project)
 }
 process.exitCode = !project || app.logger.hasErrors() || app.logger.hasWarnings() ? 1 : 0
+
+/** The symbols that a module's page documents and their members, each with its key. A re-export is documented elsewhere. */
+function symbolsOf(module: DeclarationReflection): [key: string, symbol: DeclarationReflection][] {
+  return (module.children ?? []).flatMap((symbol) => {
+    const source = symbol.sources?.[0]?.fullFileName
+    if (source === undefined || symbol.isReference()) return []
+    const file = relative(join(import.meta.dirname, '..'), source)
+    return [symbol, ...(symbol.children ?? [])].map((each): [string, DeclarationReflection] => [
+      symbolKey(file, each === symbol ? symbol.name : `${symbol.name}.${each.name}`),
+      each,
+    ])
+  })
+}

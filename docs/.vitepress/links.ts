@@ -1,9 +1,13 @@
-import { existsSync, statSync } from 'node:fs'
+import { existsSync, readFileSync, statSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
 import type { MarkdownRenderer } from 'vitepress'
 import { repository } from '../repository.ts'
+import { linkedSymbol, SYMBOL_URLS, symbolKey } from '../symbols.ts'
 
 const root = join(import.meta.dirname, '../..')
+const symbolUrls = JSON.parse(readFileSync(SYMBOL_URLS, 'utf8')) as Record<string, string>
+/** The pages for users, which may link only to public symbols. */
+const USER_PAGE = /^docs\/(?!internals|decisions)/
 
 /** A page's path in the site: without `docs/`, and with a README named after its folder. */
 export const pageOf = (file: string): string =>
@@ -14,12 +18,14 @@ export const pageOf = (file: string): string =>
 
 /**
  * Pages link to each other, and to sources, by their place in the repository, so that they read well there. Here a link to
- * a page leads to it, and any other to the file on GitHub.
+ * a page leads to it, a link to a public symbol leads to the API reference, and any other leads to the file on GitHub.
  */
 export function linkWithinRepository(md: MarkdownRenderer, isPage: (file: string) => boolean): void {
   md.core.ruler.push('links-within-repository', ({ tokens, env }) => {
     const { realPath, path } = env as { realPath?: string; path: string }
-    for (const token of tokens.flatMap(({ children }) => children ?? [])) {
+    const from = relative(root, realPath ?? path)
+    const inline = tokens.flatMap(({ children }) => children ?? [])
+    for (const [index, token] of inline.entries()) {
       const href = token.type === 'link_open' ? token.attrGet('href') : null
       if (!href || /^(\w+:|#|\/)/.test(href)) continue
       const [target = '', hash] = href.split('#', 2)
@@ -28,6 +34,18 @@ export function linkWithinRepository(md: MarkdownRenderer, isPage: (file: string
       if (!existsSync(file)) continue
       const isFolder = statSync(file).isDirectory()
       const place = relative(root, file)
+      const label = inline[index + 1]
+      const symbol = label?.type === 'code_inline' ? linkedSymbol(label.content, place) : undefined
+      const symbolUrl = symbol && symbolUrls[symbolKey(place, symbol)]
+      if (symbolUrl) {
+        token.attrSet('href', `/api-reference/${symbolUrl}`)
+        continue
+      }
+      if (symbol && USER_PAGE.test(from)) {
+        throw new Error(
+          `${from} links to ${symbol} in ${place}, which the API reference lacks; link to a public symbol`,
+        )
+      }
       const page = isFolder ? join(place, 'README.md') : place
       if (!isPage(page) && !repository) {
         token.attrs = [['title', `${place} in the repository`]]
