@@ -237,6 +237,13 @@ export class KubeClient implements KubeSender {
    * Concurrent reads share a request only if they have the same identity. If an impersonating client gets a 401, it
    * refreshes this client's credentials and sends the request again as the same user.
    *
+   * With `token`, the new client removes the headers that are known to carry credentials: `Cookie`, `X-Remote-*`, and
+   * those of Backstage and Busola.
+   *
+   * If a transport cannot send an identity, the client throws, so that no request goes out as the wrong user. A browser's
+   * WebSocket cannot impersonate. An axios instance with a client certificate, or with a password in its URL, cannot
+   * send a `token`.
+   *
    * A WebSocket cannot send several groups, or several values of one `extra` key, if it comes from your own `webSocket`
    * factory or goes through undici's global dispatcher.
    *

@@ -83,6 +83,9 @@ const MAX_INDEX_WARNINGS = 10
  * recognizes a restore because versions go back. If etcd has already passed its old revision again, the restore goes
  * unnoticed. To prevent that, restore with the `etcdutl` flags `--bump-revision` and `--mark-compacted`.
  *
+ * If an index function throws, the informer reports the error and leaves the object out of that index. If `transform`
+ * throws, the informer keeps retrying that object, and the store receives no later changes.
+ *
  * @example
  * ```ts
  * const informer = new Informer(kube.resource('v1', 'pods', { namespace: 'shop' }))

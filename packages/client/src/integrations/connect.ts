@@ -15,6 +15,8 @@ import { ClientNodeCredentials } from './client-node-credentials.ts'
  * - Version 1.0 ignores `proxy-url`, and 1.x does not cache an exec credential that has no `expirationTimestamp`.
  * - An `http:` server needs `insecure-skip-tls-verify: true`.
  *
+ * The client has no default namespace. It keeps its server if you switch the KubeConfig to another context later.
+ *
  * @example
  * ```ts
  * const kubeConfig = new KubeConfig()

@@ -9,6 +9,9 @@ import { errorType } from './redact.ts'
 /**
  * Records a controller's queue depth, active workers, reconcile durations and errors.
  *
+ * The metrics are `queue.depth`, `workers.active`, `reconcile.duration` and `reconcile.errors`, each with the prefix
+ * `freshread.controller.`.
+ *
  * @returns a function that stops recording
  * @example
  * ```ts

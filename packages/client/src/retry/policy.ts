@@ -67,8 +67,9 @@ export interface PolicyState {
  *   or `pinTimeoutMs` can end the pinned attempts sooner. An attempt that the session abandons has the status 0.
  * - `storage-behind`: that 504 without `Retry-After`, or a 500 "future revision". The read is sent again without its
  *   pin.
- * - `throttled`: a 429. With `Retry-After`, any request is retried until `maxWaitMs`. Without it, a read is retried up
- *   to 10 times. A 429 from a PodDisruptionBudget is not retried.
+ * - `throttled`: a 429. With `Retry-After`, any request is retried until `maxWaitMs`. Without it, a read is retried
+ *   until `maxWaitMs` too, but at most 10 times. The default `maxWaitMs` allows at most six retries. A 429 from a
+ *   PodDisruptionBudget is not retried.
  * - `unavailable`: a network error, 502, 503, a gateway's 504, or a 500 such as "leader changed" while etcd is
  *   unavailable. A read is retried up to 3 times. After any 5xx with `Retry-After`, it is retried until `maxWaitMs`.
  * - `rejected`: any other 400, 422, 500 or 501 for a pinned read. The read is sent again without its pin. If that
@@ -79,7 +80,8 @@ export interface PolicyState {
  *
  * These are a connection that is refused, is reset or times out, a failed DNS lookup, a failed HTTP/2 session and a
  * truncated body. An untrusted certificate and a rejected redirect do not count, except in a browser, which reports
- * them as ordinary network errors.
+ * them as ordinary network errors. A `KubeClient` retries a list whose body is cut, but an adapter cannot retry a body
+ * that it streams to you.
  *
  * **Retry-After**
  *

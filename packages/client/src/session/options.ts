@@ -91,6 +91,10 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    * `{ prod: 'https://cluster:6443' }`, tokens, events and `clear()` use the id. Requests to other URLs pass through
    * untouched. Default: every URL that looks like a Kubernetes API.
    *
+   * A cluster may lie behind another API server's proxy, as with Karmada's `…/clusters/m1/proxy`. The session learns such
+   * a URL from the base URL of a `KubeClient`, an axios instance or a `KubeConfig`. With only fetch or undici, or with
+   * axios behind a Service's proxy, list it here.
+   *
    * Ids help if two processes reach one cluster at different URLs. Without an id, the recipient of a token cannot match
    * the pins to its cluster, and starts with consistent reads.
    *

@@ -22,6 +22,9 @@ import type { MetricsKinds, MetricsResources } from './metrics.ts'
  * - A required field with a default is always present when you read, but you may leave it out when you write. Writes
  *   therefore also accept the type `WidgetV1Input`, in which that field is optional.
  *
+ * The command ignores fields that do not affect types, such as a conversion webhook. If the rest of a CRD is invalid,
+ * it exits with code 2 and writes nothing. It never overwrites a file that it did not generate.
+ *
  * @example
  * ```ts
  * interface Gadget extends KubeObject {
@@ -68,6 +71,7 @@ type Lookup<Key, Custom, BuiltIn> = Key extends keyof Custom
  * Some code compiles only if a result has exactly the type `KubeObject`. Pass `<KubeObject>` as the type argument of
  * `kind()` or `resource()` in cases like these:
  *
+ * - You assign a Service to a variable that was inferred as a Pod.
  * - You call `once` or `off` on a union of informers for different kinds.
  * - You cast a result to `V1Pod`, and compile with `exactOptionalPropertyTypes`.
  */

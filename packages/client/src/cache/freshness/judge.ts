@@ -1,7 +1,27 @@
-// A cached read records a listing without items. It has only the number of objects and the version of the store's last
-// change. It does not use the version of a bookmark, because another replica's watch is certain to receive the change,
-// but not the bookmark. A plain `Informer` and a view with subscribers record such a listing after each event, because
-// a caller can see their stores without a read.
+// A fact is `met` once the store's position reaches its version. Until then, these rules apply to one object:
+//
+// | Fact                         | The store        | Verdict       | Why this is safe                                |
+// |------------------------------|------------------|---------------|-------------------------------------------------|
+// | `object`                     | Holds that name  | `due`         | The watch must update or remove the older copy  |
+// | `object` that matches        | Lacks it         | `due`         | The watch must add it                           |
+// | `object` that does not match | Lacks it         | `met-for-now` | The object should be absent, and it is          |
+// | `gone`                       | Holds that uid   | `due`         | The deletion has not arrived yet                |
+// | `gone`                       | Lacks that name  | `met-for-now` | The object should be absent, and it is          |
+//
+// If the store holds the name of a deleted object with another uid, the stored object is either older or newer than the
+// deleted one. Any known version of the deleted object shows which:
+//
+// - If the store has reached that version, the stored object is the newer one. The fact is `met`.
+// - If the store has not reached it, the stored object is the older one. The fact is `due`.
+// - If no such version is known, the fact is `undecided`.
+//
+// Each item of a `KubeClient` list is judged like an `object` fact. The store may also hold an object that matches the
+// list's selectors but is not in the list. That object must have changed after the store's position, so the fact is `due`.
+//
+// A cached read records a listing without items, so that its cost does not depend on the size of the view. It has only
+// the number of objects and the version of the store's last change. It does not use the version of a bookmark, because
+// another replica's watch is certain to receive the change, but not the bookmark. A plain `Informer` and a view with
+// subscribers record such a listing after each event, because a caller can see their stores without a read.
 //
 // A listing without items is judged as follows:
 //
@@ -57,7 +77,7 @@ interface SelectorDifference {
 
 const MAX_READ_SCOPES = 1000
 
-/** Decides whether a store reflects a fact, without a request. docs/internals/freshness.md explains each rule. */
+/** Decides whether a store reflects a fact, without a request. docs/internals/freshness.md defines the terms. */
 export class Judge {
   /** The namespace and name that the store is limited to. */
   readonly subject: Subject

@@ -39,7 +39,16 @@ interface StoreOptions<T> {
   onIndexError(error: Error): void
 }
 
-/** Indexed objects by namespace and name. Applies lists and events, and reports each change once. */
+/**
+ * Indexed objects by namespace and name. Applies lists and events, and reports each change once.
+ *
+ * Apart from exclusions, a store is a copy at one version, so a load replaces its contents in one turn of the event
+ * loop. To keep that turn short, the transform and the index functions run as each object arrives. A reload discards
+ * each unchanged object at once, so it never holds the collection twice.
+ *
+ * Reads and controllers give callers only copies, so a view's stored objects can share equal parts (see `sharing.ts`).
+ * Snapshots and `onChange` hand out the stored objects themselves, so the first such call ends the sharing.
+ */
 export class Store<T extends KubeObject> implements ReadonlyStore<T> {
   readonly exclusions: Exclusions = new Exclusions()
   readonly indexes: Indexes<T>

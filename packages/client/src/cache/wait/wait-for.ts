@@ -60,6 +60,12 @@ export function waitFor<T extends KubeObject>(
 /**
  * Waits for an entry of `status.conditions`, like `kubectl wait --for=condition=Ready`. The object need not exist yet.
  *
+ * Like every wait except {@link waitFor}, it starts with a GET. It rejects at once if the server has no such resource
+ * type, or if a permission is missing. For a namespaced object, it needs a resource client that has a namespace.
+ *
+ * If that GET keeps failing with a transient error, the wait repeats it until `timeoutMs` has passed. Without a
+ * timeout, it repeats the GET for the session's `maxWaitMs`.
+ *
  * @example
  * ```ts
  * const pod = await waitForCondition(pods, 'web', 'Ready', { timeoutMs: 60_000 })

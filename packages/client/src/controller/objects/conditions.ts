@@ -86,6 +86,9 @@ function toTimestamp(time: StatusCondition['lastTransitionTime']): StatusConditi
 /**
  * Adds or replaces a condition in `object`, in the form that {@link nextCondition} gives. Returns whether it changed.
  *
+ * If the server rejects a condition's empty `message`, a `KubeClient` sends that write again without the message, and
+ * warns once.
+ *
  * @example
  * ```ts
  * if (setCondition(website, { type: 'Ready', status: 'False', reason: 'Pending' })) await websites.status.update(website)

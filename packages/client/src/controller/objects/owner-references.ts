@@ -30,6 +30,10 @@ export function controllerReference(owner: KubeObject): OwnerReference {
 /**
  * Makes `owner` the controller of `object`, keeps its other owners, and returns it.
  *
+ * A cluster with the admission plugin `OwnerReferencesPermissionEnforcement` requires the verb `update` on the owner's
+ * `finalizers` subresource to write the result. Changing the owners of an existing object also requires the verb
+ * `delete` on that object.
+ *
  * @throws TypeError if the object has another controller, or is not in the owner's namespace
  * @example
  * ```ts

@@ -14,6 +14,9 @@ interface Zod<Unknown> {
  * The CRD gets the type's structural schema, so the server checks the value. zod itself accepts any value. Embedded
  * metadata keeps its name, generateName, namespace, labels, annotations and finalizers.
  *
+ * The server applies the kind's own validation only when you create the real object. It also does not normalize
+ * quantities, so `cpu: 1` reads back as a number although its type is `string`.
+ *
  * @example
  * ```ts
  * const spec = z.object({ jobTemplate: builtIn(z, 'JobTemplateSpec') })

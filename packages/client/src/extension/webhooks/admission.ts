@@ -42,11 +42,22 @@ interface AdmissionRequest {
  *
  * For a defined resource, a webhook without `mutate` first runs the schemas, which enforces their refinements. It
  * checks a spec only if the request changes it. To check the status, add a webhook with `subresource: 'status'`. A
- * write to the `scale` subresource has no spec to check, so only the CRD's own rules apply to it.
+ * write to the `scale` subresource has no spec to check, so only the CRD's own rules apply to it. Use a CEL rule to
+ * restrict the replicas.
+ *
+ * A new rule must not trap objects that are already stored, which is why an unchanged spec is not checked. An object
+ * that is being deleted can also lose its finalizers, even if one of its fields already fails `validate`.
+ *
+ * The schemas check the object as it was written. The API server converts it first, so a value for which `toStorage`
+ * throws gives 500 instead of 422.
  *
  * A function that throws, times out or returns the wrong type denies the request. The error goes to the operator's log,
  * and not to the client. An integer beyond 2^53 reaches the function as a nearby number, and keeps its exact value if the
- * function leaves or moves it. A review may have up to 7 MiB.
+ * function leaves or moves it.
+ *
+ * An admission review may have up to 7 MiB. A conversion review may have up to 256 MiB, because it can hold a whole
+ * list. `runOperator` also refuses a review that exceeds 4% of its heap limit. With the generated Deployment, that is
+ * 8 MiB.
  *
  * @throws TypeError for a missing, unknown or invalid option
  * @example

@@ -7,6 +7,13 @@
  *   l.ID.NAMESPACE.NAME.VERSION.SELECTORS.NEWEST.COUNT  a listing
  *
  * Names, uids, labels and selectors appear only as hashes. A reader ignores further fields, so those may only narrow a fact.
+ *
+ * A token has at most 1,024 characters, and resources share that room one fact at a time. Older facts are folded by
+ * namespace. If that is too long, the token drops the facts, then the times of writes, and finally marks everything as
+ * changed.
+ *
+ * Each fact has a random id, and a process remembers when it first saw each id. The same fact therefore never costs a
+ * second request.
  */
 import { digest } from '../../lib/digest.ts'
 import { isComparable } from '../../protocol/resource-version.ts'
