@@ -1,5 +1,5 @@
 // Writes api-reference/: a page for each entry point of the packages, made of their types and docstrings.
-import { writeFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { Application, type DeclarationReflection } from 'typedoc'
 import { entryPoints } from './entry-points.ts'
@@ -44,9 +44,19 @@ if (project) {
     const entry = entryPoints.find(({ source }) => source === module.sources?.[0]?.fullFileName)
     if (entry) module.name = entry.name
   }
-  const symbols = (project.children ?? []).flatMap(symbolsOf)
+  // Before the loop below, which removes the sources.
+  const modules = (project.children ?? []).map((module) => ({ module, symbols: symbolsOf(module) }))
   app.renderer.on('endRender', () => {
-    const urls = symbols.map(([key, symbol]) => [key, app.renderer.router?.getFullUrl(symbol)])
+    const urls = modules.flatMap(({ module, symbols }) => {
+      const page = app.renderer.router!.getFullUrl(module)
+      const markdown = readFileSync(join(options.out, page), 'utf8')
+      // The router also names anchors that no page has, and VitePress does not check anchors.
+      const rendered = new Set(markdown.match(/(?<=\{#|<a id=")[^}"]+/g))
+      return symbols.flatMap(([key, symbol]) => {
+        const anchor = app.renderer.router!.getAnchor(symbol)
+        return anchor !== undefined && rendered.has(anchor) ? [[key, `${page}#${anchor}`]] : []
+      })
+    })
     writeFileSync(SYMBOL_URLS, JSON.stringify(Object.fromEntries(urls)))
   })
   // Link only to sources in the repository, not to those of inherited platform members.
