@@ -10,6 +10,7 @@ import { Arguments } from './arguments.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { clusterRoutes } from './cluster-routes.ts'
 import type { Control, Snapshot } from './control.ts'
+import { respondDashboard, type DashboardTarget } from './dashboard-routes.ts'
 import type { KeptBody } from './exchanges.ts'
 import { ServerEventStream } from './server-events.ts'
 import type { Journal } from './journal.ts'
@@ -18,7 +19,7 @@ import type { Journal } from './journal.ts'
 export const CONTROL_PREFIX = '/_freshread/'
 
 /** What can be controlled: a server. */
-export interface Controlled {
+export interface Controlled extends DashboardTarget {
   readonly clock: Clock
   readonly control: Control
   readonly clusterControls: Cluster
@@ -65,6 +66,10 @@ export function controlOverHttp(server: Controlled): (request: KubeRequest) => P
       if (request.method !== 'GET') return text(405, 'the unseen route accepts only GET', { allow: 'GET' })
       return server.handleUnseen({ ...request, path: request.path.slice(CONTROL_PREFIX.length + UNSEEN.length - 1) })
     }
+    if (name.startsWith(DASHBOARD)) {
+      const response = await respondDashboard(server, name.slice(DASHBOARD.length), request)
+      if (response !== undefined) return response
+    }
     if (name === EVENTS && request.method === 'GET') {
       const headers = { 'content-type': 'application/jsonl', 'cache-control': 'no-store' }
       return { status: 200, headers, body: streamEvents(server) }
@@ -97,6 +102,7 @@ export function controlOverHttp(server: Controlled): (request: KubeRequest) => P
 const UNSEEN = 'unseen/'
 /** What stands before every path of the replica: `/_freshread/replica/api/v1/pods`, `/_freshread/replica/_freshread/freeze`. */
 const REPLICA = 'replica/'
+const DASHBOARD = 'dashboard/'
 const EVENTS = 'happenings'
 
 /** The stream ends when the server closes. */
@@ -154,7 +160,7 @@ const operations: Readonly<Record<string, readonly [method: 'GET' | 'POST', run:
   dump: ['GET', async (server, given) => listOf(await server.dump(given.text('resource')))],
 }
 
-/** Every control route as `METHOD path`, for the compatibility snapshot. */
+/** Every public control route as `METHOD path`, for the compatibility snapshot. */
 export function controlRoutes(): string[] {
   const named = Object.entries(operations).map(([name, [method]]) => [method, name])
   const others = [

@@ -2,8 +2,9 @@ import type { Clock, KubeObject, MemoryKVSnapshot } from '@freshread/core'
 import type { MemoryAuditLog } from '../apiserver/filters/audit/audit-log.ts'
 import type { RestartOptions } from './backend.ts'
 import { createControl, type Control } from '../control/control.ts'
-import { qualifiedName } from '../control/cache-status.ts'
+import { qualifiedName, storagePrefixOf } from '../control/cache-status.ts'
 import type { ColdCaches } from '../control/cold-caches.ts'
+import type { HeldChange } from '../control/dashboard-routes.ts'
 import type { Journal } from '../control/journal.ts'
 import type { AccessControl } from '../control/access.ts'
 import { assertNoForeignData } from './foreign-data.ts'
@@ -158,6 +159,14 @@ export class Server {
   /** The resourceVersion that each cache in use has reached, by storage key. */
   caches(): Readonly<Record<string, number>> {
     return this.#parts.backend.storages.resourceVersions()
+  }
+
+  heldChanges(name: string): readonly HeldChange[] {
+    const resource = this.#parts.registry.all().find((each) => qualifiedName(each) === name)
+    if (resource === undefined) return []
+    const prefix = storagePrefixOf(resource)
+    const events = this.#parts.backend.lagged.backlog(prefix)?.() ?? []
+    return events.map((event) => ({ key: event.kv.key.slice(prefix.length), event }))
   }
 
   get coldCaches(): ColdCaches {

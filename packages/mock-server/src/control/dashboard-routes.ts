@@ -1,0 +1,74 @@
+// Routes under `/_freshread/dashboard/`. They are not public: the page and the server are always built together.
+import type { KVEvent } from '@freshread/core'
+import { WarningRecorder } from '../apiserver/endpoints/wire/headers.ts'
+import type { KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
+import type { AccessControl } from './access.ts'
+
+export interface DashboardTarget {
+  readonly access: AccessControl
+  readonly cluster: { readonly enabled: boolean }
+  handle(request: KubeRequest): Promise<KubeResponse>
+  /** The changes that a resource's cache has not received, with keys of the form `namespace/name` or `name`. */
+  heldChanges(resource: string): readonly HeldChange[]
+}
+
+export interface HeldChange {
+  readonly key: string
+  readonly event: KVEvent
+}
+
+export interface DashboardInfo {
+  readonly hasCluster: boolean
+  /** Whether the API treats the browser as `system:anonymous`. */
+  readonly isAnonymous: boolean
+}
+
+/** How storage differs from the cache for one object. */
+export type Difference = 'created' | 'changed' | 'deleted'
+
+const ADMIN = 'admin/'
+
+/** Returns `undefined` for an unknown route. The caller must have checked access, as for `load` and `dump`. */
+export async function respondDashboard(
+  server: DashboardTarget,
+  route: string,
+  request: KubeRequest,
+): Promise<KubeResponse | undefined> {
+  if (route.startsWith(ADMIN)) {
+    // A browser lacks the kubeconfig's credentials. The request is otherwise ordinary: it is journaled, and faults apply.
+    const headers = { ...request.headers, authorization: `Bearer ${server.access.authenticator.adminToken}` }
+    return server.handle({ ...request, path: route.slice(ADMIN.length - 1), headers })
+  }
+  if (request.method !== 'GET') return undefined
+  if (route === 'info') return json(await infoOf(server, request))
+  if (route !== 'differences') return undefined
+  const resources = new URLSearchParams(request.query).getAll('resource')
+  return json(resources.map((resource) => differencesOf(server.heldChanges(resource))))
+}
+
+async function infoOf({ access, cluster }: DashboardTarget, request: KubeRequest): Promise<DashboardInfo> {
+  const info = { hasCluster: cluster.enabled, isAnonymous: false }
+  try {
+    const { username } = await access.authenticator.authenticateRequest(request, new WarningRecorder())
+    return { ...info, isAnonymous: username === 'system:anonymous' }
+  } catch {
+    // The page's own API requests report the rejected credentials.
+    return info
+  }
+}
+
+function differencesOf(changes: readonly HeldChange[]): (readonly [key: string, difference: Difference])[] {
+  const objects = new Map<string, { readonly isCached: boolean; readonly isStored: boolean }>()
+  for (const { key, event } of changes) {
+    const isCached = objects.get(key)?.isCached ?? event.previous !== undefined
+    objects.set(key, { isCached, isStored: event.type !== 'delete' })
+  }
+  return [...objects]
+    .filter(([, { isCached, isStored }]) => isCached || isStored)
+    .map(([key, { isCached, isStored }]) => [key, isCached ? (isStored ? 'changed' : 'deleted') : 'created'])
+}
+
+function json(value: unknown): KubeResponse {
+  const headers = { 'content-type': 'application/json', 'cache-control': 'no-store' }
+  return { status: 200, headers, body: new TextEncoder().encode(JSON.stringify(value)) }
+}
