@@ -1,10 +1,11 @@
-// Takes the pictures that the README shows: of the page, docs/page-light.png and -dark.png, and of its lab, docs/lab-….png.
+// Takes the manual's screenshots in both themes: docs/page-*.png (the timeline), docs/lab-*.png and docs/workloads-*.png.
 import { setTimeout as pause } from 'node:timers/promises'
 import { createKubeServer } from '@freshread/mock-server'
 import { serve } from '@freshread/mock-server/http'
 import { type Locator, type Page, chromium as playwright } from 'playwright-core'
 import { requireBrowser } from '../../scripts/browser/index.ts'
 import { buildIfChanged } from './build.ts'
+import { DEMO_CLUSTER, DEMO_WORKLOADS } from './test/demo-workloads.ts'
 
 const DEPLOYMENTS = '/apis/apps/v1/namespaces/default/deployments'
 
@@ -23,7 +24,7 @@ await server.load(
 )
 const served = await serve({ server })
 const browser = await playwright.launch(await requireBrowser())
-const page = await browser.newPage({ viewport: { width: 1240, height: 690 }, locale: 'en-US', reducedMotion: 'reduce' })
+const page = await browser.newPage({ viewport: { width: 1280, height: 720 }, locale: 'en-US', reducedMotion: 'reduce' })
 await page.goto(`${served.url}/_freshread/`)
 
 let replicas = 0
@@ -61,12 +62,21 @@ await pause(2400)
 await take('page', page)
 for (const client of clients) clearInterval(client)
 
+await page.setViewportSize({ width: 1280, height: 480 })
 await page.getByRole('tab', { name: 'Lab' }).click()
 await page.getByRole('button', { name: 'Run', exact: true }).click()
 await page.getByText('found ["settings"]').waitFor()
 await page.getByRole('button', { name: 'Run', exact: true }).waitFor()
 await take('lab', page.locator('.lab'))
 
+const cluster = await serve({ preset: 'kind', tls: false, cluster: DEMO_CLUSTER })
+await cluster.server.load(DEMO_WORKLOADS)
+await cluster.server.cluster.settled()
+await page.goto(`${cluster.url}/_freshread/`)
+await page.getByText('2 failing').waitFor()
+await take('workloads', page)
+
 await browser.close()
+await cluster.close()
 await served.close()
 await server.close()

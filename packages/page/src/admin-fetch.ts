@@ -11,7 +11,7 @@ export function withAdminToken(fetch: Fetch): Fetch {
       if (sent) headers.set('authorization', `Bearer ${sent}`)
       const response = await fetch(path, { ...init, headers })
       // An error from the API itself may be an injected fault.
-      const isControl = path.startsWith('/_freshread/') && !path.startsWith('/_freshread/replica/')
+      const isControl = /^\/_freshread\/(?!replica\/|dashboard\/admin\/)/.test(path)
       // Without a token, a 403 is about the origin or address, which no token can fix.
       const isRejected = response.status === 401 || (response.status === 403 && sent !== '')
       if (!isRejected || !isControl || token === null) return response

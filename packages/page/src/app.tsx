@@ -3,23 +3,17 @@ import { useSignal } from '@preact/signals'
 import type { ComponentType, JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
 import { LagField } from './caches/lag-field.tsx'
-import { Metrics } from './metrics/metrics.tsx'
 import { usePage } from './page.ts'
-import { PANELS } from './panels.ts'
-import { Timeline } from './timeline/timeline.tsx'
+import { PANELS, type Panel } from './panels.ts'
+import { Reads } from './timeline/reads.tsx'
 
 /** The whole page. */
 export function App(): JSX.Element {
+  const info = usePage().live.info.value
   return (
     <>
       <Header />
-      <main>
-        <div class="top">
-          <Timeline />
-          <Metrics />
-        </div>
-        <Panels />
-      </main>
+      <main>{info && <Panels panels={PANELS.filter(({ needsCluster }) => info.hasCluster || !needsCluster)} />}</main>
     </>
   )
 }
@@ -105,10 +99,10 @@ function Fact({ name, value }: { readonly name: string; readonly value: number }
 }
 
 /** The tabs, and the panel that is open. */
-function Panels(): JSX.Element {
+function Panels({ panels }: { readonly panels: readonly Panel[] }): JSX.Element {
   const page = usePage()
   const loaded = useSignal<ReadonlyMap<string, ComponentType>>(new Map())
-  const open = PANELS.find(({ id }) => id === page.panel.value) ?? PANELS[0]!
+  const open = panels.find(({ id }) => id === page.panel.value) ?? panels[0]!
   useEffect(() => {
     if (loaded.value.has(open.id)) return
     void page.run(async () => {
@@ -119,7 +113,7 @@ function Panels(): JSX.Element {
   const move = (event: KeyboardEvent): void => {
     const step = { ArrowLeft: -1, ArrowRight: 1 }[event.key]
     if (step === undefined) return
-    const next = PANELS[(PANELS.indexOf(open) + step + PANELS.length) % PANELS.length]!
+    const next = panels[(panels.indexOf(open) + step + panels.length) % panels.length]!
     page.open(next.id)
     document.getElementById(`tab-${next.id}`)!.focus()
   }
@@ -127,7 +121,7 @@ function Panels(): JSX.Element {
   return (
     <section class="panels">
       <div role="tablist" aria-label="Panels" onKeyDown={move}>
-        {PANELS.map(({ id, title }) => (
+        {panels.map(({ id, title }) => (
           <button
             key={id}
             id={`tab-${id}`}
@@ -142,6 +136,7 @@ function Panels(): JSX.Element {
           </button>
         ))}
       </div>
+      <Reads panel={open} />
       <div id="panel" role="tabpanel" aria-labelledby={`tab-${open.id}`}>
         {Open && <Open />}
       </div>

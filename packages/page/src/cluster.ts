@@ -1,4 +1,5 @@
 import type { ServerEvent } from '@freshread/mock-server'
+import type { DashboardInfo, Difference } from './dashboard-routes.ts'
 
 /** What answers the page's requests: the network, or a server in the page itself. */
 export type Fetch = (path: string, init?: RequestInit) => Promise<Response>
@@ -7,9 +8,17 @@ export type Fetch = (path: string, init?: RequestInit) => Promise<Response>
 export class Cluster {
   /** For requests as any client sends them: the journal has them, and faults hit them. */
   readonly fetch: Fetch
+  #isAnonymous = false
 
   constructor(fetch: Fetch) {
-    this.fetch = fetch
+    this.fetch = (path, init) => fetch(this.#isAnonymous ? asAdmin(path) : path, init)
+  }
+
+  /** Asks how the server is set up. If the browser is anonymous there, later API requests are sent as the admin. */
+  async connect(): Promise<DashboardInfo> {
+    const info = await this.ask<DashboardInfo>('dashboard/info')
+    this.#isAnonymous = info.isAnonymous
+    return info
   }
 
   /** Sends a request to another API server before the same storage. */
@@ -28,6 +37,13 @@ export class Cluster {
     return (await (await told(this.fetch(`/_freshread/${path}`))).json()) as T
   }
 
+  /** For each resource, the objects that its cache shows in an older state or lacks, by `namespace/name` or `name`. */
+  async differences(resources: readonly string[]): Promise<readonly ReadonlyMap<string, Difference>[]> {
+    const query = new URLSearchParams(resources.map((resource) => ['resource', resource]))
+    const lists = await this.ask<[string, Difference][][]>(`dashboard/differences?${query}`)
+    return lists.map((list) => new Map(list))
+  }
+
   /** Reads the API without leaving a trace in journal, metrics and timeline. */
   unseen(path: string, init?: RequestInit): Promise<Response> {
     return told(this.fetch(`/_freshread/unseen${path}`, init))
@@ -38,6 +54,12 @@ export class Cluster {
     const response = await told(this.fetch('/_freshread/happenings', { signal }))
     yield* jsonLines<ServerEvent>(response)
   }
+}
+
+/** Routes an API request, to the server or its replica, through the control route that adds the admin's token. */
+function asAdmin(path: string): string {
+  const [, replica = '', rest = ''] = /^(\/_freshread\/replica)?(.*)$/s.exec(path)!
+  return rest.startsWith('/_freshread/') ? path : `${replica}/_freshread/dashboard/admin${rest}`
 }
 
 /** The answer, if it is a good one; else an Error with its text or its Status' message. */

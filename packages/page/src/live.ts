@@ -2,6 +2,7 @@ import { delay, systemClock } from '@freshread/core'
 import type { CacheStatus, ControlState, JournalEntry } from '@freshread/mock-server'
 import { batch, signal, type Signal } from '@preact/signals'
 import type { Cluster } from './cluster.ts'
+import type { DashboardInfo } from './dashboard-routes.ts'
 import { Track } from './timeline/track.ts'
 
 /** Requests that the page remembers. */
@@ -11,6 +12,7 @@ const RETRY_MS = 1000
 /** What the page knows of the server, kept up to date. Everything changes at once, ten times a second at most. */
 export class Live {
   readonly isConnected: Signal<boolean> = signal(false)
+  readonly info: Signal<DashboardInfo | undefined> = signal()
   readonly state: Signal<ControlState | undefined> = signal()
   readonly caches: Signal<readonly CacheStatus[]> = signal([])
   /** All requests, oldest first; a new list whenever one has come or been answered. */
@@ -28,6 +30,7 @@ export class Live {
   async follow(cluster: Cluster, aborted: AbortSignal): Promise<void> {
     while (!aborted.aborted) {
       try {
+        this.info.value = await cluster.connect()
         let isFirst = true
         for await (const happening of cluster.happenings(aborted)) {
           batch(() => {

@@ -14,6 +14,8 @@ const cluster = isSite
   : new Cluster(withAdminToken((path, init) => fetch(pathPrefix + path, init)))
 
 const page = new Page(cluster)
+// The playground starts without workloads, and its sample requests show in the timeline.
+if (isSite) page.panel.value ||= 'caches'
 render(
   <PageProvider value={page}>
     <App />

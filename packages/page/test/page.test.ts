@@ -3,9 +3,12 @@ import { MemoryKV, StoredValue } from '@freshread/core'
 import { serve, type ServedKubeServer } from '@freshread/mock-server/http'
 import axe from 'axe-core'
 import { type Browser, type Locator, type Page, chromium as playwright } from 'playwright-core'
-import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
 import { findBrowser } from '../../../scripts/browser/index.ts'
+import { allowWarning } from '../../../test/setup/warnings.ts'
 import { buildIfChanged } from '../build.ts'
+import { clippedContent } from './clipped-content.ts'
+import { DEMO_CLUSTER, DEMO_WORKLOADS, workload } from './demo-workloads.ts'
 
 const SECRETS = '/api/v1/namespaces/default/secrets'
 /** Of ConfigMaps, from the start: everything has to work with them there. */
@@ -33,6 +36,8 @@ beforeAll(async () => {
     viewport: { width: 1280, height: 900 },
     locale: 'en-US',
     reducedMotion: 'reduce',
+    // The test servers generate their own certificates.
+    ignoreHTTPSErrors: true,
   })
   // What Chromium says where the system has no language, and Intl does not take.
   await page.addInitScript("Object.defineProperty(Navigator.prototype, 'language', { get: () => 'en-US@posix' })")
@@ -362,6 +367,187 @@ describe.skipIf(!launchOptions)('the page of a server with a cluster', { timeout
     expect(cluster.server.journal.entries()).toHaveLength(requests)
   })
 })
+
+describe.skipIf(!launchOptions)(
+  'the page of the kind preset, where the browser is anonymous',
+  { timeout: 60_000 },
+  () => {
+    const DEPLOYMENTS = '/apis/apps/v1/namespaces/default/deployments'
+    const LONG_NAME = `long-${'name'.repeat(14)}`
+    let cluster: ServedKubeServer
+    const asAdmin = (path: string, init?: RequestInit): Promise<Response> =>
+      cluster.server.fetch(path, {
+        ...init,
+        headers: {
+          authorization: `Bearer ${cluster.server.adminToken}`,
+          'content-type': 'application/merge-patch+json',
+        },
+      })
+    const row = (name: string): Locator => page.getByRole('row').filter({ has: page.getByText(name, { exact: true }) })
+
+    beforeAll(async () => {
+      cluster = await serve({ preset: 'kind', cluster: DEMO_CLUSTER, journalBodies: true })
+      await page.goto(`${cluster.url}/_freshread/`)
+    }, 60_000)
+    beforeEach(() => void allowWarning(/is stuck/))
+    afterAll(() => cluster.close())
+
+    it('opens on the workloads, and says how to create one', async () => {
+      await page.getByText('kubectl --kubeconfig FILE create deployment').waitFor()
+      expect(await page.getByRole('tab', { selected: true }).textContent()).toBe('Workloads')
+      expect(await violations()).toEqual([])
+    })
+
+    it('draws no chart before the first request', async () => {
+      await open('Caches')
+      await page.getByText('No requests yet').waitFor()
+      expect(await page.getByRole('slider').count()).toBe(0)
+    })
+
+    it("follows the workloads' health without adding to the journal", async () => {
+      await open('Workloads')
+      await cluster.server.load([...DEMO_WORKLOADS, workload('Deployment', LONG_NAME)])
+      await cluster.server.cluster.settled()
+      await row('checkout').getByText('3/3').waitFor()
+      await row('payments')
+        .getByText(/ImagePull/)
+        .waitFor()
+      expect(await page.getByRole('row').last().textContent()).toContain('kube-system')
+      expect(await page.getByText('no workloads yet').count()).toBe(0)
+      expect(cluster.server.journal.entries()).toEqual([])
+    })
+
+    it("shows the log of a failed Job's pod", async () => {
+      await row('migrate').click()
+      await page.getByRole('combobox', { name: 'Object' }).selectOption({ index: 1 })
+      await button('Logs').click()
+      await page.getByRole('log').getByText('no such table').waitFor()
+      expect(await violations()).toEqual([])
+      await button('Close the object').click()
+    })
+
+    it('deletes an object as the admin', async () => {
+      await row('seed').click()
+      await button('Delete').click()
+      await expect.poll(() => cluster.server.journal.entries()).toMatchObject([{ verb: 'delete', status: 200 }])
+    })
+
+    it('runs the lab as the admin, on both replicas', async () => {
+      const meanwhile = '0 replica lag?ms=0'
+      const link = `lab/replicas/fetch/${encodeURIComponent(JSON.stringify({ meanwhile }))}`
+      await page.evaluate((hash) => void (location.hash = hash), link)
+      await button('Run').click()
+      const session = page.getByRole('region', { name: 'session' })
+      await session.getByText('read 4').waitFor()
+      expect(await session.locator('.said > :last-child').allTextContents()).toEqual(
+        [1, 2, 3, 4].map((read) => `read ${read} ["settings"]`),
+      )
+      await button('Run').waitFor()
+    })
+
+    it.each([
+      ['Workloads', false],
+      ['Caches', true],
+      ['Journal', true],
+      ['Objects', false],
+      ['Lab', false],
+      ['Faults', false],
+    ])('starts the tab %s with the chart shown: %s', async (tab, isShown) => {
+      await open(tab)
+      expect(await page.getByRole('slider').isVisible()).toBe(isShown)
+    })
+
+    it('shows and hides the chart on request', async () => {
+      await button('Show chart').click()
+      expect(await page.getByRole('slider').isVisible()).toBe(true)
+      await button('Hide chart').click()
+      expect(await page.getByRole('slider').isVisible()).toBe(false)
+    })
+
+    it('lists frozen caches first, then delayed ones, and keeps the focus on a row that moves', async () => {
+      await open('Caches')
+      cluster.server.control.lag(50, { resource: 'secrets' })
+      await button('Freeze deployments.apps').press('Enter')
+      await page.getByText('deployments.apps frozen').waitFor()
+      const names = async (): Promise<string[]> =>
+        (await page.locator('.caches tbody th').allTextContents()).slice(0, 2)
+      await expect.poll(names).toEqual(['deployments.apps', 'secrets'])
+      expect(await page.locator(':focus').getAttribute('aria-label')).toBe('Thaw deployments.apps')
+    })
+
+    it.each(['Workloads', 'Objects'])('marks the objects that a cache shows in an older state, in %s', async (tab) => {
+      await asAdmin(`${DEPLOYMENTS}/checkout`, { method: 'PATCH', body: '{"spec":{"replicas":1}}' })
+      await asAdmin(`${DEPLOYMENTS}/${LONG_NAME}`, { method: 'DELETE' })
+      await open(tab)
+      if (tab === 'Objects') await page.getByLabel('Resource').selectOption('deployments.apps')
+      await row('checkout').getByText('stale', { exact: true }).waitFor()
+      await row(LONG_NAME).getByText('stale: deleted').waitFor()
+      expect(await row('coredns').textContent()).not.toContain('stale')
+      expect(await page.locator('.notice').textContent()).toContain('1 deleted')
+    })
+
+    describe.each([1280, 390])('at a width of %i px', (width) => {
+      beforeAll(async () => {
+        await page.setViewportSize({ width, height: 844 })
+        cluster.server.journal.clear()
+        cluster.server.control.failNext({ status: 504, match: { verb: 'list', resource: 'deployments' } })
+        await asAdmin(`${DEPLOYMENTS}?labelSelector=app%3D${LONG_NAME}&resourceVersion=0`)
+        await asAdmin(`${DEPLOYMENTS}/${LONG_NAME}?resourceVersion=0`)
+        await page.reload()
+      })
+      afterAll(() => page.setViewportSize({ width: 1280, height: 900 }))
+
+      const expectNothingClipped = (): Promise<void> => expect.poll(() => page.evaluate(clippedContent)).toEqual([])
+
+      it.each([
+        ['Workloads', 'ImagePull'],
+        ['Caches', 'validatingadmissionpolicybindings'],
+        ['Journal', '504 timeout'],
+        ['Objects', LONG_NAME],
+        ['Lab', 'console.log'],
+        ['Faults', 'Clear faults'],
+      ])('clips nothing in the tab %s', async (tab, text) => {
+        await open(tab)
+        if (tab === 'Caches') await page.getByLabel('show empty').check()
+        if (tab === 'Objects') await page.getByLabel('Resource').selectOption('deployments.apps')
+        await page.getByRole('tabpanel').getByText(text).first().waitFor()
+        await expectNothingClipped()
+        for (const colorScheme of ['dark', 'light'] as const) {
+          await page.emulateMedia({ colorScheme })
+          expect(await violations()).toEqual([])
+        }
+      })
+
+      it.each([
+        ['Workloads', `deployments.apps "${LONG_NAME}" not found`],
+        ['Journal', 'apiVersion'],
+      ])('clips nothing in the details of a row in %s', async (tab, text) => {
+        await open(tab)
+        await page.getByRole('row').filter({ hasText: LONG_NAME }).last().click()
+        await page.getByRole('article').getByText(text).first().waitFor()
+        await expectNothingClipped()
+      })
+
+      it('keeps the newest request in view', async () => {
+        await button('Close the request').click()
+        for (let i = 1; i <= 60; i++) {
+          await asAdmin(`${DEPLOYMENTS}/request-${i}`)
+          if (i % 20 === 0) await page.getByText(`request-${i}`).waitFor()
+        }
+        const distanceToEnd = (grid: Element): number => grid.scrollHeight - grid.clientHeight - grid.scrollTop
+        await expect.poll(() => page.getByRole('grid').evaluate(distanceToEnd)).toBeLessThan(2)
+      })
+    })
+
+    it('removes the marks when the cache catches up', async () => {
+      await open('Workloads')
+      await page.locator('.notice').waitFor()
+      await button('Thaw all').click()
+      await row('checkout').getByText('1/1').waitFor()
+      await expect.poll(() => row('checkout').textContent()).not.toContain('stale')
+    })
+  },
+)
 
 describe.skipIf(!launchOptions)('the page of a server with a path prefix and no anonymous access', () => {
   it('prompts until it has an admin token, and keeps its requests under the prefix', { timeout: 60_000 }, async () => {

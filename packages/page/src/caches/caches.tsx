@@ -1,4 +1,4 @@
-import type { CacheStatus } from '@freshread/mock-server'
+import type { CacheStatus, ControlState } from '@freshread/mock-server'
 import { useSignal } from '@preact/signals'
 import type { JSX } from 'preact'
 import { memo } from 'preact/compat'
@@ -11,10 +11,12 @@ export function Caches(): JSX.Element {
   const { live } = usePage()
   const text = useSignal('')
   const isAll = useSignal(false)
-  const isFrozen = live.state.value?.frozen === true
-  const found = live.caches.value.filter(
-    (cache) => cache.resource.includes(text.value) && (isAll.value || text.value !== '' || isUsed(cache, isFrozen)),
-  )
+  const state = live.state.value
+  const found = live.caches.value
+    .filter(
+      (cache) => cache.resource.includes(text.value) && (isAll.value || text.value !== '' || isUsed(cache, state)),
+    )
+    .sort((a, b) => rankOf(a) - rankOf(b))
   return (
     <div class="panel">
       <div class="filter">
@@ -71,10 +73,20 @@ export function Caches(): JSX.Element {
   )
 }
 
+/** Caches that lag come first. A delayed cache's backlog comes and goes, so it must not move the row. */
+function rankOf({ frozen, pending, lagMs }: CacheStatus): number {
+  if (frozen) return pending > 0 ? 0 : 1
+  return lagMs > 0 ? 2 : 3
+}
+
 /** Whether there is something to see: in the cache, or in how it is treated. */
-function isUsed(cache: CacheStatus, isFrozen: boolean): boolean {
+function isUsed(cache: CacheStatus, state: ControlState | undefined): boolean {
   const { objects, watchers, waiting, pending, history } = cache
-  return objects + watchers + waiting + pending + history.length > 0 || cache.frozen !== isFrozen
+  return (
+    objects + watchers + waiting + pending + history.length > 0 ||
+    cache.frozen !== state?.frozen ||
+    cache.lagMs !== state.lagMs
+  )
 }
 
 const Row = memo(
@@ -86,8 +98,8 @@ const Row = memo(
     const group = rest.join('.')
     const state = !cache.ready ? 'filling' : frozen ? 'frozen' : lagMs > 0 ? `delayed ${lagMs} ms` : 'fresh'
     return (
-      <tr>
-        <th scope="row" title={resource}>
+      <tr class={frozen ? 'is-frozen' : ''}>
+        <th scope="row">
           {plural}
           {group !== '' && <span class="weak">.{group}</span>}
         </th>
@@ -114,12 +126,22 @@ const Row = memo(
             </button>
           </div>
         </td>
-        <td class="number">{cache.resourceVersion.toLocaleString('en')}</td>
-        <td class={`number ${pending > 0 ? 'strong' : 'weak'}`}>{pending.toLocaleString('en')}</td>
-        <td class={`number ${waiting > 0 ? 'strong' : 'weak'}`}>{waiting.toLocaleString('en')}</td>
-        <td class={`number ${cache.watchers > 0 ? '' : 'weak'}`}>{cache.watchers.toLocaleString('en')}</td>
-        <td class={`number ${cache.objects > 0 ? '' : 'weak'}`}>{cache.objects.toLocaleString('en')}</td>
-        <td class="history">
+        <td data-label="Version" class="number">
+          {cache.resourceVersion.toLocaleString('en')}
+        </td>
+        <td data-label="Held back" class={`number ${pending > 0 ? 'strong' : 'weak'}`}>
+          {pending.toLocaleString('en')}
+        </td>
+        <td data-label="Waiting reads" class={`number ${waiting > 0 ? 'strong' : 'weak'}`}>
+          {waiting.toLocaleString('en')}
+        </td>
+        <td data-label="Watches" class={`number ${cache.watchers > 0 ? '' : 'weak'}`}>
+          {cache.watchers.toLocaleString('en')}
+        </td>
+        <td data-label="Objects" class={`number ${cache.objects > 0 ? '' : 'weak'}`}>
+          {cache.objects.toLocaleString('en')}
+        </td>
+        <td data-label="History" class="history">
           <meter min={0} max={history.capacity} value={history.length} aria-label={`History of ${resource}`} />
           {history.length.toLocaleString('en')} of {history.capacity.toLocaleString('en')}
           {oldest && (

@@ -11,28 +11,28 @@ import { Exchange } from './exchange.tsx'
 import { clockTime, duration } from '../ui/format.ts'
 
 const COLUMNS: readonly Column<JournalEntry>[] = [
-  { name: 'Time', width: 92, cell: ({ time }) => clockTime(time) },
-  { name: 'Verb', width: 104, cell: ({ verb }) => verb },
-  { name: 'Request', width: 220, grow: 1, cell: (entry) => <Url entry={entry} /> },
+  { name: 'Time', width: 88, cell: ({ time }) => clockTime(time) },
+  { name: 'Verb', width: 60, cell: ({ verb }) => verb },
+  { name: 'Request', width: 190, grow: 1, isWide: true, cell: (entry) => <Url entry={entry} /> },
   {
     name: 'Status',
-    width: 52,
+    width: 46,
     isNumber: true,
     cell: ({ status }) => <span class={status >= 400 ? 'bad' : ''}>{status || '…'}</span>,
   },
   {
     name: 'Served',
-    width: 84,
+    width: 100,
     cell: (entry) => (isRead(entry) ? <ServedMark served={servedOf(entry)} /> : null),
   },
   {
     name: 'Waited',
-    width: 68,
+    width: 60,
     isNumber: true,
     cell: ({ waitedMs }) => waitedMs !== undefined && duration(waitedMs),
   },
-  { name: 'Took', width: 68, isNumber: true, cell: ({ status, durationMs }) => status > 0 && duration(durationMs) },
-  { name: 'Version', width: 72, isNumber: true, cell: ({ givenResourceVersion }) => givenResourceVersion },
+  { name: 'Took', width: 60, isNumber: true, cell: ({ status, durationMs }) => status > 0 && duration(durationMs) },
+  { name: 'Version', width: 60, isNumber: true, cell: ({ givenResourceVersion }) => givenResourceVersion },
 ]
 
 /** Every request, and one of them whole. */
@@ -88,13 +88,14 @@ export function Journal(): JSX.Element {
   )
 }
 
-/** The path and query of a request; where there is no room for all of it, its beginning gives way. */
+/** The path and query of a request, with the part before the resource dimmed. */
 function Url({ entry: { url, resource } }: { readonly entry: JournalEntry }): JSX.Element {
   const cut = resource === '' ? 0 : url.lastIndexOf(`/${resource}`) + 1
   return (
-    <code class="url" title={url}>
-      <span>{url.slice(0, cut)}</span>
-      <span>{url.slice(cut)}</span>
+    <code class="url">
+      <span class="weak">{url.slice(0, cut)}</span>
+      <wbr />
+      {url.slice(cut)}
     </code>
   )
 }

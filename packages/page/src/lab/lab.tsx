@@ -1,4 +1,4 @@
-import { javascript } from '@codemirror/lang-javascript'
+import { javascriptLanguage } from '@codemirror/lang-javascript'
 import { EditorView } from '@codemirror/view'
 import { useSignal, type Signal } from '@preact/signals'
 import type { JSX } from 'preact'
@@ -146,7 +146,8 @@ function Lines({
   latest.current = { text, onChange, onSubmit }
   useEffect(() => {
     const made = createEditor(parent.current!, label, () => latest.current.onSubmit(), [
-      javascript(),
+      // `javascript()` would also bundle completions, which this editor does not offer.
+      javascriptLanguage,
       EditorView.updateListener.of(({ docChanged, state }) => {
         const changed = state.doc.toString()
         if (docChanged && changed !== latest.current.text) latest.current.onChange(changed)

@@ -1,5 +1,5 @@
 import { useSignal } from '@preact/signals'
-import type { JSX } from 'preact'
+import type { ComponentChildren, JSX } from 'preact'
 import { useEffect, useRef } from 'preact/hooks'
 import { told } from '../cluster.ts'
 import { usePage } from '../page.ts'
@@ -16,12 +16,15 @@ export function Manifest({
   object,
   onClose,
   onCreated,
+  children,
 }: {
   readonly resource: ListedResource
   /** `undefined` for one that is to be made. */
   readonly object: Named | undefined
   readonly onClose: () => void
-  readonly onCreated: (created: Named) => void
+  readonly onCreated?: (created: Named) => void
+  /** Shown below the heading. */
+  readonly children?: ComponentChildren
 }): JSX.Element {
   const { cluster } = usePage()
   const host = useRef<HTMLDivElement>(null)
@@ -41,7 +44,9 @@ export function Manifest({
   const read = async (): Promise<string> => {
     if (object === undefined) return draftOf(resource)
     const path = pathOf(resource, object.namespace, object.name)
-    return withoutManagers(await (await cluster.unseen(path, { headers: { accept: YAML } })).text())
+    // Only an error in JSON yields its message, so a failed read is repeated in that format.
+    const response = await cluster.unseen(path, { headers: { accept: YAML } }).catch(() => cluster.unseen(path))
+    return withoutManagers(await response.text())
   }
   const load = (): Promise<void> =>
     run(async () => {
@@ -63,7 +68,10 @@ export function Manifest({
       const text = editor.current!.text()
       if (object === undefined) {
         const written = await send('POST', pathOf(resource, namespaceIn(text)), text)
-        onCreated({ namespace: resource.isNamespaced ? namespaceIn(written) : '', name: metadataIn(written, 'name')! })
+        onCreated?.({
+          namespace: resource.isNamespaced ? namespaceIn(written) : '',
+          name: metadataIn(written, 'name')!,
+        })
         return ''
       }
       const written = await send('PUT', pathOf(resource, object.namespace, object.name), text)
@@ -98,6 +106,7 @@ export function Manifest({
           ×
         </button>
       </header>
+      {children}
       <p role="status" class={said.value?.isBad ? 'bad' : 'weak'}>
         {said.value?.text}
       </p>

@@ -2,10 +2,13 @@ import type { JournalEntry } from '@freshread/mock-server'
 import { useSignal } from '@preact/signals'
 import type { JSX } from 'preact'
 import { useEffect, useMemo } from 'preact/hooks'
+import { StaleMark, StaleNotice } from '../caches/stale.tsx'
+import type { Difference } from '../dashboard-routes.ts'
 import { usePage } from '../page.ts'
 import { isRead, resourceOf } from '../served.ts'
 import { Grid, type Column } from '../ui/grid.tsx'
 import { search, SearchField } from '../ui/search-field.tsx'
+import { useReloaded } from '../ui/use-reloaded.ts'
 import { Manifest } from './manifest.tsx'
 import { keyOf, ObjectTable, type TableColumn, type TableRow } from './object-table.ts'
 import { listedResources, type ListedResource } from './resources.ts'
@@ -42,9 +45,13 @@ export function Objects(): JSX.Element {
     () => search(rows, text.value, (row) => `${keyOf(row)} ${row.cells.join(' ')}`),
     [rows, text.value],
   )
+  const { value: differences, error } = useReloaded(
+    async () => (await cluster.differences([name.value ?? '']))[0]!,
+    [name.value],
+  )
   const columns = useMemo(
-    () => columnsOf(table.columns.value, resource?.isNamespaced === true, rows),
-    [table.columns.value, resource?.isNamespaced, rows.length > 0],
+    () => columnsOf(table.columns.value, resource?.isNamespaced === true, rows, differences),
+    [table.columns.value, resource?.isNamespaced, rows.length > 0, differences],
   )
   const counts = new Map(live.caches.value.map(({ resource, objects }) => [resource, objects]))
   const { value: open } = chosen
@@ -74,6 +81,8 @@ export function Objects(): JSX.Element {
             New
           </button>
         </div>
+        {error && <p class="notice">Could not compare the cache with storage: {error}</p>}
+        <StaleNotice differences={[...(differences?.values() ?? [])]} />
         <Grid
           key={name.value}
           label={`Objects: ${name.value}`}
@@ -115,6 +124,7 @@ function columnsOf(
   definitions: readonly TableColumn[],
   isNamespaced: boolean,
   rows: readonly TableRow[],
+  differences: ReadonlyMap<string, Difference> | undefined,
 ): readonly Column<TableRow>[] {
   const namespace: Column<TableRow> = {
     name: 'Namespace',
@@ -124,10 +134,21 @@ function columnsOf(
   }
   const columns = definitions.flatMap(({ name, type, priority }, index): Column<TableRow>[] => {
     if (priority > 0) return []
+    if (index === 0) {
+      const cell = ({ cells, object: { metadata } }: TableRow): JSX.Element => (
+        <>
+          <span>{String(cells[0] ?? '')}</span>{' '}
+          <StaleMark
+            difference={differences?.get(isNamespaced ? `${metadata.namespace}/${metadata.name}` : metadata.name)}
+          />
+        </>
+      )
+      return [{ name, width: 200, grow: 2, isWide: true, cell }]
+    }
     const longest = Math.max(name.length, ...rows.slice(0, 50).map(({ cells }) => String(cells[index] ?? '').length))
-    const width = index === 0 ? 200 : Math.min(longest, 24) * CHARACTER_PX
+    const width = (Math.min(longest, 24) + 1) * CHARACTER_PX
     const isNumber = type === 'integer' || type === 'number'
-    return [{ name, width, grow: index === 0 ? 2 : 1, isNumber, cell: ({ cells }) => String(cells[index] ?? '') }]
+    return [{ name, width, grow: 1, isNumber, cell: ({ cells }) => String(cells[index] ?? '') }]
   })
   return isNamespaced ? [namespace, ...columns] : columns
 }

@@ -2,7 +2,6 @@ import { useComputed, useSignal, useSignalEffect } from '@preact/signals'
 import type { JSX } from 'preact'
 import { useEffect, useRef } from 'preact/hooks'
 import { usePage } from '../page.ts'
-import { pathPrefix } from '../path-prefix.ts'
 import { SERVED, type Served } from '../served.ts'
 import { TimelineChart } from './chart.ts'
 import { Described } from './described.tsx'
@@ -19,7 +18,13 @@ const FRAME_MS = 50
 const CALM_FRAME_MS = 1000
 
 /** The storage's version, those of the caches, and where every read landed. */
-export function Timeline(): JSX.Element {
+export function Timeline({
+  isOpen,
+  onToggle,
+}: {
+  readonly isOpen: boolean
+  readonly onToggle: () => void
+}): JSX.Element {
   const page = usePage()
   const { live, request } = page
   const host = useRef<HTMLDivElement>(null)
@@ -40,7 +45,8 @@ export function Timeline(): JSX.Element {
       selected: () => pointed.peek()?.entry.id,
     })
     chart.current = drawn
-    const refit = (): void => drawn.refit()
+    const isVisible = (): boolean => host.current!.clientWidth > 0
+    const refit = (): void => void (isVisible() && drawn.refit())
     const resized = new ResizeObserver(refit)
     resized.observe(host.current!)
     const scheme = matchMedia('(prefers-color-scheme: dark)')
@@ -51,7 +57,7 @@ export function Timeline(): JSX.Element {
       frame = requestAnimationFrame(draw)
       if (time - last < (calm.matches ? CALM_FRAME_MS : FRAME_MS) || pausedAt.peek() !== undefined) return
       last = time
-      drawn.update()
+      if (isVisible()) drawn.update()
     })
     return () => {
       cancelAnimationFrame(frame)
@@ -129,8 +135,14 @@ export function Timeline(): JSX.Element {
               </option>
             ))}
           </select>
+          <button type="button" aria-expanded={isOpen} onClick={onToggle}>
+            {isOpen ? 'Hide chart' : 'Show chart'}
+          </button>
         </div>
-        <Legend hidden={hidden.value} onToggle={(served) => (hidden.value = toggled(hidden.value, served))} />
+        <Legend
+          hidden={hidden.value}
+          onToggle={(served) => (isOpen ? (hidden.value = toggled(hidden.value, served)) : onToggle())}
+        />
       </header>
       <div class="plot">
         <div
@@ -152,7 +164,6 @@ export function Timeline(): JSX.Element {
         {pointed.value !== undefined && spot !== undefined && (
           <Described landing={pointed.value} x={spot.x} y={spot.y} width={host.current!.clientWidth} />
         )}
-        <Nothing />
       </div>
     </section>
   )
@@ -173,7 +184,7 @@ function Legend({
   return (
     <ul class="legend" aria-label="How reads were served">
       {(Object.keys(SERVED) as (keyof typeof SERVED)[]).map((served) => (
-        <li key={served}>
+        <li key={served} class={counts.has(served) ? '' : 'is-unused'}>
           <button
             type="button"
             aria-pressed={!hidden.has(served)}
@@ -186,22 +197,6 @@ function Legend({
         </li>
       ))}
     </ul>
-  )
-}
-
-/** Says how to begin, while nothing has been asked. */
-function Nothing(): JSX.Element | null {
-  const page = usePage()
-  const { live, samples } = page
-  if (live.journal.value.length > 0 || live.state.value === undefined || samples.value) return null
-  return (
-    <div class="nothing">
-      <p>No requests yet. Try</p>
-      <code>kubectl --server {location.origin + pathPrefix} get namespaces</code>
-      <button type="button" onClick={() => page.toggleSamples()}>
-        or send some requests
-      </button>
-    </div>
   )
 }
 

@@ -39,6 +39,7 @@ export function createEditor(
     extensions: [
       lineNumbers(),
       history(),
+      EditorView.lineWrapping,
       extensions,
       syntaxHighlighting(colours),
       theme,

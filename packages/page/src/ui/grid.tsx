@@ -5,11 +5,13 @@ import { useVirtualizer } from './virtualizer.ts'
 /** A column of a {@link Grid}. */
 export interface Column<T> {
   readonly name: string
-  /** Its least width in pixels. */
+  /** Its least width in pixels. Columns that do not fit continue on the next line. */
   readonly width: number
   /** Its share of the room that is left; default 0. */
   readonly grow?: number
   readonly isNumber?: boolean
+  /** On a phone, the column comes first and has a line of its own. */
+  readonly isWide?: boolean
   readonly cell: (row: T) => ComponentChildren
 }
 
@@ -26,30 +28,31 @@ interface GridProps<T> {
   readonly isLog?: boolean
 }
 
+/** The height of a row with one line. */
 const ROW_PX = 26
-/** Between columns, and beside the first and the last: as the styles have it. */
-const GAP_PX = 12
-const EDGE_PX = 16
 
-/** A table of any length, of which only the rows in sight exist. Arrow keys choose a row. */
+/** A table of any length that renders only its visible rows. Cells wrap instead of clipping. Arrow keys select a row. */
 export function Grid<T>(props: GridProps<T>): JSX.Element {
   const { label, columns, rows, keyOf, isSelected, onSelect, classOf, isLog = false } = props
   const id = useId()
   const scroll = useRef<HTMLDivElement>(null)
+  const header = useRef<HTMLDivElement>(null)
+  // The header wraps like the rows, so its height is a good estimate of theirs.
+  const headerPx = header.current?.offsetHeight || ROW_PX
   const virtualizer = useVirtualizer({
     count: rows.length,
     getScrollElement: () => scroll.current,
-    estimateSize: () => ROW_PX,
+    estimateSize: () => headerPx,
     getItemKey: (index) => keyOf(rows[index]!),
     overscan: 8,
     // The names of the columns stay in sight, above the rows.
-    scrollMargin: ROW_PX,
-    scrollPaddingStart: ROW_PX,
+    scrollMargin: headerPx,
+    scrollPaddingStart: headerPx,
     ...(isLog && { anchorTo: 'end', followOnAppend: true }),
   })
   const selected = rows.findIndex(isSelected)
   const onKeyDown = (event: KeyboardEvent): void => {
-    const page = Math.max(1, Math.floor(scroll.current!.clientHeight / ROW_PX) - 2)
+    const page = Math.max(1, Math.floor(scroll.current!.clientHeight / headerPx) - 2)
     const last = rows.length - 1
     const targets: Record<string, number> = {
       ArrowUp: selected < 0 ? last : selected - 1,
@@ -65,10 +68,6 @@ export function Grid<T>(props: GridProps<T>): JSX.Element {
     virtualizer.scrollToIndex(index)
     onSelect(rows[index]!)
   }
-  const template = {
-    gridTemplateColumns: columns.map(({ width, grow }) => `minmax(${width}px, ${grow ? `${grow}fr` : 0})`).join(' '),
-    minInlineSize: columns.reduce((sum, { width }) => sum + width + GAP_PX, 2 * EDGE_PX - GAP_PX),
-  }
   const items = virtualizer.getVirtualItems()
   const isInSight = items.some(({ index }) => index === selected)
   return (
@@ -82,11 +81,11 @@ export function Grid<T>(props: GridProps<T>): JSX.Element {
       aria-activedescendant={isInSight ? `${id}-${selected}` : undefined}
       onKeyDown={onKeyDown}
     >
-      <div role="rowgroup" class="names">
-        <div role="row" aria-rowindex={1} style={template}>
-          {columns.map(({ name, isNumber }) => (
-            <span key={name} role="columnheader" class={isNumber ? 'number' : ''}>
-              {name}
+      <div ref={header} role="rowgroup" class="names">
+        <div role="row" aria-rowindex={1}>
+          {columns.map((column) => (
+            <span key={column.name} role="columnheader" {...layoutOf(column)}>
+              {column.name}
             </span>
           ))}
         </div>
@@ -98,17 +97,19 @@ export function Grid<T>(props: GridProps<T>): JSX.Element {
           return (
             <div
               key={key}
+              ref={virtualizer.measureElement}
+              data-index={index}
               id={`${id}-${index}`}
               role="row"
               aria-rowindex={index + 2}
               aria-selected={index === selected}
               class={classOf?.(row)}
-              style={{ ...template, transform: `translateY(${start - ROW_PX}px)` }}
+              style={{ transform: `translateY(${start - headerPx}px)` }}
               onClick={() => onSelect(row)}
             >
-              {columns.map(({ name, isNumber, cell }) => (
-                <span key={name} role="gridcell" class={isNumber ? 'number' : ''}>
-                  {cell(row)}
+              {columns.map((column) => (
+                <span key={column.name} role="gridcell" {...layoutOf(column)}>
+                  {column.cell(row)}
                 </span>
               ))}
             </div>
@@ -117,4 +118,8 @@ export function Grid<T>(props: GridProps<T>): JSX.Element {
       </div>
     </div>
   )
+}
+
+function layoutOf<T>({ width, grow = 0, isNumber, isWide }: Column<T>): { class: string; style: string } {
+  return { class: `${isNumber ? 'number' : ''} ${isWide ? 'wide' : ''}`, style: `--width:${width}px;--grow:${grow}` }
 }

@@ -1,0 +1,1 @@
+export type { DashboardInfo, Difference } from '../../mock-server/src/control/dashboard-routes.ts'
