@@ -4,6 +4,7 @@ import { parseJSON, stringifyJSON } from '@freshread/core/apiserver'
 import { type KubeObject, systemClock } from '../../index.ts'
 import { abortable, withDeadline } from '../../lib/deadline.ts'
 import { failureResponse } from '../../lib/failure-response.ts'
+import { limitedBody } from '../../lib/limited-body.ts'
 import { messageOf } from '../../lib/platform.ts'
 import { describeValue, isRecord } from '../../lib/validate.ts'
 import type { Webhook } from './webhook.ts'
@@ -101,18 +102,21 @@ async function readReview<ReviewRequest extends { readonly uid: string }>(
 }
 
 async function readText(request: Request, maxMebibytes: number, signal: AbortSignal): Promise<string> {
-  const checkSize = (bytes: number): void => {
-    if (bytes > maxMebibytes * 2 ** 20) throw new Refusal(413, `the body exceeds ${maxMebibytes} MiB`)
-  }
-  checkSize(Number(request.headers.get('content-length')))
-  if (!request.body) return ''
-  const reader: ReadableStreamDefaultReader<Uint8Array> = request.body.getReader()
+  const tooLarge = (): Refusal => new Refusal(413, `the body exceeds ${maxMebibytes} MiB`)
+  const chunks = limitedBody(request.headers, chunksOf(request, signal), maxMebibytes * 2 ** 20, tooLarge)
   const decoder = new TextDecoder()
   let text = ''
-  for (let size = 0; ;) {
+  for await (const chunk of chunks) text += decoder.decode(chunk, { stream: true })
+  return text + decoder.decode()
+}
+
+/** It never cancels the body, because a host might then close the connection before it has sent the response. */
+async function* chunksOf({ body }: Request, signal: AbortSignal): AsyncGenerator<Uint8Array> {
+  if (!body) return
+  const reader: ReadableStreamDefaultReader<Uint8Array> = body.getReader()
+  for (;;) {
     const { done, value } = await abortable(reader.read(), signal)
-    if (done) return text + decoder.decode()
-    checkSize((size += value.byteLength))
-    text += decoder.decode(value, { stream: true })
+    if (done) return
+    yield value
   }
 }

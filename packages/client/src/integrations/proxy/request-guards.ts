@@ -1,3 +1,4 @@
+import { limitedBody } from '../../lib/limited-body.ts'
 import { describeValue } from '../../lib/validate.ts'
 import { Refusal } from './refusal.ts'
 
@@ -26,24 +27,18 @@ export function checkSameOrigin({ headers, url }: Request): void {
   }
 }
 
-/** Reads a body, and stops as soon as it exceeds the limit. The declared length may be missing or false. */
 export async function readBody(
   headers: Headers,
   source: AsyncIterable<Uint8Array>,
 ): Promise<Uint8Array<ArrayBuffer> | undefined> {
   const tooLarge = (): Refusal => new Refusal(413, `The request body exceeds the limit of ${MAX_BODY_BYTES} bytes`)
-  if (Number(headers.get('content-length')) > MAX_BODY_BYTES) throw tooLarge()
   const chunks: Uint8Array[] = []
-  let size = 0
   try {
-    for await (const chunk of source) {
-      size += chunk.byteLength
-      if (size > MAX_BODY_BYTES) break
-      chunks.push(chunk)
-    }
-  } catch {
+    for await (const chunk of limitedBody(headers, source, MAX_BODY_BYTES, tooLarge)) chunks.push(chunk)
+  } catch (error) {
+    if (error instanceof Refusal) throw error
     throw new Refusal(400, 'The request body is incomplete, or the server has already read it')
   }
-  if (size > MAX_BODY_BYTES) throw tooLarge()
-  return size === 0 ? undefined : new Uint8Array(await new Blob(chunks as BlobPart[]).arrayBuffer())
+  const body = new Blob(chunks as BlobPart[])
+  return body.size === 0 ? undefined : new Uint8Array(await body.arrayBuffer())
 }
