@@ -2,6 +2,7 @@
 // and these private members: a Request's dispatcher, a dispatched request's `bodyTimeout`, an Agent's options and the
 // global dispatcher's slot. Other runtimes are unaffected.
 import { nodeModule } from '../lib/platform.ts'
+import { asksForStream } from '../protocol/request-path.ts'
 
 type Channels = Record<'subscribe' | 'unsubscribe', (name: string, listener: (message: never) => void) => void>
 
@@ -39,7 +40,7 @@ export function observeOrigin<T>(path: string, dispatch: () => T): { result: T; 
 /** Opens a watch or a log stream at `path` without undici's timeout, which ends a body after 300 quiet seconds. */
 export function withoutBodyTimeout<T>(path: string, open: () => Promise<T>): Promise<T> {
   const unsubscribe = onRequest((request) => {
-    if (request.path.includes(path) && /[?&](watch|follow)=/.test(request.path)) request.bodyTimeout = 0
+    if (request.path.includes(path) && asksForStream(request.path)) request.bodyTimeout = 0
   })
   return open().finally(unsubscribe)
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest'
-import { parseRequest, withResourceVersion } from './request-path.ts'
+import { asksForStream, parseRequest, withResourceVersion } from './request-path.ts'
 
 const of = (method: string, url: string, type?: string): object | undefined => {
   const info = parseRequest(method, url, type)
@@ -139,4 +139,29 @@ describe('withResourceVersion', () => {
     expect(withResourceVersion(url, '', 'NotOlderThan')).toBe('/a?resourceVersionMatch=NotOlderThan')
     expect(withResourceVersion('/a?', '', '')).toBe('/a')
   })
+})
+
+describe('asksForStream', () => {
+  it.each([
+    '?watch=true',
+    '?watch',
+    '?watch=',
+    '?watch=no',
+    '/log?container=a&follow=1',
+    'https://h/api/v1/pods?%77atch=1',
+    '?watch=1&watch=0',
+    '?watch=false&follow=true',
+  ])('is true for %s', (target) => expect(asksForStream(target)).toBe(true))
+
+  it.each([
+    '/api/v1/pods',
+    '/a&watch=1',
+    '?watch=0',
+    '?watch=FALSE',
+    '?follow=false',
+    '?watch=0&watch=1',
+    '?Watch=1',
+    '?labelSelector=a?watch=1',
+    '?a=1#&watch=1',
+  ])('is false for %s', (target) => expect(asksForStream(target)).toBe(false))
 })

@@ -186,6 +186,12 @@ export function isTrue(value: string | null): boolean {
   return value !== null && !/^(false|0)$/i.test(value)
 }
 
+/** Whether the query of a URL or request target asks for a watch or a followed log. The first of repeated values counts. */
+export function asksForStream(target: string): boolean {
+  const query = new URLSearchParams(/^[^?#]*([^#]*)/.exec(target)![1])
+  return isTrue(query.get('watch')) || isTrue(query.get('follow'))
+}
+
 /** Sets or removes a URL's resource version and match. The rest of the query keeps its exact spelling. */
 export function withResourceVersion(url: string, resourceVersion?: string, match?: string): string {
   const [, path, query] = /^([^?#]*)\??([^#]*)/.exec(url)!

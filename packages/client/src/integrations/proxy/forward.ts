@@ -2,7 +2,7 @@ import type { KubeClient } from '../../api/kube-client.ts'
 import { sendRawRequest } from '../../api/transport/raw-request.ts'
 import { transportOf } from '../../api/transport/transport.ts'
 import { messageOf } from '../../lib/platform.ts'
-import { isTrue } from '../../protocol/request-path.ts'
+import { asksForStream } from '../../protocol/request-path.ts'
 import { Refusal } from './refusal.ts'
 
 /** No other header passes, so none can carry a credential, a cookie, an impersonation or the server's address. */
@@ -52,9 +52,8 @@ export async function forward(
 
 /** Only an API object or a whole log is known to end. Anything else may be a stream. */
 function mayBeStream(target: string, { headers }: Response): boolean {
-  const { pathname, searchParams } = new URL(target, 'http://server')
-  if (isTrue(searchParams.get('watch')) || isTrue(searchParams.get('follow'))) return true
-  return !pathname.endsWith('/log') && !headers.get('content-type')?.startsWith('application/')
+  if (asksForStream(target)) return true
+  return !target.split('?')[0]!.endsWith('/log') && !headers.get('content-type')?.startsWith('application/')
 }
 
 function pick(headers: Headers, names: readonly string[]): Record<string, string> {

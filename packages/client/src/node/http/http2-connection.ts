@@ -2,6 +2,7 @@ import http2, { type ClientHttp2Session, type ClientHttp2Stream } from 'node:htt
 import type { Socket } from 'node:net'
 import { codedError } from '../../lib/coded-error.ts'
 import { onAbort } from '../../lib/signal.ts'
+import { asksForStream } from '../../protocol/request-path.ts'
 import { BodyReader, closedEarly } from './body-reader.ts'
 import { HEADER_OVERHEAD_BYTES, type HeaderSize, SAFE_SIZE, exceeds, including, sizeOf } from './header-size.ts'
 import { Http2Health } from './http2-health.ts'
@@ -135,7 +136,7 @@ export class Http2Connection {
         delete headers[':status']
         if (isAlone()) this.#endReservation(size, status)
         // An abort is the normal end of a watch or a followed log.
-        if (/[?&](watch|follow)(=|&|$)/.test(url.search)) removeAbortListener()
+        if (asksForStream(url.search)) removeAbortListener()
         stream.off('error', onFailure).off('close', onFailure)
         const hasBody = method !== 'HEAD' && status !== 304 && status !== 204
         resolve({
