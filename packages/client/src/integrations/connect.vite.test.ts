@@ -1,5 +1,7 @@
 import { once } from 'node:events'
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import fs, { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import type { RequestOptions } from 'node:https'
+import { syncBuiltinESMExports } from 'node:module'
 import { tmpdir } from 'node:os'
 import { delimiter, dirname, join } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
@@ -175,6 +177,47 @@ describe.each(clientNodeVersions)('over TLS with client-node %s', (_, k8s) => {
     write('tls.key', bob.key)
     expect(await whoAmI(kube)).toEqual({ client: 'bob' })
     await oldConnectionClosed
+  })
+
+  it('reads each certificate file once for a request', async () => {
+    const kube = makeKubeClient(configFor(certificateUser(alice)))
+    await whoAmI(kube)
+    const read = vi.spyOn(fs, 'readFileSync')
+    syncBuiltinESMExports()
+    onTestFinished(syncBuiltinESMExports)
+    await whoAmI(kube)
+    const files = read.mock.calls.map(([path]) => path).filter((path) => String(path).startsWith(directory))
+    expect(files).toEqual(['ca.crt', 'tls.crt', 'tls.key'].map((name) => join(directory, name)))
+  })
+
+  it('keeps its certificate while a plugin returns one without the matching key', async () => {
+    const login = (cert: string, key: string) =>
+      execUser({ clientCertificateData: cert, clientKeyData: key, expirationTimestamp: '2000-01-01T00:00:00Z' })
+    const kube = makeKubeClient(configFor(login(alice.cert, alice.key)))
+    await whoAmI(kube)
+    login(bob.cert, alice.key)
+    expect(await whoAmI(kube)).toEqual({ client: 'alice' })
+  })
+
+  it('passes the original user to a custom authenticator', async () => {
+    const config = configFor(certificateUser(alice))
+    const applyAuthentication = vi.fn(async (_user: object) => {})
+    config.addAuthenticator({ isAuthProvider: () => true, applyAuthentication })
+    await whoAmI(makeKubeClient(config))
+    expect(applyAuthentication.mock.calls[0]![0]).toBe(config.getCurrentUser())
+  })
+
+  it('accepts a subclass of KubeConfig with private fields', async () => {
+    class WithToken extends k8s.KubeConfig {
+      #token = 'private'
+      override async applyToHTTPSOptions(options: RequestOptions) {
+        await super.applyToHTTPSOptions(options)
+        options.headers = { authorization: `Bearer ${this.#token}` }
+      }
+    }
+    const config = new WithToken()
+    config.loadFromFile(writeKubeconfig({}))
+    expect(await whoAmI(makeKubeClient(config))).toEqual({ token: 'private' })
   })
 
   it('rejects an untrusted server without retrying, and picks up a rotated CA', async () => {

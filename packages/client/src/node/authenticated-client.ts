@@ -1,4 +1,3 @@
-import { createSecureContext } from 'node:tls'
 import { isDeepStrictEqual } from 'node:util'
 import { type RawResponse, type TransportRequest, rawTransport } from '../adapters/http-transport.ts'
 import { isNetworkFailure } from '../adapters/network-error.ts'
@@ -143,20 +142,9 @@ class AuthenticatedClient {
     this.#sockets.throwIfClosed()
     const kind = hasCertificate(network.tls) ? 'certificate' : 'plain'
     const current = this.#clients[kind]
-    if (current && (isDeepStrictEqual(network, current.settings) || this.#isMidRotation(network))) return current
+    if (current && isDeepStrictEqual(network, current.settings)) return current
     current?.close()
     return (this.#clients[kind] = new HttpClient(network, this.#clock, this.#sockets))
-  }
-
-  /** A certificate and its key are separate files, so for a moment they may not match. */
-  #isMidRotation({ tls }: NetworkSettings): boolean {
-    if (!this.#source.isShared) return false
-    try {
-      createSecureContext(tls)
-      return false
-    } catch {
-      return true
-    }
   }
 }
 
