@@ -19,8 +19,8 @@ function cluster() {
 }
 
 /** Creates a request for jane, decides on it, and returns its status, its certificate and the key. */
-async function submit(server, { spec = {}, decision = 'Approved', algorithm = ECDSA as any, ...contents } = {} as any) {
-  const keys = (await crypto.subtle.generateKey(algorithm, true, ['sign', 'verify'])) as any
+async function submit(server, { spec = {}, decision = 'Approved', algorithm = ECDSA, ...contents } = {}) {
+  const keys = await crypto.subtle.generateKey(algorithm, true, ['sign', 'verify'])
   const pkcs10 = await x509.Pkcs10CertificateRequestGenerator.create({
     name: 'CN=jane, O=developers, O=testers',
     keys,

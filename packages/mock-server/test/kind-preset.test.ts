@@ -39,6 +39,13 @@ describe("preset: 'kind'", () => {
     }
   })
 
+  it('creates the root CA that CoreDNS mounts at once, so that a slow machine reports no stuck pod', async () => {
+    const { get } = kind()
+    const versionOf = async (path) => Number((await get(path)).metadata.resourceVersion)
+    const rootCA = await versionOf('/api/v1/namespaces/kube-system/configmaps/kube-root-ca.crt')
+    expect(rootCA).toBeLessThan(await versionOf(KUBE_DNS))
+  })
+
   it('starts on a storage that already has its objects', async () => {
     const storage = new MemoryKV()
     const first = kind({ storage })
@@ -134,7 +141,7 @@ describe("serve({ preset: 'kind' })", () => {
     ['an existing server', () => ({ server: kind().server })],
   ])("writes kind's kubeconfig for %s", async (_, options) => {
     const port = await served(options())
-    const config = parseYAML(port.kubeconfig).value as any
+    const config = parseYAML(port.kubeconfig).value
     expect(config['current-context']).toBe('kind-kind')
     const { 'client-certificate-data': cert, 'client-key-data': key } = config.users[0].user
     const credentials = { cert: atob(cert), key: atob(key) }

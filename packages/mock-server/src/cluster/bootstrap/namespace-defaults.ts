@@ -1,7 +1,7 @@
 import { deepEqual } from '@freshread/core/apiserver'
 import type { ClusterContext } from '../framework/component.ts'
 import { ignoreStatus } from '../framework/errors.ts'
-import type { ApiObject } from '../framework/objects.ts'
+import type { ApiObject, ConfigMap, Draft } from '../framework/objects.ts'
 import { rootCA } from './root-ca.ts'
 
 const ROOT_CA = 'kube-root-ca.crt'
@@ -23,14 +23,19 @@ export function defaultServiceAccountController(context: ClusterContext): void {
   })
 }
 
+export function rootCAConfigMap(context: ClusterContext): Draft<ConfigMap> & Pick<Required<ConfigMap>, 'data'> {
+  return { metadata: { name: ROOT_CA, annotations: ANNOTATIONS }, data: { 'ca.crt': rootCA(context) } }
+}
+
 /** Keeps the ConfigMap `kube-root-ca.crt` in every namespace. */
 export function rootCAPublisher(context: ClusterContext): void {
   const { store } = context.informer('configmaps')
-  const data = { 'ca.crt': rootCA(context) }
+  const wanted = rootCAConfigMap(context)
+  const { data } = wanted
   inEachNamespace(context, 'configmaps', ROOT_CA, async (namespace) => {
     const api = context.api('configmaps', namespace)
     const current = store.get(ROOT_CA, namespace)
-    if (!current) await api.create({ metadata: { name: ROOT_CA, annotations: ANNOTATIONS }, data })
+    if (!current) await api.create(wanted)
     else if (!deepEqual(current.data, data)) await api.update({ ...current, data })
   })
 }

@@ -1,3 +1,4 @@
+import { rootCAConfigMap } from '../bootstrap/namespace-defaults.ts'
 import { volumeProvisioner } from '../controllers/volumes/provisioner.ts'
 import type { ClusterContext } from '../framework/component.ts'
 import { ignoreStatus } from '../framework/errors.ts'
@@ -16,7 +17,9 @@ export function kindAddOns(context: ClusterContext): void {
       volumeBindingMode: 'WaitForFirstConsumer',
     })
     await createUnlessExists(context.api('serviceaccounts', 'kube-system'), { metadata: { name: 'coredns' } })
-    await createUnlessExists(context.api('configmaps', 'kube-system'), COREDNS_CONFIG)
+    // The pods mount both, and would report FailedMount if they started first.
+    for (const configMap of [rootCAConfigMap(context), COREDNS_CONFIG])
+      await createUnlessExists(context.api('configmaps', 'kube-system'), configMap)
     await createUnlessExists(context.api('deployments', 'kube-system'), COREDNS_DEPLOYMENT)
     const apiServer = await context.api('services', 'default').get('kubernetes').catch(ignoreStatus(404))
     const clusterIP = apiServer?.spec.clusterIP === '10.96.0.1' ? '10.96.0.10' : ''
