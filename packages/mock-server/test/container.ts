@@ -30,7 +30,7 @@ export function createContainer(image: ImageDefinition = {}, shell = 'sh'): Test
   const warnings: string[] = []
   const clock = new FakeClock()
   const spec = { name: 'app', workingDir: '/work' }
-  const fs = createFileSystem(spec, image, 'web', [])
+  const fs = createFileSystem(spec, image, { hostname: 'web' }, [])
   const host: ProcessHost = {
     identity: {
       pod: { name: 'web', namespace: 'default', uid: '1', nodeName: 'node-1' },

@@ -4,6 +4,7 @@ import { expandVariables, resolveEnvironment } from './environment.ts'
 import { imageRemedy, mayGuess } from './guesses.ts'
 import { isSkipped, startMainProcess } from './main-process.ts'
 import type { PodVolumes } from './pod-volumes.ts'
+import { resolvConf } from './resolv-conf.ts'
 import { ContainerInstance } from './runtime/container-instance.ts'
 import type { ProcessHost, Program } from './runtime/process.ts'
 import { createFileSystem } from './runtime/root-file-system.ts'
@@ -36,7 +37,8 @@ export function startContainer(sandbox: Sandbox, options: StartOptions): Contain
   const command = [...(spec.command ?? []), ...(spec.args ?? [])].map((word) => expandVariables(word, variables))
   const hostname = (pod.spec.hostname ?? pod.metadata.name).slice(0, MAX_HOSTNAME_LENGTH)
   const env = { ...DEFAULT_ENV, HOSTNAME: hostname, ...host.image.env, ...Object.fromEntries(variables) }
-  const fs = createFileSystem(spec, host.image, hostname, volumes.mountsOf(spec, variables), (path) =>
+  const network = { hostname, resolvConf: resolvConf(sandbox) }
+  const fs = createFileSystem(spec, host.image, network, volumes.mountsOf(spec, variables), (path) =>
     host.mayGuess({
       topic: 'directories',
       problem: `directory ${path} does not exist`,

@@ -21,11 +21,16 @@ const DIRECTORIES = [
 const IMAGE_DIRECTORIES = /^\/(?:app|code|etc|home|opt|src|srv|usr|var)(?:\/|$)/
 const EMPTY_FILE: FileEntry = { type: 'file', mode: 0o666, data: new Uint8Array() }
 
+interface NetworkIdentity {
+  readonly hostname: string
+  readonly resolvConf?: string | undefined
+}
+
 /** The files of a new container: a minimal Linux tree, the image's files and the mounted volumes. */
 export function createFileSystem(
   spec: Container,
   image: ImageDefinition,
-  hostname: string,
+  { hostname, resolvConf }: NetworkIdentity,
   volumeMounts: readonly Mount[],
   mayAssumeDirectory: (path: string) => boolean = () => true,
 ): FileSystem {
@@ -34,7 +39,12 @@ export function createFileSystem(
   const terminationLog = normalizePath(terminationLogPath(spec))
   for (const path of DIRECTORIES) volume.set(path, DIRECTORY)
   for (const path of ['/dev/null', terminationLog]) volume.set(path, EMPTY_FILE)
-  const files = { '/etc/hostname': `${hostname}\n`, '/etc/hosts': '127.0.0.1\tlocalhost\n', ...image.files }
+  const files = {
+    '/etc/hostname': `${hostname}\n`,
+    '/etc/hosts': '127.0.0.1\tlocalhost\n',
+    ...(resolvConf !== undefined && { '/etc/resolv.conf': resolvConf }),
+    ...image.files,
+  }
   for (const [path, data] of Object.entries(files)) {
     volume.set(normalizePath(path), { type: 'file', mode: 0o644, data: toBytes(data), isModeUnknown: true })
   }
