@@ -7,7 +7,7 @@ import { abortable } from '../lib/deadline.ts'
 import type { CredentialSource, Credentials } from '../node/authenticated-client.ts'
 import { withoutCertificate } from '../node/http/client-certificate.ts'
 import { normalizePrivateKey } from '../node/http/private-key.ts'
-import { PemFiles, type Pems } from '../node/kubeconfig/pem-files.ts'
+import { PemFiles } from '../node/kubeconfig/pem-files.ts'
 import type { ConnectionProfile } from '../node/profile.ts'
 
 const TLS_OPTIONS = ['ca', 'cert', 'key', 'pfx', 'passphrase', 'rejectUnauthorized', 'servername']
@@ -62,37 +62,10 @@ export class ClientNodeCredentials implements CredentialSource {
   }
 
   async #read(config: KubeConfig): Promise<Credentials> {
-    const credentials = await readCredentials(this.#withFileContents(config), this.#profile)
-    const { tls } = credentials.network
-    // A plugin's certificate and key may be mid-rotation too. A custom authenticator's may be another caller's.
-    if (this.isShared && tls.cert && tls.key) {
-      const pair = { cert: tls.cert.toString(), key: (tls.key as Buffer).toString() }
-      Object.assign(tls, this.#pemFiles.load(pair, tls.passphrase))
-    }
-    return credentials
-  }
-
-  /** Embeds the certificate and key files, so that client-node does not read them again. */
-  #withFileContents(config: KubeConfig): KubeConfig {
-    const [cluster, user] = [config.getCurrentCluster()!, config.getCurrentUser()]
-    const paths = Object.entries({ ca: cluster.caFile, cert: user?.certFile, key: user?.keyFile })
-    const files = paths.flatMap(([role, path]) => (path ? [[role, { field: `${role}File`, path }] as const] : []))
-    let pems: Pems
-    try {
-      pems = this.#pemFiles.load(Object.fromEntries(files))
-    } catch {
-      // client-node reports the error.
-      return config
-    }
-    // A subclass or a custom authenticator may use the paths, so it gets a copy only if it would otherwise fail.
-    const isCustom = !this.isShared || config.constructor.name !== 'KubeConfig'
-    if (files.length === 0 || (isCustom && !this.#pemFiles.hasIncompleteFile)) return config
-    const embed = (role: keyof Pems): object | undefined =>
-      pems[role]?.length ? { [`${role}File`]: undefined, [`${role}Data`]: pems[role].toString('base64') } : undefined
-    return Object.create(config, {
-      getCurrentCluster: { value: () => ({ ...cluster, ...embed('ca') }) },
-      getCurrentUser: { value: () => user && { ...user, ...embed('cert'), ...embed('key') } },
-    }) as KubeConfig
+    const credentials = await readCredentials(withoutIncompleteFiles(config, this.#pemFiles), this.#profile)
+    // With a custom authenticator, the previous certificate may be another caller's.
+    if (!this.isShared) return credentials
+    return { ...credentials, network: { ...credentials.network, tls: this.#pemFiles.usable(credentials.network.tls) } }
   }
 
   /** After `setCurrentContext()`, another cluster's credentials must not be sent to this server. */
@@ -105,6 +78,25 @@ export class ClientNodeCredentials implements CredentialSource {
       `The context "${this.#initialContext.currentContext}" no longer refers to ${this.server}; create a new client`,
     )
   }
+}
+
+/** Embeds the previous content of each certificate or key file that is being rotated. */
+function withoutIncompleteFiles(config: KubeConfig, files: PemFiles): KubeConfig {
+  const [cluster, user] = [config.getCurrentCluster()!, config.getCurrentUser()]
+  const replace = (name: string, path: string | undefined): object | undefined => {
+    const text = path && files.replacementFor(`${name}File`, path)
+    return text ? { [`${name}File`]: undefined, [`${name}Data`]: Buffer.from(text).toString('base64') } : undefined
+  }
+  const [ca, cert, key] = [
+    replace('ca', cluster.caFile),
+    replace('cert', user?.certFile),
+    replace('key', user?.keyFile),
+  ]
+  if (!ca && !cert && !key) return config
+  return Object.create(config, {
+    getCurrentCluster: { value: () => ({ ...cluster, ...ca }) },
+    getCurrentUser: { value: () => user && { ...user, ...cert, ...key } },
+  }) as KubeConfig
 }
 
 async function readCredentials(kubeConfig: KubeConfig, profile: ConnectionProfile): Promise<Credentials> {

@@ -1,7 +1,6 @@
 import { once } from 'node:events'
-import fs, { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import type { RequestOptions } from 'node:https'
-import { syncBuiltinESMExports } from 'node:module'
 import { tmpdir } from 'node:os'
 import { delimiter, dirname, join } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
@@ -177,17 +176,6 @@ describe.each(clientNodeVersions)('over TLS with client-node %s', (_, k8s) => {
     write('tls.key', bob.key)
     expect(await whoAmI(kube)).toEqual({ client: 'bob' })
     await oldConnectionClosed
-  })
-
-  it('reads each certificate file once for a request', async () => {
-    const kube = makeKubeClient(configFor(certificateUser(alice)))
-    await whoAmI(kube)
-    const read = vi.spyOn(fs, 'readFileSync')
-    syncBuiltinESMExports()
-    onTestFinished(syncBuiltinESMExports)
-    await whoAmI(kube)
-    const files = read.mock.calls.map(([path]) => path).filter((path) => String(path).startsWith(directory))
-    expect(files).toEqual(['ca.crt', 'tls.crt', 'tls.key'].map((name) => join(directory, name)))
   })
 
   it('keeps its certificate while a plugin returns one without the matching key', async () => {

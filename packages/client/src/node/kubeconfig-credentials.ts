@@ -7,10 +7,11 @@ import type { CredentialSource, Credentials } from './authenticated-client.ts'
 import { baseUrlOf, isLoopback } from './http/address.ts'
 import { basicAuth, basicAuthOf } from './http/basic-auth.ts'
 import type { NetworkSettings } from './http/http-client.ts'
+import { normalizePrivateKey } from './http/private-key.ts'
 import { filesVersion, loadContext } from './kubeconfig/load.ts'
 import { PemFiles } from './kubeconfig/pem-files.ts'
 import { credentialProblem, describeProblem, missingKeyProblem, tlsProblem } from './kubeconfig/problems.ts'
-import { pemSource } from './kubeconfig/read.ts'
+import { readPem } from './kubeconfig/read.ts'
 import type { ResolvedContext, User } from './kubeconfig/types.ts'
 import type { ConnectionProfile } from './profile.ts'
 
@@ -96,7 +97,7 @@ export class KubeconfigCredentials implements CredentialSource {
 
   #network(context: ResolvedContext, credential: Credential): NetworkSettings {
     return {
-      tls: tlsOptions(context, credential, this.#pemFiles),
+      tls: this.#pemFiles.usable(tlsOptions(context, credential, this.#pemFiles)),
       proxyUrl: context.cluster['proxy-url'],
       profile: this.#source.profile,
     }
@@ -195,14 +196,17 @@ function maySendCredentials({ url, cluster }: ResolvedContext): boolean {
 function tlsOptions(
   { url, cluster, user: { value: user } }: ResolvedContext,
   credential: Credential,
-  files: PemFiles,
+  { read }: PemFiles,
 ): ConnectionOptions {
-  const ca = pemSource(cluster, 'certificate-authority')
-  const cert = credential.cert || pemSource(user, 'client-certificate')
-  const key = cert && (credential.key || pemSource(user, 'client-key'))
+  const ca = readPem(cluster, 'certificate-authority', read)
+  const cert = credential.cert || readPem(user, 'client-certificate', read)
+  const key = cert && (credential.key || readPem(user, 'client-key', read))
   const servername = cluster['tls-server-name']
   return {
-    ...files.load({ ca, cert, key }),
+    // Buffers, because Node would take an empty string to mean the system's CAs, or no certificate.
+    ...(ca !== undefined && { ca: Buffer.from(ca) }),
+    ...(cert !== undefined && { cert: Buffer.from(cert) }),
+    ...(key !== undefined && { key: Buffer.from(normalizePrivateKey(key)) }),
     ...(servername && { servername }),
     // Any option keeps `kubectl proxy` traffic away from the application's global dispatcher.
     ...(url.protocol === 'http:' && isLoopback(url) && { rejectUnauthorized: true }),

@@ -99,18 +99,14 @@ export type PemFields<Field extends string> = {
   readonly [Name in NoInfer<Field | `${Field}-data`>]?: string | undefined
 }
 
-/** A file and the field that names it, or the PEM text itself. */
-export type PemSource = { readonly field: string; readonly path: string } | string
-
 /** The PEM text in the file that `field` names, or in the base64 of `field-data`. */
-export function readPem<Field extends string>(entry: PemFields<Field>, field: Field): string | undefined {
-  const source = pemSource(entry, field)
-  return typeof source === 'object' ? readReferencedFile(field, source.path) : source
-}
-
-export function pemSource<Field extends string>(entry: PemFields<Field>, field: Field): PemSource | undefined {
+export function readPem<Field extends string>(
+  entry: PemFields<Field>,
+  field: Field,
+  read: typeof readReferencedFile = readReferencedFile,
+): string | undefined {
   const [path, data] = [entry[field], entry[`${field}-data`]]
-  if (path) return { field, path }
+  if (path) return read(field, path)
   // Go also reads bytes from a list of numbers.
   if (Array.isArray(data)) return Buffer.from(data.map(Number)).toString()
   return data ? Buffer.from(String(data), 'base64').toString() : undefined
