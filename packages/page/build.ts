@@ -48,6 +48,7 @@ function configOf(mode: 'served' | 'site', outDir: string): InlineConfig {
       // What is loaded when it is asked for may be large: client-node, and a whole API server.
       chunkSizeWarningLimit: mode === 'site' ? 2500 : 1000,
       emptyOutDir: true,
+      cssCodeSplit: false,
       target: 'es2022',
       modulePreload: { polyfill: false },
       reportCompressedSize: false,

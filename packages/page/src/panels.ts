@@ -1,5 +1,6 @@
 import type { ComponentType } from 'preact'
 import { Caches } from './caches/caches.tsx'
+import { Faults } from './faults/faults.tsx'
 import { Journal } from './journal/journal.tsx'
 
 /** The content of a tab. */
@@ -39,6 +40,6 @@ export const PANELS: readonly Panel[] = [
     id: 'faults',
     title: 'Faults',
     timeline: 'summary',
-    load: async () => (await import('./faults/faults.tsx')).Faults,
+    load: async () => Faults,
   },
 ]
