@@ -66,10 +66,6 @@ export class ContainerWorker {
       warning: (reason, message) => sandbox.events.warning(sandbox.pod, reason, message, fieldPath),
     }
     this.#puller = new ImagePuller(sandbox, this.#events)
-    const { containerStatuses = [], initContainerStatuses = [], ephemeralContainerStatuses = [] } = sandbox.pod.status
-    const reported = [...containerStatuses, ...initContainerStatuses, ...ephemeralContainerStatuses].find(
-      (status) => status.name === name,
-    )
     const waiting = { reason: sandbox.pod.spec.initContainers?.length ? 'PodInitializing' : 'ContainerCreating' }
     this.#startedImage = this.spec.image
     this.#status = {
@@ -80,7 +76,7 @@ export class ContainerWorker {
       restartCount: 0,
       image: this.spec.image ?? '',
       imageID: '',
-      ...reported,
+      ...this.#reported,
     }
     this.#finishedAt = this.#toMonotonic(Date.parse(this.#lastExit?.finishedAt ?? '') || 0)
     this.#backoff = new Backoff(this.#status.restartCount, this.#finishedAt)
@@ -153,6 +149,15 @@ export class ContainerWorker {
     return true
   }
 
+  /** Ends the container at once if the pod's status says that it has terminated, so that a test's exit code stays. */
+  adoptReportedExit(): void {
+    const reported = this.#reported
+    if (!reported?.state?.terminated) return
+    this.instance?.kill()
+    this.#supervisor = undefined
+    Object.assign(this.#status, reported)
+  }
+
   /** Runs a container again that the pod reports as running, after a restore or a load. Its status does not change. */
   resume(): void {
     if (this.isRunning && !this.#supervisor) this.#launch(this.#status.restartCount, this.#status)
@@ -199,6 +204,15 @@ export class ContainerWorker {
       ...(this.hasRun && { resources }),
       ...(this.hasRun && resources.requests && { allocatedResources: resources.requests }),
     }
+  }
+
+  /** The container's entry in the pod's status. */
+  get #reported(): ContainerStatus | undefined {
+    const { status } = this.#sandbox.pod
+    const { containerStatuses = [], initContainerStatuses = [], ephemeralContainerStatuses = [] } = status
+    return [...containerStatuses, ...initContainerStatuses, ...ephemeralContainerStatuses].find(
+      ({ name }) => name === this.name,
+    )
   }
 
   get #lastExit(): ContainerState['terminated'] {

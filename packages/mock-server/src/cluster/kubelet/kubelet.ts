@@ -113,10 +113,11 @@ export class Kubelet {
     if (!node || !isConditionTrue(node, 'Ready')) return
     const { name, namespace, uid, deletionGracePeriodSeconds } = pod.metadata
     const api = this.#context.api('pods', namespace)
-    const status = await (this.#workers.get(key) ?? this.#addWorker(key, pod, node)).sync(pod)
+    const worker = this.#workers.get(key) ?? this.#addWorker(key, pod, node)
+    const status = await worker.sync(pod)
     if (!deepEqual(status, pod.status)) {
       await api.status.update({ ...pod, status })
-    } else if (deletionGracePeriodSeconds && isPodTerminal(pod)) {
+    } else if (deletionGracePeriodSeconds && isPodTerminal(pod) && !worker.hasRunningContainers) {
       await api.delete(name, { gracePeriodSeconds: 0, preconditions: { uid } }).catch(ignoreStatus(404, 409))
     }
   }

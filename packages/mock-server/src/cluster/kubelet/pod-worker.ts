@@ -25,6 +25,8 @@ export class PodWorker {
   #terminationDelay: Countdown | undefined
   #hasVolumes = false
   #isPastDeadline = false
+  /** Whether a terminal phase would come from another writer, and not from the containers. */
+  #needsTeardown = false
   #killAt = Infinity
 
   constructor(sandbox: Sandbox) {
@@ -35,6 +37,10 @@ export class PodWorker {
 
   container(name: string): ContainerWorker | undefined {
     return this.#containers.get(name)
+  }
+
+  get hasRunningContainers(): boolean {
+    return [...this.#containers.values()].some(({ isRunning }) => isRunning)
   }
 
   /** A failing mount or probe, which the pod's status does not show. */
@@ -48,10 +54,7 @@ export class PodWorker {
   async sync(pod: Pod): Promise<Pod['status']> {
     const { context, delays, requestSync } = this.sandbox
     this.sandbox.pod = pod
-    if (isPodTerminal(pod)) {
-      this.kill()
-      return pod.status
-    }
+    if (isPodTerminal(pod)) return this.#syncTerminal(pod)
     if (pod.metadata.deletionTimestamp) {
       this.#terminationDelay ??= delays.begin('termination', requestSync)
       if (!this.#terminationDelay.isOver) return pod.status
@@ -69,6 +72,7 @@ export class PodWorker {
     else if (exited.length > 0) requestSync()
     else if (pod.status.startTime && this.#hasVolumes) this.#startContainers()
     const phase = this.#phase()
+    this.#needsTeardown = phase === 'Pending' || phase === 'Running'
     const status = buildPodStatus(
       this.sandbox,
       containers,
@@ -87,6 +91,22 @@ export class PodWorker {
   /** Ends all containers without a grace period. */
   kill(): void {
     for (const container of this.#containers.values()) container.instance?.kill()
+  }
+
+  /**
+   * Stops the containers gracefully if another writer has set a terminal phase, and keeps that phase
+   * (`pkg/kubelet: podWorkers.UpdatePod, generateAPIPodStatus`). A pod that had already ended keeps its status.
+   */
+  #syncTerminal(pod: Pod): Pod['status'] {
+    this.#needsTeardown ||= this.hasRunningContainers || isConditionTrue(pod, 'Ready')
+    if (!this.#needsTeardown) return pod.status
+    const containers = [...this.#containers.values()]
+    for (const container of containers) {
+      container.adoptReportedExit()
+      container.observeExit()
+    }
+    this.#stopContainers()
+    return buildPodStatus(this.sandbox, containers, pod.status.phase as PodPhase, false)
   }
 
   #withRole(...roles: readonly ContainerRole[]): ContainerWorker[] {
@@ -140,7 +160,8 @@ export class PodWorker {
   }
 
   get #isInterrupted(): boolean {
-    return this.#isPastDeadline || this.sandbox.pod.metadata.deletionTimestamp !== undefined
+    const { pod } = this.sandbox
+    return this.#isPastDeadline || pod.metadata.deletionTimestamp !== undefined || isPodTerminal(pod)
   }
 
   get #isEnding(): boolean {
@@ -177,7 +198,7 @@ export class PodWorker {
 
   #phase(): PodPhase {
     const apps = this.#withRole('app')
-    if (this.#isEnding && ![...this.#containers.values()].some(({ isRunning }) => isRunning)) {
+    if (this.#isEnding && !this.hasRunningContainers) {
       return !this.#isPastDeadline && apps.every(({ hasSucceeded }) => hasSucceeded) ? 'Succeeded' : 'Failed'
     }
     if (this.#isInterrupted) return this.sandbox.pod.status.phase === 'Running' ? 'Running' : 'Pending'
