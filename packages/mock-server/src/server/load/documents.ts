@@ -18,6 +18,7 @@ const HINTS: readonly (readonly [pattern: RegExp, hint: string])[] = [
   [TEMPLATE_ACTION, `this looks like a template: ${RENDER_CHART}`],
   [/^```/m, 'remove the Markdown code fence'],
   [/^\s*(\/\/|\{\s*")/, 'if this is JSON, check for comments, trailing commas and a missing end'],
+  [/: +\*{2,}\s*$/m, "put quotes around a redacted value, as in '***'"],
   [/^ *\t/m, 'indent YAML with spaces, not tabs'],
   [/\u00a0/, 'the text contains a no-break space (U+00A0)'],
 ]

@@ -6,6 +6,7 @@ import { pendingStallChecks } from '../../hosts/readable-body.ts'
 import { printWarning } from '../../lib/terminal.ts'
 import type { LoopbackClient } from '../loopback-client.ts'
 import { describeObject, newLoadError, type LoadFailure } from './errors.ts'
+import { repairSecret } from './redacted-secret.ts'
 import { isComputed, resourceOf } from './resource-of.ts'
 import { readEntries, type Entry, type LoadInput, type WarningOptions } from './source.ts'
 import { storeObject } from './store-object.ts'
@@ -21,6 +22,13 @@ import { storeObject } from './store-object.ts'
  * - A manifest has an invalid status.
  * - A dump with a `resourceVersion` and a `creationTimestamp` fails validation. The rules may have changed since the
  *   cluster stored it, so it is still loaded.
+ * - A Secret is invalid because it was redacted. Each affected key keeps the value that the server already has, or gets
+ *   the text `placeholder` or an empty Docker configuration. A marker such as `***` or `<redacted>` counts in any Secret.
+ *   A missing key or short invalid base64 counts only if the metadata shows that a cluster stored the Secret, as a `uid`,
+ *   `resourceVersion` or `creationTimestamp` does.
+ *
+ * A Secret that is valid although it looks redacted, such as one with an empty `tls.key`, is never changed. It causes a
+ * warning, but `strict` accepts it.
  */
 export interface LoadOptions extends WarningOptions {
   /** Called after each object with the number processed so far and the total. */
@@ -101,7 +109,9 @@ class Loader {
       }
       const warn = (problems: readonly string[]): void => this.#report(describeObject(object, file), problems)
       warn(entry.warnings)
-      const stored = await storeObject(verbs, resource, object, warn)
+      const isSecret = resource.builtIn && resource.kind === 'Secret'
+      const storable = isSecret ? await this.#repairSecret(object, file) : object
+      const stored = await storeObject(verbs, resource, storable, warn)
       if (object.kind === CRD) await loopback.settle(stored)
       this.stored.set(entry, copyJSON(stored))
     } catch (error) {
@@ -109,6 +119,16 @@ class Loader {
       if (error instanceof KVError && error.code !== 'too-large') throw error
       this.failures.push({ object, file, error: toError(error) })
     }
+  }
+
+  /** Strict mode substitutes nothing, so validation rejects a Secret that needs a placeholder. */
+  async #repairSecret(object: KubeObject, file: string | undefined): Promise<KubeObject> {
+    if (this.#options.strict === true) return object
+    const { namespace = '', name } = object.metadata
+    const stored = name ? await this.#target.verbs.lookup('', 'secrets', namespace, name) : undefined
+    const { secret, warnings } = repairSecret(object, stored)
+    this.#report(describeObject(object, file), warnings)
+    return secret
   }
 
   async #ensureNamespace(name: string): Promise<void> {

@@ -1,0 +1,115 @@
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { createKubeServer } from '../kube-server.ts'
+
+const PLACEHOLDER = btoa('placeholder')
+const WHOLE = { uid: 'u', resourceVersion: '7', creationTimestamp: '2024-01-01T00:00:00Z' }
+const TLS = 'kubernetes.io/tls'
+const DOCKER = 'kubernetes.io/dockerconfigjson'
+
+const secret = (type: string, fields: object, metadata: object = { uid: 'u' }) => ({
+  apiVersion: 'v1',
+  kind: 'Secret',
+  metadata: { name: 's', ...metadata },
+  type,
+  ...fields,
+})
+
+function start() {
+  const server = createKubeServer()
+  onTestFinished(() => server.close())
+  const warnings: string[] = []
+  const load = async (input: any, strict = false) =>
+    (await server.load(input, { strict, onWarning: (message) => warnings.push(message) }))[0]!['data']
+  return { load, warnings }
+}
+
+describe.each([
+  [TLS, { 'tls.crt': PLACEHOLDER, 'tls.key': PLACEHOLDER }],
+  ['kubernetes.io/ssh-auth', { 'ssh-privatekey': PLACEHOLDER }],
+  ['kubernetes.io/basic-auth', { username: PLACEHOLDER, password: PLACEHOLDER }],
+  ['kubernetes.io/dockercfg', { '.dockercfg': btoa('{}') }],
+  [DOCKER, { '.dockerconfigjson': btoa('{"auths":{}}') }],
+])('a dump of type %s', (type, placeholders) => {
+  const keys = Object.keys(placeholders)
+  const each = (value: unknown) => Object.fromEntries(keys.map((key) => [key, value]))
+  const values = [
+    '***',
+    '<redacted>',
+    '[REDACTED]',
+    ['REDACTED'],
+    'LS0tLS1CRUdJTi...',
+    'not base64!',
+    'ENC[AES256_GCM,data:a]',
+  ]
+
+  it.each([undefined, null, {}, '', 'REDACTED', ...values.map(each)])(
+    'with the data %j gets placeholders',
+    async (data) => {
+      const { load, warnings } = start()
+      await expect(load(secret(type, { data }), true)).rejects.toMatchObject({ loaded: [] })
+      expect(await load(secret(type, { data }))).toEqual(placeholders)
+      expect(warnings).toEqual(
+        keys.map((key) => `load Secret default/s: data[${key}] is missing or redacted, so a placeholder is used`),
+      )
+    },
+  )
+
+  it.each(['', null, 'REDACTED', btoa('REDACTED'), '++++++++'])('with the values %j loads', async (value) => {
+    const { load, warnings } = start()
+    expect(Object.keys((await load(secret(type, { data: each(value) }))) as object).sort()).toEqual(keys.toSorted())
+    expect(warnings).toHaveLength(keys.length)
+  })
+})
+
+it.each([WHOLE, { resourceVersion: '7' }, { creationTimestamp: WHOLE.creationTimestamp }])(
+  'replaces only the removed key of a Secret with %j',
+  async (metadata) => {
+    const data = { 'tls.crt': btoa('certificate'), 'ca.crt': '' }
+    expect(await start().load(secret(TLS, { data }, metadata))).toEqual({ ...data, 'tls.key': PLACEHOLDER })
+  },
+)
+
+it('does not change a valid Secret that looks redacted, and accepts it under strict', async () => {
+  const { load, warnings } = start()
+  const data = { 'tls.crt': '', 'tls.key': 'REDACTED' }
+  expect(await load(secret(TLS, { data }))).toEqual(data)
+  expect(warnings[0]).toBe('load Secret default/s: data[tls.crt] looks redacted')
+  expect(await load(secret(TLS, { data }), true)).toEqual(data)
+})
+
+it('counts stringData as data', async () => {
+  const { load } = start()
+  expect(await load(secret(TLS, { stringData: { 'tls.key': 'key' } }))).toEqual({
+    'tls.crt': PLACEHOLDER,
+    'tls.key': btoa('key'),
+  })
+})
+
+it('keeps the values that the server already has', async () => {
+  const { load, warnings } = start()
+  const data = { 'tls.crt': btoa('certificate'), 'tls.key': btoa('key') }
+  await load(secret(TLS, { data }))
+  expect(await load(secret(TLS, {}))).toEqual(data)
+  expect(warnings[0]).toContain('the stored value is used')
+})
+
+it.each([
+  ['Opaque', { key: '-----BEGIN PRIVATE KEY-----\nMIIEvQIBADANBgkqhkiG9w0BAQEFAASC' }],
+  ['Opaque', { key: 'aHVudGVyMg' }],
+  ['Opaque', { key: 1234 }],
+  [DOCKER, { '.dockerconfigjson': '{"auths":{}}' }],
+  [DOCKER, { '.dockerconfigjson': btoa('{"auths":') }],
+])('rejects wrongly encoded real data of type %s: %j', async (type, data) => {
+  await expect(start().load(secret(type, { data }))).rejects.toMatchObject({ loaded: [] })
+})
+
+it('accepts only a marker as the redaction of a manifest', async () => {
+  const { load } = start()
+  await expect(load(secret(TLS, {}, {}))).rejects.toThrow('data[tls.crt]: Required value')
+  await expect(load(secret('Opaque', { data: { key: 'hunter2!' } }, {}))).rejects.toThrow('illegal base64')
+  expect(await load(secret('Opaque', { data: { key: '***' } }, {}))).toEqual({ key: PLACEHOLDER })
+})
+
+it('explains that YAML needs quotes around asterisks', async () => {
+  await expect(start().load('kind: Secret\ndata:\n  key: ***\n')).rejects.toThrow('put quotes around a redacted value')
+})
