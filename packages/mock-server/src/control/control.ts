@@ -129,6 +129,9 @@ export interface Control {
   /**
    * Replays a schedule from `explore()`, such as `'2 stale, 4 unavailable'`. The next request is number 1.
    *
+   * Under `lost`, `unanswered` and `crash`, the connection breaks before a status arrives, so `fetch` rejects. Under
+   * `unanswered`, the request has taken effect by then.
+   *
    * `POST /_freshread/schedule`, with a body such as `{"schedule": "2 stale"}`, supports neither `other` nor `crash`.
    *
    * @param actors callbacks by name: `crash` restarts your program, and the rest run for `other` events

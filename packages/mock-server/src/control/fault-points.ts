@@ -1,3 +1,4 @@
+import type { StatusError } from '@freshread/core'
 import {
   newResourceExpired,
   newServiceUnavailable,
@@ -5,7 +6,7 @@ import {
   newTooManyRequests,
 } from '@freshread/core/apiserver'
 import { builtInResources } from '../apiserver/registry/catalogue.ts'
-import type { KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
+import type { BodySink, KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
 import { firstValue, parseQuery } from '../apiserver/endpoints/wire/query.ts'
 import type { RequestInfo } from '../apiserver/endpoints/wire/request-info.ts'
 
@@ -99,7 +100,6 @@ export type Outcome =
   | { readonly broken: 'before' | 'after' }
   | { readonly killed: true }
   | { readonly by: 'replica' }
-  | { readonly request: KubeRequest }
   /** The response is delayed. */
   | { readonly laterMs: number }
 
@@ -191,16 +191,14 @@ export const faultPoints: Readonly<Record<string, FaultPoint>> = {
     possible: ({ info, request }) =>
       info.verb === 'watch' ||
       (info.verb === 'list' && /(^|&)(continue=.|resourceVersionMatch=Exact)/.test(request.query)),
-    outcome: ({ info, request, world }) => {
-      if (info.verb !== 'watch') {
-        const error = newResourceExpired('The resourceVersion for the provided list is too old.')
-        return { response: world.refuse(request, error) }
+    outcome: (at) => {
+      const { info, request, world } = at
+      if (info.verb === 'watch') {
+        const message = `too old resource version: ${version(at) || '0'} (${world.revision})`
+        return { response: failedWatch(newResourceExpired(message)) }
       }
-      const query = new URLSearchParams(request.query)
-      query.set('resourceVersion', '1')
-      query.delete('sendInitialEvents')
-      query.delete('resourceVersionMatch')
-      return { request: { ...request, query: query.toString() } }
+      const error = newResourceExpired('The resourceVersion for the provided list is too old.')
+      return { response: world.refuse(request, error) }
     },
   },
   unavailable: {
@@ -284,6 +282,17 @@ function listsCustomResource({ apiGroup, verb }: RequestInfo): boolean {
 
 const decoder = new TextDecoder()
 const encoder = new TextEncoder()
+
+/** As upstream, a watch reports an error in an event, after status 200. */
+function failedWatch({ status }: StatusError): KubeResponse {
+  const event = `${JSON.stringify({ type: 'ERROR', object: status })}\n`
+  const start = (sink: BodySink): void => {
+    sink.write(encoder.encode(event))
+    sink.end()
+  }
+  const body = { start, drain() {}, cancel() {} }
+  return { status: 200, headers: { 'content-type': 'application/json' }, body, isWatch: true }
+}
 
 /** Another client's write that conflicts with this one, if there is any. */
 function conflictingWrite({ request, info, before }: RequestPoint): KubeRequest | undefined {

@@ -38,10 +38,21 @@ export type FaultResponder = (
   info: RequestInfo,
 ) => KubeResponse | undefined | Promise<KubeResponse | undefined>
 
+/** The rest of a request's path through the server, for a fault that changes only part of it. */
+export interface Remainder {
+  /** Serves the request with the client's own permissions. Never rejects. */
+  readonly serve: () => Promise<KubeResponse>
+  /** Rejects if authentication or authorization fails. */
+  readonly authorize: () => Promise<unknown>
+}
+
+/** A {@link FaultResponder} that can also use the server's own response. */
+type Interceptor = (request: KubeRequest, info: RequestInfo, remainder: Remainder) => ReturnType<FaultResponder>
+
 interface Fault {
   left: number
   readonly match: FaultMatch | undefined
-  readonly respond: FaultResponder
+  readonly respond: Interceptor
 }
 
 interface Latency {
@@ -122,7 +133,9 @@ export class Faults {
   }
 
   #parse(method: string, fault: StatusFault | FaultResponder, fields: readonly string[]): Fault {
-    if (typeof fault === 'function') return { left: 1, match: undefined, respond: fault }
+    if (typeof fault === 'function') {
+      return { left: 1, match: undefined, respond: (request, info) => fault(request, info) }
+    }
     if (typeof fault !== 'object' || fault === null)
       throw new TypeError(`${method}: expected a function or {status, …}`)
     for (const name of Object.keys(fault)) {
@@ -146,8 +159,8 @@ export class Faults {
     return { left: times, match, respond: () => response }
   }
 
-  /** Has the next `times` requests meet `respond`, which may let the server answer. */
-  meetNext(times: number, respond: FaultResponder): void {
+  /** Passes the next `times` requests to `respond`. */
+  meetNext(times: number, respond: Interceptor): void {
     if (times > 0) this.#faults.push({ left: times, match: undefined, respond })
   }
 
@@ -187,7 +200,7 @@ export class Faults {
   }
 
   /** Takes the fault that hits this request, if there is one. */
-  take(request: KubeRequest, info: RequestInfo): FaultResponder | undefined {
+  take(request: KubeRequest, info: RequestInfo): Interceptor | undefined {
     const index = this.#faults.findIndex((fault) => hits(fault.match, request, info))
     if (index < 0) return undefined
     const fault = this.#faults[index]!

@@ -1,4 +1,5 @@
 import { escapeControls, printError } from '../lib/terminal.ts'
+import { NO_RESPONSE } from './lost-response.ts'
 
 /** The fields of a journal entry that are printed. */
 interface PrintedEntry {
@@ -16,7 +17,8 @@ interface PrintedEntry {
 /** `#3 GET /api/v1/pods?resourceVersion=0 -> 200 (from cache, resourceVersion 52, STALE)`. */
 function formatEntry(entry: PrintedEntry): string {
   const { id, method, url, status, reason, source, givenResourceVersion, waitedMs, stale } = entry
-  const outcome = status === 0 ? 'pending' : `${status} ${reason ?? ''}`.trim()
+  const received = reason === NO_RESPONSE ? 'no response' : `${status} ${reason ?? ''}`.trim()
+  const outcome = status === 0 ? 'pending' : received
   const details = [
     source && `from ${source}`,
     givenResourceVersion && `resourceVersion ${givenResourceVersion}`,

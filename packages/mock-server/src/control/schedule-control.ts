@@ -1,6 +1,7 @@
 import type { KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
-import type { Faults } from './faults.ts'
+import type { Faults, Remainder } from './faults.ts'
 import { faultPoints, type Outcome, type Stage } from './fault-points.ts'
+import { LOST_RESPONSE } from './lost-response.ts'
 import { parseSchedule, splitEvent } from './schedule.ts'
 
 /** Another server before the same storage, which can fall behind. */
@@ -25,9 +26,9 @@ export interface ScheduleTarget {
 export type ScheduleActors = Readonly<Record<string, () => unknown>>
 
 /**
- * Lets happen to a server what a schedule says, before the requests that come from now on.
+ * Applies a schedule to a server's next requests.
  *
- * @throws TypeError when nothing of that name can happen here; nothing of the schedule then does
+ * @throws TypeError if the server cannot perform an event; no event is applied then
  */
 export function orderSchedule(text: string, target: ScheduleTarget, actors: ScheduleActors = {}): void {
   const { faults, stage } = target
@@ -48,7 +49,7 @@ export function orderSchedule(text: string, target: ScheduleTarget, actors: Sche
   replica?.control.thaw()
 
   let number = 0
-  faults.meetNext(Math.max(0, ...events.map(({ request }) => request)), async (request, info) => {
+  faults.meetNext(Math.max(0, ...events.map(({ request }) => request)), async (request, info, remainder) => {
     number++
     if (number === replicaFrozenAt) await replica!.freezeAsReplica()
     let outcome: Outcome | undefined
@@ -58,10 +59,10 @@ export function orderSchedule(text: string, target: ScheduleTarget, actors: Sche
       outcome = point.outcome?.(at, variant) ?? outcome
     }
     if (outcome === undefined) return undefined
-    if ('by' in outcome) return replica!.handleUnseen(request)
-    if (!('killed' in outcome)) return responseOf(outcome, request, target)
+    if ('by' in outcome) return remainder.authorize().then(() => replica!.handleUnseen(request))
+    if (!('killed' in outcome)) return responseOf(outcome, request, remainder, target)
     await others.get('crash')!()
-    return BROKEN
+    return LOST_RESPONSE
   })
 }
 
@@ -77,27 +78,15 @@ const requirements: Readonly<Record<string, string>> = {
 async function responseOf(
   outcome: Outcome,
   request: KubeRequest,
-  { stage, wait }: ScheduleTarget,
+  { serve }: Remainder,
+  { wait }: ScheduleTarget,
 ): Promise<KubeResponse | undefined> {
   if ('response' in outcome) return outcome.response
-  if ('request' in outcome) return stage.handle(outcome.request)
   if ('laterMs' in outcome) {
-    const response = await stage.handle(request)
+    const response = await serve()
     await wait(outcome.laterMs, request.signal)
     return response
   }
   if (!('broken' in outcome)) return undefined
-  if (outcome.broken === 'after') await stage.handle(request)
-  return BROKEN
-}
-
-/** An answer that breaks off before its first byte. */
-const BROKEN: KubeResponse = {
-  status: 200,
-  headers: { 'content-type': 'application/json' },
-  body: {
-    start: (sink) => sink.fail(new Error('the schedule breaks this connection')),
-    drain() {},
-    cancel() {},
-  },
+  return outcome.broken === 'after' ? { ...(await serve()), isLost: true } : LOST_RESPONSE
 }

@@ -65,8 +65,3 @@ function hashed(body: BodyStream, hash: Hash): BodyStream {
     cancel: () => body.cancel(),
   }
 }
-
-/** The error of Node's fetch when a connection closes without a response. */
-export function brokenConnection(): TypeError {
-  return new TypeError('fetch failed', { cause: Object.assign(new Error('read ECONNRESET'), { code: 'ECONNRESET' }) })
-}

@@ -1,10 +1,11 @@
 import { isError, messageOf } from '@freshread/core/apiserver'
 import type { JournalEntry } from '../control/journal.ts'
 import { faultPoints, requestTimeoutMs, type SearchPoint, type Outcome } from '../control/fault-points.ts'
+import { connectionLost } from '../control/lost-response.ts'
 import { actorOf, splitEvent, type Event, type Schedule } from '../control/schedule.ts'
 import type { KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
 import { callCode } from './call-code.ts'
-import { brokenConnection, deliver, Process, type IncomingRequest, type CodeCall } from './process.ts'
+import { deliver, Process, type IncomingRequest, type CodeCall } from './process.ts'
 import type { Scenario, RunResult } from './scenario.ts'
 import { Progress } from './progress.ts'
 import type { Candidate, Search } from './search.ts'
@@ -21,6 +22,9 @@ import { isLeasePath, isLeaseRequest, isWriteRequest } from './request-labels.ts
 
 /** The prefix of replica events. */
 const replica = 'replica '
+
+/** The message of Node's fetch for a network error. */
+const FETCH_FAILED = 'fetch failed'
 
 /** The most calls of `run` while faults last, and again afterwards. */
 const maxCalls = 20
@@ -328,7 +332,7 @@ export class Run {
     if (outcome !== undefined && 'killed' in outcome) return process.end()
     if (outcome !== undefined && 'broken' in outcome && outcome.broken === 'before') {
       this.#note(number, label, { response: 'no response' })
-      return incoming.reject(brokenConnection())
+      return incoming.reject(connectionLost(FETCH_FAILED))
     }
     await this.#serve(incoming, number, label, requestKey, outcome)
     // Otherwise concurrent requests race, and their responses arrive in an order that differs between runs.
@@ -413,7 +417,7 @@ export class Run {
   ): Promise<void> {
     const { revision } = this.#world
     const by = outcome !== undefined && 'by' in outcome ? outcome.by : 'server'
-    const request = outcome !== undefined && 'request' in outcome ? outcome.request : incoming.request
+    const { request } = incoming
     const { result, entry } =
       outcome !== undefined && 'response' in outcome
         ? { result: Promise.resolve(outcome.response), entry: undefined }
@@ -452,7 +456,7 @@ export class Run {
       this.#hash.count(requestKey)
       await this.#checkAlways()
     }
-    if (isLost) return reject(brokenConnection())
+    if (isLost) return reject(connectionLost(FETCH_FAILED))
     if (laterMs === 0) return deliver(served, response)
     this.#slow++
     this.#time.after(laterMs, () => {

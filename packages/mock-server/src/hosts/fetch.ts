@@ -1,4 +1,5 @@
 import { CONTROL_PREFIX } from '../control/http.ts'
+import { unlessLost } from '../control/lost-response.ts'
 import { unsentAnswer } from '../apiserver/endpoints/wire/status.ts'
 import { concatBytes } from '../apiserver/endpoints/wire/body-stream.ts'
 import { MAX_BODY_BYTES, type KubeRequest, type KubeResponse } from '../apiserver/endpoints/wire/message.ts'
@@ -103,7 +104,7 @@ async function answerTo(
   host?: FetchHost,
 ): Promise<Response> {
   const isControl = message.path.startsWith(CONTROL_PREFIX)
-  const answer = await (isControl ? server.handleControl(message) : server.handle(message))
+  const answer = unlessLost(await (isControl ? server.handleControl(message) : server.handle(message)))
   try {
     return responseOf(answer, asker, extra, host)
   } catch {

@@ -6,6 +6,7 @@ import type { Exchanges } from '../control/exchanges.ts'
 import type { Faults } from '../control/faults.ts'
 import type { FlowControl } from './controllers/flow-control.ts'
 import type { Journal, JournalEntry } from '../control/journal.ts'
+import { LOST_RESPONSE, NO_RESPONSE } from '../control/lost-response.ts'
 import type { OpenStreams } from '../apiserver/endpoints/open-streams.ts'
 import { asksForHealth } from '../apiserver/endpoints/discovery/health.ts'
 import { respondDiscovery, type DiscoverySources } from '../apiserver/endpoints/discovery/respond-discovery.ts'
@@ -73,20 +74,28 @@ export class HandlerChain {
     if (!('info' in call)) return call
     const startedAt = monotonicNow(clock)
     const entry = beginEntry(journal, clock, call)
-    let response: KubeResponse
-    try {
-      const fault = faults.isIdle ? undefined : await this.#injectFaults(call)
-      response = fault ?? (await this.#withDeadline(call, (signal) => this.#dispatch(call, signal)))
-    } catch (error) {
-      response = withServerTiming(respondError(call.context, error), call.trace)
+    const refuse = (error: unknown): KubeResponse => {
       if (error instanceof StatusError) entry.reason = error.reason
       if (call.audit !== undefined) auditError(call.audit, error)
+      return withServerTiming(respondError(call.context, error), call.trace)
     }
+    let response: KubeResponse
+    try {
+      const fault = faults.isIdle ? undefined : await this.#injectFaults(call, refuse)
+      response = fault ?? (await this.#serve(call))
+    } catch (error) {
+      response = refuse(error)
+    }
+    // The audit log and the metrics show what the server did. The journal shows what the client received.
     this.#parts.auditor?.end(call, response)
+    this.#measure(call, startedAt, response)
+    if (response.isLost === true) {
+      if (!ArrayBuffer.isView(response.body)) response.body?.cancel()
+      response = LOST_RESPONSE
+      entry.reason = NO_RESPONSE
+    } else if (request.method === 'HEAD') response = { status: response.status, headers: response.headers }
     endEntry(entry, monotonicNow(clock) - startedAt, call.trace, response)
     this.#parts.log?.(entry)
-    this.#measure(call, startedAt, response)
-    if (request.method === 'HEAD') response = { status: response.status, headers: response.headers }
     return exchanges?.keep(entry.id, request, response) ?? response
   }
 
@@ -102,11 +111,22 @@ export class HandlerChain {
   }
 
   /** Applies injected latency, then returns the response of a matching fault, if any. */
-  async #injectFaults({ request, info }: RequestContext): Promise<KubeResponse | undefined> {
+  async #injectFaults(
+    call: RequestContext,
+    refuse: (error: unknown) => KubeResponse,
+  ): Promise<KubeResponse | undefined> {
     const { faults, clock } = this.#parts
+    const { request, info } = call
     const delayMs = faults.delayOf(request, info)
     if (delayMs > 0) await pause(clock, delayMs, request.signal)
-    return faults.take(request, info)?.(request, info)
+    return faults.take(request, info)?.(request, info, {
+      serve: () => this.#serve(call).catch(refuse),
+      authorize: () => this.#runFilters(call),
+    })
+  }
+
+  #serve(call: RequestContext): Promise<KubeResponse> {
+    return this.#withDeadline(call, (signal) => this.#dispatch(call, signal))
   }
 
   async #withDeadline(

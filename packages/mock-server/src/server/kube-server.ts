@@ -15,7 +15,7 @@ export type { KubeServerOptions } from './options.ts'
 
 /** A Kubernetes API server in memory. */
 export interface KubeServer {
-  /** Handles one request and never rejects. All hosts call this. */
+  /** Handles one request and never rejects. All hosts call this, and break the connection if the response `isLost`. */
   handle(request: KubeRequest): Promise<KubeResponse>
   /** A `fetch` that sends requests to this server, ignoring the URL's host. */
   fetch(input: Request | string | URL, init?: RequestInit): Promise<Response>

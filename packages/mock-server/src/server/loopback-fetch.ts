@@ -1,5 +1,6 @@
 import type { KubeRequest, KubeResponse } from '../apiserver/endpoints/wire/message.ts'
 import type { Connection } from '../cluster/framework/connection.ts'
+import { unlessLost } from '../control/lost-response.ts'
 import { readableBody } from '../hosts/readable-body.ts'
 
 const encoder = new TextEncoder()
@@ -23,7 +24,7 @@ export function loopbackFetch(handle: (request: KubeRequest) => Promise<KubeResp
     }
     // As over a network, the server never runs on its caller's stack, which may be inside a storage commit.
     await Promise.resolve()
-    const { status, headers, body = new Uint8Array() } = await handle(request)
+    const { status, headers, body = new Uint8Array() } = unlessLost(await handle(request))
     const isComplete = ArrayBuffer.isView(body)
     return {
       status,

@@ -76,8 +76,10 @@ export function recordRequest(
   if (response.isWatch !== true || body === undefined || ArrayBuffer.isView(body)) return answered()
   const open = metrics.longRunning(labels)
   open.add(1)
-  streams.whenOver(body, () => {
+  const end = (): void => {
     open.add(-1)
     answered()
-  })
+  }
+  // The watch of an injected fault is not tracked, because it ends at once.
+  if (!streams.whenOver(body, end)) end()
 }

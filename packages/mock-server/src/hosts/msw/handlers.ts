@@ -1,6 +1,7 @@
 import type { RequestHandler } from 'msw'
 // Named imports would fail to link with msw 1, before kubeHandlers can report the version.
 import * as msw from 'msw'
+import { isConnectionLost } from '../../control/lost-response.ts'
 import { printWarning } from '../../lib/terminal.ts'
 import type { KubeServer } from '../../server/kube-server.ts'
 import { checkHostOptions, checkServer } from '../check-server.ts'
@@ -98,11 +99,17 @@ async function answer(server: KubeServer, request: Request, url: URL, path: stri
     Response: MswResponse,
     unreadBytes: connection?.unreadBytes,
   }
-  if (!isUpgrade) return fetchThrough(server, request, host)
-  if (connection !== undefined) return fetchThrough(upgrading(server, connection), request, host)
+  if (!isUpgrade) return fetchThrough(server, request, host).catch(asNetworkError)
+  if (connection !== undefined) return fetchThrough(upgrading(server, connection), request, host).catch(asNetworkError)
   const message = 'kubeHandlers() serves only the global WebSocket class. For other clients use setupKubeServer().'
   printWarning(`${request.url}: ${message}`)
   return new Response(message, { status: 501 })
+}
+
+/** MSW would turn a rejection into status 500. */
+function asNetworkError(error: unknown): Response {
+  if (isConnectionLost(error)) return msw.HttpResponse.error()
+  throw error
 }
 
 /** MSW makes another one of any other. */

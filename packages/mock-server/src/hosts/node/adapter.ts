@@ -18,6 +18,8 @@ export type RequestHead = Pick<
   'method' | 'path' | 'query' | 'headers' | 'repeatedHeaders' | 'remoteAddress'
 >
 
+const NGHTTP2_INTERNAL_ERROR = 2
+
 /** Clients that treat the server as a proxy send an absolute URL, whose authority replaces the Host header. */
 const REQUEST_TARGET = /^(?:https?:\/\/([^/?]*))?([^?]*)\??(.*)$/is
 
@@ -77,6 +79,7 @@ export function send(response: OutgoingResponse, result: KubeResponse, streams: 
     if (!ArrayBuffer.isView(body)) body.cancel()
     return
   }
+  if (result.isLost === true) return breakConnection(response)
   const headers = { ...result.headers } as Record<string, string | string[]>
   if (body.length !== undefined && status !== 204) headers['content-length'] = String(body.length)
   // Both response classes have this overload, but TypeScript cannot call it on their union.
@@ -85,6 +88,15 @@ export function send(response: OutgoingResponse, result: KubeResponse, streams: 
   if (ArrayBuffer.isView(body)) return void response.end(body)
   pipe(body, response, streams)
   if ((result.isWatch ?? result.isFollowed) === true && !('stream' in response)) endOnHalfClose(response, body)
+}
+
+/** Closes the connection, or resets the HTTP/2 stream, without a status. */
+function breakConnection(response: OutgoingResponse): void {
+  if ('stream' in response) return response.stream.close(NGHTTP2_INTERNAL_ERROR)
+  // A browser silently repeats even a POST if a reused connection closes before the first byte. An interim response
+  // prevents that, and pages cannot see it.
+  if (response.req.headers['user-agent']?.startsWith('Mozilla/')) response.writeContinue(() => response.destroy())
+  else response.destroy()
 }
 
 function pipe(body: BodyStream, response: Writable, streams: Set<BodyStream>): void {

@@ -4,6 +4,7 @@ import type { Duplex } from 'node:stream'
 import { errorToStatus } from '@freshread/core'
 import { newForbidden, toError } from '@freshread/core/apiserver'
 import { CONTROL_PREFIX } from '../../control/http.ts'
+import { isConnectionLost, LOST_RESPONSE } from '../../control/lost-response.ts'
 import type { KubeServer } from '../../server/kube-server.ts'
 import type { BodyStream, KubeResponse } from '../../apiserver/endpoints/wire/message.ts'
 import type { CertificateReader } from './client-certificate.ts'
@@ -43,6 +44,8 @@ export function createRouter(options: RouterOptions): RequestListener {
   return {
     onRequest: (request, response) => {
       handleRequest(options, request, response).catch((error: unknown) => {
+        // Under explore(), the server rejects when it breaks a connection.
+        if (isConnectionLost(error)) return send(response, LOST_RESPONSE, options.streams)
         // The write may have happened, so respond if that is still possible.
         if (response.headersSent || isClosed(response)) return void response.destroy(toError(error))
         for (const name of response.getHeaderNames()) response.removeHeader(name)

@@ -64,6 +64,8 @@ export interface KubeResponse {
   readonly isWatch?: true | undefined
   /** The body is a followed log, which like a watch may stay quiet indefinitely. */
   readonly isFollowed?: boolean | undefined
+  /** An injected fault breaks the connection. The host must close it without sending the status. */
+  readonly isLost?: true | undefined
   /** Accepts a WebSocket handshake. Each chunk of the body is one message. */
   readonly webSocket?: WebSocketUpgrade | undefined
 }

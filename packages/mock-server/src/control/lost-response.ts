@@ -1,0 +1,39 @@
+/*
+ * A connection that breaks before any status arrives. `handle()` never rejects, so it returns a marked response, and
+ * each host turns that into its own kind of network error.
+ */
+import type { KubeResponse } from '../apiserver/endpoints/wire/message.ts'
+
+/** The journal's reason for a request whose connection was broken. */
+export const NO_RESPONSE = 'NoResponse'
+
+/** Network libraries such as p-retry and ky recognize the form `Failed to fetch (…)`. */
+const MESSAGE = 'Failed to fetch (the schedule breaks this connection)'
+
+/** A host that ignores `isLost` sends what a proxy would: 502, which does not say whether the request took effect. */
+export const LOST_RESPONSE: KubeResponse = {
+  isLost: true,
+  status: 502,
+  headers: { 'content-type': 'application/json' },
+  body: { start: (sink) => sink.fail(connectionLost()), drain() {}, cancel() {} },
+}
+
+const errors = new WeakSet<object>()
+
+/** The error of `fetch` when a connection closes without a response. */
+export function connectionLost(message: string = MESSAGE): TypeError {
+  const error = new TypeError(message, { cause: Object.assign(new Error('read ECONNRESET'), { code: 'ECONNRESET' }) })
+  errors.add(error)
+  return error
+}
+
+/** Whether an error came from {@link connectionLost}. */
+export function isConnectionLost(error: unknown): boolean {
+  return errors.has(error as object)
+}
+
+/** Returns a response that reaches the client, and throws {@link connectionLost} for one that does not. */
+export function unlessLost(response: KubeResponse): KubeResponse {
+  if (response.isLost === true) throw connectionLost()
+  return response
+}

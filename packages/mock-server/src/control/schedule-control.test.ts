@@ -1,0 +1,48 @@
+import { expect, it, onTestFinished } from 'vitest'
+import { createKubeServer, type KubeServerOptions } from '../server/kube-server.ts'
+
+const PATH = '/api/v1/namespaces/default/configmaps'
+
+function start(options: KubeServerOptions = {}) {
+  const server = createKubeServer(options)
+  onTestFinished(() => server.close())
+  const headers = { 'content-type': 'application/json', authorization: 'Bearer nobody' }
+  return {
+    server,
+    get: () => server.fetch(PATH, { headers }),
+    create: () => server.fetch(PATH, { method: 'POST', headers, body: '{"metadata":{"name":"a"}}' }),
+  }
+}
+
+const RBAC = { authorize: 'rbac', tokens: { nobody: { username: 'nobody', groups: [] } } } as const
+
+it.each(['slow 1 ms', 'replica 1'])('a forbidden read stays forbidden under %s', async (event) => {
+  const { server, get } = start(RBAC)
+  server.control.schedule(`1 ${event}`)
+  expect((await get()).status).toBe(403)
+})
+
+it('a forbidden write does not take effect under unanswered', async () => {
+  const { server, create } = start(RBAC)
+  server.control.schedule('1 unanswered')
+  await expect(create()).rejects.toThrow('breaks')
+  expect((await server.dump('configmaps')).map(({ metadata }) => metadata.name)).not.toContain('a')
+})
+
+it.each([
+  ['unavailable', 503],
+  ['notYet', 429],
+  ['tooOld', 410],
+  ['conflict', 409],
+])('a create under %s gets %i', async (event, status) => {
+  const { server, create } = start()
+  server.control.schedule(`1 ${event}`)
+  expect((await create()).status).toBe(status)
+})
+
+it.each(['configmaps', 'events'])('a watch of %s under tooOld starts with the 410 event', async (resource) => {
+  const { server } = start()
+  server.control.schedule('1 tooOld')
+  const response = await server.fetch(`/api/v1/${resource}?watch=true&timeoutSeconds=1`)
+  expect(await response.json()).toMatchObject({ type: 'ERROR', object: { code: 410 } })
+})
