@@ -3,7 +3,8 @@ import { plainPod, startCluster } from '../../../test/cluster.ts'
 import { jobSpec, workload } from '../../../test/workloads.ts'
 
 const sh = (script: string) => ({ containers: [{ name: 'app', image: 'busybox', command: ['sh', '-c', script] }] })
-const conditionOf = (status: any, type: string) => status.conditions.find((condition: any) => condition.type === type)
+const conditionOf = (status: { conditions: { type: string; status: string }[] }, type: string) =>
+  status.conditions.find((condition) => condition.type === type)!
 
 async function setUp(spec?: object) {
   const cluster = await startCluster()

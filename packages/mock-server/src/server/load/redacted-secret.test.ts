@@ -1,5 +1,6 @@
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { createKubeServer } from '../kube-server.ts'
+import type { LoadInput } from './source.ts'
 
 const PLACEHOLDER = btoa('placeholder')
 const WHOLE = { uid: 'u', resourceVersion: '7', creationTimestamp: '2024-01-01T00:00:00Z' }
@@ -18,7 +19,7 @@ function start() {
   const server = createKubeServer()
   onTestFinished(() => server.close())
   const warnings: string[] = []
-  const load = async (input: any, strict = false) =>
+  const load = async (input: LoadInput, strict = false) =>
     (await server.load(input, { strict, onWarning: (message) => warnings.push(message) }))[0]!['data']
   return { load, warnings }
 }
