@@ -39,6 +39,9 @@ const ADMISSION: Readonly<Record<string, (request: Fields, ...args: readonly str
   /** A patch as it stands in the path: operation, place and value. */
   patch: (_request, op, path, value) =>
     patched([{ op, path, ...(value !== undefined && { value: JSON.parse(value) }) }]),
+  /** Adds a JSON value. The field's path has dots, because a real server unescapes the slashes in a webhook's URL. */
+  add: (_request, path = '', value = '') =>
+    patched([{ op: 'add', path: `/${path.replaceAll('.', '/')}`, value: JSON.parse(value) }]),
   /** Refuses with all that it was asked, but for what differs from time to time. */
   tell: ({ uid: _uid, object, oldObject, ...request }) => ({
     allowed: false,

@@ -64,9 +64,8 @@ export function withPatched(
     const patched = defaulted(resource, object, host.clock)
     return { ...write, patched, object: typeof admission === 'object' ? patched : resource.fromStorage(patched) }
   }
-  // Decoding prunes, which is right only in the request's version.
-  const patched =
-    resource === scope.resource ? object : { ...(untypedJSON(value, false) as KubeObject), metadata: object.metadata }
+  // Upstream does not prune a mutation's result, so nulls and unknown fields reach validation and raise the generation.
+  const patched = { ...(untypedJSON(value, false) as KubeObject), metadata: object.metadata }
   resource.strategy.setDefaults?.(patched)
   return { ...write, patched, object: patched }
 }

@@ -82,8 +82,9 @@ function customResource(
   const terminating = isConditionTrue(crd, 'Terminating')
   const apiVersion = `${group}/${version.name}`
   const storageApiVersion = `${group}/${storage.name}`
+  const preserveUnknownFields = crd.spec?.preserveUnknownFields === true
   const fromStorage = versionReader(schemaVersions(crd), version, apiVersion, {
-    preserveUnknownFields: crd.spec?.preserveUnknownFields === true,
+    preserveUnknownFields,
     // Only the stored version's defaults apply, and `conversion.read` fills them in before the webhook is called.
     withDefaults: conversion === undefined,
   })
@@ -118,6 +119,14 @@ function customResource(
     allVersions,
     fromStorage,
     ...(conversion && { conversion }),
+    // Upstream prunes a write only while converting it, so the storage version keeps the fields that a mutation adds.
+    ...(conversion === undefined &&
+      version !== storage && {
+        pruneForStorage: versionReader(schemaVersions(crd), storage, storageApiVersion, {
+          preserveUnknownFields,
+          withDefaults: false,
+        }),
+      }),
     toStorage: (object) =>
       conversion !== undefined || object.apiVersion === storageApiVersion
         ? object

@@ -210,7 +210,9 @@ function validateChanged(
   const correlation = new CorrelatedObject(object, current, schema)
   const errors: FieldError[] = []
   if (context.subresource === 'status') {
-    if (Object.hasOwn(object, 'status')) {
+    // Ratcheting treats a null status as equal to an absent one.
+    const isStillEmpty = object['status'] === null && current['status'] === undefined
+    if (Object.hasOwn(object, 'status') && !isStillEmpty) {
       const part = schema === undefined ? undefined : correlation.key('status')
       errors.push(...validateSchema(child(nilPath, 'status'), object['status'], propertySchema(schema, 'status'), part))
     }

@@ -107,7 +107,7 @@ async function createOnce(
   let stored: StoredObject | KubeObject
   try {
     await beforeCreate(scope, object, context)
-    stored = await storeNew(scope, object, dryRun)
+    stored = await storeNew(scope, resource.pruneForStorage?.(object) ?? object, dryRun)
   } catch (error) {
     await strategy.afterWrite?.(object, false, context)
     throw error

@@ -93,6 +93,10 @@ export async function updateObject(scope: RequestScope, change: ObjectUpdate): P
   const allowCreate =
     scope.subresource === undefined && (resource.strategy.allowCreateOnUpdate === true || change.forceAllowCreate)
   const context = strategyContext(scope, { dryRun: change.dryRun })
+  const toStore = (object: KubeObject): { object: KubeObject; ttlSeconds: number } => ({
+    object: resource.pruneForStorage?.(object) ?? object,
+    ttlSeconds: resource.strategy.ttlSeconds ?? 0,
+  })
   let creating = false
   let changed: KubeObject | undefined
   const options: GuaranteedUpdateOptions<KubeObject> = {
@@ -115,7 +119,7 @@ export async function updateObject(scope: RequestScope, change: ObjectUpdate): P
         wipeSystemFields(object.metadata)
         fillSystemFields(object.metadata, host.clock)
         await beforeCreate(scope, object, context)
-        return { object, ttlSeconds: resource.strategy.ttlSeconds ?? 0 }
+        return toStore(object)
       }
       object = await admitted(scope, object, existing, change.dryRun)
       changed = object
@@ -123,7 +127,7 @@ export async function updateObject(scope: RequestScope, change: ObjectUpdate): P
       await beforeUpdate(scope, object, existing, context)
       const restored = ignoreManagedFieldsTimes(object, existing)
       if (shouldDeleteDuringUpdate(resource, restored, existing)) throw new EmptiedFinalizers(restored)
-      return { object: restored, ttlSeconds: resource.strategy.ttlSeconds ?? 0 }
+      return toStore(restored)
     },
   }
   let stored: StoredObject | KubeObject

@@ -1,0 +1,251 @@
+// Mutations that set a field to null or add an unknown one. Admission runs after pruning, so both reach validation.
+import type { RequestStep, Scenario } from '../../engine/scenario.ts'
+import { mutating, only, patching, rule, settled, webhook, webhooks } from '../policies.ts'
+import { get, patch, post, put } from '../steps.ts'
+
+const GROUP = 'stable.example.com'
+const CRDS = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions'
+
+const text = { type: 'string' }
+const object = (properties: object, more: object = {}): object => ({ type: 'object', properties, ...more })
+
+const schema = (more: object = {}): object => ({
+  openAPIV3Schema: object({
+    spec: object(
+      {
+        plain: text,
+        required: text,
+        nullable: { ...text, nullable: true },
+        defaulted: { ...text, default: 'default' },
+        both: { ...text, nullable: true, default: 'default' },
+        nested: object({ plain: text }),
+        list: { type: 'array', items: text },
+        map: { type: 'object', additionalProperties: text },
+        free: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true },
+        single: object({ plain: text }, { maxProperties: 1 }),
+        embedded: object({ plain: text }, { 'x-kubernetes-embedded-resource': true }),
+        ...more,
+      },
+      { required: ['required'] },
+    ),
+    status: object({ plain: text }),
+  }),
+})
+
+const versions = (more?: object): object[] =>
+  ['v1', 'v2'].map((name) => ({
+    name,
+    served: true,
+    storage: name === 'v1',
+    subresources: { status: {} },
+    schema: schema(more),
+  }))
+
+const crd = post('crd', CRDS, {
+  metadata: { name: `things.${GROUP}` },
+  spec: { group: GROUP, names: { plural: 'things', kind: 'Thing' }, scope: 'Namespaced', versions: versions() },
+})
+
+/** A mutation's path, with dots, and its value, by the label that selects it. */
+type Mutations = Readonly<Record<string, readonly [path: string, value: unknown]>>
+
+const SPEC_MUTATIONS: Mutations = {
+  'null-plain': ['spec.plain', null],
+  'null-nullable': ['spec.nullable', null],
+  'null-defaulted': ['spec.defaulted', null],
+  'unknown-spec': ['spec.unknown', 'x'],
+}
+
+const CUSTOM_MUTATIONS: Mutations = {
+  ...SPEC_MUTATIONS,
+  'null-required': ['spec.required', null],
+  'null-both': ['spec.both', null],
+  'null-object': ['spec.nested', null],
+  'null-list': ['spec.list', null],
+  'null-item': ['spec.list.0', null],
+  'null-entry': ['spec.map.key', null],
+  'null-free': ['spec.free.key', null],
+  'null-spec': ['spec', null],
+  'null-status': ['status', null],
+  'null-in-status': ['status', { plain: null }],
+  'null-annotations': ['metadata.annotations', null],
+  'null-label': ['metadata.labels.key', null],
+  'null-unknown': ['spec.unknown', null],
+  'unknown-root': ['unknown', 'x'],
+  'unknown-nested': ['spec.nested.unknown', { key: 'x' }],
+  'unknown-free': ['spec.free.unknown', 'x'],
+  'unknown-counted': ['spec.single.unknown', 'x'],
+  'unknown-status': ['status', { unknown: 'x' }],
+  'unknown-metadata': ['metadata.unknown', 'x'],
+  'unknown-embedded': ['spec.embedded.metadata.unknown', 'x'],
+}
+
+const BUILT_IN_MUTATIONS: Mutations = {
+  'null-plain': ['spec.minReadySeconds', null],
+  'null-defaulted': ['spec.replicas', null],
+  'null-required': ['spec.selector', null],
+  'null-object': ['spec.strategy', null],
+  'null-list': ['spec.template.spec.containers', null],
+  'null-item': ['spec.template.spec.containers.0', null],
+  'null-entry': ['spec.template.metadata.labels.key', null],
+  'null-spec': ['spec', null],
+  'null-status': ['status', null],
+  'null-annotations': ['metadata.annotations', null],
+  'null-label': ['metadata.labels.key', null],
+  'null-unknown': ['spec.unknown', null],
+  'unknown-root': ['unknown', 'x'],
+  'unknown-spec': ['spec.unknown', 'x'],
+  'unknown-metadata': ['metadata.unknown', 'x'],
+}
+
+interface Target {
+  readonly path: string
+  readonly content: object
+}
+
+const things = (version: string): Target => ({
+  path: `/apis/${GROUP}/${version}/namespaces/default/things`,
+  content: {
+    apiVersion: `${GROUP}/${version}`,
+    kind: 'Thing',
+    spec: {
+      plain: 'a',
+      required: 'a',
+      nullable: 'a',
+      defaulted: 'a',
+      both: 'a',
+      nested: { plain: 'a' },
+      list: ['a'],
+      map: { key: 'a' },
+      free: { key: 'a' },
+      single: { plain: 'a' },
+      embedded: { apiVersion: 'v1', kind: 'Part', metadata: { name: 'a' } },
+    },
+  },
+})
+
+const deployments: Target = {
+  path: '/apis/apps/v1/namespaces/default/deployments',
+  content: {
+    apiVersion: 'apps/v1',
+    kind: 'Deployment',
+    spec: {
+      replicas: 2,
+      minReadySeconds: 5,
+      strategy: { type: 'Recreate' },
+      selector: { matchLabels: { a: 'b' } },
+      template: { metadata: { labels: { a: 'b' } }, spec: { containers: [{ name: 'a', image: 'a' }] } },
+    },
+  },
+}
+
+const WRITES = { operations: ['CREATE', 'UPDATE'], resources: ['*/*'] }
+
+const hooks = (mutations: Mutations, apiVersions = ['*']): RequestStep =>
+  webhooks(
+    'Mutating',
+    'all',
+    ...Object.entries(mutations).map(([name, [path, value]]) =>
+      webhook(name, `add/${path}/${encodeURIComponent(JSON.stringify(value))}`, {
+        rules: [rule({ ...WRITES, apiVersions })],
+        ...only(name),
+      }),
+    ),
+  )
+
+const policies = (mutations: Mutations): RequestStep[] =>
+  Object.entries(mutations).flatMap(([name, [path, value]]) => {
+    const operation = `JSONPatch{op: 'add', path: '/${path.replaceAll('.', '/')}', value: ${JSON.stringify(value)}}`
+    return mutating(name, {
+      rules: [rule({ ...WRITES, apiGroups: [GROUP], resources: ['things'] })],
+      spec: { mutations: [patching(`[${operation}]`)] },
+      binding: { matchResources: only(name) },
+    })
+  })
+
+/** A create, an update and a patch that changes nothing by itself. The label `for` turns the mutation on. */
+function commonWrites({ path, content }: Target, name: string): RequestStep[] {
+  const labels = { for: name }
+  const resourceVersion = `\${${name}-before:metadata.resourceVersion}`
+  return [
+    post(`${name}-create`, path, { ...content, metadata: { name: `${name}-new`, labels } }),
+    post(`${name}-before`, path, { ...content, metadata: { name } }),
+    put(`${name}-update`, `${path}/${name}`, { ...content, metadata: { name, labels, resourceVersion } }),
+    patch(`${name}-again`, `${path}/${name}`, 'merge', { metadata: { labels } }),
+  ]
+}
+
+function otherWrites({ path, content }: Target, name: string): RequestStep[] {
+  const labels = { for: name }
+  const applied = { ...content, metadata: { name: `${name}-applied`, labels } }
+  return [
+    post(`${name}-dry`, `${path}?dryRun=All&fieldValidation=Strict`, applied),
+    patch(`${name}-apply`, `${path}/${name}-applied?fieldManager=me`, 'apply', applied),
+    patch(`${name}-reapply`, `${path}/${name}-applied?fieldManager=me&force=true`, 'apply', applied),
+    patch(`${name}-status`, `${path}/${name}/status`, 'merge', { metadata: { labels }, status: { plain: 'a' } }),
+    get(`${name}-get`, `${path}/${name}`),
+  ]
+}
+
+const writes = (target: Target, mutations: Mutations): RequestStep[] =>
+  Object.keys(mutations).flatMap((name) => commonWrites(target, name))
+
+/**
+ * Not recorded, because the mock differs: a real server stores a custom resource's metadata as the webhook left it, so a
+ * patch that changes nothing gets a new resourceVersion. The mock cleans the metadata first, and skips the write.
+ */
+const METADATA_REWRITES = ['null-annotations-again', 'null-label-again', 'unknown-metadata-again']
+
+const statusRemoval = [
+  post('with-status', things('v1').path, { ...things('v1').content, metadata: { name: 'with-status' } }),
+  ...[{ status: { plain: 'a' } }, { metadata: { labels: { for: 'null-status' } } }].map((change, index) =>
+    patch(`with-status-${index}`, `${things('v1').path}/with-status/status`, 'merge', change),
+  ),
+]
+
+/** Shows whether an unknown field was stored, by adding it to the schema. */
+const revealed = [
+  patch('crd-grows', `${CRDS}/things.${GROUP}`, 'merge', { spec: { versions: versions({ unknown: text }) } }),
+  { sleep: 3000 },
+  get('revealed', `${things('v1').path}/unknown-spec-new`),
+]
+
+const OTHER_WRITES = [...Object.keys(SPEC_MUTATIONS), 'null-status', 'null-in-status', 'unknown-status']
+
+export default [
+  {
+    name: 'mutated-custom-resources',
+    about: 'a webhook sets a field of a custom resource to null, or adds an unknown field',
+    steps: [
+      crd,
+      hooks(CUSTOM_MUTATIONS),
+      webhooks('Validating', 'all', webhook('show', 'show/seen', { rules: [rule(WRITES)], ...only('unknown-spec') })),
+      settled,
+      ...writes(things('v1'), CUSTOM_MUTATIONS).filter(({ id }) => !METADATA_REWRITES.includes(id)),
+      ...statusRemoval,
+      ...OTHER_WRITES.flatMap((name) => otherWrites(things('v1'), name)),
+      ...revealed,
+    ],
+  },
+  {
+    name: 'mutated-unstored-version',
+    about: 'the same mutations, in a version that is not the storage version',
+    steps: [crd, hooks(SPEC_MUTATIONS), settled, ...writes(things('v2'), SPEC_MUTATIONS), ...revealed],
+  },
+  {
+    name: 'mutated-other-version',
+    about: "the same mutations, by a webhook for a version that is not the request's",
+    steps: [crd, hooks(SPEC_MUTATIONS, ['v2']), settled, ...writes(things('v1'), SPEC_MUTATIONS), ...revealed],
+  },
+  {
+    name: 'mutated-by-policies',
+    about: 'the same mutations, by a MutatingAdmissionPolicy',
+    // Policies need the CRD's OpenAPI schema, which the server polls every five seconds.
+    steps: [crd, ...policies(SPEC_MUTATIONS), { sleep: 10_000 }, ...writes(things('v1'), SPEC_MUTATIONS)],
+  },
+  {
+    name: 'mutated-built-in-kinds',
+    about: 'a webhook sets a field of a built-in kind to null, or adds an unknown field',
+    steps: [hooks(BUILT_IN_MUTATIONS), settled, ...writes(deployments, BUILT_IN_MUTATIONS)],
+  },
+] satisfies readonly Scenario[]
