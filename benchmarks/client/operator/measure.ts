@@ -55,8 +55,9 @@ export async function measure(command: Command, objects: number, folder: string)
     await sleep(SETTLE_MS)
     const usage = usageOf(operator)
     const counts = countRequests((await server.audit()) as AuditEvent[])
-    await checkChildren(admin, objects)
-    return { ...usage, convergeSeconds, ...counts }
+    // The server rejects a duplicate with a fixed name, but stores one with a generated name.
+    const duplicates = counts.duplicates + (await countSurplusChildren(admin, objects))
+    return { ...usage, convergeSeconds, ...counts, duplicates }
   } finally {
     websites.stop()
     if (operator && isRunning(operator)) {
@@ -108,8 +109,13 @@ function usageOf({ pid }: ChildProcess): Usage {
   }
 }
 
-async function checkChildren(admin: KubeClient, objects: number): Promise<void> {
+/** Throws if a Website has no child. */
+async function countSurplusChildren(admin: KubeClient, objects: number): Promise<number> {
   const { items } = await admin.resource('v1', 'configmaps', { namespace: 'default' }).list().all()
-  const children = items.filter(({ metadata }) => metadata?.ownerReferences?.[0]?.kind === 'Website').length
-  if (children !== objects) throw new Error(`Expected ${objects} ConfigMaps that a Website owns, found ${children}`)
+  const owners = items
+    .flatMap(({ metadata }) => metadata?.ownerReferences ?? [])
+    .filter(({ kind }) => kind === 'Website')
+  const parents = new Set(owners.map(({ uid }) => uid)).size
+  if (parents !== objects) throw new Error(`Expected ${objects} Websites to own a ConfigMap, found ${parents}`)
+  return owners.length - objects
 }

@@ -8,7 +8,6 @@ import (
 	"os"
 
 	corev1 "k8s.io/api/core/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -22,7 +21,10 @@ import (
 var (
 	concurrency = flag.Int("concurrency", 1, "the number of concurrent reconciles")
 	consistent  = flag.Bool("consistent", false, "make cached reads wait for the client's own writes")
+	indexed     = flag.Bool("indexed", false, "find children by their owner, and create them with generateName")
 )
+
+const ownerIndex = "owner"
 
 type reconciler struct {
 	client.Client
@@ -34,8 +36,8 @@ func (r reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.R
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 
-	err := r.Get(ctx, request.NamespacedName, &corev1.ConfigMap{})
-	if apierrors.IsNotFound(err) {
+	exists, err := r.hasChild(ctx, &website)
+	if err == nil && !exists {
 		err = r.createChild(ctx, &website)
 	}
 	if err != nil {
@@ -55,10 +57,31 @@ func (r reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.R
 	return ctrl.Result{}, r.Status().Update(ctx, &website)
 }
 
+func (r reconciler) hasChild(ctx context.Context, website *Website) (bool, error) {
+	if *indexed {
+		var children corev1.ConfigMapList
+		owner := client.MatchingFields{ownerIndex: string(website.UID)}
+		err := r.List(ctx, &children, client.InNamespace(website.Namespace), owner)
+		return len(children.Items) > 0, err
+	}
+	err := r.Get(ctx, client.ObjectKeyFromObject(website), &corev1.ConfigMap{})
+	return err == nil, client.IgnoreNotFound(err)
+}
+
+func controllerUIDs(object client.Object) []string {
+	if owner := metav1.GetControllerOf(object); owner != nil {
+		return []string{string(owner.UID)}
+	}
+	return nil
+}
+
 func (r reconciler) createChild(ctx context.Context, website *Website) error {
 	child := &corev1.ConfigMap{
 		ObjectMeta: metav1.ObjectMeta{Name: website.Name, Namespace: website.Namespace},
 		Data:       map[string]string{"image": website.Spec.Image},
+	}
+	if *indexed {
+		child.Name, child.GenerateName = "", website.Name+"-"
 	}
 	if err := ctrl.SetControllerReference(website, child, r.Scheme()); err != nil {
 		return err
@@ -84,6 +107,12 @@ func run() error {
 	})
 	if err != nil {
 		return err
+	}
+	if *indexed {
+		err = manager.GetFieldIndexer().IndexField(context.Background(), &corev1.ConfigMap{}, ownerIndex, controllerUIDs)
+		if err != nil {
+			return err
+		}
 	}
 	err = ctrl.NewControllerManagedBy(manager).
 		For(&Website{}).
