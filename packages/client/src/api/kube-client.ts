@@ -216,9 +216,10 @@ export class KubeClient implements KubeSender {
 
   /** The API server as the session's events name it: its origin and path prefix, or its configured id. */
   get server(): string {
+    if (this.#server !== undefined) return this.#server
     const { baseURL } = this.#transport.link
     const known = knownServersOf(this.session, this.session.options.servers)
-    this.#server ??= parseAmong(known, 'GET', `${baseURL}/api/v1/pods`)?.server ?? baseURL
+    this.#server = parseAmong(known, 'GET', `${baseURL}/api/v1/pods`)?.server ?? baseURL
     return this.#server
   }
 

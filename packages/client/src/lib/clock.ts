@@ -76,10 +76,9 @@ function isRealImmediate(schedule: Scheduler | undefined): boolean {
 /** Calls `callback` in a later task of the event loop, even under fake timers. */
 export function nextTask(callback: () => void): void {
   // Jest's jsdom environment hides both setImmediate and MessageChannel.
-  const immediate = [(globalThis as Timers).setImmediate, nodeModule<Timers>('node:timers')?.setImmediate].find(
-    isRealImmediate,
-  )
-  if (immediate) return void immediate(callback)
+  let immediate = (globalThis as Timers).setImmediate
+  if (!isRealImmediate(immediate)) immediate = nodeModule<Timers>('node:timers')?.setImmediate
+  if (immediate && isRealImmediate(immediate)) return void immediate(callback)
   if (typeof MessageChannel !== 'function') return void setTimeout(callback)
   const { port1, port2 } = new MessageChannel()
   port1.addEventListener('message', () => {

@@ -62,12 +62,14 @@ export function validateOptions<T extends object>(owner: string, options: T | un
   if (options && typeof options !== 'object') {
     throw new TypeError(`${owner}: options must be an object, got ${describeValue(options)}`)
   }
-  const given = Object.entries(options ?? {}).filter(([, value]) => value !== undefined)
-  for (const [name, value] of given) {
+  const given: Record<string, unknown> = {}
+  for (const [name, value] of Object.entries(options ?? {})) {
+    if (value === undefined) continue
     checkOptionName(owner, name, rules)
     checkOption(owner, name, value, rules[name as keyof T])
+    given[name] = value
   }
-  return Object.fromEntries(given) as T
+  return given as T
 }
 
 /** Throws a TypeError unless a result of `validateOptions` has each of `names`. */

@@ -209,8 +209,12 @@ export function resolveSettings(options: SessionOptions | undefined): Settings {
 /** Validates a request's options and applies them to its session's settings. */
 export function overrideSettings(settings: Settings, options: RequestOptions | undefined): Settings {
   if (!options) return settings
-  const { retryBudget = settings.retryBudget, ...others } = checkRequestOptions(options)
-  return { ...settings, ...others, retryBudget: toBudget(retryBudget) }
+  const { retryBudget, ...others } = checkRequestOptions(options)
+  return {
+    ...settings,
+    ...others,
+    retryBudget: retryBudget === undefined ? settings.retryBudget : toBudget(retryBudget),
+  }
 }
 
 function serverIds(servers: NonNullable<SessionOptions['servers']>): Map<string, string> {

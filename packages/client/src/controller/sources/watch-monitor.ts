@@ -1,5 +1,6 @@
 import { type Informer, internalsOf } from '../../cache/informer.ts'
 import { waitUnless } from '../../cache/watch/waiters.ts'
+import type { WatchStatus } from '../../cache/watch/watch-status.ts'
 import { messageOf } from '../../lib/platform.ts'
 
 /** A watch that is down for less than this is reconnecting, as after a restart of the API server. */
@@ -16,6 +17,7 @@ interface WatchMonitorOptions {
 export class WatchMonitor {
   readonly informer: Informer
   readonly #options: WatchMonitorOptions
+  readonly #status: WatchStatus
   /** Called whenever the informer's state may have changed. */
   readonly #checks = new Set<() => void>()
   /** The informer forgets its error after a list, even if the watch is then refused again. */
@@ -26,15 +28,15 @@ export class WatchMonitor {
   constructor(informer: Informer, options: WatchMonitorOptions) {
     this.informer = informer
     this.#options = options
+    this.#status = internalsOf(informer).connection
     this.#lastError = informer.lastError
     internalsOf(informer).observers.add(this.#onChange)
-    internalsOf(informer).connection.expectations.add(options.isExpected)
+    this.#status.expectations.add(options.isExpected)
   }
 
   /** The error of a watch that the server refuses, that has never opened, or that has been down for a while. */
   get failure(): unknown {
-    const { connection } = internalsOf(this.informer)
-    return connection.isRefused || connection.isDownFor(FAILING_AFTER_MS) ? this.#lastError : undefined
+    return this.#status.isRefused || this.#status.isDownFor(FAILING_AFTER_MS) ? this.#lastError : undefined
   }
 
   /** Runs `wait`, but resolves as soon as `canSkip` holds or the monitor is disposed. */
@@ -49,7 +51,7 @@ export class WatchMonitor {
   dispose(): void {
     this.#isDisposed = true
     internalsOf(this.informer).observers.delete(this.#onChange)
-    internalsOf(this.informer).connection.expectations.delete(this.#options.isExpected)
+    this.#status.expectations.delete(this.#options.isExpected)
     for (const check of this.#checks) check()
   }
 
