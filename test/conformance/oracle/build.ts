@@ -9,7 +9,6 @@ const PACKAGES = {
   lagproxy: 'lagproxy',
   facts: 'facts',
   bench: 'bench',
-  cachebench: 'cachebench',
   informerbench: 'informerbench',
   'kube-controller-manager': 'controllers',
   'kube-scheduler': 'scheduler',
