@@ -7,13 +7,12 @@ import { join } from 'node:path'
 import { after, before, test } from 'node:test'
 import { promisify } from 'node:util'
 import { serve } from '@freshread/mock-server/http'
-import images from './images.ts'
 
 const WAIT = '--wait --timeout=60s'
 
 const served = await serve({
-  tls: true,
-  cluster: { images: { ...images, 'nginx:missing': { pullError: 'not found' } } },
+  preset: 'kind',
+  cluster: { images: { 'nginx:missing': { pullError: 'not found' } } },
 })
 const kube = served.server
 const cwd = mkdtempSync(join(tmpdir(), 'freshread-helm-'))

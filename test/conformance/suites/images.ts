@@ -1,4 +1,4 @@
-// Stand-ins for the programs that public test suites run in their pods; see README.md.
+// The programs and files that some public test suites need beyond `--preset kind`; see README.md.
 import type { ContainerFunction, Images } from '@freshread/mock-server'
 
 /** `nc -l -p PORT`, which sends its input to every client. */
