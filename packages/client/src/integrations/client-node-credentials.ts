@@ -48,7 +48,7 @@ export class ClientNodeCredentials implements CredentialSource {
     const config = Object.create(this.#configForServer(), {
       getCurrentUser: { value: () => ({ name: '' }) },
     }) as KubeConfig
-    const { network } = await this.#read(config)
+    const { network } = await readCredentials(withoutIncompleteFiles(config, this.#pemFiles), this.#profile)
     // A custom authenticator may apply to any user.
     return { headers: {}, network: { ...network, tls: withoutCertificate(network.tls) } }
   }

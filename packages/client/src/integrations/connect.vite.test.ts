@@ -1,3 +1,4 @@
+import { generateKeyPairSync } from 'node:crypto'
 import { once } from 'node:events'
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import type { RequestOptions } from 'node:https'
@@ -184,6 +185,13 @@ describe.each(clientNodeVersions)('over TLS with client-node %s', (_, k8s) => {
     const kube = makeKubeClient(configFor(login(alice.cert, alice.key)))
     await whoAmI(kube)
     login(bob.cert, alice.key)
+    expect(await whoAmI(kube)).toEqual({ client: 'alice' })
+  })
+
+  it('keeps its certificate while the key has already changed to another type', async () => {
+    const kube = makeKubeClient(configFor(certificateUser(alice)))
+    await whoAmI(kube)
+    write('tls.key', generateKeyPairSync('ed25519').privateKey.export({ type: 'pkcs8', format: 'pem' }))
     expect(await whoAmI(kube)).toEqual({ client: 'alice' })
   })
 

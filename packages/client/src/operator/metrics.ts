@@ -1,5 +1,4 @@
 // The names, labels and buckets are controller-runtime's, so that its dashboards and alerts work.
-import { URL } from 'node:url'
 import { Counter, Gauge, Histogram, Registry, collectDefaultMetrics, exponentialBuckets } from 'prom-client'
 import type { KubeClient } from '../api/kube-client.ts'
 import { addressOfCollection } from '../api/resource/observe-listing.ts'
@@ -210,7 +209,7 @@ export class OperatorMetrics {
   }
 
   readonly #onResponse = ({ status, method, url }: ResponseEvent): void => {
-    const host = URL.parse(url)?.host ?? ''
+    const host = URL.canParse(url) ? new URL(url).host : ''
     this.#requests.inc({ code: status ? String(status) : '<error>', method, host })
   }
 

@@ -1,3 +1,4 @@
+import { X509Certificate, createPrivateKey } from 'node:crypto'
 import { type ConnectionOptions, createSecureContext } from 'node:tls'
 import { isDeepStrictEqual } from 'node:util'
 import { hasCertificate } from '../http/client-certificate.ts'
@@ -67,7 +68,10 @@ export class PemFiles {
 function isUsable(tls: ConnectionOptions): boolean {
   try {
     createSecureContext(tls)
-    return true
+    const { cert, key, passphrase } = tls
+    // OpenSSL compares the two only if the keys have the same type, and otherwise sends no certificate.
+    if (Array.isArray(cert) || !cert || !Buffer.isBuffer(key)) return true
+    return new X509Certificate(cert).checkPrivateKey(createPrivateKey({ key, passphrase }))
   } catch {
     return false
   }
