@@ -4,6 +4,7 @@ import { text } from 'node:stream/consumers'
 import { CoreV1Api, KubeConfig } from '@kubernetes/client-node'
 import { chromium } from '@playwright/test'
 import axios from 'axios'
+import { setupServer } from 'msw/node'
 import pRetry from 'p-retry'
 import { request as undiciRequest } from 'undici'
 import { describe, expect, it, onTestFinished } from 'vitest'
@@ -11,7 +12,7 @@ import { findBrowser } from '../../../../scripts/browser/index.ts'
 import { explore } from '../explore/explore.ts'
 import { createKubeServer, type KubeServer } from '../server/kube-server.ts'
 import { serve } from './http.ts'
-import { setupKubeServer } from './msw.ts'
+import { kubeHandlers, setupKubeServer } from './msw.ts'
 
 const PATH = '/api/v1/namespaces/default/configmaps'
 const configMap = { metadata: { name: 'a' } }
@@ -44,6 +45,14 @@ async function onPort(options = {}) {
 async function underMsw() {
   const server = await setupKubeServer()
   onTestFinished(() => server.close())
+  return { server, url: 'https://cluster.test' }
+}
+
+async function underOwnMsw() {
+  const server = inProcess()
+  const network = setupServer(...kubeHandlers(server))
+  network.listen()
+  onTestFinished(() => network.close())
   return { server, url: 'https://cluster.test' }
 }
 
@@ -91,6 +100,17 @@ describe.each([
     await expect(server.fetch(path, { method })).rejects.toThrow('breaks')
     expect((await server.control.state()).watches).toBe(0)
   })
+})
+
+it.each([
+  ['on a port', onPort],
+  ['under MSW', underMsw],
+  ["under the user's own MSW", underOwnMsw],
+])('axios and fetch report the code of a closed connection %s', async (_, start) => {
+  const { server, url } = await start()
+  server.control.schedule('1 lost, 2 unanswered')
+  await expect(CLIENTS['axios']!(url)).rejects.toMatchObject({ code: 'ECONNRESET' })
+  await expect(CLIENTS['fetch']!(url)).rejects.toMatchObject({ cause: { code: 'UND_ERR_SOCKET' } })
 })
 
 it('sends no byte on a port', async () => {

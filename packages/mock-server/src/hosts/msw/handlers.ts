@@ -1,7 +1,7 @@
 import type { RequestHandler } from 'msw'
 // Named imports would fail to link with msw 1, before kubeHandlers can report the version.
 import * as msw from 'msw'
-import { isConnectionLost } from '../../control/lost-response.ts'
+import { isConnectionLost, LOST_RESPONSE } from '../../control/lost-response.ts'
 import { printWarning } from '../../lib/terminal.ts'
 import type { KubeServer } from '../../server/kube-server.ts'
 import { checkHostOptions, checkServer } from '../check-server.ts'
@@ -99,6 +99,7 @@ async function answer(server: KubeServer, request: Request, url: URL, path: stri
     Response: MswResponse,
     unreadBytes: connection?.unreadBytes,
   }
+  const asNetworkError = (error: unknown): Response => breakConnection(request, error)
   if (!isUpgrade) return fetchThrough(server, request, host).catch(asNetworkError)
   if (connection !== undefined) return fetchThrough(upgrading(server, connection), request, host).catch(asNetworkError)
   const message = 'kubeHandlers() serves only the global WebSocket class. For other clients use setupKubeServer().'
@@ -106,10 +107,19 @@ async function answer(server: KubeServer, request: Request, url: URL, path: stri
   return new Response(message, { status: 501 })
 }
 
-/** MSW would turn a rejection into status 500. */
-function asNetworkError(error: unknown): Response {
-  if (isConnectionLost(error)) return msw.HttpResponse.error()
-  throw error
+/**
+ * MSW would turn a rejection into status 500. `HttpResponse.error()` sends no status, but its error has no code such as
+ * `ECONNRESET`, which clients need in order to retry. Where MSW intercepts sockets, a body that fails at once closes the
+ * socket before the status is written, as on a real connection.
+ */
+function breakConnection(request: Request, error: unknown): Response {
+  if (!isConnectionLost(error)) throw error
+  // msw 3 intercepts sockets in Node. A simulated DOM's XMLHttpRequest bypasses them.
+  const isOverSocket = connections.has(request) || ('isPassthroughResponse' in msw && !('XMLHttpRequest' in globalThis))
+  if (!isOverSocket || request.method === 'HEAD') return msw.HttpResponse.error()
+  return new msw.HttpResponse(new ReadableStream({ pull: (body) => body.error(error) }), {
+    status: LOST_RESPONSE.status,
+  })
 }
 
 /** MSW makes another one of any other. */
