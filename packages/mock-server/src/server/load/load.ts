@@ -125,7 +125,9 @@ class Loader {
   async #repairSecret(object: KubeObject, file: string | undefined): Promise<KubeObject> {
     if (this.#options.strict === true) return object
     const { namespace = '', name } = object.metadata
-    const stored = name ? await this.#target.verbs.lookup('', 'secrets', namespace, name) : undefined
+    // Decoding reports a name of the wrong type.
+    const stored =
+      name && typeof name === 'string' ? await this.#target.verbs.lookup('', 'secrets', namespace, name) : undefined
     const { secret, warnings } = repairSecret(object, stored)
     this.#report(describeObject(object, file), warnings)
     return secret

@@ -40,10 +40,13 @@ describe.each([
     ['REDACTED'],
     'LS0tLS1CRUdJTi...',
     'not base64!',
+    `${'LS0tLS1CRUdJTi'.repeat(4)}...<truncated>`,
+    `REDACTED-sha256:${'ab'.repeat(32)}`,
+    '-----BEGIN PRIVATE KEY-----\nREDACTED\n-----END PRIVATE KEY-----',
     'ENC[AES256_GCM,data:a]',
   ]
 
-  it.each([undefined, null, {}, '', 'REDACTED', ...values.map(each)])(
+  it.each([undefined, null, {}, '', 'REDACTED', 'removed for security', ...values.map(each)])(
     'with the data %j gets placeholders',
     async (data) => {
       const { load, warnings } = start()
@@ -58,7 +61,8 @@ describe.each([
   it.each(['', null, 'REDACTED', btoa('REDACTED'), '++++++++'])('with the values %j loads', async (value) => {
     const { load, warnings } = start()
     expect(Object.keys((await load(secret(type, { data: each(value) }))) as object).sort()).toEqual(keys.toSorted())
-    expect(warnings).toHaveLength(keys.length)
+    // A user name or password may be empty.
+    expect(warnings).toHaveLength(type.endsWith('basic-auth') && !value ? 0 : keys.length)
   })
 })
 
@@ -76,6 +80,20 @@ it('does not change a valid Secret that looks redacted, and accepts it under str
   expect(await load(secret(TLS, { data }))).toEqual(data)
   expect(warnings[0]).toBe('load Secret default/s: data[tls.crt] looks redacted')
   expect(await load(secret(TLS, { data }), true)).toEqual(data)
+})
+
+it.each([
+  [{ stringData: { password: null } }, { password: '' }],
+  [{ data: { removed: undefined, kept: 'YQ==' } }, { kept: 'YQ==' }],
+  [{ stringData: { page: '<html>', text: 'Loading...' } }, { page: btoa('<html>'), text: btoa('Loading...') }],
+])('loads the valid %j without a change or a warning', async (fields, data) => {
+  const { load, warnings } = start()
+  expect(await load(secret('Opaque', fields))).toEqual(data)
+  expect(warnings).toEqual([])
+})
+
+it('leaves a name of the wrong type to decoding', async () => {
+  await expect(start().load(secret(TLS, {}, { name: 5 }))).rejects.toThrow('cannot unmarshal number')
 })
 
 it('counts stringData as data', async () => {

@@ -24,9 +24,11 @@ const DOCKER_CONFIGS: ReadonlyMap<string, string> = new Map([
 /** Whole values that stand for removed data. */
 const MARKERS: readonly RegExp[] = [
   /^[\W_]*(?:redacted|removed|omitted|hidden|masked|censored|scrubbed|snip)[\W_]*$/i,
-  /^(?:[*#+x•-]{3,}|<[^<>\n]*>|ENC\[.*\])$/i,
-  /^[\w+/=]*(?:\.{3}|…|\*{3,})[\w+/=]*$/,
+  /^(?:[*#+x•-]{3,}|ENC\[.*\])$/i,
 ]
+
+/** Signs of redaction within a value. They count only if the value is invalid. */
+const TRACES = /\b(?:redacted|removed|omitted|censored|truncated)\b|\.{3}|…|\*{3}|^<.*>$/i
 
 /** Text of this length is more likely a wrongly encoded credential than a note that one was removed. */
 const CREDENTIAL_LENGTH = 40
@@ -49,19 +51,18 @@ export function repairSecret(given: KubeObject, stored: KubeObject | undefined):
   const stringData = entriesOf(given['stringData'])
   if (data === undefined || stringData === undefined) return { secret: given, warnings: [] }
   const required = requiredKeys(given, [...data.keys(), ...stringData.keys()])
-  const isWhollyMarked = isMarker(given['data']) || isMarker(given['stringData'])
+  const isWhollyMarked = hasTrace(given['data']) || hasTrace(given['stringData'])
   const storedData = entriesOf(stored?.['data'])
   const warnings = isWhollyMarked && required.length === 0 ? ['its data is redacted, so it was loaded without any'] : []
   for (const key of new Set([...required, ...data.keys(), ...stringData.keys()])) {
     const plain = stringData.get(key)
     const value = plain ?? data.get(key)
-    const text = typeof plain === 'string' ? plain : decoded(data.get(key))
+    const text = typeof plain === 'string' ? plain : decoded(plain === null ? null : data.get(key))
     const isRequired = required.includes(key)
-    const isExpected = REQUIRED_KEYS.get(given['type'])?.includes(key) === true
-    const isMarked = isWhollyMarked || isMarker(value) || isMarker(text)
     if (isAccepted(key, text, isRequired)) {
-      if (isDump && (isMarked || (isExpected && text === ''))) warnings.push(`data[${key}] looks redacted`)
-    } else if (isMarked || (isDump && !mayBeCredential(value, text))) {
+      const isMarked = isMarker(value) || isMarker(text) || (isRequired && text === '')
+      if (isDump && isMarked) warnings.push(`data[${key}] looks redacted`)
+    } else if (isWhollyMarked || hasTrace(value) || hasTrace(text) || (isDump && !mayBeCredential(value, text))) {
       const kept = storedData?.get(key)
       stringData.delete(key)
       data.set(key, kept ?? btoa(DOCKER_CONFIGS.get(key) ?? 'placeholder'))
@@ -88,14 +89,23 @@ function requiredKeys({ type }: KubeObject, present: readonly string[]): readonl
 
 /** Undefined for a value that is neither a map nor the redaction of one. Decoding reports it. */
 function entriesOf(map: unknown): Map<string, unknown> | undefined {
-  if (isJsonObject(map)) return new Map(Object.entries(map as JsonObject))
-  return map == null || map === '' || isMarker(map) ? new Map() : undefined
+  if (isJsonObject(map)) return new Map(Object.entries(map as JsonObject).filter(([, value]) => value !== undefined))
+  const isEmpty = map == null || map === '' || (Array.isArray(map) && map.length === 0)
+  return isEmpty || hasTrace(map) ? new Map() : undefined
 }
 
 function isMarker(value: unknown): boolean {
+  return MARKERS.some((marker) => marker.test(textOf(value)))
+}
+
+function hasTrace(value: unknown): boolean {
+  return isMarker(value) || TRACES.test(textOf(value))
+}
+
+function textOf(value: unknown): string {
   // YAML reads an unquoted [REDACTED] as a list.
   const text: unknown = Array.isArray(value) && value.length === 1 ? value[0] : value
-  return typeof text === 'string' && MARKERS.some((marker) => marker.test(text.trim()))
+  return typeof text === 'string' ? text.trim() : ''
 }
 
 /** Undefined if the value is absent or not base64. */
