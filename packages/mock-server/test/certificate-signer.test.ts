@@ -2,7 +2,7 @@ import 'reflect-metadata'
 import { X509Certificate } from 'node:crypto'
 import { FakeClock } from '@freshread/core/testing'
 import * as x509 from '@peculiar/x509'
-import { describe, expect, it, onTestFinished } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { expectWarning } from '../../../test/setup/warnings.ts'
 import { makeAdminCertificate } from '../src/hosts/node/certificate.ts'
 import { createKubeServer } from '../src/index.ts'
@@ -66,6 +66,27 @@ describe('an approved CertificateSigningRequest', () => {
     expect(await whoAmI(port, (await submit(port.server, { algorithm })).credentials)).toMatchObject(JANE)
   })
 
+  it('authenticates without the usage digital signature, as on a real server', async () => {
+    const port = await served({ preset: 'kind' })
+    const { credentials } = await submit(port.server, { spec: { usages: ['client auth', 'key encipherment'] } })
+    expect(await whoAmI(port, credentials)).toMatchObject(JANE)
+  })
+
+  it('causes a warning if a dump has redacted its request', async () => {
+    expectWarning(/CertificateSigningRequest r gets no certificate, because its spec.request is not/)
+    const server = cluster()
+    const dumped = {
+      apiVersion: 'certificates.k8s.io/v1',
+      kind: 'CertificateSigningRequest',
+      metadata: { name: 'r', uid: 'u', resourceVersion: '1', creationTimestamp: '2024-01-01T00:00:00Z' },
+      spec: { request: 'REDACTED', signerName: 'kubernetes.io/kube-apiserver-client', usages: ['client auth'] },
+      status: { conditions: [{ type: 'Approved', status: 'True' }] },
+    }
+    await server.load(dumped, { onWarning: () => {} })
+    await server.cluster.settled()
+    expect((await server.dump('certificatesigningrequests'))[0].status).not.toHaveProperty('certificate')
+  })
+
   it('gives its user no permissions, and is issued after a reset too', async () => {
     const port = await served({ preset: 'kind' })
     await port.server.reset()
@@ -118,6 +139,12 @@ describe('an approved CertificateSigningRequest', () => {
 
 it.each(['Denied', ''])('issues nothing for the decision "%s"', async (decision) => {
   expect((await submit(cluster(), { decision })).status.certificate).toBeUndefined()
+})
+
+it('loads without Node, because a bundler may evaluate the module in a browser', async () => {
+  using getBuiltinModule = vi.spyOn(process, 'getBuiltinModule')
+  await import(`${new URL('../src/lib/certificate-authority.ts', import.meta.url)}?again`)
+  expect(getBuiltinModule).not.toHaveBeenCalled()
 })
 
 it('ignores a foreign client certificate on a port without a client CA', async () => {

@@ -82,6 +82,14 @@ describe("preset: 'kind'", () => {
     expect(await (await server.fetch('/api/v1/namespaces/default/pods/web/proxy/')).text()).toBe('mine')
   })
 
+  it('suggests a function that serves the port if nginx has its own configuration', async () => {
+    expectWarning(/custom configuration.*register "nginx": \(\{ serve \}\) => serve\(80.*replaces the stand-in/)
+    const { server } = kind()
+    await server.load(pod('web', { containers: [{ name: 'main', image: 'nginx', args: ['nginx', '-c', '/my.conf'] }] }))
+    await server.cluster.settled()
+    expect((await server.fetch('/api/v1/namespaces/default/pods/web/proxy/')).ok).toBe(false)
+  })
+
   it('names further nodes as kind does, and keeps workloads off the control plane', async () => {
     const { server, get } = kind({ cluster: { nodes: 3 } })
     const { items } = await get('/api/v1/nodes')
@@ -96,9 +104,9 @@ describe("preset: 'kind'", () => {
     expect((await kind({ cluster }).get(COREDNS)).status.readyReplicas).toBe(2)
   })
 
-  it('gives kube-dns an address of another Service range', async () => {
-    const { get } = kind({ serviceClusterIPRange: '172.30.0.0/29' })
-    expect((await get(KUBE_DNS)).spec.clusterIP).toMatch(/^172\.30\.0\.\d$/)
+  it.each(['172.30.0.', '10.96.0.'])('gives kube-dns an address in the Service range %s0/29', async (prefix) => {
+    const { get } = kind({ serviceClusterIPRange: `${prefix}0/29` })
+    expect((await get(KUBE_DNS)).spec.clusterIP.slice(0, -1)).toBe(prefix)
   })
 
   it('keeps RBAC and its admin without the cluster', async () => {
@@ -143,6 +151,7 @@ describe("serve({ preset: 'kind' })", () => {
     const port = await served(options())
     const config = parseYAML(port.kubeconfig).value
     expect(config['current-context']).toBe('kind-kind')
+    expect(config.contexts[0].context).toEqual({ cluster: 'kind-kind', user: 'kind-kind' })
     const { 'client-certificate-data': cert, 'client-key-data': key } = config.users[0].user
     const credentials = { cert: atob(cert), key: atob(key) }
     expect(await whoAmI(port, credentials)).toMatchObject({
@@ -159,8 +168,11 @@ describe("serve({ preset: 'kind' })", () => {
     expect((await port.server.fetch('/api/v1/pods')).status).toBe(200)
   })
 
-  it('needs no credentials without TLS, where kubectl sends none', async () => {
-    const { url } = await served({ preset: 'kind', tls: false })
+  it.each([
+    ['a new server', () => ({ preset: 'kind' })],
+    ['an existing server', () => ({ server: kind().server })],
+  ])('needs no credentials for %s without TLS, where kubectl sends none', async (_, options) => {
+    const { url } = await served({ ...options(), tls: false })
     expect((await fetch(`${url}/api/v1/pods`)).status).toBe(200)
     expect((await fetch(`${url}/api/v1/pods`, { headers: { authorization: 'Bearer wrong' } })).status).toBe(401)
   })

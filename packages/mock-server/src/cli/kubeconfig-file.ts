@@ -46,16 +46,31 @@ async function readEdited(file: string): Promise<Fields | undefined> {
   )
 }
 
+/** FreshRead's cluster and user share a name, which depends on the preset. Contexts follow a change of that name. */
 function merge(edited: Fields, fresh: Fields): string {
-  const users = [...listAt(fresh, 'users'), ...listAt(edited, 'users').filter((user) => !isOurs(user))]
-  const contexts = [...listAt(edited, 'contexts')]
+  const name = fresh['current-context']
+  const replaced = new Set([name, ...listAt(edited, 'clusters').map((cluster) => cluster['name'])])
+  const users = [...listAt(fresh, 'users'), ...listAt(edited, 'users').filter((user) => !replaced.has(user?.['name']))]
+  const contexts = listAt(edited, 'contexts')
+  for (const { context } of contexts.filter(Boolean)) {
+    const references = Object(context) as Fields
+    for (const field of ['cluster', 'user']) if (replaced.has(references[field])) references[field] = name
+  }
   const hasContext = (wanted: unknown): boolean => contexts.some((context) => context?.['name'] === wanted)
-  if (!hasContext(fresh['current-context'])) contexts.push(...listAt(fresh, 'contexts'))
-  const current = (hasContext(edited['current-context']) ? edited : fresh)['current-context']
-  return toYAML({ ...edited, clusters: fresh['clusters'], users, contexts, 'current-context': current })
+  return toYAML({
+    ...edited,
+    clusters: fresh['clusters'],
+    users,
+    contexts: hasContext(name) ? contexts : [...contexts, ...listAt(fresh, 'contexts')],
+    'current-context': hasContext(edited['current-context']) ? edited['current-context'] : name,
+  })
 }
 
-const isOurs = (entry: Fields | null): boolean => entry?.['name'] === NAME
+/** With a preset, the cluster has another name, and an extension identifies it. */
+function isOurs(cluster: Fields | null): boolean {
+  const extensions = listAt(Object(cluster?.['cluster']) as Fields, 'extensions')
+  return [cluster, ...extensions].some((entry) => entry?.['name'] === NAME)
+}
 
 function parse(text: string): Fields {
   try {

@@ -202,7 +202,21 @@ describe('files for clients', () => {
     await writeKubeconfig(file, fresh)
     const config = new KubeConfig()
     config.loadFromFile(file)
-    expect(config.contexts.map(({ name }) => name)).toEqual(['freshread', 'kind-kind'])
+    const references = { cluster: 'kind-kind', user: 'kind-kind' }
+    expect(config).toMatchObject({
+      contexts: [
+        { name: 'freshread', ...references },
+        { name: 'kind-kind', ...references },
+      ],
+      users: [{ name: 'kind-kind', token: 'new' }],
+    })
+  })
+
+  it("a real kind cluster's kubeconfig is not overwritten", async () => {
+    const file = join(folder, 'real-kind')
+    await writeFile(file, 'clusters:\n- name: kind-kind\n  cluster: { server: "https://old.test" }\n')
+    const fresh = kubeconfigFor({ url: 'https://new.test', token: 'new', preset: 'kind' })
+    await expect(writeKubeconfig(file, fresh)).rejects.toThrow('refusing to overwrite')
   })
 
   it('the first run reports its service account files, and a second does not get the in-cluster address', async () => {

@@ -43,7 +43,10 @@ export interface ServerFlags extends AccessFlags, ClusterFlags, EtcdFlags, LoadF
 export function addServerFlags(command: Command, defaultPort: number): Command {
   addLoadFlags(command)
     .addOption(
-      new Option('--preset <name>', 'Imitate a kind cluster: --cluster, RBAC, TLS, CoreDNS and an nginx image')
+      new Option(
+        '--preset <name>',
+        'Imitate a kind cluster: --cluster, RBAC, TLS, CoreDNS and nginx; other flags override it',
+      )
         .choices(['kind'])
         .implies({ authorizationMode: 'RBAC' }),
     )

@@ -32,8 +32,8 @@ export function certificateSigner(context: ClusterContext, signer: SignerSource)
     if (!authority) return warnings.once([spec.signerName], notSigned(request))
     const message = usageError(spec.usages ?? [])
     if (message === undefined) {
-      const [block] = pemBlocks(decodeBase64(spec.request))
-      const pem = authority.signRequest(block!.bytes, policyOf(request))
+      const pem = sign(authority, request)
+      if (pem === undefined) return warnings.once([request.metadata.uid], unreadable(request))
       await api.status.update({ ...request, status: { ...status, certificate: btoa(pem) } })
       return
     }
@@ -46,6 +46,20 @@ export function certificateSigner(context: ClusterContext, signer: SignerSource)
 function awaitsCertificate({ status: { certificate, conditions = [] } }: CertificateSigningRequest): boolean {
   const types = new Set(conditions.map(({ type }) => type))
   return !certificate && types.has('Approved') && !types.has('Denied') && !types.has('Failed')
+}
+
+/** Returns `undefined` for a request that cannot be parsed. Only a loaded dump can have one. */
+function sign(authority: CertificateAuthority, request: CertificateSigningRequest): string | undefined {
+  try {
+    const [block] = pemBlocks(decodeBase64(request.spec.request))
+    return block && authority.signRequest(block.bytes, policyOf(request))
+  } catch {
+    return undefined
+  }
+}
+
+function unreadable({ metadata }: CertificateSigningRequest): string {
+  return `CertificateSigningRequest ${metadata.name} gets no certificate, because its spec.request is not a readable PEM request`
 }
 
 function usageError(usages: readonly string[]): string | undefined {

@@ -97,7 +97,8 @@ export interface ClusterDelays {
  *
  * An approved CertificateSigningRequest for the signer `kubernetes.io/kube-apiserver-client` gets a certificate, valid
  * for at most a year of real time. It authenticates on the server's own port, if that has TLS. The request's signature
- * is not verified. Any other signer, and any request in a browser, causes a warning instead.
+ * is not verified, and the signer's CA is not the one in the kubeconfig or `kube-root-ca.crt`. Any other signer, and any
+ * request in a browser, causes a warning instead.
  *
  * #### Scheduling
  *

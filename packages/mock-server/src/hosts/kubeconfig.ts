@@ -10,19 +10,20 @@ export interface ClusterAccess {
   readonly client?: { readonly cert: string; readonly key: string } | undefined
   /** The context's default namespace. */
   readonly namespace?: string | undefined
-  /** With `'kind'`, the context has the name that kind gives it. */
+  /** With `'kind'`, the cluster, user and context have the name that kind gives them. */
   readonly preset?: 'kind' | undefined
 }
 
 /** Returns a kubeconfig for a server. */
 export function kubeconfigFor({ url, ca, token, client, namespace, preset }: ClusterAccess): string {
-  const name = 'freshread'
-  const contextName = preset === 'kind' ? 'kind-kind' : name
+  const name = preset === 'kind' ? 'kind-kind' : 'freshread'
   const cluster = {
     server: url,
     ...(ca !== undefined && { 'certificate-authority-data': btoa(ca) }),
     // client-node refuses plain HTTP without this.
     ...(url.startsWith('http:') && { 'insecure-skip-tls-verify': true }),
+    // Distinguishes it from a real kind cluster. Unlike a comment, an extension survives kubectl's edits.
+    ...(preset && { extensions: [{ name: 'freshread', extension: { preset } }] }),
   }
   const user = client
     ? { 'client-certificate-data': btoa(client.cert), 'client-key-data': btoa(client.key) }
@@ -30,11 +31,9 @@ export function kubeconfigFor({ url, ca, token, client, namespace, preset }: Clu
   return toYAML({
     apiVersion: 'v1',
     kind: 'Config',
-    'current-context': contextName,
+    'current-context': name,
     clusters: [{ name, cluster }],
     users: [{ name, user }],
-    contexts: [
-      { name: contextName, context: { cluster: name, user: name, ...(namespace !== undefined && { namespace }) } },
-    ],
+    contexts: [{ name, context: { cluster: name, user: name, ...(namespace !== undefined && { namespace }) } }],
   })
 }

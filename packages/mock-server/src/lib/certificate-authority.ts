@@ -1,13 +1,10 @@
-// Needs Node, so import it on demand.
+// Imports nothing from Node, because a bundler may evaluate this module in a browser.
 // Uses the ASN.1 packages directly. Copies of @peculiar/x509 share one registry, so ours would break an application's own.
 // asn1js is a dependency because it is their peer, which Yarn and --legacy-peer-deps do not install.
-import type { KeyObject } from 'node:crypto'
+import type * as Crypto from 'node:crypto'
 import { AsnConvert, OctetString } from '@peculiar/asn1-schema'
 import * as x509 from '@peculiar/asn1-x509'
 import { requestContents } from './go/x509.ts'
-
-const { X509Certificate, createHash, generateKeyPairSync, randomBytes, sign } = process.getBuiltinModule('node:crypto')
-const { isIP } = process.getBuiltinModule('node:net')
 
 const ECDSA_WITH_SHA256 = '1.2.840.10045.4.3.2'
 const NAME_ATTRIBUTES = { organization: '2.5.4.10', commonName: '2.5.4.3' }
@@ -32,6 +29,8 @@ export interface SigningPolicy {
   readonly keyUsages: readonly ('digitalSignature' | 'keyEncipherment')[]
 }
 
+type NodeCrypto = typeof Crypto
+type Host = { readonly iPAddress: string } | { readonly dNSName: string }
 type Usage = 'serverAuth' | 'clientAuth'
 type Validity = Pick<SigningPolicy, 'notBefore' | 'notAfter'>
 
@@ -40,18 +39,22 @@ interface Holder {
   readonly publicKey: x509.SubjectPublicKeyInfo
 }
 
-type Identity = Holder & { readonly privateKey: KeyObject }
+type Identity = Holder & { readonly privateKey: Crypto.KeyObject }
 
 /** A CA with a new key, valid for a year. */
 export class CertificateAuthority {
   /** In PEM format. */
   readonly certificate: string
+  readonly #crypto: NodeCrypto
   readonly #identity: Identity
   readonly #keyId: ArrayBuffer
 
-  constructor(name: string) {
-    const identity = (this.#identity = newIdentity({ commonName: `${name}@${Date.now()}` }))
-    this.#keyId = toArrayBuffer(createHash('sha1').update(new Uint8Array(identity.publicKey.subjectPublicKey)).digest())
+  constructor(name: string, crypto: NodeCrypto) {
+    this.#crypto = crypto
+    const identity = (this.#identity = newIdentity(crypto, { commonName: `${name}@${Date.now()}` }))
+    this.#keyId = toArrayBuffer(
+      crypto.createHash('sha1').update(new Uint8Array(identity.publicKey.subjectPublicKey)).digest(),
+    )
     this.certificate = this.#sign(identity, forAYear(), [
       extension(x509.id_ce_basicConstraints, new x509.BasicConstraints({ cA: true }), true),
       extension(x509.id_ce_keyUsage, new x509.KeyUsage(x509.KeyUsageFlags.keyCertSign), true),
@@ -60,11 +63,9 @@ export class CertificateAuthority {
   }
 
   /** Creates a key and a certificate, valid for a year. Returns the chain, leaf first, and the key as PEM. */
-  issue(subject: Subject, usage: Usage, hosts: Iterable<string>): { cert: string; key: string } {
-    const leaf = newIdentity(subject)
-    const altNames = [...new Set(hosts)].map(
-      (host) => new x509.GeneralName(isIP(host) ? { iPAddress: host } : { dNSName: host }),
-    )
+  issue(subject: Subject, usage: Usage, hosts: readonly Host[]): { cert: string; key: string } {
+    const leaf = newIdentity(this.#crypto, subject)
+    const altNames = hosts.map((host) => new x509.GeneralName(host))
     const cert = this.#sign(leaf, forAYear(), this.#leafExtensions(['digitalSignature'], usage, altNames))
     const key = leaf.privateKey.export({ type: 'pkcs8', format: 'pem' }).toString()
     return { cert: cert + this.certificate, key }
@@ -89,10 +90,11 @@ export class CertificateAuthority {
   }
 
   #leafExtensions(keyUsages: SigningPolicy['keyUsages'], usage: Usage, altNames: x509.GeneralName[]): x509.Extension[] {
-    const flags = keyUsages.reduce((all, name) => all | x509.KeyUsageFlags[name], 0)
+    // Unlike Go, OpenSSL rejects a client whose key usages lack digital signatures, so they are always included.
+    const flags = keyUsages.reduce((all, name) => all | x509.KeyUsageFlags[name], x509.KeyUsageFlags.digitalSignature)
     const keyIdentifier = new x509.KeyIdentifier(this.#keyId)
     return [
-      ...(flags === 0 ? [] : [extension(x509.id_ce_keyUsage, new x509.KeyUsage(flags), true)]),
+      ...(keyUsages.length > 0 ? [extension(x509.id_ce_keyUsage, new x509.KeyUsage(flags), true)] : []),
       extension(x509.id_ce_extKeyUsage, new x509.ExtendedKeyUsage([EXTENDED_USAGES[usage]])),
       ...(altNames.length > 0 ? [extension(x509.id_ce_subjectAltName, new x509.SubjectAlternativeName(altNames))] : []),
       extension(x509.id_ce_authorityKeyIdentifier, new x509.AuthorityKeyIdentifier({ keyIdentifier })),
@@ -100,6 +102,7 @@ export class CertificateAuthority {
   }
 
   #sign(holder: Holder, validity: Validity, extensions: x509.Extension[]): string {
+    const { X509Certificate, randomBytes, sign } = this.#crypto
     const signatureAlgorithm = new x509.AlgorithmIdentifier({ algorithm: ECDSA_WITH_SHA256 })
     const tbsCertificate = new x509.TBSCertificate({
       version: x509.Version.v3,
@@ -124,8 +127,8 @@ function forAYear(): Validity {
   return { notBefore: new Date(Date.now() - DAY_MS), notAfter: new Date(Date.now() + 365 * DAY_MS) }
 }
 
-function newIdentity(subject: Subject): Identity {
-  const { publicKey, privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' })
+function newIdentity(crypto: NodeCrypto, subject: Subject): Identity {
+  const { publicKey, privateKey } = crypto.generateKeyPairSync('ec', { namedCurve: 'P-256' })
   const attributes = (Object.entries(subject) as [keyof Subject, string][]).map(
     ([field, utf8String]) =>
       new x509.AttributeTypeAndValue({ type: NAME_ATTRIBUTES[field], value: new x509.AttributeValue({ utf8String }) }),

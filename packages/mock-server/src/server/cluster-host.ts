@@ -61,9 +61,10 @@ export class ClusterHost {
 
   /** The CA that signs CertificateSigningRequests, if there is a cluster and Node. It outlasts a reset, as ports do. */
   async signer(): Promise<CertificateAuthority | undefined> {
-    if (!this.enabled || globalThis.process?.getBuiltinModule === undefined) return undefined
+    const crypto = globalThis.process?.getBuiltinModule?.('node:crypto')
+    if (!this.enabled || crypto === undefined) return undefined
     return (this.#signer ??= import('../lib/certificate-authority.ts').then(
-      ({ CertificateAuthority }) => new CertificateAuthority('freshread-signer-ca'),
+      ({ CertificateAuthority }) => new CertificateAuthority('freshread-signer-ca', crypto),
     ))
   }
 

@@ -43,9 +43,9 @@ export interface KubeServerOptions {
    * - A stand-in for the image `nginx`, which serves `/usr/share/nginx/html` on port 80 and logs requests.
    * - RBAC, and the user `kubernetes-admin` in the group `kubeadm:cluster-admins`. An unknown token gets 401.
    *
-   * `serve()` then uses TLS, and its kubeconfig has that user's client certificate and the context `kind-kind`. A request
-   * to that port without credentials is anonymous. Without a port or without TLS, no client can present a certificate, so
-   * a request without credentials comes from `kubernetes-admin`.
+   * `serve()` then uses TLS, and its kubeconfig has that user's client certificate. As in kind, its cluster, user and
+   * context are named `kind-kind`. A request to that port without credentials is anonymous. Without a port or without TLS,
+   * no client can present a certificate, so a request without credentials comes from `kubernetes-admin`.
    *
    * kind's other system pods, such as etcd, kube-proxy and kindnet, are absent.
    */

@@ -14,7 +14,7 @@ export const KIND_SUBJECT: { readonly organization: string; readonly commonName:
 }
 
 /** The user that {@link KIND_SUBJECT} authenticates as. */
-export const KIND_ADMIN: UserInfo = {
+const KIND_ADMIN: UserInfo = {
   username: KIND_SUBJECT.commonName,
   groups: [CLUSTER_ADMINS, 'system:authenticated'],
 }
@@ -27,9 +27,9 @@ export function withPreset(options: KubeServerOptions): KubeServerOptions {
   return { ...options, cluster, authorize, tokens, serviceClusterIPRange, ...(user && { user }) }
 }
 
-/** A client in the same process cannot present the admin's certificate. */
-function userWithoutCredentials({ remoteAddress }: KubeRequest): UserInfo {
-  return remoteAddress === undefined ? KIND_ADMIN : ANONYMOUS
+/** Without TLS, a client cannot present the admin's certificate, and kubectl sends no token. */
+function userWithoutCredentials({ isTls }: KubeRequest): UserInfo {
+  return isTls ? ANONYMOUS : KIND_ADMIN
 }
 
 /** The binding that gives kind's user its permissions. */

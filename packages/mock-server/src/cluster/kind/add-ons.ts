@@ -21,9 +21,10 @@ export function kindAddOns(context: ClusterContext): void {
     for (const configMap of [rootCAConfigMap(context), COREDNS_CONFIG])
       await createUnlessExists(context.api('configmaps', 'kube-system'), configMap)
     await createUnlessExists(context.api('deployments', 'kube-system'), COREDNS_DEPLOYMENT)
-    const apiServer = await context.api('services', 'default').get('kubernetes').catch(ignoreStatus(404))
-    const clusterIP = apiServer?.spec.clusterIP === '10.96.0.1' ? '10.96.0.10' : ''
-    await createUnlessExists(context.api('services', 'kube-system'), dnsService(clusterIP))
+    const services = context.api('services', 'kube-system')
+    // kind's address may be taken, or outside the user's Service range.
+    await createUnlessExists(services, dnsService('10.96.0.10')).catch(ignoreStatus(422))
+    await createUnlessExists(services, dnsService(''))
   })
 }
 

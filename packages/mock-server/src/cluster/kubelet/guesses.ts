@@ -51,12 +51,17 @@ export function commandGuess(
     const remedy = imageRemedy(container, `{ files: { "${gap.missingScript}": "exit 0" } }`)
     return { problem: `script "${gap.missingScript}" does not exist`, assumption, remedy }
   }
+  // An entry with only a command would replace the preset's stand-in, and leave every nginx pod without a port.
+  const remedy =
+    gap && name === 'nginx'
+      ? `${imageRemedy(container, '({ serve }) => serve(80, () => new Response())')}, which replaces the stand-in`
+      : imageRemedy(container, `{ commands: { "${name}": () => 0 } }`)
   return {
     problem: gap
       ? `${gap.unsupported} is not supported by the simulated ${name}`
       : `command "${name}" is not simulated`,
     assumption,
-    remedy: imageRemedy(container, `{ commands: { "${name}": () => 0 } }`),
+    remedy,
   }
 }
 

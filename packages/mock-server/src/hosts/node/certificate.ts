@@ -1,4 +1,5 @@
-import { X509Certificate } from 'node:crypto'
+import crypto, { X509Certificate } from 'node:crypto'
+import { isIP } from 'node:net'
 import { networkInterfaces } from 'node:os'
 import type { CertificateAuthority, Subject } from '../../lib/certificate-authority.ts'
 
@@ -12,7 +13,8 @@ export interface ServingCertificate {
 /** Creates a CA and a serving certificate for these host names and addresses, valid for a year. */
 export async function makeCertificate(names: Iterable<string>): Promise<ServingCertificate> {
   const authority = await newAuthority('freshread-serverAuth-ca')
-  return authority.issue({ commonName: 'freshread' }, 'serverAuth', names)
+  const hosts = [...new Set(names)].map((host) => (isIP(host) ? { iPAddress: host } : { dNSName: host }))
+  return authority.issue({ commonName: 'freshread' }, 'serverAuth', hosts)
 }
 
 /** Creates a CA and a client certificate for the cluster admin, valid for a year. */
@@ -26,7 +28,7 @@ export async function makeAdminCertificate(
 async function newAuthority(name: string): Promise<CertificateAuthority> {
   // Loaded on demand, because most servers have no TLS.
   const { CertificateAuthority } = await import('../../lib/certificate-authority.ts')
-  return new CertificateAuthority(name)
+  return new CertificateAuthority(name, crypto)
 }
 
 /** The CAs to verify clients with: those given, and the root of the kubeconfig's client certificate. */

@@ -1,6 +1,6 @@
 import { printWarning } from '../../lib/terminal.ts'
 import type { KubeServerOptions } from '../../server/options.ts'
-import { KIND_ADMIN, KIND_SUBJECT, withPreset } from '../../server/preset.ts'
+import { KIND_SUBJECT, withPreset } from '../../server/preset.ts'
 import type { Server } from '../../server/server.ts'
 import {
   authoritiesOf,
@@ -42,9 +42,7 @@ export async function securePort(request: PortRequest): Promise<PortSecurity> {
 
 /** The options of a new server behind such a port. With TLS, pods and token Secrets receive the server's CA. */
 export function optionsBehindPort(given: KubeServerOptions, { certificate, trusted }: PortSecurity): KubeServerOptions {
-  // Without TLS there is no client certificate, and kubectl sends no token.
-  const needsNoCredentials = given.preset === 'kind' && !certificate && given.anonymousAuth !== false
-  const options = withPreset(needsNoCredentials ? { ...given, user: given.user ?? KIND_ADMIN } : given)
+  const options = withPreset(given)
   const rootCA = certificate && authoritiesOf(certificate.cert)
   const cluster = options.cluster === true ? {} : options.cluster
   return {

@@ -1,6 +1,7 @@
 import { ServerResponse, type IncomingMessage } from 'node:http'
 import type { Socket } from 'node:net'
 import type { Duplex } from 'node:stream'
+import type { TLSSocket } from 'node:tls'
 import { errorToStatus } from '@freshread/core'
 import { newForbidden, toError } from '@freshread/core/apiserver'
 import { CONTROL_PREFIX } from '../../control/http.ts'
@@ -139,8 +140,9 @@ async function route(
   const isControl = path.startsWith(CONTROL_PREFIX)
   if (isControl && !mayControl(control, remoteAddress, headers)) return controlDenied(control)
   const certificate = readCertificate(request.socket)
+  const isTls = (request.socket as Partial<TLSSocket>).encrypted === true
   const body = await readBody(request)
-  const message = { ...head, body, remoteAddress, clientCertificate: certificate, signal }
+  const message = { ...head, body, remoteAddress, isTls, clientCertificate: certificate, signal }
   return isControl ? server.handleControl(message) : server.handle(message)
 }
 

@@ -16,6 +16,8 @@ export interface KubeRequest {
   readonly body?: Uint8Array | undefined
   /** The client certificate's identity, or `invalid` if no trusted CA signed it. */
   readonly clientCertificate?: UserInfo | 'invalid' | undefined
+  /** Whether the request arrived over TLS, where a client can present a certificate. Default false. */
+  readonly isTls?: boolean | undefined
   /** The client's IP address. */
   readonly remoteAddress?: string | undefined
   /** Aborts when the client disconnects. */
