@@ -142,9 +142,11 @@ it.skipIf(!launchOptions)(
     const browser = await chromium.launch(launchOptions)
     onTestFinished(() => browser.close())
     const page = await browser.newPage()
+    // The request for an icon would use up the fault, and the connection with it.
+    await page.route('**/favicon.ico', (route) => route.abort())
     await page.goto(`${url}/version`)
-    // Every request fails, so that one for an icon cannot use up the fault.
-    server.control.schedule('1 lost, 2 lost, 3 lost')
+    await page.evaluate(async () => (await fetch('/version')).text())
+    server.control.schedule('1 lost')
     const outcome = await page.evaluate(([path, init]) => fetch(path, init).then(({ status }) => status, String), [
       PATH,
       POST,

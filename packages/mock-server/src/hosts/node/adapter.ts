@@ -93,10 +93,11 @@ export function send(response: OutgoingResponse, result: KubeResponse, streams: 
 /** Closes the connection, or resets the HTTP/2 stream, without a status. */
 function breakConnection(response: OutgoingResponse): void {
   if ('stream' in response) return response.stream.close(NGHTTP2_INTERNAL_ERROR)
-  // A browser silently repeats even a POST if a reused connection closes before the first byte. An interim response
-  // prevents that, and pages cannot see it.
-  if (response.req.headers['user-agent']?.startsWith('Mozilla/')) response.writeContinue(() => response.destroy())
-  else response.destroy()
+  if (!response.req.headers['user-agent']?.startsWith('Mozilla/')) return void response.destroy()
+  // A browser silently repeats even a POST if a reused connection closes before the first byte. Conflicting lengths are
+  // a network error that it does not retry, and the page sees no status.
+  response.setHeader('content-length', ['1', '2'])
+  response.writeHead(502, { connection: 'close' }).end()
 }
 
 function pipe(body: BodyStream, response: Writable, streams: Set<BodyStream>): void {
