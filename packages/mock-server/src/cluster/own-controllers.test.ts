@@ -1,5 +1,5 @@
-import { Controller, Informer } from '@freshread/client'
-import { expect, onTestFinished, test } from 'vitest'
+import { Controller, FreshReadSession, Informer, KubeClient } from '@freshread/client'
+import { describe, expect, onTestFinished, test } from 'vitest'
 import { plainPod, startCluster } from '../../test/cluster.ts'
 
 test('settled({ controllers }) follows work that passes between the cluster and a controller', async () => {
@@ -28,4 +28,42 @@ test('settled({ controllers }) follows work that passes between the cluster and 
   await api('replicasets').create({ metadata: { name: 'a' }, spec })
   await kube.cluster.settled({ controllers })
   expect(await list('replicasets')).toMatchObject([{ status: { readyReplicas: 4 } }])
+})
+
+describe('on a fake clock, settled({ controllers }) does not wait for the timer that reopens a watch', () => {
+  async function start() {
+    const { kube: server, clock } = await startCluster()
+    // Every watch of this session expires after exactly five minutes.
+    const session = new FreshReadSession({ clock, random: () => 0 })
+    const client = new KubeClient({ baseURL: 'https://cluster.test', fetch: server.fetch, session })
+    const secrets = client.resource('v1', 'secrets', { namespace: 'default' })
+    const names: unknown[] = []
+    const controller = new Controller({
+      for: new Informer(secrets).on('error', () => {}),
+      reconcile: async ({ metadata }) => void names.push(metadata?.name),
+    })
+    const stop = new AbortController()
+    onTestFinished(() => stop.abort())
+    void controller.run({ signal: stop.signal })
+    await controller.whenIdle()
+    async function reconciledAfterCreate(skipDelays = true) {
+      await secrets.create({ metadata: { name: 'a' } })
+      await server.cluster.settled({ controllers: [controller], skipDelays, timeoutMs: 10_000 })
+      return names
+    }
+    return { server, clock, reconciledAfterCreate }
+  }
+
+  test.each([true, false])('after an expiry at the end of a step, with skipDelays %s', async (skipDelays) => {
+    const { clock, reconciledAfterCreate } = await start()
+    await clock.step(300_000)
+    expect(await reconciledAfterCreate(skipDelays)).toEqual(['a'])
+  })
+
+  test.each([true, false])('after dropWatches with clean %s', async (clean) => {
+    const { server, clock, reconciledAfterCreate } = await start()
+    server.control.dropWatches({ clean })
+    await clock.step(0)
+    expect(await reconciledAfterCreate()).toEqual(['a'])
+  })
 })
