@@ -168,6 +168,13 @@ it('follows a log over HTTP if no WebSocket can be opened', async () => {
   expect(webSocket).toHaveBeenCalledOnce()
 })
 
+it.each([{ watch: 'false' }, { watch: '0' }, { follow: 'False' }])('opens no WebSocket for %j', async (query) => {
+  const webSocket = vi.fn().mockRejectedValue(new TypeError('unsupported'))
+  const { kube } = stubClient(() => new Response('a\n'), { watchTransport: 'websocket', webSocket })
+  await kube.stream({ path: '/api/v1/namespaces/n/pods/p/log', query })
+  expect(webSocket).not.toHaveBeenCalled()
+})
+
 it("keeps a quiet log open beyond undici's body timeout", async () => {
   const server = await startRecordingServer()
   const original = undici.getGlobalDispatcher()

@@ -8,7 +8,7 @@ import { describeSecret } from '../../lib/validate.ts'
 import { selectCluster } from '../../protocol/cluster.ts'
 import type { ByteStream } from '../../protocol/json-lines.ts'
 import { stringifyJson } from '../../protocol/json.ts'
-import { baseUrl } from '../../protocol/request-path.ts'
+import { baseUrl, isTrue } from '../../protocol/request-path.ts'
 import type { RetryBudget } from '../../retry/budget.ts'
 import { type FreshReadSession, isCustomized } from '../../session/fresh-read-session.ts'
 import { rememberServer } from '../../session/known-servers.ts'
@@ -140,7 +140,7 @@ export class Transport {
 
   async stream(request: KubeRequest, options: CallOptions): Promise<ByteStream> {
     const { link, session } = this
-    const { watch, follow } = request.query ?? {}
+    const [watch, follow] = ['watch', 'follow'].map((name) => isTrue(String(request.query?.[name] || false)))
     let http = this.#http
     if (watch) http = this.#streamTransport(webSocketWatchFetch)
     else if (follow && request.path.endsWith('/log')) http = this.#streamTransport(webSocketLogFetch)
