@@ -18,18 +18,32 @@ const LATE_GOAL = 'A run that reached its goal only in the extra hour passed sil
 const SILENT_LOSS = 'A lost lease ended the work without a word.'
 const FAILED_EXPLANATION = 'The failure of a discovery request replaced the 404 that it was sent to explain.'
 
-/** Allows the warning that names pinTimeoutMs in one test. `file` is relative to the client package. */
-function abortAfter504(release: string, file: string, title: string): ExpectedDifference {
-  const setup = `${'../'.repeat(file.split('/').length + 1)}test/setup/warnings.ts`
-  return {
-    release,
-    file: `packages/client/${file}`,
-    kind: 'new warning',
-    reason: 'A read that was aborted after a 504 gave no hint that its pin had used up the time.',
-    before: `${title}', async () => {`,
-    after: `${title}', async () => {\n  (await import('${setup}')).allowWarning('pinTimeoutMs')`,
+/** Returns a function that allows a new warning in one test, whose `file` is relative to the client package. */
+function newWarning(
+  text: string,
+  reason: string,
+): (release: string, file: string, title: string) => ExpectedDifference {
+  return (release, file, title) => {
+    const setup = `${'../'.repeat(file.split('/').length + 1)}test/setup/warnings.ts`
+    return {
+      release,
+      file: `packages/client/${file}`,
+      kind: 'new warning',
+      reason,
+      before: `${title}', async () => {`,
+      after: `${title}', async () => {\n  (await import('${setup}')).allowWarning('${text}')`,
+    }
   }
 }
+
+const abortAfter504 = newWarning(
+  'pinTimeoutMs',
+  'A read that was aborted after a 504 gave no hint that its pin had used up the time.',
+)
+const mismatchedPair = newWarning(
+  'do not work together',
+  'A certificate that did not match its key was ignored without a warning.',
+)
 
 export const expectedDifferences: readonly ExpectedDifference[] = [
   {
@@ -239,6 +253,12 @@ export const expectedDifferences: readonly ExpectedDifference[] = [
   abortAfter504('v0.1.0', 'test/behaviours.test.ts', 'an abort during a wait rejects in the same turn'),
   abortAfter504('cf41204', 'src/session/cache-lag.test.ts', 'aborted in a wait, and leaves no timer'),
   abortAfter504('v0.1.0', 'src/session/tracker/cache-lag.test.ts', 'aborted in a wait, and leaves no timer'),
+  mismatchedPair('51fb0dd', 'src/integrations/connect.test.ts', 'the key have been rotated'),
+  mismatchedPair('51fb0dd', 'src/integrations/connect.test.ts', 'once its key has been written'),
+  mismatchedPair('cf41204', 'src/integrations/connect.test.ts', 'the key have been rotated'),
+  mismatchedPair('cf41204', 'src/integrations/connect.test.ts', 'once its key has been written'),
+  mismatchedPair('v0.1.0', 'src/integrations/connect.vite.test.ts', 'the key have been rotated'),
+  mismatchedPair('v0.1.0', 'src/integrations/connect.vite.test.ts', 'once its key has been written'),
   {
     release: 'v0.1.0',
     file: 'packages/client/src/protocol/quantity.test.ts',

@@ -10,6 +10,7 @@ import { KubeConfig } from '@kubernetes/client-node'
 import { Agent, MockAgent, getGlobalDispatcher, setGlobalDispatcher } from 'undici'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { type WebSocket, WebSocketServer } from 'ws'
+import { expectWarning } from '../../../../test/setup/warnings.ts'
 import {
   type ServingCertificate,
   authoritiesOf,
@@ -92,6 +93,7 @@ const DAMAGES = {
   empty: (file: string) => writeFileSync(file, ''),
   'half written': (file: string) => writeFileSync(file, readFileSync(file, 'utf8').slice(0, -40)),
 }
+const MISMATCH = 'client certificate and key do not work together'
 const INTERRUPTED_ROTATIONS = ['ca.crt', 'tls.crt', 'tls.key'].flatMap((name) =>
   Object.entries(DAMAGES).map(([state, damage]) => [name, state, damage] as const),
 )
@@ -171,6 +173,7 @@ describe.each(clientNodeVersions)('over TLS with client-node %s', (_, k8s) => {
     const kube = makeKubeClient(configFor(certificateUser(alice)))
     expect(await whoAmI(kube)).toEqual({ client: 'alice' })
     write('tls.crt', bob.cert)
+    expectWarning(MISMATCH)
     expect(await whoAmI(kube)).toEqual({ client: 'alice' })
     expect(tls.connections).toHaveLength(1)
     const oldConnectionClosed = once(tls.connections[0]!, 'close')
@@ -185,6 +188,7 @@ describe.each(clientNodeVersions)('over TLS with client-node %s', (_, k8s) => {
     const kube = makeKubeClient(configFor(login(alice.cert, alice.key)))
     await whoAmI(kube)
     login(bob.cert, alice.key)
+    expectWarning(MISMATCH)
     expect(await whoAmI(kube)).toEqual({ client: 'alice' })
   })
 
@@ -192,6 +196,7 @@ describe.each(clientNodeVersions)('over TLS with client-node %s', (_, k8s) => {
     const kube = makeKubeClient(configFor(certificateUser(alice)))
     await whoAmI(kube)
     write('tls.key', generateKeyPairSync('ed25519').privateKey.export({ type: 'pkcs8', format: 'pem' }))
+    expectWarning(MISMATCH)
     expect(await whoAmI(kube)).toEqual({ client: 'alice' })
   })
 
@@ -412,9 +417,21 @@ describe('connect', () => {
     const kube = connect({ kubeconfig: writeKubeconfig(certificateUser(alice)) })
     await whoAmI(kube)
     write('tls.crt', bob.cert)
+    expectWarning(MISMATCH)
     expect(await whoAmI(kube)).toEqual({ client: 'alice' })
     write('tls.key', bob.key)
     expect(await whoAmI(kube)).toEqual({ client: 'bob' })
+  })
+
+  it('warns once each time that the certificate stops matching its key', async () => {
+    const warn = vi.fn()
+    const kubeconfig = writeKubeconfig(certificateUser(alice))
+    const kube = connect({ kubeconfig, session: new FreshReadSession({ warn }) })
+    for (const { cert } of [alice, bob, bob, alice, bob]) {
+      write('tls.crt', cert)
+      await whoAmI(kube)
+    }
+    expect(warn.mock.calls).toEqual([[expect.stringContaining(MISMATCH)], [expect.stringContaining(MISMATCH)]])
   })
 
   it('sends each of as-groups, unless the caller impersonates someone else', async () => {

@@ -16,6 +16,7 @@ export class PemFiles {
   readonly #incomplete = new Set<string>()
   /** The last settings that had a client certificate. */
   #lastUsable: ConnectionOptions | undefined
+  #isMismatched = false
 
   constructor(warn: (message: string) => void) {
     this.#warn = warn
@@ -59,9 +60,16 @@ export class PemFiles {
   /** Returns `tls`, or the previous settings if its certificate and key do not work together. */
   usable(tls: ConnectionOptions): ConnectionOptions {
     if (!hasCertificate(tls)) return tls
-    const previous = this.#lastUsable
-    if (previous && (isDeepStrictEqual(tls, previous) || !isUsable(tls))) return previous
-    return (this.#lastUsable = tls)
+    const previous = (this.#lastUsable ??= tls)
+    const isChanged = !isDeepStrictEqual(tls, previous)
+    const isMismatched = isChanged && !isUsable(tls)
+    if (isMismatched && !this.#isMismatched) {
+      this.#warn(
+        'FreshRead: the new client certificate and key do not work together; using the previous ones until both have been replaced',
+      )
+    }
+    this.#isMismatched = isMismatched
+    return isChanged && !isMismatched ? (this.#lastUsable = tls) : previous
   }
 }
 
