@@ -100,6 +100,8 @@ export type Outcome =
   | { readonly broken: 'before' | 'after' }
   | { readonly killed: true }
   | { readonly by: 'replica' }
+  /** The server handles the request, and the client receives a changed response. */
+  | { readonly amend: (response: KubeResponse) => KubeResponse }
   /** The response is delayed. */
   | { readonly laterMs: number }
 
@@ -195,7 +197,7 @@ export const faultPoints: Readonly<Record<string, FaultPoint>> = {
       const { info, request, world } = at
       if (info.verb === 'watch') {
         const message = `too old resource version: ${version(at) || '0'} (${world.revision})`
-        return { response: failedWatch(newResourceExpired(message)) }
+        return { amend: (response) => failWatch(response, newResourceExpired(message)) }
       }
       const error = newResourceExpired('The resourceVersion for the provided list is too old.')
       return { response: world.refuse(request, error) }
@@ -283,8 +285,10 @@ function listsCustomResource({ apiGroup, verb }: RequestInfo): boolean {
 const decoder = new TextDecoder()
 const encoder = new TextEncoder()
 
-/** As upstream, a watch reports an error in an event, after status 200. */
-function failedWatch({ status }: StatusError): KubeResponse {
+/** As upstream, a watch reports an error in an event, after status 200. A refused watch keeps its own error. */
+function failWatch(response: KubeResponse, { status }: StatusError): KubeResponse {
+  if (response.status >= 400) return response
+  if (!ArrayBuffer.isView(response.body)) response.body?.cancel()
   const event = `${JSON.stringify({ type: 'ERROR', object: status })}\n`
   const start = (sink: BodySink): void => {
     sink.write(encoder.encode(event))

@@ -46,3 +46,20 @@ it.each(['configmaps', 'events'])('a watch of %s under tooOld starts with the 41
   const response = await server.fetch(`/api/v1/${resource}?watch=true&timeoutSeconds=1`)
   expect(await response.json()).toMatchObject({ type: 'ERROR', object: { code: 410 } })
 })
+
+it.each([
+  ['of an unknown resource', {}, 'widgets', 404],
+  ['without permission', RBAC, 'configmaps', 403],
+])('a watch %s keeps its error under tooOld', async (_, options, resource, status) => {
+  const { server } = start(options)
+  server.control.schedule('1 tooOld')
+  const response = await server.fetch(`/api/v1/${resource}?watch=true`, { headers: { authorization: 'Bearer nobody' } })
+  expect(response.status).toBe(status)
+})
+
+it('a watch under tooOld does not stay open on the server', async () => {
+  const { server } = start()
+  server.control.schedule('1 tooOld')
+  await (await server.fetch(`${PATH}?watch=true`)).text()
+  expect((await server.control.state()).watches).toBe(0)
+})

@@ -82,6 +82,7 @@ async function responseOf(
   { wait }: ScheduleTarget,
 ): Promise<KubeResponse | undefined> {
   if ('response' in outcome) return outcome.response
+  if ('amend' in outcome) return outcome.amend(await serve())
   if ('laterMs' in outcome) {
     const response = await serve()
     await wait(outcome.laterMs, request.signal)

@@ -91,6 +91,19 @@ describe('explore', () => {
     expect(explored.unmet).toEqual(['replica', 'notYet', 'tooOld', 'watchEnd', 'slow', 'late', 'cold'])
   })
 
+  test.each([
+    ['pods', 410],
+    ['widgets', 404],
+  ])('a watch of %s under tooOld ends with %i', async (resource, code) => {
+    const received = new Set()
+    const run = async ({ fetch }: RunContext): Promise<void> => {
+      const response = await fetch(`/api/v1/${resource}?watch=true`)
+      received.add(response.ok ? (await response.json()).object.code : response.status)
+    }
+    await explore({ run, schedules: { only: '1 tooOld' } })
+    expect([...received]).toEqual([code])
+  })
+
   test('takes code that asks how often it was called to remember the other calls', async () => {
     let failures = 0
     const run = async ({ fetch, call }: RunContext): Promise<void> => {

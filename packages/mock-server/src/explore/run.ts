@@ -423,8 +423,9 @@ export class Run {
         ? { result: Promise.resolve(outcome.response), entry: undefined }
         : await this.#world.send(this.#scenario.isMuted?.(request, number) ? asDryRun(request) : request, by)
     this.#open++
-    void result.then((response) => {
+    void result.then((served) => {
       this.#open--
+      const response = outcome !== undefined && 'amend' in outcome ? outcome.amend(served) : served
       this.#served.push({ ...incoming, number, label, requestKey, response, entry, outcome, revision })
     })
   }
