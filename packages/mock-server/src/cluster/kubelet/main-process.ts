@@ -29,8 +29,8 @@ export function startMainProcess(
   const idle: Program = async ({ signal }) => {
     instance.isPlaceholder = true
     await whenAborted(signal)
-    // A server shuts down cleanly, but an interrupted Job must not count as a success.
-    return isJob ? EXIT_TERMINATED : 0
+    // A server shuts down cleanly, but an interrupted Job or a pod that a test marked Failed must not look successful.
+    return isJob || sandbox.pod.status.phase === 'Failed' ? EXIT_TERMINATED : 0
   }
 
   // The whole container fails, because a script could ignore the exit code.

@@ -77,12 +77,54 @@ it('is not ready at once, and kills a container that ignores SIGTERM after the g
   expect((await status()).containerStatuses).toMatchObject([{ state: { terminated: { exitCode: 137 } } }])
 })
 
-it('keeps the exit code that the test reports', async () => {
-  const { patch, status } = await setUp({})
-  const [container] = (await status()).containerStatuses
-  const state = { terminated: { exitCode: 42, reason: 'OOMKilled' } }
-  await patch({ phase: 'Failed', containerStatuses: [{ ...container, state }] })
-  expect((await status()).containerStatuses).toMatchObject([{ ready: false, state }])
+describe('the exit code', () => {
+  const COMPLETED = [{ state: { terminated: { exitCode: 0, reason: 'Completed' } } }]
+  const missing = [{ configMapRef: { name: 'none' } }]
+
+  it.each([
+    ['ends at SIGTERM', sh('sleep 3600')],
+    ['ignores SIGTERM', sh('trap "" TERM; while true; do sleep 100; done')],
+    ['waits for a restart', sh('exit 1')],
+    ['has not started', { containers: [{ name: 'app', image: 'app', envFrom: missing }] }],
+  ])('is 0 in a Succeeded pod whose container %s', async (_, spec) => {
+    const { patch, status, step } = await setUp(spec)
+    await patch({ phase: 'Succeeded' })
+    await step(30_000)
+    expect((await status()).containerStatuses).toMatchObject(COMPLETED)
+  })
+
+  it('is 0 for the init container of a Succeeded pod', async () => {
+    const { patch, status } = await setUp({ initContainers: [{ ...sh('sleep 3600').containers[0], name: 'init' }] })
+    await patch({ phase: 'Succeeded' })
+    expect((await status()).initContainerStatuses).toMatchObject(COMPLETED)
+  })
+
+  it('is 143 in a Failed pod whose image is not simulated', async () => {
+    const { patch, status } = await setUp({})
+    await patch({ phase: 'Failed' })
+    expect((await status()).containerStatuses).toMatchObject([{ state: { terminated: { exitCode: 143 } } }])
+  })
+
+  it.each([
+    ['Failed', 42],
+    ['Succeeded', 143],
+  ])('that a test reports with the phase %s stays %i', async (phase, exitCode) => {
+    const { patch, status } = await setUp({})
+    const [container] = (await status()).containerStatuses
+    const state = { terminated: { exitCode, reason: 'OOMKilled' } }
+    await patch({ phase, containerStatuses: [{ ...container, state }] })
+    expect((await status()).containerStatuses).toMatchObject([{ ready: false, state }])
+  })
+
+  it.each([
+    ['Failed', 0],
+    ['Succeeded', 3],
+  ])("that a %s pod's script chooses stays %i", async (phase, exitCode) => {
+    const { patch, status, step } = await setUp(sh(`trap "exit ${exitCode}" TERM; while true; do sleep 1; done`))
+    await patch({ phase })
+    await step(2000)
+    expect((await status()).containerStatuses).toMatchObject([{ state: { terminated: { exitCode } } }])
+  })
 })
 
 it('never starts the containers of a pending pod', async () => {
