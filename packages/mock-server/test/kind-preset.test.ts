@@ -20,6 +20,7 @@ const pod = (name, spec = {}) => ({
   spec: { containers: [{ name: 'main', image: 'nginx' }], ...spec },
 })
 
+const PODS = '/api/v1/namespaces/default/pods'
 const REVIEW = '/apis/authentication.k8s.io/v1/selfsubjectreviews'
 const COREDNS = '/apis/apps/v1/namespaces/kube-system/deployments/coredns'
 const KUBE_DNS = '/api/v1/namespaces/kube-system/services/kube-dns'
@@ -67,7 +68,15 @@ describe("preset: 'kind'", () => {
     expect((await get('/api/v1/namespaces/default/pods/user')).status.phase).toBe('Running')
   })
 
-  it.each(['nginx', 'nginx:1.27-alpine', 'docker.io/library/nginx:latest'])('serves a page from %s', async (image) => {
+  it.each([
+    'nginx',
+    'nginx:1.27-alpine',
+    'docker.io/library/nginx:latest',
+    'public.ecr.aws/nginx/nginx:stable',
+    'public.ecr.aws/docker/library/nginx',
+    'mirror.gcr.io/library/nginx:1.27',
+    'registry.k8s.io/e2e-test-images/nginx:1.14-4',
+  ])('serves a page from %s', async (image) => {
     const { server } = kind()
     await server.load(pod('web', { containers: [{ name: 'main', image }] }))
     await server.cluster.settled()
@@ -82,10 +91,64 @@ describe("preset: 'kind'", () => {
     expect(await (await server.fetch('/api/v1/namespaces/default/pods/web/proxy/')).text()).toBe('mine')
   })
 
-  it('suggests a function that serves the port if nginx has its own configuration', async () => {
-    expectWarning(/custom configuration.*register "nginx": \(\{ serve \}\) => serve\(80.*replaces the stand-in/)
+  describe('an entry for nginx without a main process', () => {
+    const extension = {
+      commands: { curl: ({ stdout, env }) => stdout.write(env.GREETING) },
+      files: { '/usr/share/nginx/html/extra.txt': 'extra' },
+      env: { GREETING: 'hello' },
+    }
+    const args = ['sh', '-c', 'curl > /usr/share/nginx/html/curl.txt; nginx -g "daemon off;"']
+    const pageOf = async (server, path) => (await server.fetch(`${PODS}/web/proxy/${path}`)).text()
+
+    it.each([
+      ['nginx', 'nginx:1.27'],
+      ['docker.io/library/nginx:1.27', 'nginx:1.27'],
+      ['public.ecr.aws/nginx/nginx', 'public.ecr.aws/nginx/nginx:stable'],
+    ])('extends the stand-in under the name %s', async (name, image) => {
+      const { server } = kind({ cluster: { images: { [name]: extension } } })
+      await server.load(pod('web', { containers: [{ name: 'main', image, args }] }))
+      await server.cluster.settled()
+      expect(await pageOf(server, '')).toContain('Welcome to nginx!')
+      expect(await pageOf(server, 'extra.txt')).toBe('extra')
+      expect(await pageOf(server, 'curl.txt')).toBe('hello')
+    })
+
+    it('extends it through registerImage, and still does after a reset', async () => {
+      const { server } = kind()
+      await server.cluster.registerImage('nginx', extension)
+      for (const prepare of [() => {}, () => server.reset()]) {
+        await prepare()
+        await server.load(pod('web'))
+        await server.cluster.settled()
+        expect(await pageOf(server, 'extra.txt')).toBe('extra')
+      }
+    })
+
+    it('serves nothing without the preset', async () => {
+      const { server } = kind({ preset: undefined, cluster: { images: { nginx: extension } } })
+      await server.load(pod('web'))
+      await server.cluster.settled()
+      expect((await server.fetch(`${PODS}/web/proxy/`)).status).toBe(503)
+    })
+  })
+
+  it('has no stand-in for a different image with the same last name', async () => {
+    expectWarning('image "bitnami/nginx" does not match "nginx"')
     const { server } = kind()
-    await server.load(pod('web', { containers: [{ name: 'main', image: 'nginx', args: ['nginx', '-c', '/my.conf'] }] }))
+    await server.load(pod('web', { containers: [{ name: 'main', image: 'bitnami/nginx' }] }))
+    await server.cluster.settled()
+    expect((await server.fetch(`${PODS}/web/proxy/`)).status).toBe(503)
+  })
+
+  it.each([
+    ['a custom configuration', ['-c', '/my.conf']],
+    ['option -T', ['-T']],
+  ])('suggests a function that serves the port if nginx has %s', async (feature, options) => {
+    expectWarning(
+      new RegExp(String.raw`${feature}.*register "nginx": \(\{ serve \}\) => serve\(80.*replaces the stand-in`),
+    )
+    const { server } = kind()
+    await server.load(pod('web', { containers: [{ name: 'main', image: 'nginx', args: ['nginx', ...options] }] }))
     await server.cluster.settled()
     expect((await server.fetch('/api/v1/namespaces/default/pods/web/proxy/')).ok).toBe(false)
   })

@@ -72,7 +72,7 @@ export interface Cluster {
   settled(options?: SettledOptions): Promise<void>
   /**
    * Adds or replaces an image, for containers that start from now on. It stays registered after a reset or restore. To
-   * remove its behaviour, register `{}` under the same name.
+   * remove its behaviour, register `{}` under the same name. That restores a preset's stand-in.
    */
   registerImage(name: string, image: ContainerFunction | ImageDefinition): Promise<void>
   /** Ends a running container at once. The pod's restart policy decides what follows. */

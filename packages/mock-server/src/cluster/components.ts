@@ -8,6 +8,7 @@ import { Delays } from './delays.ts'
 import type { ClusterContext } from './framework/component.ts'
 import type { ComponentManager } from './framework/manager.ts'
 import { kindAddOns, localPathProvisioner } from './kind/add-ons.ts'
+import { KIND_IMAGES } from './kind/images.ts'
 import { Kubelet } from './kubelet/kubelet.ts'
 import { nodeRuntime } from './kubelet/node-runtime.ts'
 import { garbageCollector } from './lifecycle/garbage-collector.ts'
@@ -52,7 +53,8 @@ export interface ClusterSetup {
 export function addClusterComponents(manager: ComponentManager, { signer, preset }: ClusterSetup): ClusterHandles {
   const delays = manager.add('freshread', (context) => new Delays(context))
   const nodes = manager.add('kubelet', registerNodes)
-  const kubelet = manager.add('kubelet', (context) => new Kubelet(context, delays))
+  const standIns = preset === 'kind' ? KIND_IMAGES : undefined
+  const kubelet = manager.add('kubelet', (context) => new Kubelet(context, delays, standIns))
   manager.add('kubelet', allocatableController)
   manager.add('freshread', (context) => reportStuckPods(context, kubelet))
   manager.add('kube-scheduler', delays.apply('scheduling', scheduler))

@@ -40,7 +40,10 @@ export interface KubeServerOptions {
    * - CoreDNS and its Service `kube-dns` in `kube-system`. Its pods are ready, but serve no DNS.
    * - The default StorageClass `standard`, which binds a claim once a pod uses it.
    * - Cluster IPs from `10.96.0.0/16`.
-   * - A stand-in for the image `nginx`, which serves `/usr/share/nginx/html` on port 80 and logs requests.
+   * - A stand-in for the image `nginx`, which serves `/usr/share/nginx/html` on port 80 and logs requests. It also
+   *   covers the copies at `mirror.gcr.io/library`, `public.ecr.aws/docker/library`, `public.ecr.aws/nginx` and
+   *   `registry.k8s.io/e2e-test-images`. Your own entry for one of these names extends that stand-in, or replaces it if
+   *   the entry is a function or has `run`.
    * - RBAC, and the user `kubernetes-admin` in the group `kubeadm:cluster-admins`. An unknown token gets 401.
    *
    * `serve()` then uses TLS, and its kubeconfig has that user's client certificate. As in kind, its cluster, user and

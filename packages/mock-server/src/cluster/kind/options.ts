@@ -1,17 +1,14 @@
 import type { ClusterOptions, NodeOptions } from '../options.ts'
-import { COREDNS, COREDNS_IMAGE } from './coredns.ts'
-import { NGINX } from './nginx.ts'
 
 const CONTROL_PLANE = 'node-role.kubernetes.io/control-plane'
 const BETA_LABELS = { 'beta.kubernetes.io/arch': 'amd64', 'beta.kubernetes.io/os': 'linux' }
 
-/** Adds kind's nodes and images to the user's options. */
+/** Adds kind's nodes to the user's options. */
 export function kindClusterOptions(options: ClusterOptions): ClusterOptions {
-  const { nodes = 1, images } = options
+  const { nodes = 1 } = options
   return {
     ...options,
     nodes: typeof nodes === 'number' ? Array.from({ length: nodes }, (_, index) => kindNode(index, nodes)) : nodes,
-    images: { nginx: NGINX, [COREDNS_IMAGE]: COREDNS, ...images },
   }
 }
 

@@ -8,18 +8,27 @@ const REFERENCE = /^[a-z\d]+(?:(?:[./]|__?|-+)[a-z\d]+)*(?::\w[\w.-]{0,127})?(?:
 /** The image of the cluster's own pod, which `*` does not match. */
 export const API_SERVER_IMAGE = 'registry.k8s.io/kube-apiserver'
 
+/** A preset's simulations of real images, by repository. */
+export type StandIns = ReadonlyMap<string, ImageDefinition>
+
 /** The images that a test has registered. Every other image is empty, and can be pulled. */
 export class ImageRegistry {
-  readonly #images = new Map<string, ImageDefinition>()
+  readonly #images: Map<string, ImageDefinition>
+  readonly #standIns: StandIns
   readonly #warnings = new Warnings()
 
-  constructor(images: Images = {}) {
+  constructor(images: Images = {}, standIns: StandIns = new Map()) {
+    this.#images = new Map(standIns)
+    this.#standIns = standIns
     for (const [name, image] of Object.entries(images)) this.register(name, image)
   }
 
+  /** An image without its own main process extends the stand-in for its repository, if there is one. */
   register(name: string, image: ContainerFunction | ImageDefinition): void {
     validateImage(name, image)
-    this.#images.set(shortName(name), typeof image === 'function' ? { run: image } : image)
+    const own = typeof image === 'function' ? { run: image } : image
+    const standIn = this.#standIns.get(repositoryOf(shortName(name)))
+    this.#images.set(shortName(name), standIn && !own.run ? extend(standIn, own) : own)
   }
 
   find(reference: string): ImageDefinition {
@@ -51,6 +60,16 @@ export class ImageRegistry {
     const candidates = [name === repository ? `${name}:latest` : name, name.split('@')[0]!, repository]
     if (repository !== API_SERVER_IMAGE) candidates.push('*')
     return candidates.find((candidate) => this.#images.has(candidate))
+  }
+}
+
+function extend(base: ImageDefinition, { run: _run, ...own }: ImageDefinition): ImageDefinition {
+  return {
+    ...base,
+    ...own,
+    commands: { ...base.commands, ...own.commands },
+    files: { ...base.files, ...own.files },
+    env: { ...base.env, ...own.env },
   }
 }
 

@@ -7,7 +7,7 @@ import { ignoreStatus } from '../framework/errors.ts'
 import { isPodTerminal, keyOf, type ApiObject, type Node, type Pod } from '../framework/objects.ts'
 import { Warnings } from '../warnings.ts'
 import type { ContainerFunction, CrashOptions, ImageDefinition } from './container-api.ts'
-import { ImageRegistry } from './images.ts'
+import { ImageRegistry, type StandIns } from './images.ts'
 import { PodAddresses } from './pod-addresses.ts'
 import { PodHolds } from './pod-holds.ts'
 import { PodReferences, REFERENCED_RESOURCES } from './pod-references.ts'
@@ -32,10 +32,10 @@ export class Kubelet {
   readonly #holds = new PodHolds()
   readonly #delays: Delays
 
-  constructor(context: ClusterContext, delays: Delays) {
+  constructor(context: ClusterContext, delays: Delays, standIns?: StandIns) {
     this.#delays = delays
     this.#context = context
-    this.#images = new ImageRegistry(context.options.images)
+    this.#images = new ImageRegistry(context.options.images, standIns)
     const pods = context.informer('pods')
     this.#controller = context
       .controller({
