@@ -2,6 +2,7 @@
 // default site instead would fail the pod's probes.
 import { pause } from '@freshread/core/apiserver'
 import type { ImageDefinition } from '../kubelet/container-api.ts'
+import { imageRemedy } from '../kubelet/guesses.ts'
 import { asContainerFunction, type Process, type ProcessHost } from '../kubelet/runtime/process.ts'
 import { whenAborted } from '../kubelet/runtime/signals.ts'
 import { parseOptions, spawn, UnsupportedError } from '../kubelet/shell/command.ts'
@@ -47,6 +48,13 @@ async function nginx(process: Process): Promise<number> {
   const signal = options.get('s')
   if (signal !== undefined) return signalServer(process, signal)
   return runServer(process, /\bdaemon\s+off\b/.test(options.get('g') ?? ''))
+}
+
+/** With a command that only succeeds, every nginx pod would exit, so the warning suggests a server instead. */
+function suggestServer({ host }: Process, error: unknown): never {
+  const remedy = imageRemedy(host.identity, '({ serve }) => serve(80, () => new Response())')
+  if (error instanceof UnsupportedError) error.remedy = `${remedy}, which replaces the stand-in`
+  throw error
 }
 
 /** The product and version, as in the `Server` header. */
@@ -104,7 +112,7 @@ export const NGINX: ImageDefinition = {
     entryPoint(process, process.command.length > 0 ? process.command : DEFAULT_COMMAND),
   ),
   commands: {
-    nginx: asContainerFunction(nginx),
+    nginx: asContainerFunction((process) => nginx(process).catch((error: unknown) => suggestServer(process, error))),
     'docker-entrypoint.sh': asContainerFunction((process) => entryPoint(process, process.command.slice(1))),
     dd: asContainerFunction(dd),
   },

@@ -15,7 +15,9 @@ export interface Guess {
 }
 
 /** Why a built-in command cannot continue: syntax or an option that it lacks, or a script of the real image. */
-export type ShellGap = { readonly unsupported: string } | { readonly missingScript: string }
+export type ShellGap =
+  | { readonly unsupported: string; readonly remedy?: string | undefined }
+  | { readonly missingScript: string }
 
 const MAX_COMMAND_LENGTH = 120
 
@@ -51,17 +53,12 @@ export function commandGuess(
     const remedy = imageRemedy(container, `{ files: { "${gap.missingScript}": "exit 0" } }`)
     return { problem: `script "${gap.missingScript}" does not exist`, assumption, remedy }
   }
-  // An entry with only a command would replace the preset's stand-in, and leave every nginx pod without a port.
-  const remedy =
-    gap && name === 'nginx'
-      ? `${imageRemedy(container, '({ serve }) => serve(80, () => new Response())')}, which replaces the stand-in`
-      : imageRemedy(container, `{ commands: { "${name}": () => 0 } }`)
   return {
     problem: gap
       ? `${gap.unsupported} is not supported by the simulated ${name}`
       : `command "${name}" is not simulated`,
     assumption,
-    remedy,
+    remedy: gap?.remedy ?? imageRemedy(container, `{ commands: { "${name}": () => 0 } }`),
   }
 }
 

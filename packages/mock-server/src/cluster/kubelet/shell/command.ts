@@ -12,6 +12,8 @@ export type Commands = Readonly<Record<string, Command>>
 /** Syntax or an option that is not simulated. It is handled like an unknown command. */
 export class UnsupportedError extends Error {
   readonly feature: string
+  /** Replaces the warning's usual advice, which is to register a command that succeeds. */
+  remedy: string | undefined
 
   constructor(feature: string) {
     super(`${feature} is not supported by the simulated shell; register a function for the image or command`)

@@ -57,7 +57,7 @@ export async function runCommand(process: Process): Promise<number> {
     if (error instanceof SystemError && error.code === 'EPIPE') return EXIT_BROKEN_PIPE
     process.stderr.write(`${splitPath(path)[1]}: ${messageOf(error)}\n`)
     return error instanceof UnsupportedError
-      ? process.onUnknownCommand({ ...process, stderr: DISCARD }, { unsupported: error.feature })
+      ? process.onUnknownCommand({ ...process, stderr: DISCARD }, { unsupported: error.feature, remedy: error.remedy })
       : 1
   }
 }
