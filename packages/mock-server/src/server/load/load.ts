@@ -6,7 +6,8 @@ import { pendingStallChecks } from '../../hosts/readable-body.ts'
 import { printWarning } from '../../lib/terminal.ts'
 import type { LoopbackClient } from '../loopback-client.ts'
 import { describeObject, newLoadError, type LoadFailure } from './errors.ts'
-import { repairSecret } from './redacted-secret.ts'
+import type { Warn } from './prepare-object.ts'
+import { redactionWarnings, repairSecret } from './redacted-secret.ts'
 import { isComputed, resourceOf } from './resource-of.ts'
 import { readEntries, type Entry, type LoadInput, type WarningOptions } from './source.ts'
 import { storeObject } from './store-object.ts'
@@ -22,13 +23,13 @@ import { storeObject } from './store-object.ts'
  * - A manifest has an invalid status.
  * - A dump with a `resourceVersion` and a `creationTimestamp` fails validation. The rules may have changed since the
  *   cluster stored it, so it is still loaded.
- * - A Secret is invalid because it was redacted. Each affected key keeps the value that the server already has, or gets
+ * - A Secret would fail to load because it was redacted. Each affected key keeps the value that the server already has, or gets
  *   the text `placeholder` or an empty Docker configuration. A marker such as `***` or `<redacted>` counts in any Secret.
  *   A missing key or short invalid base64 counts only if the metadata shows that a cluster stored the Secret, as a `uid`,
  *   `resourceVersion` or `creationTimestamp` does.
  *
- * A Secret that is valid although it looks redacted, such as one with an empty `tls.key`, is never changed. It causes a
- * warning, but `strict` accepts it.
+ * A Secret that can be loaded as it is never changes. If it is valid but looks redacted, as an empty `tls.key` does, it
+ * causes a warning, but `strict` accepts it.
  */
 export interface LoadOptions extends WarningOptions {
   /** Called after each object with the number processed so far and the total. */
@@ -110,8 +111,11 @@ class Loader {
       const warn = (problems: readonly string[]): void => this.#report(describeObject(object, file), problems)
       warn(entry.warnings)
       const isSecret = resource.builtIn && resource.kind === 'Secret'
-      const storable = isSecret ? await this.#repairSecret(object, file) : object
-      const stored = await storeObject(verbs, resource, storable, warn)
+      const store = (storable: KubeObject): Promise<KubeObject> => storeObject(verbs, resource, storable, warn)
+      // Strict mode substitutes nothing, so it rejects a Secret that needs a placeholder.
+      const stored = await (isSecret && this.#options.strict !== true
+        ? this.#storeSecret(object, store, warn)
+        : store(object))
       if (object.kind === CRD) await loopback.settle(stored)
       this.stored.set(entry, copyJSON(stored))
     } catch (error) {
@@ -121,16 +125,26 @@ class Loader {
     }
   }
 
-  /** Strict mode substitutes nothing, so validation rejects a Secret that needs a placeholder. */
-  async #repairSecret(object: KubeObject, file: string | undefined): Promise<KubeObject> {
-    if (this.#options.strict === true) return object
-    const { namespace = '', name } = object.metadata
-    // Decoding reports a name of the wrong type.
-    const stored =
-      name && typeof name === 'string' ? await this.#target.verbs.lookup('', 'secrets', namespace, name) : undefined
-    const { secret, warnings } = repairSecret(object, stored)
-    this.#report(describeObject(object, file), warnings)
-    return secret
+  /** Tries the Secret as it is first, so that one that can be loaded is never changed. */
+  async #storeSecret(
+    given: KubeObject,
+    store: (secret: KubeObject) => Promise<KubeObject>,
+    warn: Warn,
+  ): Promise<KubeObject> {
+    const stored = await store(given).catch(async (error: unknown) => {
+      const { namespace = '', name } = given.metadata
+      if (error instanceof KVError) throw error
+      // Decoding reports a name of the wrong type.
+      const current =
+        name && typeof name === 'string' ? await this.#target.verbs.lookup('', 'secrets', namespace, name) : undefined
+      const { secret, warnings } = repairSecret(given, current)
+      if (warnings.length === 0) throw error
+      const repaired = await store(secret)
+      warn(warnings)
+      return repaired
+    })
+    warn(redactionWarnings(given, stored))
+    return stored
   }
 
   async #ensureNamespace(name: string): Promise<void> {

@@ -44,9 +44,11 @@ describe.each([
     `REDACTED-sha256:${'ab'.repeat(32)}`,
     '-----BEGIN PRIVATE KEY-----\nREDACTED\n-----END PRIVATE KEY-----',
     'ENC[AES256_GCM,data:a]',
+    `${'LS0tLS1CRUdJTi'.repeat(4)}[REDACTED]`,
+    { REDACTED: null },
   ]
 
-  it.each([undefined, null, {}, '', 'REDACTED', 'removed for security', ...values.map(each)])(
+  it.each([undefined, null, {}, '', 'REDACTED', 'removed for security', [], ...values.map(each)])(
     'with the data %j gets placeholders',
     async (data) => {
       const { load, warnings } = start()
@@ -66,7 +68,32 @@ describe.each([
   })
 })
 
-it.each([WHOLE, { resourceVersion: '7' }, { creationTimestamp: WHOLE.creationTimestamp }])(
+it.each(['{"auths": REDACTED}', '{REDACTED}', '{"auths":{"a":{"auth":"dXN...'])(
+  'replaces the Docker configuration %s',
+  async (text) => {
+    const data = await start().load(secret(DOCKER, { data: { '.dockerconfigjson': btoa(text) } }))
+    expect(data).toEqual({ '.dockerconfigjson': btoa('{"auths":{}}') })
+  },
+)
+
+describe('a complete dump, which loads even if it fails validation', () => {
+  it.each([
+    [TLS, undefined],
+    [TLS, { 'tls.crt': btoa('certificate') }],
+    [DOCKER, { '.dockerconfigjson': 'REDACTED' }],
+  ])('of type %s keeps the data %j, with a warning', async (type, data) => {
+    const { load, warnings } = start()
+    expect(await load(secret(type, { data }, WHOLE))).toEqual(data)
+    expect(warnings[0]).toMatch(/data\[.*\]: (Required|Invalid) value/)
+  })
+
+  it('gets placeholders if it cannot be decoded', async () => {
+    const data = await start().load(secret(TLS, { data: { 'tls.key': '***' } }, WHOLE))
+    expect(data).toEqual({ 'tls.crt': PLACEHOLDER, 'tls.key': PLACEHOLDER })
+  })
+})
+
+it.each([{ uid: 'u' }, { resourceVersion: '7' }, { creationTimestamp: WHOLE.creationTimestamp }])(
   'replaces only the removed key of a Secret with %j',
   async (metadata) => {
     const data = { 'tls.crt': btoa('certificate'), 'ca.crt': '' }
@@ -92,6 +119,13 @@ it.each([
   expect(warnings).toEqual([])
 })
 
+it.each([{ type: 5 }, { type: 'kubernetes.io/service-account-token', metadata: { name: 's', annotations: 5 } }])(
+  'leaves %j to decoding',
+  async (fields) => {
+    await expect(start().load(secret(TLS, fields))).rejects.toThrow('cannot unmarshal number')
+  },
+)
+
 it('leaves a name of the wrong type to decoding', async () => {
   await expect(start().load(secret(TLS, {}, { name: 5 }))).rejects.toThrow('cannot unmarshal number')
 })
@@ -116,6 +150,7 @@ it.each([
   ['Opaque', { key: '-----BEGIN PRIVATE KEY-----\nMIIEvQIBADANBgkqhkiG9w0BAQEFAASC' }],
   ['Opaque', { key: 'aHVudGVyMg' }],
   ['Opaque', { key: 1234 }],
+  ['Opaque', { key: { user: 'jane', note: 'removed' } }],
   [DOCKER, { '.dockerconfigjson': '{"auths":{}}' }],
   [DOCKER, { '.dockerconfigjson': btoa('{"auths":') }],
 ])('rejects wrongly encoded real data of type %s: %j', async (type, data) => {

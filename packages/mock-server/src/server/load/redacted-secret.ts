@@ -1,19 +1,12 @@
 /*
- * People redact Secrets before they commit a dump, which often makes them invalid. Only values that the API server would
- * reject are replaced, so a Secret that is valid always loads unchanged.
+ * People redact Secrets before they commit a dump, which often makes them invalid. Only a Secret that has failed to load
+ * is repaired, and only in the values that the API server rejects.
  */
 import type { KubeObject } from '@freshread/core'
+import { validateSecretType } from '../../apiserver/registry/core/secret.ts'
+import { mapAt } from '../../apiserver/resources/fields.ts'
 import { isJsonObject, type JsonObject } from '../../lib/go/json-object.ts'
-import { decodeBase64 } from '../../lib/go/base64.ts'
-
-/** The keys that a Secret's type requires. For basic-auth, either one is enough. */
-const REQUIRED_KEYS: ReadonlyMap<unknown, readonly string[]> = new Map([
-  ['kubernetes.io/tls', ['tls.crt', 'tls.key']],
-  ['kubernetes.io/ssh-auth', ['ssh-privatekey']],
-  ['kubernetes.io/basic-auth', ['username', 'password']],
-  ['kubernetes.io/dockercfg', ['.dockercfg']],
-  ['kubernetes.io/dockerconfigjson', ['.dockerconfigjson']],
-])
+import { decodeBase64, encodeBase64 } from '../../lib/go/base64.ts'
 
 /** Placeholders for the keys that must hold JSON. */
 const DOCKER_CONFIGS: ReadonlyMap<string, string> = new Map([
@@ -33,7 +26,7 @@ const TRACES = /\b(?:redacted|removed|omitted|censored|truncated)\b|\.{3}|…|\*
 /** Text of this length is more likely a wrongly encoded credential than a note that one was removed. */
 const CREDENTIAL_LENGTH = 40
 
-/** A Secret that can be stored, and a warning for each redacted value. */
+/** A Secret that can be stored, and a warning for each replaced value. */
 export interface Repair {
   readonly secret: KubeObject
   readonly warnings: readonly string[]
@@ -50,19 +43,18 @@ export function repairSecret(given: KubeObject, stored: KubeObject | undefined):
   const data = entriesOf(given['data'])
   const stringData = entriesOf(given['stringData'])
   if (data === undefined || stringData === undefined) return { secret: given, warnings: [] }
-  const required = requiredKeys(given, [...data.keys(), ...stringData.keys()])
+  const texts = new Map([...data].map(([key, value]) => [key, decoded(value)]))
+  for (const [key, value] of stringData)
+    texts.set(key, typeof value === 'string' ? value : value === null ? '' : undefined)
+  const rejected = rejectedKeys(given, [...texts])
   const isWhollyMarked = hasTrace(given['data']) || hasTrace(given['stringData'])
   const storedData = entriesOf(stored?.['data'])
-  const warnings = isWhollyMarked && required.length === 0 ? ['its data is redacted, so it was loaded without any'] : []
-  for (const key of new Set([...required, ...data.keys(), ...stringData.keys()])) {
-    const plain = stringData.get(key)
-    const value = plain ?? data.get(key)
-    const text = typeof plain === 'string' ? plain : decoded(plain === null ? null : data.get(key))
-    const isRequired = required.includes(key)
-    if (isAccepted(key, text, isRequired)) {
-      const isMarked = isMarker(value) || isMarker(text) || (isRequired && text === '')
-      if (isDump && isMarked) warnings.push(`data[${key}] looks redacted`)
-    } else if (isWhollyMarked || hasTrace(value) || hasTrace(text) || (isDump && !mayBeCredential(value, text))) {
+  const warnings = isWhollyMarked && rejected.length === 0 ? ['its data is redacted, so it was loaded without any'] : []
+  for (const key of new Set([...rejected, ...texts.keys()])) {
+    const value = stringData.get(key) ?? data.get(key)
+    const text = texts.get(key)
+    if (text !== undefined && !rejected.includes(key)) continue
+    if (isWhollyMarked || hasTrace(value) || hasTrace(text) || (isDump && !mayBeCredential(value, text))) {
       const kept = storedData?.get(key)
       stringData.delete(key)
       data.set(key, kept ?? btoa(DOCKER_CONFIGS.get(key) ?? 'placeholder'))
@@ -71,8 +63,22 @@ export function repairSecret(given: KubeObject, stored: KubeObject | undefined):
       )
     }
   }
-  const secret = { ...given, data: Object.fromEntries(data), stringData: Object.fromEntries(stringData) }
-  return { secret: warnings.length > 0 ? secret : given, warnings }
+  return { secret: { ...given, data: Object.fromEntries(data), stringData: Object.fromEntries(stringData) }, warnings }
+}
+
+/** Warnings for the values of a dump that were stored although they look redacted. */
+export function redactionWarnings(given: KubeObject, stored: KubeObject): string[] {
+  if (!wasStored(given)) return []
+  const data = mapAt(stored, 'data')
+  const texts = Object.keys(data).map((key) => [key, decoded(data[key])] as const)
+  const isRequired = (key: string): boolean =>
+    rejectedKeys(
+      stored,
+      texts.filter(([other]) => other !== key),
+    ).includes(key)
+  return texts
+    .filter(([key, text]) => isMarker(data[key]) || isMarker(text) || (text === '' && isRequired(key)))
+    .map(([key]) => `data[${key}] looks redacted`)
 }
 
 /** Tools that tidy a dump remove some of these fields, so any one of them is enough. */
@@ -82,16 +88,18 @@ function wasStored({ metadata }: KubeObject): boolean {
   return [uid, resourceVersion, creationTimestamp, managedFields, lastApplied].some(Boolean)
 }
 
-function requiredKeys({ type }: KubeObject, present: readonly string[]): readonly string[] {
-  const keys = REQUIRED_KEYS.get(type) ?? []
-  return type === 'kubernetes.io/basic-auth' && keys.some((key) => present.includes(key)) ? [] : keys
+/** The keys that the Secret's type requires, and that are missing or invalid among these decoded values. */
+function rejectedKeys(secret: KubeObject, texts: readonly (readonly [string, string | undefined])[]): string[] {
+  const data = Object.fromEntries(texts.map(([key, text]) => [key, encodeBase64(new TextEncoder().encode(text))]))
+  return validateSecretType(secret, data).flatMap(({ field }) => /^data\[(.+)\]$/.exec(field)?.[1] ?? [])
 }
 
 /** Undefined for a value that is neither a map nor the redaction of one. Decoding reports it. */
 function entriesOf(map: unknown): Map<string, unknown> | undefined {
-  if (isJsonObject(map)) return new Map(Object.entries(map as JsonObject).filter(([, value]) => value !== undefined))
   const isEmpty = map == null || map === '' || (Array.isArray(map) && map.length === 0)
-  return isEmpty || hasTrace(map) ? new Map() : undefined
+  if (isEmpty || hasTrace(map)) return new Map()
+  if (!isJsonObject(map)) return undefined
+  return new Map(Object.entries(map as JsonObject).filter(([, value]) => value !== undefined))
 }
 
 function isMarker(value: unknown): boolean {
@@ -103,9 +111,10 @@ function hasTrace(value: unknown): boolean {
 }
 
 function textOf(value: unknown): string {
-  // YAML reads an unquoted [REDACTED] as a list.
-  const text: unknown = Array.isArray(value) && value.length === 1 ? value[0] : value
-  return typeof text === 'string' ? text.trim() : ''
+  // Without quotes, YAML reads [REDACTED] as a list, and {REDACTED} as a key without a value.
+  const isBraced = isJsonObject(value) && Object.values(value).every((member) => member === null)
+  const items: unknown[] = isBraced ? Object.keys(value) : [value].flat()
+  return items.length === 1 && typeof items[0] === 'string' ? items[0].trim() : ''
 }
 
 /** Undefined if the value is absent or not base64. */
@@ -118,18 +127,10 @@ function decoded(value: unknown): string | undefined {
   }
 }
 
-/** Whether the value needs no replacement. A broken Docker configuration is real data, which validation reports. */
-function isAccepted(key: string, text: string | undefined, isRequired: boolean): boolean {
-  if (text === undefined) return false
-  if (!isRequired) return true
-  if (DOCKER_CONFIGS.has(key)) return /^\s*(?:\{|null\s*$)/.test(text)
-  return key !== 'ssh-privatekey' || text !== ''
-}
-
-/** Whether a rejected value may be real data with the wrong encoding, such as PEM text or base64 without padding. */
+/** Whether a rejected value may be real data in the wrong form, such as PEM text, broken JSON or unpadded base64. */
 function mayBeCredential(value: unknown, text: string | undefined): boolean {
   if (typeof value !== 'string') return value != null
-  if (value.length >= CREDENTIAL_LENGTH || value.startsWith('{')) return true
+  if (value.length >= CREDENTIAL_LENGTH || (text ?? value).trimStart().startsWith('{')) return true
   if (text !== undefined) return false
   try {
     return /^[ -~\n]+$/.test(atob(value))

@@ -75,10 +75,11 @@ function validateSecret(object: KubeObject): FieldError[] {
     size += decodedLength(data[key]!)
   }
   if (size > MAX_DATA_SIZE) errors.push(tooLong('data', MAX_DATA_SIZE))
-  return [...errors, ...validateType(object, data)]
+  return [...errors, ...validateSecretType(object, data)]
 }
 
-function validateType(object: KubeObject, data: Readonly<Record<string, string>>): FieldError[] {
+/** Checks what the Secret's type requires. The values of `data` are base64. */
+export function validateSecretType(object: KubeObject, data: Readonly<Record<string, string>>): FieldError[] {
   const missing = (...keys: readonly string[]): FieldError[] =>
     keys.filter((key) => data[key] === undefined).map((key) => required(`data[${key}]`, ''))
   const type = stringAt(object, 'type')
