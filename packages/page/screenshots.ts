@@ -46,8 +46,8 @@ async function take(name: string, part: Page | Locator): Promise<void> {
     await part.screenshot({ path: new URL(`../../docs/${name}-${colorScheme}.png`, import.meta.url).pathname })
   }
 }
+const writer = setInterval(() => void scale(), 600)
 const clients = [
-  setInterval(() => void scale(), 600),
   setInterval(() => void server.fetch(`${DEPLOYMENTS}?resourceVersion=0`), 350),
   setInterval(() => void server.fetch(DEPLOYMENTS), 900),
   setInterval(() => void server.fetch(`${DEPLOYMENTS}/checkout`), 1100),
@@ -58,7 +58,9 @@ await pause(6500)
 server.control.thaw()
 await pause(5000)
 server.control.freeze({ resource: 'deployments.apps' })
-await pause(2400)
+await pause(3000)
+// With reduced motion the chart is drawn once a second, so further writes would put it behind the table.
+clearInterval(writer)
 await take('page', page)
 for (const client of clients) clearInterval(client)
 

@@ -106,6 +106,33 @@ describe.skipIf(!launchOptions)('the page of a server', { timeout: 60_000 }, () 
     expect([await total('watches'), await total('changes held')]).toEqual([String(watches), '2'])
   })
 
+  it("labels a frozen cache in the chart with the table's count of changes", async () => {
+    const other = await serve()
+    onTestFinished(async () => {
+      await page.goto(`${served.url}/_freshread/`)
+      await other.close()
+    })
+    const { server } = other
+    await page.goto(`${other.url}/_freshread/`)
+    await page.getByText('caches fresh').waitFor()
+    await page.evaluate(() => {
+      const { fillText } = CanvasRenderingContext2D.prototype
+      CanvasRenderingContext2D.prototype.fillText = function (...args) {
+        document.body.dataset['lastLabel'] = args[0]
+        fillText.apply(this, args)
+      }
+    })
+    server.control.freeze({ resource: 'secrets' })
+    await page.getByText('secrets frozen').waitFor()
+    await server.fetch(SECRETS)
+    // The ConfigMaps advance the storage's version, but the frozen cache does not lack them.
+    await server.load(
+      ['Secret', 'ConfigMap', 'ConfigMap'].map((kind, i) => ({ apiVersion: 'v1', kind, metadata: { name: `o${i}` } })),
+    )
+    await expect.poll(() => page.locator('tr.is-frozen [data-label="Held back"]').textContent()).toBe('1')
+    await expect.poll(() => page.locator('body').getAttribute('data-last-label'), { timeout: 5000 }).toBe('1 held back')
+  })
+
   it('fits a phone, with the button that freezes a cache in sight', async () => {
     await page.setViewportSize({ width: 390, height: 844 })
     const { x, width } = (await button('Freeze configmaps').boundingBox())!

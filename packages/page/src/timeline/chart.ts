@@ -252,27 +252,38 @@ export class TimelineChart {
     this.#spots.push({ x: x / ratio, y: y / ratio, landing })
   }
 
-  /** Names the lines where they end, from the top, none over another. */
+  /** Labels the end of each line, without overlaps. A cache's count is the one that the Caches table shows. */
   #label(open: readonly Behind[]): void {
     const { ctx, bbox } = this.#plot
     const ratio = uPlot.pxRatio
-    const storage = this.#source.track().storage.at(-1)!.value
+    const track = this.#source.track()
+    const { value: version } = track.storage.at(-1)!
+    const storage = {
+      value: version,
+      name: 'storage',
+      detail: `version ${version.toLocaleString('en')}`,
+      colour: 'ink',
+    }
     const labels = open
-      .map(({ resources, steps }) => ({ value: steps.at(-1)!.value, name: namesOf(resources), colour: 'behind-text' }))
+      .map(({ resources, steps }) => ({
+        value: steps.at(-1)!.value,
+        name: namesOf(resources),
+        detail: `${track.heldBack(resources).toLocaleString('en')} held back`,
+        colour: 'behind-text',
+      }))
       .sort((a, b) => b.value - a.value)
     ctx.font = `${11 * ratio}px system-ui, sans-serif`
     ctx.textAlign = 'left'
     ctx.textBaseline = 'middle'
     let lowest = -Infinity
-    for (const { value, name, colour } of [{ value: storage, name: 'storage', colour: 'ink' }, ...labels.slice(0, 5)]) {
+    for (const { value, name, detail, colour } of [storage, ...labels.slice(0, 5)]) {
       const y = Math.max(this.#y(value), lowest + 27 * ratio)
       lowest = y
       ctx.fillStyle = this.#colour(colour)
       const x = bbox.left + bbox.width + 10 * ratio
       ctx.fillText(name, x, y - 6 * ratio, (LABELS_PX - 14) * ratio)
       ctx.fillStyle = this.#colour('muted')
-      const lacks = value < storage ? `, ${(storage - value).toLocaleString('en')} behind` : ''
-      ctx.fillText(`${value.toLocaleString('en')}${lacks}`, x, y + 7 * ratio)
+      ctx.fillText(detail, x, y + 7 * ratio)
     }
   }
 }

@@ -58,6 +58,11 @@ export class Track {
     this.#drop(time - KEPT_MS)
   }
 
+  /** The number of changes that these caches have not received. Writes to other resources do not count. */
+  heldBack(resources: readonly string[]): number {
+    return this.#caches.reduce((sum, { resource, pending }) => sum + (resources.includes(resource) ? pending : 0), 0)
+  }
+
   /** How far the storage was at a time. */
   #storageAt(time: number): number {
     return (this.storage.findLast((step) => step.time <= time) ?? this.storage[0]!).value
