@@ -47,6 +47,13 @@ describe("preset: 'kind'", () => {
     expect(rootCA).toBeLessThan(await versionOf(KUBE_DNS))
   })
 
+  it('has a log for CoreDNS', async () => {
+    const { server, get } = kind()
+    const path = '/api/v1/namespaces/kube-system/pods'
+    const { items } = await get(`${path}?labelSelector=k8s-app=kube-dns`)
+    expect(await (await server.fetch(`${path}/${items[0].metadata.name}/log`)).text()).toContain('CoreDNS-1.')
+  })
+
   it('starts on a storage that already has its objects', async () => {
     const storage = new MemoryKV()
     const first = kind({ storage })
