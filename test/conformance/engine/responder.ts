@@ -59,6 +59,15 @@ const ADMISSION: Readonly<Record<string, (request: Fields, ...args: readonly str
       { oldObject: content(oldObject) },
     ].map((part) => `${name}: ${JSON.stringify(sorted(part))}`),
   }),
+  /** Allows the write, and reports the values at dotted paths in a warning. */
+  fields: ({ object }, name, ...paths) => {
+    const at = (path: string): unknown =>
+      path.split('.').reduce((value, key) => (value as Fields | null)?.[key], object)
+    return {
+      allowed: true,
+      warnings: [`${name}: ${JSON.stringify(Object.fromEntries(paths.map((path) => [path, at(path)])))}`],
+    }
+  },
   'patch-without-type': () => ({ allowed: true, patch: btoa('[]') }),
   'type-without-patch': () => ({ allowed: true, patchType: 'JSONPatch' }),
   'other-type': () => ({ allowed: true, patchType: 'MergePatch', patch: btoa('{}') }),

@@ -4,6 +4,7 @@ import type { GroupResource, KubeObject } from '../apimachinery/types.ts'
 import { checkNotEncrypted, CorruptObjectError } from './corrupt-objects.ts'
 import type { KeyValue, KV } from './kv.ts'
 import type { StorageObserver, StorageOperation } from './observer.ts'
+import { sameStoredForm } from './prepare-object.ts'
 import { StoredObject } from './stored-object.ts'
 import type { StoredValue } from './value.ts'
 
@@ -21,6 +22,14 @@ export interface StoreContextOptions<T extends KubeObject> {
   readonly watchList: boolean
   readonly rawFutureRevisionError: boolean
   readonly decode: ObjectDecoder<T> | undefined
+}
+
+/** Objects that differ from their stored value. Upstream compares bytes, so any update rewrites such a value. */
+const changedByDecoder = new WeakSet<StoredObject>()
+
+/** Whether writing `object` would leave the stored value as it is. */
+export function isAlreadyStored(object: KubeObject, stored: StoredObject): boolean {
+  return sameStoredForm(object, stored.object) && !changedByDecoder.has(stored)
 }
 
 /** The KV as one resource sees it: keys, objects and measured requests. */
@@ -80,7 +89,9 @@ export class StoreContext<T extends KubeObject> {
   decode(kv: Pick<KeyValue, 'key' | 'value' | 'modRevision'>): StoredObject<T> {
     const known = kv.value.decoded as StoredObject<T> | undefined
     if (known?.resourceVersion === kv.modRevision) return known
-    const stored = StoredObject.at(this.objectKey(kv.key), kv.modRevision, this.#read(kv))
+    const object = this.#read(kv)
+    const stored = StoredObject.at(this.objectKey(kv.key), kv.modRevision, object)
+    if (differsFrom(kv.value, object)) changedByDecoder.add(stored)
     kv.value.decoded = stored
     return stored
   }
@@ -123,6 +134,15 @@ export class StoreContext<T extends KubeObject> {
     if (!Number.isSafeInteger(revision))
       throw new RangeError(`the storage's revision ${revision} is not a safe integer`)
     return revision
+  }
+}
+
+/** Only a value in this process's own JSON can be compared: external bytes and a custom decoder's text need not be JSON. */
+function differsFrom(value: StoredValue, decoded: KubeObject): boolean {
+  try {
+    return value.raw === undefined && !sameStoredForm(decoded, value.object)
+  } catch {
+    return false
   }
 }
 

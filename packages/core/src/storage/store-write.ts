@@ -2,9 +2,9 @@ import { newInvalidObjectError, newKeyNotFoundError } from './storage-error.ts'
 import type { KubeObject } from '../apimachinery/types.ts'
 import type { KeyValue, TxnResult } from './kv.ts'
 import type { LeaseManager } from './lease-manager.ts'
-import { prepareObjectForStorage, sameStoredForm } from './prepare-object.ts'
+import { prepareObjectForStorage } from './prepare-object.ts'
 import type { ConditionalWriteOptions, DeleteOptions, GuaranteedUpdateOptions, Preconditions } from './storage.ts'
-import type { StoreContext } from './store-context.ts'
+import { isAlreadyStored, type StoreContext } from './store-context.ts'
 import type { StoredObject } from './stored-object.ts'
 import { StoredValue } from './value.ts'
 
@@ -88,12 +88,12 @@ export class ObjectWriter<T extends KubeObject> {
         continue
       }
 
-      if (state.stored !== undefined && sameStoredForm(object, state.stored.object)) {
+      if (state.stored !== undefined && isAlreadyStored(object, state.stored)) {
         if (!current) {
           // A no-op is confirmed against storage, never against the cache.
           state = await this.#readStorage()
           current = true
-          if (state.stored === undefined || !sameStoredForm(object, state.stored.object)) continue
+          if (state.stored === undefined || !isAlreadyStored(object, state.stored)) continue
         }
         return state.stored
       }

@@ -34,6 +34,15 @@ describe('Store', () => {
     for (const resourcePrefix of ['', '/', 'widgets']) expect(() => setUp({ resourcePrefix })).toThrow(TypeError)
   })
 
+  it('rewrites a value that the decoder changes, even if the update changes nothing', async () => {
+    const { store, create } = setUp({ decode: ({ object }) => ({ metadata: object.metadata }) })
+    const touch = () => store.guaranteedUpdate('/widgets/ns/a', { tryUpdate: (current) => current! })
+    const created = await create('a', { legacy: true })
+    const rewritten = await touch()
+    expect(rewritten.resourceVersion).toBeGreaterThan(created.resourceVersion)
+    expect((await touch()).resourceVersion).toBe(rewritten.resourceVersion)
+  })
+
   it('puts its keys under a prefix of their own', async () => {
     for (const pathPrefix of ['other', '/other', '/other/']) {
       const { kv, store, create } = setUp({ pathPrefix })

@@ -11,6 +11,7 @@ import type {
   Watch,
 } from '@freshread/core'
 import type { WatchMetrics } from '@freshread/core/apiserver'
+import type { MutatedObjects } from './admission/mutated-objects.ts'
 import type { WarningRecorder } from './endpoints/wire/headers.ts'
 import type { KubeRequest, KubeResponse } from './endpoints/wire/message.ts'
 import type { Query } from './endpoints/wire/query.ts'
@@ -59,6 +60,7 @@ export interface VerbHost {
   /** The revision at which the storage was empty. */
   readonly initialRevision: () => number
   readonly admissionObjects: AdmissionObjects
+  readonly mutatedObjects: MutatedObjects
   /** Admission plugins that are on. */
   readonly plugins: ReadonlySet<AdmissionPluginName>
   /** Where webhooks are; undefined when none is to be called. */
@@ -144,6 +146,16 @@ export interface Findings {
   readonly withoutOwners?: boolean
   /** Filled in when it is decoded: see {@link StrategyContext.givesEmpty}. */
   readonly empty?: readonly string[]
+  /** A webhook or a policy has patched it in the request's version. A patch in another may add that version's fields. */
+  readonly isMutated?: boolean
+  readonly rawFields?: readonly RawField[] | undefined
+}
+
+/** A value that a mutation left in another form than its decoded one. See `admission/raw-fields.ts`. */
+export interface RawField {
+  readonly path: readonly [field: string, key: string]
+  readonly raw: unknown
+  readonly decoded: unknown
 }
 
 const findings = new WeakMap<RequestScope, Findings>()
@@ -157,6 +169,13 @@ export function findingsOf(scope: RequestScope): Findings {
 /** Adds to the {@link findingsOf} a scope. */
 export function find(scope: RequestScope, found: Findings): void {
   findings.set(scope, { ...findings.get(scope), ...found })
+}
+
+/** Reports a create or an update to {@link VerbHost.mutatedObjects} and {@link VerbHost.afterWrite}. */
+export function afterStore(scope: RequestScope, object: KubeObject): void | Promise<void> {
+  const { host, resource } = scope
+  host.mutatedObjects.noteWrite(resource, object, findingsOf(scope).isMutated === true)
+  return host.afterWrite(resource, object, false)
 }
 
 /** Adds paths that are given and empty: few objects have any. */

@@ -7,6 +7,7 @@ import {
   type Storage,
   type KV,
 } from '@freshread/core'
+import { MutatedObjects } from '../apiserver/admission/mutated-objects.ts'
 import { MemoryAuditLog } from '../apiserver/filters/audit/audit-log.ts'
 import { Authenticator } from '../apiserver/filters/authentication/authenticator.ts'
 import { Backend } from './backend.ts'
@@ -53,6 +54,8 @@ const DEFAULT_MIN_REQUEST_TIMEOUT_SECONDS = 1800
 export interface InternalOptions {
   /** The kubelet of this server's cluster. A replica shares it. */
   readonly nodeRuntime?: VerbHost['nodeRuntime']
+  /** A replica shares these with the server that owns the storage. */
+  readonly mutatedObjects?: MutatedObjects
   /** Replaces the built-in kinds. */
   readonly kinds?: readonly KindRecord[] | undefined
   /** Returns a number from 0 to 1 to jitter cache timers. Default: random. */
@@ -76,9 +79,14 @@ export class Components {
   readonly backend: Backend
   readonly handler: HandlerChain
   readonly #gates: FeatureGates
+  readonly #mutatedObjects: MutatedObjects
   readonly #controllers: BuiltInControllers
 
-  constructor(options: KubeServerOptions, { kinds, jitter, versionFloor, nodeRuntime, isPassive }: InternalOptions) {
+  constructor(
+    options: KubeServerOptions,
+    { kinds, jitter, versionFloor, nodeRuntime, isPassive, mutatedObjects }: InternalOptions,
+  ) {
+    this.#mutatedObjects = mutatedObjects ?? new MutatedObjects()
     const usesRbac = options.authorize === 'rbac'
     const { journalLimit = DEFAULT_JOURNAL_LIMIT } = options
     const controllers = enabledControllers(options)
@@ -134,7 +142,10 @@ export class Components {
         ...trust,
         ...(usesRbac || aggregates ? [roles] : []),
       ],
-      onReset: () => this.faults.clear(),
+      onReset: () => {
+        this.faults.clear()
+        this.#mutatedObjects.clear()
+      },
     })
     this.handler = this.#createHandler(options, exchanges)
   }
@@ -156,6 +167,7 @@ export class Components {
       clock,
       registry,
       admissionObjects: admission,
+      mutatedObjects: this.#mutatedObjects,
       plugins: enabledPlugins({ ServiceAccount: Boolean(options.cluster), ...options.admissionPlugins }),
       createsDefaultAccounts: Boolean(options.cluster),
       webhooks,
@@ -182,7 +194,8 @@ export class Components {
       authorizer,
       escalation,
       afterWrite: (resource, object, deleted) => {
-        if (!deleted) skippedWebhooks?.afterWrite(resource, object)
+        if (deleted) this.#mutatedObjects.forget(object)
+        else skippedWebhooks?.afterWrite(resource, object)
         admission.afterWrite(resource, object, deleted)
         roles.afterWrite(resource, object, deleted)
         return this.#controllers.afterWrite(resource, object, deleted)

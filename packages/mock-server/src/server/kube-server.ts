@@ -73,6 +73,9 @@ export interface KubeServer {
   /**
    * Returns all stored objects, or those of one resource (`pods`, `deployments.apps`). Over HTTP,
    * `GET /_freshread/dump?resource=pods` returns a List.
+   *
+   * A custom resource keeps the fields that its CRD has dropped since it was written. An unknown field that a mutating
+   * webhook or policy added in the request's version is omitted, unless another server stored the object.
    */
   dump(resource?: string): Promise<readonly KubeObject[]>
   /**

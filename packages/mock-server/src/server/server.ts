@@ -54,7 +54,7 @@ export class Server {
       const tokens = options.tokens && { ...options.tokens, [this.adminToken]: ADMIN }
       return new Server(
         { ...options, ...(tokens && { tokens }), cluster: false, storage: this.#parts.backend.kv },
-        { ...internal, nodeRuntime },
+        { ...internal, nodeRuntime, mutatedObjects: verbs.mutatedObjects },
       )
     }
     this.control = createControl({
@@ -195,7 +195,7 @@ export class Server {
 
   async dump(resource?: string): Promise<readonly KubeObject[]> {
     await this.ready()
-    return dumpObjects(this.#parts.loopback, resource)
+    return dumpObjects(this.#parts.loopback, this.#parts.verbs.mutatedObjects, resource)
   }
 
   async ready(): Promise<void> {

@@ -1,7 +1,7 @@
 // Mutations that set a field to null or add an unknown one. Admission runs after pruning, so both reach validation.
 import type { RequestStep, Scenario } from '../../engine/scenario.ts'
-import { mutating, only, patching, rule, settled, webhook, webhooks } from '../policies.ts'
-import { get, patch, post, put } from '../steps.ts'
+import { ADMISSION, mutating, only, patching, rule, settled, webhook, webhooks } from '../policies.ts'
+import { del, get, patch, post, put } from '../steps.ts'
 
 const GROUP = 'stable.example.com'
 const CRDS = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions'
@@ -80,6 +80,31 @@ const CUSTOM_MUTATIONS: Mutations = {
   'unknown-embedded': ['spec.embedded.metadata.unknown', 'x'],
 }
 
+/** Metadata that a server accepts, but reads back in another form. */
+const RAW_METADATA: Mutations = {
+  'null-annotations': ['metadata.annotations', null],
+  'empty-annotations': ['metadata.annotations', {}],
+  'null-label': ['metadata.labels.key', null],
+  'null-finalizer': ['metadata.finalizers', [null]],
+  'unknown-metadata': ['metadata.unknown', 'x'],
+}
+
+const INVALID_METADATA: Mutations = {
+  'null-owner': ['metadata.ownerReferences', [null]],
+  'number-annotation': ['metadata.annotations', { key: 1 }],
+  'string-finalizers': ['metadata.finalizers', 'x'],
+  'null-metadata': ['metadata', null],
+  'null-kind': ['kind', null],
+  'number-kind': ['kind', 1],
+  'embedded-number-label': ['spec.embedded.metadata.labels', { key: 1 }],
+  'embedded-number-kind': ['spec.embedded.kind', 1],
+}
+
+const NULL_BYTES: Mutations = {
+  'null-binary': ['binaryData', { key: null }],
+  'null-data': ['data.key', null],
+}
+
 const BUILT_IN_MUTATIONS: Mutations = {
   'null-plain': ['spec.minReadySeconds', null],
   'null-defaulted': ['spec.replicas', null],
@@ -139,6 +164,11 @@ const deployments: Target = {
   },
 }
 
+const [configMaps, secrets] = ['ConfigMap', 'Secret'].map((kind) => ({
+  path: `/api/v1/namespaces/default/${kind.toLowerCase()}s`,
+  content: { apiVersion: 'v1', kind, data: { other: 'YQ==' } },
+})) as [Target, Target]
+
 const WRITES = { operations: ['CREATE', 'UPDATE'], resources: ['*/*'] }
 
 const hooks = (mutations: Mutations, apiVersions = ['*']): RequestStep =>
@@ -190,11 +220,50 @@ function otherWrites({ path, content }: Target, name: string): RequestStep[] {
 const writes = (target: Target, mutations: Mutations): RequestStep[] =>
   Object.keys(mutations).flatMap((name) => commonWrites(target, name))
 
-/**
- * Not recorded, because the mock differs: a real server stores a custom resource's metadata as the webhook left it, so a
- * patch that changes nothing gets a new resourceVersion. The mock cleans the metadata first, and skips the write.
- */
-const METADATA_REWRITES = ['null-annotations-again', 'null-label-again', 'unknown-metadata-again']
+/** The label stays, so only the mutation distinguishes these patches from ones that change nothing. */
+function rewrites({ path, content }: Target, name: string): RequestStep[] {
+  const labels = { for: name }
+  const one = `${path}/${name}`
+  return [
+    post(`${name}-dry`, `${path}?dryRun=All`, { ...content, metadata: { name, labels } }),
+    post(`${name}-create`, path, { ...content, metadata: { name: `${name}-new`, labels } }),
+    post(`${name}-before`, path, { ...content, metadata: { name } }),
+    patch(`${name}-patch`, one, 'merge', { metadata: { labels } }),
+    patch(`${name}-again`, one, 'merge', {}),
+    get(`${name}-get`, one),
+  ]
+}
+
+const statusWrite = ({ path }: Target, name: string): RequestStep =>
+  patch(`${name}-status`, `${path}/${name}/status`, 'merge', {
+    metadata: { labels: { for: name } },
+    status: { plain: 'a' },
+  })
+
+/** Without the webhook, the first patch that changes nothing replaces the raw value, and the second is skipped. */
+const afterRemoval = ({ path }: Target, names: readonly string[]): RequestStep[] =>
+  names.flatMap((name) => [1, 2].map((count) => patch(`${name}-unmutated-${count}`, `${path}/${name}`, 'merge', {})))
+
+const REMOVED = [del('remove-hooks', `${ADMISSION}/mutatingwebhookconfigurations/all`), settled]
+
+/** Reports the mutated fields as the next webhook receives them. */
+const observer = (kind: 'Mutating' | 'Validating', ...paths: readonly string[]): RequestStep =>
+  webhooks(
+    kind,
+    `observer-${kind.toLowerCase()}`,
+    webhook('observer', `fields/${kind}/${paths.join('/')}`, {
+      rules: [rule(WRITES)],
+      objectSelector: { matchExpressions: [{ key: 'for', operator: 'Exists' }] },
+    }),
+  )
+
+const observers = (mutations: Mutations): RequestStep[] => {
+  const paths = new Set(Object.values(mutations).map(([path]) => path))
+  return [observer('Mutating', ...paths), observer('Validating', ...paths)]
+}
+
+const metadataWrites = (target: Target, mutations: Mutations): RequestStep[] =>
+  Object.keys(mutations).flatMap((name) => [...rewrites(target, name), statusWrite(target, name)])
 
 const statusRemoval = [
   post('with-status', things('v1').path, { ...things('v1').content, metadata: { name: 'with-status' } }),
@@ -221,7 +290,7 @@ export default [
       hooks(CUSTOM_MUTATIONS),
       webhooks('Validating', 'all', webhook('show', 'show/seen', { rules: [rule(WRITES)], ...only('unknown-spec') })),
       settled,
-      ...writes(things('v1'), CUSTOM_MUTATIONS).filter(({ id }) => !METADATA_REWRITES.includes(id)),
+      ...writes(things('v1'), CUSTOM_MUTATIONS),
       ...statusRemoval,
       ...OTHER_WRITES.flatMap((name) => otherWrites(things('v1'), name)),
       ...revealed,
@@ -248,4 +317,51 @@ export default [
     about: 'a webhook sets a field of a built-in kind to null, or adds an unknown field',
     steps: [hooks(BUILT_IN_MUTATIONS), settled, ...writes(deployments, BUILT_IN_MUTATIONS)],
   },
+  {
+    name: 'mutated-metadata',
+    about: "a webhook's nulls and unknown fields in a custom resource's metadata are stored, and cleaned by each read",
+    steps: [
+      crd,
+      hooks(RAW_METADATA),
+      ...observers(RAW_METADATA),
+      settled,
+      ...metadataWrites(things('v1'), RAW_METADATA),
+      ...Object.keys(RAW_METADATA).map((name) => patch(`${name}-last`, `${things('v1').path}/${name}`, 'merge', {})),
+      get('selected', `${things('v1').path}?labelSelector=key%3D`),
+      ...REMOVED,
+      ...afterRemoval(things('v1'), Object.keys(RAW_METADATA)),
+    ],
+  },
+  {
+    name: 'mutated-metadata-unstored-version',
+    about: 'the conversion to the storage version cleans the metadata before it is stored',
+    steps: [crd, hooks(RAW_METADATA), settled, ...metadataWrites(things('v2'), RAW_METADATA)],
+  },
+  {
+    name: 'mutated-invalid-metadata',
+    about: "a webhook makes a custom resource's kind, metadata or embedded metadata invalid",
+    steps: [
+      crd,
+      hooks(INVALID_METADATA),
+      settled,
+      ...metadataWrites(things('v1'), INVALID_METADATA),
+      post('unmutated', things('v1').path, { ...things('v1').content, metadata: { name: 'unmutated' } }),
+      patch('unmutated-status', `${things('v1').path}/unmutated/status`, 'merge', {
+        metadata: { labels: { key: 'not valid' } },
+        status: { plain: 'a' },
+      }),
+    ],
+  },
+  ...Object.entries({ 'config-map': configMaps, secret: secrets }).map(([kind, target]) => ({
+    name: `mutated-${kind}-bytes`,
+    about: 'a null in a map of bytes stays null until it is read from storage',
+    steps: [
+      hooks(NULL_BYTES),
+      ...observers(NULL_BYTES),
+      settled,
+      ...Object.keys(NULL_BYTES).flatMap((name) => rewrites(target, name)),
+      ...REMOVED,
+      ...afterRemoval(target, Object.keys(NULL_BYTES)),
+    ],
+  })),
 ] satisfies readonly Scenario[]

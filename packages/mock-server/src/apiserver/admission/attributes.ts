@@ -1,6 +1,6 @@
 import type { KubeObject } from '@freshread/core'
 import type { Resource } from '../resources/resource.ts'
-import type { GroupVersionKind, RequestScope } from '../scope.ts'
+import type { GroupVersionKind, RawField, RequestScope } from '../scope.ts'
 import { firstValue } from '../endpoints/wire/query.ts'
 
 export type Operation = 'CREATE' | 'UPDATE' | 'DELETE'
@@ -62,6 +62,8 @@ export interface VersionedWrite {
   readonly current: KubeObject | undefined
   /** The object as a webhook or a policy changed it, before it is converted back. */
   readonly patched?: KubeObject
+  /** The values that `object` has in raw form, and `patched` in decoded form. */
+  readonly rawFields?: readonly RawField[]
 }
 
 /** The request as policies and webhooks are told of it (`admission.k8s.io/v1: AdmissionRequest`), without the objects. */

@@ -1,4 +1,5 @@
 import type { KubeObject } from '@freshread/core'
+import { readableMeta } from '../apiextensions/object-meta.ts'
 import { matchesSelector } from '../resources/label-selector.ts'
 import { fieldsAt, listAt, stringAt, stringsAt, type Fields } from '../resources/fields.ts'
 import type { Resource } from '../resources/resource.ts'
@@ -51,8 +52,9 @@ function matchesNamespace(attributes: Attributes, selector: Fields | undefined):
 
 function matchesObject({ object, current }: Attributes, selector: Fields | undefined): boolean {
   if (isEmptySelector(selector)) return true
+  // An earlier webhook may have left a null or an invalid value in the labels.
   const matches = (one: KubeObject | undefined): boolean =>
-    one !== undefined && matchesSelector(selector, labelsOf(one))
+    one !== undefined && matchesSelector(selector, readableMeta({ labels: labelsOf(one) }).labels ?? {})
   return matches(object) || matches(current)
 }
 

@@ -3,15 +3,21 @@
  * (`apiserver: pkg/admission: conversion.go`). A custom resource is converted without pruning, because a field that one
  * version lacks must still be there after the conversion back.
  */
-import type { KubeObject } from '@freshread/core'
-import { messageOf, newInternalError, untypedJSON } from '@freshread/core/apiserver'
+import { StatusError, type KubeObject } from '@freshread/core'
+import { goJSON, isStackOverflow, messageOf, newInternalError, untypedJSON } from '@freshread/core/apiserver'
+import { isJsonObject } from '../../lib/go/json-object.ts'
+import { sortedThroughout } from '../../lib/go/order.ts'
+import { decodeMeta } from '../apiextensions/object-meta.ts'
+import { missingKind } from '../endpoints/verbs/decode.ts'
 import { groupVersion } from '../endpoints/wire/object-bytes.ts'
 import { decodeAs, defaulted } from '../endpoints/wire/decode-as.ts'
-import { strictDecodingMessage } from '../endpoints/wire/decode-body.ts'
+import { DecodeError, interpret, strictDecodingMessage } from '../endpoints/wire/decode-body.ts'
 import type { Resource } from '../resources/resource.ts'
-import type { RequestScope } from '../scope.ts'
+import { find, findingsOf, type RequestScope } from '../scope.ts'
 import { convertObject } from '../storage/convert-object.ts'
+import { nullBytesOf } from '../storage/decode-raw.ts'
 import type { Attributes, VersionedWrite } from './attributes.ts'
+import { splitMetadata, withRawFields } from './raw-fields.ts'
 
 /** Thrown when a CRD's conversion webhook fails. */
 export class ConversionError extends Error {}
@@ -30,7 +36,7 @@ export async function versioned({ scope, object, current }: Attributes, resource
     resource,
     kind: { group, version, kind },
     current: old && (await show(old)),
-    object: object && (await show(object)),
+    object: object && withRawFields(await show(object), findingsOf(scope).rawFields),
   }
 }
 
@@ -57,23 +63,48 @@ export function withPatched(
 ): VersionedWrite {
   const { admission, host } = scope
   const resource = kindOf(scope, write.resource)
-  const { object, strict, error } = decodeAs(resource, value, { mode })
-  if (error !== undefined) throw newInternalError(error)
   if (resource.builtIn) {
+    const { object, strict, error } = decodeAs(resource, value, { mode })
+    if (error !== undefined) throw newInternalError(error)
     if (mode === 'Strict' && strict.length > 0) throw newInternalError(strictDecodingMessage(strict))
     const patched = defaulted(resource, object, host.clock)
-    return { ...write, patched, object: typeof admission === 'object' ? patched : resource.fromStorage(patched) }
+    const rawFields = nullBytesOf(resource, Object(value) as KubeObject).map((path) => ({
+      path,
+      raw: null,
+      decoded: '',
+    }))
+    const shown = typeof admission === 'object' ? patched : resource.fromStorage(patched)
+    return { ...write, patched, rawFields, object: withRawFields(shown, rawFields) }
   }
   // Upstream does not prune a mutation's result, so nulls and unknown fields reach validation and raise the generation.
-  const patched = { ...(untypedJSON(value, false) as KubeObject), metadata: object.metadata }
+  const object = decodeUnstructured(value, write.current === undefined)
+  const { metadata, rawFields } = splitMetadata({ ...object.metadata })
+  const patched = { ...object, metadata }
   resource.strategy.setDefaults?.(patched)
-  return { ...write, patched, object: patched }
+  return { ...write, patched, rawFields, object: withRawFields(patched, rawFields) }
+}
+
+/** Decoding without a Go type requires only a kind (`apimachinery: serializer/json: Decode`). Throws a 500. */
+function decodeUnstructured(value: unknown, isCreate: boolean): KubeObject {
+  try {
+    if (interpret(value).kind === '') throw missingKind(goJSON(sortedThroughout(value)))
+    const object = untypedJSON(value, false) as KubeObject
+    // Upstream cannot set a uid in null. An update fails later, because it has no resourceVersion.
+    if (object.metadata === null && isCreate) throw new Error('system metadata was not initialized')
+    // Metadata that is not an object has no fields to keep.
+    const error = isJsonObject(object.metadata) ? undefined : decodeMeta(object.metadata).error
+    if (error !== undefined) throw new DecodeError(error)
+    return object
+  } catch (error) {
+    throw error instanceof StatusError || isStackOverflow(error) ? error : newInternalError(messageOf(error))
+  }
 }
 
 /** Returns the attributes with the changes made to `write`. Throws a {@link ConversionError}. */
 export async function unversioned(attributes: Attributes, write: VersionedWrite | undefined): Promise<Attributes> {
   if (write?.patched === undefined) return attributes
   const { scope } = attributes
+  find(scope, { rawFields: write.rawFields, ...(write.resource === scope.resource && { isMutated: true }) })
   if (kindOf(scope, write.resource).builtIn) return { ...attributes, object: write.patched }
   return { ...attributes, object: scope.resource.toStorage(await convertCustom(scope, write.patched, scope.resource)) }
 }

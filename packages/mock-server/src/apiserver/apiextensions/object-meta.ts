@@ -19,7 +19,7 @@ export interface DecodedMeta {
 /** Few schemas have any. */
 const hasEmbedded = hasPart((schema) => schema['x-kubernetes-embedded-resource'] === true)
 
-const OBJECT_META = 'apimachinery.pkg.apis.meta.v1.ObjectMeta'
+export const OBJECT_META = 'apimachinery.pkg.apis.meta.v1.ObjectMeta'
 
 /** Reads `metadata` as every object's is read (`pkg/apiserver/schema/objectmeta: GetObjectMetaWithOptions`). */
 export function decodeMeta(metadata: unknown): DecodedMeta {
@@ -27,9 +27,10 @@ export function decodeMeta(metadata: unknown): DecodedMeta {
   return { meta: object, unknownFields: error === undefined ? unknown : [], error }
 }
 
-/** The metadata without the fields that cannot be read. */
-function withoutMalformed(metadata: unknown): unknown {
-  if (!isJsonObject(metadata)) return metadata
+/** Decodes metadata, and drops the fields that have the wrong type. */
+export function readableMeta(metadata: object): ObjectMeta {
+  const { meta, error } = decodeMeta(metadata)
+  if (error === undefined) return meta
   const fields = Object.entries(metadata)
   return decodeMeta(Object.fromEntries(fields.filter(([name, value]) => !decodeMeta({ [name]: value }).error))).meta
 }
@@ -77,7 +78,8 @@ export function coerceMeta(
           const { meta, unknownFields: unknown, error } = decodeMeta(x[name])
           if (error !== undefined && !drop) return invalid(child(at, name), x[name], error)
           unknownFields.push(...unknown.map((field) => `${child(at, name)}.${field}`))
-          setOwn(x, name, error === undefined ? meta : withoutMalformed(x[name]))
+          if (error === undefined) setOwn(x, name, meta)
+          else if (isJsonObject(x[name])) setOwn(x, name, readableMeta(x[name]))
         }
       }
       const property = propertySchema(node, name)

@@ -118,6 +118,7 @@ function customResource(
     isRedefined: (crd.metadata.generation ?? 1) > 1,
     allVersions,
     fromStorage,
+    prune: versionReader(schemaVersions(crd), version, apiVersion, { preserveUnknownFields, withDefaults: false }),
     ...(conversion && { conversion }),
     // Upstream prunes a write only while converting it, so the storage version keeps the fields that a mutation adds.
     ...(conversion === undefined &&
@@ -187,7 +188,7 @@ function versionReader(
     const { metadata, ...fields } = object
     const copy: KubeObject = { ...copyJSON(fields), metadata: { ...metadata } }
     const written = versions.get((object.apiVersion ?? '').replace(/^.*\//, '')) ?? version
-    coerceFields(copy, written, preserveUnknownFields)
+    coerceFields(copy, written, preserveUnknownFields, { dropInvalidFields: true })
     if (withDefaults) applyDefaults(copy, written.schema)
     if (object.apiVersion === apiVersion) return deepEqual(copy, object) ? object : copy
     copy.apiVersion = apiVersion

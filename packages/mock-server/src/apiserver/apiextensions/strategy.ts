@@ -15,7 +15,7 @@ import { applyDefaults } from './defaulting.ts'
 import { child, invalid, nilPath } from './field-errors.ts'
 import { finalizerWarnings } from './finalizer-warnings.ts'
 import { validateLists } from './list-type.ts'
-import { coerceMeta, decodeMeta, validateMeta } from './object-meta.ts'
+import { coerceMeta, decodeMeta, validateMeta, type CoerceOptions } from './object-meta.ts'
 import { prune, pruneNonNullableNulls } from './pruning.ts'
 import { validateScaleSpec, validateScaleStatus } from './scale.ts'
 import { validateSchema } from './schema-validator.ts'
@@ -151,13 +151,14 @@ export function coerceFields(
   object: KubeObject,
   { schema }: SchemaVersion,
   preserveUnknownFields: boolean,
+  { dropInvalidFields = false }: Pick<CoerceOptions, 'dropInvalidFields'> = {},
 ): readonly string[] {
   const unknown: string[] = []
   if (!preserveUnknownFields) {
     unknown.push(...prune(object, schema, true))
     pruneNonNullableNulls(object, schema)
   }
-  const embedded = coerceMeta(nilPath, object, schema, { isResourceRoot: false })
+  const embedded = coerceMeta(nilPath, object, schema, { isResourceRoot: false, dropInvalidFields })
   if (embedded.error !== undefined) throw new Error(embedded.error.message)
   return [...unknown, ...embedded.unknownFields]
 }

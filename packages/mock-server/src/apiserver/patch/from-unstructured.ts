@@ -21,6 +21,11 @@ export function fromUnstructuredError(
   return type === undefined ? undefined : check(object, type, known)
 }
 
+/** Like {@link fromUnstructuredError}, for a value of any Go type. */
+export function conversionError(value: unknown, type: GoType): string | undefined {
+  return check(value, type)
+}
+
 /**
  * A patched object with its numbers as Go puts them into the integers of its kind: of those that do not fit, the lowest
  * bits. The object is not changed.

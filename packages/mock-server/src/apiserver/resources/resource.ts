@@ -101,6 +101,8 @@ export interface Resource extends GroupResource {
   readonly conversion?: WebhookConversion | undefined
   /** Its CRD has been changed, so an object may be stored in a version that no longer exists. */
   readonly isRedefined?: boolean
+  /** For a custom resource in this version: returns it without the fields that the schema lacks, and adds no defaults. */
+  readonly prune?: (object: KubeObject) => KubeObject
   /** Returns a copy without the fields that the storage version lacks. Applied last, after validation and admission. */
   readonly pruneForStorage?: (object: KubeObject) => KubeObject
   readonly toStorage: (object: KubeObject) => KubeObject

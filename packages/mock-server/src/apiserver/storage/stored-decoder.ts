@@ -6,6 +6,7 @@ import { parseGoJson } from '../../lib/go/json.ts'
 import { schemaOfKind } from '../../lib/schema/built-in.ts'
 import type { MutableRegistry } from '../resources/mutable-registry.ts'
 import type { Resource } from '../resources/resource.ts'
+import { decodeRaw } from './decode-raw.ts'
 import { definitionFromV1beta1 } from './definition-v1beta1.ts'
 import { decodeAs, defaulted } from '../endpoints/wire/decode-as.ts'
 import { notRegistered, unknownConversion } from '../endpoints/verbs/decode.ts'
@@ -19,13 +20,15 @@ const decoder = new TextDecoder('utf-8', { ignoreBOM: true })
  */
 export function storedObjectDecoder(resource: Resource, registry: MutableRegistry): ObjectDecoder {
   if (!resource.builtIn) {
-    return (value) =>
-      withMetadata(value.raw === undefined ? value.object : (parseGoJson(decoder.decode(value.raw)) as KubeObject))
+    return (value) => {
+      const object = value.raw === undefined ? value.object : (parseGoJson(decoder.decode(value.raw)) as KubeObject)
+      return decodeRaw(resource, withMetadata(object))
+    }
   }
   const { storageKey, storageApiVersion, kind } = resource
   return (value) => {
     const { raw } = value
-    if (raw === undefined) return withMetadata(value.object)
+    if (raw === undefined) return decodeRaw(resource, withMetadata(value.object))
     const read = currentVersion(
       isProtobuf(raw) ? decodeProtobuf(raw, { apiVersion: storageApiVersion, kind }) : parse(raw),
     )

@@ -1,5 +1,6 @@
 import type { KubeObject } from '@freshread/core'
 import { copyJSON, yieldMacrotask } from '@freshread/core/apiserver'
+import type { MutatedObjects } from '../../apiserver/admission/mutated-objects.ts'
 import { resourceId } from '../../apiserver/admission/plugin.ts'
 import type { Resource } from '../../apiserver/resources/resource.ts'
 import type { LoopbackClient } from '../loopback-client.ts'
@@ -8,7 +9,11 @@ import type { LoopbackClient } from '../loopback-client.ts'
 const COPIES_PER_TURN = 10_000
 
 /** Returns copies of all stored objects, or those of one resource (`pods`, `deployments.apps`). */
-export async function dumpObjects(loopback: LoopbackClient, name?: string): Promise<readonly KubeObject[]> {
+export async function dumpObjects(
+  loopback: LoopbackClient,
+  mutated: MutatedObjects,
+  name?: string,
+): Promise<readonly KubeObject[]> {
   const byStorage = new Map<string, Resource>()
   for (const resource of loopback.registry.all()) {
     if (!resource.verbs.includes('watch') || byStorage.has(resource.storageKey)) continue
@@ -20,7 +25,7 @@ export async function dumpObjects(loopback: LoopbackClient, name?: string): Prom
   const objects: KubeObject[] = []
   for (const resource of byStorage.values()) {
     for (const object of await loopback.listStored(resource, '')) {
-      objects.push(copyJSON(object))
+      objects.push(copyJSON(mutated.withoutAddedFields(resource, object)))
       if (objects.length % COPIES_PER_TURN === 0) await yieldMacrotask()
     }
   }

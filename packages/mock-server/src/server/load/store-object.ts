@@ -8,7 +8,7 @@ import type { Resource } from '../../apiserver/resources/resource.ts'
 import { keyOf } from '../../apiserver/resources/storage-key.ts'
 import { generateName } from '../../apiserver/resources/system-fields.ts'
 import { ADMIN } from '../../apiserver/resources/users.ts'
-import { find, strategyContext, type RequestScope, type VerbHost } from '../../apiserver/scope.ts'
+import { afterStore, find, strategyContext, type RequestScope, type VerbHost } from '../../apiserver/scope.ts'
 import { collectionPath, loopbackRequest } from '../loopback-client.ts'
 import { FIELD_MANAGER, prepareDump, prepareManifest, type Warn } from './prepare-object.ts'
 
@@ -54,7 +54,7 @@ export async function storeObject(
     find(scope, { withoutOwners: true })
     return write(scope, object, hasStatus, warn)
   })
-  await host.afterWrite(resource, stored, false)
+  await afterStore(scope, stored)
   return resource.fromStorage(stored)
 }
 

@@ -3,6 +3,7 @@ import { errorsOf, newInvalid, type FieldError } from '@freshread/core/apiserver
 import type { StrategyContext } from '../../resources/strategy.ts'
 import { isDNSSubdomain, isPathSegmentName } from '../../registry/validation/names.ts'
 import { validateAdmission } from '../../admission/chain.ts'
+import { validateDecodedMetadata } from '../../admission/raw-fields.ts'
 import { confirmCreate } from './confirm-grant.ts'
 import type { Resource } from '../../resources/resource.ts'
 import { ensureNamespace } from './object-meta.ts'
@@ -39,16 +40,19 @@ export async function beforeCreate(scope: RequestScope, object: KubeObject, cont
 
 /** The validation errors of a new object that its kind has prepared. */
 export async function validateCreate(
-  { resource }: RequestScope,
+  scope: RequestScope,
   object: KubeObject,
   context: StrategyContext,
 ): Promise<FieldError[]> {
+  const { resource } = scope
   const { strategy } = resource
   const found = [
     ...errorsOf(() => [
       ...(strategy.metadataLast === true
         ? []
-        : validateObjectMeta(object.metadata, resource.namespaced, strategy.validateName ?? isDNSSubdomain)),
+        : validateDecodedMetadata(scope, object, (meta) =>
+            validateObjectMeta(meta, resource.namespaced, strategy.validateName ?? isDNSSubdomain),
+          )),
       ...(isKubeKind(resource) ? validateKubeFinalizers(object.metadata) : []),
     ]),
     ...(strategy.confirm === undefined ? [] : await strategy.confirm(object, undefined, context)),

@@ -1,6 +1,7 @@
 import type { KubeObject, ObjectMeta } from '@freshread/core'
 import { copyJSON, deepEqual, errorsOf, newInvalid, setOwn, withPartsOf } from '@freshread/core/apiserver'
 import { validateAdmission } from '../../admission/chain.ts'
+import { validateDecodedMetadata } from '../../admission/raw-fields.ts'
 import type { StrategyContext } from '../../resources/strategy.ts'
 import { isPathSegmentName } from '../../registry/validation/names.ts'
 import { ensureNamespace } from './object-meta.ts'
@@ -10,7 +11,7 @@ import {
   validateObjectMeta,
   validateObjectMetaUpdate,
 } from '../../registry/validation/object-meta.ts'
-import type { RequestScope } from '../../scope.ts'
+import { find, type RequestScope } from '../../scope.ts'
 import { withoutDuplicates } from './validation-errors.ts'
 
 /**
@@ -26,7 +27,7 @@ export async function beforeUpdate(
 ): Promise<void> {
   const { resource } = scope
   const { strategy } = resource
-  const meta = object.metadata
+  let meta = object.metadata
   const before = current.metadata
   ensureNamespace(meta, resource.namespaced ? scope.namespace : '')
   if (before.generation === undefined) delete meta.generation
@@ -34,6 +35,11 @@ export async function beforeUpdate(
   keepOtherParts(scope, object, current)
   const preparing = strategy.prepareForUpdate?.(object, current, context)
   if (preparing !== undefined) await preparing
+  if (!resource.builtIn && scope.subresource?.name === 'status') {
+    // The strategy has restored the old metadata, so neither the request's nor a mutation's is validated or stored.
+    meta = object.metadata
+    find(scope, { rawFields: [] })
+  }
   shareParts(object, current)
   // Status strategies know of no generation.
   const counts = scope.subresource?.name !== 'status'
@@ -54,8 +60,12 @@ export async function beforeUpdate(
       return [
         ...inMeta,
         ...validateObjectMetaUpdate(meta, before, isRight),
-        // Custom resources do it once more, and tell what they find again.
-        ...(resource.builtIn ? [] : validateObjectMetaUpdate(meta, before, isRight)),
+        // A custom resource's own validator repeats the check, and reports the errors again.
+        ...(resource.builtIn
+          ? []
+          : validateDecodedMetadata(scope, object, (decoded) =>
+              validateObjectMetaUpdate(decoded, before, isRight && decoded === meta),
+            )),
         ...(isKubeKind(resource) ? validateKubeFinalizers(meta) : []),
       ]
     }),

@@ -10,6 +10,7 @@ import { confirmGrant } from './confirm-grant.ts'
 import { decodeRequestObject } from './decode.ts'
 import { noteUpdate } from '../../patch/field-owners.ts'
 import { admit } from '../../admission/chain.ts'
+import { storedForm } from '../../admission/raw-fields.ts'
 import {
   dedupOwnerReferences,
   ensureNamespace,
@@ -17,7 +18,7 @@ import {
   requestNamespace,
   wipeSystemFields,
 } from './object-meta.ts'
-import { strategyContext, type RequestScope, type VerbResult } from '../../scope.ts'
+import { afterStore, strategyContext, type RequestScope, type VerbResult } from '../../scope.ts'
 import { isTooLarge } from './too-large.ts'
 import { writeOptions } from './write-options.ts'
 
@@ -107,13 +108,13 @@ async function createOnce(
   let stored: StoredObject | KubeObject
   try {
     await beforeCreate(scope, object, context)
-    stored = await storeNew(scope, resource.pruneForStorage?.(object) ?? object, dryRun)
+    stored = await storeNew(scope, storedForm(scope, object, dryRun), dryRun)
   } catch (error) {
     await strategy.afterWrite?.(object, false, context)
     throw error
   }
   await strategy.afterWrite?.(object, !dryRun, context)
-  if (stored instanceof StoredObject) await host.afterWrite(resource, stored.object, false)
+  if (stored instanceof StoredObject) await afterStore(scope, stored.object)
   return stored
 }
 

@@ -116,7 +116,7 @@ export function checkKind(scope: RequestScope, gvk: BodyKind, value: unknown): v
   throw unknownConversion(gvk, resource)
 }
 
-function missingKind(text: string): DecodeError {
+export function missingKind(text: string): DecodeError {
   return new DecodeError(`Object 'Kind' is missing in '${text}'`)
 }
 

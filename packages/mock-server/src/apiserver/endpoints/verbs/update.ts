@@ -18,6 +18,7 @@ import { finalizeUpdateDeletion, shouldDeleteDuringUpdate } from './delete-objec
 import { dryUpdate } from './dry-run.ts'
 import { ignoreManagedFieldsTimes, noteUpdate } from '../../patch/field-owners.ts'
 import { admit } from '../../admission/chain.ts'
+import { storedForm } from '../../admission/raw-fields.ts'
 import {
   checkName,
   dedupOwnerReferences,
@@ -26,7 +27,7 @@ import {
   requestNamespace,
   wipeSystemFields,
 } from './object-meta.ts'
-import { find, findingsOf, strategyContext, type RequestScope, type VerbResult } from '../../scope.ts'
+import { afterStore, find, findingsOf, strategyContext, type RequestScope, type VerbResult } from '../../scope.ts'
 import { isTooLarge } from './too-large.ts'
 import { writeOptions } from './write-options.ts'
 
@@ -94,7 +95,7 @@ export async function updateObject(scope: RequestScope, change: ObjectUpdate): P
     scope.subresource === undefined && (resource.strategy.allowCreateOnUpdate === true || change.forceAllowCreate)
   const context = strategyContext(scope, { dryRun: change.dryRun })
   const toStore = (object: KubeObject): { object: KubeObject; ttlSeconds: number } => ({
-    object: resource.pruneForStorage?.(object) ?? object,
+    object: storedForm(scope, object, change.dryRun),
     ttlSeconds: resource.strategy.ttlSeconds ?? 0,
   })
   let creating = false
@@ -110,18 +111,19 @@ export async function updateObject(scope: RequestScope, change: ObjectUpdate): P
       const existing = current?.object
       const exists = existing !== undefined && resourceVersion !== 0
       if (!exists && !allowCreate) throw newNotFound(resource, name)
-      let object = await change.newObject(exists ? existing : undefined)
-      const given = parseUint64(object.metadata.resourceVersion || '0')
+      const old = exists ? existing : undefined
+      const requested = await change.newObject(old)
       creating = !exists
+      const object = await admitted(scope, requested, old, change.dryRun)
+      // A mutation can change the resourceVersion.
+      const given = parseUint64(object.metadata.resourceVersion || '0')
       if (!exists) {
-        object = await admitted(scope, object, undefined, change.dryRun)
         changed = object
         wipeSystemFields(object.metadata)
         fillSystemFields(object.metadata, host.clock)
         await beforeCreate(scope, object, context)
         return toStore(object)
       }
-      object = await admitted(scope, object, existing, change.dryRun)
       changed = object
       checkResourceVersion(scope, object, given, resourceVersion)
       await beforeUpdate(scope, object, existing, context)
@@ -141,7 +143,7 @@ export async function updateObject(scope: RequestScope, change: ObjectUpdate): P
   if (changed !== undefined) await resource.strategy.afterWrite?.(changed, !change.dryRun, context)
   const code = creating ? 201 : 200
   if (!(stored instanceof StoredObject)) return { type: 'value', code, object: resource.fromStorage(stored) }
-  await host.afterWrite(resource, stored.object, false)
+  await afterStore(scope, stored.object)
   return { type: 'object', code, object: stored }
 }
 

@@ -1,0 +1,66 @@
+/*
+ * Upstream keeps a custom resource's metadata exactly as a mutation left it, and reads it through accessors that ignore
+ * what they cannot decode. Later webhooks and the storage receive the raw values. The verbs here need typed metadata, so
+ * they work on the decoded values, and the raw ones are put back wherever the object leaves them. The same applies to a
+ * null in a built-in kind's map of bytes.
+ */
+import type { KubeObject, ObjectMeta } from '@freshread/core'
+import { deepEqual, invalid, type FieldError } from '@freshread/core/apiserver'
+import { sortedThroughout } from '../../lib/go/order.ts'
+import { goType } from '../../lib/go/types.ts'
+import { OBJECT_META, readableMeta } from '../apiextensions/object-meta.ts'
+import { groupVersion } from '../endpoints/wire/object-bytes.ts'
+import { conversionError } from '../patch/from-unstructured.ts'
+import { findingsOf, type RawField, type RequestScope } from '../scope.ts'
+import { decodeRaw, withEntry } from '../storage/decode-raw.ts'
+
+/** Splits the metadata that a mutation left into the decoded form and the fields that differ from it. */
+export function splitMetadata(raw: Readonly<Record<string, unknown>>): {
+  readonly metadata: ObjectMeta
+  readonly rawFields: readonly RawField[]
+} {
+  // The accessors also ignore a list that contains null.
+  const isIgnored = (value: unknown): boolean => Array.isArray(value) && value.includes(null)
+  const metadata = readableMeta(Object.fromEntries(Object.entries(raw).filter(([, value]) => !isIgnored(value))))
+  const rawFields = Object.entries(raw)
+    .map(([key, value]): RawField => ({ path: ['metadata', key], raw: value, decoded: entryOf(metadata, key) }))
+    .filter((field) => !deepEqual(field.raw, field.decoded))
+  return { metadata, rawFields }
+}
+
+/** Puts the raw values back, except in fields that the server has set since the mutation. */
+export function withRawFields(object: KubeObject, fields: readonly RawField[] = []): KubeObject {
+  return fields
+    .filter(({ path: [field, key], decoded }) => deepEqual(entryOf(object[field], key), decoded))
+    .reduce((result, { path, raw }) => withEntry(result, path, raw), object)
+}
+
+/**
+ * Runs `validate` on the metadata as a custom resource's own validator decodes it, or rejects a value of the wrong type
+ * (`apiextensions-apiserver: pkg/registry/customresource: validator.go: getObjectMeta`).
+ */
+export function validateDecodedMetadata(
+  scope: RequestScope,
+  object: KubeObject,
+  validate: (metadata: ObjectMeta) => FieldError[],
+): FieldError[] {
+  const { metadata } = withRawFields(object, findingsOf(scope).rawFields)
+  if (metadata === object.metadata) return validate(metadata)
+  const error = conversionError(metadata, goType(OBJECT_META)!)
+  return error === undefined
+    ? validate(readableMeta(metadata))
+    : [invalid('metadata', sortedThroughout(metadata), error)]
+}
+
+/** Returns a validated object as it is stored. For a dry run, it is also decoded again, as a read would. */
+export function storedForm(scope: RequestScope, object: KubeObject, dryRun: boolean): KubeObject {
+  const { resource } = scope
+  const raw = withRawFields(object, findingsOf(scope).rawFields)
+  const isConverted = !resource.builtIn && groupVersion(resource) !== resource.storageApiVersion
+  const result = raw !== object && (dryRun || isConverted) ? decodeRaw(resource, raw) : raw
+  return resource.pruneForStorage?.(result) ?? result
+}
+
+function entryOf(map: unknown, key: string): unknown {
+  return Object.hasOwn(Object(map) as object, key) ? (map as Record<string, unknown>)[key] : undefined
+}
