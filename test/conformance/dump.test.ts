@@ -9,6 +9,9 @@ import { loadScenarios } from './scenarios.ts'
 /** Objects that depend on an earlier step, and Go's zero time, which is written as `null` and read back as absent. */
 const UNSUITABLE = /\$\{|adminAccess|0001-01-01/
 
+/** Two kinds have no valid sample, and a recorded TLS Secret has empty values. */
+const EXPECTED_WARNING = /ClusterTrustBundle|PodCertificateRequest|data\[tls\.(crt|key)\] looks redacted/
+
 /** Every object that the real server agreed to create in a recording, by kind. */
 function recordedManifests(): Map<string, KubeObject[]> {
   const manifests = loadScenarios().flatMap(({ steps, expect: responses }) =>
@@ -72,7 +75,7 @@ test('dump, load, dump gives equal objects of every kind, and so does loading tw
     await withServer({}, async (target) => {
       for (let round = 0; round < 2; round++) {
         await target.load(dump, {
-          onWarning: (message) => expect(message).toMatch(/ClusterTrustBundle|PodCertificateRequest/),
+          onWarning: (message) => expect(message).toMatch(EXPECTED_WARNING),
         })
         expect(comparable(await target.dump())).toEqual(comparable(dump))
       }
