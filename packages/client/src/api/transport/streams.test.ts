@@ -171,7 +171,7 @@ it('follows a log over HTTP if no WebSocket can be opened', async () => {
 it.each([{ watch: 'false' }, { watch: '0' }, { follow: 'False' }])('opens no WebSocket for %j', async (query) => {
   const webSocket = vi.fn().mockRejectedValue(new TypeError('unsupported'))
   const { kube } = stubClient(() => new Response('a\n'), { watchTransport: 'websocket', webSocket })
-  await kube.stream({ path: '/api/v1/namespaces/n/pods/p/log', query })
+  await kube.stream({ method: 'GET', path: '/api/v1/namespaces/n/pods/p/log', query })
   expect(webSocket).not.toHaveBeenCalled()
 })
 
