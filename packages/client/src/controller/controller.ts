@@ -186,7 +186,7 @@ export class Controller<T extends KubeObject = KubeObject> extends Emitter<Contr
   /**
    * For tests: resolves when the controller has reconciled the server's current state and written its Events, or has
    * stopped. It lists each source, and does not wait for timers. Instead, debounced keys and a key's first five retries
-   * run at once, and a watch whose connection has ended reopens at once, unless `skipDelays` is false.
+   * run at once, unless `skipDelays` is false.
    *
    * An Event's first five retries always run at once. A key that returned `requeueAfterMs` counts as idle.
    *
@@ -202,7 +202,6 @@ export class Controller<T extends KubeObject = KubeObject> extends Emitter<Contr
         if (skipDelays) {
           run?.debouncer.flush()
           queue.skipBackoff(SKIPPED_BACKOFFS)
-          for (const source of run?.triggers.sources() ?? []) source.reopenWatches()
         }
         if (!run?.isRunning || !queue.isEmpty) {
           await abortable(new Promise<void>((resolve) => void this.#idleWaiters.push(resolve)), signal)

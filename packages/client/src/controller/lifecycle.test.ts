@@ -154,26 +154,6 @@ describe('whenIdle', () => {
     expect(takeRequests().slice(2)).toEqual(['metadata list', 'metadata list'])
   })
 
-  it.each([
-    [true, 1],
-    [false, 0],
-  ])('with skipDelays %s, reopens %i watches that the server has ended', async (skipDelays, count) => {
-    const { controller, start, endWatch, watches } = setUp()
-    await start()
-    await endWatch()
-    await controller.whenIdle({ skipDelays })
-    expect(watches.size).toBe(count)
-  })
-
-  it('keeps the backoff of a watch after an error from the server', async () => {
-    const { controller, start, send, takeRequests } = setUp()
-    await start()
-    await send('ERROR', { kind: 'Status', code: 429, details: { retryAfterSeconds: 5 } })
-    takeRequests()
-    await controller.whenIdle()
-    expect(takeRequests()).toEqual(['metadata list'])
-  })
-
   it('rejects if its list fails or times out, but resolves if the controller stops meanwhile', async () => {
     const { controller, start, overrides, clock } = setUp()
     const { stop } = await start()

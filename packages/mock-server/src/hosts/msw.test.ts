@@ -46,6 +46,14 @@ function kubeConfig(server: string = CLUSTER): KubeConfig {
 }
 
 describe('setupKubeServer', () => {
+  it('reports a lost request to node:http as a closed connection', async () => {
+    const server = await start()
+    server.control.schedule('1 lost')
+    await expect(axios.get(CONFIG_MAPS, { adapter: 'http', proxy: false })).rejects.toMatchObject({
+      code: 'ECONNRESET',
+    })
+  })
+
   it.each<[string, (url: string, body: unknown) => Promise<unknown>]>([
     [
       'fetch',

@@ -98,29 +98,6 @@ describe('a watch', () => {
     expect([events, server.clock.pendingTimers]).toEqual([expected, 0])
   })
 
-  it.each([
-    [449_999, []],
-    [450_000, ['watch 10']],
-  ])('is renewed at once only if it has used up its timeoutSeconds: after %i ms', async (lastsMs, expected) => {
-    const server = manualServer()
-    await server.follow()
-    await server.clock.step(lastsMs)
-    server.takeRequests()
-    await server.endWatch()
-    expect(server.takeRequests()).toEqual(expected)
-  })
-
-  it('that has expired resets the backoff', async () => {
-    const server = manualServer()
-    await server.follow()
-    await server.endWatch()
-    await server.clock.step(125 + 450_000)
-    await server.endWatch()
-    await server.endWatch()
-    await server.clock.step(125)
-    expect(server.watches.size).toBe(1)
-  })
-
   it('is probed after three silent minutes, and renewed only if storage has advanced', async () => {
     const server = manualServer()
     await server.follow()

@@ -207,26 +207,21 @@ export class Reflector<T extends KubeObject> {
 
   /** Lists if needed, then watches until the connection ends. Returns the delay before the next connection. */
   async #connect(): Promise<number> {
-    const { clock, random } = this.#options
+    const { clock } = this.#options
     const connection = (this.#connection = new AbortController())
     const { signal } = connection
     const startedAt = monotonicNow(clock)
     const state = this.#state
     let retryAfterMs = 0
-    let hasExpired = false
     this.#outageAt = undefined
     try {
       this.#options.onConnect()
       if (state.name === 'watch-list') this.#options.onLoading(true)
       if (state.name === 'list') await this.#list(state.notOlderThan, signal)
-      // Five to ten minutes, so that watches do not all end at once.
-      const timeoutSeconds = Math.round(300 * (1 + random()))
-      const hadEvents = await this.#watch(connection, state.name === 'watch', timeoutSeconds)
-      const lastedMs = monotonicNow(clock) - startedAt
-      const hasLasted = lastedMs >= HEALTHY_MS
+      const hadEvents = await this.#watch(connection, state.name === 'watch')
+      const hasLasted = monotonicNow(clock) - startedAt >= HEALTHY_MS
       this.#onWatchEnded(hadEvents || hasLasted)
       this.#options.onClose(hasLasted)
-      hasExpired = lastedMs >= timeoutSeconds * 1000
     } catch (error) {
       if (this.#stopped.signal.aborted) return 0
       if (signal.reason instanceof Reconnect) {
@@ -248,8 +243,6 @@ export class Reflector<T extends KubeObject> {
       this.#connection = undefined
     }
     if (monotonicNow(clock) - startedAt > HEALTHY_MS) this.#failures = 0
-    // An expiry is no failure, and its time is already random. A pause would hold up reads, for ever on a fake clock.
-    if (hasExpired) return 0
     return Math.max(retryAfterMs, Math.min(MAX_BACKOFF_MS, MIN_BACKOFF_MS * 2 ** this.#failures++))
   }
 
@@ -287,11 +280,13 @@ export class Reflector<T extends KubeObject> {
   }
 
   /** Runs one watch until the server ends it. Returns whether it delivered any event. */
-  async #watch(connection: AbortController, isResumed: boolean, timeoutSeconds: number): Promise<boolean> {
-    const { clock, listWatch } = this.#options
+  async #watch(connection: AbortController, isResumed: boolean): Promise<boolean> {
+    const { clock, random, listWatch } = this.#options
     const { signal } = connection
     const sendInitialEvents = this.#state.name === 'watch-list'
     const resourceVersion = sendInitialEvents ? MOST_RECENT : this.#store.resourceVersion
+    // Five to ten minutes, so that watches do not all end at once.
+    const timeoutSeconds = Math.round(300 * (1 + random()))
     const onOverdue = (): void => connection.abort(new Error(`The watch outlasted its timeout of ${timeoutSeconds} s`))
     const cancelOverdue = startTimer(clock, onOverdue, timeoutSeconds * 1000 + WATCH_GRACE_MS)
     const checkResumed = (): void => void this.#probe(connection).catch(() => {})

@@ -1,4 +1,4 @@
-import { KubeError, isNotFound } from '../../api/kube-error.ts'
+import { isNotFound } from '../../api/kube-error.ts'
 import { type Informer, internalsOf } from '../../cache/informer.ts'
 import { isPermanent } from '../../cache/watch/watch-status.ts'
 import { abortable } from '../../lib/deadline.ts'
@@ -91,13 +91,6 @@ export class RunningSource {
         cause: monitor.failure,
         retry: () => monitor.informer.retryNow(),
       }))
-  }
-
-  /** Reopens the watches whose connection has ended. After an error from the server, a watch keeps its backoff. */
-  reopenWatches(): void {
-    for (const { informer } of [...this.#required, ...this.#members]) {
-      if (informer.synced && !(informer.lastError instanceof KubeError)) informer.retryNow()
-    }
   }
 
   /** Resolves once reads reflect the session's writes. It retries, because a stale store would repeat the writes. */

@@ -1,5 +1,6 @@
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
+import axios from 'axios'
 import { http as mswHttp, HttpResponse } from 'msw-v2'
 import { setupServer } from 'msw-v2/node'
 import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest'
@@ -30,6 +31,13 @@ it('answers inside a set-up of msw 2 and leaves the rest to its other handlers',
   const read = await fetch('https://any.cluster/api/v1/namespaces/default/configmaps/a')
   expect(await read.json()).toMatchObject({ kind: 'ConfigMap', data: { k: 'v' } })
   expect(await (await fetch('https://shop.example/api/orders')).json()).toEqual({ orders: [] })
+})
+
+it('breaks the connection of a lost request, with a code where the client uses a socket', async () => {
+  const url = 'https://any.cluster/api/v1/namespaces'
+  server.control.schedule('1 lost, 2 lost')
+  await expect(axios.get(url, { adapter: 'http', proxy: false })).rejects.toMatchObject({ code: 'ECONNRESET' })
+  await expect(fetch(url)).rejects.toThrow('Failed to fetch')
 })
 
 it('streams a watch through msw 2', async () => {

@@ -114,8 +114,8 @@ async function answer(server: KubeServer, request: Request, url: URL, path: stri
  */
 function breakConnection(request: Request, error: unknown): Response {
   if (!isConnectionLost(error)) throw error
-  // msw 3 intercepts sockets in Node. A simulated DOM's XMLHttpRequest bypasses them.
-  const isOverSocket = connections.has(request) || ('isPassthroughResponse' in msw && !('XMLHttpRequest' in globalThis))
+  // Only a request that was written to a socket has a Host header. happy-dom's Request hides it.
+  const isOverSocket = request.headers.has('host') || rawHeaders(request).some((name) => name.toLowerCase() === 'host')
   if (!isOverSocket || request.method === 'HEAD') return msw.HttpResponse.error()
   return new msw.HttpResponse(new ReadableStream({ pull: (body) => body.error(error) }), {
     status: LOST_RESPONSE.status,

@@ -1,4 +1,4 @@
-import type { IncomingMessage, ServerResponse } from 'node:http'
+import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from 'node:http'
 import type { Http2ServerRequest, Http2ServerResponse } from 'node:http2'
 import type { Writable } from 'node:stream'
 import {
@@ -93,11 +93,17 @@ export function send(response: OutgoingResponse, result: KubeResponse, streams: 
 /** Closes the connection, or resets the HTTP/2 stream, without a status. */
 function breakConnection(response: OutgoingResponse): void {
   if ('stream' in response) return response.stream.close(NGHTTP2_INTERNAL_ERROR)
-  if (!response.req.headers['user-agent']?.startsWith('Mozilla/')) return void response.destroy()
+  if (!isFromBrowser(response.req.headers)) return void response.destroy()
   // A browser silently repeats even a POST if a reused connection closes before the first byte. Conflicting lengths are
   // a network error that it does not retry, and the page sees no status.
   response.setHeader('content-length', ['1', '2'])
   response.writeHead(502, { connection: 'close' }).end()
+}
+
+/** Other clients also call themselves Mozilla, but send no header about the page. */
+function isFromBrowser(headers: IncomingHttpHeaders): boolean {
+  const hasPage = ['sec-fetch-site', 'origin', 'referer'].some((name) => name in headers)
+  return hasPage && headers['user-agent']?.startsWith('Mozilla/') === true
 }
 
 function pipe(body: BodyStream, response: Writable, streams: Set<BodyStream>): void {
