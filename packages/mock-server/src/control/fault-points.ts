@@ -100,8 +100,8 @@ export type Outcome =
   | { readonly broken: 'before' | 'after' }
   | { readonly killed: true }
   | { readonly by: 'replica' }
-  /** The server handles the request, and the client receives a changed response. */
-  | { readonly amend: (response: KubeResponse) => KubeResponse }
+  /** The server handles this request instead, and the client receives a changed response. */
+  | { readonly request: KubeRequest; readonly amend: (response: KubeResponse) => KubeResponse }
   /** The response is delayed. */
   | { readonly laterMs: number }
 
@@ -197,7 +197,8 @@ export const faultPoints: Readonly<Record<string, FaultPoint>> = {
       const { info, request, world } = at
       if (info.verb === 'watch') {
         const message = `too old resource version: ${version(at) || '0'} (${world.revision})`
-        return { amend: (response) => failWatch(response, newResourceExpired(message)) }
+        const amend = (response: KubeResponse): KubeResponse => failWatch(response, newResourceExpired(message))
+        return { request: atAnyVersion(request), amend }
       }
       const error = newResourceExpired('The resourceVersion for the provided list is too old.')
       return { response: world.refuse(request, error) }
@@ -284,6 +285,15 @@ function listsCustomResource({ apiGroup, verb }: RequestInfo): boolean {
 
 const decoder = new TextDecoder()
 const encoder = new TextEncoder()
+
+/** The server checks such a watch like the original, but never waits for its cache. */
+function atAnyVersion(request: KubeRequest): KubeRequest {
+  const query = new URLSearchParams(request.query)
+  query.set('resourceVersion', '0')
+  query.delete('sendInitialEvents')
+  query.delete('resourceVersionMatch')
+  return { ...request, query: query.toString() }
+}
 
 /** As upstream, a watch reports an error in an event, after status 200. A refused watch keeps its own error. */
 function failWatch(response: KubeResponse, { status }: StatusError): KubeResponse {

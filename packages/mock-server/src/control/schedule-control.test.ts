@@ -1,3 +1,4 @@
+import { FakeClock } from '@freshread/core/testing'
 import { expect, it, onTestFinished } from 'vitest'
 import { createKubeServer, type KubeServerOptions } from '../server/kube-server.ts'
 
@@ -55,6 +56,15 @@ it.each([
   server.control.schedule('1 tooOld')
   const response = await server.fetch(`/api/v1/${resource}?watch=true`, { headers: { authorization: 'Bearer nobody' } })
   expect(response.status).toBe(status)
+})
+
+it('a watch under tooOld does not wait for a frozen cache', async () => {
+  const { server, create } = start({ clock: new FakeClock() })
+  await server.control.freeze()
+  await create()
+  server.control.schedule('1 tooOld')
+  const response = await server.fetch(`${PATH}?watch=true`)
+  expect(await response.json()).toMatchObject({ type: 'ERROR', object: { code: 410 } })
 })
 
 it('a watch under tooOld does not stay open on the server', async () => {

@@ -78,11 +78,14 @@ const requirements: Readonly<Record<string, string>> = {
 async function responseOf(
   outcome: Outcome,
   request: KubeRequest,
-  { serve }: Remainder,
-  { wait }: ScheduleTarget,
+  { serve, authorize }: Remainder,
+  { stage, wait }: ScheduleTarget,
 ): Promise<KubeResponse | undefined> {
   if ('response' in outcome) return outcome.response
-  if ('amend' in outcome) return outcome.amend(await serve())
+  if ('amend' in outcome) {
+    await authorize()
+    return outcome.amend(await stage.handle(outcome.request))
+  }
   if ('laterMs' in outcome) {
     const response = await serve()
     await wait(outcome.laterMs, request.signal)

@@ -417,7 +417,7 @@ export class Run {
   ): Promise<void> {
     const { revision } = this.#world
     const by = outcome !== undefined && 'by' in outcome ? outcome.by : 'server'
-    const { request } = incoming
+    const { request } = outcome !== undefined && 'request' in outcome ? outcome : incoming
     const { result, entry } =
       outcome !== undefined && 'response' in outcome
         ? { result: Promise.resolve(outcome.response), entry: undefined }
