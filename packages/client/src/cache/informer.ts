@@ -354,6 +354,7 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
       useWatchList: this.#useWatchList,
       clock: this.#clock,
       random: this.resource.client.session.options.random,
+      isAwaited: () => this.#freshness.isAwaited,
       onConnect: () => this.emit('connect'),
       onLoading: (isMostRecent) => progress.onLoading(isMostRecent),
       onList: (list) => progress.onList(list),

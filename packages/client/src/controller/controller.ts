@@ -192,6 +192,9 @@ export class Controller<T extends KubeObject = KubeObject> extends Emitter<Contr
    *
    * The lists appear in the mock server's journal of requests, and injected faults and lag affect them. All of this
    * also applies to the mock server's `cluster.settled({ controllers })`.
+   *
+   * On a fake clock, step through the delay that a fault causes, or the wait never ends: `timeoutMs` follows that clock
+   * too. Such delays are lag, latency, the retry of a request, and the backoff of a watch after a drop, restart or 410.
    */
   async whenIdle(options: CallLimits & { readonly skipDelays?: boolean } = {}): Promise<void> {
     const { skipDelays = true, ...limits } = validateOptions('Controller.whenIdle', options, IDLE_RULES)

@@ -1,5 +1,5 @@
 import { Controller, FreshReadSession, Informer, KubeClient } from '@freshread/client'
-import { describe, expect, onTestFinished, test } from 'vitest'
+import { expect, onTestFinished, test } from 'vitest'
 import { plainPod, startCluster } from '../../test/cluster.ts'
 
 test('settled({ controllers }) follows work that passes between the cluster and a controller', async () => {
@@ -30,40 +30,24 @@ test('settled({ controllers }) follows work that passes between the cluster and 
   expect(await list('replicasets')).toMatchObject([{ status: { readyReplicas: 4 } }])
 })
 
-describe('on a fake clock, settled({ controllers }) does not wait for the timer that reopens a watch', () => {
-  async function start() {
-    const { kube: server, clock } = await startCluster()
-    // Every watch of this session expires after exactly five minutes.
-    const session = new FreshReadSession({ clock, random: () => 0 })
-    const client = new KubeClient({ baseURL: 'https://cluster.test', fetch: server.fetch, session })
-    const secrets = client.resource('v1', 'secrets', { namespace: 'default' })
-    const names: unknown[] = []
-    const controller = new Controller({
-      for: new Informer(secrets).on('error', () => {}),
-      reconcile: async ({ metadata }) => void names.push(metadata?.name),
-    })
-    const stop = new AbortController()
-    onTestFinished(() => stop.abort())
-    void controller.run({ signal: stop.signal })
-    await controller.whenIdle()
-    async function reconciledAfterCreate(skipDelays = true) {
-      await secrets.create({ metadata: { name: 'a' } })
-      await server.cluster.settled({ controllers: [controller], skipDelays, timeoutMs: 10_000 })
-      return names
-    }
-    return { server, clock, reconciledAfterCreate }
-  }
-
-  test.each([true, false])('after an expiry at the end of a step, with skipDelays %s', async (skipDelays) => {
-    const { clock, reconciledAfterCreate } = await start()
-    await clock.step(300_000)
-    expect(await reconciledAfterCreate(skipDelays)).toEqual(['a'])
+test('settled({ controllers }) ends if a watch expires at the end of a step of the fake clock', async () => {
+  const { kube: server, clock } = await startCluster()
+  // Every watch of this session expires after exactly five minutes.
+  const session = new FreshReadSession({ clock, random: () => 0 })
+  const client = new KubeClient({ baseURL: 'https://cluster.test', fetch: server.fetch, session })
+  const secrets = client.resource('v1', 'secrets', { namespace: 'default' })
+  const names: unknown[] = []
+  const controller = new Controller({
+    for: new Informer(secrets),
+    reconcile: async ({ metadata }) => void names.push(metadata?.name),
   })
+  const stop = new AbortController()
+  onTestFinished(() => stop.abort())
+  void controller.run({ signal: stop.signal })
+  await controller.whenIdle()
 
-  test.each([true, false])('after dropWatches with clean %s', async (clean) => {
-    const { server, clock, reconciledAfterCreate } = await start()
-    server.control.dropWatches({ clean })
-    await clock.step(0)
-    expect(await reconciledAfterCreate()).toEqual(['a'])
-  })
+  await clock.step(300_000)
+  await server.load({ apiVersion: 'v1', kind: 'Secret', metadata: { name: 'a' } })
+  await server.cluster.settled({ controllers: [controller], timeoutMs: 10_000 })
+  expect(names).toEqual(['a'])
 })

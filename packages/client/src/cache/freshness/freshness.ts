@@ -32,7 +32,7 @@ export class Freshness<T extends KubeObject> {
     const { apiVersion, namespace } = resource
     const judge = new Judge({ apiVersion, namespace, selectors: selection, store, describe: describer(options) })
     const goals: GoalJudge = new GoalJudge(judge, () => feed.results)
-    const waiters = new Waiters(resource.client.session.options.clock)
+    const waiters = new Waiters(resource.client.session.options.clock, () => options.reflector()?.onAwaited())
     const missed = new MissedObjects(store, (object) => listWatch.prepare(copyJson(object) as T))
     const server = new ServerReads({
       resource,
@@ -55,6 +55,11 @@ export class Freshness<T extends KubeObject> {
   /** Whether the store, or a response that the session has received, shows that the resource has namespaces. */
   get hasNamespaces(): boolean {
     return this.#parts.store.hasNamespaces || this.#parts.feed.hasSeenNamespace
+  }
+
+  /** Whether a read or a wait is waiting for the watch. */
+  get isAwaited(): boolean {
+    return !this.#parts.waiters.isEmpty
   }
 
   start(): void {

@@ -98,6 +98,51 @@ describe('a watch', () => {
     expect([events, server.clock.pendingTimers]).toEqual([expected, 0])
   })
 
+  it.each([
+    [299_999, 0],
+    [300_000, 1],
+  ])('that ends after %i ms is followed by %i watches as soon as a caller waits', async (lastsMs, count) => {
+    const server = manualServer()
+    const { informer } = await server.follow()
+    await server.clock.step(lastsMs)
+    await server.endWatch()
+    expect(server.watches.size).toBe(0)
+    track(informer.waitForFresh('11'))
+    await server.clock.step(0)
+    expect(server.watches.size).toBe(count)
+  })
+
+  it('that expires during a wait is renewed at once, but the next one keeps its backoff', async () => {
+    const server = manualServer()
+    const { informer } = await server.follow()
+    await server.clock.step(300_000)
+    track(informer.waitForFresh('11'))
+    await server.endWatch()
+    expect(server.watches.size).toBe(1)
+    await server.endWatch()
+    expect(server.watches.size).toBe(0)
+  })
+
+  it('that fails after five minutes keeps its backoff during a wait', async () => {
+    const server = manualServer()
+    const { informer } = await server.follow()
+    await server.clock.step(300_000)
+    track(informer.waitForFresh('11'))
+    await server.send('ERROR', failure(429))
+    expect(server.watches.size).toBe(0)
+  })
+
+  it('that has lasted until a probe replaces it resets the backoff', async () => {
+    const server = manualServer()
+    await server.follow()
+    await server.endWatch()
+    server.storage.version = 11
+    await server.clock.step(125 + 180_000)
+    await server.endWatch()
+    await server.clock.step(125)
+    expect(server.watches.size).toBe(1)
+  })
+
   it('is probed after three silent minutes, and renewed only if storage has advanced', async () => {
     const server = manualServer()
     await server.follow()

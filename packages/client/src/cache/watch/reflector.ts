@@ -31,6 +31,8 @@ const MAX_BACKOFF_MS = 30_000
 const HEALTHY_MS = 30_000
 /** After this many consecutive failed or empty watches, the reflector stops resuming. */
 const MAX_RESUME_ATTEMPTS = 3
+/** A watch asks the server to end it after one to two times this long, so that watches do not all end at once. */
+const MIN_TIMEOUT_SECONDS = 300
 /** Bookmarks arrive once a minute, so a longer silence is suspicious. */
 const IDLE_MS = 180_000
 /** A server that supports WatchList ends the initial events within seconds of the last one. */
@@ -61,6 +63,8 @@ interface ReflectorOptions<T extends KubeObject> {
   readonly useWatchList: boolean
   readonly clock: Clock
   random(): number
+  /** Whether a caller is waiting for the store to advance. */
+  isAwaited(): boolean
   /** Called before the first request and each reconnect. */
   onConnect(): void
   /** The whole collection is about to be requested, in its most recent state or one not older than the store. */
@@ -103,6 +107,8 @@ export class Reflector<T extends KubeObject> {
   #backoff: AbortController | undefined
   /** When the backoff began, if an outage caused it. A refusal or a Retry-After must run its course. */
   #outageAt: number | undefined
+  /** The backoff follows a watch that lasted until its timeout. */
+  #hasExpired = false
   #isCatchingUp = false
 
   constructor(options: ReflectorOptions<T>) {
@@ -119,7 +125,9 @@ export class Reflector<T extends KubeObject> {
       const delayMs = await this.#connect()
       if (!delayMs || signal.aborted) continue
       this.#backoff = new AbortController()
-      await delay(clock, withJitter(delayMs, random()), this.#backoff.signal).catch(() => {})
+      const backoff = delay(clock, withJitter(delayMs, random()), this.#backoff.signal)
+      if (this.#options.isAwaited()) this.onAwaited()
+      await backoff.catch(() => {})
       this.#backoff = undefined
     }
   }
@@ -132,6 +140,11 @@ export class Reflector<T extends KubeObject> {
 
   skipBackoff(): void {
     this.#backoff?.abort()
+  }
+
+  /** A caller is waiting. The pause after a routine expiry would hold it up, on a fake clock forever. */
+  onAwaited(): void {
+    if (this.#hasExpired) this.skipBackoff()
   }
 
   /** Another request has just succeeded, so an outage that caused the backoff may be over. */
@@ -211,9 +224,12 @@ export class Reflector<T extends KubeObject> {
     const connection = (this.#connection = new AbortController())
     const { signal } = connection
     const startedAt = monotonicNow(clock)
+    // The fake timers of node:test advance only the wall clock. If that jumps, the cost is one skipped pause.
+    const expiresAt = clock.now() + MIN_TIMEOUT_SECONDS * 1000
     const state = this.#state
     let retryAfterMs = 0
     this.#outageAt = undefined
+    this.#hasExpired = false
     try {
       this.#options.onConnect()
       if (state.name === 'watch-list') this.#options.onLoading(true)
@@ -221,6 +237,7 @@ export class Reflector<T extends KubeObject> {
       const hadEvents = await this.#watch(connection, state.name === 'watch')
       const hasLasted = monotonicNow(clock) - startedAt >= HEALTHY_MS
       this.#onWatchEnded(hadEvents || hasLasted)
+      this.#hasExpired = clock.now() >= expiresAt
       this.#options.onClose(hasLasted)
     } catch (error) {
       if (this.#stopped.signal.aborted) return 0
@@ -241,8 +258,8 @@ export class Reflector<T extends KubeObject> {
       connection.abort()
       discardObjects(state)
       this.#connection = undefined
+      if (monotonicNow(clock) - startedAt > HEALTHY_MS) this.#failures = 0
     }
-    if (monotonicNow(clock) - startedAt > HEALTHY_MS) this.#failures = 0
     return Math.max(retryAfterMs, Math.min(MAX_BACKOFF_MS, MIN_BACKOFF_MS * 2 ** this.#failures++))
   }
 
@@ -285,8 +302,7 @@ export class Reflector<T extends KubeObject> {
     const { signal } = connection
     const sendInitialEvents = this.#state.name === 'watch-list'
     const resourceVersion = sendInitialEvents ? MOST_RECENT : this.#store.resourceVersion
-    // Five to ten minutes, so that watches do not all end at once.
-    const timeoutSeconds = Math.round(300 * (1 + random()))
+    const timeoutSeconds = Math.round(MIN_TIMEOUT_SECONDS * (1 + random()))
     const onOverdue = (): void => connection.abort(new Error(`The watch outlasted its timeout of ${timeoutSeconds} s`))
     const cancelOverdue = startTimer(clock, onOverdue, timeoutSeconds * 1000 + WATCH_GRACE_MS)
     const checkResumed = (): void => void this.#probe(connection).catch(() => {})

@@ -15,10 +15,17 @@ const SLOW_MS = 200
 /** Callers that are waiting for an informer to reach a state. */
 export class Waiters {
   readonly #clock: Clock
+  readonly #onWait: (() => void) | undefined
   readonly #waiters = new Set<Waiter>()
 
-  constructor(clock: Clock) {
+  /** @param onWait called whenever a caller has to wait */
+  constructor(clock: Clock, onWait?: () => void) {
     this.#clock = clock
+    this.#onWait = onWait
+  }
+
+  get isEmpty(): boolean {
+    return this.#waiters.size === 0
   }
 
   /** @param onSlow called at growing intervals while the wait lasts */
@@ -33,6 +40,7 @@ export class Waiters {
     const settled = new Promise<void>((resolve, reject) => (waiter = { isReached, resolve, reject }))
     const cancelTimer = onSlow && this.#repeat(onSlow)
     this.#waiters.add(waiter)
+    this.#onWait?.()
     try {
       await abortable(settled, signal)
     } finally {
