@@ -32,7 +32,12 @@ export interface ServedWebhook {
 
 /** Options of {@link runOperator}. */
 export interface OperatorOptions {
-  /** The name of the Lease. Replicas with the same name take turns, or share the shards. */
+  /**
+   * The name of the Lease. Replicas with the same name take turns, or share the shards.
+   *
+   * If webhooks are not called through their Service, as on a local port, this name and the client's namespace also
+   * identify the webhook configurations. Use the same values as in `operatorManifests`.
+   */
   readonly name: string
   /**
    * Creates the controllers. `runOperator` runs them, and closes the cache when it ends. With `webhooks`, the array may

@@ -65,7 +65,7 @@ export class PemFiles {
     const isMismatched = isChanged && !isUsable(tls)
     if (isMismatched && !this.#isMismatched) {
       this.#warn(
-        'FreshRead: the new client certificate and key do not work together; using the previous ones until both have been replaced',
+        'FreshRead: the new client certificate and key do not work together; they are ignored until both have been replaced',
       )
     }
     this.#isMismatched = isMismatched
