@@ -32,6 +32,8 @@ export interface ResourceStorageOptions<T extends KubeObject = KubeObject> {
   readonly resourcePrefix: string
   /** Decodes stored values. Default: JSON. */
   readonly decode?: ObjectDecoder<T> | undefined
+  /** Writes an update that changes nothing if `decode` has changed the stored value, as in {@link Store}. Default false. */
+  readonly rewriteDecoded?: boolean | undefined
   /** Chooses the selectable fields, unless {@link ResourceStorageOptions.getAttributes} is set. Default true. */
   readonly namespaced?: boolean
   readonly getAttributes?: GetAttributes<T> | undefined
@@ -96,6 +98,7 @@ export function createResourceStorage<T extends KubeObject = KubeObject>(
     resourcePrefix,
     clock,
     decode: options.decode,
+    rewriteDecoded: options.rewriteDecoded,
     watchList: featureGates.enabled('WatchList'),
     rawFutureRevisionError: !featureGates.isAtLeast('1.34'),
     observer: storageObserver(metrics),

@@ -22,6 +22,7 @@ export interface StoreContextOptions<T extends KubeObject> {
   readonly watchList: boolean
   readonly rawFutureRevisionError: boolean
   readonly decode: ObjectDecoder<T> | undefined
+  readonly rewriteDecoded: boolean | undefined
 }
 
 /** Objects that differ from their stored value. Upstream compares bytes, so any update rewrites such a value. */
@@ -42,6 +43,7 @@ export class StoreContext<T extends KubeObject> {
   readonly watchList: boolean
   readonly #clock: Clock
   readonly #decode: ObjectDecoder<T>
+  readonly #rewriteDecoded: boolean
   readonly #resourcePrefix: string
   /** Ends in a slash. */
   readonly #pathPrefix: string
@@ -60,6 +62,7 @@ export class StoreContext<T extends KubeObject> {
     this.rawFutureRevisionError = options.rawFutureRevisionError
     this.#clock = options.clock
     this.#decode = options.decode ?? decodeJson
+    this.#rewriteDecoded = options.rewriteDecoded === true
     this.#resourcePrefix = resourcePrefix
     this.#pathPrefix = `/${pathPrefix}/`.replace(/\/+/g, '/')
     this.#pathRoot = this.#pathPrefix.slice(0, -1)
@@ -91,7 +94,7 @@ export class StoreContext<T extends KubeObject> {
     if (known?.resourceVersion === kv.modRevision) return known
     const object = this.#read(kv)
     const stored = StoredObject.at(this.objectKey(kv.key), kv.modRevision, object)
-    if (differsFrom(kv.value, object)) changedByDecoder.add(stored)
+    if (this.#rewriteDecoded && differsFrom(kv.value, object)) changedByDecoder.add(stored)
     kv.value.decoded = stored
     return stored
   }

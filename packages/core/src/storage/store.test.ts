@@ -34,8 +34,15 @@ describe('Store', () => {
     for (const resourcePrefix of ['', '/', 'widgets']) expect(() => setUp({ resourcePrefix })).toThrow(TypeError)
   })
 
-  it('rewrites a value that the decoder changes, even if the update changes nothing', async () => {
+  it('skips an update that changes nothing, even if the decoder changes the value', async () => {
     const { store, create } = setUp({ decode: ({ object }) => ({ metadata: object.metadata }) })
+    const created = await create('a', { legacy: true })
+    const updated = await store.guaranteedUpdate('/widgets/ns/a', { tryUpdate: (current) => current! })
+    expect(updated.resourceVersion).toBe(created.resourceVersion)
+  })
+
+  it('with rewriteDecoded, writes such an update once', async () => {
+    const { store, create } = setUp({ decode: ({ object }) => ({ metadata: object.metadata }), rewriteDecoded: true })
     const touch = () => store.guaranteedUpdate('/widgets/ns/a', { tryUpdate: (current) => current! })
     const created = await create('a', { legacy: true })
     const rewritten = await touch()

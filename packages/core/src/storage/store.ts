@@ -39,6 +39,11 @@ export interface StoreOptions<T extends KubeObject = KubeObject> {
   readonly clock?: Clock
   /** Decodes stored values. Default: JSON. */
   readonly decode?: ObjectDecoder<T> | undefined
+  /**
+   * Writes an update that changes nothing if `decode` has changed the stored value, as kube-apiserver does. It applies to
+   * values that this process has stored in memory. Default false.
+   */
+  readonly rewriteDecoded?: boolean | undefined
   /** The WatchList feature gate. Default true. */
   readonly watchList?: boolean
   /** A list at a future revision fails with etcd's own error instead of 504, as before Kubernetes 1.34. Default false. */
@@ -64,7 +69,7 @@ export class Store<T extends KubeObject = KubeObject> implements Storage<T> {
 
   constructor(options: StoreOptions<T>) {
     const { kv, groupResource, resourcePrefix, pathPrefix = '/registry', clock = systemClock } = options
-    const { watchList = true, rawFutureRevisionError = false, observer = {}, decode } = options
+    const { watchList = true, rawFutureRevisionError = false, observer = {}, decode, rewriteDecoded } = options
     const shared = {
       kv,
       groupResource,
@@ -75,6 +80,7 @@ export class Store<T extends KubeObject = KubeObject> implements Storage<T> {
       rawFutureRevisionError,
       observer,
       decode,
+      rewriteDecoded,
     }
     this.#context = new StoreContext<T>(shared)
     this.#leases = new LeaseManager(kv, clock, (count) => observer.leaseReplaced?.(count))

@@ -166,6 +166,7 @@ export class ResourceStorages {
     return createResourceStorage({
       ...options,
       decode: decoderOf(resource),
+      rewriteDecoded: true,
       beginning,
       onError,
       groupResource: { group: resource.group, resource: resource.resource },
