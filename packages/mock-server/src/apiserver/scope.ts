@@ -146,8 +146,8 @@ export interface Findings {
   readonly withoutOwners?: boolean
   /** Filled in when it is decoded: see {@link StrategyContext.givesEmpty}. */
   readonly empty?: readonly string[]
-  /** A webhook or a policy has patched it in the request's version. A patch in another may add that version's fields. */
-  readonly isMutated?: boolean
+  /** The unknown fields after a mutation in the request's version. One in another version may add that version's fields. */
+  readonly addedFields?: readonly string[] | undefined
   readonly rawFields?: readonly RawField[] | undefined
 }
 
@@ -174,7 +174,7 @@ export function find(scope: RequestScope, found: Findings): void {
 /** Reports a create or an update to {@link VerbHost.mutatedObjects} and {@link VerbHost.afterWrite}. */
 export function afterStore(scope: RequestScope, object: KubeObject): void | Promise<void> {
   const { host, resource } = scope
-  host.mutatedObjects.noteWrite(resource, object, findingsOf(scope).isMutated === true)
+  host.mutatedObjects.noteWrite(object, findingsOf(scope).addedFields)
   return host.afterWrite(resource, object, false)
 }
 

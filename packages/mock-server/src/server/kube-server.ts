@@ -75,7 +75,8 @@ export interface KubeServer {
    * `GET /_freshread/dump?resource=pods` returns a List.
    *
    * A custom resource keeps the fields that its CRD has dropped since it was written. An unknown field that a mutating
-   * webhook or policy added in the request's version is omitted, unless another server stored the object.
+   * webhook or policy added in the request's version is omitted. It may appear after a restore, or if another server
+   * stored the object.
    */
   dump(resource?: string): Promise<readonly KubeObject[]>
   /**

@@ -72,7 +72,7 @@ export async function admit<T extends KubeObject | undefined>(
   write: Write & { readonly object: T },
 ): Promise<T> {
   // A retry after a conflict starts from the request's object again.
-  if (findingsOf(scope).rawFields !== undefined) find(scope, { rawFields: undefined, isMutated: false })
+  if (findingsOf(scope).rawFields !== undefined) find(scope, { rawFields: undefined, addedFields: undefined })
   const passing: AdmissionWrite = { ...write, scope }
   const admitting = run('admit', passing)
   if (admitting !== undefined) await admitting

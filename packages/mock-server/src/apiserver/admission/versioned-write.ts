@@ -17,6 +17,7 @@ import { find, findingsOf, type RequestScope } from '../scope.ts'
 import { convertObject } from '../storage/convert-object.ts'
 import { nullBytesOf } from '../storage/decode-raw.ts'
 import type { Attributes, VersionedWrite } from './attributes.ts'
+import { unknownFields } from './mutated-objects.ts'
 import { splitMetadata, withRawFields } from './raw-fields.ts'
 
 /** Thrown when a CRD's conversion webhook fails. */
@@ -104,7 +105,10 @@ function decodeUnstructured(value: unknown, isCreate: boolean): KubeObject {
 export async function unversioned(attributes: Attributes, write: VersionedWrite | undefined): Promise<Attributes> {
   if (write?.patched === undefined) return attributes
   const { scope } = attributes
-  find(scope, { rawFields: write.rawFields, ...(write.resource === scope.resource && { isMutated: true }) })
+  find(scope, { rawFields: write.rawFields })
+  if (write.resource === scope.resource) {
+    find(scope, { addedFields: unknownFields(kindOf(scope, write.resource), write.patched).map(({ path }) => path) })
+  }
   if (kindOf(scope, write.resource).builtIn) return { ...attributes, object: write.patched }
   return { ...attributes, object: scope.resource.toStorage(await convertCustom(scope, write.patched, scope.resource)) }
 }

@@ -146,6 +146,17 @@ describe('a dump of a custom resource to which a webhook added an unknown field'
     expect(await dumpedSpec(server)).toEqual({ ...spec, b: 'added' })
   })
 
+  it('keeps a dropped field of an object that a snapshot has brought back', async () => {
+    const server = await withWebhook('/spec/zzz')
+    await create(server)
+    const snapshot = await server.control.snapshot()
+    await server.load(crd())
+    await ask(server, 'PATCH', `${THINGS}/x`, {})
+    await server.control.restore(snapshot)
+    await server.load(crd())
+    expect(await dumpedSpec(server)).toEqual(spec)
+  })
+
   it('keeps every field of an object that another server stored', async () => {
     const storage = new MemoryKV()
     const writer = await withWebhook('/spec/zzz', { storage })
@@ -153,4 +164,13 @@ describe('a dump of a custom resource to which a webhook added an unknown field'
     await writer.load(crd())
     expect(await dumpedSpec(start({ storage }))).toEqual({ ...spec, zzz: 'added' })
   })
+})
+
+it('loading a dumped custom resource with empty managedFields again changes nothing', async () => {
+  const server = start()
+  await server.load(crd('a'))
+  const dumped = { ...thing, metadata: { name: 'x', uid: 'u', managedFields: [] } }
+  const [first] = await server.load(dumped)
+  const [second] = await server.load(dumped)
+  expect(second!.metadata.resourceVersion).toBe(first!.metadata.resourceVersion)
 })

@@ -25,7 +25,9 @@ export async function dumpObjects(
   const objects: KubeObject[] = []
   for (const resource of byStorage.values()) {
     for (const object of await loopback.listStored(resource, '')) {
-      objects.push(copyJSON(mutated.withoutAddedFields(resource, object)))
+      const copy = copyJSON(object)
+      mutated.deleteAddedFields(resource, copy)
+      objects.push(copy)
       if (objects.length % COPIES_PER_TURN === 0) await yieldMacrotask()
     }
   }

@@ -36,7 +36,7 @@ export async function prepareDump(object: KubeObject, attempt: Attempt): Promise
   const previous = current?.metadata.uid === metadata.uid ? current : undefined
   metadata.creationTimestamp ??= previous?.metadata.creationTimestamp ?? timestamp(scope.host.clock)
   delete metadata.resourceVersion
-  if (findingsOf(scope).withoutOwners === true) delete metadata.managedFields
+  if (findingsOf(scope).withoutOwners === true || metadata.managedFields?.length === 0) delete metadata.managedFields
   let restored =
     isWhole && reserve === undefined ? await withInitialStatus(object, attempt) : await complete(object, attempt)
   const errors = await validateStored(restored, attempt)
