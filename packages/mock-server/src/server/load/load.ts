@@ -7,7 +7,7 @@ import { printWarning } from '../../lib/terminal.ts'
 import type { LoopbackClient } from '../loopback-client.ts'
 import { describeObject, newLoadError, type LoadFailure } from './errors.ts'
 import type { Warn } from './prepare-object.ts'
-import { redactionWarnings, repairSecret } from './redacted-secret.ts'
+import { lacksRequiredKey, redactionWarnings, repairSecret } from './redacted-secret.ts'
 import { isComputed, resourceOf } from './resource-of.ts'
 import { readEntries, type Entry, type LoadInput, type WarningOptions } from './source.ts'
 import { storeObject } from './store-object.ts'
@@ -23,12 +23,12 @@ import { storeObject } from './store-object.ts'
  * - A manifest has an invalid status.
  * - A dump with a `resourceVersion` and a `creationTimestamp` fails validation. The rules may have changed since the
  *   cluster stored it, so it is still loaded.
- * - A Secret would fail to load because it was redacted. Each affected key keeps the value that the server already has, or gets
- *   the text `placeholder` or an empty Docker configuration. A marker such as `***` or `<redacted>` counts in any Secret.
- *   A missing key or short invalid base64 counts only if the metadata shows that a cluster stored the Secret, as a `uid`,
- *   `resourceVersion` or `creationTimestamp` does.
+ * - A redacted Secret lacks a required key, or would fail to load. Each affected key keeps the value that the server
+ *   already has, or gets the text `placeholder` or an empty Docker configuration. A marker such as `***` or `<redacted>`
+ *   counts in any Secret. A missing key or short invalid base64 counts only if the metadata shows that a cluster stored
+ *   the Secret, as a `uid`, `resourceVersion` or `creationTimestamp` does.
  *
- * A Secret that can be loaded as it is never changes. If it is valid but looks redacted, as an empty `tls.key` does, it
+ * A value that can be loaded as it is never changes. If a Secret is valid but looks redacted, as an empty `tls.key` does, it
  * causes a warning, but `strict` accepts it.
  */
 export interface LoadOptions extends WarningOptions {
@@ -125,24 +125,29 @@ class Loader {
     }
   }
 
-  /** Tries the Secret as it is first, so that one that can be loaded is never changed. */
+  /** Tries a Secret that has all its keys as it is first, so that no value that can be loaded is changed. */
   async #storeSecret(
     given: KubeObject,
     store: (secret: KubeObject) => Promise<KubeObject>,
     warn: Warn,
   ): Promise<KubeObject> {
-    const stored = await store(given).catch(async (error: unknown) => {
+    const storeRepaired = async (otherwise: () => Promise<KubeObject>): Promise<KubeObject> => {
       const { namespace = '', name } = given.metadata
-      if (error instanceof KVError) throw error
       // Decoding reports a name of the wrong type.
       const current =
         name && typeof name === 'string' ? await this.#target.verbs.lookup('', 'secrets', namespace, name) : undefined
       const { secret, warnings } = repairSecret(given, current)
-      if (warnings.length === 0) throw error
+      if (warnings.length === 0) return otherwise()
       const repaired = await store(secret)
       warn(warnings)
       return repaired
-    })
+    }
+    const stored = await (lacksRequiredKey(given)
+      ? storeRepaired(() => store(given))
+      : store(given).catch((error: Error) => {
+          if (error instanceof KVError) throw error
+          return storeRepaired(() => Promise.reject(error))
+        }))
     warn(redactionWarnings(given, stored))
     return stored
   }

@@ -77,14 +77,21 @@ it.each(['{"auths": REDACTED}', '{REDACTED}', '{"auths":{"a":{"auth":"dXN...'])(
 )
 
 describe('a complete dump, which loads even if it fails validation', () => {
-  it.each([
-    [TLS, undefined],
-    [TLS, { 'tls.crt': btoa('certificate') }],
-    [DOCKER, { '.dockerconfigjson': 'REDACTED' }],
-  ])('of type %s keeps the data %j, with a warning', async (type, data) => {
+  it('keeps an invalid value, with a warning', async () => {
     const { load, warnings } = start()
-    expect(await load(secret(type, { data }, WHOLE))).toEqual(data)
-    expect(warnings[0]).toMatch(/data\[.*\]: (Required|Invalid) value/)
+    const data = { '.dockerconfigjson': 'REDACTED' }
+    expect(await load(secret(DOCKER, { data }, WHOLE))).toEqual(data)
+    expect(warnings[0]).toContain('data[.dockerconfigjson]: Invalid value')
+  })
+
+  it.each([
+    [TLS, undefined, { 'tls.crt': PLACEHOLDER, 'tls.key': PLACEHOLDER }],
+    [TLS, { 'tls.crt': btoa('certificate') }, { 'tls.crt': btoa('certificate'), 'tls.key': PLACEHOLDER }],
+    [DOCKER, {}, { '.dockerconfigjson': btoa('{"auths":{}}') }],
+  ])('of type %s with the data %j gets placeholders for the missing keys', async (type, data, expected) => {
+    const { load, warnings } = start()
+    expect(await load(secret(type, { data }, WHOLE))).toEqual(expected)
+    expect(warnings[0]).toContain('a placeholder is used')
   })
 
   it('gets placeholders if it cannot be decoded', async () => {

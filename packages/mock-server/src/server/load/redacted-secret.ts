@@ -1,6 +1,6 @@
 /*
- * People redact Secrets before they commit a dump, which often makes them invalid. Only a Secret that has failed to load
- * is repaired, and only in the values that the API server rejects.
+ * People redact Secrets before they commit a dump, which often makes them invalid. A Secret is repaired only if it lacks a
+ * required key or has failed to load, and only in the values that the API server rejects.
  */
 import type { KubeObject } from '@freshread/core'
 import { validateSecretType } from '../../apiserver/registry/core/secret.ts'
@@ -64,6 +64,16 @@ export function repairSecret(given: KubeObject, stored: KubeObject | undefined):
     }
   }
   return { secret: { ...given, data: Object.fromEntries(data), stringData: Object.fromEntries(stringData) }, warnings }
+}
+
+/** Whether a dump lacks a key that its type requires. Such a Secret could be stored, but neither updated nor mounted. */
+export function lacksRequiredKey(given: KubeObject): boolean {
+  const keys = [given['data'], given['stringData']].flatMap((map) => [...(entriesOf(map)?.keys() ?? [])])
+  const rejected = rejectedKeys(
+    given,
+    keys.map((key) => [key, '']),
+  )
+  return wasStored(given) && rejected.some((key) => !keys.includes(key))
 }
 
 /** Warnings for the values of a dump that were stored although they look redacted. */
