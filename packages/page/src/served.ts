@@ -38,6 +38,11 @@ export function resourceOf({ group, resource }: JournalEntry): string {
   return group === '' ? resource : `${resource}.${group}`
 }
 
+/** The status that the client received. The journal records 502 for a connection that a schedule broke. */
+export function statusOf({ status, reason }: JournalEntry): number | 'lost' {
+  return reason === 'NoResponse' ? 'lost' : status
+}
+
 /** How a read was served, according to the journal. */
 export function servedOf({ status, source, waitedMs, fallback, verb, stale }: JournalEntry): Served {
   if (status === 0) return 'pending'

@@ -230,6 +230,14 @@ describe.skipIf(!launchOptions)('the page of a server', { timeout: 60_000 }, () 
     await expect.poll(() => served.server.journal.entries()).toEqual([])
   })
 
+  it('shows no status for a request whose connection was broken', async () => {
+    served.server.control.schedule('1 lost')
+    await expect(served.server.fetch(SECRETS, { method: 'POST', body: '{}' })).rejects.toThrow('breaks')
+    const row = page.getByRole('grid', { name: 'Requests' }).getByRole('row').last()
+    await expect.poll(() => row.textContent()).toContain('lost')
+    await button('Clear').click()
+  })
+
   it('shows ten thousand objects, of which only those in sight are drawn', async () => {
     await open('Objects')
     await page.getByLabel('Resource').selectOption('configmaps')

@@ -117,7 +117,7 @@ it.each(['curl/8', 'Mozilla/5.0'])('sends no byte on a port to the program %s', 
   const { server, url } = await onPort()
   server.control.schedule('1 lost')
   const socket = connectTcp(Number(new URL(url).port), '127.0.0.1')
-  socket.write(`GET ${PATH} HTTP/1.1\r\nHost: localhost\r\nUser-Agent: ${userAgent}\r\n\r\n`)
+  socket.write(`GET ${PATH} HTTP/1.1\r\nHost: localhost\r\nUser-Agent: ${userAgent}\r\nReferer: /\r\n\r\n`)
   expect(await text(socket)).toBe('')
 })
 

@@ -3,7 +3,7 @@ import { useSignal } from '@preact/signals'
 import type { ComponentChildren, JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
 import { usePage } from '../page.ts'
-import { isRead, SERVED, servedOf } from '../served.ts'
+import { isRead, SERVED, servedOf, statusOf } from '../served.ts'
 import { readable, type ToldBody } from './body.ts'
 import { clockTime, duration } from '../ui/format.ts'
 
@@ -46,7 +46,7 @@ export function Exchange({
     <article class="exchange" aria-label={`Request ${entry.id}`}>
       <header>
         <h2>
-          {entry.method} <span class={entry.status >= 400 ? 'bad' : ''}>{entry.status || 'pending'}</span>
+          {entry.method} <span class={entry.status >= 400 ? 'bad' : ''}>{statusOf(entry) || 'pending'}</span>
         </h2>
         <button type="button" aria-label="Close the request" onClick={onClose}>
           ×
@@ -114,7 +114,7 @@ function Tries({ entry }: { readonly entry: JournalEntry }): JSX.Element | null 
         {tries.map((each) => (
           <li key={each.id}>
             <button type="button" aria-current={each.id === entry.id} onClick={() => (request.value = each)}>
-              {clockTime(each.time)} · {each.status || 'pending'} · {duration(each.durationMs)}
+              {clockTime(each.time)} · {statusOf(each) || 'pending'} · {duration(each.durationMs)}
             </button>
           </li>
         ))}

@@ -3,7 +3,7 @@ import { useSignal } from '@preact/signals'
 import type { JSX } from 'preact'
 import { useMemo } from 'preact/hooks'
 import { usePage } from '../page.ts'
-import { isRead, servedOf } from '../served.ts'
+import { isRead, servedOf, statusOf } from '../served.ts'
 import { Grid, type Column } from '../ui/grid.tsx'
 import { search, SearchField } from '../ui/search-field.tsx'
 import { ServedMark } from '../ui/served-mark.tsx'
@@ -18,7 +18,7 @@ const COLUMNS: readonly Column<JournalEntry>[] = [
     name: 'Status',
     width: 46,
     isNumber: true,
-    cell: ({ status }) => <span class={status >= 400 ? 'bad' : ''}>{status || '…'}</span>,
+    cell: (entry) => <span class={entry.status >= 400 ? 'bad' : ''}>{statusOf(entry) || '…'}</span>,
   },
   {
     name: 'Served',
@@ -103,5 +103,5 @@ function Url({ entry: { url, resource } }: { readonly entry: JournalEntry }): JS
 /** What the filter looks at. */
 function textOf(entry: JournalEntry): string {
   const served = isRead(entry) ? servedOf(entry) : ''
-  return `${entry.method} ${entry.verb} ${entry.url} ${entry.status} ${served} ${entry.userAgent ?? ''}`
+  return `${entry.method} ${entry.verb} ${entry.url} ${statusOf(entry)} ${served} ${entry.userAgent ?? ''}`
 }

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { SERVED } from '../served.ts'
+import { SERVED, statusOf } from '../served.ts'
 import type { Landing } from './track.ts'
 
 const WIDTH_PX = 300
@@ -26,7 +26,7 @@ export function Described({
   return (
     <div class="described" style={{ left, top: y + 14, width: WIDTH_PX }} aria-hidden="true">
       <b>
-        {entry.verb} · {entry.status || '…'}
+        {entry.verb} · {statusOf(entry) || '…'}
       </b>
       <code>{entry.url}</code>
       <dl>

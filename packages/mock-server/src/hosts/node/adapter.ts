@@ -102,7 +102,7 @@ function breakConnection(response: OutgoingResponse): void {
 
 /** Other clients also call themselves Mozilla, but send no header about the page. */
 function isFromBrowser(headers: IncomingHttpHeaders): boolean {
-  const hasPage = ['sec-fetch-site', 'origin', 'referer'].some((name) => name in headers)
+  const hasPage = 'sec-fetch-site' in headers || 'origin' in headers
   return hasPage && headers['user-agent']?.startsWith('Mozilla/') === true
 }
 
