@@ -140,7 +140,7 @@ describe("preset: 'kind'", () => {
   })
 
   it('has no stand-in for a different image with the same last name', async () => {
-    expectWarning('image "bitnami/nginx" does not match "nginx"')
+    expectWarning('image "bitnami/nginx" is not the official "nginx" that the preset simulates')
     const { server } = kind()
     await server.load(pod('web', { containers: [{ name: 'main', image: 'bitnami/nginx' }] }))
     await server.cluster.settled()

@@ -103,7 +103,7 @@ export type Images = Readonly<Record<string, ContainerFunction | ImageDefinition
  * - When a pod is deleted, its sidecars stop after the other containers, in reverse order.
  * - If a test sets the pod's phase to `Succeeded` or `Failed`, its containers stop. Under `Succeeded`, a container that
  *   the signal ends or that was waiting reports exit code 0, although a real kubelet would report a failure. An exit
- *   code that the test reports or the container chooses is kept.
+ *   code that the test reports is kept, and so is one other than 137 and 143 that the container chooses.
  * - `control.restore()` restarts the running containers without changing their statuses.
  *
  * #### Logs, exec and attach

@@ -46,7 +46,9 @@ export class ImageRegistry {
     const repository = repositoryOf(shortName(reference))
     const similar = [...this.#images.keys()].find((name) => repository.endsWith(`/${repositoryOf(name)}`))
     if (!similar) return
-    const problem = `does not match "${similar}". To use that entry, register it as "${repository}"`
+    const problem = this.#standIns.has(similar)
+      ? `is not the official "${similar}" that the preset simulates. Use that image, or register a function as "${repository}"`
+      : `does not match "${similar}". To use that entry, register it as "${repository}"`
     this.#warnings.once(
       [reference],
       `image "${reference}" ${problem}. If this is intended, register "${repository}": {}`,
