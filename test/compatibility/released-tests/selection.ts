@@ -141,8 +141,24 @@ const release010: Selection = {
   untypedFiles: [CACHER_TESTS, /client.test.behaviours\./, /legacy-exchange/, /zod-4\.2/],
 }
 
+const release020: Selection = {
+  ...release010,
+  release: 'v0.2.0',
+  testHelpers: {
+    ...release010.testHelpers,
+    [`${server}/hosts/node/certificate.ts`]: ['authoritiesOf', 'makeAdminCertificate', 'makeCertificate'],
+  },
+  skippedTests: [
+    ...release010.skippedTests,
+    [`${client}/protocol/request-path.test.ts`, 'asksForStream >', 'Calls asksForStream'],
+    ['packages/mock-server/test/certificate-signer.test.ts', 'loads without Node', RELOADS_A_MODULE],
+  ],
+  untypedFiles: [...release010.untypedFiles, /kind-preset|certificate-signer|lost-response/],
+}
+
 /** Newest first. A file that a later release has unchanged runs only there. */
 export const selections: readonly Selection[] = [
+  release020,
   release010,
   {
     ...release51fb0dd,
