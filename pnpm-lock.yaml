@@ -613,6 +613,9 @@ importers:
       esbuild:
         specifier: 0.28.2
         version: 0.28.2
+      undici:
+        specifier: 8.13.1
+        version: 8.13.1
 
 packages:
 

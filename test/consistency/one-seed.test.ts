@@ -5,6 +5,9 @@ import { describeViolations } from './cache/report.ts'
 import { cacheScriptOf } from './cache/script.ts'
 import { play } from './sessions/play.ts'
 import { scriptOf } from './sessions/script.ts'
+import { violationsOf } from './stalls/judge.ts'
+import { playOnMock } from './stalls/play.ts'
+import { programOf } from './stalls/program.ts'
 import { InProcessCluster } from './stress/in-process.ts'
 import { plansOf } from './stress/plan.ts'
 import { Stress } from './stress/stress.ts'
@@ -17,6 +20,12 @@ it(`sessions keep their guarantees with seed ${SEED}`, async () => {
   const { violations, counts } = await play(scriptOf(SEED, 500))
   expect(violations).toEqual([])
   expect(counts.reads).toBeGreaterThan(50)
+})
+
+it(`a stall costs a session at most one read with seed ${SEED}`, async () => {
+  const pairs = await playOnMock(programOf(SEED))
+  expect(violationsOf(pairs)).toEqual([])
+  expect(pairs.length).toBeGreaterThan(50)
 })
 
 it(`cached reads keep their guarantees and cost rules with seed ${WIDE_SEED}`, async () => {

@@ -1,12 +1,11 @@
 import { isBlob, isBytes, isWebStream, jsonOf, messageOf } from '../lib/platform.ts'
-import { hideFromLogs } from '../lib/hide-from-logs.ts'
+import { withoutCredentials } from '../lib/without-credentials.ts'
 import { toJsonText } from '../protocol/json.ts'
 import { onAbort } from '../lib/signal.ts'
 import { bodyTooLarge } from '../protocol/body.ts'
 import { type ByteStream, textOf } from '../protocol/json-lines.ts'
 import { isWrite } from '../protocol/redirect.ts'
 import { isPassedOn, parseRequest } from '../protocol/request-path.ts'
-import { secretRedactor } from '../protocol/redaction.ts'
 import { type Guard, lengthGuard, methodGuard } from './axios-guards.ts'
 import type { ResponseHead } from './fetch-response.ts'
 import { type HttpTransport, RawResponse, type TransportRequest, rawTransport } from './http-transport.ts'
@@ -31,6 +30,7 @@ interface AxiosResponse extends ResponseHead {
 
 /** The defaults that this module reads besides those of `AxiosLike`. */
 interface Defaults {
+  readonly timeout?: number
   readonly maxContentLength?: number
   readonly maxRedirects?: number
   readonly fetchOptions?: { readonly redirect?: string }
@@ -69,11 +69,10 @@ export function axiosTransport(
       freshRead: false,
       'axios-retry': { retries: 0 },
     }
-    const hideSecret = (error: unknown): never => {
-      throw secretRedactor(resource, body) ? withoutPayload(error) : error
-    }
     const response = await requestRaw(instance, config, limit, guard)
-      .catch(hideSecret)
+      .catch((error: unknown) => {
+        throw withoutCredentials(error)
+      })
       .finally(() => {
         guard?.release?.()
         removeAbortListener?.()
@@ -83,7 +82,10 @@ export function axiosTransport(
   }
   const send = (url: string, request: TransportRequest): Promise<RawResponse> =>
     followsRedirects(instance) ? sendKeepingMethod(sendOnce, url, request) : sendOnce(url, request)
-  return rawTransport(send, { defaultHeader: (name) => defaultHeader(instance, name) })
+  return rawTransport(send, {
+    defaultHeader: (name) => defaultHeader(instance, name),
+    hasTimeout: () => !!(instance.defaults as Defaults).timeout,
+  })
 }
 
 /** Returns the server's last response, even if interceptors unwrap it or replace its error with their own. */
@@ -110,15 +112,6 @@ async function requestRaw(instance: AxiosLike, config: object, limit: number, gu
     if (!response || response.status < 300 || isNetworkFailure(error)) throw error
     return response
   }
-}
-
-/** An axios error holds the request's body, and whatever part of the response has arrived. */
-function withoutPayload(error: unknown): unknown {
-  const failure = Object(error) as { config?: object; request?: unknown; response?: unknown }
-  if (Object.isFrozen(failure)) return error
-  if (failure.config) failure.config = { ...failure.config, data: 'REDACTED' }
-  for (const key of ['request', 'response'] as const) if (Object.hasOwn(failure, key)) hideFromLogs(failure, key)
-  return error
 }
 
 function urlConfig({ defaults }: AxiosLike, url: string): object {

@@ -1,8 +1,9 @@
 import type { AxiosError, AxiosResponse, InternalAxiosRequestConfig } from 'axios'
 import { sharedState } from '../lib/shared-state.ts'
 import { eitherSignal } from '../lib/signal.ts'
-import { type Requester, acceptingSignal, rememberTries, triesOf } from '../session/exchange.ts'
+import { type Exchange, type Requester, acceptingSignal, rememberTries, triesOf } from '../session/exchange.ts'
 import { rememberServer } from '../session/known-servers.ts'
+import type { HiddenTimeout } from '../session/request/attempt.ts'
 import { sendOutgoing } from '../session/request/nested-requests.ts'
 import type { RequestOptions } from '../session/options.ts'
 import { type AxiosResult, copyError, copyResult, observeBody, readBody } from './axios-response.ts'
@@ -129,7 +130,7 @@ async function sendThroughSession(config: Config, bare: BareInstance, session: R
   const abort = (): void => cancellation?.abort()
   cancelToken?.subscribe(abort)
   try {
-    return await session.request<AxiosResult>({
+    const exchange: Exchange<AxiosResult> & HiddenTimeout = {
       method: config.method!,
       url,
       headers: config.headers,
@@ -137,6 +138,7 @@ async function sendThroughSession(config: Config, bare: BareInstance, session: R
       body: config.data,
       replayable: !isStream(config.data),
       signal: cancellation ? eitherSignal(callerSignal, cancellation.signal) : callerSignal,
+      hasTimeout: config.timeout! > 0,
       options: config.freshRead || undefined,
       identity: config.responseType !== 'stream' && [bare, identity],
       hasFixedIdentity: true,
@@ -149,7 +151,8 @@ async function sendThroughSession(config: Config, bare: BareInstance, session: R
       heard: observeBody,
       copy: copyResult,
       isBroken: isNetworkFailure,
-    })
+    }
+    return await session.request(exchange)
   } finally {
     cancelToken?.unsubscribe(abort)
   }

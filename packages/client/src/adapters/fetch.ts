@@ -19,6 +19,8 @@ export interface TransportTraits {
   readonly shareable?: boolean
   /** Looks up a header that it adds, which may select the cluster. */
   defaultHeader?(name: string): unknown
+  /** Whether it limits the time of each attempt. */
+  hasTimeout?(): boolean
 }
 
 const transports = sharedState('transports', () => new WeakMap<object, TransportTraits>())

@@ -12,6 +12,8 @@ export interface DispatchOptions {
   readonly body?: unknown
   readonly query?: object | undefined
   readonly upgrade?: unknown
+  readonly signal?: object | null
+  readonly headersTimeout?: number | null
 }
 
 export interface DispatchController {

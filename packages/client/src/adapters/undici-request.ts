@@ -1,5 +1,6 @@
 import { type ParsedUrlQueryInput, stringify } from 'node:querystring'
 import { buffer } from 'node:stream/consumers'
+import { hasHiddenDeadline } from '../lib/deadline.ts'
 import { isStream } from './streams.ts'
 import type { DispatchOptions } from './undici-attempt.ts'
 
@@ -30,6 +31,12 @@ export class UndiciRequest {
       this.#buffered.catch(() => {})
     }
     this.replayable = !!this.#buffered || (!isStream(body) && !('next' in Object(body)))
+  }
+
+  /** Whether the caller may have set a timeout. fetch, which always sends `Sec-Fetch-Mode`, does not pass on its signal. */
+  get mayTimeOut(): boolean {
+    const { signal, headersTimeout } = this.options
+    return hasHiddenDeadline(signal) || !!headersTimeout || !!this.header('sec-fetch-mode')
   }
 
   header(name: string): string | undefined {

@@ -1,5 +1,7 @@
+import { ownSignal } from '../lib/deadline.ts'
 import { parseRequest } from '../protocol/request-path.ts'
-import { type Requester, acceptingSignal } from '../session/exchange.ts'
+import { type Exchange, type Requester, acceptingSignal } from '../session/exchange.ts'
+import type { HiddenTimeout } from '../session/request/attempt.ts'
 import { expectNestedRequests, sendOutgoing } from '../session/request/nested-requests.ts'
 import { checkSession } from './check-session.ts'
 import { isNetworkFailure } from './network-error.ts'
@@ -27,6 +29,9 @@ export type UndiciInterceptor = <D extends (options: never, handler: never) => b
  *   own pins.
  * - `close()` lets started requests finish, but allows no retry: you receive the last response. With `share: true`, a
  *   read starts one microtask after the call.
+ * - `fetch()` does not show its signal to an interceptor, so each of its reads drops its pin after the first 504.
+ * - The error of an inner `responseError()` or `RetryAgent` is handled like the response that it reports. Such an agent
+ *   finishes its own retries first.
  * - `triesOf` works on the result of `request()`, but not on the `Response` of `fetch()`.
  *
  * kubernetes-fluent-client uses undici, but its `K8s()` has no option for a dispatcher. Patch its `getHTTPSAgent`
@@ -128,7 +133,7 @@ class SessionDispatcher {
     const { options } = request
     let latest: UndiciResult | undefined
     try {
-      return await this.#session.request<UndiciResult>({
+      const exchange: Exchange<UndiciResult> & HiddenTimeout = {
         method: options.method,
         url: origin + options.path,
         headers: { get: (name) => request.header(name) },
@@ -137,7 +142,8 @@ class SessionDispatcher {
           return request.body
         },
         replayable: request.replayable,
-        signal,
+        signal: ownSignal(signal),
+        hasTimeout: request.mayTimeOut,
         identity: !options.body && [this.#dispatch, { ...options, origin: undefined, signal: undefined }],
         // Interceptors closer to the connection may add credentials.
         customTransport: true,
@@ -154,7 +160,8 @@ class SessionDispatcher {
         heard: (result, listener) => ({ ...result, listener }),
         copy: (result) => ({ ...result, headers: { ...result.headers } }),
         isBroken: isNetworkFailure,
-      })
+      }
+      return await this.#session.request(exchange)
     } catch (error) {
       // The dispatcher was closed before a retry, so the caller receives what it would have without a session.
       if (latest?.bytes && wasRefused(error)) return latest

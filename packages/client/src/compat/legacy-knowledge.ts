@@ -107,14 +107,14 @@ export class LegacyKnowledge {
       set refusesPins(value) {
         resource.rejectsPins = value
       },
-      isExpected: (version, now) => version !== undefined && !lag.admit(version, toMonotonic(now)),
+      isExpected: (version, now) => version !== undefined && lag.admit(version, toMonotonic(now)) === 'bypass',
       refused(version, now, hintMs, sentAt = now) {
         const wasBehind = lag.isBehind(version)
         lag.recordTimeout(version, toMonotonic(sentAt), toMonotonic(now), hintMs)
         return wasBehind
       },
-      answered(version) {
-        if (version) lag.recordSuccess(version)
+      answered: (version) => {
+        if (version) lag.recordPromptSuccess(version, true, monotonicNow(this.#clock))
       },
     }
   }

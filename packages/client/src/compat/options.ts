@@ -50,8 +50,9 @@ export function currentRequestOptions<T extends RequestOptions | undefined>(
 }
 
 /** Adds derived values as non-enumerable properties, so that spreading `session.options` does not make them explicit. */
-export function publicOptions(settings: Settings): ResolvedOptions {
+export function publicOptions({ hasDefaultMaxWait, ...settings }: Settings): ResolvedOptions {
   const derived = {
+    hasDefaultMaxWait: { value: hasDefaultMaxWait },
     share: { value: settings.share ?? true },
     deadlineMs: { value: settings.maxWaitMs },
     maxOwnObjects: { value: settings.maxObjects },

@@ -21,6 +21,20 @@ export interface Deadline {
 /** A deadline belongs to its signal, so it reaches every request that the signal is passed to. */
 const deadlines = /* @__PURE__ */ sharedState('deadlines', () => new WeakMap<object, Deadline>())
 
+/** This package's own signals. Each aborts only at its recorded deadline, or because its work is no longer wanted. */
+const ownSignals = /* @__PURE__ */ sharedState('ownSignals', () => new WeakSet<object>())
+
+/** Whether `signal` comes from the application, or follows one that does. A timer may then abort it at any time. */
+export function hasHiddenDeadline(signal: object | null | undefined): boolean {
+  return !!signal && !ownSignals.has(signal)
+}
+
+/** Records that `signal` has no deadline besides the recorded one, and returns it. */
+export function ownSignal(signal: AbortSignal): AbortSignal {
+  ownSignals.add(signal)
+  return signal
+}
+
 /** Returns `undefined` unless this package set the signal's timeout. `AbortSignal.timeout()` does not reveal its own. */
 export function deadlineOf(signal: object | null | undefined): Deadline | undefined {
   return signal ? deadlines.get(signal) : undefined
@@ -30,6 +44,7 @@ export function deadlineOf(signal: object | null | undefined): Deadline | undefi
 export function inheritDeadline(signal: AbortSignal, parent: object | null | undefined): void {
   const deadline = deadlineOf(parent)
   if (deadline) deadlines.set(signal, deadline)
+  if (!hasHiddenDeadline(parent)) ownSignal(signal)
 }
 
 /** Records that `signal` aborts after `timeoutMs`, or with `parent` if that is sooner. */
@@ -38,6 +53,7 @@ export function recordDeadline(signal: AbortSignal, clock: Clock, timeoutMs: num
   const endsAt = monotonicNow(clock) + timeoutMs
   const own = { timeoutMs, remainingMs: (): number => endsAt - monotonicNow(clock) }
   deadlines.set(signal, inherited && inherited.remainingMs() < timeoutMs ? inherited : own)
+  if (!hasHiddenDeadline(parent)) ownSignal(signal)
 }
 
 /**

@@ -6,7 +6,7 @@
 import { EventWriter } from '../controller/recorder/event-writer.ts'
 import { type ActiveReconcile, NEEDS_RESTART, type Problem } from '../controller/supervision.ts'
 import { type Clock, delay } from '../lib/clock.ts'
-import { abortable, withDeadline } from '../lib/deadline.ts'
+import { abortable, ownSignal, withDeadline } from '../lib/deadline.ts'
 import { onAbort } from '../lib/signal.ts'
 import type { Term } from './elections.ts'
 import { shardOf } from './shard-assignment.ts'
@@ -76,8 +76,8 @@ export class Workload {
     onAbort(term.lost, () => work.abort(term.lost.reason))
     const admit = (): boolean => {
       if (ending.aborted) return false
-      this.#serving.set(shard, { term, signal: work.signal })
-      if (shard === LEADER_SHARD) this.#startLeaderTask(ending)
+      this.#serving.set(shard, { term, signal: ownSignal(work.signal) })
+      if (shard === LEADER_SHARD) this.#startLeaderTask(ownSignal(ending))
       return true
     }
     await this.#until(this.#takeovers.add(shard, admit), ending)

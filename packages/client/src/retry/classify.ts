@@ -76,6 +76,28 @@ export function classify(status: number, headers: HeaderLookup, body: unknown, n
   return { kind: pinned && PIN_REJECTIONS.has(status) ? 'rejected' : 'failed' }
 }
 
+interface ResponseError {
+  readonly statusCode?: unknown
+  readonly headers?: Readonly<Record<string, unknown>>
+  readonly body?: unknown
+  readonly cause?: ResponseError
+}
+
+/** The error response that undici's `responseError()` or `RetryAgent` has thrown. fetch passes it on as a `cause`. */
+export function responseIn(error: unknown): (AnswerView & { readonly body: unknown }) | undefined {
+  const outer = Object(error) as ResponseError
+  const { statusCode: status, headers, body } = outer.statusCode ? outer : (outer.cause ?? outer)
+  if (typeof status !== 'number' || status < 400 || !headers) return undefined
+  return { status, headers: { get: (name) => headers[name] }, body }
+}
+
+/** Whether an error, or the reason of an abort, says that time ran out. */
+export function isTimeout(error: unknown): boolean {
+  const { name, code, message, cause } = Object(error) as Partial<Record<keyof Error | 'code', unknown>>
+  const words = [error, name, code, message, (Object(cause) as { code?: unknown }).code]
+  return words.some((word) => typeof word === 'string' && /time(d ?)?out/i.test(word))
+}
+
 /** The body, if it is a Kubernetes Status. */
 export function asStatus(body: unknown): StatusLike | undefined {
   const status = Object(body) as StatusLike
@@ -85,6 +107,11 @@ export function asStatus(body: unknown): StatusLike | undefined {
 /** Whether a response says that the server timed out waiting for its cache. */
 export function isVersionTooLarge(body: unknown): boolean {
   return mentions(asStatus(body), /too large resource version/i)
+}
+
+/** The version that the server's cache did not reach, if that is why it failed. */
+export function awaitedVersion(body: unknown): string | undefined {
+  return /too large resource version: (\d+)/i.exec(asStatus(body)?.message ?? '')?.[1]
 }
 
 /** Depending on its version, a server gives the reason in a cause's type, a cause's message or the Status message. */

@@ -1,9 +1,13 @@
 import pRetry from 'p-retry'
 import { type Clock, delay, monotonicNow } from '../lib/clock.ts'
+import { deadlineOf } from '../lib/deadline.ts'
 import type { RetryBudget } from './budget.ts'
 import type { Outcome } from './classify.ts'
 import { type Decision, type PolicyState, decide } from './policy.ts'
 import type { ProbeQueue } from './probe-queue.ts'
+
+/** kube-apiserver asks for at most 32 seconds. A much longer delay is a gateway's quota, which the caller should see. */
+const MAX_GRACE_DELAY_MS = 60_000
 
 /** Why retrying stopped: `maxWaitMs` ran out, the retry budget is empty, or the policy allows no further attempt. */
 export type GiveUpReason = 'deadline' | 'retry-budget' | 'policy'
@@ -37,6 +41,8 @@ export interface RetryLimits {
   readonly resource: string
   /** The monotonic time by which all waits must end. */
   readonly deadline: number
+  /** If a first 429 asks for a delay beyond `deadline`, waits may go on for this long after that delay. 0 returns the 429. */
+  readonly graceMs?: number
   /** A function, because the signal of a request changes when other callers come to depend on it. */
   signal(): AbortSignal | undefined
 }
@@ -57,10 +63,13 @@ export class RetryLoop<T extends AttemptResult> {
   readonly #limits: RetryLimits
   /** The queue that admitted the latest retry. */
   #queue: ProbeQueue | undefined
+  #deadline: number
+  #wasThrottled = false
 
   constructor(request: Retryable<T>, limits: RetryLimits) {
     this.#request = request
     this.#limits = limits
+    this.#deadline = limits.deadline
   }
 
   /** Resolves to the final attempt, successful or not. Rejects if the caller aborts. */
@@ -98,6 +107,7 @@ export class RetryLoop<T extends AttemptResult> {
   async #prepareRetry(failed: T, number: number): Promise<boolean> {
     const { clock, random, signal } = this.#limits
     const { outcome } = failed
+    if (outcome.kind === 'throttled') this.#allowFirstRetry(outcome)
     const state = { ...this.#request.policyState(failed, number), remainingMs: this.#remainingMs(), random: random() }
     const decision = decide(state, outcome)
     const isOverBudget = decision.action === 'wait' && !this.#chargeBudget(outcome)
@@ -108,6 +118,18 @@ export class RetryLoop<T extends AttemptResult> {
 
     if (decision.ms > 0) await delay(clock, decision.ms, signal())
     return !isBackpressure(outcome) || this.#waitForTurn(failed)
+  }
+
+  /** Moves a default deadline, so that the longest delay of an overloaded server gets one retry. */
+  #allowFirstRetry({ hintMs = 0 }: Outcome): void {
+    const { clock, graceMs, signal } = this.#limits
+    const isFirst = !this.#wasThrottled
+    this.#wasThrottled = true
+    if (!isFirst || !graceMs || hintMs <= this.#remainingMs() || hintMs > MAX_GRACE_DELAY_MS) return
+    const callerMs = deadlineOf(signal())?.remainingMs() ?? Infinity
+    // The jitter must leave time for the attempt.
+    const spareMs = Math.min(graceMs, (callerMs - hintMs) / 2)
+    if (spareMs > 0) this.#deadline = monotonicNow(clock) + hintMs + spareMs
   }
 
   /** Returns whether the budget allows a retry. One that the server asked for is free. */
@@ -128,7 +150,7 @@ export class RetryLoop<T extends AttemptResult> {
   }
 
   #remainingMs(): number {
-    return this.#limits.deadline - monotonicNow(this.#limits.clock)
+    return this.#deadline - monotonicNow(this.#limits.clock)
   }
 }
 

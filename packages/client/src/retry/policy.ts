@@ -14,7 +14,9 @@ const SPARE_MS = 1000
 /** How long any attempt may take while the cache is stalled. */
 const STALLED_ATTEMPT_MS = SERVER_WAIT_MS + SPARE_MS
 /** A healthy cache responds sooner. It is less than `SPARE_MS`, so a read that has a second to spare can afford it. */
-const BRIEF_PIN_MS = 800
+export const SLOW_MS = 800
+/** A request that has had no response for this long may be stuck. An abort before then is the caller's change of mind. */
+export const PROMPT_MS = 400
 
 interface Backoff {
   readonly retries: number
@@ -51,6 +53,8 @@ export interface PolicyState {
   readonly remainingMs: number
   /** Absent if only the number of attempts limits the pin. */
   readonly pinTime?: PinTime | undefined
+  /** The call may end at a time that the session cannot see. */
+  readonly hasHiddenTimeout?: boolean | undefined
   /** The attempt's HTTP status; 0 if there was no response. */
   readonly status?: number | undefined
   /** A random number in [0, 1). */
@@ -189,11 +193,12 @@ export function affordableWaitMs(timeoutMs: number): number {
 
 /** How long a read waits for the server's cache if it cannot afford to wait for the 504. */
 export function briefWaitMs(timeoutMs: number): number {
-  return Math.min(BRIEF_PIN_MS, affordableWaitMs(timeoutMs))
+  return Math.min(SLOW_MS, affordableWaitMs(timeoutMs))
 }
 
 function canPinAfter(state: PolicyState, delayMs: number): boolean {
   const { pinned, pinTime } = state
+  if (pinned && state.hasHiddenTimeout && state.fallback === 'unpin') return false
   if (!pinned || !pinTime) return true
   return pinnedAttemptLimitMs(state, { ...pinTime, elapsedMs: pinTime.elapsedMs + delayMs }) > 0
 }

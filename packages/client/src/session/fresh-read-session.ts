@@ -7,7 +7,7 @@ import { isInstance, markInstances } from '../lib/across-copies.ts'
 import { Emitter } from '../lib/emitter.ts'
 import { instantNow } from '../lib/instant.ts'
 import { SERVER_WAIT_MS } from '../retry/policy.ts'
-import { shareLoggedWarnings } from './warnings.ts'
+import { shareLoggedWarnings, skipWarning } from './warnings.ts'
 import type { Answered, Exchange, Requester } from './exchange.ts'
 import { type ResolvedOptions, type SessionOptions, resolveSettings } from './options.ts'
 import {
@@ -58,6 +58,10 @@ export function isCustomized(session: FreshReadSession): boolean {
  * - A watch, except in the case above.
  * - The subresources `log`, `exec` and `proxy`.
  * - A read from an API whose versions are not decimal numbers, as with some aggregated APIs.
+ *
+ * A watch cannot bypass a stalled cache. After one has ended with the 504 of its pin, the session therefore emits `unpin`
+ * and sends the next at version 0, as you wrote it. Its initial events may then lack your write, which follows as a change
+ * when the cache has it. Pins resume when the cache has caught up, or after a minute without such a watch.
  *
  * **Changes without a version**
  *
@@ -180,9 +184,10 @@ export class FreshReadSession extends Emitter<SessionEvents> implements Requeste
     // The read drops its pin first.
     if (this.options.pinTimeoutMs < timeoutMs) return
     this.#hasWarnedOfTimeout = true
+    skipWarning(this, 'pinTimeoutMs')
     this.options.warn(
       `FreshRead: a timeout of ${timeoutMs} ms aborts reads before the server can report a lagging cache; ` +
-        `use more than ${SERVER_WAIT_MS} ms`,
+        `use more than ${SERVER_WAIT_MS} ms, or set the option "pinTimeoutMs" below the timeout`,
     )
   }
 

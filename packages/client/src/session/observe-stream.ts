@@ -77,9 +77,16 @@ function sliceAsText(chunk: Chunk, start: number, end?: number): string {
  * Finds the metadata of each watch event, in linear time and bounded memory.
  *
  * @param onUnreadable called for an event that is not JSON, or whose metadata lies beyond the length limit
+ * @param onError also called for an ERROR event, with its Status
  */
-export function observeWatch(onMetadata: (metadata: Metadata) => void, onUnreadable: () => void): WatchListener {
+export function observeWatch(
+  onMetadata: (metadata: Metadata) => void,
+  onUnreadable: () => void,
+  onError?: (status: unknown) => void,
+): WatchListener {
   const observe = (event: unknown): void => {
+    const { type, object } = Object(event) as { type?: unknown; object?: unknown }
+    if (type === 'ERROR') onError?.(object)
     const metadata = eventMetadata(event)
     if (metadata) onMetadata(metadata)
     else onUnreadable()

@@ -4,6 +4,7 @@ import { type Rules, atLeast, duration, ofType, oneOf, validateOptions, withMeth
 import { type ClusterSelector, clusterFromProxyHeaders } from '../protocol/cluster.ts'
 import { baseUrl } from '../protocol/request-path.ts'
 import { RetryBudget, type RetryBudgetOptions } from '../retry/budget.ts'
+import type { RetryLimits } from '../retry/loop.ts'
 
 /** Options for one request. They override the session's. */
 export interface RequestOptions extends DeprecatedRequestOptions {
@@ -51,14 +52,17 @@ export interface SessionOptions extends DeprecatedSessionOptions {
   /**
    * Milliseconds from the start of a call by which all waits between attempts must end. It can be 0 or
    * `Infinity`. It does not interrupt an attempt; use a signal for that. Default 30,000.
+   *
+   * An overloaded API server asks for up to 32 seconds. Unless you set this option, a call therefore waits out its first
+   * 429 even beyond the default, if `Retry-After` is at most a minute and ends before the call's `timeoutMs`.
    */
   readonly maxWaitMs?: number
   /**
    * The longest time that a read spends on its pin, attempts and delays together. The session then abandons the pinned
    * attempt and sends a consistent read. Default `Infinity`, with which only the number of attempts is limited.
    *
-   * Set it for a deadline that the session cannot see, such as `AbortSignal.timeout()` or a gateway's. Allow three more
-   * seconds for a consistent LIST, which also waits for the cache.
+   * Set it for a deadline that the session cannot see, such as `AbortSignal.timeout()` or a gateway's. Without it, the
+   * first read of a stall waits three seconds for the server's 504. Allow three more seconds for a consistent LIST, which also waits for the cache.
    *
    * - A LIST gives up earlier by a random time, so that many clients do not reach etcd together. That time is at most
    *   one second, and at most half of this limit.
@@ -81,6 +85,8 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    * Pass `true` to share reads through undici, a `KubeClient` with `fetch` or `axios`, or your own fetch, dispatcher,
    * agent, axios adapter, `transport`, `httpApi` or authenticator. `Request` objects, axios streams and client-node
    * clusters with `proxy-url` are never shared.
+   *
+   * A read does not join a request that has been in flight for 400 ms, because that request may never end.
    *
    * If the first caller aborts an attempt that was sent before the others joined, they send it again in the time that
    * they have left.
@@ -139,6 +145,8 @@ type Current<Options> = Omit<Options, keyof DeprecatedSessionOptions>
 export type Settings = Current<Omit<ResolvedOptions, 'share'> & Omit<RequestOptions, 'retryBudget'>> & {
   /** An outer adapter retries this request. */
   readonly isNested?: boolean
+  /** The application has set `maxWaitMs` neither for the session nor for the request. */
+  readonly hasDefaultMaxWait?: boolean
 }
 
 const DEFAULTS: Omit<Settings, 'servers' | 'retryBudget'> = {
@@ -203,7 +211,13 @@ export function checkRequestOptions(options: RequestOptions): CallOverrides {
 export function resolveSettings(options: SessionOptions | undefined): Settings {
   const rules = { ...CALL_RULES, ...SESSION_ONLY_RULES }
   const { servers, retryBudget, ...others } = validateOptions<Current<SessionOptions>>('FreshRead', options, rules)
-  return { ...DEFAULTS, ...others, servers: servers && serverIds(servers), retryBudget: toBudget(retryBudget) }
+  return {
+    ...DEFAULTS,
+    ...others,
+    servers: servers && serverIds(servers),
+    retryBudget: toBudget(retryBudget),
+    hasDefaultMaxWait: others.maxWaitMs === undefined,
+  }
 }
 
 /** Validates a request's options and applies them to its session's settings. */
@@ -214,7 +228,16 @@ export function overrideSettings(settings: Settings, options: RequestOptions | u
     ...settings,
     ...others,
     retryBudget: retryBudget === undefined ? settings.retryBudget : toBudget(retryBudget),
+    hasDefaultMaxWait: !!settings.hasDefaultMaxWait && others.maxWaitMs === undefined,
   }
+}
+
+/** The settings' part of the limits of a call that started at the given monotonic time. */
+export function retryLimitsOf(
+  { clock, random, retryBudget, maxWaitMs, hasDefaultMaxWait }: Settings,
+  startedAt: number,
+): Omit<RetryLimits, 'cluster' | 'resource' | 'signal'> {
+  return { clock, random, retryBudget, deadline: startedAt + maxWaitMs, graceMs: hasDefaultMaxWait ? maxWaitMs : 0 }
 }
 
 function serverIds(servers: NonNullable<SessionOptions['servers']>): Map<string, string> {

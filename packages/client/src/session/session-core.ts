@@ -1,14 +1,15 @@
 import { onAbort } from '../lib/signal.ts'
 import { selectCluster } from '../protocol/cluster.ts'
 import { type RequestInfo, isRead, parseAmong } from '../protocol/request-path.ts'
+import { isTimeout } from '../retry/classify.ts'
 import { knownServersOf } from './known-servers.ts'
-import { warnOnAbort } from './request/abort-warning.ts'
 import { Call, type CallContext, type CallResult } from './request/call.ts'
 import { type Answered, type Exchange, type ExchangeRequest, rememberTries } from './exchange.ts'
 import { roleOf } from './request/nested-requests.ts'
-import { observeRead } from './request/observe-read.ts'
+import { observeFailedRead, observeRead } from './request/observe-read.ts'
 import { observeWrite } from './request/observe-write.ts'
 import { type RequestOptions, type Settings, overrideSettings } from './options.ts'
+import { reportTimeout } from './request/read-timeout.ts'
 import { probeForRewind } from './request/rewind.ts'
 import { type SessionEmitter, createCounters } from './session-events.ts'
 import { SharedReads } from './request/shared-reads.ts'
@@ -64,7 +65,10 @@ export class SessionCore {
     const result = await this.send(call)
     const { reply, error, tries } = result
     rememberTries(reply ?? error, tries)
-    if (!reply) throw error
+    if (!reply) {
+      if (isRead(request)) observeFailedRead(this.context.tracker, call, result)
+      throw error
+    }
     return isRead(request) ? observeRead(this.context.tracker, call, result, reply) : reply
   }
 
@@ -74,9 +78,11 @@ export class SessionCore {
   }
 
   async #sendRead<A extends Answered>(call: Call<A>): Promise<CallResult<A>> {
-    const removeAbortListener = warnOnAbort(call)
+    // The caller may see an abort before the transport reports it, and read again at once.
+    const removeAbortListener = onAbort(call.signal, () => reportTimeout(call, call.signal?.reason))
     try {
       const result = await this.#sharedReads.run(call)
+      if (result.status === 0 && !call.signal?.aborted && isTimeout(result.error)) reportTimeout(call, result.error)
       if (result.reply && call.request.verb === 'get' && call.pinning.hasTimedOut && !call.giveUpReason) {
         void probeForRewind(this.context.tracker, call)
       }

@@ -33,6 +33,11 @@ export function warnOnce(session: object, warn: Warn, key: string, message: stri
   if (isNew) warn(message)
 }
 
+/** Stops `warnOnce` from logging a warning, because the session has logged another with the same remedy. */
+export function skipWarning(session: object, key: string): void {
+  warnOnce(session, () => {}, key, '')
+}
+
 /** Emits each distinct `Warning` header of a cluster once, or logs it if the session has no listener. */
 export class WarningReporter {
   readonly #reported = new LruMap<true>(MAX_REMEMBERED)

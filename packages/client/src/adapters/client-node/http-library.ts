@@ -3,12 +3,13 @@ import type { HttpLibrary, RequestContext, ResponseContext } from '@kubernetes/c
 import { sharedState } from '../../lib/shared-state.ts'
 import { bytesOf } from '../../protocol/body.ts'
 import { chunksOf } from '../../protocol/json-lines.ts'
-import { type Answered, type Requester, acceptingSignal } from '../../session/exchange.ts'
+import { type Answered, type Exchange, type Requester, acceptingSignal } from '../../session/exchange.ts'
 import type { Listener } from '../../session/observe-stream.ts'
 import { checkSession } from '../check-session.ts'
 import { isNetworkFailure } from '../network-error.ts'
 import { isStream, observeWebStream } from '../streams.ts'
 import { agentOf, agentOptions } from './agent-options.ts'
+import { requestWithDiscovery } from './discovery.ts'
 import { checkClientNode } from './version.ts'
 
 interface Result extends Answered {
@@ -57,7 +58,7 @@ async function send(session: Requester, library: HttpLibrary, request: RequestCo
   const connection = agent ? agentOptions(agent) : 'default'
   // Compared by name, because an application can have several copies of client-node.
   const isBuiltIn = library.constructor.name === 'IsomorphicFetchHttpLibrary' && !Object.hasOwn(library, 'send')
-  const result = await session.request<Result>({
+  const exchange: Exchange<Result> = {
     method: request.getHttpMethod(),
     url: request.getUrl(),
     headers: { get: header },
@@ -80,7 +81,8 @@ async function send(session: Requester, library: HttpLibrary, request: RequestCo
     heard: (result, listener) => ({ ...result, listener }),
     copy: (result) => ({ ...result, headers: { ...result.headers } }),
     isBroken: isNetworkFailure,
-  })
+  }
+  const result = await requestWithDiscovery(session, exchange)
   return Object.assign(shallowCopy(result.context), { headers: result.headers, body: bodyForCaller(result) })
 }
 

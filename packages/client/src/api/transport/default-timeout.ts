@@ -6,6 +6,6 @@ export function withDefaultTimeout<Options extends CallOptions>(client: KubeSend
   const timeoutMs = findTransport(client)?.link.timeoutMs
   if (timeoutMs === undefined || options.timeoutMs !== undefined) return options
   // A call's own timeout replaces the session's limit on retries, but a default may only shorten it.
-  const maxWaitMs = options.maxWaitMs ?? Math.min(timeoutMs, client.session.options.maxWaitMs)
+  const maxWaitMs = options.maxWaitMs ?? (timeoutMs < client.session.options.maxWaitMs ? timeoutMs : undefined)
   return { ...options, timeoutMs, maxWaitMs }
 }

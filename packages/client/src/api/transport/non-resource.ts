@@ -1,16 +1,15 @@
 import { monotonicNow } from '../../lib/clock.ts'
 import { withDeadline } from '../../lib/deadline.ts'
 import { clusterKey } from '../../protocol/cluster.ts'
-import { type AttemptResult, RetryLoop, type Retryable } from '../../retry/loop.ts'
-import { overrideSettings } from '../../session/options.ts'
+import type { AttemptResult } from '../../retry/loop.ts'
+import { retryGet } from '../../retry/retry-get.ts'
+import { overrideSettings, retryLimitsOf } from '../../session/options.ts'
 import { sessionOptions } from './call-options.ts'
 import { withDefaultTimeout } from './default-timeout.ts'
 import { KubeError } from '../kube-error.ts'
 import type { CallOptions, KubeSender } from './kube-request.ts'
 import { classifyError } from './transient-errors.ts'
 import { findTransport } from './transport.ts'
-
-const UNPINNED_GET = { verb: 'get', replayable: true, pinned: false, last: false, fallback: 'error' } as const
 
 interface Result<T> extends AttemptResult {
   readonly body?: T
@@ -24,33 +23,23 @@ interface Result<T> extends AttemptResult {
 export function getNonResource<T>(client: KubeSender, path: string, given: CallOptions, accept?: string): Promise<T> {
   const options = withDefaultTimeout(client, given)
   const overrides = { ...findTransport(client)?.sharedOptions, ...sessionOptions(options) }
-  const { clock, random, retryBudget, maxWaitMs } = overrideSettings(client.session.options, overrides)
-  const deadline = monotonicNow(clock) + maxWaitMs
+  const settings = overrideSettings(client.session.options, overrides)
+  const { clock } = settings
+  const limits = retryLimitsOf(settings, monotonicNow(clock))
   // The deadline covers all attempts, so the client's default must not cut one short.
   const attemptLimits = options.timeoutMs !== undefined && { timeoutMs: Infinity }
   const get = async (signal: AbortSignal | undefined): Promise<T> => {
-    const request: Retryable<Result<T>> = {
-      attempt: () =>
-        client.request<T>({ method: 'GET', path, ...(accept && { accept }) }, { signal, ...attemptLimits }).then(
-          (body) => ({ status: 200, outcome: { kind: 'ok' }, body }),
-          (error: unknown) => ({
-            status: error instanceof KubeError ? error.code : 0,
-            outcome: classifyError(error, clock.now()),
-            error,
-          }),
-        ),
-      policyState: (_, number) => ({ ...UNPINNED_GET, earlier: number - 1 }),
-    }
-    const limits = {
-      clock,
-      random,
-      retryBudget,
-      cluster: clusterKey(client),
-      resource: path,
-      deadline,
-      signal: () => signal,
-    }
-    const { outcome, body, error } = await new RetryLoop(request, limits).run()
+    const attempt = (): Promise<Result<T>> =>
+      client.request<T>({ method: 'GET', path, ...(accept && { accept }) }, { signal, ...attemptLimits }).then(
+        (body) => ({ status: 200, outcome: { kind: 'ok' }, body }),
+        (error: unknown) => ({
+          status: error instanceof KubeError ? error.code : 0,
+          outcome: classifyError(error, clock.now()),
+          error,
+        }),
+      )
+    const target = { cluster: clusterKey(client), resource: path, signal: () => signal }
+    const { outcome, body, error } = await retryGet(attempt, { ...limits, ...target })
     signal?.throwIfAborted()
     if (outcome.kind !== 'ok') throw error
     return body as T

@@ -1,3 +1,4 @@
+import { hasHiddenDeadline, ownSignal } from '../../lib/deadline.ts'
 import { onAbort, standardSignal } from '../../lib/signal.ts'
 import type { ByteStream } from '../../protocol/json-lines.ts'
 import type { CallOptions, KubeRequest, KubeSender } from './kube-request.ts'
@@ -12,6 +13,7 @@ export async function* readStream<T>(
   const connection = new AbortController()
   const signal = standardSignal(options.signal)
   signal?.throwIfAborted()
+  if (!hasHiddenDeadline(signal)) ownSignal(connection.signal)
   const removeListener = onAbort(signal, () => connection.abort(signal?.reason))
   let values: AsyncGenerator<T> | undefined
   try {

@@ -2,7 +2,7 @@
 
 import { parseJSON, stringifyJSON } from '@freshread/core/apiserver'
 import { type KubeObject, systemClock } from '../../index.ts'
-import { abortable, withDeadline } from '../../lib/deadline.ts'
+import { abortable, ownSignal, withDeadline } from '../../lib/deadline.ts'
 import { failureResponse } from '../../lib/failure-response.ts'
 import { limitedBody } from '../../lib/limited-body.ts'
 import { messageOf } from '../../lib/platform.ts'
@@ -52,7 +52,7 @@ export function reviewHandler<ReviewRequest extends { readonly uid: string }>(
     try {
       const limits = { signal: request.signal, timeoutMs: timeoutOf(request, handler.timeoutSeconds) }
       return await withDeadline(clock, limits, async (signal) => {
-        deadline = signal!
+        deadline = ownSignal(signal!)
         review = await readReview(request, handler, deadline)
         return reply(await handler.respond(review, { signal: deadline, onError }))
       })

@@ -2,7 +2,7 @@ import { jsonOf } from '../../lib/platform.ts'
 import { checkTerms } from '../../lib/terms.ts'
 import { hasFiniteBody } from '../../protocol/headers.ts'
 import { type RequestInfo, isPassedOn, isRead } from '../../protocol/request-path.ts'
-import { type Outcome, classify } from '../../retry/classify.ts'
+import { type Outcome, classify, responseIn } from '../../retry/classify.ts'
 import type { Answered, Exchange } from '../exchange.ts'
 import type { SentAs } from './hedged-send.ts'
 import { sendOutgoing } from './nested-requests.ts'
@@ -10,7 +10,7 @@ import type { Plan, PlanInput } from './read-planner.ts'
 
 const ABANDONED = 'The pinned read ran out of time; a consistent read follows'
 
-/** What the transport returned: a response or an error. */
+/** What the transport returned: a response or an error. An error may carry a status too. */
 interface Received<A> {
   /** The HTTP status; 0 if there was no response. */
   readonly status: number
@@ -28,6 +28,12 @@ export interface Attempt<A> extends Received<A>, SentAs {}
 export interface WholeBody {
   /** The caller buffers even a list, so nothing is gained by streaming it. */
   readonly needsWholeBody?: boolean
+}
+
+/** An addition to an exchange that only our own adapters make. */
+export interface HiddenTimeout {
+  /** The transport may end an attempt after a time that the exchange's signal does not show. */
+  readonly hasTimeout?: boolean | undefined
 }
 
 interface AttemptInput<A extends Answered> extends PlanInput {
@@ -48,6 +54,8 @@ export async function sendAttempt<A extends Answered>(
 ): Promise<Received<A>> {
   const { method, customTransport } = exchange
   const outgoing = { session, method, url: plan.url, headers: exchange.headers, body: exchange.body, customTransport }
+  // A pinned watch already had a version, so the pin cannot be why it was rejected.
+  const isPinned = plan.pin !== undefined && request.verb !== 'watch'
   try {
     if (!isRead(request)) checkTerms(signal)
     const reply = await sendOutgoing(outgoing, send)
@@ -60,10 +68,18 @@ export async function sendAttempt<A extends Answered>(
       return { status, reply, outcome: { kind: isSuccess ? 'ok' : 'failed' } }
     }
     const body = jsonOf(await exchange.read(reply))
-    // A pinned watch already had a version, so the pin cannot be why it was rejected.
-    const isPinned = plan.pin !== undefined && request.verb !== 'watch'
     return { status, reply, body, outcome: classify(status, headers, body, clock.now(), isPinned) }
   } catch (error) {
+    const thrown = responseIn(error)
+    if (thrown) {
+      const body = jsonOf(thrown.body)
+      return {
+        status: thrown.status,
+        error,
+        body,
+        outcome: classify(thrown.status, thrown.headers, body, clock.now(), isPinned),
+      }
+    }
     const isNetworkFailure = !exchange.signal?.aborted && exchange.isBroken(error)
     return { status: 0, error, outcome: { kind: isNetworkFailure ? 'unavailable' : 'failed' } }
   }

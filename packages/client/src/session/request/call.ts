@@ -1,6 +1,7 @@
 import { monotonicNow } from '../../lib/clock.ts'
-import { type Instant, instantNow } from '../../lib/instant.ts'
+import { type Instant, elapsedMs, instantNow } from '../../lib/instant.ts'
 import { standardSignal } from '../../lib/signal.ts'
+import { withoutCredentials } from '../../lib/without-credentials.ts'
 import { type RequestInfo, isObjectRead, isRead } from '../../protocol/request-path.ts'
 import { isComparable } from '../../protocol/resource-version.ts'
 import { isVersionTooLarge } from '../../retry/classify.ts'
@@ -8,9 +9,9 @@ import { type GiveUpReason, type RequestState, RetryLoop, type Retryable } from 
 import type { Decision } from '../../retry/policy.ts'
 import { type Attempt, sendAttempt } from './attempt.ts'
 import type { Answered, Exchange, Try } from '../exchange.ts'
-import type { Settings } from '../options.ts'
-import { HedgedSend } from './hedged-send.ts'
-import { ReadPinning } from './read-pinning.ts'
+import { type Settings, retryLimitsOf } from '../options.ts'
+import { type AttemptLimits, HedgedSend } from './hedged-send.ts'
+import { NO_LIMITS, ReadPinning } from './read-pinning.ts'
 import type { Plan, PlanInput } from './read-planner.ts'
 import { type Address, addressOf } from '../tracker/scope-tree.ts'
 import type { Counters, SessionEmitter } from '../session-events.ts'
@@ -54,7 +55,7 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
   sharedSignal: AbortSignal | undefined
   readonly #context: CallContext
   readonly #address: Address
-  readonly #deadline: number
+  readonly #startedAt: number
   readonly #sender: HedgedSend<A> = new HedgedSend(this)
 
   constructor(
@@ -74,7 +75,7 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
     this.calledAt = instantNow(settings.clock)
     this.#context = context
     this.#address = addressOf(request)
-    this.#deadline = this.calledAt.monotonic + settings.maxWaitMs
+    this.#startedAt = this.calledAt.monotonic
     this.pinning = new ReadPinning(this, this.#address, context.tracker)
   }
 
@@ -82,6 +83,12 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
   get isShareable(): boolean {
     const { exchange, request, settings } = this
     return (settings.share ?? !exchange.customTransport) && isObjectRead(request) && Boolean(exchange.identity)
+  }
+
+  /** How long the attempt in flight has been waiting; 0 if there is none. */
+  get inFlightMs(): number {
+    const sentAt = this.inFlight && this.lastAttempt?.baseline.sentAt
+    return sentAt ? elapsedMs(sentAt, instantNow(this.settings.clock)) : 0
   }
 
   /** How an attempt would be sent now. */
@@ -93,11 +100,11 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
   async run(): Promise<CallResult<A>> {
     // Lets identical reads that start in the same turn join this one before it is sent.
     if (!this.exchange.sendImmediately || this.isShareable) await undefined
-    const { clock, random, retryBudget, isNested } = this.settings
+    const { settings } = this
     const { cluster, resource } = this.#address
     const signal = (): AbortSignal | undefined => this.sharedSignal ?? this.signal
-    const limits = { clock, random, retryBudget, cluster, resource, deadline: this.#deadline, signal }
-    const attempt = await new RetryLoop<Attempt<A>>(this, limits).run(isNested ? 0 : Infinity)
+    const limits = { ...retryLimitsOf(settings, this.#startedAt), cluster, resource, signal }
+    const attempt = await new RetryLoop<Attempt<A>>(this, limits).run(settings.isNested ? 0 : Infinity)
     const hasHistory = attempt.outcome.kind !== 'ok' && (this.giveUpReason || this.tries.length > 1)
     return hasHistory ? { ...attempt, tries: this.tries } : attempt
   }
@@ -105,15 +112,14 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
   async attempt(number: number): Promise<Attempt<A>> {
     const { request, pinning } = this
     let plan = this.plan()
-    const limitMs = pinning.admit(plan, number === 1)
-    if (limitMs === 0) {
+    const limits = pinning.admit(plan, number === 1)
+    if (!limits) {
       this.#context.events.emit('unpin', { request, attempt: number, reason: 'behind', delayMs: 0 })
       plan = this.plan()
     }
-    const attempt = await this.#send(plan, number, limitMs || Infinity)
+    const attempt = await this.#send(plan, number, limits ?? NO_LIMITS)
     if (attempt.outcome.kind !== 'ok') return { ...attempt, outcome: pinning.recordFailure(attempt, number === 1) }
-    // The late success of an abandoned attempt does not count, so that a slow server is not sent every read twice.
-    pinning.recordSuccess(plan)
+    pinning.recordSuccess(attempt)
     return attempt
   }
 
@@ -126,6 +132,7 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
       last: this.pinning.hasFallenBack,
       earlier: this.tries.filter((earlier) => earlier.outcome === outcome.kind).length,
       pinTime: this.pinning.time,
+      hasHiddenTimeout: this.pinning.hasHiddenTimeout,
       status,
     }
   }
@@ -150,7 +157,7 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
     this.#context.events.emit('give-up', { request, attempt: tries.length, outcome, tries, reason })
   }
 
-  async #send(plan: Plan, number: number, limitMs: number): Promise<Attempt<A>> {
+  async #send(plan: Plan, number: number, limits: AttemptLimits): Promise<Attempt<A>> {
     const { exchange, request } = this
     const { tracker, events, counters, warnings } = this.#context
     const { clock } = this.settings
@@ -163,11 +170,12 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
     events.emit(number === 1 ? 'try' : 'retry', event)
 
     this.lastAttempt = { plan, baseline, status: 0, outcome: { kind: 'failed' } }
-    const received = await sendAttempt(this, plan, () => this.#sender.send({ plan, baseline }, limitMs))
+    const send = (): Promise<A | undefined> => this.#sender.send({ plan, baseline }, limits)
+    const received = await sendAttempt(this, plan, () => this.pinning.measure(plan, send))
     const attempt = (this.lastAttempt = { plan, baseline, ...this.#sender.lateAttempt, ...received })
     const { status, outcome, error, reply } = attempt
     const durationMs = monotonicNow(clock) - baseline.sentAt.monotonic
-    events.emit('response', { status, outcome, error, durationMs, ...event })
+    events.emit('response', { status, outcome, error: withoutCredentials(error), durationMs, ...event })
     if (reply) warnings.report(request, reply.response.headers, exchange.body)
     return attempt
   }

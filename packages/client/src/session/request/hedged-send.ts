@@ -2,10 +2,11 @@
 //
 // A silent attempt may be waiting for a stalled cache, or for a server that is slow with every request. In the second case,
 // starting over could miss a deadline that the attempt would have met. It therefore keeps running beside the consistent
-// read that follows, and the first result wins. With `pinTimeoutMs`, the caller has chosen to end it at once.
+// read that follows, and the first result wins.
 import { startTimer } from '../../lib/clock.ts'
 import { eitherSignal } from '../../lib/signal.ts'
 import { hasFiniteBody } from '../../protocol/headers.ts'
+import { responseIn } from '../../retry/classify.ts'
 import { type Answered, type Exchange, sendWithSignal } from '../exchange.ts'
 import type { Settings } from '../options.ts'
 import type { Baseline } from '../tracker/version-tracker.ts'
@@ -15,6 +16,14 @@ import type { Plan } from './read-planner.ts'
 export interface SentAs {
   readonly plan: Plan
   readonly baseline: Baseline
+}
+
+/** The times from the start of an attempt. Either may be infinite. */
+export interface AttemptLimits {
+  /** When the call moves on to its next attempt. */
+  readonly abandonMs: number
+  /** When the request is cancelled, which frees its connection. */
+  readonly cancelMs: number
 }
 
 interface Sender<A extends Answered> {
@@ -27,7 +36,8 @@ interface Sender<A extends Answered> {
 interface InFlight<A> {
   readonly sentAs: SentAs
   readonly reply: Promise<A>
-  cancel(): void
+  readonly cancel: () => void
+  readonly cancelled: AbortSignal
 }
 
 /** Hands one call's attempts to its transport, and lets an abandoned attempt race with the next. */
@@ -41,13 +51,13 @@ export class HedgedSend<A extends Answered> {
     this.#call = call
   }
 
-  /** Resolves to `undefined` if no response has begun within `limitMs`. */
-  send(sentAs: SentAs, limitMs: number): Promise<A | undefined> {
+  /** Resolves to `undefined` if no response has begun within `limits.abandonMs`. */
+  send(sentAs: SentAs, limits: AttemptLimits): Promise<A | undefined> {
     const { exchange, sharedSignal } = this.#call
     const abandoned = this.#abandoned
     this.#abandoned = this.lateAttempt = undefined
     if (abandoned) return this.#race(this.#start(sentAs), abandoned)
-    if (limitMs < Infinity) return this.#within(this.#start(sentAs), limitMs)
+    if (limits.abandonMs < Infinity) return this.#within(this.#start(sentAs), limits)
     return sendWithSignal(exchange, sentAs.plan.url, sharedSignal)
   }
 
@@ -58,22 +68,25 @@ export class HedgedSend<A extends Answered> {
       sendWithSignal(exchange, sentAs.plan.url, eitherSignal(sharedSignal, controller.signal)),
     )
     const cancel = (): void => {
+      if (controller.signal.aborted) return
       controller.abort()
       // A transport may ignore the signal. Reading its response frees the connection.
       reply.then((late) => hasFiniteBody(late.response) && exchange.read(late)).catch(() => {})
     }
-    return { sentAs, reply, cancel }
+    return { sentAs, reply, cancel, cancelled: controller.signal }
   }
 
-  #within(attempt: InFlight<A>, limitMs: number): Promise<A | undefined> {
-    const { clock, pinTimeoutMs } = this.#call.settings
+  #within(attempt: InFlight<A>, { abandonMs, cancelMs }: AttemptLimits): Promise<A | undefined> {
+    const { clock } = this.#call.settings
     return new Promise((resolve, reject) => {
       const abandon = (): void => {
         resolve(undefined)
-        if (pinTimeoutMs < Infinity) attempt.cancel()
-        else this.#abandoned = attempt
+        if (cancelMs <= abandonMs) return attempt.cancel()
+        const stopTimer = startTimer(clock, attempt.cancel, cancelMs - abandonMs)
+        attempt.reply.then(stopTimer, stopTimer)
+        this.#abandoned = attempt
       }
-      attempt.reply.finally(startTimer(clock, abandon, limitMs)).then(resolve, reject)
+      attempt.reply.finally(startTimer(clock, abandon, abandonMs)).then(resolve, reject)
     })
   }
 
@@ -95,7 +108,11 @@ async function withFinalStatus<A extends Answered>(
   attempt: InFlight<A>,
   isFinal: (status: number) => boolean,
 ): Promise<InFlight<A>> {
-  const { status } = (await attempt.reply).response
-  if (isFinal(status)) return attempt
+  const status = await attempt.reply.then(
+    ({ response }) => response.status,
+    (error: unknown) => responseIn(error)?.status,
+  )
+  // A transport that ignores its signal may still respond, but the body of a cancelled attempt has been discarded.
+  if (status !== undefined && isFinal(status) && !attempt.cancelled.aborted) return attempt
   throw new Error(`HTTP ${status}`)
 }

@@ -1,9 +1,12 @@
+import { monotonicNow } from '../../lib/clock.ts'
 import { hasFiniteBody } from '../../protocol/headers.ts'
 import { isPassedOn, isTrue } from '../../protocol/request-path.ts'
-import { isComparable } from '../../protocol/resource-version.ts'
+import { ANY_VERSION, isComparable } from '../../protocol/resource-version.ts'
+import { awaitedVersion } from '../../retry/classify.ts'
 import type { Attempt } from './attempt.ts'
 import type { Call } from './call.ts'
 import type { Answered } from '../exchange.ts'
+import type { CacheLag } from '../tracker/cache-lag.ts'
 import { CHANGED, type State } from '../tracker/facts.ts'
 import { type Listener, type Metadata, metadataOf, observeList, observeWatch } from '../observe-stream.ts'
 import { listedName, stateAtVersion, stateOfNotFound, stateOfObject } from './response-state.ts'
@@ -14,18 +17,29 @@ import { type Baseline, type VersionTracker, addressIn } from '../tracker/versio
 export function observeRead<A extends Answered>(
   tracker: VersionTracker,
   call: Call<A>,
-  { status, body, baseline }: Attempt<A>,
+  attempt: Attempt<A>,
   reply: A,
 ): A {
   const { request, exchange } = call
-  if (isPassedOn(request)) return reply
+  const { status, body, baseline } = attempt
+  if (status >= 300) observeFailedRead(tracker, call, attempt)
+  if (status >= 300 || isPassedOn(request)) return reply
   const observer = new ReadObserver(tracker, call, baseline)
-  if (status === 404 && request.verb === 'get') observer.recordUnversioned(stateOfNotFound(request, body))
-  if (status >= 300) return reply
   if (request.verb === 'watch') return exchange.heard(reply, observer.watchListener())
   if (request.verb === 'list' && hasFiniteBody(reply.response)) return exchange.heard(reply, observer.listListener())
   observer.recordObject(body)
   return reply
+}
+
+/** Records a 404, whether the transport returned it or threw it. */
+export function observeFailedRead(
+  tracker: VersionTracker,
+  call: Call<Answered>,
+  { status, body, baseline }: Attempt<unknown>,
+): void {
+  const { request } = call
+  if (status !== 404 || request.verb !== 'get' || isPassedOn(request)) return
+  new ReadObserver(tracker, call, baseline).recordUnversioned(stateOfNotFound(request, body))
 }
 
 class ReadObserver {
@@ -67,16 +81,27 @@ class ReadObserver {
     const { request } = this.#call
     // Only the bookmark that ends the initial events shows which objects are absent.
     let isListing = isTrue(request.query.get('sendInitialEvents'))
+    const isRaisable = isListing && request.query.get('resourceVersion') === ANY_VERSION
+    const onError = (status: unknown): void => {
+      const version = isRaisable && awaitedVersion(status)
+      const now = monotonicNow(this.#call.settings.clock)
+      if (version) this.#lag.recordWatchTimeout(version, this.#baseline.sentAt.monotonic, now)
+    }
     const onEvent = (metadata: Metadata): void => {
       this.#tracker.recordRead(request, metadata)
       const version = metadata.resourceVersion
+      if (isRaisable && isComparable(version)) this.#lag.recordServed(version)
       // An event is parsed only up to its version, so its labels are unknown.
       const state = isComparable(version) ? ({ kind: 'object', version } as const) : CHANGED
       if (metadata.name) return this.#publish(addressIn(request, metadata), state)
       if (isListing) this.#publishList(version)
       isListing = false
     }
-    return observeWatch(onEvent, () => this.recordUnversioned(CHANGED))
+    return observeWatch(onEvent, () => this.recordUnversioned(CHANGED), onError)
+  }
+
+  get #lag(): CacheLag {
+    return this.#tracker.scopes.resolve(this.#address).resource.lag
   }
 
   #publishList(version: unknown): void {

@@ -315,13 +315,13 @@ describe('shared reads', () => {
 describe('an abort', () => {
   it('after a 504 causes one warning that names pinTimeoutMs', async () => {
     const { maps, clock, warn, outcomes } = await start([frozen], { share: false })
-    await outcomes(maps.get('a', abortAfter(clock, 3500)), maps.get('a', abortAfter(clock, 3600)))
+    await outcomes(maps.list(abortAfter(clock, 3500)).all(), maps.list(abortAfter(clock, 3600)).all())
     expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('"pinTimeoutMs"'))
   })
 
   it('after the 504 of a shared read causes the warning', async () => {
     const { maps, clock, warn, outcomes } = await start([frozen])
-    await outcomes(maps.get('a'), maps.get('a', abortAfter(clock, 3500)))
+    await outcomes(maps.list(abortAfter(clock, 60_000)).all(), maps.list(abortAfter(clock, 3500)).all())
     expect(warn).toHaveBeenCalledOnce()
   })
 
@@ -331,9 +331,9 @@ describe('an abort', () => {
     expect(warn).not.toHaveBeenCalled()
   })
 
-  it('before a 504 causes no warning', async () => {
+  it('that comes quickly causes no warning', async () => {
     const { maps, clock, warn, outcomes } = await start([frozen])
-    await outcomes(maps.get('a', abortAfter(clock, 2000)))
+    await outcomes(maps.get('a', abortAfter(clock, 300)))
     expect(warn).not.toHaveBeenCalled()
   })
 })

@@ -3,6 +3,7 @@ import { onAbort } from '../../lib/signal.ts'
 import { type Flight, SingleFlight } from '../../lib/single-flight.ts'
 import { hasFiniteBody } from '../../protocol/headers.ts'
 import { ANY_VERSION, isComparable, isNewer } from '../../protocol/resource-version.ts'
+import { PROMPT_MS } from '../../retry/policy.ts'
 import type { Call, CallResult } from './call.ts'
 import type { Answered } from '../exchange.ts'
 import { identityKey } from './identity-key.ts'
@@ -69,7 +70,7 @@ export class SharedReads {
     leader.calledAt = laterOf(leader.calledAt, call.calledAt)!
     this.#onJoin()
     // A caller with a time limit cannot afford to start over, so further attempts outlive the leader's caller.
-    if (call.pinning.time && !leader.sharedSignal) {
+    if ((call.pinning.time || call.pinning.hasHiddenTimeout) && !leader.sharedSignal) {
       leader.sharedSignal = flight.signal
       flight.join(leader.signal).catch(flight.leader.reject)
     }
@@ -88,6 +89,8 @@ function identityOf({ exchange: { method, identity, options }, request }: Call<A
 
 /** Whether the leader's response will arrive in time, and be at least as fresh as the one that `call` would get by itself. */
 function canJoin(leader: Call<Answered>, call: Call<Answered>): boolean {
+  // It may be hanging on a dead connection.
+  if (leader.inFlightMs >= PROMPT_MS) return false
   const { resourceVersion: offered, pin } = leader.inFlight ?? leader.plan()
   if (isComparable(pin) && !leader.pinning.isInTimeFor(call.pinning)) return false
   // A consistent read that was already sent may miss a write made since.

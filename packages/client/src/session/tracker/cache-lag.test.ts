@@ -244,7 +244,7 @@ describe('timing', () => {
   })
 
   it('rejects in the same turn when aborted in a wait, and leaves no timer', async () => {
-    const { fetch, clock, queries } = setup([configMap('a', '7'), NOT_YET], { warn: vi.fn() })
+    const { fetch, clock, queries } = setup([configMap('a', '7'), NOT_YET], { fallback: 'error' })
     await fetch(LIST, write)
     const controller = new AbortController()
     const settled = vi.fn()
@@ -275,15 +275,15 @@ describe('CacheLag', () => {
     const lag = new CacheLag()
     if (sentAt > 20_000) lag.recordTimeout('7', 10_000, 13_000, 1000)
     lag.recordTimeout('7', sentAt, now, retryAfterMs)
-    expect([probeAt - 1, probeAt, probeAt].map((time) => lag.admit('7', time))).toEqual([false, true, false])
+    expect([probeAt - 1, probeAt, probeAt].map((time) => lag.admit('7', time))).toEqual(['bypass', 'probe', 'bypass'])
   })
 
   it('remembers the lowest missed version until a read reaches it', () => {
     const lag = new CacheLag()
     for (const version of ['7', '9']) lag.recordTimeout(version, 0, 3000, 1000)
-    lag.recordSuccess('6')
+    lag.recordPromptSuccess('6', true, 3000)
     expect(lag.isBehind('7')).toBe(true)
-    lag.recordSuccess('7')
+    lag.recordPromptSuccess('7', true, 3000)
     expect(lag.isBehind('9')).toBe(false)
   })
 })

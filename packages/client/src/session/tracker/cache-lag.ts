@@ -1,41 +1,77 @@
-import { isOlder } from '../../protocol/resource-version.ts'
+// A circuit breaker for one resource's watch cache, so that a stall delays one read instead of every read.
+//
+// - It opens when a pinned read times out, or when a second pinned read is slow. Reads then bypass the cache, unless it
+//   has already served their version.
+// - While it is open, an occasional read probes the cache.
+// - It closes when the cache promptly serves a recent write. An older write proves little, because a cache that lags
+//   steadily has that too. Such a read closes it only after a minute without any sign of lag.
+//
+// Times are monotonic.
+import { isNewer, isOlder, newerOf } from '../../protocol/resource-version.ts'
 
-/** The time that a probe gets before another may start. The server responds within three seconds. */
+/** The time between probes that do not show whether the cache has recovered. */
 const PROBE_TIMEOUT_MS = 5000
 const MAX_PROBE_INTERVAL_MS = 60_000
+/** How long a sign of lag counts. */
+const MEMORY_MS = 60_000
 /** How long a cache is bypassed after a conflict. */
 const CONFLICT_BYPASS_MS = 1000
 
-/**
- * A circuit breaker for one resource's watch cache. After a pinned read times out, other reads bypass the cache instead
- * of each waiting three seconds, and an occasional one probes it. Times are monotonic.
- */
+/** What one session knows about the lag of one resource's watch cache. */
 export class CacheLag {
-  /** The lowest version that the cache failed to reach. */
+  /** The lowest version that the cache failed to reach. The breaker is open while it is set. */
   #missedVersion: string | undefined
+  /** The highest version that the cache has served since. */
+  #servedVersion: string | undefined
   #behindSince = 0
+  #missedAt = -Infinity
   #nextProbeAt = 0
   #bypassUntil = -Infinity
+  /** A read has lost time or its result, and the cache has not served a recent write since. */
+  #isSuspect = false
+  /** The version that a watch waited for in vain, and when that last mattered. */
+  #failedWatch: { readonly version: string; at: number } | undefined
 
   /** Whether the cache was behind `version` when it was last read. */
   isBehind(version: string): boolean {
     return this.#missedVersion !== undefined && !isOlder(version, this.#missedVersion)
   }
 
-  /** Whether a read may be pinned at `version` now. If a probe is due, this read becomes the probe. */
-  admit(version: string, now: number): boolean {
-    if (now < this.#bypassUntil) return false
-    if (!this.isBehind(version)) return true
-    if (now < this.#nextProbeAt) return false
+  /** How a read that needs `version` should be sent now. If a probe is due, this read becomes the probe. */
+  admit(version: string, now: number): 'pin' | 'probe' | 'bypass' {
+    if (now < this.#bypassUntil) return 'bypass'
+    if (this.#missedVersion === undefined || !isNewer(version, this.#servedVersion)) return 'pin'
+    if (now < this.#nextProbeAt) return 'bypass'
     this.#nextProbeAt = now + PROBE_TIMEOUT_MS
-    return true
+    return 'probe'
+  }
+
+  /** Whether a watch may wait for the cache. One that is refused keeps the stall in memory, because it cannot probe. */
+  admitWatch(now: number): boolean {
+    if (!this.#failedWatch || now - this.#failedWatch.at > MEMORY_MS) return true
+    this.#failedWatch.at = now
+    return false
   }
 
   recordTimeout(version: string, sentAt: number, now: number, retryAfterMs: number): void {
     if (this.#missedVersion === undefined) this.#behindSince = sentAt
     if (!this.isBehind(version)) this.#missedVersion = version
+    // Another replica served it, or storage was restored.
+    if (!isNewer(version, this.#servedVersion)) this.#servedVersion = undefined
+    this.#missedAt = now
     // The interval grows with the length of the outage.
     this.#nextProbeAt = now + Math.max(retryAfterMs, Math.min(MAX_PROBE_INTERVAL_MS, now - this.#behindSince))
+  }
+
+  /** Records a timeout that was the caller's or a gateway's, so that a slow success cannot close the breaker. */
+  recordLostAttempt(version: string, sentAt: number, now: number): void {
+    this.recordTimeout(version, sentAt, now, 0)
+    this.#isSuspect = true
+  }
+
+  recordWatchTimeout(version: string, sentAt: number, now: number): void {
+    this.recordLostAttempt(version, sentAt, now)
+    this.#failedWatch = { version, at: now }
   }
 
   /** A conflict suggests that the caller had read from a lagging cache. */
@@ -43,7 +79,25 @@ export class CacheLag {
     this.#bypassUntil = now + CONFLICT_BYPASS_MS
   }
 
-  recordSuccess(version: string): void {
-    if (this.isBehind(version)) this.#missedVersion = undefined
+  /** Records that the cache has `version`, without saying how long that took. */
+  recordServed(version: string): void {
+    this.#servedVersion = newerOf(this.#servedVersion, version)
+    if (this.#failedWatch && !isOlder(version, this.#failedWatch.version)) this.#failedWatch = undefined
+  }
+
+  /** One slow read may be the end of a short stall. A second one shows a lasting lag. */
+  recordSlowSuccess(version: string, sentAt: number, now: number): void {
+    if (this.#isSuspect) this.recordTimeout(version, sentAt, now, 0)
+    else if (this.isBehind(version)) this.#missedVersion = undefined
+    this.#isSuspect = true
+    this.recordServed(version)
+  }
+
+  /** @param isRecent the version is that of a write which the session has only just made */
+  recordPromptSuccess(version: string, isRecent: boolean, now: number): void {
+    this.recordServed(version)
+    if (this.#missedVersion !== undefined && !this.isBehind(version)) return
+    if (isRecent) this.#isSuspect = false
+    if (isRecent || now - this.#missedAt > MEMORY_MS) this.#missedVersion = undefined
   }
 }

@@ -1,0 +1,55 @@
+import { monotonicNow } from '../../lib/clock.ts'
+import { jsonOf } from '../../lib/platform.ts'
+import { standardSignal } from '../../lib/signal.ts'
+import { parseRequest } from '../../protocol/request-path.ts'
+import { classify } from '../../retry/classify.ts'
+import type { AttemptResult } from '../../retry/loop.ts'
+import { retryGet } from '../../retry/retry-get.ts'
+import type { Answered, Exchange, Requester } from '../../session/exchange.ts'
+import { type ResolvedOptions, retryLimitsOf } from '../../session/options.ts'
+
+/** The server, and the path of its version or of a discovery document. */
+const DISCOVERY_URL = /^([^?#]+?)(\/(?:version|api(?:\/[^/?#]+)?|apis(?:\/[^/?#]+){0,2}))\/?(?:[?#]|$)/
+
+interface Result<A> extends AttemptResult {
+  readonly reply?: A
+  readonly error?: unknown
+}
+
+/**
+ * Sends a request through a session, and retries it here if it is for discovery. The session passes those URLs through,
+ * because it cannot distinguish them from those of other software. client-node talks only to Kubernetes.
+ */
+export async function requestWithDiscovery<A extends Answered>(
+  session: Requester & { readonly options?: ResolvedOptions },
+  exchange: Exchange<A>,
+): Promise<A> {
+  const { method, url } = exchange
+  const { options } = session
+  const [, server, path] = (method === 'GET' && !parseRequest(method, url) && DISCOVERY_URL.exec(url)) || []
+  // The option `servers` may exclude the server.
+  const listed = server && parseRequest('GET', `${server}/api/v1/pods`, undefined, options?.servers)
+  if (!options || !listed || !path) return session.request(exchange)
+
+  const signal = standardSignal(exchange.signal)
+  const attempt = async (): Promise<Result<A>> => {
+    try {
+      const reply = await session.request(exchange)
+      const { status, headers } = reply.response
+      const body = status < 400 ? undefined : jsonOf(await exchange.read(reply))
+      return { status, reply, outcome: classify(status, headers, body, options.clock.now()) }
+    } catch (error) {
+      const isNetworkFailure = !signal?.aborted && exchange.isBroken(error)
+      return { status: 0, error, outcome: { kind: isNetworkFailure ? 'unavailable' : 'failed' } }
+    }
+  }
+  const limits = retryLimitsOf(options, monotonicNow(options.clock))
+  const { reply, error } = await retryGet(attempt, {
+    ...limits,
+    cluster: listed.server,
+    resource: path,
+    signal: () => signal,
+  })
+  if (!reply) throw error
+  return reply
+}

@@ -1,0 +1,53 @@
+import { FakeClock } from '@freshread/core/testing'
+import { describe, expect, it } from 'vitest'
+import { type Scripted, configMap, scriptedFetch } from '../../test/scripted.ts'
+import { BASE, LIST, OBJECT, setup, write } from '../../test/scripted-session.ts'
+import { KubeClient } from '../api/kube-client.ts'
+import { FreshReadSession } from '../session/fresh-read-session.ts'
+
+const throttled = (seconds: number): Scripted => ({ status: 429, headers: { 'retry-after': String(seconds) } })
+const OK = configMap('a', '7')
+
+describe('a Retry-After beyond the default maxWaitMs', () => {
+  it.each([
+    ['a read', OBJECT, {}],
+    ['a write', LIST, write],
+  ])('is waited out once by %s', async (_, url, init) => {
+    const { fetch, clock, times } = setup([throttled(32)], { random: () => 0.999 })
+    const response = fetch(url, init)
+    await clock.step(200_000)
+    expect((await response).status).toBe(429)
+    expect(times()).toEqual([0, 47_984])
+  })
+
+  it.each([
+    ["the session's limit", 32, { maxWaitMs: 30_000 }, {}],
+    ["the request's limit", 32, {}, { maxWaitMs: 30_000 }],
+    ['the deprecated limit', 32, { deadlineMs: 30_000 }, {}],
+    ['a delay of more than a minute', 61, {}, {}],
+  ])('is returned at once with %s', async (_, seconds, options, freshRead) => {
+    const { fetch } = setup([throttled(seconds), OK], options)
+    expect((await fetch(OBJECT, { freshRead })).status).toBe(429)
+  })
+
+  it.each([
+    [undefined, 'ok'],
+    [40_000, 'ok'],
+    [31_000, 429],
+    [5000, 429],
+  ])("with a client's timeoutMs of %s ends with %s", async (timeoutMs, expected) => {
+    const clock = new FakeClock(0)
+    const session = new FreshReadSession({ clock, random: () => 0.999 })
+    const { fetch } = scriptedFetch(clock, [throttled(32), OK])
+    const kube = new KubeClient({ baseURL: BASE, fetch, session, ...(timeoutMs && { timeoutMs }) })
+    const outcome = kube
+      .resource('v1', 'configmaps', { namespace: 'default' })
+      .get('a')
+      .then(
+        () => 'ok',
+        ({ code }) => code,
+      )
+    await clock.step(60_000)
+    expect(await outcome).toBe(expected)
+  })
+})

@@ -1,0 +1,63 @@
+// Compares reads with and without a session under lag: `pnpm suite stalls --seeds 100`.
+// `--seeds 1 --from N` prints every read of one program, and `--real` uses a real kube-apiserver.
+import { readOptions } from '../../../scripts/options.ts'
+import { RealServer } from '../../conformance/oracle/real-server.ts'
+import { describe, isLost, isSlow, violationsOf } from './judge.ts'
+import { type Pair, play, playOnMock } from './play.ts'
+import { programOf } from './program.ts'
+import { realServer } from './servers.ts'
+
+const REAL_NOISE_MS = 500
+
+const { values } = readOptions({
+  options: {
+    seeds: { type: 'string', default: '100' },
+    from: { type: 'string', default: '0' },
+    real: { type: 'boolean', default: false },
+  },
+})
+const [seeds, from] = [Number(values.seeds), Number(values.from)]
+if (!Number.isInteger(seeds) || !Number.isInteger(from))
+  throw new TypeError(`--seeds and --from must be integers, got ${values.seeds} and ${values.from}`)
+
+const real = values.real ? new RealServer() : undefined
+const noiseMs = real ? REAL_NOISE_MS : 0
+const total = {
+  pairs: 0,
+  stale: 0,
+  'failed only with a session': 0,
+  'failed only without': 0,
+  slower: 0,
+  violations: 0,
+}
+try {
+  await real?.start()
+  for (let seed = from; seed < from + seeds; seed++) {
+    const pairs = real ? await playOnReal(real, seed) : await playOnMock(programOf(seed))
+    const violations = violationsOf(pairs, noiseMs)
+    if (seeds === 1) for (const pair of pairs) console.log(describe(pair))
+    for (const violation of violations) console.log(`seed ${seed}: ${violation}`)
+    const count = (test: (pair: Pair) => boolean): number => pairs.filter(test).length
+    total.pairs += pairs.length
+    total.stale += count(({ session }) => session.outcome === 'stale')
+    total['failed only with a session'] += count((pair) => isLost(pair, 0))
+    total['failed only without'] += count(
+      ({ plain, session }) => plain.outcome !== 'fresh' && session.outcome === 'fresh',
+    )
+    total.slower += count((pair) => isSlow(pair, 0))
+    total.violations += violations.length
+  }
+} finally {
+  await real?.stop()
+}
+console.log(total)
+process.exitCode = total.violations > 0 ? 1 : 0
+
+async function playOnReal(apiServer: RealServer, seed: number): Promise<Pair[]> {
+  const server = await realServer(apiServer)
+  try {
+    return await play(programOf(seed), server, `seed-${seed}`)
+  } finally {
+    await server.close()
+  }
+}
