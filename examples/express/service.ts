@@ -1,6 +1,6 @@
 // An Express service before a cluster. Any number of processes run it; FRESHREAD_URL says where the cluster is.
 import type { AddressInfo } from 'node:net'
-import { KubeClient, freshReadToken, type KubeObject } from '@freshread/client'
+import { FreshReadSession, KubeClient, RetryBudget, freshReadToken, type KubeObject } from '@freshread/client'
 import express, { type Request } from 'express'
 
 interface Order extends KubeObject {
@@ -12,8 +12,12 @@ const ordersOf = ({ freshRead: session }: Request): ReturnType<typeof KubeClient
     namespace: 'default',
   })
 
+const retryBudget = new RetryBudget()
+// A stalled watch cache then delays a read by a quarter of a second, instead of several seconds.
+const session = (): FreshReadSession => new FreshReadSession({ pinTimeoutMs: 250, retryBudget })
+
 const app = express()
-app.use(express.json(), freshReadToken())
+app.use(express.json(), freshReadToken({ session }))
 app.post('/orders', async (request, response) => {
   const { name, item } = request.body as { name: string; item: string }
   await ordersOf(request).create({ metadata: { name }, data: { item } })

@@ -19,7 +19,8 @@ export async function userClient(): Promise<KubeClient | undefined> {
   const jar = await cookies()
   const [token, writes] = [jar.get('token')?.value, jar.get('writes')?.value]
   if (!token) return undefined
-  const session = new FreshReadSession()
+  // A stalled watch cache then delays a read by a quarter of a second, instead of several seconds.
+  const session = new FreshReadSession({ pinTimeoutMs: 250 })
   try {
     if (writes) session.fromToken(writes, { mayBeOutdated: true })
   } catch (error) {

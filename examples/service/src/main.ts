@@ -1,12 +1,14 @@
 import { once } from 'node:events'
-import { KubeCache } from '@freshread/client'
+import { FreshReadSession, KubeCache } from '@freshread/client'
 import { connect } from '@freshread/client/node'
 import { createApp } from './app'
 
 async function main(): Promise<void> {
   const { HOST = '127.0.0.1', PORT = '3000' } = process.env
   const cache = new KubeCache()
-  const app = await createApp(connect(), cache)
+  // A stalled watch cache then delays a read by a quarter of a second, instead of several seconds.
+  const session = new FreshReadSession({ pinTimeoutMs: 250 })
+  const app = await createApp(connect({ session }), cache)
   const server = app.listen(Number(PORT), HOST)
   // Finish the requests in flight, then close the watches so that the process can exit.
   process.once('SIGTERM', () => server.close(() => cache.close()))

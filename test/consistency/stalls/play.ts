@@ -130,16 +130,16 @@ export async function play(program: Program, server: Server, prefix: string): Pr
   }
 
   await Promise.all(users.map((user) => user.setUp()))
-  for (const [episode, { condition, steps }] of program.episodes.entries()) {
+  for (const [episode, { condition, steps, isRested }] of program.episodes.entries()) {
     await delay(clock, BETWEEN_EPISODES_MS)
     const end = await begin(server, condition)
     for (const step of steps) await runStep(step, { episode, condition, isRecovered: false })
     await end()
+    if (!isRested) continue
+    await delay(clock, MAX_PROBE_INTERVAL_MS + 1000)
+    // The first of these reads may be a probe.
+    for (const isRecovered of [false, true]) await runStep(WRITE_AND_GET, { episode, condition: HEALTHY, isRecovered })
   }
-  await delay(clock, MAX_PROBE_INTERVAL_MS + 1000)
-  // The first of these reads may be a probe.
-  for (const isRecovered of [false, true])
-    await runStep(WRITE_AND_GET, { episode: program.episodes.length, condition: HEALTHY, isRecovered })
   return pairs
 }
 

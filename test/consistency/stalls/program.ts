@@ -30,6 +30,8 @@ export interface Step {
 export interface Episode {
   readonly condition: Condition
   readonly steps: readonly Step[]
+  /** The server then stays healthy for long enough that every session must return to its cache. */
+  readonly isRested: boolean
 }
 
 export interface Program {
@@ -48,27 +50,34 @@ const condition: fc.Arbitrary<Condition> = oneof(
   { weight: 2, arbitrary: record({ kind: constant('lag'), ms: constantFrom(200, 2000, 5000) }) },
 )
 
-const limit: fc.Arbitrary<Limit> = record({
-  kind: constantFrom('AbortSignal.timeout', 'abort()', 'client option', 'server timeout'),
-  ms: constantFrom(500, 1000, 2000, 3500, 5000, 10_000, 30_000),
-})
+const limit: fc.Arbitrary<Limit | undefined> = option(
+  record({
+    kind: constantFrom('AbortSignal.timeout', 'abort()', 'client option', 'server timeout'),
+    ms: constantFrom(500, 1000, 2000, 3500, 5000, 10_000, 30_000),
+  }),
+  { nil: undefined, freq: 5 },
+)
 
-const step: fc.Arbitrary<Step> = record({
-  writes: array(constantFrom('create', 'create', 'update'), { maxLength: 2 }),
-  pauseMs: constantFrom(0, 0, 0, 1000, 3000, 6000),
-  read: constantFrom('list', 'list', 0, 0, 0, 1),
-  limit: option(limit, { nil: undefined, freq: 4 }),
-  throttleSeconds: oneof({ weight: 15, arbitrary: constant(undefined) }, constantFrom(1, 4, 32)),
-})
+/** Like a real program, an episode uses one limit for most of its reads. */
+const step = (usual: Limit | undefined): fc.Arbitrary<Step> =>
+  record({
+    writes: constantFrom<Step['writes'][]>([], ['create'], ['create'], ['update'], ['create', 'create']),
+    pauseMs: constantFrom(0, 0, 0, 0, 0, 1000, 3000, 6000),
+    read: constantFrom('list', 'list', 0, 0, 0, 1),
+    limit: oneof({ weight: 3, arbitrary: constant(usual) }, limit),
+    throttleSeconds: oneof({ weight: 15, arbitrary: constant(undefined) }, constantFrom(1, 4, 32)),
+  })
 
-const episodes: fc.Arbitrary<Episode[]> = array(
-  record({ condition, steps: array(step, { minLength: 6, maxLength: 10 }) }),
-  { minLength: 3, maxLength: 3 },
+const episode: fc.Arbitrary<Episode> = limit.chain((usual) =>
+  record({ condition, steps: array(step(usual), { minLength: 6, maxLength: 10 }), isRested: fc.boolean() }),
 )
 
 /** Consecutive seeds cycle through the server versions. Every fourth program sets `pinTimeoutMs`. */
 export function programOf(seed: number): Program {
-  const generated = record({ episodes, random: constantFrom(0, 0.5, 0.999) })
+  const generated = record({
+    episodes: array(episode, { minLength: 3, maxLength: 3 }),
+    random: constantFrom(0, 0.5, 0.999),
+  })
   return {
     ...fc.sample(generated, { seed, numRuns: 1, unbiased: true })[0]!,
     server: serverVersions[seed % serverVersions.length]!,

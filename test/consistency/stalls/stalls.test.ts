@@ -1,4 +1,4 @@
-import { describe, expect, it, vi } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import { CacheLag } from '../../../packages/client/src/session/tracker/cache-lag.ts'
 import { ReadPinning } from '../../../packages/client/src/session/request/read-pinning.ts'
 import { serverVersions } from '../../../packages/client/test/server-versions.ts'
@@ -13,22 +13,13 @@ it.each(SEEDS)('a stall costs each client at most one read with seed %d', async 
   expect(violationsOf(await playOnMock(programOf(seed)))).toEqual([])
 })
 
-describe('the checker', () => {
-  it.each([
-    [
-      'a stall cost a second read its result',
-      () => vi.spyOn(CacheLag.prototype, 'recordLostAttempt').mockReturnValue(),
-    ],
-    ['a stall delayed a third read', () => vi.spyOn(CacheLag.prototype, 'recordSlowSuccess').mockReturnValue()],
-    ['a healthy cache was bypassed', () => vi.spyOn(CacheLag.prototype, 'recordPromptSuccess').mockReturnValue()],
-    ['a read failed without a warning', () => vi.spyOn(ReadPinning.prototype, 'recordSilence').mockReturnValue(false)],
-  ])('finds that %s', async (rule, plantBug) => {
-    using _ = plantBug()
-    const found = []
-    for (const seed of SEEDS) {
-      found.push(...violationsOf(await playOnMock(programOf(seed))).filter((text) => text.startsWith(rule)))
-      if (found.length > 0) break
-    }
-    expect(found).not.toEqual([])
-  })
+// A change to the programs can hide a bug from its seed. Then try other seeds.
+it.each([
+  ['a stall cost a second read its result', 4, CacheLag.prototype, 'recordLostAttempt'],
+  ['a stall delayed a third read', 1, CacheLag.prototype, 'recordSlowSuccess'],
+  ['a healthy cache was bypassed', 0, CacheLag.prototype, 'recordPromptSuccess'],
+  ['a read failed without a warning', 4, ReadPinning.prototype, 'recordSilence'],
+])('the checker finds that %s with seed %d', async (rule, seed, owner, method) => {
+  using _ = vi.spyOn(owner as unknown as Record<string, () => void>, method).mockReturnValue()
+  expect(violationsOf(await playOnMock(programOf(seed)))).toContainEqual(expect.stringContaining(rule))
 })

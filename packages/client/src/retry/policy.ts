@@ -68,9 +68,10 @@ export interface PolicyState {
  * - `behind`: a 504 `ResourceVersionTooLarge` with `Retry-After`. A GET is sent up to twice with its pin, and a LIST up
  *   to five times. The read then drops its pin. Before that, a LIST waits a random time of up to one second, so that
  *   many clients do not reach etcd together. The final read is retried only after a 429 with `Retry-After`. A deadline
- *   or `pinTimeoutMs` can end the pinned attempts sooner. An attempt that the session abandons has the status 0.
+ *   or `pinTimeoutMs` can end the pinned attempts sooner, and so does a timeout that the session cannot see. An attempt
+ *   that the session abandons has the status 0.
  * - `storage-behind`: that 504 without `Retry-After`, or a 500 "future revision". The read is sent again without its
- *   pin.
+ *   pin. The same goes for a pinned attempt that the server's `timeout` parameter or a gateway ends with a 504.
  * - `throttled`: a 429. With `Retry-After`, any request is retried until `maxWaitMs`. Without it, a read is retried
  *   until `maxWaitMs` too, but at most 10 times. The default `maxWaitMs` allows at most six retries. A 429 from a
  *   PodDisruptionBudget is not retried.
@@ -96,7 +97,8 @@ export interface PolicyState {
  * - After `0` or a date in the past, the session retries at once. If the server repeats that value, the session backs
  *   off.
  * - If the delay would end after `maxWaitMs`, the session does not wait. If it was waiting for a lagging cache, it
- *   drops the pin. Otherwise it returns the response.
+ *   drops the pin. Otherwise it returns the response. The exception is a call's first 429, if `maxWaitMs` has its
+ *   default and the delay is at most a minute.
  * - A 429 also delays the read that drops its pin. If that delay does not fit the deadline, or else `maxWaitMs`,
  *   a call with a deadline or `pinTimeoutMs` returns the 429.
  * - A browser hides the header from a page of another origin, unless the server exposes it. The session then uses the
@@ -104,8 +106,24 @@ export interface PolicyState {
  *
  * **A lagging cache**
  *
- * While the session bypasses a lagging cache, it pins one read now and then to see whether the cache has recovered. A
- * 409 also suggests a lagging cache, so the session bypasses the cache for one second after it.
+ * Each of these makes the session bypass the cache of a resource:
+ *
+ * - A pinned read receives the 504, or times out.
+ * - A pinned read is aborted or cut off after 400 ms without a response. An earlier abort counts only if its reason is a
+ *   timeout.
+ * - Two pinned reads each take 800 ms, without a quick read of a new write between them. A list at version 0 does not
+ *   count, because it may just be large.
+ *
+ * The session then probes the cache with one read now and then, at least once a minute. If that read has no response after
+ * 50 ms, a consistent read races with it, and after 400 ms it is cancelled. The bypass ends when the cache promptly serves
+ * a new write. If only one of several API servers is stalled, a later read may therefore meet the stall again.
+ *
+ * A 409 also suggests a lagging cache, so the session bypasses the cache for one second after it.
+ *
+ * **A timeout that the session cannot see**
+ *
+ * A read drops its pin after its first 504 if it has a signal of yours, a `Request`, axios's `timeout`, undici's
+ * `headersTimeout` or the server's `timeout` parameter. The signals that `runOperator` and webhooks give you do not count.
  *
  * **A deadline**
  *
@@ -122,8 +140,8 @@ export interface PolicyState {
  *
  * **Other URLs**
  *
- * The session passes URLs such as `/version` and the discovery API through without retries. `KubeClient` retries its
- * own discovery requests by the rules above, but emits no session events for them.
+ * The session passes URLs such as `/version` and the discovery API through without retries. `KubeClient` and the adapter
+ * for client-node retry their discovery requests by the rules above, but emit no session events for them.
  */
 export type Reason = Outcome['kind'] | 'broken'
 

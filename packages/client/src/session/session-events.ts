@@ -27,7 +27,7 @@ export interface ResponseEvent extends AttemptEvent {
   /** The HTTP status; 0 if there was no response. */
   readonly status: number
   readonly outcome: Outcome
-  /** The transport's error, if there was no response. */
+  /** The transport's error, if it threw one. An axios error is a copy without credentials or bodies. */
   readonly error: unknown
   /** For lists, watches and other streams, the time until the headers arrived. */
   readonly durationMs: number
@@ -55,7 +55,7 @@ export interface SessionEvents {
   response: (event: ResponseEvent) => void
   /** An attempt failed, and the next follows after at least `delayMs`. */
   wait: (event: RequestEvent & { readonly reason: Reason; readonly delayMs: number }) => void
-  /** A read drops its pin and is sent as a consistent read. */
+  /** A read drops its pin and is sent as a consistent read. A watch is sent at version 0. */
   unpin: (event: RequestEvent & { readonly reason: Reason; readonly delayMs: number }) => void
   /**
    * Storage went back: a consistent read returned an older version than the session had already seen. The pins of the
