@@ -13,7 +13,7 @@ interface Program {
 const programs: readonly Program[] = [
   { entry: 'index', imports: 'isNotFound', limitKb: 1.5 },
   { entry: 'index', imports: 'parseQuantity', limitKb: 2.5 },
-  { entry: 'index', imports: 'FreshReadSession', limitKb: 31 },
+  { entry: 'index', imports: 'FreshReadSession', limitKb: 33 },
   { entry: 'index', imports: 'KubeClient', limitKb: 82 },
   { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 110 },
   { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 120 },

@@ -336,9 +336,10 @@ describe.each(matrix)('through $adapter.name on $emulatedVersion (429 gate: $ski
   })
 
   it('an abort during a wait rejects in the same turn', async () => {
+    allowWarning('pinTimeoutMs')
     const { call, cluster, subject, session } = await start()
+    cluster.kube.control.freeze()
     await call(create('a'))
-    cluster.instead.push(() => new Response('', { status: 429, headers: { 'retry-after': '1' } }))
     const controller = new AbortController()
     const waiting = new Promise<void>((resolve) => session.on('wait', () => resolve()))
     const settled = vi.fn()

@@ -1,10 +1,8 @@
 // The promises of "A lagging cache" and "What is retried" in docs/client/retries.md.
 import type { Pair } from './play.ts'
 
-/** The server's wait for its cache. */
-const SERVER_WAIT_MS = 3000
-/** The random delay before a list drops its pin. */
-const LIST_SPREAD_MS = 1000
+/** The server's wait for its cache, and its Retry-After with the most jitter. */
+const PINNED_ATTEMPT_MS = 4500
 /** The time for which a probe delays its caller. */
 const PROBE_MS = 50
 /** A read that loses more than this to its pin counts as slow. */
@@ -40,11 +38,12 @@ export function isSlow({ plain, session }: Pair, noiseMs: number): boolean {
 }
 
 /** Whether the timeout is too short for one pinned attempt and a plain read. */
-function mayFail({ step, plain, pinTimeoutMs, condition }: Pair, noiseMs: number): boolean {
-  const { limit, read } = step
+function mayFail({ client, step, plain, pinTimeoutMs, condition }: Pair, noiseMs: number): boolean {
+  const { limit } = step
   if (!limit || isServerLimit(step) || !('ms' in condition)) return false
-  const pinMs = Math.min(pinTimeoutMs, SERVER_WAIT_MS + (read === 'list' ? LIST_SPREAD_MS : 0))
-  return limit.ms <= pinMs + plain.ms + noiseMs
+  // A KubeClient knows its own timeout, and plans for it.
+  if (client === 'KubeClient' && limit.kind === 'client option' && limit.ms > plain.ms + 3000) return false
+  return limit.ms <= Math.min(pinTimeoutMs, PINNED_ATTEMPT_MS) + plain.ms + noiseMs
 }
 
 function isServerLimit({ limit }: Pair['step']): boolean {

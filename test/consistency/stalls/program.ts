@@ -63,7 +63,7 @@ const step = (usual: Limit | undefined): fc.Arbitrary<Step> =>
   record({
     writes: constantFrom<Step['writes'][]>([], ['create'], ['create'], ['update'], ['create', 'create']),
     pauseMs: constantFrom(0, 0, 0, 0, 0, 1000, 3000, 6000),
-    read: constantFrom('list', 'list', 0, 0, 0, 1),
+    read: constantFrom<Step['read'][]>('list', 'list', 0, 0, 0, 1),
     limit: oneof({ weight: 3, arbitrary: constant(usual) }, limit),
     throttleSeconds: oneof({ weight: 15, arbitrary: constant(undefined) }, constantFrom(1, 4, 32)),
   })

@@ -122,8 +122,9 @@ export interface PolicyState {
  *
  * **A timeout that the session cannot see**
  *
- * A read drops its pin after its first 504 if it has a signal of yours, a `Request`, axios's `timeout`, undici's
- * `headersTimeout` or the server's `timeout` parameter. The signals that `runOperator` and webhooks give you do not count.
+ * The retry after a read's first 504 has no pin if the read has a signal of yours, a `Request`, axios's `timeout`,
+ * undici's `headersTimeout` or the server's `timeout` parameter. It follows a `Retry-After` of up to one second.
+ * The signals that `runOperator` and webhooks give you do not count.
  *
  * **A deadline**
  *
@@ -185,9 +186,12 @@ function waitForCache(state: PolicyState, outcome: Outcome): Decision {
   if (!isRetryableRead(state)) return GIVE_UP
   // The session abandoned the attempt, at a time that was already spread.
   if (state.status === 0) return unpin(state, outcome, 0)
-  const retry = wait(state, outcome.hintMs ?? 0)
+  const { hintMs: retryAfterMs = 0 } = outcome
+  const retry = wait(state, retryAfterMs)
   const attempts = state.verb === 'get' ? PINNED_GET_ATTEMPTS : PINNED_LIST_ATTEMPTS
-  if (state.earlier + 1 >= attempts || !canPinAfter(state, retry.ms)) {
+  // The next attempt of such a read has no pin in any case, so it waits only for the server's usual delay.
+  const isInHurry = state.pinned && state.hasHiddenTimeout && state.fallback === 'unpin' && retryAfterMs > SPARE_MS
+  if (state.earlier + 1 >= attempts || isInHurry || !canPinAfter(state, retry.ms)) {
     return unpin(state, outcome, spreadMs(state, state.pinTime ? pinMsLeft(state.pinTime) : Infinity))
   }
   return retry.action === 'wait' ? retry : unpin(state, outcome, 0)
@@ -216,7 +220,6 @@ export function briefWaitMs(timeoutMs: number): number {
 
 function canPinAfter(state: PolicyState, delayMs: number): boolean {
   const { pinned, pinTime } = state
-  if (pinned && state.hasHiddenTimeout && state.fallback === 'unpin') return false
   if (!pinned || !pinTime) return true
   return pinnedAttemptLimitMs(state, { ...pinTime, elapsedMs: pinTime.elapsedMs + delayMs }) > 0
 }

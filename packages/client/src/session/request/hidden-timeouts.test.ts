@@ -86,9 +86,9 @@ describe('a pinned read that times out', () => {
 
 describe('the first 504', () => {
   it.each([
-    ['a get', OBJECT, 5000, '200 after 3000'],
-    ['a list', LIST, 10_000, '200 after 6000'],
-    ["a get with the server's timeout", `${OBJECT}?timeout=5s`, undefined, '200 after 3000'],
+    ['a get', OBJECT, 5000, '200 after 4000'],
+    ['a list', LIST, 10_000, '200 after 7000'],
+    ["a get with the server's timeout", `${OBJECT}?timeout=5s`, undefined, '200 after 4000'],
   ])('ends the pin of %s that may time out', async (_, url, timeoutMs, expected) => {
     const { read, warn } = await start(frozen)
     expect(await read(url, timeoutMs)).toBe(expected)
@@ -96,11 +96,11 @@ describe('the first 504', () => {
   })
 
   it.each([
-    ['no signal', undefined, 'wait'],
-    ["the library's signal", ownSignal(new AbortController().signal), 'wait'],
-    ["the application's signal", new AbortController().signal, 'unpin'],
-  ])('of a KubeClient call with a long timeoutMs and %s is followed by %s', async (_, signal, expected) => {
-    const { session, fetch, clock, events } = await start(frozen)
+    ['no signal', undefined, 2],
+    ["the library's signal", ownSignal(new AbortController().signal), 2],
+    ["the application's signal", new AbortController().signal, 1],
+  ])('of a KubeClient call with a long timeoutMs and %s decides its pinned attempts', async (_, signal, expected) => {
+    const { session, fetch, clock } = await start(frozen)
     const kube = new KubeClient({
       baseURL: BASE,
       fetch: (url, init) => fetch(url, { ...init, freshRead: false }),
@@ -109,13 +109,24 @@ describe('the first 504', () => {
     const read = kube.request({ method: 'GET', path: OBJECT.slice(BASE.length) }, { signal, timeoutMs: 60_000 })
     await clock.step(10_000)
     await read
-    expect(events[1]).toBe(expected)
+    expect(session.stats().pinned).toBe(expected)
   })
 
   it('ends the pin of a read with a signal that starts beside one without', async () => {
     const { read, fetch } = await start(frozen)
     void fetch(OBJECT)
     expect(await read(OBJECT, 5000)).toBe('200 after 3000')
+  })
+
+  it('is not waited out by a read with a signal if it asks for more than a second', async () => {
+    const { read } = await start(() => ({ ...NOT_YET, headers: { 'retry-after': '5' } }))
+    expect(await read(OBJECT, 5000)).toBe('200 after 3000')
+  })
+
+  it('makes a get with a signal check for a rewind', async () => {
+    const { read, queries } = await start(frozen)
+    await read(OBJECT, 5000)
+    expect(queries().at(-1)).toBe('?limit=1')
   })
 })
 

@@ -315,13 +315,13 @@ describe('shared reads', () => {
 describe('an abort', () => {
   it('after a 504 causes one warning that names pinTimeoutMs', async () => {
     const { maps, clock, warn, outcomes } = await start([frozen], { share: false })
-    await outcomes(maps.list(abortAfter(clock, 3500)).all(), maps.list(abortAfter(clock, 3600)).all())
+    await outcomes(maps.get('a', abortAfter(clock, 3500)), maps.get('a', abortAfter(clock, 3600)))
     expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('"pinTimeoutMs"'))
   })
 
   it('after the 504 of a shared read causes the warning', async () => {
     const { maps, clock, warn, outcomes } = await start([frozen])
-    await outcomes(maps.list(abortAfter(clock, 60_000)).all(), maps.list(abortAfter(clock, 3500)).all())
+    await outcomes(maps.get('a', abortAfter(clock, 60_000)), maps.get('a', abortAfter(clock, 3500)))
     expect(warn).toHaveBeenCalledOnce()
   })
 

@@ -55,6 +55,8 @@ export class ReadPinning {
   readonly #timeoutMs: number
   #state: State = { name: 'tracking' }
   #isProbe = false
+  /** The cache has missed the pin once, which is all that a call with a hidden timeout may afford. */
+  #isOutOfAttempts = false
   /** The latest attempt, if it was pinned. */
   #pinned: PinnedAttempt | undefined
 
@@ -79,13 +81,14 @@ export class ReadPinning {
     return { elapsedMs: this.#now - this.#startedAt, timeoutMs, pinTimeoutMs }
   }
 
+  /** The call has dropped its pin because the server reported that its cache was behind. */
   get hasTimedOut(): boolean {
-    return this.#state.name === 'timed-out'
+    return this.#state.name === 'timed-out' || this.#isOutOfAttempts
   }
 
   /** Pinned attempts failed, and the call has moved on to its final, unpinned read. */
   get hasFallenBack(): boolean {
-    return this.hasTimedOut || this.#state.name === 'rejected'
+    return this.#state.name === 'timed-out' || this.#state.name === 'rejected'
   }
 
   /** How an attempt would be sent now. */
@@ -107,7 +110,7 @@ export class ReadPinning {
     const time = this.#state.name === 'tracking' && this.time
     const limitMs = time ? pinnedAttemptLimitMs({ verb: request.verb, random: settings.random() }, time) : Infinity
     const admission = limitMs > 0 && isFirstAttempt ? this.#lag.admit(plan.pin, this.#now) : 'pin'
-    if (limitMs <= 0 || admission === 'bypass') {
+    if (limitMs <= 0 || admission === 'bypass' || this.#isOutOfAttempts) {
       this.#state = { name: 'bypassing' }
       return undefined
     }
@@ -159,6 +162,7 @@ export class ReadPinning {
     if (!isComparable(pin)) return outcome
     if (outcome.kind !== 'behind') return this.#recordOtherFailure(attempt)
     this.hasReceived504 ||= status === 504
+    this.#isOutOfAttempts = status > 0 && this.hasHiddenTimeout && this.#input.settings.fallback === 'unpin'
     const othersHaveWaited = isFirstAttempt && this.#lag.isBehind(pin)
     this.#lag.recordTimeout(pin, baseline.sentAt.monotonic, this.#now, outcome.hintMs ?? 0)
     // An abandoned attempt does not show that the cache cannot serve the pin.

@@ -116,7 +116,7 @@ describe('reads in flight', () => {
   })
 
   it('let one caller go without the others', async () => {
-    const { fetch, clock, queries } = setup([configMap('a', '7'), NOT_YET, configMapList('8')], { fallback: 'error' })
+    const { fetch, clock, queries } = setup([configMap('a', '7'), NOT_YET, configMapList('8')], { warn: () => {} })
     await fetch(LIST, write)
     const leader = new AbortController()
     const follower = new AbortController()

@@ -244,7 +244,7 @@ describe('timing', () => {
   })
 
   it('rejects in the same turn when aborted in a wait, and leaves no timer', async () => {
-    const { fetch, clock, queries } = setup([configMap('a', '7'), NOT_YET], { fallback: 'error' })
+    const { fetch, clock, queries } = setup([configMap('a', '7'), NOT_YET], { warn: vi.fn() })
     await fetch(LIST, write)
     const controller = new AbortController()
     const settled = vi.fn()
