@@ -4,7 +4,7 @@ import type { Pair } from './play.ts'
 /** The server's wait for its cache, and its Retry-After with the most jitter. */
 const PINNED_ATTEMPT_MS = 4500
 /** The time for which a probe delays its caller. */
-const PROBE_MS = 50
+const PROBE_MS = 10
 /** A read that loses more than this to its pin counts as slow. */
 const SLOW_MS = 1000
 

@@ -55,16 +55,35 @@ describe.each([
   it("a KubeClient's error has no credential", async () => {
     const { axios, session, events } = await start()
     const kube = new KubeClient({ axios, session })
-    const error = await kube.request({ method: 'POST', path: PATH, body: SECRET }).catch((thrown) => thrown)
+    const error = await kube.request<never>({ method: 'POST', path: PATH, body: SECRET }).catch((thrown) => thrown)
     expect(error).toBeInstanceOf(AxiosError)
+    expect(error.config.headers.get('accept')).toBe('application/json')
     expect(printed([error, events])).not.toContain('hunter')
   })
 
-  it("an interceptor's error around it has no credential", async () => {
+  it("an interceptor's error keeps its private members", async () => {
     const { axios, session } = await start()
-    axios.interceptors.response.use(null, (cause) => Promise.reject(new RangeError('wrapped', { cause })))
+    axios.interceptors.response.use(null, (cause) =>
+      Promise.reject(Object.assign(new DOMException('wrapped', 'NetworkError'), { cause })),
+    )
+    const error = await new KubeClient({ axios, session })
+      .request<never>({ method: 'POST', path: PATH })
+      .catch((thrown) => thrown)
+    expect(error.name).toBe('NetworkError')
+    expect(printed(error.cause)).not.toContain('hunter')
+  })
+
+  it.each<[string, (cause: AxiosError) => object]>([
+    ['cause', (cause) => ({ cause })],
+    ['config', ({ config }) => ({ config })],
+    ['JSON', (cause) => ({ details: cause.toJSON() })],
+  ])("an interceptor's error with its %s has no credential", async (_, partsOf) => {
+    const { axios, session } = await start()
+    axios.interceptors.response.use(null, (cause) =>
+      Promise.reject(Object.assign(new RangeError('wrapped'), partsOf(cause))),
+    )
     const kube = new KubeClient({ axios, session })
-    const error = await kube.request({ method: 'POST', path: PATH, body: SECRET }).catch((thrown) => thrown)
+    const error = await kube.request<never>({ method: 'POST', path: PATH, body: SECRET }).catch((thrown) => thrown)
     expect(error).toBeInstanceOf(RangeError)
     expect(printed(error)).not.toContain('hunter')
   })

@@ -71,7 +71,7 @@ export function axiosTransport(
     }
     const response = await requestRaw(instance, config, limit, guard)
       .catch((error: unknown) => {
-        throw withoutCredentials(error)
+        throw withoutCredentials(error, true)
       })
       .finally(() => {
         guard?.release?.()

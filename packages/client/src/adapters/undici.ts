@@ -31,7 +31,8 @@ export type UndiciInterceptor = <D extends (options: never, handler: never) => b
  *   read starts one microtask after the call.
  * - `fetch()` does not show its signal to an interceptor, so each of its reads drops its pin after the first 504.
  * - The error of an inner `responseError()` or `RetryAgent` is handled like the response that it reports. Such an agent
- *   finishes its own retries first.
+ *   first finishes its own retries, which takes 23 seconds under a stalled cache. Remove 504 from its `statusCodes`, or set
+ *   `pinTimeoutMs`.
  * - `triesOf` works on the result of `request()`, but not on the `Response` of `fetch()`.
  *
  * kubernetes-fluent-client uses undici, but its `K8s()` has no option for a dispatcher. Patch its `getHTTPSAgent`

@@ -9,41 +9,52 @@ const MAX_DEPTH = 4
 
 type Fields = Readonly<Record<string, unknown>>
 
+/** The errors that hold no credentials any more. */
+const cleaned = /* @__PURE__ */ new WeakSet<object>()
+
 /**
- * Returns an error that is safe to log. If it is an axios error or wraps one, the result is a copy with the same class,
- * code and message. Its `config`, `request` and `response` keep only what describes the failure.
+ * Returns an error that is safe to log. If it is an axios error or wraps one, its `config`, `request` and `response` keep
+ * only what describes the failure.
+ *
+ * @param isOurs whether the error may be changed, which keeps the private members of its class. Otherwise it is copied
  */
-export function withoutCredentials(error: unknown, depth: number = MAX_DEPTH): unknown {
-  if (typeof error !== 'object' || error === null || depth === 0) return error
-  const properties: Record<string, PropertyDescriptor> = Object.getOwnPropertyDescriptors(error)
-  const isAxiosError = (error as Fields)['isAxiosError'] === true
-  let isChanged = false
-  for (const [name, property] of Object.entries(properties)) {
-    const value: unknown = property.value
-    const summarize = isAxiosError && Object.hasOwn(SUMMARIES, name) ? SUMMARIES[name] : undefined
-    const safe = summarize && value ? summarize(value as Fields) : inner(value, depth - 1)
-    if (Object.is(safe, value)) continue
-    property.value = safe
-    isChanged = true
+export function withoutCredentials(error: unknown, isOurs: boolean, depth: number = MAX_DEPTH): unknown {
+  if (typeof error !== 'object' || error === null || depth === 0 || cleaned.has(error)) return error
+  const inner = (value: unknown): unknown =>
+    mayHoldCredentials(value) ? withoutCredentials(value, isOurs, depth - 1) : value
+  const isFromAxios = hasAxiosConfig(error)
+  const changes: PropertyDescriptorMap = {}
+  for (const [name, property] of Object.entries(Object.getOwnPropertyDescriptors(error))) {
+    const { value } = property as { value: unknown }
+    const summarize = isFromAxios && value && Object.hasOwn(SUMMARIES, name) ? SUMMARIES[name] : undefined
+    // An array holds the errors of an AggregateError.
+    const isList = Array.isArray(value) && value.some(mayHoldCredentials)
+    const safe = summarize ? summarize(value as Fields) : isList ? value.map(inner) : inner(value)
+    if (!Object.is(safe, value)) changes[name] = { ...property, value: safe }
   }
-  if (!isChanged) return error
-  // Some engines keep the stack behind an accessor that works only on the original.
-  properties['stack'] = { value: (error as Error).stack, configurable: true, writable: true }
-  return Object.defineProperties(Object.setPrototypeOf(new Error(), Object.getPrototypeOf(error) as object), properties)
+  if (Object.keys(changes).length === 0) return error
+  const isChanged = isOurs && Object.entries(changes).every(([name, to]) => Reflect.defineProperty(error, name, to))
+  const result = isChanged ? error : copyWith(error, changes)
+  cleaned.add(result)
+  return result
 }
 
-/** A `cause`, an interceptor's own name for it, or the `errors` of an AggregateError. */
-function inner(value: unknown, depth: number): unknown {
-  if (Array.isArray(value)) {
-    const items = value.map((item) => (isError(item) ? withoutCredentials(item, depth) : item))
-    return items.every((item, index) => Object.is(item, value[index])) ? value : items
-  }
-  return isError(value) ? withoutCredentials(value, depth) : value
+function copyWith(error: object, changes: PropertyDescriptorMap): object {
+  const copy = Object.setPrototypeOf(new Error(), Object.getPrototypeOf(error) as object) as object
+  // Some engines keep the stack behind an accessor that works only on the original.
+  const stack = { value: (error as Error).stack, configurable: true, writable: true }
+  return Object.defineProperties(copy, { ...Object.getOwnPropertyDescriptors(error), stack, ...changes })
 }
 
 /** `instanceof` misses the errors of other realms. */
-function isError(value: unknown): boolean {
-  return typeof (value as Fields | undefined)?.['message'] === 'string'
+function mayHoldCredentials(value: unknown): boolean {
+  return typeof (value as Fields | undefined)?.['message'] === 'string' || hasAxiosConfig(value)
+}
+
+/** An interceptor may copy the parts of an axios error to an error of its own. */
+function hasAxiosConfig(value: unknown): boolean {
+  const { isAxiosError, config } = Object(value) as Fields
+  return isAxiosError === true || 'transformResponse' in Object(config)
 }
 
 const SUMMARIES: Readonly<Record<string, (value: Fields) => Fields>> = {
@@ -53,13 +64,17 @@ const SUMMARIES: Readonly<Record<string, (value: Fields) => Fields>> = {
     url: withoutPassword(url),
     timeout,
     timeoutErrorMessage,
-    headers: Object.fromEntries(
-      Object.entries(headers ?? {}).map(([name, value]) => [name, SAFE_HEADER.test(name) ? value : REDACTED]),
-    ),
+    headers: redactHeaders(headers ?? {}),
     data: data && REDACTED,
   }),
   request: ({ method, path }) => ({ method, path }),
   response: ({ status, statusText }) => ({ status, statusText }),
+}
+
+/** Keeps the methods of `AxiosHeaders`. */
+function redactHeaders(headers: object): object {
+  const entries = Object.entries(headers).map(([name, value]) => [name, SAFE_HEADER.test(name) ? value : REDACTED])
+  return Object.setPrototypeOf(Object.fromEntries(entries), Object.getPrototypeOf(headers) as object) as object
 }
 
 function withoutPassword(url: unknown): unknown {

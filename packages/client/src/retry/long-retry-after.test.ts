@@ -20,6 +20,23 @@ describe('a Retry-After beyond the default maxWaitMs', () => {
     expect(times()).toEqual([0, 47_984])
   })
 
+  it.each([25, 28, 30, 32, 60])('of %d seconds is retried by each of many reads', async (seconds) => {
+    const { fetch, clock } = setup([(): Scripted => (clock.now() === 0 ? throttled(seconds) : { ...OK, after: 10 })], {
+      random: () => 0.999,
+    })
+    const responses = Promise.all(Array.from({ length: 20 }, (_, index) => fetch(`${OBJECT}${index}`)))
+    await clock.step(200_000)
+    expect((await responses).map(({ status }) => status)).toEqual(Array(20).fill(200))
+  })
+
+  it('is waited out after a shorter one', async () => {
+    const { fetch, clock, times } = setup([throttled(1), throttled(32), OK])
+    const response = fetch(OBJECT)
+    await clock.step(200_000)
+    await response
+    expect(times()).toEqual([0, 1000, 33_000])
+  })
+
   it.each([
     ["the session's limit", 32, { maxWaitMs: 30_000 }, {}],
     ["the request's limit", 32, {}, { maxWaitMs: 30_000 }],

@@ -7,7 +7,7 @@ import { type Decision, type PolicyState, decide } from './policy.ts'
 import type { ProbeQueue } from './probe-queue.ts'
 
 /** kube-apiserver asks for at most 32 seconds. A much longer delay is a gateway's quota, which the caller should see. */
-const MAX_GRACE_DELAY_MS = 60_000
+const MAX_EXTRA_DELAY_MS = 60_000
 
 /** Why retrying stopped: `maxWaitMs` ran out, the retry budget is empty, or the policy allows no further attempt. */
 export type GiveUpReason = 'deadline' | 'retry-budget' | 'policy'
@@ -41,8 +41,8 @@ export interface RetryLimits {
   readonly resource: string
   /** The monotonic time by which all waits must end. */
   readonly deadline: number
-  /** If a first 429 asks for a delay beyond `deadline`, waits may go on for this long after that delay. 0 returns the 429. */
-  readonly graceMs?: number
+  /** The application has not chosen `deadline`, so a long Retry-After may move it. */
+  readonly isDefaultDeadline?: boolean | undefined
   /** A function, because the signal of a request changes when other callers come to depend on it. */
   signal(): AbortSignal | undefined
 }
@@ -64,7 +64,7 @@ export class RetryLoop<T extends AttemptResult> {
   /** The queue that admitted the latest retry. */
   #queue: ProbeQueue | undefined
   #deadline: number
-  #wasThrottled = false
+  #longestDelayMs = 0
 
   constructor(request: Retryable<T>, limits: RetryLimits) {
     this.#request = request
@@ -107,7 +107,7 @@ export class RetryLoop<T extends AttemptResult> {
   async #prepareRetry(failed: T, number: number): Promise<boolean> {
     const { clock, random, signal } = this.#limits
     const { outcome } = failed
-    if (outcome.kind === 'throttled') this.#allowFirstRetry(outcome)
+    if (outcome.kind === 'throttled') this.#makeRoomFor(outcome)
     const state = { ...this.#request.policyState(failed, number), remainingMs: this.#remainingMs(), random: random() }
     const decision = decide(state, outcome)
     const isOverBudget = decision.action === 'wait' && !this.#chargeBudget(outcome)
@@ -120,16 +120,17 @@ export class RetryLoop<T extends AttemptResult> {
     return !isBackpressure(outcome) || this.#waitForTurn(failed)
   }
 
-  /** Moves a default deadline, so that the longest delay of an overloaded server gets one retry. */
-  #allowFirstRetry({ hintMs = 0 }: Outcome): void {
-    const { clock, graceMs, signal } = this.#limits
-    const isFirst = !this.#wasThrottled
-    this.#wasThrottled = true
-    if (!isFirst || !graceMs || hintMs <= this.#remainingMs() || hintMs > MAX_GRACE_DELAY_MS) return
+  /** Moves a default deadline, so that each longer delay of an overloaded server gets one retry. */
+  #makeRoomFor({ hintMs = 0 }: Outcome): void {
+    const { clock, deadline, isDefaultDeadline, signal } = this.#limits
+    const now = monotonicNow(clock)
+    const isLonger = hintMs > this.#longestDelayMs
+    if (!isDefaultDeadline || !isLonger || hintMs > MAX_EXTRA_DELAY_MS || now >= deadline) return
+    this.#longestDelayMs = hintMs
     const callerMs = deadlineOf(signal())?.remainingMs() ?? Infinity
-    // The jitter must leave time for the attempt.
-    const spareMs = Math.min(graceMs, (callerMs - hintMs) / 2)
-    if (spareMs > 0) this.#deadline = monotonicNow(clock) + hintMs + spareMs
+    // The jitter and the queue need time too, but must leave the caller some for the attempt.
+    const spareMs = Math.min(hintMs * 0.75, (callerMs - hintMs) / 2)
+    if (spareMs > 0) this.#deadline = Math.max(this.#deadline, now + hintMs + spareMs)
   }
 
   /** Returns whether the budget allows a retry. One that the server asked for is free. */

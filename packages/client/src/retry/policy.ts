@@ -97,8 +97,8 @@ export interface PolicyState {
  * - After `0` or a date in the past, the session retries at once. If the server repeats that value, the session backs
  *   off.
  * - If the delay would end after `maxWaitMs`, the session does not wait. If it was waiting for a lagging cache, it
- *   drops the pin. Otherwise it returns the response. The exception is a call's first 429, if `maxWaitMs` has its
- *   default and the delay is at most a minute.
+ *   drops the pin. Otherwise it returns the response. If `maxWaitMs` has its default, however, a 429 is
+ *   retried if its delay is the call's longest so far, and at most a minute.
  * - A 429 also delays the read that drops its pin. If that delay does not fit the deadline, or else `maxWaitMs`,
  *   a call with a deadline or `pinTimeoutMs` returns the 429.
  * - A browser hides the header from a page of another origin, unless the server exposes it. The session then uses the
@@ -111,11 +111,11 @@ export interface PolicyState {
  * - A pinned read receives the 504, or times out.
  * - A pinned read is aborted or cut off after 400 ms without a response. An earlier abort counts only if its reason is a
  *   timeout.
- * - Two pinned reads each take 800 ms, without a quick read of a new write between them. A list at version 0 does not
+ * - Two pinned reads each take 800 ms longer than the latest write, without a quick read of a new write between them. A list at version 0 does not
  *   count, because it may just be large.
  *
  * The session then probes the cache with one read now and then, at least once a minute. If that read has no response after
- * 50 ms, a consistent read races with it, and after 400 ms it is cancelled. The bypass ends when the cache promptly serves
+ * 10 ms, a consistent read races with it, and the probe is soon cancelled. The bypass ends when the cache promptly serves
  * a new write. If only one of several API servers is stalled, a later read may therefore meet the stall again.
  *
  * A 409 also suggests a lagging cache, so the session bypasses the cache for one second after it.

@@ -59,9 +59,9 @@ export function isCustomized(session: FreshReadSession): boolean {
  * - The subresources `log`, `exec` and `proxy`.
  * - A read from an API whose versions are not decimal numbers, as with some aggregated APIs.
  *
- * A watch cannot bypass a stalled cache. After one has ended with the 504 of its pin, the session therefore emits `unpin`
- * and sends the next at version 0, as you wrote it. Its initial events may then lack your write, which follows as a change
- * when the cache has it. Pins resume when the cache has caught up, or after a minute without such a watch.
+ * A watch cannot bypass a stalled cache, so its pin can end it with a 504 event. While the session knows of lag, it first
+ * lists one object at the pin. If that gets the 504, it emits `unpin` and sends the watch at version 0, as you wrote it. The
+ * initial events may then lack your write, which follows as a change when the cache has it.
  *
  * **Changes without a version**
  *

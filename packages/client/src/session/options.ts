@@ -53,8 +53,8 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    * Milliseconds from the start of a call by which all waits between attempts must end. It can be 0 or
    * `Infinity`. It does not interrupt an attempt; use a signal for that. Default 30,000.
    *
-   * An overloaded API server asks for up to 32 seconds. Unless you set this option, a call therefore waits out its first
-   * 429 even beyond the default, if `Retry-After` is at most a minute and ends before the call's `timeoutMs`.
+   * An overloaded API server asks for up to 32 seconds. Unless you set this option, a call therefore waits out a 429
+   * even beyond the default, if its delay is the longest so far, is at most a minute, and ends before `timeoutMs`.
    */
   readonly maxWaitMs?: number
   /**
@@ -86,7 +86,8 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    * agent, axios adapter, `transport`, `httpApi` or authenticator. `Request` objects, axios streams and client-node
    * clusters with `proxy-url` are never shared.
    *
-   * A read does not join a request that has been in flight for 400 ms, because that request may never end.
+   * A read does not join a request that has been in flight for 400 ms, because that request may never end. A read with a
+   * timeout or signal does not join one that is waiting for a retry.
    *
    * If the first caller aborts an attempt that was sent before the others joined, they send it again in the time that
    * they have left.
@@ -237,7 +238,7 @@ export function retryLimitsOf(
   { clock, random, retryBudget, maxWaitMs, hasDefaultMaxWait }: Settings,
   startedAt: number,
 ): Omit<RetryLimits, 'cluster' | 'resource' | 'signal'> {
-  return { clock, random, retryBudget, deadline: startedAt + maxWaitMs, graceMs: hasDefaultMaxWait ? maxWaitMs : 0 }
+  return { clock, random, retryBudget, deadline: startedAt + maxWaitMs, isDefaultDeadline: hasDefaultMaxWait }
 }
 
 function serverIds(servers: NonNullable<SessionOptions['servers']>): Map<string, string> {

@@ -13,6 +13,7 @@ import { reportTimeout } from './request/read-timeout.ts'
 import { probeForRewind } from './request/rewind.ts'
 import { type SessionEmitter, createCounters } from './session-events.ts'
 import { SharedReads } from './request/shared-reads.ts'
+import { probeForWatch, versionInDoubt } from './request/watch-probe.ts'
 import { VersionTracker } from './tracker/version-tracker.ts'
 import { WarningReporter } from './warnings.ts'
 
@@ -81,10 +82,16 @@ export class SessionCore {
     // The caller may see an abort before the transport reports it, and read again at once.
     const removeAbortListener = onAbort(call.signal, () => reportTimeout(call, call.signal?.reason))
     try {
+      const { tracker } = this.context
+      const version = versionInDoubt(tracker, call)
+      if (version) await probeForWatch(tracker, call, version)
       const result = await this.#sharedReads.run(call)
       if (result.status === 0 && !call.signal?.aborted && isTimeout(result.error)) reportTimeout(call, result.error)
-      if (result.reply && call.request.verb === 'get' && call.pinning.hasTimedOut && !call.giveUpReason) {
-        void probeForRewind(this.context.tracker, call)
+      const { hasTimedOut, hasReceived504 } = call.pinning
+      // After a single 504, the object's own version shows a rewind, unless the object is gone.
+      const mayBeRewound = hasTimedOut || (hasReceived504 && result.status === 404 && !result.plan.pin)
+      if (result.reply && call.request.verb === 'get' && mayBeRewound && !call.giveUpReason) {
+        void probeForRewind(tracker, call)
       }
       return result
     } finally {

@@ -1,7 +1,7 @@
 // `fetch` functions that stream over WebSocket, so that a session observes and retries their requests like any other.
 import type { Fetch } from '../../adapters/fetch.ts'
 import type { Clock } from '../../lib/clock.ts'
-import { baseUrl } from '../../protocol/request-path.ts'
+import { asksForStream, baseUrl } from '../../protocol/request-path.ts'
 import {
   HandshakeError,
   type WebSocketConnection,
@@ -17,6 +17,8 @@ const NEWLINE = 0x0a
 /** @param httpFetch repeats a failed handshake as a plain request, to learn the server's status */
 export function webSocketWatchFetch(create: WebSocketFactory, httpFetch: Fetch, clock: Clock): Fetch {
   return async (input, init = {}) => {
+    // A session may check the cache with a list before it sends the watch.
+    if (!asksForStream(String(input))) return httpFetch(input, { ...init, freshRead: false })
     try {
       const messages = failIfTruncated(await connect(create, String(input), init, clock), 'the watch')
       return new Response(messages.pipeThrough(terminateLines()), { headers: { 'content-type': 'application/json' } })

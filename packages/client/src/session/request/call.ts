@@ -175,7 +175,7 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
     const attempt = (this.lastAttempt = { plan, baseline, ...this.#sender.lateAttempt, ...received })
     const { status, outcome, error, reply } = attempt
     const durationMs = monotonicNow(clock) - baseline.sentAt.monotonic
-    events.emit('response', { status, outcome, error: withoutCredentials(error), durationMs, ...event })
+    events.emit('response', { status, outcome, error: withoutCredentials(error, false), durationMs, ...event })
     if (reply) warnings.report(request, reply.response.headers, exchange.body)
     return attempt
   }

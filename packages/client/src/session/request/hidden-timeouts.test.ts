@@ -115,7 +115,7 @@ describe('the first 504', () => {
   it('ends the pin of a read with a signal that starts beside one without', async () => {
     const { read, fetch } = await start(frozen)
     void fetch(OBJECT)
-    expect(await read(OBJECT, 5000)).toBe('200 after 3000')
+    expect(await read(OBJECT, 5000)).toBe('200 after 4000')
   })
 
   it('is not waited out by a read with a signal if it asks for more than a second', async () => {
@@ -123,10 +123,11 @@ describe('the first 504', () => {
     expect(await read(OBJECT, 5000)).toBe('200 after 3000')
   })
 
-  it('makes a get with a signal check for a rewind', async () => {
-    const { read, queries } = await start(frozen)
-    await read(OBJECT, 5000)
-    expect(queries().at(-1)).toBe('?limit=1')
+  it('makes a get with a signal check for a rewind if its object is gone', async () => {
+    const context = setup([configMap('a', '7'), NOT_YET, { status: 404 }, configMapList('5')])
+    await context.fetch(LIST, write)
+    await reader(context)(OBJECT, 5000)
+    expect(context.events).toContain('rewind')
   })
 })
 
@@ -160,7 +161,7 @@ describe('a steady lag', () => {
     const outcomes = [await updateAndGet(), await updateAndGet(), await updateAndGet()]
     await clock.step(10_000)
     outcomes.push(await updateAndGet())
-    expect(outcomes).toEqual(['200 after 2000', '200 after 2000', '200 after 0', '200 after 50'])
+    expect(outcomes).toEqual(['200 after 2000', '200 after 2000', '200 after 0', '200 after 10'])
 
     lagMs = 0
     await clock.step(60_000)
@@ -181,6 +182,15 @@ describe('a steady lag', () => {
     expect(await read(OBJECT, 1000)).toBe('200 after 0')
   })
 
+  it('is not inferred from a server that is as slow with writes', async () => {
+    const context = setup([{ ...configMap('a', '7'), after: 1000 }])
+    for (let i = 0; i < 4; i++) {
+      await Promise.all([context.fetch(LIST, write), context.clock.step(1000)])
+      await reader(context)(OBJECT)
+    }
+    expect(context.events).not.toContain('unpin')
+  })
+
   it('is not inferred from large lists at version 0', async () => {
     const { read, update } = await start(() => ({ after: 1000 }))
     const list = () => update().then(() => read(`${LIST}?resourceVersion=0`))
@@ -189,12 +199,12 @@ describe('a steady lag', () => {
 })
 
 describe('a probe', () => {
-  it.each([Infinity, 250, 10_000])('delays its caller by 50 ms with a pinTimeoutMs of %d', async (pinTimeoutMs) => {
+  it.each([Infinity, 250, 10_000])('delays its caller by 10 ms with a pinTimeoutMs of %d', async (pinTimeoutMs) => {
     const { read, update, clock } = await start(frozen, { pinTimeoutMs })
     await read(LIST, 10_000)
     await clock.step(60_000)
     await update()
-    expect(await read(LIST, 3500)).toBe('200 after 3050')
+    expect(await read(LIST, 3500)).toBe('200 after 3010')
   })
 
   it('ends the bypass if a distant server responds to it first', async () => {
@@ -212,6 +222,13 @@ describe('a probe', () => {
     await fetch(OBJECT)
     expect(queries().at(-1)).toBe('?resourceVersion=9')
   })
+})
+
+it('a read with a signal does not join an identical one that waits for its retry', async () => {
+  const context = setup([{ status: 429, headers: { 'retry-after': '20' } }, configMapList('7')])
+  void context.fetch(LIST)
+  await context.clock.step(5000)
+  expect(await reader(context)(LIST, 2000)).toBe('200 after 0')
 })
 
 it('a read does not join an identical one that hangs', async () => {

@@ -6,7 +6,6 @@ import { awaitedVersion } from '../../retry/classify.ts'
 import type { Attempt } from './attempt.ts'
 import type { Call } from './call.ts'
 import type { Answered } from '../exchange.ts'
-import type { CacheLag } from '../tracker/cache-lag.ts'
 import { CHANGED, type State } from '../tracker/facts.ts'
 import { type Listener, type Metadata, metadataOf, observeList, observeWatch } from '../observe-stream.ts'
 import { listedName, stateAtVersion, stateOfNotFound, stateOfObject } from './response-state.ts'
@@ -85,12 +84,12 @@ class ReadObserver {
     const onError = (status: unknown): void => {
       const version = isRaisable && awaitedVersion(status)
       const now = monotonicNow(this.#call.settings.clock)
-      if (version) this.#lag.recordWatchTimeout(version, this.#baseline.sentAt.monotonic, now)
+      const { lag } = this.#tracker.scopes.resolve(this.#address).resource
+      if (version) lag.recordLostAttempt(version, this.#baseline.sentAt.monotonic, now)
     }
     const onEvent = (metadata: Metadata): void => {
       this.#tracker.recordRead(request, metadata)
       const version = metadata.resourceVersion
-      if (isRaisable && isComparable(version)) this.#lag.recordServed(version)
       // An event is parsed only up to its version, so its labels are unknown.
       const state = isComparable(version) ? ({ kind: 'object', version } as const) : CHANGED
       if (metadata.name) return this.#publish(addressIn(request, metadata), state)
@@ -98,10 +97,6 @@ class ReadObserver {
       isListing = false
     }
     return observeWatch(onEvent, () => this.recordUnversioned(CHANGED), onError)
-  }
-
-  get #lag(): CacheLag {
-    return this.#tracker.scopes.resolve(this.#address).resource.lag
   }
 
   #publishList(version: unknown): void {

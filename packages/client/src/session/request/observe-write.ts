@@ -27,6 +27,8 @@ export function observeWrite({ tracker, events }: CallContext, call: Call<Answer
     return tracker.recordResponse(address, status === 404 ? stateOfNotFound(request, body) : CHANGED, { baseline })
   }
   if (isDryRun(call)) return
+  const { lag } = tracker.scopes.resolve(addressOf(request)).resource
+  if (outcome.kind === 'ok') lag.latencyMs = monotonicNow(settings.clock) - baseline.sentAt.monotonic
 
   const hasResult = outcome.kind === 'ok' && returnsVersion(request)
   const metadata = (hasResult && metadataOf(body)) || {}

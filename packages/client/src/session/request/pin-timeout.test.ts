@@ -321,7 +321,7 @@ describe('an abort', () => {
 
   it('after the 504 of a shared read causes the warning', async () => {
     const { maps, clock, warn, outcomes } = await start([frozen])
-    await outcomes(maps.get('a', abortAfter(clock, 60_000)), maps.get('a', abortAfter(clock, 3500)))
+    await outcomes(maps.get('a'), maps.get('a', abortAfter(clock, 3500)))
     expect(warn).toHaveBeenCalledOnce()
   })
 

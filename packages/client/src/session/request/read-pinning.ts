@@ -16,7 +16,7 @@ import { CONSISTENT, type VersionTracker } from '../tracker/version-tracker.ts'
 /** Equal timeouts differ by the time that each call took to reach the session. */
 const CLOCK_SLACK_MS = 50
 /** How long a probe runs alone. A nearby, healthy server responds within it, and so receives only one request. */
-const PROBE_HEAD_START_MS = 50
+const PROBE_HEAD_START_MS = 10
 
 export const NO_LIMITS: AttemptLimits = { abandonMs: Infinity, cancelMs: Infinity }
 
@@ -45,8 +45,8 @@ interface PinningInput extends PlanInput {
 export class ReadPinning {
   /** The server has reported that its cache did not reach the pin. */
   hasReceived504 = false
-  /** The call may have a timeout whose length the session cannot see. */
-  readonly hasHiddenTimeout: boolean
+  /** The call, or one that shares its request, may have a timeout whose length the session cannot see. */
+  hasHiddenTimeout: boolean
   readonly #input: PlanInput
   readonly #address: Address
   readonly #tracker: VersionTracker
@@ -81,14 +81,13 @@ export class ReadPinning {
     return { elapsedMs: this.#now - this.#startedAt, timeoutMs, pinTimeoutMs }
   }
 
-  /** The call has dropped its pin because the server reported that its cache was behind. */
   get hasTimedOut(): boolean {
-    return this.#state.name === 'timed-out' || this.#isOutOfAttempts
+    return this.#state.name === 'timed-out'
   }
 
   /** Pinned attempts failed, and the call has moved on to its final, unpinned read. */
   get hasFallenBack(): boolean {
-    return this.#state.name === 'timed-out' || this.#state.name === 'rejected'
+    return this.hasTimedOut || this.#state.name === 'rejected'
   }
 
   /** How an attempt would be sent now. */
@@ -104,9 +103,8 @@ export class ReadPinning {
    */
   admit(plan: Plan, isFirstAttempt: boolean): AttemptLimits | undefined {
     const { request, settings } = this.#input
-    if (settings.fallback === 'error') return NO_LIMITS
-    if (request.verb === 'watch') return this.#admitWatch(plan)
-    if (!isComparable(plan.pin)) return NO_LIMITS
+    if (this.#state.name === 'as-written' && isFirstAttempt) return undefined
+    if (!isComparable(plan.pin) || settings.fallback === 'error' || request.verb === 'watch') return NO_LIMITS
     const time = this.#state.name === 'tracking' && this.time
     const limitMs = time ? pinnedAttemptLimitMs({ verb: request.verb, random: settings.random() }, time) : Infinity
     const admission = limitMs > 0 && isFirstAttempt ? this.#lag.admit(plan.pin, this.#now) : 'pin'
@@ -119,13 +117,20 @@ export class ReadPinning {
     const cancelMs = settings.pinTimeoutMs < Infinity ? limitMs : Infinity
     this.#isProbe = admission === 'probe'
     if (!this.#isProbe) return { abandonMs: limitMs, cancelMs }
-    return { abandonMs: Math.min(limitMs, PROBE_HEAD_START_MS), cancelMs: Math.min(cancelMs, PROMPT_MS) }
+    return {
+      abandonMs: Math.min(limitMs, PROBE_HEAD_START_MS),
+      cancelMs: Math.min(cancelMs, this.#lag.latencyMs + PROMPT_MS),
+    }
   }
 
   /** Whether this read drops its pin soon enough to give `other` its result in time. */
   isInTimeFor(other: ReadPinning): boolean {
-    if (other.hasHiddenTimeout && !this.hasHiddenTimeout && this.#input.settings.fallback !== 'error') return false
     return !other.time || this.#startedAt + this.#timeoutMs <= other.#startedAt + other.#timeoutMs + CLOCK_SLACK_MS
+  }
+
+  /** Leaves the version that the caller chose. */
+  sendAsWritten(): void {
+    this.#state = { name: 'as-written' }
   }
 
   /** Stops pinning after a failed attempt. */
@@ -189,7 +194,8 @@ export class ReadPinning {
     if (status === 0) this.recordSilence(error)
     if (!pinned || settings.fallback === 'error') return outcome
     const isCutShort = outcome.kind === 'unavailable' || (outcome.kind === 'failed' && status === 504)
-    const hasWaited = this.#now - pinned.sentAt >= PROMPT_MS || (status === 504 && request.query.has('timeout'))
+    const hasWaited =
+      this.#now - pinned.sentAt >= this.#lag.latencyMs + PROMPT_MS || (status === 504 && request.query.has('timeout'))
     if (!isCutShort || !hasWaited) return outcome
     this.#lag.recordLostAttempt(pinned.pin, pinned.sentAt, this.#now)
     this.#state = { name: 'bypassing' }
@@ -197,18 +203,11 @@ export class ReadPinning {
     return status === 504 && outcome.hintMs === undefined ? { kind: 'storage-behind' } : outcome
   }
 
-  /** A watch cannot bypass the cache: even without a version, its initial events wait for it. Only version 0 does not. */
-  #admitWatch({ url }: Plan): AttemptLimits | undefined {
-    const isOurVersion = url !== this.#input.url && !this.#input.settings.consistent
-    if (!isOurVersion || this.#lag.admitWatch(this.#now)) return NO_LIMITS
-    this.#state = { name: 'as-written' }
-    return undefined
-  }
-
   #recordServed(pin: string): void {
     const { request, settings } = this.#input
     const { sentAt = this.#startedAt, respondedAt = this.#now } = this.#pinned ?? {}
-    const isSlow = respondedAt - sentAt >= SLOW_MS
+    const { latencyMs } = this.#lag
+    const isSlow = respondedAt - sentAt >= latencyMs + SLOW_MS
     // A list may be slow because of its size. If it was meant for the cache, that is no reason to send it to etcd.
     const mayBeLarge = request.verb === 'list' && request.query.get('resourceVersion') === ANY_VERSION
     if (this.hasReceived504 || (isSlow && !mayBeLarge))
@@ -216,7 +215,7 @@ export class ReadPinning {
     if (isSlow) return this.#lag.recordServed(pin)
     const required = this.#tracker.requiredFreshness(this.#address)
     const writtenAt = required.kind === 'at-least' && required.version === pin && required.writtenAt
-    const isRecent = !!writtenAt && elapsedMs(writtenAt, instantNow(settings.clock)) < SLOW_MS
+    const isRecent = !!writtenAt && elapsedMs(writtenAt, instantNow(settings.clock)) < 2 * latencyMs + SLOW_MS
     this.#lag.recordPromptSuccess(pin, isRecent, this.#now)
   }
 

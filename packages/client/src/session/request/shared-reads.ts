@@ -1,3 +1,4 @@
+import { deadlineOf } from '../../lib/deadline.ts'
 import { laterOf } from '../../lib/instant.ts'
 import { onAbort } from '../../lib/signal.ts'
 import { type Flight, SingleFlight } from '../../lib/single-flight.ts'
@@ -66,6 +67,7 @@ export class SharedReads {
     const joinedLate = leader.tries.length > 0
     flight.leader.hasFollowers = true
     call.leader = leader
+    leader.pinning.hasHiddenTimeout ||= call.pinning.hasHiddenTimeout
     // Further attempts must also respect this caller's pin window.
     leader.calledAt = laterOf(leader.calledAt, call.calledAt)!
     this.#onJoin()
@@ -91,6 +93,9 @@ function identityOf({ exchange: { method, identity, options }, request }: Call<A
 function canJoin(leader: Call<Answered>, call: Call<Answered>): boolean {
   // It may be hanging on a dead connection.
   if (leader.inFlightMs >= PROMPT_MS) return false
+  // Its delay may outlast this caller's time, although the server has recovered.
+  const isWaitingToRetry = !leader.inFlight && leader.tries.length > 0
+  if (isWaitingToRetry && (call.pinning.hasHiddenTimeout || deadlineOf(call.signal))) return false
   const { resourceVersion: offered, pin } = leader.inFlight ?? leader.plan()
   if (isComparable(pin) && !leader.pinning.isInTimeFor(call.pinning)) return false
   // A consistent read that was already sent may miss a write made since.

@@ -11,18 +11,26 @@ const WATCH = `${BASE}${CONFIG_MAPS}?watch=1&sendInitialEvents=true&allowWatchBo
 async function start(options: SessionOptions = {}) {
   const cluster = await startCluster()
   onTestFinished(cluster.close)
-  const { clock, kube, sent } = cluster
+  const { clock, kube } = cluster
   const session = new FreshReadSession({ clock, ...options })
   const fetch = wrapFetch((input, init) => cluster.fetch(new Request(input, init)), session)
   kube.control.freeze()
-  const body = JSON.stringify({ metadata: { name: 'a' } })
-  await fetch(BASE + CONFIG_MAPS, { method: 'POST', headers: { 'content-type': 'application/json' }, body })
-  async function firstEvent() {
-    for await (const [event] of jsonLines<{ type: string }>((await fetch(WATCH)).body!)) return event!.type
+  const headers = { 'content-type': 'application/json' }
+  const create = (name: string) =>
+    fetch(BASE + CONFIG_MAPS, { method: 'POST', headers, body: JSON.stringify({ metadata: { name } }) })
+  await create('a')
+  async function firstEvent(query = '') {
+    for await (const [event] of jsonLines<{ type: string }>((await fetch(WATCH + query)).body!)) return event!.type
     return undefined
   }
-  const isUnchanged = () => BASE + sent.at(-1) === WATCH
-  return { clock, control: kube.control, session, fetch, isUnchanged, watch: () => settle(clock, firstEvent()) }
+  return {
+    clock,
+    control: kube.control,
+    session,
+    fetch,
+    create,
+    watch: (query?: string) => settle(clock, firstEvent(query)),
+  }
 }
 
 it('drops the pin after one 504 event, for as long as the stall lasts', async () => {
@@ -39,21 +47,19 @@ it('restores the version 0 that a deletion had removed', async () => {
   expect([await watch(), await watch()]).toEqual(['ERROR', 'BOOKMARK'])
 })
 
-it('pins again once a watch has shown that the cache has caught up', async () => {
-  const { watch, control, clock, isUnchanged } = await start()
+it('includes a new write once the cache has recovered', async () => {
+  const { watch, control, create } = await start()
   await watch()
   control.thaw()
-  await clock.step(0)
-  await watch()
-  await watch()
-  expect(isUnchanged()).toBe(false)
+  control.lag(1000)
+  await create('b')
+  expect(await watch('&fieldSelector=metadata.name%3Db')).toBe('ADDED')
 })
 
-it('pins again after a minute without a watch', async () => {
-  const { watch, clock } = await start()
-  await watch()
-  await clock.step(61_000)
-  expect(await watch()).toBe('ERROR')
+it('receives no 504 event after a get has found the stall', async () => {
+  const { watch, fetch, clock } = await start()
+  await settle(clock, fetch(`${BASE}${CONFIG_MAPS}/a`))
+  expect(await watch()).toBe('BOOKMARK')
 })
 
 it.each<SessionOptions>([{ fallback: 'error' }, { consistent: true } as SessionOptions])(

@@ -19,6 +19,8 @@ const CONFLICT_BYPASS_MS = 1000
 
 /** What one session knows about the lag of one resource's watch cache. */
 export class CacheLag {
+  /** How long the latest write took. A write does not wait for the cache, so this much of a read's time is not lag. */
+  latencyMs = 0
   /** The lowest version that the cache failed to reach. The breaker is open while it is set. */
   #missedVersion: string | undefined
   /** The highest version that the cache has served since. */
@@ -29,8 +31,6 @@ export class CacheLag {
   #bypassUntil = -Infinity
   /** A read has lost time or its result, and the cache has not served a recent write since. */
   #isSuspect = false
-  /** The version that a watch waited for in vain, and when that last mattered. */
-  #failedWatch: { readonly version: string; at: number } | undefined
 
   /** Whether the cache was behind `version` when it was last read. */
   isBehind(version: string): boolean {
@@ -40,17 +40,15 @@ export class CacheLag {
   /** How a read that needs `version` should be sent now. If a probe is due, this read becomes the probe. */
   admit(version: string, now: number): 'pin' | 'probe' | 'bypass' {
     if (now < this.#bypassUntil) return 'bypass'
-    if (this.#missedVersion === undefined || !isNewer(version, this.#servedVersion)) return 'pin'
+    if (!this.inDoubt(version)) return 'pin'
     if (now < this.#nextProbeAt) return 'bypass'
     this.#nextProbeAt = now + PROBE_TIMEOUT_MS
     return 'probe'
   }
 
-  /** Whether a watch may wait for the cache. One that is refused keeps the stall in memory, because it cannot probe. */
-  admitWatch(now: number): boolean {
-    if (!this.#failedWatch || now - this.#failedWatch.at > MEMORY_MS) return true
-    this.#failedWatch.at = now
-    return false
+  /** The version that the cache may lack for a read that needs `version`, or else the latest state. */
+  inDoubt(version: string | undefined = this.#missedVersion): string | undefined {
+    return this.#missedVersion !== undefined && isNewer(version, this.#servedVersion) ? version : undefined
   }
 
   recordTimeout(version: string, sentAt: number, now: number, retryAfterMs: number): void {
@@ -69,11 +67,6 @@ export class CacheLag {
     this.#isSuspect = true
   }
 
-  recordWatchTimeout(version: string, sentAt: number, now: number): void {
-    this.recordLostAttempt(version, sentAt, now)
-    this.#failedWatch = { version, at: now }
-  }
-
   /** A conflict suggests that the caller had read from a lagging cache. */
   recordConflict(now: number): void {
     this.#bypassUntil = now + CONFLICT_BYPASS_MS
@@ -82,7 +75,6 @@ export class CacheLag {
   /** Records that the cache has `version`, without saying how long that took. */
   recordServed(version: string): void {
     this.#servedVersion = newerOf(this.#servedVersion, version)
-    if (this.#failedWatch && !isOlder(version, this.#failedWatch.version)) this.#failedWatch = undefined
   }
 
   /** One slow read may be the end of a short stall. A second one shows a lasting lag. */

@@ -1,0 +1,36 @@
+// A watch cannot bypass a stalled cache. Its initial events wait for the cache even without a resource version, and end
+// with a 504 event after the response has begun. Only version 0 does not wait, but that may be stale.
+import { monotonicNow } from '../../lib/clock.ts'
+import { withResourceVersion } from '../../protocol/request-path.ts'
+import type { Answered } from '../exchange.ts'
+import { addressOf } from '../tracker/scope-tree.ts'
+import type { VersionTracker } from '../tracker/version-tracker.ts'
+import { sendAttempt } from './attempt.ts'
+import type { Call } from './call.ts'
+
+const WATCH_PARAMETER = /([?&])(watch|sendInitialEvents|allowWatchBookmarks|timeoutSeconds)(=[^&#]*)?(?=[&#]|$)/g
+
+/** The version to check before a watch is sent, if the session has raised its version and the cache is known to lag. */
+export function versionInDoubt(tracker: VersionTracker, watch: Call<Answered>): string | undefined {
+  const { request, settings } = watch
+  if (request.verb !== 'watch' || settings.fallback === 'error' || settings.consistent) return undefined
+  const { url, pin } = watch.plan()
+  return url === watch.url ? undefined : tracker.scopes.resolve(addressOf(request)).resource.lag.inDoubt(pin)
+}
+
+/** Lists one object at `version`. If the cache does not reach it, the watch would fail too, and so drops its pin. */
+export async function probeForWatch(tracker: VersionTracker, watch: Call<Answered>, version: string): Promise<void> {
+  const { request, settings } = watch
+  // RBAC may require the watch's field selector, so the other parameters stay.
+  const url = `${withResourceVersion(watch.url.replace(WATCH_PARAMETER, '$1'), version, 'NotOlderThan')}&limit=1`
+  const sentAt = monotonicNow(settings.clock)
+  // Unlike that of a list or watch, the body of a get is read, which frees its connection.
+  const input = { ...watch, request: { ...request, verb: 'get' as const } }
+  const { outcome } = await sendAttempt(input, { url, resourceVersion: version, pin: version })
+  const { lag } = tracker.scopes.resolve(addressOf(request)).resource
+  const now = monotonicNow(settings.clock)
+  if (outcome.kind === 'ok') lag.recordPromptSuccess(version, false, now)
+  if (outcome.kind !== 'behind') return
+  lag.recordTimeout(version, sentAt, now, 0)
+  watch.pinning.sendAsWritten()
+}
