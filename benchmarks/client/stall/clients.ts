@@ -12,30 +12,36 @@ export interface Client {
   readonly list: () => Promise<V1ConfigMapList>
 }
 
-/** Each function returns a client that knows nothing of earlier requests. None has a timeout. */
+/** Each function returns a client that knows nothing of earlier requests. Only one has a timeout. */
 export const clients: Readonly<Record<string, (baseURL: string) => Client>> = {
   axios: (baseURL) => axiosClient(baseURL, {}),
   'axios, pinned by hand': (baseURL) => axiosClient(baseURL, { pinsByHand: true }),
   'client-node': clientNode,
   FreshRead: (baseURL) => axiosClient(baseURL, { session: {} }),
+  'FreshRead, signal of 10 s': (baseURL) => axiosClient(baseURL, { session: {}, timeoutMs: 10_000 }),
   'pinTimeoutMs: 250': (baseURL) => axiosClient(baseURL, { session: { pinTimeoutMs: 250 } }),
 }
 
-function axiosClient(baseURL: string, options: { pinsByHand?: boolean; session?: SessionOptions }): Client {
+function axiosClient(
+  baseURL: string,
+  options: { pinsByHand?: boolean; session?: SessionOptions; timeoutMs?: number },
+): Client {
   const http = create({ baseURL, proxy: false })
   if (options.session) attachFreshRead(http, new FreshReadSession(options.session))
   let resourceVersion: string | undefined
+  const limits = (): { signal?: AbortSignal } =>
+    options.timeoutMs ? { signal: AbortSignal.timeout(options.timeoutMs) } : {}
   return {
     async create(name) {
       const { data } = await http.post<V1ConfigMap>(COLLECTION, { metadata: { name } })
       if (options.pinsByHand) resourceVersion = data.metadata?.resourceVersion
     },
     async get(name) {
-      return (await http.get<V1ConfigMap>(`${COLLECTION}/${name}`, { params: { resourceVersion } })).data
+      return (await http.get<V1ConfigMap>(`${COLLECTION}/${name}`, { params: { resourceVersion }, ...limits() })).data
     },
     async list() {
       const params = resourceVersion ? { resourceVersion, resourceVersionMatch: 'NotOlderThan' } : {}
-      return (await http.get<V1ConfigMapList>(COLLECTION, { params })).data
+      return (await http.get<V1ConfigMapList>(COLLECTION, { params, ...limits() })).data
     },
   }
 }

@@ -63,8 +63,16 @@ const SENDERS: Readonly<Record<ClientName, (endpoint: Endpoint, session: FreshRe
   axios({ baseURL, fetch, clock }, session) {
     const instance = create({ baseURL, headers, proxy: false, adapter: fetch ? axiosAdapter(fetch, clock) : 'http' })
     if (session) attachFreshRead(instance, session)
-    return async ({ method, path, body = null }, { signal, timeoutMs = 0 }) =>
-      (await instance.request({ method, url: path, data: body, timeout: timeoutMs, ...(signal && { signal }) })).data
+    return async ({ method, path, body }, { signal, timeoutMs = 0 }) =>
+      (
+        await instance.request({
+          method,
+          url: path,
+          data: body as unknown,
+          timeout: timeoutMs,
+          ...(signal && { signal }),
+        })
+      ).data
   },
 
   undici({ baseURL, fetch, clock }, session) {

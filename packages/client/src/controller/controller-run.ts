@@ -6,7 +6,7 @@
 // sources reflect its writes. Its worker is free sooner: when the reconcile ends or times out.
 import { storeKey } from '../cache/store/object-key.ts'
 import { type Clock, delay, monotonicNow, nextTask } from '../lib/clock.ts'
-import { abortable } from '../lib/deadline.ts'
+import { abortable, ownSignal } from '../lib/deadline.ts'
 import type { Emitter } from '../lib/emitter.ts'
 import type { FreshReadSession } from '../session/fresh-read-session.ts'
 import { Debouncer } from './queue/debouncer.ts'
@@ -80,7 +80,8 @@ export class ControllerRun implements SupervisedRun {
     const settings = { ...supervision?.defaults, ...state.settings }
     this.concurrency = settings.concurrency ?? 1
     this.#state = state
-    this.#signal = signal
+    // It stops the controller, and is not the timeout of a read.
+    this.#signal = ownSignal(signal)
     this.#supervision = supervision
     this.#clock = state.session.options.clock
     this.#timeoutMs = settings.timeoutMs ?? Infinity

@@ -21,17 +21,20 @@ export interface Deadline {
 /** A deadline belongs to its signal, so it reaches every request that the signal is passed to. */
 const deadlines = /* @__PURE__ */ sharedState('deadlines', () => new WeakMap<object, Deadline>())
 
-/** This package's own signals. Each aborts only at its recorded deadline, or because its work is no longer wanted. */
-const ownSignals = /* @__PURE__ */ sharedState('ownSignals', () => new WeakSet<object>())
+/**
+ * Marks a signal that aborts only at its recorded deadline, or because its work is no longer wanted. The symbol is
+ * registered, because the mock server's `explore()` marks its signal too.
+ */
+const OWN_SIGNAL = /* @__PURE__ */ Symbol.for('freshread.ownSignal')
 
 /** Whether `signal` comes from the application, or follows one that does. A timer may then abort it at any time. */
 export function hasHiddenDeadline(signal: object | null | undefined): boolean {
-  return !!signal && !ownSignals.has(signal)
+  return !!signal && !Reflect.has(Object(signal) as object, OWN_SIGNAL)
 }
 
 /** Records that `signal` has no deadline besides the recorded one, and returns it. */
 export function ownSignal(signal: AbortSignal): AbortSignal {
-  ownSignals.add(signal)
+  Reflect.defineProperty(signal, OWN_SIGNAL, { value: true })
   return signal
 }
 

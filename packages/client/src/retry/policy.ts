@@ -124,7 +124,7 @@ export interface PolicyState {
  *
  * The retry after a read's first 504 has no pin if the read has a signal of yours, a `Request`, axios's `timeout`,
  * undici's `headersTimeout` or the server's `timeout` parameter. It follows a `Retry-After` of up to one second.
- * The signals that `runOperator` and webhooks give you do not count.
+ * The signals that controllers, webhooks and `explore()` give you do not count.
  *
  * **A deadline**
  *

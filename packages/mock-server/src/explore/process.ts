@@ -13,7 +13,10 @@ const ended = new DOMException('The program was stopped', 'AbortError')
 /** The program under test, from its start until it ends or crashes. */
 export class Process {
   readonly #controller = new AbortController()
-  readonly signal: AbortSignal = this.#controller.signal
+  /** The mark tells `@freshread/client` that this is no timeout, which would change the requests of stored schedules. */
+  readonly signal: AbortSignal = Object.defineProperty(this.#controller.signal, Symbol.for('freshread.ownSignal'), {
+    value: true,
+  })
   /** Hash of its requests and responses: since its last call, unless it is stateful. */
   hash: Hash = new Hash()
   /** Whether it keeps state between calls. */

@@ -76,6 +76,14 @@ describe('a pinned read that times out', () => {
     expect(await reader(other)(OBJECT, 2000)).toBe('200 after 0')
   })
 
+  it('causes no warning if the server is as slow with writes', async () => {
+    const warn = vi.fn()
+    const context = setup([{ ...configMap('a', '7'), after: 1000 }], { warn })
+    await Promise.all([context.fetch(LIST, write), context.clock.step(1000)])
+    await reader(context)(OBJECT, 600)
+    expect(warn).not.toHaveBeenCalled()
+  })
+
   it('is not a quick cancellation', async () => {
     const { read, queries } = await start(frozen)
     await read(OBJECT, 300)

@@ -1,14 +1,14 @@
 import { monotonicNow } from '../../lib/clock.ts'
 import { hasHiddenDeadline } from '../../lib/deadline.ts'
 import { elapsedMs, instantNow } from '../../lib/instant.ts'
-import { isRead } from '../../protocol/request-path.ts'
+import { isRead, withResourceVersion } from '../../protocol/request-path.ts'
 import { ANY_VERSION, isComparable } from '../../protocol/resource-version.ts'
 import { type Outcome, isTimeout } from '../../retry/classify.ts'
 import { type PinTime, PROMPT_MS, SLOW_MS, pinnedAttemptLimitMs } from '../../retry/policy.ts'
 import { timeLeftMs } from '../../retry/time-left.ts'
 import type { Attempt, HiddenTimeout } from './attempt.ts'
 import type { AttemptLimits } from './hedged-send.ts'
-import { type Plan, type PlanInput, planAsWritten, planRead } from './read-planner.ts'
+import { type Plan, type PlanInput, planRead } from './read-planner.ts'
 import type { CacheLag } from '../tracker/cache-lag.ts'
 import type { Address, ResourceScope } from '../tracker/scope-tree.ts'
 import { CONSISTENT, type VersionTracker } from '../tracker/version-tracker.ts'
@@ -92,7 +92,10 @@ export class ReadPinning {
 
   /** How an attempt would be sent now. */
   plan(): Plan {
-    if (this.#state.name === 'as-written') return planAsWritten(this.#input)
+    if (this.#state.name === 'as-written') {
+      // `sendInitialEvents` requires the match, which a caller may have left to the session.
+      return { url: withResourceVersion(this.#input.url, ANY_VERSION, 'NotOlderThan'), resourceVersion: ANY_VERSION }
+    }
     const isTracking = this.#state.name === 'tracking' && isRead(this.#input.request)
     return planRead(this.#input, isTracking ? this.#tracker.requiredFreshness(this.#address) : CONSISTENT)
   }
@@ -128,7 +131,7 @@ export class ReadPinning {
     return !other.time || this.#startedAt + this.#timeoutMs <= other.#startedAt + other.#timeoutMs + CLOCK_SLACK_MS
   }
 
-  /** Leaves the version that the caller chose. */
+  /** Leaves a watch at version 0. */
   sendAsWritten(): void {
     this.#state = { name: 'as-written' }
   }
@@ -176,15 +179,16 @@ export class ReadPinning {
   }
 
   /**
-   * Records that the latest attempt has ended, or lost its caller, without a response. Returns whether that counts as
-   * lag. A timer that calls `abort()` gives no reason, so only the time distinguishes it from a quick cancellation.
+   * Records that the latest attempt has ended, or lost its caller, without a response. Returns whether the pin is the
+   * likely cause, rather than a slow server. A timer that calls `abort()` gives no reason, so only the time distinguishes it from a quick cancellation.
    */
   recordSilence(reason: unknown): boolean {
     const pinned = this.#pinned
     if (!pinned || pinned.respondedAt !== undefined) return false
-    const isLag = isTimeout(reason) || this.#now - pinned.sentAt >= PROMPT_MS
-    if (isLag) this.#lag.recordLostAttempt(pinned.pin, pinned.sentAt, this.#now)
-    return isLag
+    const waitedMs = this.#now - pinned.sentAt
+    if (!isTimeout(reason) && waitedMs < PROMPT_MS) return false
+    this.#lag.recordLostAttempt(pinned.pin, pinned.sentAt, this.#now)
+    return waitedMs > this.#lag.latencyMs
   }
 
   /** The server's `timeout` parameter or a gateway may end an attempt that is waiting for the cache. */

@@ -23,18 +23,12 @@ export interface PlanInput {
   readonly calledAt: Instant
 }
 
-/** Leaves a read's resource version alone. */
-export function planAsWritten({ url, request }: PlanInput): Plan {
-  return { url, resourceVersion: request.query.get('resourceVersion') || undefined }
-}
-
 /** Adds, raises or removes a read's resource version so that it is as fresh as required. */
 export function planRead(input: PlanInput, required: ReadRequirement): Plan {
   const { url, request } = input
-  const asWritten = planAsWritten(input)
-  const given = asWritten.resourceVersion
+  const given = request.query.get('resourceVersion') || undefined
   const chosen = canChangeVersion(request, given) ? chooseVersion(input, given, required) : given
-  if (chosen === given) return asWritten
+  if (chosen === given) return { url, resourceVersion: given }
   // With a limit, a version without a match means Exact. `sendInitialEvents` always requires a match.
   const needsMatch = request.verb === 'watch' || (request.verb === 'list' && chosen && chosen !== ANY_VERSION)
   const match = needsMatch ? 'NotOlderThan' : undefined

@@ -47,6 +47,14 @@ it('restores the version 0 that a deletion had removed', async () => {
   expect([await watch(), await watch()]).toEqual(['ERROR', 'BOOKMARK'])
 })
 
+it('keeps the match that the caller left to the session', async () => {
+  const { watch, fetch, clock } = await start()
+  await watch()
+  const response = await settle(clock, fetch(WATCH.replace('&resourceVersionMatch=NotOlderThan', '')))
+  await response.body!.cancel()
+  expect(response.status).toBe(200)
+})
+
 it('includes a new write once the cache has recovered', async () => {
   const { watch, control, create } = await start()
   await watch()
