@@ -88,7 +88,7 @@ interface Frame {
 export function readJSON(
   text: string,
   toNumber: (literal: string) => unknown,
-  again: (before: unknown, value: unknown) => unknown = (_before, value) => value,
+  again: (before: unknown, value: unknown, map: object, key: string) => unknown = (_before, value) => value,
 ): unknown {
   const open: Frame[] = []
   for (let at = 0; ;) {
@@ -120,7 +120,7 @@ export function readJSON(
     if (Array.isArray(container)) container.push(value)
     else if (key === undefined) around.key = value as string
     else {
-      setOwn(container, key, Object.hasOwn(container, key) ? again(container[key], value) : value)
+      setOwn(container, key, Object.hasOwn(container, key) ? again(container[key], value, container, key) : value)
       around.key = undefined
     }
   }

@@ -1,13 +1,17 @@
-import { parseJSON } from './json.ts'
+import { parseJSON, readJSON, untypedNumber } from './json.ts'
 import { readDocuments, YAMLSyntaxError } from './yaml/index.ts'
 
 /**
  * Reads the documents of a manifest as kubectl does (apimachinery's `YAMLOrJSONDecoder`): concatenated JSON objects, or
  * YAML documents separated by `---`. An empty document is skipped or is `null`.
  *
+ * @param onDuplicate receives each key that is written twice, and the map of the result that has its last value
  * @throws SyntaxError or YAMLSyntaxError on reaching an invalid document
  */
-export function* readManifestDocuments(manifest: string): Generator<unknown, void> {
+export function* readManifestDocuments(
+  manifest: string,
+  onDuplicate?: (map: object, key: string) => void,
+): Generator<unknown, void> {
   let rest = manifest.replace(/^\ufeff/, '')
   let jsonError: Error | undefined
   // Input that starts like JSON may still be YAML; two JSON documents in a row rule that out.
@@ -21,13 +25,13 @@ export function* readManifestDocuments(manifest: string): Generator<unknown, voi
       jsonError = error as Error
       break
     }
-    yield document
+    yield (onDuplicate && reportDuplicates(rest.slice(0, end), onDuplicate)) ?? document
     rest = rest.slice(end).replace(/^[^\S\n]*\n?/, '')
   }
   if (!/\S/.test(rest)) return
   for (const { start, part } of splitYAML(rest)) {
     try {
-      for (const { value } of readDocuments(part)) yield value
+      for (const { value } of readDocuments(part, false, { allowOverrides: true, onDuplicate })) yield value
     } catch (error) {
       if (!(error instanceof YAMLSyntaxError)) throw error
       const linesBefore = manifest.slice(0, manifest.length - rest.length + start).split('\n').length - 1
@@ -37,6 +41,18 @@ export function* readManifestDocuments(manifest: string): Generator<unknown, voi
       throw new YAMLSyntaxError(position ? `invalid JSON ${position}, and invalid as ${message}` : message)
     }
   }
+}
+
+/** `JSON.parse` hides duplicate keys, so this parses valid JSON again. Returns the document only if it has some. */
+function reportDuplicates(json: string, onDuplicate: (map: object, key: string) => void): unknown {
+  let hasDuplicates = false
+  const keepLast = (_before: unknown, value: unknown, map: object, key: string): unknown => {
+    hasDuplicates = true
+    onDuplicate(map, key)
+    return value
+  }
+  const document = readJSON(json, (literal) => untypedNumber(literal) ?? Infinity, keepLast)
+  return hasDuplicates ? document : undefined
 }
 
 /** The index after the brace that closes the first object, or the length of the text if none does. */

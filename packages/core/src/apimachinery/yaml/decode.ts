@@ -61,9 +61,11 @@ export class Decoder {
   #noNumber: string | undefined
   readonly #exact: boolean
   readonly #allowOverrides: boolean
+  readonly #onDuplicate: ((map: object, key: string) => void) | undefined
 
-  /** See `parseYAML` for `exact`, and `readDocuments` for `allowOverrides`. */
-  constructor(exact: boolean, allowOverrides: boolean) {
+  /** See `parseYAML` for `exact`, and `readDocuments` for the others. */
+  constructor(exact: boolean, allowOverrides: boolean, onDuplicate?: (map: object, key: string) => void) {
+    this.#onDuplicate = onDuplicate
     this.#exact = exact
     this.#allowOverrides = allowOverrides
   }
@@ -154,8 +156,10 @@ export class Decoder {
       if (unsupported !== undefined) {
         this.#noKey ??= `unsupported map key of type: ${unsupported}, value: ${goSyntax(value)}`
       }
+      const isDuplicate = this.#isDuplicate(frame, name)
+      if (isDuplicate) this.#onDuplicate?.(frame.into, name)
       // An error message has no room for more.
-      if (this.#told <= MAX_ERROR_TEXT && this.#isDuplicate(frame, name)) {
+      if (isDuplicate && this.#told <= MAX_ERROR_TEXT) {
         this.#repeated(`line ${line + 1}: key ${isText ? goQuote(name) : name} already set in map`)
       }
       setOwn(frame.into, name, value)

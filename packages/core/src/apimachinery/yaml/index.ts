@@ -29,14 +29,18 @@ export function parseYAML(input: string | Uint8Array, exact = false): ParsedYAML
  *
  * @param options with `allowOverrides`, `duplicates` lists only the keys that are written twice in one map. By default it
  * also lists those that a merge key (`<<`) sets again, as the API server's field validation does. The values are the same.
+ * `onDuplicate` receives each such key, with the map that has it.
  */
 export function* readDocuments(
   input: string | Uint8Array,
   exact = false,
-  options: { readonly allowOverrides?: boolean } = {},
+  options: {
+    readonly allowOverrides?: boolean
+    readonly onDuplicate?: ((map: object, key: string) => void) | undefined
+  } = {},
 ): Generator<ParsedYAML> {
   const events = new EventReader(new Scanner(openText(input)))
   for (let root = readNodes(events); root !== undefined; root = readNodes(events)) {
-    yield new Decoder(exact, options.allowOverrides ?? false).decode(root)
+    yield new Decoder(exact, options.allowOverrides ?? false, options.onDuplicate).decode(root)
   }
 }
