@@ -14,10 +14,10 @@ const programs: readonly Program[] = [
   { entry: 'index', imports: 'isNotFound', limitKb: 1.5 },
   { entry: 'index', imports: 'parseQuantity', limitKb: 2.5 },
   { entry: 'index', imports: 'FreshReadSession', limitKb: 31 },
-  { entry: 'index', imports: 'KubeClient', limitKb: 82 },
-  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 110 },
-  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 120 },
-  { entry: 'node', imports: 'connect', limitKb: 174 },
+  { entry: 'index', imports: 'KubeClient', limitKb: 85 },
+  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 113 },
+  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 123 },
+  { entry: 'node', imports: 'connect', limitKb: 177 },
   { entry: 'extension', imports: 'defineResource', limitKb: 69 },
 ]
 

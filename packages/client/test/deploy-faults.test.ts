@@ -50,7 +50,7 @@ const upgrade: ExploreOptions = {
     await direct(server).apply(OLD, { prune })
     await direct(server).apply(configMap('foreign'))
   },
-  run: ({ fetch, signal }) => connect(fetch).apply(NEW, { prune, signal }),
+  run: ({ fetch, signal }) => connect(fetch).apply(NEW, { prune, namespace: 'default', signal }),
   async always(server) {
     await expectMembersInScope(server)
     const { find, names } = await readState(server)

@@ -27,6 +27,8 @@ export interface DeploymentSetup {
   /** `METHOD path?query` of each request of `kube`. */
   readonly sent: string[]
   readonly warnings: string[]
+  /** Creates a further client with its own warnings. */
+  readonly connect: (fetch?: (request: Request) => Promise<Response>) => { kube: KubeClient; warnings: string[] }
   /** Steps the clock until the call has ended. */
   readonly run: <T>(promise: Promise<T>) => Promise<T>
   /** Resolves with the error of a call that must fail. */
@@ -50,8 +52,8 @@ export function setUpDeployment(): DeploymentSetup {
   const warnings: string[] = []
   const sent: string[] = []
   const interceptors: { pattern: RegExp; action: Interceptor; times: number }[] = []
-  const clientWith = (fetch: (request: Request) => Promise<Response>) => {
-    const session = new FreshReadSession({ clock, random: () => 0.5, warn: (message) => warnings.push(message) })
+  const clientWith = (fetch: (request: Request) => Promise<Response>, log = warnings) => {
+    const session = new FreshReadSession({ clock, random: () => 0.5, warn: (message) => log.push(message) })
     return new KubeClient({ baseURL: BASE, session, fetch: (url, init) => fetch(new Request(url, init)) })
   }
   let otherRequests = 0
@@ -84,6 +86,14 @@ export function setUpDeployment(): DeploymentSetup {
     server,
     sent,
     warnings,
+    connect(fetch = (request) => server.fetch(request)) {
+      const log: string[] = []
+      const send = (request: Request) => {
+        otherRequests++
+        return fetch(request)
+      }
+      return { kube: clientWith(send, log), warnings: log }
+    },
     run,
     failure: (promise) =>
       run(promise).then(
@@ -101,6 +111,16 @@ export function setUpDeployment(): DeploymentSetup {
       const resource = await run(other.kind(object.apiVersion!, object.kind!, { namespace: 'default' }))
       await run(resource.create({ ...object, metadata }, { fieldManager }))
     },
+  }
+}
+
+/** Holds callers until `count` have arrived. Hashing takes real time, so concurrent calls would otherwise run in turn. */
+export function barrier(count: number): () => Promise<void> {
+  let open: () => void
+  const opened = new Promise<void>((resolve) => (open = resolve))
+  return () => {
+    if (--count === 0) open()
+    return opened
   }
 }
 

@@ -47,6 +47,14 @@ const mismatchedPair = newWarning(
 
 export const expectedDifferences: readonly ExpectedDifference[] = [
   {
+    release: 'v0.2.0',
+    file: 'packages/client/test/deploy-faults.test.ts',
+    kind: 'corrected result',
+    reason: "Without the option `namespace`, one environment's manifests pruned the members in another's namespace.",
+    before: 'apply(NEW, { prune, signal })',
+    after: "apply(NEW, { prune, namespace: 'default', signal })",
+  },
+  {
     release: 'd513c27',
     file: 'packages/client/src/adapters/axios.test.ts',
     kind: 'corrected result',

@@ -2,7 +2,7 @@ import { isInstance, markInstances } from '../../lib/across-copies.ts'
 import { monotonicNow } from '../../lib/clock.ts'
 import { hideFromLogs } from '../../lib/hide-from-logs.ts'
 import { messageOf } from '../../lib/platform.ts'
-import { checkOption, ofType } from '../../lib/validate.ts'
+import { type Rule, checkOption, ofType } from '../../lib/validate.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { retryWithBackoff } from '../../retry/with-backoff.ts'
 import { withRemedy } from '../explain/remedy.ts'
@@ -10,18 +10,21 @@ import { type KubeError, isNotFound } from '../kube-error.ts'
 import { sessionOptions } from '../transport/call-options.ts'
 import type { CallOptions } from '../transport/kube-request.ts'
 import { ApplySet } from './apply-set.ts'
+import { warnOfHooks, warnOfLeftovers } from './apply-warnings.ts'
 import { type CustomResourceDefinition, waitUntilEstablished } from './crd-established.ts'
 import { definedKind, describeObject, groupKindOf, isCrd, isNamespace } from './identity.ts'
 import {
   type ManifestClient,
   type ManifestContext,
   createContext,
+  warn,
   warnOfDeletions,
   withResourceOf,
 } from './manifest-context.ts'
 import { type Manifest, readManifests } from './manifests.ts'
-import { prune } from './prune.ts'
-import { type FieldOptions, applyObject, warnOfKubectlFields } from './take-over.ts'
+import { OverlapDetector } from './overlap.ts'
+import { Pruner } from './prune.ts'
+import { type FieldOptions, applyObject } from './take-over.ts'
 
 /** Options of `KubeClient.apply` and `diffManifests`. `timeoutMs` applies to each request. */
 export interface ApplyOptions extends CallOptions {
@@ -44,23 +47,48 @@ export interface ApplyOptions extends CallOptions {
    * its new fields. It therefore fails if they exclude each other, such as `value` and `valueFrom`, although the real
    * call succeeds. `diffManifests` then shows the manifest as written.
    *
+   * The fields of Helm, server-side kubectl and other tools stay, with a warning. See `takeOverFrom` for those.
+   *
+   * If an object has the annotation but no `managedFields`, all of its fields count as kubectl's. If the server does not
+   * allow removing one of them, such as a claim's `volumeName`, they all stay, with a warning.
+   *
    * @default false
    */
   readonly takeOver?: boolean | undefined
   /**
+   * Like `takeOver`, which it implies, but also takes over all fields of these field managers. The manager is `helm` for
+   * Helm, and `kubectl` for `kubectl apply --server-side`. Name only tools that no longer deploy the objects.
+   */
+  readonly takeOverFrom?: readonly string[] | undefined
+  /**
    * Makes the objects the members of an ApplySet (KEP-3659), and deletes the earlier members that the input omits.
    *
-   * Members get the label `applyset.kubernetes.io/part-of`. An object leaves the set if you apply it without this
-   * option, or with another set. The set's parent object records the members' kinds and namespaces. The client needs the
+   * Members get the label `applyset.kubernetes.io/part-of`. An object leaves the set if the same field manager
+   * applies it without this option, or with another set. If another manager applies it, it stays until you remove the label.
+   *
+   * The set's parent object records the members' kinds and namespaces. The client needs the
    * verbs `get`, `create` and `patch` for the parent, and `list`, `get` and `delete` for those kinds in those namespaces.
    *
    * - Nothing is deleted unless every object was applied. The first failed deletion ends the call with its error.
    * - Deleting a Namespace or a CRD also deletes its objects, including those outside the set. The client does not wait
    *   for finalizers.
-   * - It keeps a Namespace or CRD that the input, the parent or a kept member still needs, the owner of an applied object,
-   *   and an object with an owner reference to anything but the parent. Each causes a warning.
-   * - Calls with different objects should not overlap. If they do, the call that started first fails with a conflict.
-   *   It may have overwritten objects of the other call, or deleted one, so apply the right manifest again.
+   * - Calls should not overlap. If their objects have different names, the call that started first fails with a conflict.
+   *   If only the contents differ, a call warns when it overwrites the other's values or finds its own overwritten. It can
+   *   miss an object without a `generation` that both create at the same moment. In all cases, apply the right manifest again.
+   * - If a document repeats `metadata`, as two files do that are joined without `---`, it warns and deletes nothing.
+   * - If it may not list a recorded kind in a namespace, it warns and continues, unless the input has such an object.
+   *
+   * It keeps these objects, each with a warning:
+   *
+   * - An object with `helm.sh/resource-policy: keep`; with `kustomize.toolkit.fluxcd.io/prune: disabled`,
+   *   `reconcile: disabled` or `ssa: Ignore`; or with `Prune` or `Delete` set to `false` or `confirm` in
+   *   `argocd.argoproj.io/sync-options`. The stored object's annotations and labels count.
+   * - An object whose label no server-side apply has set, such as an operator's copy or a restored backup. A copy that is
+   *   itself written with a server-side apply counts as a member.
+   * - Without the option `namespace`, the members in namespaces where the input has no object. While there are any, the
+   *   cluster-scoped members stay too. The client's default namespace does not count as that option.
+   * - An object with an owner reference to anything but the parent, and the owner of an applied or protected object.
+   * - A Namespace or CRD that the input, the parent or a kept object still needs.
    *
    * The call throws a `TypeError` if the input is empty, contains the parent, or sets the label itself. It throws a
    * `KubeError` if the parent belongs to another tool, including kubectl. In both cases, it has changed nothing.
@@ -71,6 +99,12 @@ export interface ApplyOptions extends CallOptions {
     | {
         /** The parent, in the namespace of the call: the name of a Secret, or `configmaps/NAME`. It is created if needed. */
         readonly applySet: string
+        /**
+         * Runs after every object has been applied, and before anything is deleted. Wait for the new workloads here, so that
+         * the old ones keep running if they fail. If it throws, the call ends with that error, and the next call prunes.
+         * A dry run and `diffManifests` do not call it.
+         */
+        readonly beforeDelete?: ((applied: readonly KubeObject[]) => unknown) | undefined
       }
     | undefined
 }
@@ -139,6 +173,11 @@ function isSecret(object: KubeObject): boolean {
 /** How long a new CRD may take to be established, and then to be served. */
 const CRD_TIMEOUT_MS = 60_000
 
+const MANAGER_NAMES: Rule = {
+  expected: 'an array of field managers, such as ["helm"]',
+  test: (value) => Array.isArray(value) && value.every((name) => typeof name === 'string'),
+}
+
 /** The validated arguments of an apply or a diff. */
 export interface ApplyPlan {
   readonly context: ManifestContext
@@ -146,6 +185,8 @@ export interface ApplyPlan {
   /** With `prune`, the objects have the set's label. */
   readonly manifests: readonly Manifest[]
   readonly set: ApplySet | undefined
+  /** False if the input has lost an object, which pruning would delete. */
+  readonly isComplete: boolean
 }
 
 /** Checks the input, the options and the ApplySet, without writing anything. */
@@ -155,17 +196,39 @@ export async function planApply(
   input: unknown,
   options: ApplyOptions,
 ): Promise<ApplyPlan> {
-  const { fieldManager = 'freshread', force, namespace, dryRun, takeOver, prune: pruning, ...call } = options
+  const {
+    fieldManager = 'freshread',
+    force,
+    namespace,
+    dryRun,
+    takeOver,
+    takeOverFrom,
+    prune: pruning,
+    ...call
+  } = options
   sessionOptions(call)
   checkOption(caller, 'takeOver', takeOver, ofType('boolean'))
+  checkOption(caller, 'takeOverFrom', takeOverFrom, MANAGER_NAMES)
   const context = createContext(caller, client, call, namespace)
-  const manifests = await readManifests(input, caller)
+  const { manifests, lostObject } = await readManifests(input, caller)
   const set = pruning === undefined ? undefined : await ApplySet.open(context, pruning, manifests)
+  if (lostObject) {
+    const outcome = `only its last object is applied${set ? ' and nothing is pruned' : ''}`
+    warn(context, `${lostObject}, so ${outcome}; separate documents with "---", or remove the repeated key`)
+  }
+  warnOfHooks(context, manifests)
   return {
     context,
-    fields: { fieldManager, force, dryRun, takeOver },
+    fields: {
+      fieldManager,
+      force,
+      dryRun,
+      takeOver: takeOver || !!takeOverFrom?.length,
+      takeOverFrom: takeOverFrom ?? [],
+    },
     manifests: set ? manifests.map((manifest) => set.asMember(manifest)) : manifests,
     set,
+    isComplete: !lostObject,
   }
 }
 
@@ -194,7 +257,7 @@ export async function applyManifests(
   input: unknown,
   options: ApplyOptions,
 ): Promise<KubeObject[]> {
-  const { context, fields, manifests, set } = await planApply('apply', client, input, options)
+  const { context, fields, manifests, set, isComplete } = await planApply('apply', client, input, options)
   const { signal } = context
   const { dryRun } = fields
   const applied = new Map<Manifest, KubeObject>()
@@ -202,11 +265,17 @@ export async function applyManifests(
   /** The kinds of the CRDs in this manifest. */
   const newKinds = new Set<string>()
 
+  const overlap = set && !dryRun ? new OverlapDetector(context, fields) : undefined
+
   const apply = async (manifest: Manifest): Promise<void> => {
     const { object } = manifest
     const timeoutMs = newKinds.has(groupKindOf(object)) ? CRD_TIMEOUT_MS : 0
     const send = (): Promise<KubeObject> =>
-      withResourceOf(context, object, (resource) => applyObject(context, resource, object, fields))
+      withResourceOf(
+        context,
+        object,
+        (resource) => overlap?.apply(resource, object) ?? applyObject(context, resource, object, fields),
+      )
     applied.set(manifest, await retryNotFound(client, timeoutMs, signal, send))
   }
   const establish = async (manifest: Manifest): Promise<void> => {
@@ -221,12 +290,13 @@ export async function applyManifests(
     failures = failures.concat(await forEachManifest(context, selected, step))
   }
 
+  await overlap?.begin(manifests)
   // The parent must record every other member before it exists, but needs its own namespace first.
   const precedesParent = (object: KubeObject): boolean =>
     !!set && isNamespace(object) && object.metadata!.name === context.namespace
   await runPhase(precedesParent, apply)
   if (set && !dryRun) {
-    await set.begin(Boolean(options.namespace)).catch((error: unknown) => {
+    await set.begin().catch((error: unknown) => {
       // The Namespace's failure explains why the parent could not be created.
       if (!isNotFound(error)) throw error
       if (failures.length) throw new ApplyError(failures, [])
@@ -240,7 +310,7 @@ export async function applyManifests(
   await runPhase((object) => !isNamespace(object) && !isCrd(object), apply)
 
   const stored = manifests.flatMap((manifest) => applied.get(manifest) ?? [])
-  warnOfKubectlFields(context, stored, fields)
+  warnOfLeftovers(context, applied, fields)
   // Only for a deployment, because a controller may well apply to an object that is being finalized.
   if (set || fields.takeOver) warnOfDeletions(context, stored)
   if (failures.length) {
@@ -248,7 +318,18 @@ export async function applyManifests(
     if (!dryRun) await set?.assertCurrent().catch(() => signal?.throwIfAborted())
     throw new ApplyError(failures, stored)
   }
-  if (set) await prune(context, set, stored, dryRun)
+  if (!set) return stored
+
+  const beforeDelete = dryRun ? undefined : options.prune!.beforeDelete
+  // Whether or not pruning follows, the scope must cover the applied objects after an overlapping call.
+  if (beforeDelete || (!isComplete && !dryRun)) await set.assertCurrent()
+  await beforeDelete?.(stored)
+  if (!isComplete) return stored
+  const pruner = new Pruner(context, set, stored)
+  const listed = await pruner.list()
+  overlap?.check(listed.map(({ object }) => object))
+  for (const member of pruner.select(listed)) await pruner.delete(member, dryRun)
+  if (!dryRun) await set.finish(pruner.remaining)
   return stored
 }
 

@@ -9,14 +9,23 @@
  * call with other objects, and must not prune them. Every write has a resourceVersion precondition.
  */
 import { digest } from '../../lib/digest.ts'
-import { type Rule, checkOption, isRecord, matching, requireOptions, validateOptions } from '../../lib/validate.ts'
+import {
+  type Rule,
+  checkOption,
+  isRecord,
+  matching,
+  ofType,
+  requireOptions,
+  validateOptions,
+} from '../../lib/validate.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { withRemedy } from '../explain/remedy.ts'
 import { KubeError, badRequest, isConflict, isNotFound } from '../kube-error.ts'
 import type { ResourceClient } from '../resource/resource-client.ts'
 import type { CustomResourceDefinition } from './crd-established.ts'
 import { definedKind, describeObject, groupKindOf, identityOf, isCrd } from './identity.ts'
-import { type ManifestContext, readCurrent, resourceOf, retryIfChanged, warn } from './manifest-context.ts'
+import { managedFieldsOf } from './managed-fields.ts'
+import { type ManifestContext, readCurrent, resourceOf, retryIfChanged } from './manifest-context.ts'
 import { type Manifest, withMetadata } from './manifests.ts'
 
 export const PART_OF = 'applyset.kubernetes.io/part-of'
@@ -83,6 +92,11 @@ export class ApplySet {
     return this.#previous?.metadata?.uid
   }
 
+  /** Whether kubectl managed the set before, so that a client-side apply may have labeled its members. */
+  get isFromKubectl(): boolean {
+    return managedFieldsOf(this.#previous ?? {}).some(({ manager }) => manager === 'kubectl-applyset')
+  }
+
   /** The scope of the earlier calls, which contains every member that this call may prune. */
   get previousScope(): Scope {
     return this.#scopeOf(this.#previous)
@@ -95,16 +109,9 @@ export class ApplySet {
   }
 
   /** Adds the input to the recorded scope, and supersedes any call with other objects. */
-  async begin(isNamespaceChosen: boolean): Promise<void> {
+  async begin(): Promise<void> {
     const objects = await this.#resolveNamespaces()
     this.#inputScope = scopeOfObjects(objects)
-    const { namespaces } = this.#inputScope
-    if (!isNamespaceChosen && namespaces.length > 0 && !namespaces.includes(this.#context.namespace)) {
-      warn(
-        this.#context,
-        `the ApplySet ${this.description} is in the default namespace, but its objects are in "${namespaces[0]}". A call for another namespace would prune them; pass the option "namespace"`,
-      )
-    }
     const names = objects.map(identityOf)
     const annotations = { [INPUT_DIGEST]: digest(formatList(names)) }
     await this.#retry(async () => {
@@ -242,8 +249,9 @@ function inputDigestOf(parent: KubeObject | undefined): string | undefined {
 
 function parseParent({ caller, namespace }: ManifestContext, option: unknown): KubeObject {
   checkOption(caller, 'prune', option, PRUNE_RULE)
-  const options = validateOptions(`${caller}: prune`, option as { applySet: string }, {
+  const options = validateOptions(`${caller}: prune`, option as { applySet: string; beforeDelete?: unknown }, {
     applySet: matching(PARENT_REFERENCE, 'the name of a Secret, or "configmaps/NAME"'),
+    beforeDelete: ofType('function'),
   })
   requireOptions(`${caller}: prune`, options, ['applySet'])
   const [, type, name] = PARENT_REFERENCE.exec(options.applySet)!

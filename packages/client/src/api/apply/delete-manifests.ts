@@ -75,7 +75,7 @@ export async function deleteManifests<T extends KubeObject>(
     ...(dryRun && { dryRun }),
     ...(gracePeriodSeconds !== undefined && { gracePeriodSeconds }),
   }
-  const manifests = await readManifests(input, caller)
+  const { manifests } = await readManifests(input, caller)
   const ownKinds = new Set(manifests.flatMap(({ object }) => (isCrd(object) ? definedKind(object) : [])))
 
   const deletions: Deletion[] = []

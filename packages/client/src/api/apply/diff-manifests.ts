@@ -1,23 +1,35 @@
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { KubeError, isConflict, isNotFound } from '../kube-error.ts'
 import { discover } from '../resource/discover.ts'
+import type { ResourceClient } from '../resource/resource-client.ts'
 import { ApplyError, type ApplyOptions, forEachManifest, planApply } from './apply-manifests.ts'
+import { warnOfLeftovers } from './apply-warnings.ts'
 import type { CustomResourceDefinition } from './crd-established.ts'
 import { definedKind, describeObject, groupKindOf, inApplyOrder, isCrd } from './identity.ts'
+import { managedFieldsOf } from './managed-fields.ts'
 import {
   type ManifestClient,
   type ManifestContext,
   checkClient,
   readCurrent,
   resourceOf,
+  retryIfChanged,
   warn,
   warnOfDeletions,
   withResourceOf,
 } from './manifest-context.ts'
-import { withMetadata } from './manifests.ts'
+import { type Manifest, withMetadata } from './manifests.ts'
 import { maskSecret } from './mask-secrets.ts'
 import { Pruner } from './prune.ts'
-import { type FieldOptions, applyObject, kubectlEntries, warnOfKubectlFields } from './take-over.ts'
+import {
+  type FieldOptions,
+  LAST_APPLIED,
+  applyObject,
+  dryRunReplacement,
+  entriesToTake,
+  isInvalid,
+  isOutdated,
+} from './take-over.ts'
 
 /** The change that `kube.apply()` would make to one object. */
 export interface ManifestDiff {
@@ -26,11 +38,17 @@ export interface ManifestDiff {
   readonly object: KubeObject
   /** A unified diff of the object as YAML, or `''` if it is unchanged. */
   readonly diff: string
+  /**
+   * Why the server will reject this object, such as a changed selector. Only an object that `takeOver` has yet to take
+   * over can have it; for any other, `diffManifests` throws. The apply would delete nothing, so no entry is then `prune`.
+   */
+  readonly error?: KubeError
 }
 
 interface Change {
   readonly live?: KubeObject | undefined
   readonly merged?: KubeObject | undefined
+  readonly error?: KubeError | undefined
 }
 
 /** The most dry runs for an object that changes between the read and the dry run. */
@@ -38,7 +56,7 @@ const MAX_ATTEMPTS = 4
 
 /**
  * Shows what `kube.apply()` would change with the same options, like `kubectl diff --server-side`, and changes nothing.
- * Returns one entry for each object in input order, followed by the objects to prune.
+ * Returns one entry for each object in input order, followed by the objects to prune. It gives the warnings of the apply.
  *
  * Each diff compares the stored object with the result of a server-side dry run, so it includes defaults and the changes
  * of admission webhooks. It needs the verbs `get` and `patch`, and `create` for a new object. It leaves out
@@ -46,7 +64,10 @@ const MAX_ATTEMPTS = 4
  *
  * The server cannot check an object that needs a new Namespace, CRD or other object from the same input. Its diff then
  * shows the manifest as written. So does that of a custom resource that only its changed CRD may accept, and that of an
- * object whose new fields exclude the old ones that `takeOver` would remove. Both cause a warning.
+ * object whose new fields exclude the old ones that `takeOver` would remove. Both cause a warning. Check each entry's
+ * {@link ManifestDiff.error} before you apply.
+ *
+ * If more than 2,000 lines of an object are added or removed, its diff replaces everything from the first change to the last.
  *
  * The values of a Secret appear as `***`, or as `*** (before)` and `*** (after)` if they change. The same applies to its
  * annotations that hold a copy of the manifest, such as `last-applied-configuration`.
@@ -66,15 +87,15 @@ export async function diffManifests<T extends KubeObject>(
   options: ApplyOptions = {},
 ): Promise<ManifestDiff[]> {
   checkClient('diffManifests', kube)
-  const { context, fields, manifests, set } = await planApply('diffManifests', kube, input, options)
+  const { context, fields, manifests, set, isComplete } = await planApply('diffManifests', kube, input, options)
   // Loaded on demand, so that a bundler keeps the libraries out of the code that every program shares.
   const { unifiedDiff } = await import('./diff-text.ts')
-  const toDiff = ({ live, merged }: Change): ManifestDiff => {
+  const toDiff = ({ live, merged, error }: Change): ManifestDiff => {
     const before = live && maskSecret(live, merged, 'before')
     const after = merged && maskSecret(merged, live, 'after')
     const diff = unifiedDiff(before && comparable(before, false), after && comparable(after, !live))
     const action = !live ? 'create' : !merged ? 'prune' : diff ? 'update' : 'unchanged'
-    return { action, object: after ?? before!, diff }
+    return { action, object: after ?? before!, diff, ...(error && { error }) }
   }
 
   const diffs = new Map<number, ManifestDiff>()
@@ -87,11 +108,17 @@ export async function diffManifests<T extends KubeObject>(
 
   const results = manifests.flatMap(({ position }) => diffs.get(position) ?? [])
   const objects = results.map(({ object }) => object)
-  warnOfKubectlFields(context, objects, fields)
+  const predicted = new Map<Manifest, KubeObject>()
+  for (const manifest of manifests) {
+    const entry = diffs.get(manifest.position)
+    if (entry && !entry.error) predicted.set(manifest, entry.object)
+  }
+  warnOfLeftovers(context, predicted, fields)
   warnOfDeletions(context, objects)
   if (failures.length) throw new ApplyError(failures, objects, 'would not be applied')
-  const pruned = set ? await new Pruner(context, set, objects).find() : []
-  return [...results, ...pruned.map(({ object }) => toDiff({ live: object }))]
+  if (!set || !isComplete || results.some(({ error }) => error)) return results
+  const pruner = new Pruner(context, set, objects)
+  return [...results, ...pruner.select(await pruner.list()).map(({ object }) => toDiff({ live: object }))]
 }
 
 function dryRun(context: ManifestContext, object: KubeObject, fields: FieldOptions): Promise<Change> {
@@ -112,7 +139,7 @@ async function predict(
   object: KubeObject,
   error: unknown,
   others: readonly ManifestDiff[],
-  { takeOver }: FieldOptions,
+  fields: FieldOptions,
 ): Promise<Change> {
   if (!(error instanceof KubeError) || isConflict(error)) throw error
   const crd = others.find((other) => isCrd(other.object) && definedKind(other.object) === groupKindOf(object))
@@ -125,16 +152,49 @@ async function predict(
     return { live, merged: live ? overlay(live, written) : written }
   }
   const needsOther = others.some((other) => other.action === 'create' && reportsMissing(error, other.object))
-  if (!needsOther && !(takeOver && error.code === 422)) throw error
+  if (!needsOther && !(fields.takeOver && isInvalid(error))) throw error
   const resource = await resourceOf(context, object)
   const written = inNamespace(object, resource.namespace)
   const live = await readCurrent(context, resource, object.metadata!.name!)
-  if (!needsOther) {
-    if (!live || kubectlEntries(live).length === 0) throw error
-    const reason = "a dry run still has kubectl's old fields"
-    warn(context, `the diff of ${describeObject(written)} is unchecked, because ${reason}: ${error.message}`)
+  const merged = live ? overlay(live, written) : written
+  if (needsOther) return { live, merged }
+  if (!live || (entriesToTake(live, fields).length === 0 && !isUntrackedFromKubectl(live))) throw error
+  const rejection = await confirmRejection(context, resource, written, error)
+  const problem = rejection
+    ? `the server would reject ${describeObject(written)}`
+    : `the diff of ${describeObject(written)} is unchecked, because a dry run still has the old fields`
+  warn(context, `${problem}: ${(rejection ?? error).message}`)
+  return { live, merged, error: rejection }
+}
+
+function isUntrackedFromKubectl(live: KubeObject): boolean {
+  return managedFieldsOf(live).length === 0 && !!live.metadata!.annotations?.[LAST_APPLIED]
+}
+
+/**
+ * An apply's dry run has the old fields too, and the manifest as written lacks those of controllers. Either can be invalid
+ * although the takeover succeeds. Returns the error only if the server rejects the same field of both.
+ */
+async function confirmRejection(
+  context: ManifestContext,
+  resource: ResourceClient,
+  written: KubeObject,
+  first: KubeError,
+): Promise<KubeError | undefined> {
+  const invalidFields = ({ status }: KubeError): unknown[] => status?.details?.causes?.map(({ field }) => field) ?? []
+  try {
+    await retryIfChanged(context, isOutdated, async () => {
+      const live = await readCurrent(context, resource, written.metadata!.name!)
+      if (live) await dryRunReplacement(context, resource, live, { ...overlay(live, written) })
+    })
+    return undefined
+  } catch (error) {
+    context.signal?.throwIfAborted()
+    // If this request fails for another reason, the first error is the only evidence.
+    if (!isInvalid(error)) return first
+    const fields = invalidFields(error)
+    return fields.length === 0 || invalidFields(first).some((field) => fields.includes(field)) ? error : undefined
   }
-  return { live, merged: live ? overlay(live, written) : written }
 }
 
 /** The server does not know the kind or version (404), or its schema rejects the object. */

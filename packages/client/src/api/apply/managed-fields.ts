@@ -1,4 +1,4 @@
-import { type FieldSet, childKeys, isMember } from '../../lib/field-set.ts'
+import { type FieldSet, childKeys, isMember, union } from '../../lib/field-set.ts'
 import { isRecord } from '../../lib/validate.ts'
 import { isEqualJson } from '../../protocol/json.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
@@ -16,6 +16,36 @@ export function managedFieldsOf(object: KubeObject): readonly ManagedFields[] {
   const { managedFields } = Object(object?.metadata) as { managedFields?: unknown }
   // A test's stub can return any value.
   return Array.isArray(managedFields) ? (managedFields.filter(Boolean) as ManagedFields[]) : []
+}
+
+/** The entry of a manager's server-side applies. */
+export function applyEntry(object: KubeObject, fieldManager: string): ManagedFields | undefined {
+  return managedFieldsOf(object).find(
+    ({ manager, operation, subresource }) => manager === fieldManager && operation === 'Apply' && !subresource,
+  )
+}
+
+export function fieldsOf(entries: readonly ManagedFields[]): FieldSet {
+  return entries.map(({ fieldsV1 }) => fieldsV1 ?? {}).reduce(union, {})
+}
+
+/** Whether `test` accepts any path of `fields` that has no children. */
+export function someLeaf(fields: FieldSet, test: (path: string[]) => boolean, parent: string[] = []): boolean {
+  return childKeys(fields).some((key) => {
+    const path = [...parent, key]
+    return childKeys(fields[key]!).length === 0 ? test(path) : someLeaf(fields[key]!, test, path)
+  })
+}
+
+export function fieldsAt(fields: FieldSet | undefined, path: readonly string[]): FieldSet | undefined {
+  return path.reduce((parent, key) => parent?.[key], fields)
+}
+
+export function valueAt(object: KubeObject, path: readonly string[]): unknown {
+  return path.reduce((parent: unknown, key) => {
+    const place = locate(parent, key)
+    return place === undefined ? undefined : (parent as Record<string | number, unknown>)[place]
+  }, object)
 }
 
 /** Removes the paths of `dropped` that `kept` lacks, in place, as the server does for a field that an apply omits. */

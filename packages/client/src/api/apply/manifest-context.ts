@@ -27,6 +27,8 @@ export interface ManifestContext {
   readonly signal: AbortSignal | undefined
   /** For objects without a namespace. */
   readonly namespace: string
+  /** Whether `namespace` is the call's option, rather than a default. */
+  readonly isNamespaceChosen: boolean
 }
 
 export function createContext(
@@ -36,7 +38,14 @@ export function createContext(
   namespace: string | undefined,
 ): ManifestContext {
   const signal = standardSignal(call.signal)
-  return { caller, client, call, signal, namespace: namespace || client.namespace || 'default' }
+  return {
+    caller,
+    client,
+    call,
+    signal,
+    namespace: namespace || client.namespace || 'default',
+    isNamespaceChosen: !!namespace,
+  }
 }
 
 export function checkClient(caller: string, client: ManifestClient): void {

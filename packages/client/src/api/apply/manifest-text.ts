@@ -7,13 +7,17 @@ import { mentionsSecret, withoutQuotations } from '../../protocol/redaction.ts'
 const MAX_MANIFEST_LENGTH = 64 * 2 ** 20
 
 /** Parses YAML or JSON documents as kubectl does, skipping empty ones. */
-export function parseManifestText(text: string, caller = 'apply'): unknown[] {
+export function parseManifestText(
+  text: string,
+  caller = 'apply',
+  onDuplicate?: (map: object, key: string) => void,
+): unknown[] {
   if (text.length > MAX_MANIFEST_LENGTH) {
     throw new RangeError(`${caller}: the manifest exceeds the limit of 64 MiB; split it over several calls`)
   }
   const documents: unknown[] = []
   try {
-    for (const document of readManifestDocuments(text)) {
+    for (const document of readManifestDocuments(text, onDuplicate)) {
       bigintsToNumbers(document)
       if (document !== null) documents.push(document)
     }

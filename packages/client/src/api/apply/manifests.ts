@@ -13,19 +13,36 @@ export interface Manifest {
   readonly position: number
 }
 
+/** The objects of an input. */
+export interface ParsedInput {
+  readonly manifests: Manifest[]
+  /** Names the first document in which one object has overwritten another, such as `document 2 repeats "metadata"`. */
+  readonly lostObject: string | undefined
+}
+
 /** Reads YAML or JSON, objects and Lists. Throws a TypeError that names `caller` and the invalid document. */
-export async function readManifests(input: unknown, caller = 'apply'): Promise<Manifest[]> {
+export async function readManifests(input: unknown, caller = 'apply'): Promise<ParsedInput> {
   const source = isBytes(input) ? decodeFile(input as Uint8Array, caller) : input
+  const repeatedKeys = new Map<unknown, string>()
+  const onDuplicate = (map: object, key: string): void => {
+    // Some charts repeat `kind` by mistake, which loses an object only next to a List.
+    if (/^(metadata|items)$/.test(key) || (key === 'kind' && !repeatedKeys.has(map))) repeatedKeys.set(map, key)
+  }
   // Loaded on demand: most programs never parse YAML.
   const documents =
     typeof source === 'string'
-      ? (await import('./manifest-text.ts')).parseManifestText(source, caller)
+      ? (await import('./manifest-text.ts')).parseManifestText(source, caller, onDuplicate)
       : [source].flat()
   // A stray document may be the rest of a Secret's value, cut off by a `---` line.
   const describe = typeof source === 'string' && mentionsSecret(source) ? describeSecret : describeValue
-  return documents
-    .flatMap((document, index) => flatten(document, `${caller}: document ${index + 1}`, describe))
-    .map((object, index) => ({ object, position: index + 1 }))
+  let lostObject: string | undefined
+  const objects = documents.flatMap((document, index) =>
+    flatten(document, `document ${index + 1}`, caller, describe, (value, place) => {
+      const key = repeatedKeys.get(value)
+      if (key && (key !== 'kind' || 'items' in value)) lostObject ??= `${place} repeats "${key}"`
+    }),
+  )
+  return { manifests: objects.map((object, index) => ({ object, position: index + 1 })), lostObject }
 }
 
 /** A shallow copy with other metadata. Unlike a spread, it keeps the digits of a large top-level integer. */
@@ -43,7 +60,15 @@ function decodeFile(bytes: Uint8Array, caller: string): string {
   }
 }
 
-function flatten(value: unknown, location: string, describe: (value: unknown) => string): KubeObject[] {
+/** @param visit receives each object and each List */
+function flatten(
+  value: unknown,
+  place: string,
+  caller: string,
+  describe: (value: unknown) => string,
+  visit: (value: object, place: string) => void,
+): KubeObject[] {
+  const location = `${caller}: ${place}`
   if (typeof value !== 'object' || value === null || Array.isArray(value)) {
     // Unlike a path, the contents of a file may be secret.
     const isContent = typeof value === 'string' && /[\n={]|: /.test(value)
@@ -51,6 +76,7 @@ function flatten(value: unknown, location: string, describe: (value: unknown) =>
     const error = new TypeError(`${location}: expected an object with apiVersion, kind and metadata.name, got ${given}`)
     throw withRemedy(error, isContent ? MANIFEST_FILES : typeof value === 'string' ? MANIFEST_TEXT : undefined)
   }
+  visit(value, place)
   const {
     apiVersion,
     kind,
@@ -60,13 +86,12 @@ function flatten(value: unknown, location: string, describe: (value: unknown) =>
   if (typeof kind === 'string' && kind.endsWith('List') && (Array.isArray(items) || items === null)) {
     // The items of a typed list, such as a ConfigMapList, inherit its type.
     const itemType = { apiVersion, kind: kind.slice(0, -'List'.length) }
-    return (items ?? []).flatMap((item: KubeObject | null, index) =>
-      flatten(
-        item?.metadata && !item.kind && !item.apiVersion ? { ...item, ...itemType } : item,
-        `${location}, item ${index + 1}`,
-        describe,
-      ),
-    )
+    return (items ?? []).flatMap((item: KubeObject | null, index) => {
+      const itemPlace = `${place}, item ${index + 1}`
+      const inheritsType = item?.metadata && !item.kind && !item.apiVersion
+      if (inheritsType) visit(item, itemPlace)
+      return flatten(inheritsType ? { ...item, ...itemType } : item, itemPlace, caller, describe, visit)
+    })
   }
   const identity = { apiVersion, kind, 'metadata.name': metadata?.name, 'metadata.namespace': metadata?.namespace }
   for (const [field, text] of Object.entries(identity)) {

@@ -130,8 +130,40 @@ describe('takeOver', () => {
     const env = [{ name: 'KEPT', valueFrom: { secretKeyRef: { name: 's', key: 'k' } } }]
     const [change] = await run(diffManifests(kube, deployment({ env }), { takeOver }))
     expect(change).toMatchObject({ action: 'update', diff: expect.stringContaining('secretKeyRef') })
+    expect(change!.error).toBeUndefined()
     expect(warnings).toEqual([expect.stringContaining('is unchecked')])
   })
+
+  it("gives a changed selector's entry the server's error, and predicts no deletion", async () => {
+    const { kube, run } = await setUp()
+    const prune = { applySet: 'shop' }
+    await run(kube.apply(configMap('old'), { prune }))
+    const changed = JSON.stringify(NEW).replaceAll('"app":"web"', '"app":"new"')
+    expect(await run(diffManifests(kube, changed, { takeOver, prune }))).toMatchObject([
+      { action: 'update', error: { code: 422, message: expect.stringContaining('field is immutable') } },
+    ])
+  })
+
+  it.each([{}, { dryRun: 'All' as const }])('takes over an object without managedFields, with %o', async (options) => {
+    const { kube, run, deployments, warnings } = await setUp()
+    await run(deployments.patch('web', { metadata: { managedFields: [{}] } }))
+    const [applied] = await run(kube.apply(NEW, { takeOver, ...options }))
+    expect(containerOf(applied as Stored)).toMatchObject({ image: 'web:2', env: [KEPT] })
+    expect(warnings).toEqual([])
+  })
+
+  it.each([{}, { dryRun: 'All' as const }])(
+    'keeps untracked fields that cannot be removed, with %o',
+    async (options) => {
+      const spec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } }
+      const claim = { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'data' }, spec }
+      const { kube, other, run, warnings } = await setUp(claim)
+      const claims = other.resource('v1', 'persistentvolumeclaims', { namespace: 'default' })
+      await run(claims.patch('data', { metadata: { managedFields: [{}] }, spec: { volumeName: 'disk' } }))
+      expect(await run(kube.apply(claim, { takeOver, ...options }))).toMatchObject([{ spec: { volumeName: 'disk' } }])
+      expect(warnings).toEqual([expect.stringContaining('had no managedFields')])
+    },
+  )
 
   it('leaves the fields with kubectl if the server rejects the manifest', async () => {
     const { kube, failure, web } = await setUp()

@@ -10,19 +10,23 @@
  * Steps 2 and 3 have a resourceVersion precondition, so they never overwrite a change that step 1 has not seen. The
  * annotation stays until step 3, so the next call completes an interrupted one. kubectl applies before and after step 2
  * instead, which rolls a Deployment out twice. If the server rejects step 3, step 2 is undone.
+ *
+ * The managers in `takeOverFrom` are treated like kubectl's.
  */
-import { type FieldSet, overlaps, union } from '../../lib/field-set.ts'
 import { CLIENT_SIDE_APPLY, type FieldConflict, fieldConflicts } from '../../protocol/field-conflicts.ts'
 import { copyJson } from '../../protocol/json.ts'
-import type { KubeObject } from '../../protocol/kube-types.ts'
+import type { KubeObject, ObjectMeta } from '../../protocol/kube-types.ts'
 import { KubeError, isConflict } from '../kube-error.ts'
 import type { ResourceClient } from '../resource/resource-client.ts'
 import { describeObject } from './identity.ts'
-import { type ManagedFields, managedFieldsOf, removeFields } from './managed-fields.ts'
+import { type ManagedFields, applyEntry, fieldsOf, managedFieldsOf, removeFields } from './managed-fields.ts'
 import { type ManifestContext, readCurrent, retryIfChanged, warn } from './manifest-context.ts'
 import { withMetadata } from './manifests.ts'
 
 export const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration'
+
+/** The server's name for the owner of the fields that existed before it tracked an object's managers. */
+const UNTRACKED = 'before-first-apply'
 
 /** The options that decide how an apply treats an object's fields. */
 export interface FieldOptions {
@@ -30,21 +34,32 @@ export interface FieldOptions {
   readonly force: boolean | undefined
   readonly dryRun: 'All' | undefined
   readonly takeOver: boolean | undefined
+  readonly takeOverFrom: readonly string[]
 }
 
-/** Applies one object. Without `takeOver`, that is one request. */
+/**
+ * Applies one object. Without `takeOver`, that is one request.
+ *
+ * @param sendPlain applies an object that has nothing to take over
+ */
 export function applyObject(
   context: ManifestContext,
   resource: ResourceClient,
   object: KubeObject,
   options: FieldOptions,
+  sendPlain = (): Promise<KubeObject> => sendApply(context, resource, object, options),
 ): Promise<KubeObject> {
-  if (!options.takeOver) return sendApply(context, resource, object, options)
-  const hasChanged = (error: unknown): boolean => isConflict(error) && conflictsOf(error).length === 0
-  return retryIfChanged(context, hasChanged, () => takeOver(context, resource, object, options))
+  if (!options.takeOver) return sendPlain()
+  const attempt = async (): Promise<KubeObject> => (await takeOver(context, resource, object, options)) ?? sendPlain()
+  return retryIfChanged(context, isOutdated, attempt)
 }
 
-function sendApply(
+/** A conflict about the object's resourceVersion, rather than about the owner of a field. */
+export function isOutdated(error: unknown): boolean {
+  return isConflict(error) && conflictsOf(error).length === 0
+}
+
+export function sendApply(
   { call }: ManifestContext,
   resource: ResourceClient,
   object: KubeObject,
@@ -54,18 +69,21 @@ function sendApply(
   return resource.patch(object.metadata!.name!, object, 'apply', options)
 }
 
+/** Returns `undefined` if there is nothing to take over. */
 async function takeOver(
   context: ManifestContext,
   resource: ResourceClient,
   object: KubeObject,
   options: FieldOptions,
-): Promise<KubeObject> {
+): Promise<KubeObject | undefined> {
   const { fieldManager, dryRun } = options
   const name = object.metadata!.name!
-  const live = await readCurrent(context, resource, name)
-  const entries = live ? kubectlEntries(live) : []
-  const isInterrupted = !!live && ownsLastApplied(applyEntry(live, fieldManager))
-  if (!live || (entries.length === 0 && !isInterrupted)) return sendApply(context, resource, object, options)
+  const stored = await readCurrent(context, resource, name)
+  if (!stored) return undefined
+  const live = await withManagedFields(context, resource, stored, options)
+  const entries = entriesToTake(live, options)
+  const isInterrupted = ownsLastApplied(applyEntry(live, fieldManager))
+  if (entries.length === 0 && !isInterrupted) return undefined
 
   await checkConflicts(context, resource, object, entries, options)
   const forceOver = ({ metadata }: KubeObject): Promise<KubeObject> => {
@@ -73,11 +91,25 @@ async function takeOver(
     return sendApply(context, resource, guarded, { ...options, force: true })
   }
   if (entries.length === 0) return forceOver(live)
-  if (dryRun) return previewRemovals(context, resource, object, await forceOver(live), entries)
+
+  // Untracked fields include those that a controller has set for good, such as a claim's `volumeName`.
+  const keepUntracked = async (error: unknown, current: KubeObject | undefined): Promise<KubeObject> => {
+    if (!current || !isInvalid(error) || !entries.some(({ manager }) => manager === UNTRACKED)) throw error
+    const applied = await forceOver(current)
+    warn(
+      context,
+      `${describeObject(live)} keeps the fields that the manifest omits, because it had no managedFields and some of them cannot be removed; remove the unwanted ones with a patch`,
+    )
+    return applied
+  }
+  if (dryRun) {
+    const preview = previewRemovals(context, resource, object, await forceOver(live), entries)
+    return preview.catch((error: unknown) => keepUntracked(error, live))
+  }
 
   const setManagers = ({ metadata }: KubeObject, value: readonly ManagedFields[]): Promise<KubeObject> => {
     const patch = [
-      { op: 'replace', path: '/metadata/managedFields', value },
+      { op: 'add', path: '/metadata/managedFields', value },
       // Unlike a failed `test` operation, an outdated version is reported as a conflict.
       { op: 'replace', path: '/metadata/resourceVersion', value: metadata!.resourceVersion },
     ]
@@ -90,11 +122,25 @@ async function takeOver(
   try {
     return await forceOver(migrated)
   } catch (error) {
+    if (!(error instanceof KubeError && [400, 403, 422].includes(error.code))) throw error
     // Otherwise a later apply of only some fields would remove kubectl's. The apply's error matters more than this patch's.
-    const isRejected = error instanceof KubeError && [400, 403, 422].includes(error.code)
-    if (isRejected) await setManagers(migrated, managedFieldsOf(live)).catch(() => {})
-    throw error
+    return keepUntracked(error, await setManagers(migrated, managedFieldsOf(live)).catch(() => undefined))
   }
+}
+
+/** The server assigns the fields of an untracked object to a manager only on an apply, so this sends an empty dry run. */
+async function withManagedFields(
+  context: ManifestContext,
+  resource: ResourceClient,
+  live: KubeObject,
+  options: FieldOptions,
+): Promise<KubeObject> {
+  const { apiVersion, kind, metadata } = live as Required<KubeObject>
+  const isWanted = metadata.annotations?.[LAST_APPLIED] || options.takeOverFrom.includes(UNTRACKED)
+  if (managedFieldsOf(live).length > 0 || !isWanted) return live
+  const empty = { apiVersion, kind, metadata: { name: metadata.name!, resourceVersion: metadata.resourceVersion! } }
+  const tracked = await sendApply(context, resource, empty, { ...options, dryRun: 'All' })
+  return withMetadata(live, { ...tracked.metadata, ...metadata })
 }
 
 /**
@@ -109,7 +155,7 @@ function unownedAnnotations(live: KubeObject, object: KubeObject): ManagedFields
   if (keys.length === 0) return []
   const fieldsV1 = { 'f:metadata': { 'f:annotations': Object.fromEntries(keys.map((key) => [`f:${key}`, {}])) } }
   const entry = {
-    manager: 'before-first-apply',
+    manager: UNTRACKED,
     operation: 'Update',
     apiVersion: live.apiVersion!,
     fieldsType: 'FieldsV1',
@@ -126,12 +172,13 @@ async function checkConflicts(
   options: FieldOptions,
 ): Promise<void> {
   const isResolved = ({ manager, isUpdate }: FieldConflict): boolean =>
-    isUpdate ? entries.some((entry) => entry.manager === manager) : manager === options.fieldManager
+    entries.some((entry) => entry.manager === manager && isUpdate === (entry.operation === 'Update')) ||
+    (!isUpdate && manager === options.fieldManager)
   try {
     await sendApply(context, resource, object, { ...options, fieldManager: 'kubectl', dryRun: 'All' })
   } catch (error) {
     // Validation follows the conflict check, and may fail only because the old fields are still there.
-    if (error instanceof KubeError && error.code === 422) return
+    if (isInvalid(error)) return
     const conflicts = conflictsOf(error)
     if (conflicts.length === 0) throw error
     if (conflicts.every(isResolved)) return
@@ -147,28 +194,44 @@ async function checkConflicts(
  * A dry run cannot build on another, so its apply still contains the fields that step 3 would remove. This removes them,
  * and lets a second dry run restore defaults and validate the result.
  */
-function previewRemovals(
-  { call }: ManifestContext,
+async function previewRemovals(
+  context: ManifestContext,
   resource: ResourceClient,
   object: KubeObject,
   applied: KubeObject,
   entries: readonly ManagedFields[],
 ): Promise<KubeObject> {
   const all = managedFieldsOf(applied)
-  const dropped = all.filter((entry) => isUpdate(entry) && entries.some(({ manager }) => manager === entry.manager))
+  const dropped = all.filter(
+    (entry) =>
+      !entry.subresource &&
+      entries.some(({ manager, operation }) => manager === entry.manager && operation === entry.operation),
+  )
   const kept = [...all.filter((entry) => !dropped.includes(entry)), ...unownedAnnotations(applied, object)]
   const preview: Record<string, unknown> = { ...copyJson(applied) }
   removeFields(preview, fieldsOf(dropped), fieldsOf(kept))
   // The server converts a Secret's `stringData` to `data`, whose keys our manager therefore does not own.
   if ('stringData' in object) preview['stringData'] = object.stringData
+  const result = await dryRunReplacement(context, resource, applied, preview)
+  // The second dry run records itself as a manager, which the real call does not.
+  const metadata = { ...result.metadata, managedFields: kept }
+  return withMetadata(result, metadata as ObjectMeta)
+}
 
-  const patch = Object.keys({ ...applied, ...preview }).map((key) => {
+/** Lets the server validate `replacement` in place of the stored object. Unlike a PUT, this needs only the verb `patch`. */
+export function dryRunReplacement(
+  { call }: ManifestContext,
+  resource: ResourceClient,
+  original: KubeObject,
+  replacement: Readonly<Record<string, unknown>>,
+): Promise<KubeObject> {
+  const patch = Object.keys({ ...original, ...replacement }).map((key) => {
     const path = `/${key.replaceAll('~', '~0').replaceAll('/', '~1')}`
     // Adding first makes the removal valid whether or not the stored object has the field.
-    const add = { op: 'add', path, value: preview[key] ?? null }
-    return key in preview ? [add] : [add, { op: 'remove', path }]
+    const add = { op: 'add', path, value: replacement[key] ?? null }
+    return key in replacement ? [add] : [add, { op: 'remove', path }]
   })
-  return resource.patch(object.metadata!.name!, patch.flat(), 'json', { ...call, dryRun: 'All' })
+  return resource.patch(original.metadata!.name!, patch.flat(), 'json', { ...call, dryRun: 'All' })
 }
 
 /** Returns `managedFields` with kubectl's entries merged into that of `fieldManager`. */
@@ -182,23 +245,13 @@ function migrate(live: KubeObject, entries: readonly ManagedFields[], fieldManag
   ]
 }
 
-/** Warns if kubectl still owns fields of objects that this apply has overwritten or shares with it. */
-export function warnOfKubectlFields(
-  context: ManifestContext,
-  stored: readonly KubeObject[],
-  { fieldManager, force, takeOver }: FieldOptions,
-): void {
-  if (takeOver) return
-  const [first, ...others] = stored.filter((object) => {
-    const entries = kubectlEntries(object)
-    const own = applyEntry(object, fieldManager)?.fieldsV1 ?? {}
-    return entries.length > 0 && (force || overlaps(own, fieldsOf(entries)))
-  })
-  if (!first) return
-  const subject = describeObject(first) + (others.length > 0 ? ` and ${others.length} more` : '')
-  warn(
-    context,
-    `kubectl apply still owns fields of ${subject}, which stay even if the manifest omits them; if the manifest describes whole objects, pass takeOver: true`,
+/** The entries whose fields a takeover moves to our manager. */
+export function entriesToTake(object: KubeObject, { fieldManager, takeOverFrom }: FieldOptions): ManagedFields[] {
+  const own = applyEntry(object, fieldManager)
+  const ofKubectl = kubectlEntries(object)
+  return managedFieldsOf(object).filter(
+    (entry) =>
+      ofKubectl.includes(entry) || (entry !== own && !entry.subresource && takeOverFrom.includes(entry.manager!)),
   )
 }
 
@@ -209,12 +262,6 @@ export function kubectlEntries(object: KubeObject): ManagedFields[] {
   return updates.filter(({ manager }) => managers.has(manager))
 }
 
-function applyEntry(object: KubeObject, fieldManager: string): ManagedFields | undefined {
-  return managedFieldsOf(object).find(
-    ({ manager, operation, subresource }) => manager === fieldManager && operation === 'Apply' && !subresource,
-  )
-}
-
 function isUpdate({ operation, subresource }: ManagedFields): boolean {
   return operation === 'Update' && !subresource
 }
@@ -223,8 +270,8 @@ function ownsLastApplied(entry: ManagedFields | undefined): boolean {
   return !!entry?.fieldsV1?.['f:metadata']?.['f:annotations']?.[`f:${LAST_APPLIED}`]
 }
 
-function fieldsOf(entries: readonly ManagedFields[]): FieldSet {
-  return entries.map(({ fieldsV1 }) => fieldsV1 ?? {}).reduce(union, {})
+export function isInvalid(error: unknown): error is KubeError {
+  return error instanceof KubeError && error.code === 422
 }
 
 function conflictsOf(error: unknown): FieldConflict[] {

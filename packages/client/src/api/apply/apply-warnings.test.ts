@@ -1,0 +1,114 @@
+import { describe, expect, it } from 'vitest'
+import { configMap, deployment, secret, setUpDeployment } from '../../../test/deploy-setup.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import type { ApplyOptions } from './apply-manifests.ts'
+import { diffManifests } from './diff-manifests.ts'
+
+function setUp() {
+  const world = setUpDeployment()
+  /** Returns the warnings of an apply, after checking that its diff gave the same. */
+  const warningsOf = async (object: KubeObject, options?: ApplyOptions): Promise<string[]> => {
+    const [differ, applier] = [world.connect(), world.connect()]
+    await world.run(diffManifests(differ.kube, object, options))
+    await world.run(applier.kube.apply(object, options))
+    expect(differ.warnings).toEqual(applier.warnings)
+    return applier.warnings
+  }
+  return { ...world, warningsOf }
+}
+
+describe('a hook', () => {
+  const hook = (events: string, key = 'helm.sh/hook') => configMap('a', { annotations: { [key]: events } })
+
+  it.each(['pre-delete', 'post-delete', 'pre-rollback', 'post-rollback, test', 'test', 'test-success'])(
+    'for %s causes a warning',
+    async (events) => {
+      expect(await setUp().warningsOf(hook(events))).toEqual([expect.stringMatching(/ConfigMap a .*--no-hooks/)])
+    },
+  )
+
+  it("for Argo CD's PostDelete causes a warning", async () => {
+    expect(await setUp().warningsOf(hook('PostDelete', 'argocd.argoproj.io/hook'))).toHaveLength(1)
+  })
+
+  it.each(['pre-install', 'post-upgrade,post-rollback'])('for %s causes none', async (events) => {
+    expect(await setUp().warningsOf(hook(events))).toEqual([])
+  })
+})
+
+describe('a key that is removed from stringData', () => {
+  const old = secret('s', { stringData: { user: 'a', token: 'hunter' } })
+
+  it.each([
+    ['stringData', { stringData: { user: 'a' } }],
+    ['data', { data: { user: btoa('a') } }],
+  ])('is named if the rest is in %s, with a remedy that works', async (_, fields) => {
+    const { other, run, warningsOf } = setUp()
+    await run(other.apply(old))
+    const [warning] = await warningsOf(secret('s', fields))
+    expect(warning).toContain('Secret default/s keeps "token"')
+    const patch = JSON.parse(/\{.*\}/.exec(warning!)![0]) as object
+    await run(other.resource('v1', 'secrets', { namespace: 'default' }).patch('s', patch))
+    expect(await warningsOf(secret('s', fields))).toEqual([])
+  })
+
+  it.each([{ stringData: { theirs: 'x' } }, { data: { theirs: btoa('x') } }])(
+    "is not another manager's %o",
+    async (fields) => {
+      const { other, run, warningsOf } = setUp()
+      await run(other.apply(secret('s', fields), { fieldManager: 'operator' }))
+      expect(await warningsOf(old)).toEqual([])
+    },
+  )
+})
+
+describe.each([
+  ['Helm 3', 'helm', 'create'],
+  ['Helm 4', 'helm', 'apply'],
+  ['server-side kubectl', 'kubectl', 'apply'],
+  ['a script', 'script', 'create'],
+] as const)('after %s', (_, fieldManager, verb) => {
+  async function setUpOld() {
+    const world = setUp()
+    const deployments = world.other.resource('apps/v1', 'deployments', { namespace: 'default' })
+    await world.run(deployments[verb](deployment({ env: [{ name: 'DEBUG', value: '1' }] }), { fieldManager }))
+    return { ...world, deployments }
+  }
+
+  it('takeOver names the remaining owner', async () => {
+    expect(await (await setUpOld()).warningsOf(deployment(), { takeOver: true })).toEqual([
+      expect.stringContaining(`takeOverFrom: ['${fieldManager}']`),
+    ])
+  })
+
+  it.each([true, false])('takeOverFrom changes and removes its fields (after takeOver: %s)', async (isSecond) => {
+    const { kube, run, warningsOf, stored } = await setUpOld()
+    if (isSecond) await run(kube.apply(deployment(), { takeOver: true }))
+    const [next, options] = [deployment({ image: 'web:2' }), { takeOverFrom: [fieldManager] }]
+    const [change] = await run(diffManifests(kube, next, options))
+    expect(change!.diff).toMatch(/^-.*name: DEBUG$/m)
+    expect(await warningsOf(next, options)).toEqual([])
+    expect((await stored('deployments', 'web')).spec.template.spec!.containers[0]!.env).toBeUndefined()
+  })
+
+  it("takeOverFrom still conflicts with a third manager's field", async () => {
+    const { kube, run, failure, deployments } = await setUpOld()
+    await run(deployments.patch('web', { spec: { replicas: 5 } }, 'merge', { fieldManager: 'hpa' }))
+    const error = await failure(
+      kube.apply(deployment({ image: 'web:2' }, { replicas: 2 }), { takeOverFrom: [fieldManager] }),
+    )
+    expect(error.errors[0]!.status!.details!.causes).toMatchObject([{ field: '.spec.replicas' }])
+  })
+})
+
+it("takeOver does not warn of a controller's own fields", async () => {
+  const { other, run, warningsOf } = setUp()
+  await run(other.apply(configMap('a', {}, { theirs: '1' }), { fieldManager: 'operator' }))
+  expect(await warningsOf(configMap('a'), { takeOver: true })).toEqual([])
+})
+
+it('takeOverFrom must be an array of names', async () => {
+  await expect(setUp().kube.apply(configMap('a'), { takeOverFrom: 'helm' as never })).rejects.toThrow(
+    'such as ["helm"]',
+  )
+})

@@ -1,0 +1,111 @@
+// The warnings that an apply and its diff share. Each reports something that the manifest does not achieve.
+import { overlaps } from '../../lib/field-set.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import { describeObject, groupKindOf } from './identity.ts'
+import { applyEntry, fieldsAt, fieldsOf, managedFieldsOf, someLeaf } from './managed-fields.ts'
+import { type ManifestContext, warn } from './manifest-context.ts'
+import type { Manifest } from './manifests.ts'
+import { listedValues } from './tool-annotations.ts'
+import { type FieldOptions, entriesToTake, kubectlEntries } from './take-over.ts'
+
+/** These managers own whole objects, so their other fields are leftovers even if they share none with the manifest. */
+const DEPLOYMENT_TOOL = /^(helm|kubectl|(helm|kustomize|argocd)-controller)$/
+
+/** Warns of hooks that their tool would not run during an installation or an upgrade. */
+export function warnOfHooks(context: ManifestContext, manifests: readonly Manifest[]): void {
+  for (const { object } of manifests) {
+    for (const key of ['helm.sh/hook', 'argocd.argoproj.io/hook']) {
+      const events = listedValues(object.metadata!.annotations?.[key])
+      if (events.length === 0 || events.some((event) => /(install|upgrade|sync)$/.test(event))) continue
+      const remedy = key.startsWith('helm') ? 'pass --no-hooks to helm template' : 'remove it from the input'
+      warn(context, `${describeObject(object)} is a ${events.join(',')} hook, but applying it runs it now; ${remedy}`)
+    }
+  }
+}
+
+/**
+ * Warns of stored fields that stay although the manifest omits them.
+ *
+ * @param results the stored object, or that of a dry run, for each manifest
+ */
+export function warnOfLeftovers(
+  context: ManifestContext,
+  results: ReadonlyMap<Manifest, KubeObject>,
+  fields: FieldOptions,
+): void {
+  const stored = [...results].sort(([a], [b]) => a.position - b.position).map(([, object]) => object)
+  if (fields.takeOver) warnOfOtherManagers(context, stored, fields)
+  else warnOfKubectlFields(context, stored, fields)
+  for (const [{ object }, result] of results) {
+    if (groupKindOf(object) === 'Secret') warnOfSecretKeys(context, object, result, fields)
+  }
+}
+
+/** Warns if kubectl still owns fields of objects that this apply has overwritten or shares with it. */
+function warnOfKubectlFields(
+  context: ManifestContext,
+  stored: readonly KubeObject[],
+  { fieldManager, force }: FieldOptions,
+): void {
+  const affected = stored.filter((object) => {
+    const entries = kubectlEntries(object)
+    const own = applyEntry(object, fieldManager)?.fieldsV1 ?? {}
+    return entries.length > 0 && (force || overlaps(own, fieldsOf(entries)))
+  })
+  if (affected.length === 0) return
+  warn(
+    context,
+    `kubectl apply still owns fields of ${describeAll(affected)}, which stay even if the manifest omits them; if the manifest describes whole objects, pass takeOver: true`,
+  )
+}
+
+/** Warns of each manager that deployed the same objects, was not taken over, and owns fields that the manifest omits. */
+function warnOfOtherManagers(context: ManifestContext, stored: readonly KubeObject[], fields: FieldOptions): void {
+  const affected = new Map<string, Set<KubeObject>>()
+  for (const object of stored) {
+    const own = applyEntry(object, fields.fieldManager)?.fieldsV1 ?? {}
+    // An unchecked diff still has these entries.
+    const taken = entriesToTake(object, fields)
+    for (const entry of managedFieldsOf(object)) {
+      const { manager = '', subresource, fieldsV1 = {} } = entry
+      if (subresource || taken.includes(entry) || !someLeaf(fieldsV1, (path) => !fieldsAt(own, path))) continue
+      const hasDeployed = DEPLOYMENT_TOOL.test(manager) || overlaps(own, fieldsV1)
+      if (hasDeployed) affected.set(manager, (affected.get(manager) ?? new Set<KubeObject>()).add(object))
+    }
+  }
+  for (const [manager, objects] of affected) {
+    warn(
+      context,
+      `"${manager}" still owns fields of ${describeAll([...objects])}, which stay although the manifest omits them; if the manifest replaces that manager, pass takeOverFrom: ['${manager}']`,
+    )
+  }
+}
+
+/** The server converts `stringData` to `data` after it has recorded the owners, so no apply ever removes those keys. */
+function warnOfSecretKeys(
+  context: ManifestContext,
+  written: KubeObject,
+  stored: KubeObject,
+  fields: FieldOptions,
+): void {
+  const keysOf = (secret: KubeObject): string[] => {
+    const { data, stringData } = Object(secret) as { data?: object; stringData?: object }
+    return Object.keys({ ...data, ...stringData })
+  }
+  const ours = [applyEntry(stored, fields.fieldManager), ...(fields.takeOver ? entriesToTake(stored, fields) : [])]
+  const foreign = fieldsOf(managedFieldsOf(stored).filter((entry) => !ours.includes(entry)))
+  const wanted = new Set(keysOf(written))
+  const left = keysOf(stored).filter(
+    (key) => !wanted.has(key) && !foreign['f:data']?.[`f:${key}`] && !foreign['f:stringData']?.[`f:${key}`],
+  )
+  if (left.length === 0) return
+  const patch = JSON.stringify({ data: Object.fromEntries(left.map((key) => [key, null])) })
+  warn(
+    context,
+    `${describeObject(stored)} keeps "${left.join('", "')}", because an apply cannot remove a key that stringData has set; send the merge patch ${patch}, and use data instead of stringData`,
+  )
+}
+
+function describeAll([first, ...others]: readonly KubeObject[]): string {
+  return describeObject(first!) + (others.length > 0 ? ` and ${others.length} more` : '')
+}

@@ -1,0 +1,297 @@
+import fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import {
+  KINDS,
+  PART_OF,
+  barrier,
+  configMap,
+  namespace,
+  secret,
+  setUpDeployment,
+  widget,
+  widgetCrd,
+} from '../../../test/deploy-setup.ts'
+import { statusResponse } from '../../../test/stub-client.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import type { ApplyOptions } from './apply-manifests.ts'
+import { diffManifests } from './diff-manifests.ts'
+
+const prune = { applySet: 'shop' }
+const [A, B] = [configMap('a'), configMap('b')]
+const KEEP = { annotations: { 'helm.sh/resource-policy': 'keep' } }
+const ARGO = 'argocd.argoproj.io/sync-options'
+const role = (name: string) => ({ apiVersion: 'rbac.authorization.k8s.io/v1', kind: 'ClusterRole', metadata: { name } })
+const ownedBy = ({ metadata }: KubeObject) => ({
+  metadata: { ownerReferences: [{ apiVersion: 'v1', kind: 'ConfigMap', name: metadata!.name!, uid: metadata!.uid! }] },
+})
+
+async function setUp(first: KubeObject[], options: ApplyOptions = { namespace: 'default' }) {
+  const world = setUpDeployment()
+  const { kube, other, run, sent, warnings } = world
+  const stored = await run(other.apply(first, { prune, namespace: 'default' }))
+  const deletions = () => sent.filter((line) => line.startsWith('DELETE')).map((line) => line.split('/').at(-1))
+  return {
+    ...world,
+    first: stored,
+    labels: { [PART_OF]: stored[0]!.metadata!.labels![PART_OF]! },
+    maps: other.resource('v1', 'configmaps', { namespace: 'default' }),
+    deletions,
+    /** Returns the deleted names, after checking that the diff predicted them and gave the same warnings. */
+    async deploy(input: string | KubeObject[]) {
+      const diffs = await run(diffManifests(kube, input, { prune, ...options }))
+      const predicted = [...warnings]
+      await run(kube.apply(input, { prune, ...options }))
+      // A warning is logged once, so the apply adds only those that the diff lacked.
+      expect(warnings).toEqual(predicted)
+      expect(deletions()).toEqual(
+        diffs.flatMap(({ action, object }) => (action === 'prune' ? object.metadata!.name : [])),
+      )
+      return deletions()
+    },
+  }
+}
+
+describe('a protected member', () => {
+  it.each([
+    ['annotations', 'helm.sh/resource-policy', 'keep'],
+    ['annotations', 'helm.sh/resource-policy', ' Keep '],
+    ['annotations', 'kustomize.toolkit.fluxcd.io/prune', 'disabled'],
+    ['labels', 'kustomize.toolkit.fluxcd.io/prune', 'Disabled'],
+    ['annotations', 'kustomize.toolkit.fluxcd.io/reconcile', 'disabled'],
+    ['annotations', 'kustomize.toolkit.fluxcd.io/ssa', 'Ignore'],
+    ['annotations', ARGO, 'Validate=false, Prune=false'],
+    ['annotations', ARGO, 'Prune=confirm'],
+    ['annotations', ARGO, 'Delete=false'],
+  ])('is kept with the %s %s: %s', async (type, key, value) => {
+    const { deploy, warnings } = await setUp([A, configMap('b', { [type]: { [key]: value } })])
+    expect(await deploy([A])).toEqual([])
+    expect(warnings).toEqual([expect.stringMatching(new RegExp(`not pruning ConfigMap default/b .*${key}`))])
+  })
+
+  it.each([
+    ['helm.sh/resource-policy', 'delete'],
+    ['kustomize.toolkit.fluxcd.io/prune', 'enabled'],
+    ['kustomize.toolkit.fluxcd.io/ssa', 'IfNotPresent'],
+    [ARGO, 'PruneLast=true,Validate=false'],
+  ])('is not one with %s: %s', async (key, value) => {
+    const { deploy } = await setUp([A, configMap('b', { annotations: { [key]: value } })])
+    expect(await deploy([A])).toEqual(['b'])
+  })
+
+  it('keeps its Namespace and its CRD', async () => {
+    const kept = { ...widget(), metadata: { name: 'w', namespace: 'x', ...KEEP } }
+    expect(await (await setUp([A, namespace('x'), widgetCrd(), kept])).deploy([A])).toEqual([])
+  })
+
+  it('keeps its owners', async () => {
+    const { deploy, run, maps, first } = await setUp([A, configMap('kept', KEEP), B, configMap('top')])
+    await run(maps.patch('kept', ownedBy(first[2]!)))
+    await run(maps.patch('b', ownedBy(first[3]!)))
+    expect(await deploy([A])).toEqual([])
+  })
+
+  it('is kept if the annotation arrives after the list', async () => {
+    const { kube, run, before, maps, members } = await setUp([A, B])
+    before(/^DELETE/, async () => void (await maps.patch('b', { metadata: KEEP })))
+    await run(kube.apply([A], { prune }))
+    expect(await members('configmaps')).toEqual(['a', 'b'])
+  })
+})
+
+describe("the set's label", () => {
+  it('does not make a copy a member', async () => {
+    const { deploy, run, maps, first, warnings } = await setUp([A])
+    const { uid: _, resourceVersion: __, ...metadata } = first[0]!.metadata!
+    await run(maps.create({ ...first[0], metadata: { ...metadata, name: 'backup' } }))
+    expect(await deploy([A])).toEqual([])
+    expect(warnings).toEqual([expect.stringMatching(/default\/backup .*may be a copy/)])
+  })
+
+  it('does not count if a patch adds it to an applied object', async () => {
+    const { deploy, run, maps, labels } = await setUp([A])
+    await run(maps.apply(B))
+    await run(maps.patch('b', { metadata: { labels } }))
+    expect(await deploy([A])).toEqual([])
+  })
+
+  it('counts after a change of the field manager', async () => {
+    expect(await (await setUp([B], { fieldManager: 'next' })).deploy([A])).toEqual(['b'])
+  })
+
+  it("counts from a client-side apply if the set was kubectl's", async () => {
+    const { deploy, run, other, labels, kubectlApply } = await setUp([A])
+    const parents = other.resource('v1', 'secrets', { namespace: 'default' })
+    await run(
+      parents.patch('shop', { metadata: { labels: { a: 'b' } } }, 'merge', { fieldManager: 'kubectl-applyset' }),
+    )
+    await kubectlApply(configMap('b', { labels }))
+    expect(await deploy([A])).toEqual(['b'])
+  })
+})
+
+describe('without the option namespace', () => {
+  const environment = (name: string) => [namespace(name), configMap('a', { namespace: name }), role(name)]
+
+  it("another environment's objects are kept", async () => {
+    const old = configMap('old', { namespace: 'production' })
+    const { deploy, warnings } = await setUp([...environment('staging'), ...environment('production'), old], {})
+    expect(await deploy(environment('production'))).toEqual(['old'])
+    expect(warnings.filter((warning) => warning.includes('another environment'))).toHaveLength(3)
+  })
+
+  it('the option then prunes them', async () => {
+    const { deploy, run, other } = await setUp(environment('staging'))
+    await run(other.apply(environment('production'), { prune }))
+    expect(await deploy(environment('production'))).toEqual(['a', 'staging', 'staging'])
+  })
+
+  it('cluster-scoped members of one environment are pruned', async () => {
+    expect(await (await setUp([A, role('old'), namespace('empty')], {})).deploy([A])).toEqual(['old', 'empty'])
+  })
+})
+
+describe('a document that has lost an object', () => {
+  const yaml = (name: string) => `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: ${name}\n`
+  const list = (name: string) => `apiVersion: v1\nkind: List\nitems:\n- ${JSON.stringify(configMap(name))}\n`
+
+  it.each([
+    ['two files', yaml('a') + yaml('b'), 'document 1 repeats "metadata"'],
+    ['CRLF', (yaml('a') + yaml('b')).replaceAll('\n', '\r\n'), 'document 1 repeats "metadata"'],
+    ['two Lists', `${yaml('c')}---\n${list('a')}${list('b')}`, 'document 2 repeats "items"'],
+    ['an object and a List', yaml('a') + list('b'), 'document 1 repeats "kind"'],
+    [
+      'an item without its dash',
+      'apiVersion: v1\nkind: ConfigMapList\nitems:\n- metadata: {name: a}\n  metadata: {name: b}\n',
+      'document 1, item 1 repeats "metadata"',
+    ],
+    ['JSON', `${JSON.stringify(A).slice(0, -1)},${JSON.stringify(B).slice(1)}`, 'document 1 repeats "metadata"'],
+  ])('stops the deletion: %s', async (_, text, message) => {
+    const { kube, run, warnings, deletions } = await setUp([A, B])
+    await run(kube.apply(text, { prune }))
+    expect(deletions()).toEqual([])
+    expect(warnings).toEqual([expect.stringContaining(message)])
+  })
+
+  it('leaves the deletion to the next call', async () => {
+    const { deploy } = await setUp([A, B, secret('old')])
+    expect(await deploy(yaml('a') + yaml('b'))).toEqual([])
+    expect(await deploy([A, B])).toEqual(['old'])
+  })
+
+  it.each([
+    ['a nested key', `${yaml('a')}data:\n  metadata: x\n  metadata: z\n`],
+    ['a repeated kind', `kind: ConfigMap\n${yaml('a')}`],
+    ['a merge key', `<<: {metadata: {name: x}}\n${yaml('a')}`],
+  ])('is not one with %s', async (_, text) => {
+    expect(await (await setUp([A, B])).deploy(text)).toEqual(['b'])
+  })
+})
+
+describe('a recorded scope that the client may not list', () => {
+  it.each([
+    ['kind', role('x'), /clusterroles/],
+    ['namespace', configMap('x', { namespace: 'typo' }), /namespaces\/typo/],
+  ])('does not block the next call: a %s', async (_, mistake, pattern) => {
+    const { kube, deploy, failure, before, warnings } = await setUp([A, B])
+    before(pattern, () => statusResponse(403), Infinity)
+    await failure(kube.apply([A, B, mistake], { prune }))
+    expect(await deploy([A])).toEqual(['b'])
+    expect(warnings).toEqual([expect.stringContaining('annotations of Secret default/shop')])
+  })
+
+  it('stays recorded, and keeps its Namespace', async () => {
+    const { deploy, before, stored } = await setUp([
+      A,
+      namespace('x'),
+      { ...secret('s'), metadata: { name: 's', namespace: 'x' } },
+    ])
+    before(/namespaces\/x\/secrets/, () => statusResponse(403), Infinity)
+    expect(await deploy([A])).toEqual([])
+    expect((await stored('secrets', 'shop')).metadata.annotations[KINDS]).toContain('Secret')
+  })
+})
+
+describe('beforeDelete', () => {
+  it('runs between the applies and the deletions, and not in a dry run', async () => {
+    const { kube, run, members } = await setUp([A])
+    const seen: unknown[] = []
+    const beforeDelete = async (applied: readonly KubeObject[]) =>
+      seen.push({ applied: applied.length, members: await members('configmaps') })
+    await run(kube.apply([B], { prune: { ...prune, beforeDelete }, dryRun: 'All' }))
+    await run(kube.apply([B], { prune: { ...prune, beforeDelete } }))
+    expect(seen).toEqual([{ applied: 1, members: ['a', 'b'] }])
+    expect(await members('configmaps')).toEqual(['b'])
+  })
+
+  it('leaves the deletion to the next call if it throws', async () => {
+    const { kube, failure, deploy, deletions } = await setUp([A])
+    const error = new Error('not ready')
+    const beforeDelete = () => Promise.reject(error)
+    expect(await failure(kube.apply([secret('new')], { prune: { ...prune, beforeDelete } }))).toBe(error)
+    expect(deletions()).toEqual([])
+    expect(await deploy([A])).toEqual(['new'])
+  })
+})
+
+it(
+  'the diff predicts the deletions and the warnings, also after aborted and concurrent calls',
+  { timeout: 120_000 },
+  async () => {
+    const pool = [
+      A,
+      configMap('kept', { namespace: 'x', ...KEEP }),
+      configMap('far', { namespace: 'kube-public' }),
+      configMap('hook', { annotations: { 'helm.sh/hook': 'test' } }),
+      secret('s', { stringData: { a: '1' } }),
+      role('reader'),
+      widgetCrd(),
+    ]
+    const inputs = fc
+      .subarray(pool, { minLength: 1 })
+      .map((objects) => (objects.includes(pool[1]!) ? [namespace('x'), ...objects] : objects))
+    const earlier = fc.array(fc.record({ input: inputs, abortAt: fc.integer({ min: 1, max: 60 }) }), { maxLength: 2 })
+    const property = fc.asyncProperty(
+      inputs,
+      earlier,
+      inputs,
+      fc.boolean(),
+      fc.scheduler(),
+      async (first, calls, input, isChosen, scheduler) => {
+        const { run, connect, server } = setUpDeployment()
+        const options = { prune, ...(isChosen && { namespace: 'default' }) }
+        await run(connect().kube.apply(first, options))
+        const started = barrier(calls.length)
+        const interrupted = calls.map(({ input: objects, abortAt }) => {
+          const controller = new AbortController()
+          let requests = 0
+          const { kube } = connect(async (request) => {
+            await started()
+            if (++requests === abortAt) controller.abort()
+            return scheduler.schedule(server.fetch(request))
+          })
+          return kube.apply(objects, { ...options, signal: controller.signal })
+        })
+        await run(scheduler.waitFor(Promise.allSettled(interrupted)))
+        // Lets the server finish deleting Namespaces and CRDs.
+        await run(connect().kube.discover())
+
+        const deleted: string[] = []
+        const differ = connect()
+        const applier = connect((request) => {
+          if (request.method === 'DELETE') deleted.push(request.url.split('/').at(-1)!)
+          return server.fetch(request)
+        })
+        const diffs = await run(diffManifests(differ.kube, input, options).catch(() => undefined))
+        // The input needs a Namespace that is still being deleted.
+        fc.pre(diffs !== undefined)
+        await run(applier.kube.apply(input, options))
+        expect(deleted).toEqual(
+          diffs.flatMap(({ action, object }) => (action === 'prune' ? object.metadata!.name : [])),
+        )
+        expect(applier.warnings).toEqual(differ.warnings)
+        expect(deleted).not.toContain('kept')
+      },
+    )
+    await fc.assert(property, { seed: 1, numRuns: 40 })
+  },
+)
