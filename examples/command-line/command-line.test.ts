@@ -150,6 +150,30 @@ spec:
     })
   })
 
+  it('keeps the old Deployment if its renamed successor fails', async () => {
+    vi.spyOn(console, 'warn').mockReturnValue()
+    await deploy('renamed', [deployment('app')])
+    const renamed = deployment('missing').replaceAll('shop', 'store')
+    await expect(deploy('renamed', [renamed], '--timeout', '1')).rejects.toMatchObject({ code: 1 })
+    expect((await fetch(`${served.url}/apis/apps/v1/namespaces/renamed/deployments/shop`)).status).toBe(200)
+    // Otherwise the simulated cluster would report the stuck pod during a later test.
+    await deploy('renamed', [deployment('app')])
+  })
+
+  it("applies nothing if the server would reject a change to kubectl's object", async () => {
+    await deploy('selector', [job('exit 0')])
+    await fetch(`${served.url}/apis/apps/v1/namespaces/selector/deployments?fieldManager=kubectl-client-side-apply`, {
+      method: 'POST',
+      headers: { 'content-type': 'application/yaml' },
+      body: deployment('app'),
+    })
+    const changed = deployment('app').replaceAll('app: shop', 'app: store')
+    await expect(deploy('selector', [settings, changed])).rejects.toMatchObject({
+      stderr: expect.stringMatching(/Nothing was applied.*\nDeployment\/shop: .*field is immutable/),
+    })
+    expect((await fetch(`${served.url}/api/v1/namespaces/selector/configmaps/settings`)).status).toBe(404)
+  })
+
   it('rejects an invalid timeout', async () => {
     await expect(deploy('invalid', [settings], '--timeout', '5m')).rejects.toMatchObject({
       stderr: '--timeout must be a number of seconds above 0, got "5m"\n',

@@ -14,24 +14,29 @@ interface Applied extends KubeObject {
 const nameOf = ({ kind, metadata }: KubeObject): string => `${kind}/${metadata?.name}`
 
 /**
- * Shows the diff, applies the manifests, deletes the objects that an earlier deployment of `applySet` had and this one
- * omits, and waits for the workloads.
+ * Shows the diff, applies the manifests, waits for the workloads, and then deletes the objects that an earlier deployment
+ * of `applySet` had and this one omits.
  */
 export async function deploy(
   kube: KubeClient,
   manifests: Uint8Array,
   applySet: string,
-  timeoutMs: number,
+  { namespace, timeoutMs }: { readonly namespace: string | undefined; readonly timeoutMs: number },
 ): Promise<string[][]> {
-  const options = { takeOver: true, prune: { applySet } }
+  const options = { takeOver: true, prune: { applySet }, ...(namespace && { namespace }) }
   const changes = await diffManifests(kube, manifests, options)
   for (const { diff } of changes) if (diff) console.log(diff)
+  const rejected = changes.flatMap(({ object, error }) => (error ? `${nameOf(object)}: ${error.message}` : []))
+  if (rejected.length > 0) throw new Error(`Nothing was applied. The server would reject:\n${rejected.join('\n')}`)
 
-  const applied = await kube.apply(manifests, options)
-  for (const { action, object } of changes) console.log(`${action}\t${nameOf(object)}`)
-
-  await waitForWorkloads(kube, applied, timeoutMs)
-  return [[`Deployed ${applySet}`]]
+  const rows = changes.map(({ action, object }) => [action, nameOf(object)])
+  // If a renamed workload fails, the old one keeps running.
+  const beforeDelete = async (applied: readonly KubeObject[]): Promise<void> => {
+    for (const row of rows) if (row[0] !== 'prune') console.log(row.join('\t'))
+    await waitForWorkloads(kube, applied, timeoutMs)
+  }
+  await kube.apply(manifests, { ...options, prune: { applySet, beforeDelete } })
+  return [...rows.filter(([action]) => action === 'prune'), [`Deployed ${applySet}`]]
 }
 
 /** Waits for all workloads at once, and throws an error with the cause of each failure. */

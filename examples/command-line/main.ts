@@ -28,7 +28,9 @@ async function run(): Promise<string[][]> {
     if (command === 'get' && first) return await get(kube, first)
     if (command === 'top') return await top(kube)
     if (command === 'cp' && first && second) return await copy(kube, first, second)
-    if (command === 'deploy' && first && second) return await deploy(kube, readFileSync(second), first, timeoutMs)
+    if (command === 'deploy' && first && second) {
+      return await deploy(kube, readFileSync(second), first, { namespace: target.namespace, timeoutMs })
+    }
     throw new Error(USAGE)
   } finally {
     await kube.close()
