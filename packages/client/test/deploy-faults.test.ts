@@ -81,6 +81,19 @@ it('prune completes under other faults', { timeout: TIMEOUT_MS }, async () => {
   await explore({ ...upgrade, schedules: { limit: 200 } })
 })
 
+it('prune does not mistake its own repeated request for an overlapping call', { timeout: TIMEOUT_MS }, async () => {
+  const warnings: string[] = []
+  await explore({
+    ...upgrade,
+    run({ fetch, signal }) {
+      const session = new FreshReadSession({ warn: (message) => warnings.push(message) })
+      return new KubeClient({ baseURL: BASE, fetch, session }).apply(NEW, { prune, namespace: 'default', signal })
+    },
+    schedules: { limit: 200 },
+  })
+  expect(warnings.filter((warning) => warning.includes('another deployment'))).toEqual([])
+})
+
 it.each([
   [
     'moved to another set',

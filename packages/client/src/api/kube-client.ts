@@ -437,6 +437,9 @@ export class KubeClient implements KubeSender {
    * To update objects that a client-side `kubectl apply` deployed, pass {@link ApplyOptions.takeOver}. To delete the
    * objects that an earlier manifest had and this one omits, pass {@link ApplyOptions.prune}.
    *
+   * It applies Helm's and Argo CD's hooks like any object, and warns of those for a deletion, a rollback or a test. It also
+   * warns of a Secret's key that neither the manifest nor another manager sets, such as one removed from `stringData`.
+   *
    * @param input YAML or JSON documents (text or bytes), an object, or an array of objects. Lists are flattened
    * @throws TypeError for invalid input, before anything is sent; ApplyError if some objects were not applied
    */

@@ -66,8 +66,8 @@ export interface ApplyOptions extends CallOptions {
    * Members get the label `applyset.kubernetes.io/part-of`. An object leaves the set if the same field manager
    * applies it without this option, or with another set. If another manager applies it, it stays until you remove the label.
    *
-   * The set's parent object records the members' kinds and namespaces. The client needs the
-   * verbs `get`, `create` and `patch` for the parent, and `list`, `get` and `delete` for those kinds in those namespaces.
+   * The set's parent object records the members' kinds and namespaces. The client needs the verbs `get`, `create` and
+   * `patch` for the parent, and `list`, `get` and `delete` for those kinds in those namespaces.
    *
    * - Nothing is deleted unless every object was applied. The first failed deletion ends the call with its error.
    * - Deleting a Namespace or a CRD also deletes its objects, including those outside the set. The client does not wait
