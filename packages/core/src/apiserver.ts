@@ -44,7 +44,7 @@ export { deepEqual, withPartsOf } from './apimachinery/deep-equal.ts'
 export { goFloat, goNumber, goQuote } from './apimachinery/go-text.ts'
 export { LETTER_ESCAPES } from './apimachinery/escapes.ts'
 export { parseYAML, readDocuments, YAMLSyntaxError, type ParsedYAML } from './apimachinery/yaml/index.ts'
-export { readManifestDocuments } from './apimachinery/manifest-documents.ts'
+export { readManifestDocuments, scanManifestDocuments } from './apimachinery/manifest-documents.ts'
 export {
   copyJSON,
   copyMap,

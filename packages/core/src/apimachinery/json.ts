@@ -88,7 +88,16 @@ interface Frame {
 export function readJSON(
   text: string,
   toNumber: (literal: string) => unknown,
-  again: (before: unknown, value: unknown, map: object, key: string) => unknown = (_before, value) => value,
+  again: (before: unknown, value: unknown) => unknown = (_before, value) => value,
+): unknown {
+  return scanJSON(text, toNumber, (map, key, value) => again(map[key], value))
+}
+
+/** Like {@link readJSON}, but `again` receives the map that already has the key. */
+export function scanJSON(
+  text: string,
+  toNumber: (literal: string) => unknown,
+  again: (map: Record<string, unknown>, key: string, value: unknown) => unknown,
 ): unknown {
   const open: Frame[] = []
   for (let at = 0; ;) {
@@ -120,7 +129,7 @@ export function readJSON(
     if (Array.isArray(container)) container.push(value)
     else if (key === undefined) around.key = value as string
     else {
-      setOwn(container, key, Object.hasOwn(container, key) ? again(container[key], value, container, key) : value)
+      setOwn(container, key, Object.hasOwn(container, key) ? again(container, key, value) : value)
       around.key = undefined
     }
   }

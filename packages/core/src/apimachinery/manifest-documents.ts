@@ -1,14 +1,22 @@
-import { parseJSON, readJSON, untypedNumber } from './json.ts'
-import { readDocuments, YAMLSyntaxError } from './yaml/index.ts'
+import { parseJSON, scanJSON, untypedNumber } from './json.ts'
+import { scanDocuments, YAMLSyntaxError } from './yaml/index.ts'
 
 /**
  * Reads the documents of a manifest as kubectl does (apimachinery's `YAMLOrJSONDecoder`): concatenated JSON objects, or
  * YAML documents separated by `---`. An empty document is skipped or is `null`.
  *
- * @param onDuplicate receives each key that is written twice, and the map of the result that has its last value
  * @throws SyntaxError or YAMLSyntaxError on reaching an invalid document
  */
-export function* readManifestDocuments(
+export function* readManifestDocuments(manifest: string): Generator<unknown, void> {
+  yield* scanManifestDocuments(manifest)
+}
+
+/**
+ * Like {@link readManifestDocuments}, but reports each key that is written twice in one map.
+ *
+ * @param onDuplicate receives a map of the result, while the key still has its earlier value
+ */
+export function* scanManifestDocuments(
   manifest: string,
   onDuplicate?: (map: object, key: string) => void,
 ): Generator<unknown, void> {
@@ -31,7 +39,7 @@ export function* readManifestDocuments(
   if (!/\S/.test(rest)) return
   for (const { start, part } of splitYAML(rest)) {
     try {
-      for (const { value } of readDocuments(part, false, { allowOverrides: true, onDuplicate })) yield value
+      for (const { value } of scanDocuments(part, false, true, onDuplicate)) yield value
     } catch (error) {
       if (!(error instanceof YAMLSyntaxError)) throw error
       const linesBefore = manifest.slice(0, manifest.length - rest.length + start).split('\n').length - 1
@@ -46,12 +54,12 @@ export function* readManifestDocuments(
 /** `JSON.parse` hides duplicate keys, so this parses valid JSON again. Returns the document only if it has some. */
 function reportDuplicates(json: string, onDuplicate: (map: object, key: string) => void): unknown {
   let hasDuplicates = false
-  const keepLast = (_before: unknown, value: unknown, map: object, key: string): unknown => {
+  const keepLast = (map: object, key: string, value: unknown): unknown => {
     hasDuplicates = true
     onDuplicate(map, key)
     return value
   }
-  const document = readJSON(json, (literal) => untypedNumber(literal) ?? Infinity, keepLast)
+  const document = scanJSON(json, (literal) => untypedNumber(literal) ?? Infinity, keepLast)
   return hasDuplicates ? document : undefined
 }
 

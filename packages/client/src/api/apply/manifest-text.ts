@@ -1,5 +1,5 @@
 // The build bundles core's reader into this chunk, so the client has no runtime dependency on core.
-import { readManifestDocuments } from '@freshread/core/apiserver'
+import { scanManifestDocuments } from '@freshread/core/apiserver'
 import { messageOf } from '../../lib/platform.ts'
 import { bigintsToNumbers } from '../../protocol/json.ts'
 import { mentionsSecret, withoutQuotations } from '../../protocol/redaction.ts'
@@ -17,7 +17,7 @@ export function parseManifestText(
   }
   const documents: unknown[] = []
   try {
-    for (const document of readManifestDocuments(text, onDuplicate)) {
+    for (const document of scanManifestDocuments(text, onDuplicate)) {
       bigintsToNumbers(document)
       if (document !== null) documents.push(document)
     }

@@ -63,7 +63,7 @@ export class Decoder {
   readonly #allowOverrides: boolean
   readonly #onDuplicate: ((map: object, key: string) => void) | undefined
 
-  /** See `parseYAML` for `exact`, and `readDocuments` for the others. */
+  /** See `parseYAML` for `exact`, `readDocuments` for `allowOverrides`, and `scanDocuments` for `onDuplicate`. */
   constructor(exact: boolean, allowOverrides: boolean, onDuplicate?: (map: object, key: string) => void) {
     this.#onDuplicate = onDuplicate
     this.#exact = exact

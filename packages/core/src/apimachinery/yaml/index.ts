@@ -29,18 +29,24 @@ export function parseYAML(input: string | Uint8Array, exact = false): ParsedYAML
  *
  * @param options with `allowOverrides`, `duplicates` lists only the keys that are written twice in one map. By default it
  * also lists those that a merge key (`<<`) sets again, as the API server's field validation does. The values are the same.
- * `onDuplicate` receives each such key, with the map that has it.
  */
 export function* readDocuments(
   input: string | Uint8Array,
   exact = false,
-  options: {
-    readonly allowOverrides?: boolean
-    readonly onDuplicate?: ((map: object, key: string) => void) | undefined
-  } = {},
+  options: { readonly allowOverrides?: boolean } = {},
+): Generator<ParsedYAML> {
+  yield* scanDocuments(input, exact, options.allowOverrides ?? false)
+}
+
+/** Like {@link readDocuments}, but calls `onDuplicate` before a duplicate key overwrites its value in `map`. */
+export function* scanDocuments(
+  input: string | Uint8Array,
+  exact: boolean,
+  allowOverrides: boolean,
+  onDuplicate?: (map: object, key: string) => void,
 ): Generator<ParsedYAML> {
   const events = new EventReader(new Scanner(openText(input)))
   for (let root = readNodes(events); root !== undefined; root = readNodes(events)) {
-    yield new Decoder(exact, options.allowOverrides ?? false, options.onDuplicate).decode(root)
+    yield new Decoder(exact, allowOverrides, onDuplicate).decode(root)
   }
 }
