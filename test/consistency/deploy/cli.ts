@@ -28,7 +28,7 @@ const IGNORED = new Set(
   [
     ['uid', 'resourceVersion', 'creationTimestamp', 'generation', 'managedFields', 'status'],
     ['clusterIP', 'clusterIPs', 'nodePort'],
-    [LAST_APPLIED, 'applyset.kubernetes.io/tooling', 'freshread.dev/applyset-input'],
+    [LAST_APPLIED, 'applyset.kubernetes.io/tooling', 'freshread.dev/applyset-input', 'freshread.dev/applyset-contents'],
   ].flat(),
 )
 

@@ -12,7 +12,7 @@ import type { CallOptions } from '../transport/kube-request.ts'
 import { ApplySet } from './apply-set.ts'
 import { warnOfHooks, warnOfLeftovers } from './apply-warnings.ts'
 import { type CustomResourceDefinition, waitUntilEstablished } from './crd-established.ts'
-import { definedKind, describeObject, groupKindOf, isCrd, isNamespace } from './identity.ts'
+import { definedKind, describeObject, groupKindOf, isCrd, isNamespace, isSecret } from './identity.ts'
 import {
   type ManifestClient,
   type ManifestContext,
@@ -22,7 +22,6 @@ import {
   withResourceOf,
 } from './manifest-context.ts'
 import { type Manifest, readManifests } from './manifests.ts'
-import { OverlapDetector } from './overlap.ts'
 import { Pruner } from './prune.ts'
 import { type FieldOptions, applyObject } from './take-over.ts'
 
@@ -73,8 +72,9 @@ export interface ApplyOptions extends CallOptions {
    * - Deleting a Namespace or a CRD also deletes its objects, including those outside the set. The client does not wait
    *   for finalizers.
    * - Calls should not overlap. If their objects have different names, the call that started first fails with a conflict.
-   *   If only the contents differ, a call warns when it overwrites the other's values or finds its own overwritten. It can
-   *   miss an object without a `generation` that both create at the same moment. In all cases, apply the right manifest again.
+   *   If only the contents differ, it warns. In both cases, apply the right manifest again. The parent records a digest of
+   *   the contents for this. That leaves out all of a Secret but its name and its keys, so calls that differ only in a
+   *   Secret's values are not detected.
    * - If a document repeats `metadata`, as two files do that are joined without `---`, it warns and deletes nothing.
    * - If it may not list a recorded kind in a namespace, it warns and continues, unless the input has such an object.
    *
@@ -163,11 +163,6 @@ export class ApplyError extends AggregateError {
     if (applied.some(isSecret)) hideFromLogs(this, 'applied')
     markInstances(ApplyError, 'ApplyError')
   }
-}
-
-/** Includes a misspelled kind, which is a likely reason for the failure. */
-function isSecret(object: KubeObject): boolean {
-  return /^secrets?$/i.test(object.kind ?? '') || 'stringData' in object
 }
 
 /** How long a new CRD may take to be established, and then to be served. */
@@ -265,17 +260,11 @@ export async function applyManifests(
   /** The kinds of the CRDs in this manifest. */
   const newKinds = new Set<string>()
 
-  const overlap = set && !dryRun ? new OverlapDetector(context, fields) : undefined
-
   const apply = async (manifest: Manifest): Promise<void> => {
     const { object } = manifest
     const timeoutMs = newKinds.has(groupKindOf(object)) ? CRD_TIMEOUT_MS : 0
     const send = (): Promise<KubeObject> =>
-      withResourceOf(
-        context,
-        object,
-        (resource) => overlap?.apply(resource, object) ?? applyObject(context, resource, object, fields),
-      )
+      withResourceOf(context, object, (resource) => applyObject(context, resource, object, fields))
     applied.set(manifest, await retryNotFound(client, timeoutMs, signal, send))
   }
   const establish = async (manifest: Manifest): Promise<void> => {
@@ -290,7 +279,6 @@ export async function applyManifests(
     failures = failures.concat(await forEachManifest(context, selected, step))
   }
 
-  await overlap?.begin(manifests)
   // The parent must record every other member before it exists, but needs its own namespace first.
   const precedesParent = (object: KubeObject): boolean =>
     !!set && isNamespace(object) && object.metadata!.name === context.namespace
@@ -326,9 +314,7 @@ export async function applyManifests(
   await beforeDelete?.(stored)
   if (!isComplete) return stored
   const pruner = new Pruner(context, set, stored)
-  const listed = await pruner.list()
-  overlap?.check(listed.map(({ object }) => object))
-  for (const member of pruner.select(listed)) await pruner.delete(member, dryRun)
+  for (const member of pruner.select(await pruner.list())) await pruner.delete(member, dryRun)
   if (!dryRun) await set.finish(pruner.remaining)
   return stored
 }

@@ -7,6 +7,8 @@
  *
  * `begin` also records a digest of the input's names. A call that later finds another digest has been superseded by a
  * call with other objects, and must not prune them. Every write has a resourceVersion precondition.
+ *
+ * A second digest covers the input's contents. If only that one changes, pruning is still safe, so the call only warns.
  */
 import { digest } from '../../lib/digest.ts'
 import {
@@ -18,14 +20,15 @@ import {
   requireOptions,
   validateOptions,
 } from '../../lib/validate.ts'
+import { toJsonText } from '../../protocol/json.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { withRemedy } from '../explain/remedy.ts'
 import { KubeError, badRequest, isConflict, isNotFound } from '../kube-error.ts'
 import type { ResourceClient } from '../resource/resource-client.ts'
 import type { CustomResourceDefinition } from './crd-established.ts'
-import { definedKind, describeObject, groupKindOf, identityOf, isCrd } from './identity.ts'
+import { definedKind, describeObject, groupKindOf, identityOf, isCrd, isSecret, secretKeysOf } from './identity.ts'
 import { managedFieldsOf } from './managed-fields.ts'
-import { type ManifestContext, readCurrent, resourceOf, retryIfChanged } from './manifest-context.ts'
+import { type ManifestContext, readCurrent, resourceOf, retryIfChanged, warn } from './manifest-context.ts'
 import { type Manifest, withMetadata } from './manifests.ts'
 
 export const PART_OF = 'applyset.kubernetes.io/part-of'
@@ -34,6 +37,7 @@ const TOOLING = 'applyset.kubernetes.io/tooling'
 const KINDS = 'applyset.kubernetes.io/contains-group-kinds'
 const NAMESPACES = 'applyset.kubernetes.io/additional-namespaces'
 const INPUT_DIGEST = 'freshread.dev/applyset-input'
+const CONTENTS_DIGEST = 'freshread.dev/applyset-contents'
 /** Makes the write of a superseded call change the parent, even if the scope stays the same. */
 const OVERLAP = 'freshread.dev/applyset-overlap'
 
@@ -65,6 +69,7 @@ export class ApplySet {
   /** The parent after `begin`. */
   #begun: KubeObject | undefined
   #inputScope: Scope = { kinds: [], namespaces: [] }
+  #isOvertaken = false
 
   /** Checks the `prune` option, the input and the parent, without writing anything. */
   static async open(context: ManifestContext, option: unknown, manifests: readonly Manifest[]): Promise<ApplySet> {
@@ -113,9 +118,12 @@ export class ApplySet {
     const objects = await this.#resolveNamespaces()
     this.#inputScope = scopeOfObjects(objects)
     const names = objects.map(identityOf)
-    const annotations = { [INPUT_DIGEST]: digest(formatList(names)) }
+    const annotations = { [INPUT_DIGEST]: digest(formatList(names)), [CONTENTS_DIGEST]: digestContents(objects) }
+    const opened = this.#previous
     await this.#retry(async () => {
       this.#previous = await this.#read()
+      const hasChanged = contentsDigestOf(this.#previous) !== contentsDigestOf(opened)
+      if (hasChanged) this.#warnIfOvertaken(this.#previous, annotations)
       this.#begun = await this.#widen(this.#previous, annotations)
     })
   }
@@ -124,6 +132,7 @@ export class ApplySet {
   async assertCurrent(): Promise<void> {
     const isCurrent = await this.#retry(async () => {
       const parent = await this.#read()
+      this.#warnIfOvertaken(parent, this.#begun?.metadata!.annotations)
       if (inputDigestOf(parent) === inputDigestOf(this.#begun)) return true
       // The other call may have narrowed the scope before this one applied its objects, or may be about to.
       if (parent) await this.#widen(parent, { [OVERLAP]: parent.metadata!.resourceVersion! })
@@ -140,6 +149,18 @@ export class ApplySet {
       if (!isConflict(error) && !isNotFound(error)) throw error
     })
     await this.assertCurrent()
+  }
+
+  /** A call with other names causes a conflict instead. */
+  #warnIfOvertaken(parent: KubeObject | undefined, own: Readonly<Record<string, string>> = {}): void {
+    if (!parent || this.#isOvertaken || inputDigestOf(parent) !== own[INPUT_DIGEST]) return
+    if (contentsDigestOf(parent) === own[CONTENTS_DIGEST]) return
+    this.#isOvertaken = true
+    // The version makes each overlap a new warning.
+    warn(
+      this.#context,
+      `another deployment of the ApplySet ${this.description} overtook this call with other contents (resourceVersion ${parent.metadata!.resourceVersion}), so the objects may have the values of either; apply the right manifest again when both have finished`,
+    )
   }
 
   async #read(): Promise<KubeObject | undefined> {
@@ -191,7 +212,7 @@ export class ApplySet {
     return { kinds: list(KINDS), namespaces: [...new Set([this.#context.namespace, ...list(NAMESPACES)])] }
   }
 
-  /** The input's types and names, with the namespaces in which the objects will be stored. */
+  /** The input's objects, with the namespaces in which the objects will be stored. */
   async #resolveNamespaces(): Promise<KubeObject[]> {
     const context = this.#context
     const isNamespaced = new Map<string, boolean>()
@@ -211,7 +232,7 @@ export class ApplySet {
         ))
       isNamespaced.set(type, namespaced)
       const namespace = namespaced ? metadata.namespace || context.namespace : ''
-      objects.push({ apiVersion, kind, metadata: { name: metadata.name!, namespace } })
+      objects.push(withMetadata(object, { ...metadata, namespace }))
     }
     return objects
   }
@@ -245,6 +266,27 @@ function formatList(items: readonly string[]): string {
 
 function inputDigestOf(parent: KubeObject | undefined): string | undefined {
   return parent?.metadata!.annotations![INPUT_DIGEST]
+}
+
+function contentsDigestOf(parent: KubeObject | undefined): string | undefined {
+  return parent?.metadata!.annotations![CONTENTS_DIGEST]
+}
+
+/** Ignores the order of objects and keys. A digest would let its readers test guesses, so it has no value of a Secret. */
+function digestContents(objects: readonly KubeObject[]): string {
+  const sortKeys = (_key: string, value: unknown): unknown =>
+    isRecord(value) ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1))) : value
+  const contentsOf = (object: KubeObject): string => {
+    // A typo such as `{key:value}` turns a value into an invalid key.
+    if (isSecret(object)) return formatList(secretKeysOf(object).filter((key) => /^[\w.-]+$/.test(key)))
+    try {
+      return JSON.stringify(JSON.parse(toJsonText(object)), sortKeys)
+    } catch {
+      // The object's own apply reports why it cannot be sent.
+      return ''
+    }
+  }
+  return digest(formatList(objects.map((object) => `${identityOf(object)} ${contentsOf(object)}`)))
 }
 
 function parseParent({ caller, namespace }: ManifestContext, option: unknown): KubeObject {

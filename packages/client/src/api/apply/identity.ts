@@ -1,3 +1,4 @@
+import { isRecord } from '../../lib/validate.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import type { CustomResourceDefinition } from './crd-established.ts'
 
@@ -23,6 +24,17 @@ export function isNamespace(object: KubeObject): boolean {
 
 export function isCrd(object: KubeObject): boolean {
   return groupKindOf(object) === 'CustomResourceDefinition.apiextensions.k8s.io'
+}
+
+/** Includes a misspelled kind, whose values are just as secret. */
+export function isSecret(object: KubeObject): boolean {
+  return /^secrets?$/i.test(object.kind ?? '') || 'stringData' in object
+}
+
+/** The keys of a Secret's `data` and `stringData`. */
+export function secretKeysOf(secret: KubeObject): string[] {
+  const { data, stringData } = Object(secret) as { data?: unknown; stringData?: unknown }
+  return [...new Set([data, stringData].flatMap((map) => (isRecord(map) ? Object.keys(map) : [])))]
 }
 
 /** Namespaces, then CRDs, then the rest in their given order. */

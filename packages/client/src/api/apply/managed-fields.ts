@@ -41,13 +41,6 @@ export function fieldsAt(fields: FieldSet | undefined, path: readonly string[]):
   return path.reduce((parent, key) => parent?.[key], fields)
 }
 
-export function valueAt(object: KubeObject, path: readonly string[]): unknown {
-  return path.reduce((parent: unknown, key) => {
-    const place = locate(parent, key)
-    return place === undefined ? undefined : (parent as Record<string | number, unknown>)[place]
-  }, object)
-}
-
 /** Removes the paths of `dropped` that `kept` lacks, in place, as the server does for a field that an apply omits. */
 export function removeFields(value: unknown, dropped: FieldSet, kept: FieldSet | undefined): void {
   for (const key of childKeys(dropped)) {

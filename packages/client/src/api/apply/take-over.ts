@@ -37,21 +37,15 @@ export interface FieldOptions {
   readonly takeOverFrom: readonly string[]
 }
 
-/**
- * Applies one object. Without `takeOver`, that is one request.
- *
- * @param sendPlain applies an object that has nothing to take over
- */
+/** Applies one object. Without `takeOver`, that is one request. */
 export function applyObject(
   context: ManifestContext,
   resource: ResourceClient,
   object: KubeObject,
   options: FieldOptions,
-  sendPlain = (): Promise<KubeObject> => sendApply(context, resource, object, options),
 ): Promise<KubeObject> {
-  if (!options.takeOver) return sendPlain()
-  const attempt = async (): Promise<KubeObject> => (await takeOver(context, resource, object, options)) ?? sendPlain()
-  return retryIfChanged(context, isOutdated, attempt)
+  if (!options.takeOver) return sendApply(context, resource, object, options)
+  return retryIfChanged(context, isOutdated, () => takeOver(context, resource, object, options))
 }
 
 /** A conflict about the object's resourceVersion, rather than about the owner of a field. */
@@ -59,7 +53,7 @@ export function isOutdated(error: unknown): boolean {
   return isConflict(error) && conflictsOf(error).length === 0
 }
 
-export function sendApply(
+function sendApply(
   { call }: ManifestContext,
   resource: ResourceClient,
   object: KubeObject,
@@ -69,21 +63,20 @@ export function sendApply(
   return resource.patch(object.metadata!.name!, object, 'apply', options)
 }
 
-/** Returns `undefined` if there is nothing to take over. */
 async function takeOver(
   context: ManifestContext,
   resource: ResourceClient,
   object: KubeObject,
   options: FieldOptions,
-): Promise<KubeObject | undefined> {
+): Promise<KubeObject> {
   const { fieldManager, dryRun } = options
   const name = object.metadata!.name!
   const stored = await readCurrent(context, resource, name)
-  if (!stored) return undefined
+  if (!stored) return sendApply(context, resource, object, options)
   const live = await withManagedFields(context, resource, stored, options)
   const entries = entriesToTake(live, options)
   const isInterrupted = ownsLastApplied(applyEntry(live, fieldManager))
-  if (entries.length === 0 && !isInterrupted) return undefined
+  if (entries.length === 0 && !isInterrupted) return sendApply(context, resource, object, options)
 
   await checkConflicts(context, resource, object, entries, options)
   const forceOver = ({ metadata }: KubeObject): Promise<KubeObject> => {
