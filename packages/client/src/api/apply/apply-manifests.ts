@@ -76,6 +76,7 @@ export interface ApplyOptions extends CallOptions {
    *   the contents for this. That leaves out all of a Secret but its name and its keys, so calls that differ only in a
    *   Secret's values are not detected.
    * - If a document repeats `metadata`, as two files do that are joined without `---`, it warns and deletes nothing.
+   *   If that document has a Secret, it throws a `TypeError`, even without this option.
    * - If it may not list a recorded kind in a namespace, it warns and continues, unless the input has such an object.
    *
    * It keeps these objects, each with a warning:
@@ -205,11 +206,17 @@ export async function planApply(
   checkOption(caller, 'takeOver', takeOver, ofType('boolean'))
   checkOption(caller, 'takeOverFrom', takeOverFrom, MANAGER_NAMES)
   const context = createContext(caller, client, call, namespace)
-  const { manifests, lostObject } = await readManifests(input, caller)
+  const { manifests, lostObject, mergedSecret } = await readManifests(input, caller)
+  const separate = 'separate documents with "---", or remove the repeated key'
+  if (mergedSecret) {
+    throw new TypeError(
+      `${caller}: ${mergedSecret}, which could put a Secret's values into another object; ${separate}`,
+    )
+  }
   const set = pruning === undefined ? undefined : await ApplySet.open(context, pruning, manifests)
   if (lostObject) {
-    const outcome = `only its last object is applied${set ? ' and nothing is pruned' : ''}`
-    warn(context, `${lostObject}, so ${outcome}; separate documents with "---", or remove the repeated key`)
+    const outcome = `its top-level keys are merged into one object${set ? ' and nothing is pruned' : ''}`
+    warn(context, `${lostObject}, so ${outcome}; ${separate}`)
   }
   warnOfHooks(context, manifests)
   return {

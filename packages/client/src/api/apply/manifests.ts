@@ -5,6 +5,7 @@ import type { KubeObject, ObjectMeta } from '../../protocol/kube-types.ts'
 import { mentionsSecret } from '../../protocol/redaction.ts'
 import { MANIFEST_FILES, MANIFEST_TEXT, MANIFEST_TYPE, objectRemedy } from '../explain/arguments.ts'
 import { withRemedy } from '../explain/remedy.ts'
+import { isSecret } from './identity.ts'
 
 /** An object to apply. */
 export interface Manifest {
@@ -18,13 +19,17 @@ export interface ParsedInput {
   readonly manifests: Manifest[]
   /** Names the first document in which one object has overwritten another, such as `document 2 repeats "metadata"`. */
   readonly lostObject: string | undefined
+  /** Names the first such document that merges a Secret with another object. */
+  readonly mergedSecret: string | undefined
 }
 
 /** Reads YAML or JSON, objects and Lists. Throws a TypeError that names `caller` and the invalid document. */
 export async function readManifests(input: unknown, caller = 'apply'): Promise<ParsedInput> {
   const source = isBytes(input) ? decodeFile(input as Uint8Array, caller) : input
   const repeatedKeys = new Map<unknown, string>()
+  const formerSecrets = new Set<object>()
   const onDuplicate = (map: object, key: string): void => {
+    if (key === 'kind' && hasSecretValues(map)) formerSecrets.add(map)
     // Some charts repeat `kind` by mistake, which loses an object only next to a List.
     if (/^(metadata|items)$/.test(key) || (key === 'kind' && !repeatedKeys.has(map))) repeatedKeys.set(map, key)
   }
@@ -36,13 +41,25 @@ export async function readManifests(input: unknown, caller = 'apply'): Promise<P
   // A stray document may be the rest of a Secret's value, cut off by a `---` line.
   const describe = typeof source === 'string' && mentionsSecret(source) ? describeSecret : describeValue
   let lostObject: string | undefined
+  let mergedSecret: string | undefined
   const objects = documents.flatMap((document, index) =>
-    flatten(document, `document ${index + 1}`, caller, describe, (value, place) => {
+    flatten(document, `document ${index + 1}`, caller, describe, (value, place, typed: KubeObject = value) => {
       const key = repeatedKeys.get(value)
-      if (key && (key !== 'kind' || 'items' in value)) lostObject ??= `${place} repeats "${key}"`
+      if (!key || (key === 'kind' && !('items' in value))) return
+      const problem = `${place} repeats "${key}"`
+      lostObject ??= problem
+      // A List's own keys are never sent.
+      if (String(typed.kind).endsWith('List')) return
+      if (formerSecrets.has(value) || hasSecretValues(typed)) mergedSecret ??= problem
     }),
   )
-  return { manifests: objects.map((object, index) => ({ object, position: index + 1 })), lostObject }
+  return { manifests: objects.map((object, index) => ({ object, position: index + 1 })), lostObject, mergedSecret }
+}
+
+function hasSecretValues(object: KubeObject & { items?: unknown }): boolean {
+  return (
+    object.kind === 'SecretList' || [object, object.items].flat().some((each) => isSecret(Object(each) as KubeObject))
+  )
 }
 
 /** A shallow copy with other metadata. Unlike a spread, it keeps the digits of a large top-level integer. */
@@ -60,13 +77,13 @@ function decodeFile(bytes: Uint8Array, caller: string): string {
   }
 }
 
-/** @param visit receives each object and each List */
+/** @param visit receives each object and each List as parsed, and an item also with the type that it inherits */
 function flatten(
   value: unknown,
   place: string,
   caller: string,
   describe: (value: unknown) => string,
-  visit: (value: object, place: string) => void,
+  visit: (value: object, place: string, typed?: KubeObject) => void,
 ): KubeObject[] {
   const location = `${caller}: ${place}`
   if (typeof value !== 'object' || value === null || Array.isArray(value)) {
@@ -89,7 +106,7 @@ function flatten(
     return (items ?? []).flatMap((item: KubeObject | null, index) => {
       const itemPlace = `${place}, item ${index + 1}`
       const inheritsType = item?.metadata && !item.kind && !item.apiVersion
-      if (inheritsType) visit(item, itemPlace)
+      if (inheritsType) visit(item, itemPlace, { ...item, ...itemType } as KubeObject)
       return flatten(inheritsType ? { ...item, ...itemType } : item, itemPlace, caller, describe, visit)
     })
   }

@@ -172,6 +172,38 @@ describe('a document that has lost an object', () => {
     expect(warnings).toEqual([expect.stringContaining(message)])
   })
 
+  it('is described as a merge', async () => {
+    const { deploy, warnings } = await setUp([A])
+    await deploy(yaml('a') + yaml('b'))
+    expect(warnings).toEqual([expect.stringContaining('top-level keys are merged')])
+  })
+
+  const password = 'apiVersion: v1\nkind: Secret\nmetadata: {name: db}\ndata: {password: aHVudGVy}\n'
+
+  describe.each([
+    ['first', password + yaml('a')],
+    ['between two objects', yaml('a') + password + yaml('b')],
+    ['before another Secret', `${password}kind: Secret\nmetadata: {name: web}\n`],
+    ['in a List', `kind: List\nmetadata: {}\nitems: [${JSON.stringify(secret('s'))}]\n${yaml('a')}`],
+    ['in a SecretList', 'apiVersion: v1\nkind: SecretList\nitems:\n- metadata: {name: a}\n  metadata: {name: b}\n'],
+    ['in JSON', `${JSON.stringify(secret('s')).slice(0, -1)},${JSON.stringify(B).slice(1)}`],
+  ])('with a Secret %s', (_, text) => {
+    it('is refused before any request', async () => {
+      const { kube, failure, sent } = setUpDeployment()
+      expect(await failure(kube.apply(text, { prune }))).toBeInstanceOf(TypeError)
+      expect(sent).toEqual([])
+    })
+
+    it('is refused by a diff', async () => {
+      const { kube, failure } = setUpDeployment()
+      expect((await failure(diffManifests(kube, text))).message).toContain("a Secret's values")
+    })
+  })
+
+  it('is accepted if only another document has a Secret', async () => {
+    expect(await (await setUp([A])).deploy(`${password}---\n${yaml('a')}${yaml('b')}`)).toEqual([])
+  })
+
   it('leaves the deletion to the next call', async () => {
     const { deploy } = await setUp([A, B, secret('old')])
     expect(await deploy(yaml('a') + yaml('b'))).toEqual([])
