@@ -81,15 +81,18 @@ export interface ApplyOptions extends CallOptions {
    *
    * It keeps these objects, each with a warning:
    *
-   * - An object with `helm.sh/resource-policy: keep`; with `kustomize.toolkit.fluxcd.io/prune: disabled`,
-   *   `reconcile: disabled` or `ssa: Ignore`; or with `Prune` or `Delete` set to `false` or `confirm` in
-   *   `argocd.argoproj.io/sync-options`. The stored object's annotations and labels count.
-   * - An object whose label no server-side apply has set, such as an operator's copy or a restored backup. A copy that is
-   *   itself written with a server-side apply counts as a member.
-   * - Without the option `namespace`, the members in namespaces where the input has no object. While there are any, the
-   *   cluster-scoped members stay too. The client's default namespace does not count as that option.
-   * - An object with an owner reference to anything but the parent, and the owner of an applied or protected object.
-   * - A Namespace or CRD that the input, the parent or a kept object still needs.
+   * - A protected object: one that is stored with the annotation `helm.sh/resource-policy: keep` or `helm.sh/hook`; with
+   *   `Prune` or `Delete` set to `false` or `confirm` in `argocd.argoproj.io/sync-options`; or with the annotation or label
+   *   `kustomize.toolkit.fluxcd.io/prune: disabled`, `reconcile: disabled` or `ssa: Ignore`.
+   * - An object whose label no server-side apply has set, such as an operator's copy. A copy counts as a member if it is
+   *   written with a server-side apply, or restored from a backup together with its `managedFields`.
+   * - Without the option `namespace`, the members in namespaces where the input has no object. While one of them has no
+   *   other reason to stay, the cluster-scoped members stay too. The client's default namespace does not count as that option.
+   * - An object with an owner reference to anything but the parent.
+   * - The owners of an applied or protected object, and the PersistentVolume of a protected claim. The client cannot know
+   *   the owners of an object that it cannot read.
+   * - A Namespace or CRD that the input, the parent or a kept object still needs. If a recorded kind cannot be listed, its
+   *   CRD and the Namespaces that may have its members stay.
    *
    * The call throws a `TypeError` if the input is empty, contains the parent, or sets the label itself. It throws a
    * `KubeError` if the parent belongs to another tool, including kubectl. In both cases, it has changed nothing.
@@ -321,7 +324,7 @@ export async function applyManifests(
   await beforeDelete?.(stored)
   if (!isComplete) return stored
   const pruner = new Pruner(context, set, stored)
-  for (const member of pruner.select(await pruner.list())) await pruner.delete(member, dryRun)
+  for (const member of await pruner.select(await pruner.list())) await pruner.delete(member, dryRun)
   if (!dryRun) await set.finish(pruner.remaining)
   return stored
 }

@@ -70,6 +70,7 @@ export class ApplySet {
   #begun: KubeObject | undefined
   #inputScope: Scope = { kinds: [], namespaces: [] }
   #isOvertaken = false
+  #unservedKinds: readonly string[] = []
 
   /** Checks the `prune` option, the input and the parent, without writing anything. */
   static async open(context: ManifestContext, option: unknown, manifests: readonly Manifest[]): Promise<ApplySet> {
@@ -77,6 +78,7 @@ export class ApplySet {
     checkInput(context, reference, manifests)
     const set = new ApplySet(context, manifests, reference, await idOf(reference))
     set.#previous = await set.#read()
+    set.#unservedKinds = await set.#findUnservedKinds()
     return set
   }
 
@@ -105,6 +107,11 @@ export class ApplySet {
   /** The scope of the earlier calls, which contains every member that this call may prune. */
   get previousScope(): Scope {
     return this.#scopeOf(this.#previous)
+  }
+
+  /** The recorded kinds that only the input's CRDs serve again. A diff cannot list their members. */
+  get unservedKinds(): readonly string[] {
+    return this.#unservedKinds
   }
 
   /** Returns a copy with the set's label. */
@@ -237,6 +244,25 @@ export class ApplySet {
     return objects
   }
 
+  async #findUnservedKinds(): Promise<string[]> {
+    const context = this.#context
+    const objects = this.#manifests.map(({ object }) => object)
+    // The object's own apply reports any error.
+    const ignore = (): undefined => void context.signal?.throwIfAborted()
+    const kinds: string[] = []
+    for (const crd of objects.filter((object) => isCrd(object) && isServed(object))) {
+      const kind = definedKind(crd)
+      if (!this.previousScope.kinds.includes(kind)) continue
+      // The apply needs this discovery anyway, so the usual input costs no request.
+      const custom = objects.find((object) => groupKindOf(object) === kind)
+      if (custom && (await resourceOf(context, custom).catch(ignore))) continue
+      const crds = context.client.resource(crd.apiVersion!, 'customresourcedefinitions')
+      const stored = await readCurrent(context, crds, crd.metadata!.name!).catch(ignore)
+      if (stored && !isServed(stored)) kinds.push(kind)
+    }
+    return kinds
+  }
+
   /** Whether a CRD in the input makes the object's kind cluster-scoped. */
   #definesClusterScoped(custom: KubeObject): boolean {
     return this.#manifests.some(
@@ -258,6 +284,11 @@ export function scopeOfObjects(objects: readonly KubeObject[]): Scope {
 
 export function joinScopes(first: Scope, second: Scope): Scope {
   return { kinds: [...first.kinds, ...second.kinds], namespaces: [...first.namespaces, ...second.namespaces] }
+}
+
+function isServed(crd: KubeObject): boolean {
+  const versions: unknown = (crd as Partial<CustomResourceDefinition>).spec?.versions
+  return Array.isArray(versions) && versions.some((version: { served?: boolean } | null) => version?.served)
 }
 
 function formatList(items: readonly string[]): string {

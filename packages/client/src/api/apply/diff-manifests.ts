@@ -118,7 +118,8 @@ export async function diffManifests<T extends KubeObject>(
   if (failures.length) throw new ApplyError(failures, objects, 'would not be applied')
   if (!set || !isComplete || results.some(({ error }) => error)) return results
   const pruner = new Pruner(context, set, objects)
-  return [...results, ...pruner.select(await pruner.list()).map(({ object }) => toDiff({ live: object }))]
+  const omitted = await pruner.select(await pruner.list())
+  return [...results, ...omitted.map(({ object }) => toDiff({ live: object }))]
 }
 
 function dryRun(context: ManifestContext, object: KubeObject, fields: FieldOptions): Promise<Change> {

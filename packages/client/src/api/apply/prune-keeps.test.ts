@@ -55,6 +55,7 @@ describe('a protected member', () => {
   it.each([
     ['annotations', 'helm.sh/resource-policy', 'keep'],
     ['annotations', 'helm.sh/resource-policy', ' Keep '],
+    ['annotations', 'helm.sh/hook', 'pre-install'],
     ['annotations', 'kustomize.toolkit.fluxcd.io/prune', 'disabled'],
     ['labels', 'kustomize.toolkit.fluxcd.io/prune', 'Disabled'],
     ['annotations', 'kustomize.toolkit.fluxcd.io/reconcile', 'disabled'],
@@ -88,6 +89,48 @@ describe('a protected member', () => {
     await run(maps.patch('kept', ownedBy(first[2]!)))
     await run(maps.patch('b', ownedBy(first[3]!)))
     expect(await deploy([A])).toEqual([])
+  })
+
+  it("is not one with Helm's marker as a label", async () => {
+    expect(await (await setUp([A, configMap('b', { labels: KEEP.annotations })])).deploy([A])).toEqual(['b'])
+  })
+
+  it('has a remedy that leaves its Namespace protected, and so has the Namespace', async () => {
+    const { deploy, warnings } = await setUp([A, namespace('x'), configMap('b', { namespace: 'x', ...KEEP })])
+    await deploy([A])
+    expect(warnings).toEqual([
+      expect.stringMatching(/remove that to let it be pruned.*Namespace, CRD or owner/),
+      expect.stringMatching(/Namespace x .*annotate it with helm.sh/),
+    ])
+  })
+
+  it('keeps the owner of an owner outside the set', async () => {
+    const { deploy, run, maps, first } = await setUp([A, configMap('kept', KEEP), configMap('top')])
+    const middle = await run(maps.create(configMap('middle', ownedBy(first[2]!).metadata)))
+    await run(maps.patch('kept', ownedBy(middle)))
+    expect(await deploy([A])).toEqual([])
+  })
+
+  it("keeps its owner's CRD", async () => {
+    const { deploy, run, other, maps } = await setUp([A, configMap('kept', KEEP), widgetCrd()])
+    const [owner] = await run(other.apply(widget()))
+    const ownerReferences = [{ apiVersion: 'example.com/v1', kind: 'Widget', name: 'w', uid: owner!.metadata!.uid! }]
+    await run(maps.patch('kept', { metadata: { ownerReferences } }))
+    expect(await deploy([A])).toEqual([])
+  })
+
+  it.each([
+    ['volumeName', { volumeName: 'disk' }, {}],
+    ['claimRef', {}, { claimRef: { namespace: 'default', name: 'data' } }],
+  ])('keeps the volume that %s binds to it', async (_, ofClaim, ofVolume) => {
+    const [accessModes, size] = [['ReadWriteOnce'], { storage: '1Gi' }]
+    const volume = (name: string, fields = {}) => {
+      const spec = { accessModes, capacity: size, hostPath: { path: '/data' }, ...fields }
+      return { apiVersion: 'v1', kind: 'PersistentVolume', metadata: { name }, spec }
+    }
+    const spec = { accessModes, resources: { requests: size }, ...ofClaim }
+    const claim = { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'data', ...KEEP }, spec }
+    expect(await (await setUp([A, claim, volume('disk', ofVolume), volume('spare')])).deploy([A])).toEqual(['spare'])
   })
 
   it('is kept if the annotation arrives after the list', async () => {
@@ -143,6 +186,18 @@ describe('without the option namespace', () => {
     const { deploy, run, other } = await setUp(environment('staging'))
     await run(other.apply(environment('production'), { prune }))
     expect(await deploy(environment('production'))).toEqual(['a', 'staging', 'staging'])
+  })
+
+  it('a protected member in an unused namespace does not keep the cluster-scoped ones', async () => {
+    const kept = configMap('kept', { namespace: 'kube-public', ...KEEP })
+    expect(await (await setUp([A, kept, role('old')], {})).deploy([A])).toEqual(['old'])
+  })
+
+  it('each remedy names its condition, and says that a new set leaves the old members', async () => {
+    const { deploy, warnings } = await setUp([A], {})
+    await deploy([configMap('a', { namespace: 'kube-public' })])
+    const remedy = expect.stringMatching(/If no other environment uses .*'default'.*does not prune the old set/)
+    expect(warnings).toEqual([remedy, remedy])
   })
 
   it('cluster-scoped members of one environment are pruned', async () => {
@@ -240,6 +295,30 @@ describe('a recorded scope that the client may not list', () => {
     before(/namespaces\/x\/secrets/, () => statusResponse(403), Infinity)
     expect(await deploy([A])).toEqual([])
     expect((await stored('secrets', 'shop')).metadata.annotations[KINDS]).toContain('Secret')
+  })
+})
+
+describe('a kind that is not served', () => {
+  async function setUpUnserved(members: KubeObject[]) {
+    const world = await setUp([A, widgetCrd(), ...members])
+    const crds = world.other.resource('apiextensions.k8s.io/v1', 'customresourcedefinitions')
+    const patch = [{ op: 'replace', path: '/spec/versions/0/served', value: false }]
+    await world.run(crds.patch('widgets.example.com', patch, 'json'))
+    return world
+  }
+
+  it('keeps its CRD and the Namespaces', async () => {
+    const kept = { ...widget(), metadata: { name: 'w', namespace: 'x', ...KEEP } }
+    expect(await (await setUpUnserved([namespace('x'), kept])).deploy([A])).toEqual([])
+  })
+
+  it('is pruned by the call after the one that serves it again', async () => {
+    const { deploy, kube, run, deletions } = await setUp([A, widgetCrd(), widget()])
+    const unserved = JSON.stringify(widgetCrd()).replace('"served":true', '"served":false')
+    await run(kube.apply(unserved))
+    expect(await deploy([A, widgetCrd()])).toEqual([])
+    await run(kube.apply([A, widgetCrd()], { prune }))
+    expect(deletions()).toEqual(['w'])
   })
 })
 

@@ -16,13 +16,15 @@ import type { ResourceClient } from '../resource/resource-client.ts'
 import { type ApplySet, PART_OF, type Scope, joinScopes, scopeOfObjects } from './apply-set.ts'
 import { definedKind, describeObject, groupKindOf, identityOf, inApplyOrder, isCrd, isNamespace } from './identity.ts'
 import { fieldsAt, managedFieldsOf } from './managed-fields.ts'
-import { type ManifestContext, readCurrent, retryIfChanged, warn } from './manifest-context.ts'
+import { type ManifestContext, readCurrent, resourceOf, retryIfChanged, warn } from './manifest-context.ts'
 import { kubectlEntries } from './take-over.ts'
 import { keepMarkerOf } from './tool-annotations.ts'
 
 const PAGE_SIZE = 500
 /** A CRD that is not served at the moment still has its objects, so its kind is not forgotten. */
 const UNSERVED = "the server does not serve that kind; if it is gone for good, remove it from the parent's annotations"
+const SEPARATE_SETS =
+  "Otherwise apply each environment's last manifests with its own set first, because a new set or namespace does not prune the old set's members"
 
 interface Member {
   readonly resource: ResourceClient
@@ -37,14 +39,14 @@ export class Pruner {
   /** The uids and names of the applied objects. */
   readonly #identities: ReadonlySet<string | undefined>
   readonly #appliedObjects: readonly KubeObject[]
-  /** The uids of the owners that must stay, with a description of the dependent that they would take along. */
-  readonly #owners = new Map<string | undefined, string>()
+  /** The uids of the objects that an applied or a protected one needs, with the reason. */
+  readonly #needed = new Map<string | undefined, string>()
+  /** The kinds of the owners among them. */
+  readonly #ownerKinds = new Set<string>()
   /** Whether the set has members in a namespace of what may be another environment. */
   #isShared = false
-  /** Where omitted members stay. */
-  #keptMembers: Scope = { kinds: [], namespaces: [] }
-  /** Where members may have been missed. */
-  #skipped: Scope = { kinds: [], namespaces: [] }
+  /** Where omitted members stay, or may have been missed. */
+  #kept: Scope = { kinds: [], namespaces: [] }
 
   constructor(context: ManifestContext, set: ApplySet, applied: readonly KubeObject[]) {
     this.#context = context
@@ -57,7 +59,7 @@ export class Pruner {
 
   /** The scope that the next call has to search. */
   get remaining(): Scope {
-    return [this.#keptMembers, this.#skipped].reduce(joinScopes, this.#applied)
+    return joinScopes(this.#applied, this.#kept)
   }
 
   /** Returns every object in the recorded scope that has the set's label. */
@@ -67,7 +69,7 @@ export class Pruner {
     if (!isNamespaceChosen && namespaces.length > 0 && !namespaces.includes(namespace)) {
       warn(
         this.#context,
-        `the ApplySet ${this.#set.description} is in the default namespace, but its objects are in "${namespaces[0]}". A call for another namespace would share the set; pass the option "namespace"`,
+        `the ApplySet ${this.#set.description} is in the default namespace, but its objects are in "${namespaces[0]}". A call for another namespace would share the set. If no other environment uses it, pass the option "namespace" as '${namespace}'. ${SEPARATE_SETS}`,
       )
     }
     const { kinds } = this.#set.previousScope
@@ -80,21 +82,22 @@ export class Pruner {
   }
 
   /** Returns the members to delete, with CRDs and then Namespaces last. */
-  select(listed: readonly Member[]): Member[] {
+  async select(listed: readonly Member[]): Promise<Member[]> {
     const objects = listed.map(({ object }) => object)
     const omitted = objects.filter((object) => this.#isOmitted(object) && this.#isLabeledByApply(object))
     const elsewhere = omitted.filter((object) => this.#isInUnusedNamespace(object))
-    this.#isShared = elsewhere.length > 0
+    // These members stay in any namespace, so they are no sign of another environment.
+    this.#isShared = elsewhere.some((object) => !keepMarkerOf(object) && !this.#foreignOwnerOf(object))
     const byUid = new Map(objects.map((object) => [object.metadata?.uid, object]))
-    const keepOwners = ({ metadata }: KubeObject, dependent: string): void => {
-      for (const { uid } of metadata?.ownerReferences ?? []) {
-        if (this.#owners.has(uid)) continue
-        this.#owners.set(uid, dependent)
-        keepOwners(byUid.get(uid) ?? {}, dependent)
-      }
+    const kept = [...omitted.filter(keepMarkerOf), ...elsewhere]
+    for (const object of kept) {
+      await this.#keepOwners(object, describeObject(object), byUid, true)
+      const volume = omitted.find((each) => isVolumeOf(each, object))
+      if (!volume) continue
+      this.#needed.set(volume.metadata!.uid, `it is bound to ${describeObject(object)}`)
+      await this.#keepOwners(volume, describeObject(volume), byUid, true)
     }
-    for (const object of this.#appliedObjects) keepOwners(object, 'an object of the input')
-    for (const object of [...omitted.filter(keepMarkerOf), ...elsewhere]) keepOwners(object, describeObject(object))
+    for (const object of this.#appliedObjects) await this.#keepOwners(object, 'an object of the input', byUid, false)
     return inApplyOrder(listed)
       .toReversed()
       .filter(({ object }) => this.#shouldDelete(object))
@@ -128,8 +131,39 @@ export class Pruner {
     }
   }
 
+  /** @param readsOthers also follows the owners outside the set, at the cost of one request each */
+  async #keepOwners(
+    { metadata }: KubeObject,
+    dependent: string,
+    members: ReadonlyMap<string | undefined, KubeObject>,
+    readsOthers: boolean,
+  ): Promise<void> {
+    for (const { apiVersion, kind, name, uid } of metadata?.ownerReferences ?? []) {
+      if (this.#needed.has(uid)) continue
+      this.#needed.set(uid, `it owns ${dependent}, which would be deleted too`)
+      this.#ownerKinds.add(groupKindOf({ apiVersion, kind }))
+      const reference = { apiVersion, kind, metadata: { name, namespace: metadata!.namespace ?? '' } }
+      const owner = members.get(uid) ?? (readsOthers ? await this.#readOwner(reference) : undefined)
+      if (owner?.metadata?.uid === uid) await this.#keepOwners(owner, dependent, members, readsOthers)
+    }
+  }
+
+  async #readOwner(reference: KubeObject): Promise<KubeObject | undefined> {
+    try {
+      return await readCurrent(this.#context, await resourceOf(this.#context, reference), reference.metadata!.name!)
+    } catch (error) {
+      // A role that covers only the set's kinds must still be able to prune.
+      if (error instanceof KubeError && [403, 404].includes(error.code)) return undefined
+      throw error
+    }
+  }
+
   async #list(kind: string, { resources, failures }: DiscoveryResult): Promise<Member[]> {
     const { client, call } = this.#context
+    if (this.#set.unservedKinds.includes(kind)) {
+      this.#skip(kind, 'its CRD served no version before this call')
+      return []
+    }
     const found = resources.find((resource) => groupKindOf(resource) === kind)
     if (!found) {
       // In a diff, the input's CRD does not exist yet, and the objects of its kind have no uid.
@@ -188,34 +222,42 @@ export class Pruner {
     return !this.#context.isNamespaceChosen && !!namespace && !this.#applied.namespaces.includes(namespace)
   }
 
+  #foreignOwnerOf({ metadata }: KubeObject): { kind: string; name: string } | undefined {
+    return metadata!.ownerReferences?.find(({ uid }) => uid !== this.#set.parentUid)
+  }
+
   #reasonToKeep(object: KubeObject): string | undefined {
-    const { name, namespace, uid: own, ownerReferences } = object.metadata!
+    const { name, namespace, uid } = object.metadata!
     const marker = keepMarkerOf(object)
-    if (marker) return `it has ${marker}. Delete it yourself, or remove its label ${PART_OF}`
-    if (this.#owners.has(own)) return `it owns ${this.#owners.get(own)}, which would be deleted too`
-    const owner = ownerReferences?.find(({ uid }) => uid !== this.#set.parentUid)
+    if (marker) {
+      return `it has ${marker}; remove that to let it be pruned. Outside the set, it would be deleted with its Namespace, CRD or owner, unless they are protected too`
+    }
+    if (this.#needed.has(uid)) return this.#needed.get(uid)
+    const owner = this.#foreignOwnerOf(object)
     if (owner) return `it belongs to ${owner.kind} ${owner.name}`
     if (!this.#isLabeledByApply(object)) {
-      return `no apply set its label ${PART_OF}, so it may be a copy. Delete it yourself, or remove that label`
+      return `no apply set its label ${PART_OF}, so it may be a copy. Delete it yourself, or protect its Namespace and CRD and then remove that label`
     }
     if (this.#isInUnusedNamespace(object) || (this.#isShared && !namespace)) {
-      return `the set has members in a namespace that the input does not use, so it may belong to another environment. Give each environment its own set, or pass namespace: '${this.#context.namespace}' to prune it`
+      return `the set has members in a namespace that the input does not use, so it may belong to another environment. If no other environment uses the set, pass namespace: '${this.#context.namespace}' to prune them all. ${SEPARATE_SETS}`
     }
-    const { kinds, namespaces } = joinScopes(this.#applied, this.#keptMembers)
+    const { kinds, namespaces } = this.remaining
     if (isNamespace(object) && name === this.#context.namespace) return "it contains the set's parent"
     const isNeeded = isNamespace(object)
       ? namespaces.includes(name!)
-      : isCrd(object) && kinds.includes(definedKind(object))
-    return isNeeded ? 'that would delete objects of the input, or members that are kept' : undefined
+      : isCrd(object) && [...kinds, ...this.#ownerKinds].includes(definedKind(object))
+    if (!isNeeded) return undefined
+    return 'that would delete objects of the input, or members that are kept or could not be listed. It is pruned when the set has none left; to keep it, add it to the input or annotate it with helm.sh/resource-policy: keep'
   }
 
   #keep(object: KubeObject, reason: string): void {
-    this.#keptMembers = joinScopes(this.#keptMembers, scopeOfObjects([object]))
+    this.#kept = joinScopes(this.#kept, scopeOfObjects([object]))
     this.#warn(describeObject(object), reason)
   }
 
+  /** A protected member may be in any recorded namespace, so those Namespaces and the kind's CRD stay too. */
   #skip(kind: string, error: unknown): void {
-    this.#skipped = joinScopes(this.#skipped, { kinds: [kind], namespaces: this.#set.previousScope.namespaces })
+    this.#kept = joinScopes(this.#kept, { kinds: [kind], namespaces: this.#set.previousScope.namespaces })
     this.#warn(kind, `${messageOf(error)}. The next call will try again`)
   }
 
@@ -233,7 +275,17 @@ export class Pruner {
       throw new KubeError(403, { ...error.status, message: `Cannot prune: ${problem}` }, error.response, error.request)
     }
     // A protected member may be there, so its Namespace and CRD stay too.
-    this.#keptMembers = joinScopes(this.#keptMembers, { kinds: [kind], namespaces: namespace ? [namespace] : [] })
+    this.#kept = joinScopes(this.#kept, { kinds: [kind], namespaces: namespace ? [namespace] : [] })
     this.#warn(kind, problem)
   }
+}
+
+/** Either side of a binding can name the other first. */
+function isVolumeOf(volume: KubeObject, claim: KubeObject): boolean {
+  if (groupKindOf(volume) !== 'PersistentVolume' || groupKindOf(claim) !== 'PersistentVolumeClaim') return false
+  type Bound = { spec?: { volumeName?: string; claimRef?: { namespace?: string; name?: string } } }
+  const { namespace, name } = (volume as Bound).spec?.claimRef ?? {}
+  const { volumeName } = (claim as Bound).spec ?? {}
+  if (volumeName) return volumeName === volume.metadata!.name
+  return namespace === claim.metadata!.namespace && name === claim.metadata!.name
 }

@@ -5,6 +5,8 @@ const FLUX = 'kustomize.toolkit.fluxcd.io'
 
 const KEEP_VALUES: Readonly<Record<string, RegExp>> = {
   'helm.sh/resource-policy': /^keep$/,
+  // Helm never deletes a hook during an upgrade, and `helm template --no-hooks` omits even those that the chart needs.
+  'helm.sh/hook': /./,
   [`${FLUX}/prune`]: /^disabled$/,
   [`${FLUX}/reconcile`]: /^disabled$/,
   [`${FLUX}/ssa`]: /^ignore$/,
@@ -12,10 +14,10 @@ const KEEP_VALUES: Readonly<Record<string, RegExp>> = {
   'argocd.argoproj.io/sync-options': /^(prune|delete)=(false|confirm)$/,
 }
 
-/** Describes the annotation or label that protects an object from pruning. Flux accepts both. */
+/** Describes the annotation or label that protects an object from pruning. Only Flux accepts a label. */
 export function keepMarkerOf({ metadata }: KubeObject): string | undefined {
   for (const [key, pattern] of Object.entries(KEEP_VALUES)) {
-    for (const type of ['annotation', 'label'] as const) {
+    for (const type of key.startsWith(FLUX) ? (['annotation', 'label'] as const) : (['annotation'] as const)) {
       const value = metadata?.[`${type}s`]?.[key]
       if (listedValues(value).some((item) => pattern.test(item))) return `the ${type} ${key}: ${value}`
     }
