@@ -441,7 +441,8 @@ export class KubeClient implements KubeSender {
    * warns of a Secret's key that neither the manifest nor another manager sets, such as one removed from `stringData`.
    *
    * @param input YAML or JSON documents (text or bytes), an object, or an array of objects. Lists are flattened
-   * @throws TypeError for invalid input, before anything is sent; ApplyError if some objects were not applied
+   * @throws TypeError for invalid input, such as a Secret that is joined to another object without `---`, before anything is
+   * sent; ApplyError if some objects were not applied
    */
   apply<M extends Manifest>(input: M | readonly M[], options?: ApplyOptions): Promise<ManifestType<M>[]>
   /** Applies YAML, JSON or objects whose kinds are not known at compile time. Lists are flattened. */

@@ -30,7 +30,10 @@ export function conflictRemedy(status: Status | undefined): string {
       return '\nTo take over what kubectl apply deployed, call kube.apply() with the whole manifest and takeOver: true. To change only these fields, pass force: true.'
     }
     if (manager === 'kubectl' && !isUpdate) {
-      return "\nTo continue from kubectl apply --server-side, pass fieldManager: 'kubectl'. With force: true, the fields that you omit would stay."
+      return "\nTo take over what kubectl apply --server-side deployed, call kube.apply() with the whole manifest and takeOverFrom: ['kubectl']. With force: true, the fields that you omit would stay."
+    }
+    if (manager === 'helm') {
+      return `\nTo take over what Helm deployed, call kube.apply() with the whole manifest and takeOverFrom: ['helm']. To overwrite the fields of "helm", pass force: true; the fields that you omit then stay.`
     }
     // Without `fieldManager`, such a write is recorded under the User-Agent, so the name cannot identify this client.
     return isUpdate

@@ -20,12 +20,15 @@ function setUp() {
 describe('a hook', () => {
   const hook = (events: string, key = 'helm.sh/hook') => configMap('a', { annotations: { [key]: events } })
 
-  it.each(['pre-delete', 'post-delete', 'pre-rollback', 'post-rollback, test', 'test', 'test-success'])(
-    'for %s causes a warning',
-    async (events) => {
-      expect(await setUp().warningsOf(hook(events))).toEqual([expect.stringMatching(/ConfigMap a .*--no-hooks/)])
-    },
-  )
+  it.each(['pre-delete', 'post-delete', 'pre-rollback'])('for %s says what --no-hooks drops', async (events) => {
+    expect(await setUp().warningsOf(hook(events))).toEqual([
+      expect.stringMatching(/ConfigMap a .*--no-hooks.*install and upgrade hooks/),
+    ])
+  })
+
+  it.each(['post-rollback, test', 'test', 'test-success'])('for %s names --skip-tests', async (events) => {
+    expect(await setUp().warningsOf(hook(events))).toEqual([expect.stringMatching(/ConfigMap a .*--skip-tests/)])
+  })
 
   it("for Argo CD's PostDelete causes a warning", async () => {
     expect(await setUp().warningsOf(hook('PostDelete', 'argocd.argoproj.io/hook'))).toHaveLength(1)
@@ -50,6 +53,27 @@ describe('a key that is removed from stringData', () => {
     const patch = JSON.parse(/\{.*\}/.exec(warning!)![0]) as object
     await run(other.resource('v1', 'secrets', { namespace: 'default' }).patch('s', patch))
     expect(await warningsOf(secret('s', fields))).toEqual([])
+  })
+
+  describe.each(['kubectl-create', 'helm'])('after %s created the Secret', (fieldManager) => {
+    const warningsAfterCreate = async (stringData: object, options: ApplyOptions) => {
+      const { other, run, warningsOf } = setUp()
+      await run(other.resource('v1', 'secrets', { namespace: 'default' }).create(old, { fieldManager }))
+      return warningsOf(secret('s', { stringData }), options)
+    }
+    const prune = { applySet: 'shop' }
+
+    it('is named by a deployment', async () => {
+      expect(await warningsAfterCreate({ user: 'a' }, { prune })).toEqual([expect.stringContaining('keeps "token"')])
+    })
+
+    it('is not named by a controller that rotates another key', async () => {
+      expect(await warningsAfterCreate({ user: 'b' }, {})).toEqual([])
+    })
+
+    it('is not named by a deployment that only adds a key', async () => {
+      expect(await warningsAfterCreate({ added: 'b' }, { prune })).toEqual([])
+    })
   })
 
   it.each([{ stringData: { theirs: 'x' } }, { data: { theirs: btoa('x') } }])(
@@ -99,6 +123,28 @@ describe.each([
     )
     expect(error.errors[0]!.status!.details!.causes).toMatchObject([{ field: '.spec.replicas' }])
   })
+})
+
+it.each([
+  ['helm', 'create'],
+  ['helm', 'apply'],
+  ['kubectl', 'apply'],
+] as const)("a conflict with %s's %s names takeOverFrom", async (fieldManager, verb) => {
+  const { kube, other, run, failure } = setUp()
+  await run(other.resource('v1', 'configmaps', { namespace: 'default' })[verb](configMap('a'), { fieldManager }))
+  const error = await failure(kube.apply(configMap('a', {}, { key: 'new' }), { takeOver: true }))
+  expect(error.message).toContain(`takeOverFrom: ['${fieldManager}']`)
+})
+
+it.each([
+  [{}, 0],
+  [{ takeOver: true }, 1],
+])('an object that is being deleted causes the same warnings in a diff with %o', async (options, count) => {
+  const { other, run, warningsOf } = setUp()
+  const finalized = configMap('a', { finalizers: ['example.com/wait'] })
+  await run(other.apply(finalized))
+  await run(other.resource('v1', 'configmaps', { namespace: 'default' }).delete('a'))
+  expect(await warningsOf(finalized, options)).toHaveLength(count)
 })
 
 it("takeOver does not warn of a controller's own fields", async () => {

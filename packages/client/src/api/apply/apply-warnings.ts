@@ -1,8 +1,9 @@
 // The warnings that an apply and its diff share. Each reports something that the manifest does not achieve.
 import { overlaps } from '../../lib/field-set.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
-import { describeObject, groupKindOf } from './identity.ts'
-import { applyEntry, fieldsAt, fieldsOf, managedFieldsOf, someLeaf } from './managed-fields.ts'
+import { PART_OF } from './apply-set.ts'
+import { describeObject, groupKindOf, secretKeysOf } from './identity.ts'
+import { type ManagedFields, applyEntry, fieldsAt, fieldsOf, managedFieldsOf, someLeaf } from './managed-fields.ts'
 import { type ManifestContext, warn } from './manifest-context.ts'
 import type { Manifest } from './manifests.ts'
 import { listedValues } from './tool-annotations.ts'
@@ -17,7 +18,11 @@ export function warnOfHooks(context: ManifestContext, manifests: readonly Manife
     for (const key of ['helm.sh/hook', 'argocd.argoproj.io/hook']) {
       const events = listedValues(object.metadata!.annotations?.[key])
       if (events.length === 0 || events.some((event) => /(install|upgrade|sync)$/.test(event))) continue
-      const remedy = key.startsWith('helm') ? 'pass --no-hooks to helm template' : 'remove it from the input'
+      const remedy = !key.startsWith('helm')
+        ? 'remove it from the input'
+        : events.some((event) => event.startsWith('test'))
+          ? 'pass --skip-tests to helm template'
+          : 'remove it from the input. --no-hooks does that for helm template, but also drops the install and upgrade hooks, which the chart may need'
       warn(context, `${describeObject(object)} is a ${events.join(',')} hook, but applying it runs it now; ${remedy}`)
     }
   }
@@ -88,15 +93,17 @@ function warnOfSecretKeys(
   stored: KubeObject,
   fields: FieldOptions,
 ): void {
-  const keysOf = (secret: KubeObject): string[] => {
-    const { data, stringData } = Object(secret) as { data?: object; stringData?: object }
-    return Object.keys({ ...data, ...stringData })
-  }
+  const wanted = secretKeysOf(written)
+  const hasKey = ({ fieldsV1 }: ManagedFields, key: string): boolean =>
+    !!(fieldsV1?.['f:data']?.[`f:${key}`] ?? fieldsV1?.['f:stringData']?.[`f:${key}`])
+  // A deployment that repeats the creator's keys replaces it. A controller may well rotate only one of them.
+  const isDeployment = 'stringData' in written && (fields.takeOver || !!written.metadata!.labels?.[PART_OF])
+  const isReplaced = (entry: ManagedFields): boolean =>
+    isDeployment && /^(helm|kubectl-create)$/.test(entry.manager ?? '') && wanted.some((key) => hasKey(entry, key))
   const ours = [applyEntry(stored, fields.fieldManager), ...(fields.takeOver ? entriesToTake(stored, fields) : [])]
-  const foreign = fieldsOf(managedFieldsOf(stored).filter((entry) => !ours.includes(entry)))
-  const wanted = new Set(keysOf(written))
-  const left = keysOf(stored).filter(
-    (key) => !wanted.has(key) && !foreign['f:data']?.[`f:${key}`] && !foreign['f:stringData']?.[`f:${key}`],
+  const foreign = managedFieldsOf(stored).filter((entry) => !ours.includes(entry) && !isReplaced(entry))
+  const left = secretKeysOf(stored).filter(
+    (key) => !wanted.includes(key) && !foreign.some((entry) => hasKey(entry, key)),
   )
   if (left.length === 0) return
   const patch = JSON.stringify({ data: Object.fromEntries(left.map((key) => [key, null])) })

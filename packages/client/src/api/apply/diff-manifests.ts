@@ -114,7 +114,7 @@ export async function diffManifests<T extends KubeObject>(
     if (entry && !entry.error) predicted.set(manifest, entry.object)
   }
   warnOfLeftovers(context, predicted, fields)
-  warnOfDeletions(context, objects)
+  if (set || fields.takeOver) warnOfDeletions(context, objects)
   if (failures.length) throw new ApplyError(failures, objects, 'would not be applied')
   if (!set || !isComplete || results.some(({ error }) => error)) return results
   const pruner = new Pruner(context, set, objects)
