@@ -48,8 +48,8 @@ export interface ApplyOptions extends CallOptions {
    *
    * The fields of Helm, server-side kubectl and other tools stay, with a warning. See `takeOverFrom` for those.
    *
-   * If an object has the annotation but no `managedFields`, all of its fields count as kubectl's. If the server does not
-   * allow removing one of them, such as a claim's `volumeName`, they all stay, with a warning.
+   * If an object has no `managedFields`, only the fields that still have the value in the annotation count as kubectl's.
+   * Changing any other is a conflict, as in kubectl.
    *
    * @default false
    */

@@ -8,6 +8,7 @@ import { type ManifestContext, warn } from './manifest-context.ts'
 import type { Manifest } from './manifests.ts'
 import { listedValues } from './tool-annotations.ts'
 import { type FieldOptions, entriesToTake, kubectlEntries } from './take-over.ts'
+import { UNTRACKED } from './untracked-fields.ts'
 
 /** These managers own whole objects, so their other fields are leftovers even if they share none with the manifest. */
 const DEPLOYMENT_TOOL = /^(helm|kubectl|(helm|kustomize|argocd)-controller)$/
@@ -73,6 +74,8 @@ function warnOfOtherManagers(context: ManifestContext, stored: readonly KubeObje
     const taken = entriesToTake(object, fields)
     for (const entry of managedFieldsOf(object)) {
       const { manager = '', subresource, fieldsV1 = {} } = entry
+      // Untracked fields may be anyone's, so taking them over is no remedy.
+      if (manager === UNTRACKED) continue
       if (subresource || taken.includes(entry) || !someLeaf(fieldsV1, (path) => !fieldsAt(own, path))) continue
       const hasDeployed = DEPLOYMENT_TOOL.test(manager) || overlaps(own, fieldsV1)
       if (hasDeployed) affected.set(manager, (affected.get(manager) ?? new Set<KubeObject>()).add(object))

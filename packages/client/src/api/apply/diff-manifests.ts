@@ -29,6 +29,7 @@ import {
   entriesToTake,
   isInvalid,
   isOutdated,
+  isSchemaMismatch,
 } from './take-over.ts'
 
 /** The change that `kube.apply()` would make to one object. */
@@ -200,7 +201,7 @@ async function confirmRejection(
 
 /** The server does not know the kind or version (404), or its schema rejects the object. */
 function isTypeError(error: KubeError): boolean {
-  return isNotFound(error) || error.code === 422 || error.message.includes('failed to create typed patch object')
+  return isNotFound(error) || error.code === 422 || isSchemaMismatch(error)
 }
 
 function servesVersionOf(crd: KubeObject, { apiVersion }: KubeObject): boolean {

@@ -144,26 +144,70 @@ describe('takeOver', () => {
     ])
   })
 
-  it.each([{}, { dryRun: 'All' as const }])('takes over an object without managedFields, with %o', async (options) => {
-    const { kube, run, deployments, warnings } = await setUp()
-    await run(deployments.patch('web', { metadata: { managedFields: [{}] } }))
-    const [applied] = await run(kube.apply(NEW, { takeOver, ...options }))
-    expect(containerOf(applied as Stored)).toMatchObject({ image: 'web:2', env: [KEPT] })
-    expect(warnings).toEqual([])
-  })
+  describe.each([{}, { dryRun: 'All' as const }])('without managedFields, with %o', (options) => {
+    /** Lets another client patch kubectl's object and clear its managers. */
+    async function setUpUntracked(old: KubeObject, patch: KubeObject & Record<string, unknown> = {}) {
+      const world = await setUp(old as typeof OLD)
+      const resource = await world.run(world.other.kind(old.apiVersion!, old.kind!, { namespace: 'default' }))
+      const metadata = { ...patch.metadata, managedFields: [{}] }
+      await world.run(resource.patch(old.metadata!.name!, { ...patch, metadata }))
+      const apply = async (next: KubeObject) =>
+        (await world.run(world.kube.apply(next, { takeOver, ...options })))[0] as Stored
+      return { ...world, apply }
+    }
 
-  it.each([{}, { dryRun: 'All' as const }])(
-    'keeps untracked fields that cannot be removed, with %o',
-    async (options) => {
+    it("changes and removes kubectl's fields", async () => {
+      const { apply, warnings } = await setUpUntracked(OLD)
+      expect(containerOf(await apply(NEW))).toMatchObject({ image: 'web:2', env: [KEPT] })
+      expect(warnings).toEqual([])
+    })
+
+    it('removes a probe together with its defaults', async () => {
+      const { apply } = await setUpUntracked(deployment({ livenessProbe: { httpGet: { port: 80 } } }))
+      expect(containerOf(await apply(deployment())).livenessProbe).toBeUndefined()
+    })
+
+    it.each([
+      ['that kubectl never set', deployment()],
+      ['that another client has changed', OLD],
+    ])('keeps replicas %s', async (_, old) => {
+      const { apply } = await setUpUntracked(old, { spec: { replicas: 7 } })
+      expect((await apply(deployment())).spec.replicas).toBe(7)
+    })
+
+    it.each([false, true])('keeps what others have added (after a plain apply: %s)', async (isTracked) => {
+      const old = configMap('a', { labels: { old: '1' }, finalizers: ['a.io/old'] })
+      const metadata = { labels: { team: 'x' }, finalizers: ['a.io/old', 'a.io/theirs'] }
+      const { apply, run, other } = await setUpUntracked(old, { metadata, data: { theirs: '1' } })
+      const next = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' } }
+      if (isTracked) await run(other.apply(next))
+      const applied = await apply(next)
+      expect(applied.data).toEqual({ theirs: '1' })
+      expect(applied.metadata.labels).toEqual({ team: 'x' })
+      expect(applied.metadata.finalizers).toEqual(['a.io/theirs'])
+    })
+
+    it("removes a key of a Secret's stringData", async () => {
+      const { apply } = await setUpUntracked(secret('s', { stringData: { a: '1', b: '2' } }))
+      expect((await apply(secret('s', { stringData: { a: '1' } }))).data).toEqual({ a: btoa('1') })
+    })
+
+    it("keeps a claim's volume", async () => {
       const spec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } }
       const claim = { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'data' }, spec }
-      const { kube, other, run, warnings } = await setUp(claim)
-      const claims = other.resource('v1', 'persistentvolumeclaims', { namespace: 'default' })
-      await run(claims.patch('data', { metadata: { managedFields: [{}] }, spec: { volumeName: 'disk' } }))
-      expect(await run(kube.apply(claim, { takeOver, ...options }))).toMatchObject([{ spec: { volumeName: 'disk' } }])
-      expect(warnings).toEqual([expect.stringContaining('had no managedFields')])
-    },
-  )
+      const { apply, warnings } = await setUpUntracked(claim, { spec: { volumeName: 'disk' } })
+      expect(await apply(claim)).toMatchObject({ spec: { volumeName: 'disk' } })
+      expect(warnings).toEqual([])
+    })
+
+    it.each(['{', '{"unknown":1}'])('keeps everything, with a warning, if the annotation is %s', async (text) => {
+      const { apply, warnings } = await setUpUntracked(configMap('a'), {
+        metadata: { annotations: { [LAST_APPLIED]: text } },
+      })
+      expect((await apply(configMap('a', {}, { added: '1' }))).data).toEqual({ key: 'value', added: '1' })
+      expect(warnings).toEqual([expect.stringContaining('keeps the fields that the manifest omits')])
+    })
+  })
 
   it('leaves the fields with kubectl if the server rejects the manifest', async () => {
     const { kube, failure, web } = await setUp()

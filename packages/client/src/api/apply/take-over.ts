@@ -13,8 +13,9 @@
  *
  * The managers in `takeOverFrom` are treated like kubectl's.
  */
+import { type FieldSet, union } from '../../lib/field-set.ts'
 import { CLIENT_SIDE_APPLY, type FieldConflict, fieldConflicts } from '../../protocol/field-conflicts.ts'
-import { copyJson } from '../../protocol/json.ts'
+import { copyJson, parseJson } from '../../protocol/json.ts'
 import type { KubeObject, ObjectMeta } from '../../protocol/kube-types.ts'
 import { KubeError, isConflict } from '../kube-error.ts'
 import type { ResourceClient } from '../resource/resource-client.ts'
@@ -22,11 +23,9 @@ import { describeObject } from './identity.ts'
 import { type ManagedFields, applyEntry, fieldsOf, managedFieldsOf, removeFields } from './managed-fields.ts'
 import { type ManifestContext, readCurrent, retryIfChanged, warn } from './manifest-context.ts'
 import { withMetadata } from './manifests.ts'
+import { UNTRACKED, listedFields, splitUntracked } from './untracked-fields.ts'
 
 export const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration'
-
-/** The server's name for the owner of the fields that existed before it tracked an object's managers. */
-const UNTRACKED = 'before-first-apply'
 
 /** The options that decide how an apply treats an object's fields. */
 export interface FieldOptions {
@@ -73,31 +72,23 @@ async function takeOver(
   const name = object.metadata!.name!
   const stored = await readCurrent(context, resource, name)
   if (!stored) return sendApply(context, resource, object, options)
-  const live = await withManagedFields(context, resource, stored, options)
+  const tracked = await withManagedFields(context, resource, stored, options)
+  const listed = await lastAppliedFields(context, resource, tracked, options)
+  const live = withManagers(tracked, splitUntracked(managedFieldsOf(tracked), listed))
   const entries = entriesToTake(live, options)
   const isInterrupted = ownsLastApplied(applyEntry(live, fieldManager))
   if (entries.length === 0 && !isInterrupted) return sendApply(context, resource, object, options)
 
-  await checkConflicts(context, resource, object, entries, options)
+  await checkConflicts(context, resource, object, [...entries, ...entriesToTake(stored, options)], options)
   const forceOver = ({ metadata }: KubeObject): Promise<KubeObject> => {
     const guarded = withMetadata(object, { ...object.metadata, resourceVersion: metadata!.resourceVersion! })
     return sendApply(context, resource, guarded, { ...options, force: true })
   }
   if (entries.length === 0) return forceOver(live)
-
-  // Untracked fields include those that a controller has set for good, such as a claim's `volumeName`.
-  const keepUntracked = async (error: unknown, current: KubeObject | undefined): Promise<KubeObject> => {
-    if (!current || !isInvalid(error) || !entries.some(({ manager }) => manager === UNTRACKED)) throw error
-    const applied = await forceOver(current)
-    warn(
-      context,
-      `${describeObject(live)} keeps the fields that the manifest omits, because it had no managedFields and some of them cannot be removed; remove the unwanted ones with a patch`,
-    )
-    return applied
-  }
   if (dryRun) {
-    const preview = previewRemovals(context, resource, object, await forceOver(live), entries)
-    return preview.catch((error: unknown) => keepUntracked(error, live))
+    const applied = await forceOver(live)
+    const split = withManagers(applied, splitUntracked(managedFieldsOf(applied), listed))
+    return previewRemovals(context, resource, object, split, entries)
   }
 
   const setManagers = ({ metadata }: KubeObject, value: readonly ManagedFields[]): Promise<KubeObject> => {
@@ -115,10 +106,15 @@ async function takeOver(
   try {
     return await forceOver(migrated)
   } catch (error) {
-    if (!(error instanceof KubeError && [400, 403, 422].includes(error.code))) throw error
     // Otherwise a later apply of only some fields would remove kubectl's. The apply's error matters more than this patch's.
-    return keepUntracked(error, await setManagers(migrated, managedFieldsOf(live)).catch(() => undefined))
+    const isRejected = error instanceof KubeError && [400, 403, 422].includes(error.code)
+    if (isRejected) await setManagers(migrated, managedFieldsOf(live)).catch(() => {})
+    throw error
   }
+}
+
+function withManagers(object: KubeObject, managedFields: readonly ManagedFields[]): KubeObject {
+  return withMetadata(object, { ...object.metadata, managedFields } as ObjectMeta)
 }
 
 /** The server assigns the fields of an untracked object to a manager only on an apply, so this sends an empty dry run. */
@@ -133,7 +129,45 @@ async function withManagedFields(
   if (managedFieldsOf(live).length > 0 || !isWanted) return live
   const empty = { apiVersion, kind, metadata: { name: metadata.name!, resourceVersion: metadata.resourceVersion! } }
   const tracked = await sendApply(context, resource, empty, { ...options, dryRun: 'All' })
-  return withMetadata(live, { ...tracked.metadata, ...metadata })
+  return withManagers(live, managedFieldsOf(tracked))
+}
+
+/**
+ * The untracked fields that still have the value in the last-applied annotation, or `undefined` if that is not untracked.
+ * Only the server knows the keys of lists, so this applies the annotation in a forced dry run. That leaves a field with
+ * both managers if its value is equal.
+ */
+async function lastAppliedFields(
+  context: ManifestContext,
+  resource: ResourceClient,
+  live: KubeObject,
+  options: FieldOptions,
+): Promise<FieldSet | undefined> {
+  const untrackedOf = (object: KubeObject): ManagedFields[] =>
+    managedFieldsOf(object).filter(({ manager }) => manager === UNTRACKED)
+  if (!untrackedOf(live).some(ownsLastApplied) || options.takeOverFrom.includes(UNTRACKED)) return undefined
+  const { apiVersion, kind, metadata } = live as Required<KubeObject>
+  const annotation = { 'f:metadata': { 'f:annotations': { [`f:${LAST_APPLIED}`]: {} } } }
+  try {
+    const last = Object(parseJson(metadata.annotations?.[LAST_APPLIED] ?? '')) as KubeObject
+    // An exported manifest has the uid and the version of another time.
+    const { uid: _, ...written } = last.metadata ?? {}
+    const current = { ...written, name: metadata.name!, resourceVersion: metadata.resourceVersion! }
+    const forced = { ...options, fieldManager: CLIENT_SIDE_APPLY, force: true, dryRun: 'All' as const }
+    const result = await sendApply(context, resource, { ...last, apiVersion, kind, metadata: current }, forced)
+    const applied = applyEntry(result, CLIENT_SIDE_APPLY)?.fieldsV1 ?? {}
+    // The server stores a Secret's `stringData` as `data`.
+    const stored = applied['f:stringData'] ? union(applied, { 'f:data': applied['f:stringData'] }) : applied
+    return union(listedFields(fieldsOf(untrackedOf(result)), stored), annotation)
+  } catch (error) {
+    const isRejected = error instanceof KubeError && ([400, 422].includes(error.code) || isSchemaMismatch(error))
+    if (!isRejected && !(error instanceof SyntaxError)) throw error
+    warn(
+      context,
+      `${describeObject(live)} keeps the fields that the manifest omits, because neither its managedFields nor its annotation ${LAST_APPLIED} shows which are kubectl's; remove the unwanted ones with a patch`,
+    )
+    return annotation
+  }
 }
 
 /**
@@ -207,8 +241,7 @@ async function previewRemovals(
   if ('stringData' in object) preview['stringData'] = object.stringData
   const result = await dryRunReplacement(context, resource, applied, preview)
   // The second dry run records itself as a manager, which the real call does not.
-  const metadata = { ...result.metadata, managedFields: kept }
-  return withMetadata(result, metadata as ObjectMeta)
+  return withManagers(result, kept)
 }
 
 /** Lets the server validate `replacement` in place of the stored object. Unlike a PUT, this needs only the verb `patch`. */
@@ -265,6 +298,11 @@ function ownsLastApplied(entry: ManagedFields | undefined): boolean {
 
 export function isInvalid(error: unknown): error is KubeError {
   return error instanceof KubeError && error.code === 422
+}
+
+/** The server reports an apply with an unknown field as an internal error. */
+export function isSchemaMismatch(error: KubeError): boolean {
+  return error.message.includes('failed to create typed patch object')
 }
 
 function conflictsOf(error: unknown): FieldConflict[] {

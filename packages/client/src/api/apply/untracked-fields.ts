@@ -1,0 +1,44 @@
+/*
+ * The first apply to an object without `managedFields` assigns all of its fields to one manager, whoever set them. Only
+ * the last-applied annotation shows which of them are kubectl's.
+ */
+import { type FieldSet, childKeys, isMember } from '../../lib/field-set.ts'
+import { CLIENT_SIDE_APPLY } from '../../protocol/field-conflicts.ts'
+import type { ManagedFields } from './managed-fields.ts'
+
+/** The server's name for the owner of the fields that existed before it tracked an object's managers. */
+export const UNTRACKED = 'before-first-apply'
+
+/** Moves the untracked fields in `listed` to an entry of a client-side apply. */
+export function splitUntracked(entries: readonly ManagedFields[], listed: FieldSet | undefined): ManagedFields[] {
+  return entries.flatMap((entry) => {
+    if (!listed || entry.manager !== UNTRACKED) return entry
+    const others = unlistedFields(entry.fieldsV1 ?? {}, listed, [])
+    const ofKubectl = { ...entry, manager: CLIENT_SIDE_APPLY, fieldsV1: listedFields(entry.fieldsV1 ?? {}, listed) }
+    return childKeys(others).length > 0 ? [ofKubectl, { ...entry, fieldsV1: others }] : ofKubectl
+  })
+}
+
+/** The paths of `fields` that `listed` has too, or that lead to one. */
+export function listedFields(fields: FieldSet, listed: FieldSet): FieldSet {
+  const keys = childKeys(fields).filter((key) => listed[key])
+  const children = Object.fromEntries(keys.map((key) => [key, listedFields(fields[key]!, listed[key]!)]))
+  return keys.length > 0 && isMember(fields) ? { '.': {}, ...children } : children
+}
+
+/**
+ * The paths that need an owner, so that they stay if the manifest omits the map or list around them: metadata, list items,
+ * and the keys of a top-level field such as `data` or `spec`. Deeper fields include the server's defaults, and an owner
+ * would keep those of a removed probe, which is then invalid. Without one, they stay as long as their parent does.
+ */
+function unlistedFields(fields: FieldSet, listed: FieldSet, path: readonly string[]): FieldSet {
+  const children = childKeys(fields).flatMap((key): [string, FieldSet][] => {
+    if (!listed[key]) {
+      const needsOwner = path.length < 2 || path.includes('f:metadata') || !key.startsWith('f:')
+      return needsOwner ? [[key, fields[key]!]] : []
+    }
+    const rest = unlistedFields(fields[key]!, listed[key], [...path, key])
+    return childKeys(rest).length > 0 ? [[key, rest]] : []
+  })
+  return Object.fromEntries(children)
+}
