@@ -20,7 +20,7 @@ import {
   requireOptions,
   validateOptions,
 } from '../../lib/validate.ts'
-import { toJsonText } from '../../protocol/json.ts'
+import { stringifyJson } from '../../protocol/json.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { withRemedy } from '../explain/remedy.ts'
 import { KubeError, badRequest, isConflict, isNotFound } from '../kube-error.ts'
@@ -311,7 +311,7 @@ function digestContents(objects: readonly KubeObject[]): string {
     // A typo such as `{key:value}` turns a value into an invalid key.
     if (isSecret(object)) return formatList(secretKeysOf(object).filter((key) => /^[\w.-]+$/.test(key)))
     try {
-      return JSON.stringify(JSON.parse(toJsonText(object)), sortKeys)
+      return JSON.stringify(JSON.parse(stringifyJson(object).text), sortKeys)
     } catch {
       // The object's own apply reports why it cannot be sent.
       return ''
