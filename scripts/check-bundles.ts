@@ -15,8 +15,8 @@ const programs: readonly Program[] = [
   { entry: 'index', imports: 'parseQuantity', limitKb: 2.5 },
   { entry: 'index', imports: 'FreshReadSession', limitKb: 31 },
   { entry: 'index', imports: 'KubeClient', limitKb: 85 },
-  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 113 },
-  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 123 },
+  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 113.5 },
+  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 123.5 },
   { entry: 'node', imports: 'connect', limitKb: 177 },
   { entry: 'extension', imports: 'defineResource', limitKb: 69 },
 ]

@@ -161,7 +161,7 @@ async function lastAppliedFields(
     return union(listedFields(fieldsOf(untrackedOf(result)), stored), annotation)
   } catch (error) {
     const isRejected = error instanceof KubeError && ([400, 422].includes(error.code) || isSchemaMismatch(error))
-    if (!isRejected && !(error instanceof SyntaxError)) throw error
+    if (!isRejected && (error as Error | undefined)?.name !== 'SyntaxError') throw error
     warn(
       context,
       `${describeObject(live)} keeps the fields that the manifest omits, because neither its managedFields nor its annotation ${LAST_APPLIED} shows which are kubectl's; remove the unwanted ones with a patch`,
