@@ -1,5 +1,5 @@
-import { parseJSON } from './json.ts'
-import { readDocuments, YAMLSyntaxError } from './yaml/index.ts'
+import { parseJSON, scanJSON, untypedNumber } from './json.ts'
+import { scanDocuments, YAMLSyntaxError } from './yaml/index.ts'
 
 /**
  * Reads the documents of a manifest as kubectl does (apimachinery's `YAMLOrJSONDecoder`): concatenated JSON objects, or
@@ -8,6 +8,18 @@ import { readDocuments, YAMLSyntaxError } from './yaml/index.ts'
  * @throws SyntaxError or YAMLSyntaxError on reaching an invalid document
  */
 export function* readManifestDocuments(manifest: string): Generator<unknown, void> {
+  yield* scanManifestDocuments(manifest)
+}
+
+/**
+ * Like {@link readManifestDocuments}, but reports each key that is written twice in one map.
+ *
+ * @param onDuplicate receives a map of the result, while the key still has its earlier value
+ */
+export function* scanManifestDocuments(
+  manifest: string,
+  onDuplicate?: (map: object, key: string) => void,
+): Generator<unknown, void> {
   let rest = manifest.replace(/^\ufeff/, '')
   let jsonError: Error | undefined
   // Input that starts like JSON may still be YAML; two JSON documents in a row rule that out.
@@ -21,13 +33,13 @@ export function* readManifestDocuments(manifest: string): Generator<unknown, voi
       jsonError = error as Error
       break
     }
-    yield document
+    yield (onDuplicate && reportDuplicates(rest.slice(0, end), onDuplicate)) ?? document
     rest = rest.slice(end).replace(/^[^\S\n]*\n?/, '')
   }
   if (!/\S/.test(rest)) return
   for (const { start, part } of splitYAML(rest)) {
     try {
-      for (const { value } of readDocuments(part)) yield value
+      for (const { value } of scanDocuments(part, false, true, onDuplicate)) yield value
     } catch (error) {
       if (!(error instanceof YAMLSyntaxError)) throw error
       const linesBefore = manifest.slice(0, manifest.length - rest.length + start).split('\n').length - 1
@@ -37,6 +49,18 @@ export function* readManifestDocuments(manifest: string): Generator<unknown, voi
       throw new YAMLSyntaxError(position ? `invalid JSON ${position}, and invalid as ${message}` : message)
     }
   }
+}
+
+/** `JSON.parse` hides duplicate keys, so this parses valid JSON again. Returns the document only if it has some. */
+function reportDuplicates(json: string, onDuplicate: (map: object, key: string) => void): unknown {
+  let hasDuplicates = false
+  const keepLast = (map: object, key: string, value: unknown): unknown => {
+    hasDuplicates = true
+    onDuplicate(map, key)
+    return value
+  }
+  const document = scanJSON(json, (literal) => untypedNumber(literal) ?? Infinity, keepLast)
+  return hasDuplicates ? document : undefined
 }
 
 /** The index after the brace that closes the first object, or the length of the text if none does. */

@@ -2,7 +2,7 @@ import { isInstance, markInstances } from '../../lib/across-copies.ts'
 import { monotonicNow } from '../../lib/clock.ts'
 import { hideFromLogs } from '../../lib/hide-from-logs.ts'
 import { messageOf } from '../../lib/platform.ts'
-import { checkOption, ofType } from '../../lib/validate.ts'
+import { type Rule, checkOption, ofType } from '../../lib/validate.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { retryWithBackoff } from '../../retry/with-backoff.ts'
 import { withRemedy } from '../explain/remedy.ts'
@@ -10,18 +10,20 @@ import { type KubeError, isNotFound } from '../kube-error.ts'
 import { sessionOptions } from '../transport/call-options.ts'
 import type { CallOptions } from '../transport/kube-request.ts'
 import { ApplySet } from './apply-set.ts'
+import { warnOfHooks, warnOfLeftovers } from './apply-warnings.ts'
 import { type CustomResourceDefinition, waitUntilEstablished } from './crd-established.ts'
-import { definedKind, describeObject, groupKindOf, isCrd, isNamespace } from './identity.ts'
+import { definedKind, describeObject, groupKindOf, isCrd, isNamespace, isSecret } from './identity.ts'
 import {
   type ManifestClient,
   type ManifestContext,
   createContext,
+  warn,
   warnOfDeletions,
   withResourceOf,
 } from './manifest-context.ts'
 import { type Manifest, readManifests } from './manifests.ts'
-import { prune } from './prune.ts'
-import { type FieldOptions, applyObject, warnOfKubectlFields } from './take-over.ts'
+import { Pruner } from './prune.ts'
+import { type FieldOptions, applyObject } from './take-over.ts'
 
 /** Options of `KubeClient.apply` and `diffManifests`. `timeoutMs` applies to each request. */
 export interface ApplyOptions extends CallOptions {
@@ -44,23 +46,53 @@ export interface ApplyOptions extends CallOptions {
    * its new fields. It therefore fails if they exclude each other, such as `value` and `valueFrom`, although the real
    * call succeeds. `diffManifests` then shows the manifest as written.
    *
+   * The fields of Helm, server-side kubectl and other tools stay, with a warning. See `takeOverFrom` for those.
+   *
+   * If an object has no `managedFields`, only the fields that still have the value in the annotation count as kubectl's.
+   * Changing any other is a conflict, as in kubectl.
+   *
    * @default false
    */
   readonly takeOver?: boolean | undefined
   /**
+   * Like `takeOver`, which it implies, but also takes over all fields of these field managers. The manager is `helm` for
+   * Helm, and `kubectl` for `kubectl apply --server-side`. Name only tools that no longer deploy the objects.
+   */
+  readonly takeOverFrom?: readonly string[] | undefined
+  /**
    * Makes the objects the members of an ApplySet (KEP-3659), and deletes the earlier members that the input omits.
    *
-   * Members get the label `applyset.kubernetes.io/part-of`. An object leaves the set if you apply it without this
-   * option, or with another set. The set's parent object records the members' kinds and namespaces. The client needs the
-   * verbs `get`, `create` and `patch` for the parent, and `list`, `get` and `delete` for those kinds in those namespaces.
+   * Members get the label `applyset.kubernetes.io/part-of`. An object leaves the set if the same field manager
+   * applies it without this option, or with another set. If another manager applies it, it stays until you remove the label.
+   *
+   * The set's parent object records the members' kinds and namespaces. The client needs the verbs `get`, `create` and
+   * `patch` for the parent, and `list`, `get` and `delete` for those kinds in those namespaces.
    *
    * - Nothing is deleted unless every object was applied. The first failed deletion ends the call with its error.
    * - Deleting a Namespace or a CRD also deletes its objects, including those outside the set. The client does not wait
    *   for finalizers.
-   * - It keeps a Namespace or CRD that the input, the parent or a kept member still needs, the owner of an applied object,
-   *   and an object with an owner reference to anything but the parent. Each causes a warning.
-   * - Calls with different objects should not overlap. If they do, the call that started first fails with a conflict.
-   *   It may have overwritten objects of the other call, or deleted one, so apply the right manifest again.
+   * - Calls should not overlap. If their objects have different names, the call that started first fails with a conflict.
+   *   If only the contents differ, it warns. In both cases, apply the right manifest again. The parent records a digest of
+   *   the contents for this. That leaves out all of a Secret but its name and its keys, so calls that differ only in a
+   *   Secret's values are not detected.
+   * - If a document repeats `metadata`, as two files do that are joined without `---`, it warns and deletes nothing.
+   *   If that document has a Secret, it throws a `TypeError`, even without this option.
+   * - If it may not list a recorded kind in a namespace, it warns and continues, unless the input has such an object.
+   *
+   * It keeps these objects, each with a warning:
+   *
+   * - A protected object: one that is stored with the annotation `helm.sh/resource-policy: keep` or `helm.sh/hook`; with
+   *   `Prune` or `Delete` set to `false` or `confirm` in `argocd.argoproj.io/sync-options`; or with the annotation or label
+   *   `kustomize.toolkit.fluxcd.io/prune: disabled`, `reconcile: disabled` or `ssa: Ignore`.
+   * - An object whose label no server-side apply has set, such as an operator's copy. A copy counts as a member if it is
+   *   written with a server-side apply, or restored from a backup together with its `managedFields`.
+   * - Without the option `namespace`, the members in namespaces where the input has no object. While one of them has no
+   *   other reason to stay, the cluster-scoped members stay too. The client's default namespace does not count as that option.
+   * - An object with an owner reference to anything but the parent.
+   * - The owners of an applied or protected object, and the PersistentVolume of a protected claim. The client cannot know
+   *   the owners of an object that it cannot read.
+   * - A Namespace or CRD that the input, the parent or a kept object still needs. If a recorded kind cannot be listed, its
+   *   CRD and the Namespaces that may have its members stay.
    *
    * The call throws a `TypeError` if the input is empty, contains the parent, or sets the label itself. It throws a
    * `KubeError` if the parent belongs to another tool, including kubectl. In both cases, it has changed nothing.
@@ -71,6 +103,12 @@ export interface ApplyOptions extends CallOptions {
     | {
         /** The parent, in the namespace of the call: the name of a Secret, or `configmaps/NAME`. It is created if needed. */
         readonly applySet: string
+        /**
+         * Runs after every object has been applied, and before anything is deleted. Wait for the new workloads here, so that
+         * the old ones keep running if they fail. If it throws, the call ends with that error, and the next call prunes.
+         * A dry run and `diffManifests` do not call it.
+         */
+        readonly beforeDelete?: ((applied: readonly KubeObject[]) => unknown) | undefined
       }
     | undefined
 }
@@ -131,13 +169,13 @@ export class ApplyError extends AggregateError {
   }
 }
 
-/** Includes a misspelled kind, which is a likely reason for the failure. */
-function isSecret(object: KubeObject): boolean {
-  return /^secrets?$/i.test(object.kind ?? '') || 'stringData' in object
-}
-
 /** How long a new CRD may take to be established, and then to be served. */
 const CRD_TIMEOUT_MS = 60_000
+
+const MANAGER_NAMES: Rule = {
+  expected: 'an array of field managers, such as ["helm"]',
+  test: (value) => Array.isArray(value) && value.every((name) => typeof name === 'string'),
+}
 
 /** The validated arguments of an apply or a diff. */
 export interface ApplyPlan {
@@ -146,6 +184,8 @@ export interface ApplyPlan {
   /** With `prune`, the objects have the set's label. */
   readonly manifests: readonly Manifest[]
   readonly set: ApplySet | undefined
+  /** False if the input has lost an object, which pruning would delete. */
+  readonly isComplete: boolean
 }
 
 /** Checks the input, the options and the ApplySet, without writing anything. */
@@ -155,17 +195,45 @@ export async function planApply(
   input: unknown,
   options: ApplyOptions,
 ): Promise<ApplyPlan> {
-  const { fieldManager = 'freshread', force, namespace, dryRun, takeOver, prune: pruning, ...call } = options
+  const {
+    fieldManager = 'freshread',
+    force,
+    namespace,
+    dryRun,
+    takeOver,
+    takeOverFrom,
+    prune: pruning,
+    ...call
+  } = options
   sessionOptions(call)
   checkOption(caller, 'takeOver', takeOver, ofType('boolean'))
+  checkOption(caller, 'takeOverFrom', takeOverFrom, MANAGER_NAMES)
   const context = createContext(caller, client, call, namespace)
-  const manifests = await readManifests(input, caller)
+  const { manifests, lostObject, mergedSecret } = await readManifests(input, caller)
+  const separate = 'separate documents with "---", or remove the repeated key'
+  if (mergedSecret) {
+    throw new TypeError(
+      `${caller}: ${mergedSecret}, which could put a Secret's values into another object; ${separate}`,
+    )
+  }
   const set = pruning === undefined ? undefined : await ApplySet.open(context, pruning, manifests)
+  if (lostObject) {
+    const outcome = `its top-level keys are merged into one object${set ? ' and nothing is pruned' : ''}`
+    warn(context, `${lostObject}, so ${outcome}; ${separate}`)
+  }
+  warnOfHooks(context, manifests)
   return {
     context,
-    fields: { fieldManager, force, dryRun, takeOver },
+    fields: {
+      fieldManager,
+      force,
+      dryRun,
+      takeOver: takeOver || !!takeOverFrom?.length,
+      takeOverFrom: takeOverFrom ?? [],
+    },
     manifests: set ? manifests.map((manifest) => set.asMember(manifest)) : manifests,
     set,
+    isComplete: !lostObject,
   }
 }
 
@@ -194,7 +262,7 @@ export async function applyManifests(
   input: unknown,
   options: ApplyOptions,
 ): Promise<KubeObject[]> {
-  const { context, fields, manifests, set } = await planApply('apply', client, input, options)
+  const { context, fields, manifests, set, isComplete } = await planApply('apply', client, input, options)
   const { signal } = context
   const { dryRun } = fields
   const applied = new Map<Manifest, KubeObject>()
@@ -226,7 +294,7 @@ export async function applyManifests(
     !!set && isNamespace(object) && object.metadata!.name === context.namespace
   await runPhase(precedesParent, apply)
   if (set && !dryRun) {
-    await set.begin(Boolean(options.namespace)).catch((error: unknown) => {
+    await set.begin().catch((error: unknown) => {
       // The Namespace's failure explains why the parent could not be created.
       if (!isNotFound(error)) throw error
       if (failures.length) throw new ApplyError(failures, [])
@@ -240,7 +308,7 @@ export async function applyManifests(
   await runPhase((object) => !isNamespace(object) && !isCrd(object), apply)
 
   const stored = manifests.flatMap((manifest) => applied.get(manifest) ?? [])
-  warnOfKubectlFields(context, stored, fields)
+  warnOfLeftovers(context, applied, fields)
   // Only for a deployment, because a controller may well apply to an object that is being finalized.
   if (set || fields.takeOver) warnOfDeletions(context, stored)
   if (failures.length) {
@@ -248,7 +316,16 @@ export async function applyManifests(
     if (!dryRun) await set?.assertCurrent().catch(() => signal?.throwIfAborted())
     throw new ApplyError(failures, stored)
   }
-  if (set) await prune(context, set, stored, dryRun)
+  if (!set) return stored
+
+  const beforeDelete = dryRun ? undefined : options.prune!.beforeDelete
+  // Whether or not pruning follows, the scope must cover the applied objects after an overlapping call.
+  if (beforeDelete || (!isComplete && !dryRun)) await set.assertCurrent()
+  await beforeDelete?.(stored)
+  if (!isComplete) return stored
+  const pruner = new Pruner(context, set, stored)
+  for (const member of await pruner.select(await pruner.list())) await pruner.delete(member, dryRun)
+  if (!dryRun) await set.finish(pruner.remaining)
   return stored
 }
 

@@ -7,15 +7,27 @@
  *
  * `begin` also records a digest of the input's names. A call that later finds another digest has been superseded by a
  * call with other objects, and must not prune them. Every write has a resourceVersion precondition.
+ *
+ * A second digest covers the input's contents. If only that one changes, pruning is still safe, so the call only warns.
  */
 import { digest } from '../../lib/digest.ts'
-import { type Rule, checkOption, isRecord, matching, requireOptions, validateOptions } from '../../lib/validate.ts'
+import {
+  type Rule,
+  checkOption,
+  isRecord,
+  matching,
+  ofType,
+  requireOptions,
+  validateOptions,
+} from '../../lib/validate.ts'
+import { stringifyJson } from '../../protocol/json.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { withRemedy } from '../explain/remedy.ts'
 import { KubeError, badRequest, isConflict, isNotFound } from '../kube-error.ts'
 import type { ResourceClient } from '../resource/resource-client.ts'
 import type { CustomResourceDefinition } from './crd-established.ts'
-import { definedKind, describeObject, groupKindOf, identityOf, isCrd } from './identity.ts'
+import { definedKind, describeObject, groupKindOf, identityOf, isCrd, isSecret, secretKeysOf } from './identity.ts'
+import { managedFieldsOf } from './managed-fields.ts'
 import { type ManifestContext, readCurrent, resourceOf, retryIfChanged, warn } from './manifest-context.ts'
 import { type Manifest, withMetadata } from './manifests.ts'
 
@@ -25,6 +37,7 @@ const TOOLING = 'applyset.kubernetes.io/tooling'
 const KINDS = 'applyset.kubernetes.io/contains-group-kinds'
 const NAMESPACES = 'applyset.kubernetes.io/additional-namespaces'
 const INPUT_DIGEST = 'freshread.dev/applyset-input'
+const CONTENTS_DIGEST = 'freshread.dev/applyset-contents'
 /** Makes the write of a superseded call change the parent, even if the scope stays the same. */
 const OVERLAP = 'freshread.dev/applyset-overlap'
 
@@ -56,6 +69,8 @@ export class ApplySet {
   /** The parent after `begin`. */
   #begun: KubeObject | undefined
   #inputScope: Scope = { kinds: [], namespaces: [] }
+  #isOvertaken = false
+  #unservedKinds: readonly string[] = []
 
   /** Checks the `prune` option, the input and the parent, without writing anything. */
   static async open(context: ManifestContext, option: unknown, manifests: readonly Manifest[]): Promise<ApplySet> {
@@ -63,6 +78,7 @@ export class ApplySet {
     checkInput(context, reference, manifests)
     const set = new ApplySet(context, manifests, reference, await idOf(reference))
     set.#previous = await set.#read()
+    set.#unservedKinds = await set.#findUnservedKinds()
     return set
   }
 
@@ -83,9 +99,19 @@ export class ApplySet {
     return this.#previous?.metadata?.uid
   }
 
+  /** Whether kubectl managed the set before, so that a client-side apply may have labeled its members. */
+  get isFromKubectl(): boolean {
+    return managedFieldsOf(this.#previous ?? {}).some(({ manager }) => manager === 'kubectl-applyset')
+  }
+
   /** The scope of the earlier calls, which contains every member that this call may prune. */
   get previousScope(): Scope {
     return this.#scopeOf(this.#previous)
+  }
+
+  /** The recorded kinds that only the input's CRDs serve again. A diff cannot list their members. */
+  get unservedKinds(): readonly string[] {
+    return this.#unservedKinds
   }
 
   /** Returns a copy with the set's label. */
@@ -95,20 +121,16 @@ export class ApplySet {
   }
 
   /** Adds the input to the recorded scope, and supersedes any call with other objects. */
-  async begin(isNamespaceChosen: boolean): Promise<void> {
+  async begin(): Promise<void> {
     const objects = await this.#resolveNamespaces()
     this.#inputScope = scopeOfObjects(objects)
-    const { namespaces } = this.#inputScope
-    if (!isNamespaceChosen && namespaces.length > 0 && !namespaces.includes(this.#context.namespace)) {
-      warn(
-        this.#context,
-        `the ApplySet ${this.description} is in the default namespace, but its objects are in "${namespaces[0]}". A call for another namespace would prune them; pass the option "namespace"`,
-      )
-    }
     const names = objects.map(identityOf)
-    const annotations = { [INPUT_DIGEST]: digest(formatList(names)) }
+    const annotations = { [INPUT_DIGEST]: digest(formatList(names)), [CONTENTS_DIGEST]: digestContents(objects) }
+    const opened = this.#previous
     await this.#retry(async () => {
       this.#previous = await this.#read()
+      const hasChanged = contentsDigestOf(this.#previous) !== contentsDigestOf(opened)
+      if (hasChanged) this.#warnIfOvertaken(this.#previous, annotations)
       this.#begun = await this.#widen(this.#previous, annotations)
     })
   }
@@ -117,6 +139,7 @@ export class ApplySet {
   async assertCurrent(): Promise<void> {
     const isCurrent = await this.#retry(async () => {
       const parent = await this.#read()
+      this.#warnIfOvertaken(parent, this.#begun?.metadata!.annotations)
       if (inputDigestOf(parent) === inputDigestOf(this.#begun)) return true
       // The other call may have narrowed the scope before this one applied its objects, or may be about to.
       if (parent) await this.#widen(parent, { [OVERLAP]: parent.metadata!.resourceVersion! })
@@ -133,6 +156,18 @@ export class ApplySet {
       if (!isConflict(error) && !isNotFound(error)) throw error
     })
     await this.assertCurrent()
+  }
+
+  /** A call with other names causes a conflict instead. */
+  #warnIfOvertaken(parent: KubeObject | undefined, own: Readonly<Record<string, string>> = {}): void {
+    if (!parent || this.#isOvertaken || inputDigestOf(parent) !== own[INPUT_DIGEST]) return
+    if (contentsDigestOf(parent) === own[CONTENTS_DIGEST]) return
+    this.#isOvertaken = true
+    // The version makes each overlap a new warning.
+    warn(
+      this.#context,
+      `another deployment of the ApplySet ${this.description} overtook this call with other contents (resourceVersion ${parent.metadata!.resourceVersion}), so the objects may have the values of either; apply the right manifest again when both have finished`,
+    )
   }
 
   async #read(): Promise<KubeObject | undefined> {
@@ -184,7 +219,7 @@ export class ApplySet {
     return { kinds: list(KINDS), namespaces: [...new Set([this.#context.namespace, ...list(NAMESPACES)])] }
   }
 
-  /** The input's types and names, with the namespaces in which the objects will be stored. */
+  /** The input's objects, with the namespaces in which the objects will be stored. */
   async #resolveNamespaces(): Promise<KubeObject[]> {
     const context = this.#context
     const isNamespaced = new Map<string, boolean>()
@@ -204,9 +239,28 @@ export class ApplySet {
         ))
       isNamespaced.set(type, namespaced)
       const namespace = namespaced ? metadata.namespace || context.namespace : ''
-      objects.push({ apiVersion, kind, metadata: { name: metadata.name!, namespace } })
+      objects.push(withMetadata(object, { ...metadata, namespace }))
     }
     return objects
+  }
+
+  async #findUnservedKinds(): Promise<string[]> {
+    const context = this.#context
+    const objects = this.#manifests.map(({ object }) => object)
+    // The object's own apply reports any error.
+    const ignore = (): undefined => void context.signal?.throwIfAborted()
+    const kinds: string[] = []
+    for (const crd of objects.filter((object) => isCrd(object) && isServed(object))) {
+      const kind = definedKind(crd)
+      if (!this.previousScope.kinds.includes(kind)) continue
+      // The apply needs this discovery anyway, so the usual input costs no request.
+      const custom = objects.find((object) => groupKindOf(object) === kind)
+      if (custom && (await resourceOf(context, custom).catch(ignore))) continue
+      const crds = context.client.resource(crd.apiVersion!, 'customresourcedefinitions')
+      const stored = await readCurrent(context, crds, crd.metadata!.name!).catch(ignore)
+      if (stored && !isServed(stored)) kinds.push(kind)
+    }
+    return kinds
   }
 
   /** Whether a CRD in the input makes the object's kind cluster-scoped. */
@@ -232,6 +286,11 @@ export function joinScopes(first: Scope, second: Scope): Scope {
   return { kinds: [...first.kinds, ...second.kinds], namespaces: [...first.namespaces, ...second.namespaces] }
 }
 
+function isServed(crd: KubeObject): boolean {
+  const versions: unknown = (crd as Partial<CustomResourceDefinition>).spec?.versions
+  return Array.isArray(versions) && versions.some((version: { served?: boolean } | null) => version?.served)
+}
+
 function formatList(items: readonly string[]): string {
   return [...new Set(items)].sort().join(',')
 }
@@ -240,10 +299,32 @@ function inputDigestOf(parent: KubeObject | undefined): string | undefined {
   return parent?.metadata!.annotations![INPUT_DIGEST]
 }
 
+function contentsDigestOf(parent: KubeObject | undefined): string | undefined {
+  return parent?.metadata!.annotations![CONTENTS_DIGEST]
+}
+
+/** Ignores the order of objects and keys. A digest would let its readers test guesses, so it has no value of a Secret. */
+function digestContents(objects: readonly KubeObject[]): string {
+  const sortKeys = (_key: string, value: unknown): unknown =>
+    isRecord(value) ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1))) : value
+  const contentsOf = (object: KubeObject): string => {
+    // A typo such as `{key:value}` turns a value into an invalid key.
+    if (isSecret(object)) return formatList(secretKeysOf(object).filter((key) => /^[\w.-]+$/.test(key)))
+    try {
+      return JSON.stringify(JSON.parse(stringifyJson(object).text), sortKeys)
+    } catch {
+      // The object's own apply reports why it cannot be sent.
+      return ''
+    }
+  }
+  return digest(formatList(objects.map((object) => `${identityOf(object)} ${contentsOf(object)}`)))
+}
+
 function parseParent({ caller, namespace }: ManifestContext, option: unknown): KubeObject {
   checkOption(caller, 'prune', option, PRUNE_RULE)
-  const options = validateOptions(`${caller}: prune`, option as { applySet: string }, {
+  const options = validateOptions(`${caller}: prune`, option as { applySet: string; beforeDelete?: unknown }, {
     applySet: matching(PARENT_REFERENCE, 'the name of a Secret, or "configmaps/NAME"'),
+    beforeDelete: ofType('function'),
   })
   requireOptions(`${caller}: prune`, options, ['applySet'])
   const [, type, name] = PARENT_REFERENCE.exec(options.applySet)!

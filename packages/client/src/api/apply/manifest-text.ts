@@ -1,5 +1,5 @@
 // The build bundles core's reader into this chunk, so the client has no runtime dependency on core.
-import { readManifestDocuments } from '@freshread/core/apiserver'
+import { scanManifestDocuments } from '@freshread/core/apiserver'
 import { messageOf } from '../../lib/platform.ts'
 import { bigintsToNumbers } from '../../protocol/json.ts'
 import { mentionsSecret, withoutQuotations } from '../../protocol/redaction.ts'
@@ -7,13 +7,17 @@ import { mentionsSecret, withoutQuotations } from '../../protocol/redaction.ts'
 const MAX_MANIFEST_LENGTH = 64 * 2 ** 20
 
 /** Parses YAML or JSON documents as kubectl does, skipping empty ones. */
-export function parseManifestText(text: string, caller = 'apply'): unknown[] {
+export function parseManifestText(
+  text: string,
+  caller = 'apply',
+  onDuplicate?: (map: object, key: string) => void,
+): unknown[] {
   if (text.length > MAX_MANIFEST_LENGTH) {
     throw new RangeError(`${caller}: the manifest exceeds the limit of 64 MiB; split it over several calls`)
   }
   const documents: unknown[] = []
   try {
-    for (const document of readManifestDocuments(text)) {
+    for (const document of scanManifestDocuments(text, onDuplicate)) {
       bigintsToNumbers(document)
       if (document !== null) documents.push(document)
     }

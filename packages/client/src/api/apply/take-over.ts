@@ -10,17 +10,20 @@
  * Steps 2 and 3 have a resourceVersion precondition, so they never overwrite a change that step 1 has not seen. The
  * annotation stays until step 3, so the next call completes an interrupted one. kubectl applies before and after step 2
  * instead, which rolls a Deployment out twice. If the server rejects step 3, step 2 is undone.
+ *
+ * The managers in `takeOverFrom` are treated like kubectl's.
  */
-import { type FieldSet, overlaps, union } from '../../lib/field-set.ts'
+import { type FieldSet, union } from '../../lib/field-set.ts'
 import { CLIENT_SIDE_APPLY, type FieldConflict, fieldConflicts } from '../../protocol/field-conflicts.ts'
-import { copyJson } from '../../protocol/json.ts'
-import type { KubeObject } from '../../protocol/kube-types.ts'
+import { copyJson, parseJson } from '../../protocol/json.ts'
+import type { KubeObject, ObjectMeta } from '../../protocol/kube-types.ts'
 import { KubeError, isConflict } from '../kube-error.ts'
 import type { ResourceClient } from '../resource/resource-client.ts'
 import { describeObject } from './identity.ts'
-import { type ManagedFields, managedFieldsOf, removeFields } from './managed-fields.ts'
+import { type ManagedFields, applyEntry, fieldsOf, managedFieldsOf, removeFields } from './managed-fields.ts'
 import { type ManifestContext, readCurrent, retryIfChanged, warn } from './manifest-context.ts'
 import { withMetadata } from './manifests.ts'
+import { UNTRACKED, listedFields, splitUntracked } from './untracked-fields.ts'
 
 export const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration'
 
@@ -30,6 +33,7 @@ export interface FieldOptions {
   readonly force: boolean | undefined
   readonly dryRun: 'All' | undefined
   readonly takeOver: boolean | undefined
+  readonly takeOverFrom: readonly string[]
 }
 
 /** Applies one object. Without `takeOver`, that is one request. */
@@ -40,8 +44,12 @@ export function applyObject(
   options: FieldOptions,
 ): Promise<KubeObject> {
   if (!options.takeOver) return sendApply(context, resource, object, options)
-  const hasChanged = (error: unknown): boolean => isConflict(error) && conflictsOf(error).length === 0
-  return retryIfChanged(context, hasChanged, () => takeOver(context, resource, object, options))
+  return retryIfChanged(context, isOutdated, () => takeOver(context, resource, object, options))
+}
+
+/** A conflict about the object's resourceVersion, rather than about the owner of a field. */
+export function isOutdated(error: unknown): boolean {
+  return isConflict(error) && conflictsOf(error).length === 0
 }
 
 function sendApply(
@@ -62,22 +70,30 @@ async function takeOver(
 ): Promise<KubeObject> {
   const { fieldManager, dryRun } = options
   const name = object.metadata!.name!
-  const live = await readCurrent(context, resource, name)
-  const entries = live ? kubectlEntries(live) : []
-  const isInterrupted = !!live && ownsLastApplied(applyEntry(live, fieldManager))
-  if (!live || (entries.length === 0 && !isInterrupted)) return sendApply(context, resource, object, options)
+  const stored = await readCurrent(context, resource, name)
+  if (!stored) return sendApply(context, resource, object, options)
+  const tracked = await withManagedFields(context, resource, stored, options)
+  const listed = await lastAppliedFields(context, resource, tracked, options)
+  const live = withManagers(tracked, splitUntracked(managedFieldsOf(tracked), listed))
+  const entries = entriesToTake(live, options)
+  const isInterrupted = ownsLastApplied(applyEntry(live, fieldManager))
+  if (entries.length === 0 && !isInterrupted) return sendApply(context, resource, object, options)
 
-  await checkConflicts(context, resource, object, entries, options)
+  await checkConflicts(context, resource, object, [...entries, ...entriesToTake(stored, options)], options)
   const forceOver = ({ metadata }: KubeObject): Promise<KubeObject> => {
     const guarded = withMetadata(object, { ...object.metadata, resourceVersion: metadata!.resourceVersion! })
     return sendApply(context, resource, guarded, { ...options, force: true })
   }
   if (entries.length === 0) return forceOver(live)
-  if (dryRun) return previewRemovals(context, resource, object, await forceOver(live), entries)
+  if (dryRun) {
+    const applied = await forceOver(live)
+    const split = withManagers(applied, splitUntracked(managedFieldsOf(applied), listed))
+    return previewRemovals(context, resource, object, split, entries)
+  }
 
   const setManagers = ({ metadata }: KubeObject, value: readonly ManagedFields[]): Promise<KubeObject> => {
     const patch = [
-      { op: 'replace', path: '/metadata/managedFields', value },
+      { op: 'add', path: '/metadata/managedFields', value },
       // Unlike a failed `test` operation, an outdated version is reported as a conflict.
       { op: 'replace', path: '/metadata/resourceVersion', value: metadata!.resourceVersion },
     ]
@@ -97,6 +113,63 @@ async function takeOver(
   }
 }
 
+function withManagers(object: KubeObject, managedFields: readonly ManagedFields[]): KubeObject {
+  return withMetadata(object, { ...object.metadata, managedFields } as ObjectMeta)
+}
+
+/** The server assigns the fields of an untracked object to a manager only on an apply, so this sends an empty dry run. */
+async function withManagedFields(
+  context: ManifestContext,
+  resource: ResourceClient,
+  live: KubeObject,
+  options: FieldOptions,
+): Promise<KubeObject> {
+  const { apiVersion, kind, metadata } = live as Required<KubeObject>
+  const isWanted = metadata.annotations?.[LAST_APPLIED] || options.takeOverFrom.includes(UNTRACKED)
+  if (managedFieldsOf(live).length > 0 || !isWanted) return live
+  const empty = { apiVersion, kind, metadata: { name: metadata.name!, resourceVersion: metadata.resourceVersion! } }
+  const tracked = await sendApply(context, resource, empty, { ...options, dryRun: 'All' })
+  return withManagers(live, managedFieldsOf(tracked))
+}
+
+/**
+ * The untracked fields that still have the value in the last-applied annotation, or `undefined` if that is not untracked.
+ * Only the server knows the keys of lists, so this applies the annotation in a forced dry run. That leaves a field with
+ * both managers if its value is equal.
+ */
+async function lastAppliedFields(
+  context: ManifestContext,
+  resource: ResourceClient,
+  live: KubeObject,
+  options: FieldOptions,
+): Promise<FieldSet | undefined> {
+  const untrackedOf = (object: KubeObject): ManagedFields[] =>
+    managedFieldsOf(object).filter(({ manager }) => manager === UNTRACKED)
+  if (!untrackedOf(live).some(ownsLastApplied) || options.takeOverFrom.includes(UNTRACKED)) return undefined
+  const { apiVersion, kind, metadata } = live as Required<KubeObject>
+  const annotation = { 'f:metadata': { 'f:annotations': { [`f:${LAST_APPLIED}`]: {} } } }
+  try {
+    const last = Object(parseJson(metadata.annotations?.[LAST_APPLIED] ?? '')) as KubeObject
+    // An exported manifest has the uid and the version of another time.
+    const { uid: _, ...written } = last.metadata ?? {}
+    const current = { ...written, name: metadata.name!, resourceVersion: metadata.resourceVersion! }
+    const forced = { ...options, fieldManager: CLIENT_SIDE_APPLY, force: true, dryRun: 'All' as const }
+    const result = await sendApply(context, resource, { ...last, apiVersion, kind, metadata: current }, forced)
+    const applied = applyEntry(result, CLIENT_SIDE_APPLY)?.fieldsV1 ?? {}
+    // The server stores a Secret's `stringData` as `data`.
+    const stored = applied['f:stringData'] ? union(applied, { 'f:data': applied['f:stringData'] }) : applied
+    return union(listedFields(fieldsOf(untrackedOf(result)), stored), annotation)
+  } catch (error) {
+    const isRejected = error instanceof KubeError && ([400, 422].includes(error.code) || isSchemaMismatch(error))
+    if (!isRejected && (error as Error | undefined)?.name !== 'SyntaxError') throw error
+    warn(
+      context,
+      `${describeObject(live)} keeps the fields that the manifest omits, because neither its managedFields nor its annotation ${LAST_APPLIED} shows which are kubectl's; remove the unwanted ones with a patch`,
+    )
+    return annotation
+  }
+}
+
 /**
  * An annotation that admission has added has no manager, so it would be removed together with kubectl's. Returns an entry
  * for such annotations, under the server's own name for the owner of untracked fields.
@@ -109,7 +182,7 @@ function unownedAnnotations(live: KubeObject, object: KubeObject): ManagedFields
   if (keys.length === 0) return []
   const fieldsV1 = { 'f:metadata': { 'f:annotations': Object.fromEntries(keys.map((key) => [`f:${key}`, {}])) } }
   const entry = {
-    manager: 'before-first-apply',
+    manager: UNTRACKED,
     operation: 'Update',
     apiVersion: live.apiVersion!,
     fieldsType: 'FieldsV1',
@@ -126,12 +199,13 @@ async function checkConflicts(
   options: FieldOptions,
 ): Promise<void> {
   const isResolved = ({ manager, isUpdate }: FieldConflict): boolean =>
-    isUpdate ? entries.some((entry) => entry.manager === manager) : manager === options.fieldManager
+    entries.some((entry) => entry.manager === manager && isUpdate === (entry.operation === 'Update')) ||
+    (!isUpdate && manager === options.fieldManager)
   try {
     await sendApply(context, resource, object, { ...options, fieldManager: 'kubectl', dryRun: 'All' })
   } catch (error) {
     // Validation follows the conflict check, and may fail only because the old fields are still there.
-    if (error instanceof KubeError && error.code === 422) return
+    if (isInvalid(error)) return
     const conflicts = conflictsOf(error)
     if (conflicts.length === 0) throw error
     if (conflicts.every(isResolved)) return
@@ -147,28 +221,43 @@ async function checkConflicts(
  * A dry run cannot build on another, so its apply still contains the fields that step 3 would remove. This removes them,
  * and lets a second dry run restore defaults and validate the result.
  */
-function previewRemovals(
-  { call }: ManifestContext,
+async function previewRemovals(
+  context: ManifestContext,
   resource: ResourceClient,
   object: KubeObject,
   applied: KubeObject,
   entries: readonly ManagedFields[],
 ): Promise<KubeObject> {
   const all = managedFieldsOf(applied)
-  const dropped = all.filter((entry) => isUpdate(entry) && entries.some(({ manager }) => manager === entry.manager))
+  const dropped = all.filter(
+    (entry) =>
+      !entry.subresource &&
+      entries.some(({ manager, operation }) => manager === entry.manager && operation === entry.operation),
+  )
   const kept = [...all.filter((entry) => !dropped.includes(entry)), ...unownedAnnotations(applied, object)]
   const preview: Record<string, unknown> = { ...copyJson(applied) }
   removeFields(preview, fieldsOf(dropped), fieldsOf(kept))
   // The server converts a Secret's `stringData` to `data`, whose keys our manager therefore does not own.
   if ('stringData' in object) preview['stringData'] = object.stringData
+  const result = await dryRunReplacement(context, resource, applied, preview)
+  // The second dry run records itself as a manager, which the real call does not.
+  return withManagers(result, kept)
+}
 
-  const patch = Object.keys({ ...applied, ...preview }).map((key) => {
+/** Lets the server validate `replacement` in place of the stored object. Unlike a PUT, this needs only the verb `patch`. */
+export function dryRunReplacement(
+  { call }: ManifestContext,
+  resource: ResourceClient,
+  original: KubeObject,
+  replacement: Readonly<Record<string, unknown>>,
+): Promise<KubeObject> {
+  const patch = Object.keys({ ...original, ...replacement }).map((key) => {
     const path = `/${key.replaceAll('~', '~0').replaceAll('/', '~1')}`
     // Adding first makes the removal valid whether or not the stored object has the field.
-    const add = { op: 'add', path, value: preview[key] ?? null }
-    return key in preview ? [add] : [add, { op: 'remove', path }]
+    const add = { op: 'add', path, value: replacement[key] ?? null }
+    return key in replacement ? [add] : [add, { op: 'remove', path }]
   })
-  return resource.patch(object.metadata!.name!, patch.flat(), 'json', { ...call, dryRun: 'All' })
+  return resource.patch(original.metadata!.name!, patch.flat(), 'json', { ...call, dryRun: 'All' })
 }
 
 /** Returns `managedFields` with kubectl's entries merged into that of `fieldManager`. */
@@ -182,23 +271,13 @@ function migrate(live: KubeObject, entries: readonly ManagedFields[], fieldManag
   ]
 }
 
-/** Warns if kubectl still owns fields of objects that this apply has overwritten or shares with it. */
-export function warnOfKubectlFields(
-  context: ManifestContext,
-  stored: readonly KubeObject[],
-  { fieldManager, force, takeOver }: FieldOptions,
-): void {
-  if (takeOver) return
-  const [first, ...others] = stored.filter((object) => {
-    const entries = kubectlEntries(object)
-    const own = applyEntry(object, fieldManager)?.fieldsV1 ?? {}
-    return entries.length > 0 && (force || overlaps(own, fieldsOf(entries)))
-  })
-  if (!first) return
-  const subject = describeObject(first) + (others.length > 0 ? ` and ${others.length} more` : '')
-  warn(
-    context,
-    `kubectl apply still owns fields of ${subject}, which stay even if the manifest omits them; if the manifest describes whole objects, pass takeOver: true`,
+/** The entries whose fields a takeover moves to our manager. */
+export function entriesToTake(object: KubeObject, { fieldManager, takeOverFrom }: FieldOptions): ManagedFields[] {
+  const own = applyEntry(object, fieldManager)
+  const ofKubectl = kubectlEntries(object)
+  return managedFieldsOf(object).filter(
+    (entry) =>
+      ofKubectl.includes(entry) || (entry !== own && !entry.subresource && takeOverFrom.includes(entry.manager!)),
   )
 }
 
@@ -209,12 +288,6 @@ export function kubectlEntries(object: KubeObject): ManagedFields[] {
   return updates.filter(({ manager }) => managers.has(manager))
 }
 
-function applyEntry(object: KubeObject, fieldManager: string): ManagedFields | undefined {
-  return managedFieldsOf(object).find(
-    ({ manager, operation, subresource }) => manager === fieldManager && operation === 'Apply' && !subresource,
-  )
-}
-
 function isUpdate({ operation, subresource }: ManagedFields): boolean {
   return operation === 'Update' && !subresource
 }
@@ -223,8 +296,13 @@ function ownsLastApplied(entry: ManagedFields | undefined): boolean {
   return !!entry?.fieldsV1?.['f:metadata']?.['f:annotations']?.[`f:${LAST_APPLIED}`]
 }
 
-function fieldsOf(entries: readonly ManagedFields[]): FieldSet {
-  return entries.map(({ fieldsV1 }) => fieldsV1 ?? {}).reduce(union, {})
+export function isInvalid(error: unknown): error is KubeError {
+  return error instanceof KubeError && error.code === 422
+}
+
+/** The server reports an apply with an unknown field as an internal error. */
+export function isSchemaMismatch(error: KubeError): boolean {
+  return error.message.includes('failed to create typed patch object')
 }
 
 function conflictsOf(error: unknown): FieldConflict[] {

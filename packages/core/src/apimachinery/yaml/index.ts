@@ -35,8 +35,18 @@ export function* readDocuments(
   exact = false,
   options: { readonly allowOverrides?: boolean } = {},
 ): Generator<ParsedYAML> {
+  yield* scanDocuments(input, exact, options.allowOverrides ?? false)
+}
+
+/** Like {@link readDocuments}, but calls `onDuplicate` before a duplicate key overwrites its value in `map`. */
+export function* scanDocuments(
+  input: string | Uint8Array,
+  exact: boolean,
+  allowOverrides: boolean,
+  onDuplicate?: (map: object, key: string) => void,
+): Generator<ParsedYAML> {
   const events = new EventReader(new Scanner(openText(input)))
   for (let root = readNodes(events); root !== undefined; root = readNodes(events)) {
-    yield new Decoder(exact, options.allowOverrides ?? false).decode(root)
+    yield new Decoder(exact, allowOverrides, onDuplicate).decode(root)
   }
 }
