@@ -1,7 +1,6 @@
 import { explore } from '@freshread/mock-server/explore'
 import { expect, it, onTestFinished } from 'vitest'
 import { KubeClient } from '../src/api/kube-client.ts'
-import { isAlreadyExists } from '../src/api/kube-error.ts'
 import { KubeCache } from '../src/cache/views/kube-cache.ts'
 import { Controller } from '../src/controller/controller.ts'
 import { FreshReadSession } from '../src/session/fresh-read-session.ts'
@@ -38,7 +37,13 @@ it("a schedule of 0.2.0 still finds its bug in a program that reads with explore
     async run({ fetch, signal }) {
       const maps = new KubeClient({ baseURL: BASE, fetch }).resource('v1', 'configmaps', { namespace: 'default' })
       // explore() runs the program again, to check that it can recover.
-      if (await maps.create({ metadata: { name: 'a' } }).then(() => false, isAlreadyExists)) return
+      if (
+        await maps.create({ metadata: { name: 'a' } }).then(
+          () => false,
+          ({ code }) => code === 409,
+        )
+      )
+        return
       await maps.get('a', { signal })
       const create = () => maps.create({ metadata: { generateName: 'b-' } })
       await create().catch(create)
