@@ -36,14 +36,13 @@ it("a schedule of 0.2.0 still finds its bug in a program that reads with explore
     schedules: { only: 'v1: 1 stale, 6 unanswered', seed: 1 },
     async run({ fetch, signal }) {
       const maps = new KubeClient({ baseURL: BASE, fetch }).resource('v1', 'configmaps', { namespace: 'default' })
-      // explore() runs the program again, to check that it can recover.
-      if (
-        await maps.create({ metadata: { name: 'a' } }).then(
-          () => false,
-          ({ code }) => code === 409,
-        )
-      )
-        return
+      try {
+        await maps.create({ metadata: { name: 'a' } })
+      } catch (error) {
+        // explore() runs the program again, to check that it can recover.
+        if ((error as { code?: unknown }).code === 409) return
+        throw error
+      }
       await maps.get('a', { signal })
       const create = () => maps.create({ metadata: { generateName: 'b-' } })
       await create().catch(create)
