@@ -178,6 +178,7 @@ export default defineConfig({
           { text: 'The inspector', link: '/decisions/inspector' },
           { text: 'The default for plain reads', link: '/decisions/plain-reads' },
           { text: 'Our own YAML and CEL', link: '/decisions/yaml-and-cel' },
+          { text: 'Explicit conversions', link: '/decisions/conversions' },
           { text: 'State on globalThis', link: '/decisions/shared-state' },
         ],
       },

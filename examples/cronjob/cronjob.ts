@@ -32,13 +32,18 @@ export const CronJob = defineResource({
     v2: {
       spec: spec.extend({ schedule }),
       status,
-      toStorage({ spec }) {
-        const { minute, hour, dayOfMonth, month, dayOfWeek } = spec.schedule
-        return { spec: { ...spec, schedule: [minute, hour, dayOfMonth, month, dayOfWeek].join(' ') } }
-      },
-      fromStorage({ spec }) {
-        const [minute = '*', hour = '*', dayOfMonth = '*', month = '*', dayOfWeek = '*'] = spec.schedule.split(' ')
-        return { spec: { ...spec, schedule: { minute, hour, dayOfMonth, month, dayOfWeek } } }
+      convert: {
+        toStorage({ spec }) {
+          const { minute = '*', hour = '*', dayOfMonth = '*', month = '*', dayOfWeek = '*' } = spec.schedule ?? {}
+          const parts = [minute, hour, dayOfMonth, month, dayOfWeek]
+          if (parts.some((part) => /\s/.test(part))) throw new Error('a part of the schedule has a space')
+          return { spec: { ...spec, schedule: spec.schedule && parts.join(' ') } }
+        },
+        fromStorage({ spec: { schedule, ...rest } }) {
+          if (schedule === undefined) return { spec: rest }
+          const [minute, hour, dayOfMonth, month, dayOfWeek] = schedule.split(' ')
+          return { spec: { ...rest, schedule: { minute, hour, dayOfMonth, month, dayOfWeek } } }
+        },
       },
     },
   },

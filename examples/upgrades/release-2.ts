@@ -9,8 +9,12 @@ export const Volume = defineResource({
     v2: {
       spec: v2,
       served: false,
-      toStorage: ({ spec: { capacity, ...rest } }) => ({ spec: { ...rest, sizeGiB: capacity.gibibytes } }),
-      fromStorage: ({ spec: { sizeGiB, ...rest } }) => ({ spec: { ...rest, capacity: { gibibytes: sizeGiB } } }),
+      convert: {
+        toStorage: ({ spec: { capacity, ...rest } }) => ({ spec: { ...rest, sizeGiB: capacity?.gibibytes } }),
+        fromStorage: ({ spec: { sizeGiB, ...rest } }) => ({
+          spec: { ...rest, capacity: sizeGiB === undefined ? undefined : { gibibytes: sizeGiB } },
+        }),
+      },
     },
   },
 })

@@ -8,8 +8,12 @@ export const Volume = defineResource({
     v1: {
       spec: v1,
       deprecated: true,
-      toStorage: ({ spec: { sizeGiB, ...rest } }) => ({ spec: { ...rest, capacity: { gibibytes: sizeGiB } } }),
-      fromStorage: ({ spec: { capacity, ...rest } }) => ({ spec: { ...rest, sizeGiB: capacity.gibibytes } }),
+      convert: {
+        toStorage: ({ spec: { sizeGiB, ...rest } }) => ({
+          spec: { ...rest, capacity: sizeGiB === undefined ? undefined : { gibibytes: sizeGiB } },
+        }),
+        fromStorage: ({ spec: { capacity, ...rest } }) => ({ spec: { ...rest, sizeGiB: capacity?.gibibytes } }),
+      },
     },
     v2: { spec: v2 },
   },

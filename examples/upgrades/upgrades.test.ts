@@ -1,6 +1,6 @@
 import { rootCertificates } from 'node:tls'
 import { KubeClient } from '@freshread/client'
-import { migrateStorage, operatorManifests } from '@freshread/client/extension'
+import { checkConversions, migrateStorage, operatorManifests } from '@freshread/client/extension'
 import { createKubeServer } from '@freshread/mock-server'
 import { expect, onTestFinished, test } from 'vitest'
 import * as release0 from './release-0.ts'
@@ -80,6 +80,15 @@ test('a CRD without a conversion webhook is accepted once the injected CA is rem
     .resource('apiextensions.k8s.io/v1', 'customresourcedefinitions')
     .patch('volumes.example.com', { spec: { conversion: { webhook: { clientConfig: { caBundle: null } } } } })
   await expect(applyPlain()).resolves.toBeDefined()
+})
+
+test('both versions survive a round trip', async () => {
+  const examples = [
+    { apiVersion: 'example.com/v1', spec: { sizeGiB: 10, tier: 'Fast' } },
+    { apiVersion: 'example.com/v2', spec: { capacity: { gibibytes: 0 } } },
+  ]
+  await checkConversions(release2.Volume, examples)
+  await checkConversions(release3.Volume, examples)
 })
 
 test('the server refuses the removal before the migration', async () => {

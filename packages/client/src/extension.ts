@@ -5,6 +5,7 @@
 export { defineResource } from './extension/resource/define-resource.ts'
 export { builtIn } from './extension/resource/built-in.ts'
 export type { DefinedResource, ObjectOf } from './extension/resource/resource-types.ts'
+export { checkConversions } from './extension/resource/check-conversions.ts'
 export { migrateStorage } from './extension/migration/migrate-storage.ts'
 
 // Webhooks: fetch-style handlers that validate or mutate any resource.

@@ -6,8 +6,9 @@
  * `KUBE_API=http://127.0.0.1:18080` uses a real server.
  */
 import fc from 'fast-check'
-import { afterAll, expect, test } from 'vitest'
+import { afterAll, beforeEach, expect, test } from 'vitest'
 import { z } from 'zod'
+import { allowWarning } from '../../../test/setup/warnings.ts'
 import { admissionWebhook, defineResource } from '../src/extension.ts'
 import { conversionWebhook } from '../src/extension/webhooks/conversion.ts'
 import type { KubeError } from '../src/index.ts'
@@ -15,6 +16,7 @@ import { startWebhookCluster, uniqueName } from './webhook-cluster.ts'
 
 const cluster = await startWebhookCluster()
 afterAll(() => cluster.close())
+beforeEach(() => allowWarning('use the option "convert"'))
 
 // oxlint-disable-next-line typescript/no-explicit-any -- the schemas are generated
 type Value = any

@@ -1,7 +1,7 @@
 // A later release must keep the values and owners of an earlier one. `KUBE_API=http://127.0.0.1:18080` uses a real server.
-import { afterAll, afterEach, describe, expect, test } from 'vitest'
+import { afterAll, afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { z } from 'zod'
-import { expectWarning } from '../../../test/setup/warnings.ts'
+import { allowWarning, expectWarning } from '../../../test/setup/warnings.ts'
 import { defineResource, migrateStorage } from '../src/extension.ts'
 import {
   type Release,
@@ -19,6 +19,7 @@ import { uniqueName } from './webhook-cluster.ts'
 
 afterEach(() => cluster.reset())
 afterAll(() => cluster.close())
+beforeEach(() => allowWarning('use the option "convert"'))
 
 const optional = z.string().optional()
 const onlyImage = (spec: Spec) => ({ image: spec.image })

@@ -1,6 +1,7 @@
 // A resource with two versions, on the mock server or on the real one at `KUBE_API`.
 import { z } from 'zod'
 import { type DefinedResource, type Webhook, admissionWebhook, defineResource } from '../src/extension.ts'
+import type { Kept } from '../src/extension/resource/resource-types.ts'
 import type { KubeObject, ResourceClient } from '../src/index.ts'
 import { type WebhookCluster, startWebhookCluster, uniqueName } from './webhook-cluster.ts'
 
@@ -24,18 +25,24 @@ export interface Release {
   v1: z.ZodRawShape
   v2: z.ZodRawShape
   /** From v2 to v1, whichever is stored. */
-  to: (spec: Spec) => Spec
-  from: (spec: Spec) => Spec
+  to: (spec: Spec, kept: Kept) => Spec
+  from: (spec: Spec, kept: Kept) => Spec
+  /** Whether the functions go into `convert`. Only then do they receive `kept`. */
+  isExplicit?: boolean
   mutate?: (object: { spec: Spec; metadata: Spec }) => void
   group?: string
   storage?: 'v1' | 'v2'
 }
 
-export function define({ v1, v2, to, from, storage = 'v1', group = `${uniqueName()}.example.com` }: Release): App {
-  const functions = (toStorage: typeof same, fromStorage: typeof same) => ({
-    toStorage: ({ spec }: Spec) => ({ spec: toStorage(spec) }),
-    fromStorage: ({ spec }: Spec) => ({ spec: fromStorage(spec) }),
-  })
+export function define(release: Release): App {
+  const { v1, v2, to, from, isExplicit, storage = 'v1', group = `${uniqueName()}.example.com` } = release
+  const functions = (toStorage: typeof to, fromStorage: typeof to) => {
+    const convert = {
+      toStorage: ({ spec }: Spec, kept: Kept) => ({ spec: toStorage(spec, kept) }),
+      fromStorage: ({ spec }: Spec, kept: Kept) => ({ spec: fromStorage(spec, kept) }),
+    }
+    return isExplicit ? { convert } : convert
+  }
   return defineResource({
     group,
     kind: 'App',

@@ -1,6 +1,7 @@
 // Writes through two versions must not invent or erase a value. `KUBE_API=http://127.0.0.1:18080` uses a real server.
-import { afterAll, afterEach, describe, expect, test } from 'vitest'
+import { afterAll, afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { z } from 'zod'
+import { allowWarning } from '../../../test/setup/warnings.ts'
 import {
   type Release,
   type Spec,
@@ -16,6 +17,7 @@ import {
 
 afterEach(() => cluster.reset())
 afterAll(() => cluster.close())
+beforeEach(() => allowWarning('use the option "convert"'))
 
 const user = { fieldManager: 'user' }
 

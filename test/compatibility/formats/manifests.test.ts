@@ -1,6 +1,7 @@
 // A cluster keeps a release's manifests while the operator's image is upgraded, and later receives today's.
 import { existsSync } from 'node:fs'
 import { dirname } from 'node:path'
+import { rootCertificates } from 'node:tls'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import * as extension from '../../../packages/client/src/extension.ts'
 import { KubeClient, type KubeObject } from '../../../packages/client/src/index.ts'
@@ -67,6 +68,35 @@ describe.each(withManifests)("an operator's manifests of release %s", (release) 
       const { configMaps } = await install(...sets)
       await expect(configMaps.create({ metadata, data: { [key]: 'x' } })).rejects.toThrow(`has a ${key}`)
     })
+  })
+
+  it("can be applied again after the upgrade guide's step, if a CA injector owns a part of today's entries", async () => {
+    const server = createKubeServer()
+    onTestFinished(() => server.close())
+    const kube = new KubeClient({ baseURL: 'http://kube.test', fetch: server.fetch })
+    const clientConfig = { caBundle: btoa(rootCertificates[0]!) }
+    for (const object of current) {
+      if (!('webhooks' in object)) continue
+      const { apiVersion, kind, webhooks = [] } = object
+      const { name } = object.metadata
+      const configurations = kube.resource<typeof object>(apiVersion, `${kind.toLowerCase()}s`)
+      await kube.apply(object, { fieldManager: 'kubectl' })
+      const injected = {
+        apiVersion,
+        kind,
+        metadata: { name },
+        webhooks: webhooks.map((one) => ({ name: one.name, clientConfig })),
+      }
+      await kube.apply(injected, { fieldManager: 'injector' })
+
+      const live = await configurations.get(name)
+      await configurations.update({ ...live, webhooks: live.webhooks!.filter(({ rules }) => rules) })
+      await kube.apply(
+        recorded.filter((one) => one.kind === kind),
+        { fieldManager: 'kubectl' },
+      )
+      expect((await configurations.get(name)).webhooks![0]).toMatchObject({ clientConfig })
+    }
   })
 
   it("have no object that today's manifests would leave behind", () => {

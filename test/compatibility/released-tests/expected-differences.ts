@@ -311,4 +311,17 @@ export const expectedDifferences: readonly ExpectedDifference[] = [
     after:
       ";(await import('../../../../../test/setup/warnings.ts')).allowWarning('nothing was deleted')\n    const missing = kube.resource('missing.example.com/v1'",
   },
+  ...['src/extension/resource/round-trip', 'test/versioned-writes', 'test/later-releases'].map(
+    (name): ExpectedDifference => ({
+      release: 'v0.2.0',
+      file: `packages/client/${name}.test.ts`,
+      kind: 'new warning',
+      reason:
+        'A conversion silently saved values in clear text, such as a password, and silently dropped saved values.',
+      before: "import { z } from 'zod'\n",
+      after:
+        "import { z } from 'zod'\nimport { beforeEach } from 'vitest'\n" +
+        `beforeEach(async () => (await import('${'../'.repeat(name.split('/').length + 1)}test/setup/warnings.ts')).allowWarning('use the option "convert"'))\n`,
+    }),
+  ),
 ]

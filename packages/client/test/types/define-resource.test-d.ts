@@ -2,7 +2,14 @@ import { toStandardJsonSchema } from '@valibot/to-json-schema'
 import * as v from 'valibot'
 import { expectTypeOf, test } from 'vitest'
 import { z } from 'zod'
-import { type DefinedResource, type ObjectOf, type Webhook, builtIn, defineResource } from '../../src/extension.ts'
+import {
+  type DefinedResource,
+  type ObjectOf,
+  type Webhook,
+  builtIn,
+  checkConversions,
+  defineResource,
+} from '../../src/extension.ts'
 import { type KubeClient, nextCondition, setCondition } from '../../src/index.ts'
 import type { Condition, CustomResourceDefinition, JobTemplateSpec } from '../../src/types.ts'
 
@@ -104,6 +111,43 @@ test('conversion functions return the other version', () => {
       },
     },
   })
+})
+
+test('the functions of convert receive and return objects in which any field may be missing', async () => {
+  const privateKey = z.object({ size: z.int(), rotationPolicy: z.enum(['Never', 'Always']).optional() })
+  const hosts = z.array(z.object({ name: z.string() }))
+  const Certificate = defineResource({
+    ...names,
+    storage: 'v2',
+    versions: {
+      v1: {
+        spec: z.object({ hosts, keySize: z.int().optional() }),
+        convert: {
+          fromStorage({ spec: { privateKey: key, ...rest } }, kept) {
+            expectTypeOf(key?.size).toEqualTypeOf<number | undefined>()
+            expectTypeOf(rest.hosts).toEqualTypeOf<{ name?: string | undefined }[] | undefined>()
+            kept.set('rotationPolicy', key?.rotationPolicy)
+            return { spec: { ...rest, keySize: key?.size } }
+          },
+          toStorage({ spec: { keySize, ...rest } }, kept) {
+            return { spec: { ...rest, privateKey: { size: keySize, rotationPolicy: kept.get('rotationPolicy') } } }
+          },
+        },
+      },
+      v2: { spec: z.object({ hosts, privateKey }) },
+      v3: {
+        spec: z.object({ size: z.string() }),
+        convert: {
+          // @ts-expect-error The size is a string in this version.
+          fromStorage: (stored) => ({ spec: { size: stored.spec.privateKey?.size } }),
+          toStorage: async (v3) => ({ spec: { privateKey: { size: Number(v3.spec.size) } } }),
+        },
+      },
+    },
+  })
+  expectTypeOf(Certificate.conversionWebhook).toEqualTypeOf<Webhook>()
+  expectTypeOf(Certificate).toExtend<DefinedResource>()
+  await checkConversions(Certificate, [{ spec: { hosts: [] } }, await Certificate.client(kube).get('a')])
 })
 
 test('only a resource with conversion functions has a conversion webhook', () => {

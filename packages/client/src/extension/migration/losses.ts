@@ -2,10 +2,10 @@
 import type { KubeObject } from '../../index.ts'
 import type { FieldSet } from '../../lib/field-set.ts'
 import type { ObjectMeta } from '../../types.ts'
-import { fieldName, schemaAt } from '../resource/paths.ts'
-import { missingFields } from '../resource/probes.ts'
-import { lostFields } from '../resource/round-trip.ts'
-import { versionsWithSavedFields } from '../webhooks/conversion.ts'
+import { isUnmarked, lostFields } from '../resource/compat/round-trip.ts'
+import { keptValuesOf } from '../resource/kept.ts'
+import { fieldName, missingFields, schemaAt } from '../resource/paths.ts'
+import { PACKED, hasConversion, savedAnnotations, versionsWithSavedFields } from '../webhooks/conversion.ts'
 import { unknownFields } from './owned-part.ts'
 import { type MigratedResource, schemaOf } from './resource.ts'
 
@@ -17,7 +17,7 @@ export function hiddenFieldsProblem(resource: MigratedResource, { metadata }: Ku
   for (const { apiVersion = '', fieldsV1 } of (metadata as ObjectMeta | undefined)?.managedFields ?? []) {
     const name = apiVersion.split('/')[1] ?? ''
     const schema = schemaOf(resource, name)
-    if (!schema || name === resource.storage || resource.versions[name]?.toStorage) continue
+    if (!schema || name === resource.storage || hasConversion(resource.versions[name])) continue
     const owned = (fieldsV1 as FieldSet | undefined)?.['f:spec'] ?? {}
     const hidden = unknownFields(owned, schemaAt(schema, ['spec']), 'spec').join(', ')
     if (hidden) return `rewriting it could erase ${hidden}; give ${name} its original schema and conversion functions`
@@ -25,8 +25,20 @@ export function hiddenFieldsProblem(resource: MigratedResource, { metadata }: Ku
   return undefined
 }
 
-/** The fields that only other versions show, such as `spec.note of v1`. */
-export function fieldsOfOtherVersions(object: KubeObject): string[] {
+/** The values that only other versions show, such as `spec.note of v1`. */
+export function valuesOfOtherVersions(object: KubeObject): string[] {
+  const kept = [...keptValuesOf(object).values()].flatMap((one) =>
+    one ? `the kept value "${one.name}" of ${one.from}` : [],
+  )
+  return [...savedFieldsOf(object), ...kept]
+}
+
+/** Whether those values needed a more compact form to fit in the annotations. */
+export function hasLargeValues(object: KubeObject): boolean {
+  return PACKED in savedAnnotations(object) || versionsWithSavedFields(object).some((name) => isUnmarked(object, name))
+}
+
+function savedFieldsOf(object: KubeObject): string[] {
   return versionsWithSavedFields(object).flatMap((name) =>
     lostFields(object, name).map((field) => `${field} of ${name}`),
   )
@@ -36,7 +48,7 @@ export function fieldsOfOtherVersions(object: KubeObject): string[] {
 export function incompleteProblem(resource: MigratedResource, object: KubeObject): string | undefined {
   const schema = schemaOf(resource, resource.storage)!
   const missing = missingFields(object, schema).filter(([part]) => part === 'spec')
-  const unconverted = fieldsOfOtherVersions(object)
+  const unconverted = savedFieldsOf(object)
   if (missing.length === 0 || unconverted.length === 0) return undefined
   return `it lacks ${fieldName(missing[0]!)}, while ${unconverted[0]} is not converted; set its missing fields`
 }

@@ -20,7 +20,9 @@ import { withDeadline } from '../../lib/deadline.ts'
 import { messageOf } from '../../lib/platform.ts'
 import { type Rules, isRecord, ofType, validateOptions, withMethods } from '../../lib/validate.ts'
 import type { CustomResourceDefinition } from '../../types.ts'
-import { fieldsOfOtherVersions, hiddenFieldsProblem, incompleteProblem } from './losses.ts'
+import { isOlder } from '../resource/step.ts'
+import { hasConversion } from '../webhooks/conversion.ts'
+import { hasLargeValues, hiddenFieldsProblem, incompleteProblem, valuesOfOtherVersions } from './losses.ts'
 import { movedManagedFields } from './managed-fields.ts'
 import type { MigratedResource } from './resource.ts'
 
@@ -118,7 +120,7 @@ function checkCrd({ metadata, spec, status }: CustomResourceDefinition, { storag
     ({ name, served }) =>
       !served &&
       status?.storedVersions?.includes(name) &&
-      (spec.conversion?.strategy !== 'Webhook' || !versions[name]?.toStorage),
+      (spec.conversion?.strategy !== 'Webhook' || !hasConversion(versions[name])),
   )
   if (!unconverted) return
   throw new Error(
@@ -171,8 +173,12 @@ async function rewriteAll(migration: Migration): Promise<void> {
     const key = namespace ? `${namespace}/${name}` : name
     try {
       if (problem) throw new ObjectProblem(problem)
-      for (const field of fieldsOfOtherVersions(await rewrite(objects.in(namespace), name, kept, migration))) {
-        if (!unconverted.has(field)) unconverted.set(field, key)
+      const object = await rewrite(objects.in(namespace), name, kept, migration)
+      for (const field of valuesOfOtherVersions(object)) if (!unconverted.has(field)) unconverted.set(field, key)
+      if (hasLargeValues(object)) {
+        kube.session.options.warn(
+          `FreshRead: ${names.kind} ${key} has large values that ${storage} does not show. They stay in its annotations, and removing their version loses them`,
+        )
       }
     } catch (cause) {
       if (!isKubeError(cause) && !(cause instanceof ObjectProblem)) throw cause
@@ -221,11 +227,10 @@ function rewrite(
 
 /** The storage version, and the served versions that came after it. */
 function keptVersions({ crd: { spec }, resource: { storage } }: Migration): Set<string> {
-  // "v2alpha1" < "v2beta1" < "v2z" < "v10alpha1"
-  const rank = (version: string): string => version.replace(/^v\d+$/, '$&z')
-  const isKept = (name: string): boolean => rank(name).localeCompare(rank(storage), 'en', { numeric: true }) >= 0
   return new Set(
-    spec.versions.filter(({ name, served }) => served && isKept(name)).map(({ name }) => `${spec.group}/${name}`),
+    spec.versions
+      .filter(({ name, served }) => served && !isOlder(name, storage))
+      .map(({ name }) => `${spec.group}/${name}`),
   )
 }
 

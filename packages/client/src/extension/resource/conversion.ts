@@ -1,40 +1,29 @@
-/*
- * Converts between the versions of a defined resource, always by way of the storage version. Each step:
- *
- * 1. runs the user's function, also for an object that lacks fields (incomplete.ts)
- * 2. checks that the result fits its schema
- * 3. restores the fields that the opposite step saved, and saves the fields that this step loses (round-trip.ts)
- *
- * A problem in 2 or 3 fails a step to the storage version, because refusing a write loses nothing. In the other direction
- * it is logged once, because refusing a read would fail every list. After the storage version has changed, reading an old
- * object is also a step to the storage version, so a problem that loses nothing is only logged in both directions.
- */
-import { deepEqual } from '@freshread/core/apiserver'
+// Converts between the versions of a defined resource, always by way of the storage version.
 import type { KubeObject } from '../../index.ts'
 import { messageOf } from '../../lib/platform.ts'
 import type { CustomResourceConversion } from '../../types.ts'
 import {
   type Convert,
   type ResourceConversion,
-  versionsWithSavedFields,
   conversionWebhook,
-  convertedObject,
+  hasConversion,
+  versionsWithSavedFields,
 } from '../webhooks/conversion.ts'
-import { roundLargeIntegers } from '../webhooks/large-integers.ts'
 import { refinementProblems } from '../webhooks/refinements.ts'
 import type { Webhook } from '../webhooks/webhook.ts'
-import { withComputedFields } from './computed.ts'
-import { convertIncomplete } from './incomplete.ts'
+import { createAutomaticStep } from './compat/automatic.ts'
+import { explicitStep } from './explicit.ts'
 import type { ValidResource } from './options.ts'
-import { fieldName, schemaAt, valueAt, withSortedKeys, withValue } from './paths.ts'
-import { type Side, missingFields } from './probes.ts'
-import type { DefinedResource, Version } from './resource-types.ts'
-import { markUnsaved, restore, save, withoutSaved } from './round-trip.ts'
+import { packed, unpacked } from './overflow.ts'
+import type { DefinedResource } from './resource-types.ts'
 import { fill } from './schema/fill.ts'
-import { type Misfit, misfits, withoutNulls } from './schema/misfits.ts'
 import { type Node, haveSameMeaning } from './schema/nodes.ts'
+import type { Step, StepVersion } from './step.ts'
 
 type Crd = DefinedResource['crd']
+
+/** A warning may name an annotation, whose key a client chooses. */
+const MAX_WARNINGS = 1000
 
 /** Returns the conversion webhook and the CRD's settings for it, or `undefined` if no version needs converting. */
 export function conversionFor(
@@ -42,15 +31,21 @@ export function conversionFor(
   crd: Crd,
 ): { readonly webhook: Webhook; readonly conversion: CustomResourceConversion } | undefined {
   checkFunctions(resource, crd)
-  if (!Object.values(resource.versions).some(({ toStorage }) => toStorage)) return undefined
-  const convert = createConverter(resource, crd, false)
-  const withDefaults = (object: KubeObject): KubeObject =>
-    fill(object, schemaOf(crd, object.apiVersion!.split('/')[1]!), (field) => field.default) as KubeObject
+  if (!Object.values(resource.versions).some(hasConversion)) return undefined
+  const warned = new Set<string>()
+  const warn = (message: string, object: KubeObject): void => {
+    if (warned.has(message) || warned.size === MAX_WARNINGS) return
+    warned.add(message)
+    const name = [object.metadata?.namespace, object.metadata?.name].filter(Boolean).join('/')
+    const scope = warned.size === MAX_WARNINGS ? 'No more warnings follow for this resource' : 'This is logged once'
+    console.warn(`FreshRead: converting ${resource.kind} ${name}: ${message}. ${scope}.`)
+  }
+  const convert = createConverter(resource, crd, { keepsWrongTypes: false, warn })
   const webhook: ResourceConversion = {
     ...conversionWebhook({ crd: crd.metadata.name, convert }),
     convert,
-    convertAsWritten: createConverter(resource, crd, true),
-    withDefaults,
+    convertAsWritten: createConverter(resource, crd, { keepsWrongTypes: true, warn() {} }),
+    withDefaults: (object) => withDefaults(crd, object),
   }
   const service = { namespace: 'default', name: `${resource.plural}-conversion`, path: webhook.path }
   return {
@@ -60,25 +55,31 @@ export function conversionFor(
 }
 
 function checkFunctions({ versions, storage }: ValidResource, crd: Crd): void {
-  for (const [name, { toStorage, fromStorage, status }] of Object.entries(versions)) {
+  for (const [name, { convert, toStorage, fromStorage, status }] of Object.entries(versions)) {
     const owner = `defineResource: versions.${name}`
     if (name === storage) {
-      if (toStorage || fromStorage) {
+      if (convert || toStorage || fromStorage) {
         throw new TypeError(`${owner} is the storage version; move its conversion functions to the other versions`)
       }
     } else if (!status !== !versions[storage]!.status) {
       throw new TypeError(`${owner} and ${storage} must both have a "status", or a write through one would erase it`)
+    } else if (convert && (toStorage || fromStorage)) {
+      throw new TypeError(`${owner} has "convert"; remove the "toStorage" and "fromStorage" beside it`)
     } else if (!toStorage !== !fromStorage) {
       throw new TypeError(`${owner} converts in one direction only; add "${toStorage ? 'fromStorage' : 'toStorage'}"`)
-    } else if (!toStorage && !haveSameFields(crd, name, storage)) {
+    } else if (!convert && !toStorage && !haveSameFields(crd, name, storage)) {
       throw new TypeError(
-        `${owner} has other schemas than the storage version ${storage}; add "toStorage" and "fromStorage"`,
+        `${owner} has other schemas than the storage version ${storage}; add "toStorage" and "fromStorage" in "convert"`,
       )
     }
   }
 }
 
-function schemaOf(crd: Crd, version: string): Node {
+export function withDefaults(crd: Crd, object: KubeObject): KubeObject {
+  return fill(object, schemaOf(crd, object.apiVersion!.split('/')[1]!), (field) => field.default) as KubeObject
+}
+
+export function schemaOf(crd: Crd, version: string): Node {
   return crd.spec.versions.find(({ name }) => name === version)!.schema!.openAPIV3Schema as Node
 }
 
@@ -86,10 +87,23 @@ function haveSameFields(crd: Crd, a: string, b: string): boolean {
   return haveSameMeaning({ properties: schemaOf(crd, a).properties! }, { properties: schemaOf(crd, b).properties! })
 }
 
-function createConverter({ group, versions, storage }: ValidResource, crd: Crd, keepsWrongTypes: boolean): Convert {
+interface ConverterOptions extends Pick<Step, 'keepsWrongTypes'> {
+  readonly warn: (message: string, object: KubeObject) => void
+}
+
+export function createConverter(
+  { group, versions, storage }: Pick<ValidResource, 'group' | 'versions' | 'storage'>,
+  crd: Crd,
+  { keepsWrongTypes, warn }: ConverterOptions,
+): Convert {
   const reported = new Set<string>()
   const names = Object.keys(versions)
   const alike = new Map(names.map((name) => [name, names.filter((other) => haveSameFields(crd, name, other))]))
+  const steps = new Map<string, (source: KubeObject, step: Step) => Promise<KubeObject>>()
+  for (const [name, version] of Object.entries(versions)) {
+    if (version.convert) steps.set(name, (source, step) => explicitStep(source, version.convert!, step))
+    else if (version.toStorage) steps.set(name, createAutomaticStep(version))
+  }
 
   function nameOf(apiVersion: string | undefined): string {
     const name = names.find((version) => `${group}/${version}` === apiVersion)
@@ -97,145 +111,58 @@ function createConverter({ group, versions, storage }: ValidResource, crd: Crd, 
     return name
   }
 
-  function sideOf(name: string, other: string): NamedSide {
-    const [owner, direction] = name === storage ? ([other, 'fromStorage'] as const) : ([name, 'toStorage'] as const)
-    const convert = (object: KubeObject): Promise<KubeObject> =>
-      call(versions[owner]!, direction, object, `${group}/${other}`)
-    const savedAs = alike.get(name)!.includes(other) ? [name] : alike.get(name)!
-    return { name, schema: schemaOf(crd, name), convert, savedAs, label: `${owner}'s ${direction}` }
+  /** Describes the values that the schema library rejects. */
+  async function problemsOf(name: string, object: KubeObject): Promise<string[]> {
+    const problems = await refinementProblems({ versions }, name, { object }).catch(() => [])
+    return problems.map(({ field, message }) => `${field}: ${message}`)
   }
 
-  async function step(source: KubeObject, to: string, onError: (error: Error) => void): Promise<KubeObject> {
-    const [from, apiVersion] = [nameOf(source.apiVersion), `${group}/${to}`]
-    if (!versions[to === storage ? from : to]!.toStorage) return { ...source, apiVersion }
+  function versionOf(name: string, other: string): StepVersion {
+    const [owner, direction] = name === storage ? ([other, 'fromStorage'] as const) : ([name, 'toStorage'] as const)
+    return {
+      name,
+      apiVersion: `${group}/${name}`,
+      schema: schemaOf(crd, name),
+      savedAs: alike.get(name)!.includes(other) ? [name] : alike.get(name)!,
+      direction,
+      label: `${owner}'s ${direction}`,
+      problemsOf: (object) => problemsOf(name, object),
+    }
+  }
+
+  async function runStep(
+    source: KubeObject,
+    to: string,
+    context: Pick<Step, 'report' | 'warn' | 'now'>,
+  ): Promise<KubeObject> {
+    const [from, apiVersion, isToStorage] = [nameOf(source.apiVersion), `${group}/${to}`, to === storage]
+    const run = steps.get(isToStorage ? from : to)
+    if (!run) return { ...source, apiVersion }
+    try {
+      const step = { ...context, from: versionOf(from, to), to: versionOf(to, from), isToStorage, keepsWrongTypes }
+      return { ...(await run(source, step)), apiVersion }
+    } catch (cause) {
+      // The API server converts a write for admission before it validates it, so the object itself may be at fault.
+      const problems = await problemsOf(from, source)
+      if (problems.length === 0) throw cause
+      throw new Error(`${problems.join('; ')} (${messageOf(cause)})`, { cause })
+    }
+  }
+
+  return async (given, toApiVersion, onError, now) => {
     const report = (error: Error): void => {
       if (!reported.has(error.message)) onError(error)
       reported.add(error.message)
     }
-    try {
-      const result = await convertStep(source, sideOf(from, to), sideOf(to, from), {
-        report,
-        isToStorage: to === storage,
-        keepsWrongTypes,
-      })
-      return { ...result, apiVersion }
-    } catch (cause) {
-      // The API server converts a write for admission before it validates it, so the object itself may be at fault.
-      const problems = await refinementProblems({ versions }, from, { object: source }).catch(() => [])
-      if (problems.length === 0) throw cause
-      const invalid = problems.map(({ field, message }) => `${field}: ${message}`).join('; ')
-      throw new Error(`${invalid} (${messageOf(cause)})`, { cause })
-    }
-  }
-
-  return async (object, toApiVersion, onError) => {
-    let stored = await step(object, storage, onError)
+    const context = { report, warn: (message: string) => warn(message, given), now: undefined }
+    const [from, to] = [nameOf(given.apiVersion), nameOf(toApiVersion)]
+    const object = await unpacked(given, from === storage, context.warn)
+    let stored = await runStep(object, storage, { ...context, now })
     // An earlier storage version may have lacked fields of a third version that this one can hold.
-    const third = nameOf(object.apiVersion) === storage ? [] : versionsWithSavedFields(object)
+    const third = from === storage ? [] : versionsWithSavedFields(object)
     for (const name of third.filter((one) => names.includes(one) && one !== storage)) {
-      stored = await step(await step(stored, name, onError), storage, onError)
+      stored = await runStep(await runStep(stored, name, context), storage, context)
     }
-    return step(stored, nameOf(toApiVersion), onError)
+    return packed(await runStep(stored, to, context), to === storage)
   }
-}
-
-interface NamedSide extends Side {
-  readonly name: string
-  /** The versions with the same schemas, which share their saved fields. */
-  readonly savedAs: readonly string[]
-  /** Names the function in errors. */
-  readonly label: string
-}
-
-interface StepOptions {
-  /** Logs each problem once. */
-  readonly report: (error: Error) => void
-  readonly isToStorage: boolean
-  readonly keepsWrongTypes: boolean
-}
-
-async function convertStep(
-  given: KubeObject,
-  from: NamedSide,
-  to: NamedSide,
-  { report, isToStorage, keepsWrongTypes }: StepOptions,
-): Promise<KubeObject> {
-  const complain = (error: Error, mayFail: boolean): void => {
-    if (isToStorage && mayFail) throw error
-    report(error)
-  }
-  const source = withoutSaved(withoutNulls({ metadata: {}, ...given }, from.schema) as KubeObject, from.savedAs)
-  // The API server sorts the keys of a map, which matters if a function turns it into a list.
-  const convertBack = (object: KubeObject): Promise<KubeObject> =>
-    convertToFit(withSortedKeys(object), to, from, () => {})
-  const show = async (object: KubeObject): Promise<KubeObject> =>
-    withoutNulls(await convertBack(object), from.schema) as KubeObject
-
-  let result = await convertToFit(withoutSaved(source, to.savedAs), from, to, complain)
-  for (const name of to.savedAs) {
-    result = await restore(result, source, { ...to, name }, { convertBack: show, complain, keepsWrongTypes })
-  }
-
-  const back = await convertBack(result).catch(() => undefined)
-  // A value that `fromStorage` rejects is left to validation, which has not run yet.
-  if (!back && isToStorage) return result
-  const original = back && isToStorage ? await withComputedFields(source, back, from, to) : source
-  const onDropped = (names: string): void =>
-    report(new Error(`a round trip through ${to.name} changes ${names}, whose original is too large to save`))
-  try {
-    return save(result, original, back, from, { isStored: isToStorage, onDropped })
-  } catch (error) {
-    if (isToStorage) throw error
-    return markUnsaved(result, from, messageOf(error))
-  }
-}
-
-async function convertToFit(
-  given: KubeObject,
-  from: NamedSide,
-  to: NamedSide,
-  onMisfit: (error: Error, mayFail: boolean) => void,
-): Promise<KubeObject> {
-  const source = withoutNulls(given, from.schema) as KubeObject
-  let result = await convertIncomplete(source, from, to)
-  const inResult = misfitsOf(result, to)
-  if (inResult.length === 0) return result
-  // The source itself may have a field that only a newer CRD knows, or may not have been validated yet.
-  const inSource = new Set(misfitsOf(source, from).map(describe))
-  for (const misfit of inResult.filter((found) => !inSource.has(describe(found)))) {
-    const problem = `the result of ${from.label} does not fit ${to.name}: ${describe(misfit)}`
-    // A function that copies the other fields, as with `...rest`, also copies one that only its source has.
-    const isCopy = !misfit.type && deepEqual(valueAt(result, misfit.path), valueAt(source, misfit.path))
-    const isHarmless = isCopy && (!lacksRequired(result, to) || lacksRequired(source, from))
-    onMisfit(new TypeError(`${problem}; convert that field, or leave it out`), !isHarmless)
-    // The server would drop the field, so the round trip must count it as lost.
-    if (!misfit.type) result = withValue(result, misfit.path, undefined)
-  }
-  return result
-}
-
-async function call(
-  version: Version,
-  direction: 'toStorage' | 'fromStorage',
-  object: KubeObject,
-  apiVersion: string,
-): Promise<KubeObject> {
-  const { value, restore: exact } = roundLargeIntegers(object)
-  const { spec, status } = value as { spec?: unknown; status?: unknown }
-  const converter = version[direction]!
-  const converted = convertedObject(value, await converter(value as never), apiVersion)
-  if (spec !== undefined && !('spec' in converted)) throw new TypeError(`${direction} must return { spec, status }`)
-  return exact({ status, ...converted } as KubeObject)
-}
-
-function lacksRequired(object: KubeObject, { schema }: Side): boolean {
-  return missingFields(object, schema).some((path) => !('default' in schemaAt(schema, path)))
-}
-
-function misfitsOf(object: KubeObject, { schema }: Side): Misfit[] {
-  return ['spec', 'status'].flatMap((part) => misfits(valueAt(object, [part]), schemaAt(schema, [part]), [part]))
-}
-
-function describe({ path, type }: Misfit): string {
-  return `${fieldName(path)} is not ${type ? `of the type ${type}` : 'in the schema'}`
 }

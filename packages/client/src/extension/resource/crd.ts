@@ -1,4 +1,5 @@
 import type { CustomResourceDefinitionVersion } from '../../types.ts'
+import { hasConversion } from '../webhooks/conversion.ts'
 import type { ValidResource } from './options.ts'
 import type { DefinedResource, Version } from './resource-types.ts'
 import { isOptional } from './schema/standard-schema.ts'
@@ -22,8 +23,8 @@ export function buildCrd(resource: ValidResource): DefinedResource['crd'] {
 
 /** Only the cluster knows the version's earlier schema and whether objects are stored in it, so this cannot be an error. */
 function warnOfUnconverted({ kind, storage, versions }: ValidResource): void {
-  for (const [name, { served, toStorage }] of Object.entries(versions)) {
-    if (served !== false || toStorage || name === storage) continue
+  for (const [name, version] of Object.entries(versions)) {
+    if (version.served !== false || hasConversion(version) || name === storage) continue
     console.warn(
       `FreshRead: ${kind} ${name} is not served and has no conversion functions, so an object stored as ${name} loses ` +
         `every field that ${storage} lacks. Keep its original schema and functions until migrateStorage() has run, ` +

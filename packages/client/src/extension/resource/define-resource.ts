@@ -50,10 +50,8 @@ import type { DefinedResource, ResourceNames, ResourceOptions, VersionsOption } 
  * If a result has a value of the wrong type, or a new field that its version lacks, `toStorage` fails the write, and
  * `fromStorage` logs an error.
  *
- * An object can lack fields, because it is older than they are or because a server-side apply is in progress. Your
- * functions then receive defaults or empty values, and the fields that they derive from those are left out. If they
- * cannot convert an empty value, give that field an example: `.meta({ examples: ['5s'] })`. If a conversion combines
- * several fields into one, an apply may be unable to remove just one of them. Set that field explicitly instead.
+ * If a conversion combines several fields into one, a server-side apply may be unable to remove just one of them. Set that
+ * field explicitly instead.
  *
  * @throws TypeError for an invalid option, or for a schema that a CRD cannot express. The message has its path
  * @example

@@ -44,6 +44,8 @@ const RESOURCE: Rules<ResourceOptions> = {
   },
 }
 
+const FUNCTIONS = { toStorage: ofType('function'), fromStorage: ofType('function') }
+
 const VERSION: Rules<Version> = {
   spec: schema,
   status: schema,
@@ -53,8 +55,8 @@ const VERSION: Rules<Version> = {
   selectableFields: listOf(jsonPath),
   served: ofType('boolean'),
   deprecated: { expected: 'a boolean or a warning', test: (value) => typeof value === 'boolean' || text.test(value) },
-  toStorage: ofType('function'),
-  fromStorage: ofType('function'),
+  convert: { expected: 'an object with toStorage and fromStorage', test: isRecord },
+  ...FUNCTIONS,
 }
 
 const COLUMN = {
@@ -101,7 +103,8 @@ export function validateCelRules(path: string, rules: unknown): void {
 function validateVersion(name: string, version: Version): void {
   if (!label.test(name)) throw new TypeError(`${OWNER}: invalid version "${name}"; use a name such as v1 or v2beta1`)
   const owner = `${OWNER}: versions.${name}`
-  const { columns = [], validations = [], scale, status } = validateObject(owner, version, VERSION, ['spec'])
+  const { columns = [], validations = [], scale, status, convert } = validateObject(owner, version, VERSION, ['spec'])
+  if (convert) validateObject(`${owner}.convert`, convert, FUNCTIONS, ['toStorage', 'fromStorage'])
   for (const [index, column] of columns.entries()) {
     validateObject(`${owner}.columns[${index}]`, column, COLUMN, ['name', 'type', 'jsonPath'])
   }

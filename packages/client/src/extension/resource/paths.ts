@@ -53,6 +53,21 @@ export function differences(a: unknown, b: unknown, path: Path = []): Path[] {
   return steps.flatMap((step) => differences(valueAt(a, [step]), valueAt(b, [step]), [...path, step]))
 }
 
+/** The paths of the required or defaulted fields that a value lacks. */
+export function missingFields(value: unknown, schema: Node, path: Path = []): Path[] {
+  const { type, properties = {}, required = [] } = schema
+  if (type !== 'object' && type !== 'array') return []
+  const missing = Object.keys(isRecord(value) ? properties : {}).filter(
+    (name) => valueAt(value, [name]) === undefined && (required.includes(name) || 'default' in properties[name]!),
+  )
+  return [
+    ...missing.map((name) => [...path, name]),
+    ...stepsOf(value).flatMap((step) =>
+      missingFields(valueAt(value, [step]), schemaAt(schema, [step]), [...path, step]),
+    ),
+  ]
+}
+
 /** Names a field, whichever item of a list has it: `spec.ports[*].name`. */
 export function fieldName(path: readonly unknown[]): string {
   return path

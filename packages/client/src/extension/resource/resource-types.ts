@@ -48,6 +48,7 @@ export interface VersionSettings {
 export interface Version extends VersionSettings {
   readonly spec: StandardJSONSchema
   readonly status?: StandardJSONSchema
+  readonly convert?: Readonly<Record<'toStorage' | 'fromStorage', (object: never, kept: never) => unknown>>
   readonly toStorage?: (object: never) => unknown
   readonly fromStorage?: (object: never) => unknown
 }
@@ -76,7 +77,7 @@ type Written<V> = KubeObject & Content<V, 'input'>
 type StatusOf<V> = Stored<V> extends { status?: infer Status } ? Status : undefined
 
 /** What a conversion function returns. It may leave out a status that needs no conversion. */
-type Converted<From, To> = Content<To, 'output'> & {
+type Converted<From, To, Result = Content<To, 'output'>> = Result & {
   /** Merged into the object's own. The value `undefined` removes a label or an annotation. */
   metadata?: Partial<Record<'labels' | 'annotations', Record<string, string | undefined> | undefined>>
 } & (To extends { readonly status: unknown }
@@ -87,24 +88,83 @@ type Converted<From, To> = Content<To, 'output'> & {
       : unknown
     : unknown)
 
+/** A value in which any field may be missing, at any depth. */
+type Incomplete<T> = T extends readonly (infer Item)[]
+  ? Incomplete<Item>[]
+  : T extends object
+    ? string extends keyof T
+      ? { [K in keyof T]: Incomplete<T[K]> | undefined }
+      : { [K in keyof T]?: Incomplete<T[K]> | undefined }
+    : T
+
+type IncompleteContent<V> = { spec: Incomplete<NonNullable<TypeOf<V[keyof V & 'spec'], 'output'>>> } & (V extends {
+  readonly status: infer Status
+}
+  ? { status?: Incomplete<TypeOf<Status, 'output'>> | undefined }
+  : unknown)
+
+type ConvertFunction<From, To> = (
+  object: Flatten<{ apiVersion: string; kind: string; metadata: ObjectMeta } & IncompleteContent<From>>,
+  kept: Kept,
+) => Converted<From, To, IncompleteContent<To>> | Promise<Converted<From, To, IncompleteContent<To>>>
+
+/**
+ * Carries values through a version that has no field for them, in one annotation for each name.
+ *
+ * All versions of a resource share the names, so that values outlast a change of the storage version. Use different names
+ * for different values. A server-side apply can remove a kept value, but not a part of one, so give each field that a
+ * manifest may drop its own name.
+ *
+ * Beyond the 256 KiB that annotations hold, the values are compressed. If they still do not fit, a conversion to the storage
+ * version fails. A conversion from it succeeds, and writing its result back fails.
+ */
+export interface Kept {
+  /**
+   * Returns the value that came with the object, and removes its annotation from the result. It returns `undefined` if the
+   * annotation is missing or damaged.
+   *
+   * Any client that may write the object can edit the value, so its type is not guaranteed. If a stored value makes your
+   * function throw, the error is logged, and the function runs again without it.
+   */
+  get<T = unknown>(name: string): T | undefined
+  /** Adds a JSON value to the result, where every reader of the object can see it. `undefined` keeps nothing. */
+  set(name: string, value: unknown): void
+}
+
 interface VersionOptions<V, Storage> extends VersionSettings {
   /** The schema of `spec`. */
   readonly spec: StandardJSONSchema
   /** The schema of `status`. It enables the `status` subresource. */
   readonly status?: StandardJSONSchema
   /**
-   * Converts an object of this version to the storage version. Required if their schemas differ.
+   * Converts between this version and the storage version. Required if their schemas differ.
+   *
+   * A conversion calls one function once. Any field may be missing, because a server-side apply converts parts of an object.
+   * Return `undefined` for a field whose source is missing, or an apply cannot remove it. A missing spec arrives as `{}`.
+   * A value that the function neither returns nor passes to `kept.set` is lost.
+   *
+   * One object for which a function throws fails every list, so `fromStorage` must accept whatever `toStorage` returns.
+   */
+  readonly convert?: {
+    readonly toStorage: ConvertFunction<V, Storage>
+    readonly fromStorage: ConvertFunction<Storage, V>
+  }
+  /**
+   * The automatic form of `convert.toStorage`, which guesses what to keep. Prefer `convert`.
+   *
+   * An object that lacks fields gets defaults or empty values, and the fields that derive from those are left out. If the
+   * function throws for them, it gets the real object. To supply another value, use `.meta({ examples: ['5s'] })`.
    *
    * Both functions must be pure, because one conversion calls each of them, and calls them repeatedly for an object that
-   * lacks fields. The values that they lose are kept in annotations, which hold up to 256 KiB; beyond that, a write that
-   * would lose them fails. In a list without keys, such a value follows the item with the same content, else the same
+   * lacks fields. The values that they lose or change are kept in annotations, **in clear text**. A write fails if those do
+   * not fit in 256 KiB. In a list without keys, such a value follows the item with the same content, else the same
    * `name`, else the item that was edited in place; a write fails if that is unclear. If an item is removed and added again
    * through the storage version, its saved values return.
    *
    * An optional field or a field of the status is not saved if `toStorage` ignores it and `fromStorage` computes it.
    */
   readonly toStorage?: (object: Stored<V>) => Converted<V, Storage> | Promise<Converted<V, Storage>>
-  /** Converts an object of the storage version to this version. Required if their schemas differ. */
+  /** The automatic form of `convert.fromStorage`. Prefer `convert`. */
   readonly fromStorage?: (object: Stored<Storage>) => Converted<Storage, V> | Promise<Converted<Storage, V>>
 }
 
@@ -150,7 +210,9 @@ export interface DefinedResource<Versions = Record<string, Version>, Storage ext
     ? Webhook | undefined
     : 'toStorage' extends KeysOfAny<Versions[keyof Versions]>
       ? Webhook
-      : undefined
+      : 'convert' extends KeysOfAny<Versions[keyof Versions]>
+        ? Webhook
+        : undefined
   /**
    * Returns a typed client, without contacting the server. Its writes may omit the fields that have defaults.
    *

@@ -48,8 +48,8 @@ interface AdmissionRequest {
  * A new rule must not trap objects that are already stored, which is why an unchanged spec is not checked. An object
  * that is being deleted can also lose its finalizers, even if one of its fields already fails `validate`.
  *
- * The schemas check the object as it was written. The API server converts it first, so a value for which `toStorage`
- * throws gives 500 instead of 422.
+ * The API server converts a write to the storage version first, so the schemas of its own version check its round trip.
+ * If `convert.toStorage` cannot represent a value, it must keep it or throw. A throw gives 500 instead of 422.
  *
  * A function that throws, times out or returns the wrong type denies the request. The error goes to the operator's log,
  * and not to the client. An integer beyond 2^53 reaches the function as a nearby number, and keeps its exact value if the

@@ -7,12 +7,21 @@ import type { Webhook } from './webhook.ts'
 
 /** Follows a version's name in the keys of the annotations that hold its fields. */
 export const SAVED_FIELDS = '.conversion.freshread.dev/'
+/** Starts the keys of the annotations behind `kept`. Release 0.2.0 takes them for another version's, and passes them on. */
+export const KEPT_VALUES = 'kept.conversion.freshread.dev/'
+/** The annotation that holds all others if they are too large. */
+export const PACKED = 'packed.conversion.freshread.dev/annotations'
 
 /**
  * Returns the whole object in another version, and leaves its argument unchanged. `onError` reports a problem that does not
- * fail the conversion.
+ * fail the conversion. `now` is the current time, and is only given for a request of the API server.
  */
-export type Convert = (object: KubeObject, toApiVersion: string, onError: (error: Error) => void) => Promise<KubeObject>
+export type Convert = (
+  object: KubeObject,
+  toApiVersion: string,
+  onError: (error: Error) => void,
+  now?: number,
+) => Promise<KubeObject>
 
 /** A defined resource's conversion webhook, with the members that its admission webhooks call in process. */
 export interface ResourceConversion extends Webhook {
@@ -40,11 +49,11 @@ export function conversionWebhook({ crd, convert }: ConversionOptions): Webhook 
   const convertOne = async (
     object: KubeObject,
     toApiVersion: string,
-    { signal, onError }: ReviewContext,
+    { signal, onError, clock }: ReviewContext,
   ): Promise<object> => {
     if (object.apiVersion === toApiVersion) return object
     try {
-      const converted = await abortable(convert(object, toApiVersion, onError), signal)
+      const converted = await abortable(convert(object, toApiVersion, onError, clock.now()), signal)
       // The API server rejects a changed kind, name, namespace or UID, and discards other changes to the metadata.
       const { labels, annotations } = converted.metadata ?? {}
       return { ...converted, kind: object.kind, metadata: { ...object.metadata, labels, annotations } }
@@ -97,6 +106,11 @@ export function convertedObject(source: KubeObject, result: unknown, apiVersion:
   return { ...result, apiVersion, kind: source.kind!, metadata }
 }
 
+/** Whether a version of a defined resource has conversion functions, in either form. */
+export function hasConversion(version: { readonly convert?: unknown; readonly toStorage?: unknown } = {}): boolean {
+  return Boolean(version.convert ?? version.toStorage)
+}
+
 /** The annotations that hold the fields of other versions. */
 export function savedAnnotations({ metadata }: KubeObject): Record<string, string> {
   return Object.fromEntries(Object.entries(metadata?.annotations ?? {}).filter(([key]) => key.includes(SAVED_FIELDS)))
@@ -110,7 +124,8 @@ export function withoutSavedFields(object: KubeObject): KubeObject {
 }
 
 export function versionsWithSavedFields(object: KubeObject): string[] {
-  return [...new Set(Object.keys(savedAnnotations(object)).map((key) => key.split(SAVED_FIELDS)[0]!))]
+  const keys = Object.keys(savedAnnotations(object)).filter((key) => !key.startsWith(KEPT_VALUES) && key !== PACKED)
+  return [...new Set(keys.map((key) => key.split(SAVED_FIELDS)[0]!))]
 }
 
 /** Merges annotations into a copy of an object. The value `undefined` removes one. */

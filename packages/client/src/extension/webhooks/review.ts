@@ -1,7 +1,7 @@
 // The HTTP exchange that admission and conversion webhooks share.
 
 import { parseJSON, stringifyJSON } from '@freshread/core/apiserver'
-import { type KubeObject, systemClock } from '../../index.ts'
+import { type Clock, type KubeObject, systemClock } from '../../index.ts'
 import { abortable, withDeadline } from '../../lib/deadline.ts'
 import { failureResponse } from '../../lib/failure-response.ts'
 import { limitedBody } from '../../lib/limited-body.ts'
@@ -11,6 +11,7 @@ import type { Webhook } from './webhook.ts'
 
 export interface ReviewContext {
   readonly signal: AbortSignal
+  readonly clock: Clock
   readonly onError: (error: unknown) => void
 }
 
@@ -54,7 +55,7 @@ export function reviewHandler<ReviewRequest extends { readonly uid: string }>(
       return await withDeadline(clock, limits, async (signal) => {
         deadline = signal!
         review = await readReview(request, handler, deadline)
-        return reply(await handler.respond(review, { signal: deadline, onError }))
+        return reply(await handler.respond(review, { signal: deadline, clock, onError }))
       })
     } catch (error) {
       if (!review) {

@@ -2,8 +2,8 @@
  * Reviews an object of a defined resource as its client wrote it.
  *
  * A webhook's rules list only the storage version, because during a rollout they also apply to replicas that know no other.
- * The API server therefore converts a write before it has validated it. The conversion saves whatever it loses, so
- * converting back gives the written object, which is checked against the schemas of its version.
+ * The API server therefore converts a write before it has validated it. Converting back gives the object that the client
+ * will read, which is checked against the schemas of its version. If the conversion loses nothing, that is the written one.
  *
  * After the storage version has changed, the deployed rules may list another one. An object of any defined version is
  * therefore converted here for the user's function, and the changes of `mutate` are converted back.
@@ -11,7 +11,16 @@
 import { deepEqual } from '@freshread/core/apiserver'
 import type { KubeObject } from '../../index.ts'
 import type { AdmissionProblem, AdmissionSettings } from './admission-options.ts'
-import { type ResourceConversion, savedAnnotations, versionsWithSavedFields, withoutSavedFields } from './conversion.ts'
+import {
+  KEPT_VALUES,
+  PACKED,
+  type ResourceConversion,
+  hasConversion,
+  savedAnnotations,
+  versionsWithSavedFields,
+  withAnnotations,
+  withoutSavedFields,
+} from './conversion.ts'
 import { refinementProblems } from './refinements.ts'
 import type { ReviewContext } from './review.ts'
 
@@ -63,9 +72,26 @@ export async function schemaProblems(review: Review): Promise<Problems> {
   const edited = isEdited && isDirect ? versionsWithSavedFields(request.object) : []
   // During an upgrade, the CRD may have a version that this replica does not know.
   const isKnown = (name: string): boolean =>
-    Object.hasOwn(defined.versions, name) && (!!conversionOf(review) || !('toStorage' in defined.versions[name]!))
+    Object.hasOwn(defined.versions, name) && (!!conversionOf(review) || !hasConversion(defined.versions[name]))
   for (const name of new Set([request.requestKind?.version ?? '', defined.storage, ...edited].filter(isKnown))) {
     const problems = await refinementProblems(defined, name, await inVersion(review, name, 'convertAsWritten'))
+    if (problems.length > 0) return problems
+  }
+  return keptValueProblems(review, request.object)
+}
+
+/** A kept value may belong to any version, so this checks each version in which its edit shows. */
+async function keptValueProblems(review: Review, object: KubeObject): Promise<Problems> {
+  const { defined, request } = review
+  const [before, after] = [savedAnnotations(request.oldObject ?? {}), savedAnnotations(object)]
+  const edited = Object.keys(after).filter(
+    (key) => (key.startsWith(KEPT_VALUES) || key === PACKED) && after[key] !== before[key],
+  )
+  if (edited.length === 0 || !conversionOf(review)) return []
+  const oldObject = withAnnotations(object, Object.fromEntries(edited.map((key) => [key, before[key]])))
+  const edit = { ...review, request: { object, oldObject } }
+  for (const name of Object.keys(defined!.versions)) {
+    const problems = await refinementProblems(defined!, name, await inVersion(edit, name, 'convertAsWritten'))
     if (problems.length > 0) return problems
   }
   return []

@@ -21,19 +21,20 @@
  * unless the field has a default.
  *
  * Guarantees: no field that depends on a required field's stand-in has a value, and an apply finds every field that
- * carries a real value. If the stand-ins cannot be converted, the error names the missing fields.
+ * carries a real value. If the function rejects the stand-ins, it gets the real object. If it rejects that too, the error
+ * names the missing fields.
  *
  * Assumptions: the functions are pure, and a dependency shows in one of the {@link variations}. Should it not,
  * round-trip.ts still restores the object as it was, so the stand-in is not stored. A field that carries a real value and
  * depends on a default stays whole, so an apply cannot remove only the default's part.
  */
 import { deepEqual } from '@freshread/core/apiserver'
-import type { KubeObject } from '../../index.ts'
-import { messageOf } from '../../lib/platform.ts'
-import { isRecord } from '../../lib/validate.ts'
-import { type Path, differences, fieldName, leavesOf, schemaAt, valueAt, withValue } from './paths.ts'
-import { type Side, byField, missingFields, variations, withStandIns } from './probes.ts'
-import type { Node } from './schema/nodes.ts'
+import type { KubeObject } from '../../../index.ts'
+import { messageOf } from '../../../lib/platform.ts'
+import { isRecord } from '../../../lib/validate.ts'
+import { type Path, differences, fieldName, leavesOf, missingFields, schemaAt, valueAt, withValue } from '../paths.ts'
+import { type Side, byField, variations, withStandIns } from './probes.ts'
+import type { Node } from '../schema/nodes.ts'
 
 type Dependency = 'default' | 'required' | 'unproven'
 
@@ -49,6 +50,8 @@ export async function convertIncomplete(source: KubeObject, from: Side, to: Side
   } catch (cause) {
     // An apply that replaces the whole spec needs nothing from this object.
     if (lacksSpec) return { metadata: source.metadata! }
+    const real = await from.convert(source).catch(() => undefined)
+    if (real) return real
     const fields = [...byField(missing, from.schema).keys()].join(', ')
     const remedy = 'give each field that may not be empty an example in its schema'
     throw new Error(`${messageOf(cause)}; the object lacks ${fields}, so ${remedy}`, { cause })

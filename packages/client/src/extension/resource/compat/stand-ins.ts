@@ -1,8 +1,8 @@
 // The values with which probes.ts runs a conversion function.
 import { deepEqual } from '@freshread/core/apiserver'
 import { isRecord } from '../../../lib/validate.ts'
-import { fill } from './fill.ts'
-import { type Node, schemaOfField } from './nodes.ts'
+import { fill } from '../schema/fill.ts'
+import { type Node, schemaOfField } from '../schema/nodes.ts'
 
 const EMPTY_VALUES: Readonly<Record<string, unknown>> = { integer: 0, number: 0, boolean: false, array: [], object: {} }
 

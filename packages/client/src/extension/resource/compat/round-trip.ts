@@ -15,13 +15,14 @@
  * `lost` says that the functions returned no value for the field. The annotation has `"stored":true` if it was added on the
  * way to the storage version.
  * Each part of `value` has a `has-` annotation, and is absent without it, because a server-side apply can delete an
- * annotation but not a part of one.
+ * annotation but not a part of one. If those markers do not fit, there are none, and `fields` is named `unmarked`.
  *
  * Guarantees:
  * - An object that is converted and returns unchanged has its original spec and status, apart from computed.ts's fields.
  * - An edit wins over a saved value. Restoring never changes a value that the edited version shows, and never adds a value
  *   of the wrong type, whoever wrote the annotation. It may add a lost field of the spec, which the functions of a later
  *   release can convert.
+ * - Saving a field logs a warning with its path, and so does dropping a saved value.
  * - If the values cannot be saved, the annotation has `unsaved` with the reason, and a write that would lose them fails.
  * - Restoring an annotation that is marked as stored, or has no format, never fails, because that would fail every list.
  *
@@ -29,19 +30,19 @@
  * object may set the fields that its version lacks, in the status too, and only a webhook validates them.
  */
 import { copyJSON, deepEqual, parseJSON, setOwn, stringifyJSON } from '@freshread/core/apiserver'
-import type { KubeObject } from '../../index.ts'
-import { digest } from '../../lib/digest.ts'
-import { messageOf } from '../../lib/platform.ts'
-import { isRecord } from '../../lib/validate.ts'
-import { SAVED_FIELDS, withAnnotations } from '../webhooks/conversion.ts'
+import type { KubeObject } from '../../../index.ts'
+import { digest } from '../../../lib/digest.ts'
+import { messageOf } from '../../../lib/platform.ts'
+import { isRecord } from '../../../lib/validate.ts'
+import { SAVED_FIELDS, withAnnotations } from '../../webhooks/conversion.ts'
+import { annotationsFit } from '../overflow.ts'
+import { type Path, differences, fieldName, schemaAt, stepsOf, valueAt } from '../paths.ts'
+import { misfits, withoutNulls } from '../schema/misfits.ts'
+import type { Node } from '../schema/nodes.ts'
+import { type Step as ConversionStep, complainIn } from '../step.ts'
 import { merge } from './merge.ts'
-import { type Path, differences, fieldName, schemaAt, stepsOf, valueAt } from './paths.ts'
-import { misfits } from './schema/misfits.ts'
-import type { Node } from './schema/nodes.ts'
 
 const FORMAT = 1
-/** The API server's limit for all annotations of an object. */
-const MAX_ANNOTATION_BYTES = 256 * 1024
 /** The originals of converted values, such as a text before it was trimmed, must leave room for the object's own annotations. */
 const MAX_ORIGINALS_LENGTH = 64 * 1024
 const PARTS = ['spec', 'status'] as const
@@ -60,6 +61,7 @@ interface Content {
   readonly format?: unknown
   readonly stored?: unknown
   readonly fields?: SavedField[]
+  readonly unmarked?: SavedField[]
   readonly unsaved?: unknown
 }
 
@@ -72,6 +74,10 @@ interface SavedVersion {
 interface Saving {
   /** Whether `result` has the storage version. */
   readonly isStored: boolean
+  /** Whether this may be the read of an old object, which must not fail. overflow.ts then compresses the annotations. */
+  readonly mayOverflow: boolean
+  /** Receives the name of each field whose value is saved. */
+  readonly onSaved: (name: string) => void
   /** Receives the names of large fields that are not saved, because the functions convert them at least in part. */
   readonly onDropped: (names: string) => void
 }
@@ -87,7 +93,7 @@ export function save(
   source: KubeObject,
   back: KubeObject | undefined,
   version: SavedVersion,
-  { isStored, onDropped }: Saving,
+  { isStored, mayOverflow, onSaved, onDropped }: Saving,
 ): KubeObject {
   const compare = (value: unknown, given: unknown, schema: Node, path: readonly Step[]): SavedField[] => {
     const converted = !back && isRecord(value) ? {} : given
@@ -112,14 +118,28 @@ export function save(
   const kept = fields.filter((field) => !isTooLarge || !originals.has(field))
   if (kept.length === 0) return result
 
-  const content: Content = { format: FORMAT, ...(isStored && { stored: true }), fields: kept }
-  const annotations: Record<string, string> = { [keyOf(version)]: stringifyJSON(content) }
+  const header: Content = { format: FORMAT, ...(isStored && { stored: true }) }
+  const annotations: Record<string, string> = { [keyOf(version)]: stringifyJSON({ ...header, fields: kept }) }
   const mark = (path: readonly Step[]): boolean => Boolean((annotations[markerOf(version, path)] = fieldName(path)))
   for (const { path, value } of kept) retain(value, schemaOfSteps(version.schema, path), path, mark)
-  const saved = withAnnotations(result, annotations)
-  const text = Object.entries(saved.metadata!.annotations!).flat().join('')
-  if (new TextEncoder().encode(text).length <= MAX_ANNOTATION_BYTES) return saved
-  throw new Error(`the other version cannot hold ${namesOf(kept)}, which is too large for the 256 KiB of annotations`)
+  let saved = withAnnotations(result, annotations)
+  if (!annotationsFit(saved)) {
+    saved = withAnnotations(result, { [keyOf(version)]: stringifyJSON({ ...header, unmarked: kept }) })
+    if (!mayOverflow && !annotationsFit(saved)) {
+      throw new Error(
+        `the other version cannot hold ${namesOf(kept)}, which is too large for the 256 KiB of annotations`,
+      )
+    }
+  }
+  for (const { path, value } of kept) if (value !== undefined) onSaved(loggedName(version.schema, path))
+  return saved
+}
+
+/** Names a field without the keys of maps, which are the user's data. */
+function loggedName(schema: Node, steps: readonly Step[]): string {
+  const isDeclared = (step: Step, at: number): boolean =>
+    typeof step === 'string' && Object.hasOwn(schemaOfSteps(schema, steps.slice(0, at)).properties ?? {}, step)
+  return fieldName(steps.map((step, at) => (isDeclared(step, at) ? step : 0)))
 }
 
 function namesOf(fields: readonly SavedField[]): string {
@@ -155,6 +175,11 @@ export function lostFields(object: KubeObject, name: string): string[] {
   }
 }
 
+/** Whether a version's fields were too large to be saved with their markers. */
+export function isUnmarked(object: KubeObject, name: string): boolean {
+  return contentOf(object, { name })?.unmarked !== undefined
+}
+
 /** Returns an empty object for an annotation that is not JSON. */
 function contentOf({ metadata }: KubeObject, version: Pick<SavedVersion, 'name'>): Content | undefined {
   const text = metadata?.annotations?.[keyOf(version)]
@@ -168,73 +193,140 @@ function contentOf({ metadata }: KubeObject, version: Pick<SavedVersion, 'name'>
 function savedFields(object: KubeObject, version: Pick<SavedVersion, 'name'>): SavedField[] {
   const content = contentOf(object, version)
   if (!content) return []
-  const { format, fields, unsaved = `the annotation is not in format ${FORMAT}` } = content
+  const { format, unmarked, fields = unmarked, unsaved = `the annotation is not in format ${FORMAT}` } = content
   const isField = (field: SavedField | null): boolean => Array.isArray(field?.path) && PARTS.includes(field.path[0])
   if (format === FORMAT && Array.isArray(fields) && fields.every(isField)) return fields
   throw new Error(String(unsaved))
 }
 
-interface Restoration {
-  /** The opposite conversion. */
-  readonly convertBack: (object: KubeObject) => Promise<KubeObject>
-  /** Receives the error for fields that were not saved, or cannot be restored. */
-  readonly complain: (error: Error, mayFail: boolean) => void
-  /** For an object that is only validated, and never returned. */
-  readonly keepsWrongTypes: boolean
-}
+type ConvertBack = (object: KubeObject) => Promise<KubeObject>
 
 interface Edit {
   readonly path: Path
   readonly value: unknown
-  readonly isLost: boolean
+  readonly isLost?: boolean
 }
 
-/** Puts the fields that `source` holds back into `result`, its conversion. */
-export async function restore(
+/** Puts the fields that `source` holds back into `result`, its conversion. `convertBack` is the opposite conversion. */
+export async function restoreSaved(
+  result: KubeObject,
+  source: KubeObject,
+  step: ConversionStep,
+  convertBack: ConvertBack,
+): Promise<KubeObject> {
+  const show: ConvertBack = async (object) => withoutNulls(await convertBack(object), step.from.schema) as KubeObject
+  let restored = result
+  for (const name of step.to.savedAs) restored = await restore(restored, source, { ...step.to, name }, step, show)
+  return restored
+}
+
+async function restore(
   result: KubeObject,
   source: KubeObject,
   version: SavedVersion,
-  { convertBack, complain, keepsWrongTypes }: Restoration,
+  step: ConversionStep,
+  convertBack: ConvertBack,
 ): Promise<KubeObject> {
-  const isMarked = (path: readonly Step[]): boolean => markerOf(version, path) in source.metadata!.annotations!
+  const content = contentOf(source, version)
+  if (!content) return result
+  const isMarked = (path: readonly Step[]): boolean =>
+    content.unmarked !== undefined || markerOf(version, path) in source.metadata!.annotations!
   const remedy = `write the object as ${version.name}, or remove the annotation ${keyOf(version)} to accept the loss`
   const orComplain = <T>(subject: string, action: () => T[]): T[] => {
     try {
       return action()
     } catch (cause) {
-      const { format, stored } = contentOf(source, version)!
       const message = `cannot restore ${subject} of ${version.name}: ${messageOf(cause)}; ${remedy}`
-      complain(new Error(message, { cause }), format !== undefined && !stored)
+      complainIn(step)(new Error(message, { cause }), content.format !== undefined && !content.stored)
       return []
     }
   }
-  const editsFor = ({ path: steps, value, converted, lost }: SavedField): Edit[] => {
-    const path = locate(result, version.schema, steps)
+  const savedOf = ({ path, value }: SavedField): unknown =>
+    retain(value, schemaOfSteps(version.schema, path), path, isMarked)
+  // A field that the schema lacks may be in the CRD of a later release. Otherwise, the server removes it.
+  const isUseful = ({ path, value }: Edit, object: KubeObject): boolean =>
+    !deepEqual(value, valueAt(object, path)) &&
+    (step.keepsWrongTypes || !misfits(value, schemaAt(version.schema, path), path).some(({ type }) => type))
+  const editsFor = (field: SavedField): Edit[] => {
+    const path = locate(result, version.schema, field.path)
     if (!path) return []
-    const [schema, current] = [schemaAt(version.schema, path), valueAt(result, path)]
-    const saved = value === undefined ? schema.default : retain(value, schema, steps, isMarked)
-    const merged = converted ? merge(saved, converted, current) : saved
-    // A field that the schema lacks may be in the CRD of a later release. Otherwise, the server removes it.
-    if (deepEqual(merged, current) || (!keepsWrongTypes && misfits(merged, schema, path).some(({ type }) => type)))
-      return []
-    return [{ path, value: merged, isLost: lost === true && path[0] === 'spec' && current === undefined }]
+    const current = valueAt(result, path)
+    const saved = field.value === undefined ? schemaAt(version.schema, path).default : savedOf(field)
+    const value = field.converted ? merge(saved, field.converted, current, false) : saved
+    return [{ path, value, isLost: field.lost === true && path[0] === 'spec' && current === undefined }]
   }
-  const edits = orComplain('the fields', () => savedFields(source, version)).flatMap((field) =>
-    orComplain(fieldName(field.path), () => editsFor(field)),
-  )
-  if (edits.length === 0) return result
+  const fields = orComplain('the fields', () => savedFields(source, version))
+  const edits = fields
+    .flatMap((field) => orComplain(fieldName(field.path), () => editsFor(field)))
+    .filter((edit) => isUseful(edit, result))
 
   // Lost fields come last, because they may add to what the edited version shows.
   const [changed, lost] = [edits.filter(({ isLost }) => !isLost), edits.filter(({ isLost }) => isLost)]
-  const restored = await applyInvisible(result, changed, { source, convertBack, mayAdd: false })
-  return applyInvisible(restored, lost, { source, convertBack, mayAdd: true })
+  let restored = await applyInvisible(result, changed, { source, convertBack, mayAdd: false })
+  restored = await applyInvisible(restored, lost, { source, convertBack, mayAdd: true })
+
+  const droppedOf = (field: SavedField): (readonly Step[])[] => {
+    const path = locate(restored, version.schema, field.path)
+    return droppedParts(savedOf(field), field.converted, path && valueAt(restored, path), field.path)
+  }
+  // The edit may have added or removed the object or list that holds a saved value.
+  const besideEdit = (field: SavedField): Edit[] => {
+    const path = locate(result, version.schema, field.path, true)
+    if (!path || !(field.lost || field.converted) || droppedOf(field).length === 0) return []
+    try {
+      return [{ path, value: merge(savedOf(field), field.converted, valueAt(result, path), true) }]
+    } catch {
+      // The first merge has already reported a list whose items are unclear.
+      return []
+    }
+  }
+  const further = fields.flatMap(besideEdit).filter((edit) => isUseful(edit, restored))
+  if (further.length > 0) {
+    const known = new Set(await step.to.problemsOf(restored))
+    const ifValid: ConvertBack = async (object) => {
+      if ((await step.to.problemsOf(object)).every((problem) => known.has(problem))) return convertBack(object)
+      throw new Error('the saved value would make the object invalid')
+    }
+    restored = await applyInvisible(restored, further, { source, convertBack: ifValid, mayAdd: false })
+  }
+
+  for (const name of new Set(fields.flatMap(droppedOf).map((path) => loggedName(version.schema, path)))) {
+    step.warn(
+      `the saved value of ${name} of ${version.name} is dropped, because it does not fit the object in ${step.from.name}. ` +
+        'To decide what is kept, use the option "convert"',
+    )
+  }
+  return restored
+}
+
+/** The paths of the scalars that only `saved` has. Items may have moved, so their indexes do not count. */
+function droppedParts(
+  saved: unknown,
+  converted: unknown,
+  restored: unknown,
+  path: readonly Step[],
+): (readonly Step[])[] {
+  if (deepEqual(saved, restored)) return []
+  const scalarsOf = (value: unknown, at: readonly Step[]): [id: string, path: readonly Step[]][] => {
+    if (Array.isArray(value)) return value.flatMap((item) => scalarsOf(item, [...at, {}]))
+    if (isRecord(value)) return Object.entries(value).flatMap(([name, child]) => scalarsOf(child, [...at, name]))
+    return value === undefined ? [] : [[stringifyJSON([at, value]), at]]
+  }
+  const counts = new Map<string, number>()
+  for (const [id] of [converted, restored].flatMap((value) => scalarsOf(value, path))) {
+    counts.set(id, (counts.get(id) ?? 0) + 1)
+  }
+  return scalarsOf(saved, path).flatMap(([id, at]) => {
+    counts.set(id, (counts.get(id) ?? 0) - 1)
+    return counts.get(id)! < 0 ? [at] : []
+  })
 }
 
 /** Applies the edits after which `object` still converts back to `source`. With `mayAdd`, it may gain fields. */
 async function applyInvisible(
   object: KubeObject,
   edits: readonly Edit[],
-  { source, convertBack, mayAdd }: Pick<Restoration, 'convertBack'> & { source: KubeObject; mayAdd: boolean },
+  { source, convertBack, mayAdd }: { source: KubeObject; convertBack: ConvertBack; mayAdd: boolean },
 ): Promise<KubeObject> {
   if (edits.length === 0) return object
   const shown = await convertBack(object).catch(() => source)
@@ -258,7 +350,11 @@ async function applyInvisible(
 function withEdits(object: KubeObject, edits: readonly Edit[]): KubeObject {
   const copy = copyJSON(object)
   for (const { path, value } of edits) {
-    const parent = Object(valueAt(copy, path.slice(0, -1))) as Record<string, unknown>
+    let parent = copy as Record<string, unknown>
+    for (const step of path.slice(0, -1)) {
+      if (value !== undefined && valueAt(parent, [step]) === undefined) setOwn(parent, String(step), {})
+      parent = Object(valueAt(parent, [step])) as Record<string, unknown>
+    }
     const name = String(path.at(-1))
     if (value === undefined) Reflect.deleteProperty(parent, name)
     else setOwn(parent, name, copyJSON(value))
@@ -304,12 +400,13 @@ function retain(
   return Array.isArray(value) ? kept.map(([, item]) => item) : Object.fromEntries(kept)
 }
 
-/** Finds a saved field in an object. Returns `undefined` if its parent is gone. */
-function locate(object: KubeObject, schema: Node, steps: readonly Step[]): Path | undefined {
+/** Finds a saved field in an object. Returns `undefined` if its parent is gone, unless `withEdits` may create that. */
+function locate(object: KubeObject, schema: Node, steps: readonly Step[], mayCreate = false): Path | undefined {
   let path: Path = []
   for (const step of steps) {
     const [parent, node] = [valueAt(object, path), schemaAt(schema, path)]
-    const isField = typeof step === 'string' && isRecord(parent)
+    const isField =
+      typeof step === 'string' && (isRecord(parent) || (mayCreate && parent === undefined && path.length > 1))
     const at = isField ? step : Array.isArray(parent) ? partsOf(parent, node)?.get(stringifyJSON(step))?.at : undefined
     if (at === undefined) return undefined
     path = [...path, at]

@@ -1,29 +1,35 @@
 // Carries the saved parts of a list over to an edited copy of that list.
 import { deepEqual } from '@freshread/core/apiserver'
-import { isRecord } from '../../lib/validate.ts'
-import { valueAt } from './paths.ts'
+import { isRecord } from '../../../lib/validate.ts'
+import { valueAt } from '../paths.ts'
 
 type List = readonly unknown[]
 
 /**
  * A three-way merge: the saved value replaces the parts of `current` that still equal `converted`.
  *
+ * @param missingIsEmpty whether an object or a list that the edit has added or removed keeps its saved parts
  * @throws Error if it is unclear which item of an edited list a saved part belongs to
  */
-export function merge(saved: unknown, converted: unknown, current: unknown): unknown {
+export function merge(saved: unknown, converted: unknown, current: unknown, missingIsEmpty: boolean): unknown {
   if (deepEqual(converted ?? null, current ?? null)) return saved
+  const empty = Array.isArray(saved) ? [] : {}
+  if (missingIsEmpty && saved && typeof saved === 'object' && (converted === undefined || current === undefined)) {
+    const merged = merge(saved, converted ?? empty, current ?? empty, true)
+    return deepEqual(merged, empty) ? current : merged
+  }
   if (isRecord(saved) && isRecord(converted) && isRecord(current)) {
     const names = new Set([saved, converted, current].flatMap(Object.keys))
     const field = (name: string): unknown =>
-      merge(valueAt(saved, [name]), valueAt(converted, [name]), valueAt(current, [name]))
+      merge(valueAt(saved, [name]), valueAt(converted, [name]), valueAt(current, [name]), missingIsEmpty)
     return Object.fromEntries([...names].map((name) => [name, field(name)]).filter(([, value]) => value !== undefined))
   }
   return Array.isArray(saved) && Array.isArray(converted) && Array.isArray(current)
-    ? mergeLists(saved, converted, current)
+    ? mergeLists(saved, converted, current, missingIsEmpty)
     : current
 }
 
-function mergeLists(saved: List, converted: List, current: List): List {
+function mergeLists(saved: List, converted: List, current: List, missingIsEmpty: boolean): List {
   // The functions may reorder the items, or leave some out.
   const sources = originsOf(converted, saved, saved.length === converted.length)
   const origins = originsOf(current, converted, false)
@@ -33,7 +39,7 @@ function mergeLists(saved: List, converted: List, current: List): List {
   if (current.some(isUnclear)) throw new Error('its items have no key, and several of them have changed')
   const merged = current.map((item, index) => {
     const origin = origins[index]!
-    return hasSavedPart(origin) ? merge(saved[sources[origin]!], converted[origin], item) : item
+    return hasSavedPart(origin) ? merge(saved[sources[origin]!], converted[origin], item, missingIsEmpty) : item
   })
   const isLeftOut = (item: unknown, at: number): boolean =>
     !sources.includes(at) && !current.some((other) => deepEqual(item, other))

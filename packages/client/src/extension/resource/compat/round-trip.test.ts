@@ -1,9 +1,12 @@
 import fc from 'fast-check'
-import { assert, describe, expect, test, vi } from 'vitest'
+import { assert, beforeEach, describe, expect, test, vi } from 'vitest'
 import { z } from 'zod'
-import { responseOf, reviewRequest } from '../../../test/reviews.ts'
-import type { Webhook } from '../webhooks/webhook.ts'
-import { defineResource } from './define-resource.ts'
+import { allowWarning } from '../../../../../../test/setup/warnings.ts'
+import { responseOf, reviewRequest } from '../../../../test/reviews.ts'
+import type { Webhook } from '../../webhooks/webhook.ts'
+import { defineResource } from '../define-resource.ts'
+
+beforeEach(() => allowWarning('use the option "convert"'))
 
 const names = { group: 'example.com', kind: 'App', plural: 'apps' }
 const KEY = 'v1.conversion.freshread.dev/fields'

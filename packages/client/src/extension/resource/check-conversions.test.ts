@@ -1,0 +1,71 @@
+import { expect, test } from 'vitest'
+import { z } from 'zod'
+import { checkConversions } from './check-conversions.ts'
+import { defineResource } from './define-resource.ts'
+
+const ports = z.array(z.object({ port: z.int(), name: z.string().optional() })).optional()
+const status = z.object({ ok: z.boolean().optional() })
+
+/** v1 keeps `note`, but loses the names of ports and limits `count`. v3 rejects a negative count, and has a default. */
+const App = defineResource({
+  group: 'example.com',
+  kind: 'App',
+  plural: 'apps',
+  storage: 'v2',
+  versions: {
+    v1: {
+      spec: z.object({ count: z.int().optional(), ports }),
+      status,
+      convert: {
+        fromStorage({ spec: { note, ...spec } }, kept) {
+          kept.set('note', note)
+          return { spec: { ...spec, ports: spec.ports?.map(({ port }) => ({ port })) } }
+        },
+        toStorage: ({ spec }, kept) => ({
+          spec: { ...spec, count: spec.count && Math.min(spec.count, 10), note: kept.get('note') },
+          status: {},
+        }),
+      },
+    },
+    v2: { spec: z.object({ count: z.int().optional(), ports, note: z.string().optional() }), status },
+    v3: {
+      spec: z.object({ count: z.int().default(1), ports, note: z.string().optional() }),
+      status,
+      convert: {
+        fromStorage: ({ spec }) => (spec.count! < 0 ? expect.fail('negative') : { spec }),
+        toStorage: ({ spec }) => ({ spec }),
+      },
+    },
+  },
+})
+
+test('accepts examples that return unchanged', async () => {
+  const examples = [{ spec: { count: 1, note: 'a' } }, { apiVersion: 'example.com/v3', spec: {} }]
+  await expect(checkConversions(App, examples)).resolves.toBeUndefined()
+})
+
+test('names each value that is lost, changed or added, and each failure', async () => {
+  const examples = [
+    { spec: { count: 50, ports: [{ port: 1 }, { port: 2, name: 'web' }] }, status: { ok: true } },
+    { spec: {} },
+    { apiVersion: 'example.com/v1', spec: { count: -1 } },
+  ]
+  const message = await checkConversions(App, examples).catch((error: Error) => error.message)
+  expect(message?.split('\n  ').slice(1)).toEqual([
+    'examples[0], v2 to v1 and back: spec.count changed from 50 to 10',
+    'examples[0], v2 to v1 and back: spec.ports[1].name was lost (it was "web")',
+    'examples[0], v2 to v1 and back: status.ok was lost (it was true)',
+    'examples[1], v2 to v3 and back: spec.count was added (it is 1)',
+    'examples[2], v1 to v3 and back: the conversion from example.com/v2 failed: negative',
+  ])
+})
+
+test.each<[unknown, unknown, string]>([
+  [App.crd, [{}], 'must be a result of defineResource()'],
+  [App, [], 'at least one object'],
+  [App, [null], 'examples[0] must be an object'],
+  [App, [{ apiVersion: 'v1' }], 'use example.com/v1 or example.com/v2'],
+  [App, [{ spec: { cuont: 1 } }], 'examples[0] does not fit v2: spec.cuont is not in the schema'],
+])('refuses wrong arguments (%#)', async (resource, examples, message) => {
+  await expect(checkConversions(resource as never, examples as never)).rejects.toThrow(message)
+})

@@ -1,0 +1,115 @@
+/*
+ * A step with a version's own `toStorage` and `fromStorage`. This form is frozen: see docs/decisions/conversions.md.
+ *
+ * 1. Run the user's function, also for an object that lacks fields (incomplete.ts).
+ * 2. Check that the result fits its schema.
+ * 3. Restore the fields that the opposite step saved, and save the fields that this step loses (round-trip.ts).
+ *
+ * After the storage version has changed, reading an old object is also a step to the storage version, so a problem that
+ * loses nothing is only logged in both directions.
+ */
+import type { KubeObject } from '../../../index.ts'
+import { messageOf } from '../../../lib/platform.ts'
+import type { ObjectMeta } from '../../../types.ts'
+import { roundLargeIntegers } from '../../webhooks/large-integers.ts'
+import { keptValuesOf } from '../kept.ts'
+import { withSortedKeys } from '../paths.ts'
+import type { Version } from '../resource-types.ts'
+import { withoutNulls } from '../schema/misfits.ts'
+import {
+  type Complain,
+  type Step,
+  type StepVersion,
+  complainIn,
+  fitted,
+  isOlder,
+  lacksRequired,
+  resultOf,
+} from '../step.ts'
+import { ComputedFields } from './computed.ts'
+import { convertIncomplete } from './incomplete.ts'
+import type { Side } from './probes.ts'
+import { markUnsaved, restoreSaved, save, withoutSaved } from './round-trip.ts'
+
+/** Longer than a request may take, with room for clock skew. */
+const WRITE_WINDOW_MS = 120_000
+
+export function createAutomaticStep(version: Version): (given: KubeObject, step: Step) => Promise<KubeObject> {
+  const computed = new ComputedFields(version.fromStorage!)
+  const sideOf = (own: StepVersion, other: StepVersion): StepVersion & Side => ({
+    ...own,
+    async convert(object) {
+      const { value, restore: exact } = roundLargeIntegers(object)
+      const converter = version[own.direction]!
+      const result = exact(resultOf(value, await converter(value as never), own, other))
+      if (own.direction === 'fromStorage') computed.observe(result, other.schema)
+      return result
+    },
+  })
+
+  return async (given, step) => {
+    const { isToStorage, report, warn } = step
+    const [from, to] = [sideOf(step.from, step.to), sideOf(step.to, step.from)]
+    const source = withoutSaved(withoutNulls({ metadata: {}, ...given }, from.schema) as KubeObject, from.savedAs)
+    if (isToStorage) refuseKeptValues(source, to)
+    // The API server sorts the keys of a map, which matters if a function turns it into a list.
+    const convertBack = (object: KubeObject): Promise<KubeObject> =>
+      convertToFit(withSortedKeys(object), to, from, () => {})
+
+    const converted = await convertToFit(withoutSaved(source, to.savedAs), from, to, complainIn(step))
+    const result = await restoreSaved(converted, source, step, convertBack)
+
+    const back = await convertBack(result).catch(async (cause: unknown) => {
+      if (!isToStorage || !(await isFinalWrite(source, step))) return undefined
+      throw new Error(`${to.label} rejects the result, so it could not be read again: ${messageOf(cause)}`, { cause })
+    })
+    if (!back && isToStorage) return result
+    const original = back && isToStorage ? await computed.replaceIn(source, back, from, to) : source
+    try {
+      return save(result, original, back, from, {
+        isStored: isToStorage,
+        mayOverflow: isToStorage && isOlder(from.name, to.name),
+        onDropped: (names) =>
+          report(new Error(`a round trip through ${to.name} changes ${names}, whose original is too large to save`)),
+        onSaved: (name) =>
+          warn(
+            `${name} of ${from.name} does not survive a round trip through ${to.name}, so its value is saved in clear ` +
+              'text in an annotation, and reads back as written. To decide what is kept, use the option "convert"',
+          ),
+      })
+    } catch (error) {
+      if (isToStorage) throw error
+      return markUnsaved(result, from, messageOf(error))
+    }
+  }
+}
+
+async function convertToFit(
+  given: KubeObject,
+  from: StepVersion & Side,
+  to: StepVersion & Side,
+  complain: Complain,
+): Promise<KubeObject> {
+  const source = withoutNulls(given, from.schema) as KubeObject
+  return fitted(await convertIncomplete(source, from, to), source, { from, to }, complain)
+}
+
+/** During a rollout, another replica may have used `convert` for the read. Only its function knows where a value belongs. */
+function refuseKeptValues(source: KubeObject, to: StepVersion): void {
+  for (const [key, kept] of keptValuesOf(source)) {
+    if (kept?.from !== to.name || kept.stored) continue
+    throw new Error(`the write would lose the value in ${key}, which needs "convert"; read the object again, and retry`)
+  }
+}
+
+/** Whether the result is about to be stored, and no validation will reject the object with a better message. */
+async function isFinalWrite(source: KubeObject, { from, to, now }: Step): Promise<boolean> {
+  if (now === undefined || lacksRequired(source, from)) return false
+  const { uid, resourceVersion, creationTimestamp, managedFields = [] } = source.metadata as ObjectMeta
+  const isBeforeValidation = !uid || !!resourceVersion
+  if (isBeforeValidation && (await from.problemsOf(source)).length > 0) return false
+  // An older version may have been the storage version. Only the timestamps tell the read of such an object from a write.
+  const times = [creationTimestamp, ...managedFields.map(({ time }) => time)].filter((time) => !!time)
+  const isOld = times.length > 0 && times.every((time) => Date.parse(time!) < now - WRITE_WINDOW_MS)
+  return !isOld || !isOlder(from.name, to.name)
+}

@@ -1,0 +1,178 @@
+import { gzipSync } from 'node:zlib'
+import fc from 'fast-check'
+import { describe, expect, test, vi } from 'vitest'
+import { z } from 'zod'
+import { expectWarning } from '../../../../../test/setup/warnings.ts'
+import { responseOf, reviewRequest } from '../../../test/reviews.ts'
+import type { Webhook } from '../webhooks/webhook.ts'
+import { defineResource } from './define-resource.ts'
+import type { Kept } from './resource-types.ts'
+
+const names = { group: 'example.com', kind: 'App', plural: 'apps' }
+const KEY = 'kept.conversion.freshread.dev/note'
+
+interface App {
+  readonly metadata: { readonly annotations?: Record<string, string> }
+  readonly spec?: Record<string, unknown>
+}
+type Convert = (object: Required<App>, kept: Kept) => unknown
+
+const app = (version: string, spec?: object, annotations?: Record<string, string>) => ({
+  apiVersion: `example.com/${version}`,
+  kind: 'App',
+  metadata: { name: 'a', ...(annotations && { annotations }) },
+  spec,
+})
+
+const keepNote: Convert = ({ spec: { note, ...spec } }, kept) => {
+  kept.set('note', note)
+  return { spec }
+}
+const showNote: Convert = ({ spec }, kept) => ({ spec: { ...spec, note: kept.get('note') } })
+
+/** v2 is stored. Only v1 has `note`. */
+function converter(toStorage = keepNote, fromStorage = showNote, note: z.ZodType = z.unknown()) {
+  const spec = z.object({ size: z.int() })
+  const v1 = { spec: spec.extend({ note: note.optional() }), convert: { toStorage, fromStorage } }
+  const { conversionWebhook } = defineResource({ ...names, storage: 'v2', versions: { v1, v2: { spec } } } as never)
+  return async (object: object, version: string, onError = (_error: unknown) => {}): Promise<App> => {
+    const request = { uid: 'uid', desiredAPIVersion: `example.com/${version}`, objects: [object] }
+    const review = reviewRequest({ apiVersion: 'apiextensions.k8s.io/v1', kind: 'ConversionReview', request })
+    const { result, convertedObjects } = await responseOf(
+      (conversionWebhook as unknown as Webhook).fetch(review, { onError }),
+    )
+    if (!convertedObjects) throw new Error((result as Error).message)
+    return (convertedObjects as App[])[0]!
+  }
+}
+
+test('a conversion calls one function once, with the real object', async () => {
+  const [toStorage, fromStorage] = [vi.fn(keepNote), vi.fn(showNote)]
+  await converter(toStorage, fromStorage)(app('v1', { note: 'a' }), 'v2')
+  expect(toStorage.mock.calls.map(([object]) => object)).toEqual([app('v1', { note: 'a' })])
+  expect(fromStorage).not.toHaveBeenCalled()
+})
+
+test('nothing is saved unless the function asks', async () => {
+  const convert = converter(() => ({ spec: { size: 10 } }))
+  expect(await convert(app('v1', { size: 50, note: 'secret' }), 'v2')).toEqual(app('v2', { size: 10 }))
+})
+
+test('an object without a spec does not get one', async () => {
+  expect(await converter()(app('v1'), 'v2')).toEqual(app('v2'))
+})
+
+test('a result of the wrong type fails the write', async () => {
+  const convert = converter(() => ({ spec: { size: '5' } }))
+  await expect(convert(app('v1', { size: 5 }), 'v2')).rejects.toThrow('spec.size is not of the type integer')
+})
+
+describe('format 1', () => {
+  // Clusters store these annotations. Never edit these samples; add others for a new format.
+  const original = app('v1', { note: { id: 2n ** 63n - 1n } })
+  const text = '{"format":1,"from":"v1","stored":true,"value":{"id":9223372036854775807}}'
+
+  test('is written', async () => {
+    expect(await converter()(original, 'v2')).toEqual(app('v2', {}, { [KEY]: text }))
+  })
+
+  test('is read', async () => {
+    expect(await converter()(app('v2', {}, { [KEY]: text }), 'v1')).toEqual(original)
+  })
+
+  test('is read compressed', async () => {
+    const gzip = gzipSync(JSON.stringify({ [KEY]: text })).toString('base64')
+    const annotations = { 'packed.conversion.freshread.dev/annotations': `{"format":1,"gzip":"${gzip}"}` }
+    expect(await converter()(app('v2', {}, annotations), 'v1')).toEqual(original)
+  })
+
+  test('is read for a name that is not a valid key', async () => {
+    const annotations = {
+      'kept.conversion.freshread.dev/a-b.dNxN7zhV0': '{"format":1,"from":"v1","name":"a/b","value":1}',
+    }
+    const convert = converter(keepNote, (_, kept) => ({ spec: { note: kept.get('a/b') } }))
+    expect(await convert(app('v2', {}, annotations), 'v1')).toEqual(app('v1', { note: 1 }))
+  })
+})
+
+test('any JSON value returns under any name, in a valid annotation', async () => {
+  const name = fc.oneof(
+    fc.string({ unit: 'grapheme', maxLength: 80, size: 'max' }),
+    fc.constantFrom('__proto__', 'a', 'A', 'a-'),
+  )
+  const value = fc.json({ maxDepth: 2 }).map((json): unknown => JSON.parse(json))
+  const entries = fc.uniqueArray(fc.tuple(name, value), { selector: ([key]) => key, minLength: 1 })
+  await fc.assert(
+    fc.asyncProperty(entries, async (note) => {
+      const convert = converter(
+        (_, kept) => ({ spec: Object(note.forEach(([key, one]) => kept.set(key, one))) }),
+        (_, kept) => ({ spec: { note: note.map(([key]) => [key, kept.get(key)]) } }),
+      )
+      const stored = await convert(app('v1', {}), 'v2')
+      for (const key of Object.keys(stored.metadata.annotations!)) {
+        expect(key).toMatch(/^kept\.conversion\.freshread\.dev\/[a-z\d]([-\w.]{0,61}[a-z\d])?$/i)
+      }
+      expect(await convert(stored, 'v1')).toEqual(await converter()(await converter()(app('v1', { note }), 'v2'), 'v1'))
+    }),
+  )
+})
+
+test('a value that the function does not read is removed when the object returns to its version', async () => {
+  const convert = converter(keepNote, ({ spec }) => ({ spec }))
+  expect(await convert(await convert(app('v1', { note: 'a' }), 'v2'), 'v1')).toEqual(app('v1', {}))
+})
+
+test("replacing another version's value warns", async () => {
+  expectWarning(`v1's toStorage replaces a value of v3 in ${KEY}`)
+  await converter()(app('v1', { note: 'a' }, { [KEY]: '{"format":1,"from":"v3","value":"b"}' }), 'v2')
+})
+
+describe('a read succeeds', () => {
+  test.each(['', '{', 'null', '"a"', '{"format":2,"from":"v1","value":"a"}', '{"format":1,"from":"v1"}'])(
+    'with the damaged value %j',
+    async (text) => {
+      expectWarning(`${KEY} is damaged`)
+      expect(await converter()(app('v2', { size: 1 }, { [KEY]: text }), 'v1')).toEqual(app('v1', { size: 1 }))
+    },
+  )
+
+  test.each([
+    ['no gzip', 'AAAA'],
+    ['an invalid key', gzipSync('{"a b.conversion.freshread.dev/":""}').toString('base64')],
+    ['too much data', gzipSync(JSON.stringify({ [KEY]: 'x'.repeat(5_000_000) })).toString('base64')],
+  ])('with compressed values that have %s', async (_, gzip) => {
+    expectWarning('is damaged')
+    const annotations = { 'packed.conversion.freshread.dev/annotations': JSON.stringify({ format: 1, gzip }) }
+    expect(await converter()(app('v2', { size: 1 }, annotations), 'v1')).toEqual(app('v1', { size: 1 }))
+  })
+
+  const edited = app('v2', { size: 1 }, { [KEY]: '{"format":1,"from":"v1","value":5}' })
+
+  test.each<[string, Convert]>([
+    ['has the wrong type', showNote],
+    ['makes the function throw', ({ spec }, kept) => ({ spec: { ...spec, note: kept.get<string>('note')?.trim() } })],
+  ])('and logs an error if a value %s', async (_, fromStorage) => {
+    const onError = vi.fn()
+    expect((await converter(keepNote, fromStorage, z.string())(edited, 'v1', onError)).spec).toEqual({ size: 1 })
+    expect(onError).toHaveBeenCalledOnce()
+  })
+})
+
+test('a function can refuse a write because of a kept value', async () => {
+  const convert = converter(({ spec }, kept) => (kept.get('note') ? expect.fail('locked') : { spec }))
+  const annotations = { [KEY]: '{"format":1,"from":"v2","value":true}' }
+  await expect(convert(app('v1', {}, annotations), 'v2')).rejects.toThrow('locked')
+})
+
+const functions = { toStorage: keepNote, fromStorage: showNote }
+
+test.each<[object, object, string]>([
+  [{ convert: { toStorage: keepNote } }, {}, 'versions.v1.convert: option "fromStorage" is required'],
+  [{ convert: keepNote }, {}, 'an object with toStorage and fromStorage'],
+  [{ convert: functions, ...functions }, {}, 'remove the "toStorage" and "fromStorage" beside it'],
+  [{}, { convert: functions }, 'versions.v2 is the storage version'],
+])('refuses invalid options (%#)', (v1, v2, message) => {
+  const spec = z.object({})
+  const versions = { v1: { spec, ...v1 }, v2: { spec, ...v2 } }
+  expect(() => defineResource({ ...names, storage: 'v2', versions } as never)).toThrow(message)
+})

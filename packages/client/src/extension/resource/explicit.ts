@@ -1,0 +1,122 @@
+/*
+ * A step with the functions of `convert`. It calls one function once, and keeps only the values that the function asks for.
+ *
+ * Two cases need further calls. If the function throws after it has read a stored value, which any client can edit, it runs
+ * again without that. If the object has annotations of the automatic form, restoring them needs the opposite function.
+ */
+import { copyJSON, deepEqual, parseJSON, stringifyJSON } from '@freshread/core/apiserver'
+import type { KubeObject } from '../../index.ts'
+import { messageOf } from '../../lib/platform.ts'
+import { isRecord } from '../../lib/validate.ts'
+import { withAnnotations } from '../webhooks/conversion.ts'
+import { roundLargeIntegers } from '../webhooks/large-integers.ts'
+import { restoreSaved, withoutSaved } from './compat/round-trip.ts'
+import { type KeptValue, formatKept, keptValuesOf, keyOf } from './kept.ts'
+import { leavesOf, valueAt, withValue } from './paths.ts'
+import type { Kept, Version } from './resource-types.ts'
+import { withoutNulls } from './schema/misfits.ts'
+import { type Step, complainIn, fitted, misfitsOf, resultOf } from './step.ts'
+
+type Functions = NonNullable<Version['convert']>
+
+export async function explicitStep(given: KubeObject, functions: Functions, step: Step): Promise<KubeObject> {
+  const { from, to } = step
+  const source = withoutSaved(withoutNulls({ metadata: {}, ...given }, from.schema) as KubeObject, from.savedAs)
+  const result = await convert(withoutSaved(source, to.savedAs), functions, step)
+  const opposite: Step = { ...step, from: to, to: from, isToStorage: false, report() {}, warn() {} }
+  return restoreSaved(result, source, step, (object) => convert(object, functions, opposite))
+}
+
+async function convert(source: KubeObject, functions: Functions, step: Step): Promise<KubeObject> {
+  const { from, isToStorage, report } = step
+  const values = keptValuesOf(source)
+  const read = new Set<string>()
+  try {
+    return await call(source, functions, step, values, read)
+  } catch (cause) {
+    // On the way to the storage version, a value that is not stored comes with a write, which can be refused.
+    const suspects = [...read].filter((key) => values.get(key) && (!isToStorage || values.get(key)!.stored))
+    if (suspects.length === 0) throw cause
+    const others = new Map([...values].filter(([key]) => !suspects.includes(key)))
+    const result = await call(source, functions, step, others, new Set())
+    report(new Error(`${from.label} failed with ${suspects.join(', ')}, and ran again without that value`, { cause }))
+    return result
+  }
+}
+
+/** @param read receives the key of each value that the function reads */
+async function call(
+  source: KubeObject,
+  functions: Functions,
+  step: Step,
+  values: ReadonlyMap<string, KeptValue | undefined>,
+  read: Set<string>,
+): Promise<KubeObject> {
+  const { from, to, isToStorage, keepsWrongTypes } = step
+  const hasSpec = valueAt(source, ['spec']) !== undefined
+  const { value: rounded, restore: exact } = roundLargeIntegers({
+    object: hasSpec ? source : { ...source, spec: {} },
+    values: Object.fromEntries([...values].map(([key, kept]) => [key, kept?.value])),
+  })
+  const written = new Map<string, KeptValue>()
+  const kept: Kept = {
+    get<T>(name: string): T | undefined {
+      read.add(keyOf(name))
+      return copyJSON(rounded.values[keyOf(name)]) as T | undefined
+    },
+    set(name, value) {
+      written.set(keyOf(name), { name, from: from.name, stored: isToStorage, value: exact(snapshot(name, value)) })
+    },
+  }
+  const returned: unknown = await functions[from.direction](rounded.object as never, kept as never)
+  let result = exact(resultOf(rounded.object, returned, from, to))
+
+  if (!hasSpec && isBlank(valueAt(result, ['spec']))) result = withValue(result, ['spec'], undefined)
+  const usesStored = [...read].some((key) => values.get(key) && (!isToStorage || values.get(key)!.stored))
+  result = fitted(result, source, step, usesStored ? step.report : complainIn(step))
+  // An edited annotation must not give a client a value that it cannot decode. Later items go first, to keep the indexes.
+  for (const { path, type } of usesStored && !keepsWrongTypes ? misfitsOf(result, to).toReversed() : []) {
+    if (type) result = withValue(result, path, undefined)
+  }
+  return withAnnotations(result, annotationChanges(values, read, written, step))
+}
+
+function annotationChanges(
+  values: ReadonlyMap<string, KeptValue | undefined>,
+  read: ReadonlySet<string>,
+  written: ReadonlyMap<string, KeptValue>,
+  { from, to, warn }: Step,
+): Record<string, string | undefined> {
+  const changes: Record<string, string | undefined> = {}
+  for (const [key, kept] of values) {
+    if (!kept && read.has(key)) warn(`the annotation ${key} is damaged or has a newer format, so its value is dropped`)
+    if (read.has(key) || kept?.from === to.name) changes[key] = undefined
+  }
+  for (const [key, kept] of written) {
+    const unread = key in changes ? undefined : values.get(key)
+    if (unread && kept.value === undefined) {
+      // It belongs to a third version, or a replica without `convert` has left it. The next `get` can still restore it.
+      if (unread.from === from.name)
+        warn(`${from.name} lacks the value in ${key}; a write through ${to.name} restores it`)
+      continue
+    }
+    if (unread && !deepEqual(unread.value, kept.value)) {
+      warn(`${from.label} replaces a value of ${unread.from} in ${key}; if the two differ in meaning, rename one`)
+    }
+    changes[key] = kept.value === undefined ? undefined : formatKept(kept)
+  }
+  return changes
+}
+
+/** A copy as JSON, because the function may edit the value later. */
+function snapshot(name: string, value: unknown): unknown {
+  try {
+    return value === undefined ? undefined : parseJSON(stringifyJSON(value))
+  } catch (cause) {
+    throw new TypeError(`kept.set: the value of "${name}" must be JSON: ${messageOf(cause)}`, { cause })
+  }
+}
+
+function isBlank(value: unknown): boolean {
+  return leavesOf(value).every((path) => isRecord(valueAt(value, path)))
+}

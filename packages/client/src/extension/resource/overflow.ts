@@ -1,0 +1,86 @@
+/*
+ * The API server fails a conversion whose result has more than 256 KiB of annotations, and with it every list. The
+ * annotations that hold the values of other versions are therefore compressed into one, which is a stored format:
+ *
+ *     packed.conversion.freshread.dev/annotations: {"format":1,"gzip":"BASE64"}
+ *
+ * If they still do not fit, a write fails. A read leaves them out and gets a label, which has no such limit, so that writing
+ * the object back fails instead of losing them.
+ */
+import { parseJSON } from '@freshread/core/apiserver'
+import type { KubeObject } from '../../index.ts'
+import { PACKED, SAVED_FIELDS, savedAnnotations, withAnnotations, withoutSavedFields } from '../webhooks/conversion.ts'
+import { withValue } from './paths.ts'
+
+const FORMAT = 1
+const MAX_ANNOTATION_BYTES = 256 * 1024
+/** Any client can write the annotation, and gzip can expand it a thousandfold. No stored object is this large. */
+const MAX_UNPACKED_BYTES = 4 * 2 ** 20
+const INCOMPLETE = 'conversion.freshread.dev/incomplete'
+
+export function annotationsFit({ metadata }: KubeObject): boolean {
+  const text = Object.entries(metadata?.annotations ?? {})
+    .flat()
+    .join('')
+  return new TextEncoder().encode(text).length <= MAX_ANNOTATION_BYTES
+}
+
+/** @throws Error if an object of the storage version cannot hold its annotations */
+export async function packed(object: KubeObject, isStored: boolean): Promise<KubeObject> {
+  const annotations = savedAnnotations(object)
+  if (Object.keys(annotations).length === 0 || annotationsFit(object)) return object
+  const rest = withoutSavedFields(object)
+  const json = new Blob([JSON.stringify(annotations)])
+  const bytes = await new Response(json.stream().pipeThrough(new CompressionStream('gzip'))).arrayBuffer()
+  const gzip = btoa(Array.from(new Uint8Array(bytes), (byte) => String.fromCharCode(byte)).join(''))
+  const result = withAnnotations(rest, { [PACKED]: JSON.stringify({ format: FORMAT, gzip }) })
+  if (json.size <= MAX_UNPACKED_BYTES && annotationsFit(result)) return result
+  if (!isStored) return withValue(rest, ['metadata', 'labels'], { ...rest.metadata?.labels, [INCOMPLETE]: 'true' })
+  const [largest] = Object.entries(annotations).toSorted(([, a], [, b]) => b.length - a.length)[0]!
+  throw new Error(
+    `${largest} is too large for the 256 KiB of annotations, even compressed; shorten it, or give the storage version that field`,
+  )
+}
+
+/** @throws Error if an object that was read without its annotations is on its way to the storage version */
+export async function unpacked(
+  given: KubeObject,
+  isStored: boolean,
+  warn: (message: string) => void,
+): Promise<KubeObject> {
+  const { labels = {}, annotations = {} } = given.metadata ?? {}
+  if (INCOMPLETE in labels && !isStored) {
+    throw new Error(
+      'the values that this version lacks were too large for the 256 KiB of annotations; write the object in the ' +
+        `storage version, or remove the label ${INCOMPLETE} to accept the loss`,
+    )
+  }
+  const object = INCOMPLETE in labels ? withValue(given, ['metadata', 'labels', INCOMPLETE], undefined) : given
+  if (!(PACKED in annotations)) return object
+  const content = await decompress(annotations[PACKED]!).catch(() => {
+    warn(`the annotation ${PACKED} is damaged or has a newer format, so its values are dropped`)
+  })
+  return withAnnotations(object, { ...content, ...savedAnnotations(object), [PACKED]: undefined })
+}
+
+async function decompress(text: string): Promise<Record<string, string>> {
+  const { format, gzip } = parseJSON(text) as { format: unknown; gzip: string }
+  if (format !== FORMAT) throw new Error('unknown format')
+  const bytes = Uint8Array.from(atob(gzip), (character) => character.charCodeAt(0))
+  let size = 0
+  const limit = new TransformStream<Uint8Array, Uint8Array>({
+    transform(chunk, controller) {
+      size += chunk.byteLength
+      if (size > MAX_UNPACKED_BYTES) throw new Error('too large')
+      controller.enqueue(chunk)
+    },
+  })
+  const stream = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip')).pipeThrough(limit)
+  const entries = Object.entries((await new Response(stream).json()) as Record<string, string>)
+  // The API server would fail the read for an invalid key.
+  const isValid = (key: string): boolean =>
+    key.includes(SAVED_FIELDS) &&
+    /^([a-z\d]([-a-z\d]{0,61}[a-z\d])?\.){3}dev\/[a-zA-Z\d]([-\w.]{0,61}[a-zA-Z\d])?$/.test(key)
+  if (!entries.every(([key, value]) => isValid(key) && typeof value === 'string')) throw new Error('invalid annotation')
+  return Object.fromEntries(entries)
+}
