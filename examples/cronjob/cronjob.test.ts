@@ -119,6 +119,12 @@ test('converts between the versions, and sets defaults', async () => {
   })
 })
 
+test('denies a part of a v2 schedule that has a space', async () => {
+  const { v2 } = await start()
+  const spec = { schedule: { minute: '1 2' }, jobTemplate: template() }
+  await expect(v2.create({ metadata: { name: 'report' }, spec })).rejects.toMatchObject({ code: 422 })
+})
+
 test.each(['61 * * * *', '0 0 30 2 *', '@hourly'])('denies the schedule %s', async (schedule) => {
   const { v1 } = await start()
   await expect(v1.create(report({ schedule }))).rejects.toThrow('spec.schedule')

@@ -35,14 +35,14 @@ export const CronJob = defineResource({
       convert: {
         toStorage({ spec }) {
           const { minute = '*', hour = '*', dayOfMonth = '*', month = '*', dayOfWeek = '*' } = spec.schedule ?? {}
-          const parts = [minute, hour, dayOfMonth, month, dayOfWeek]
-          if (parts.some((part) => /\s/.test(part))) throw new Error('a part of the schedule has a space')
-          return { spec: { ...spec, schedule: spec.schedule && parts.join(' ') } }
+          const schedule = spec.schedule && [minute, hour, dayOfMonth, month, dayOfWeek].join(' ')
+          return { spec: { ...spec, schedule } }
         },
         fromStorage({ spec: { schedule, ...rest } }) {
           if (schedule === undefined) return { spec: rest }
-          const [minute, hour, dayOfMonth, month, dayOfWeek] = schedule.split(' ')
-          return { spec: { ...rest, schedule: { minute, hour, dayOfMonth, month, dayOfWeek } } }
+          // A write is converted before it is validated, so extra parts must stay.
+          const [minute, hour, dayOfMonth, month, ...last] = schedule.split(' ')
+          return { spec: { ...rest, schedule: { minute, hour, dayOfMonth, month, dayOfWeek: last.join(' ') } } }
         },
       },
     },
