@@ -71,7 +71,7 @@ describe.each(withManifests)("an operator's manifests of release %s", (release) 
   })
 
   it("can be applied again after the upgrade guide's step, if a CA injector owns a part of today's entries", async () => {
-    const server = createKubeServer()
+    const server = createKubeServer({ webhookHandlers: { 'ops/backups': operator.webhooks } })
     onTestFinished(() => server.close())
     const kube = new KubeClient({ baseURL: 'http://kube.test', fetch: server.fetch })
     const clientConfig = { caBundle: btoa(rootCertificates[0]!) }

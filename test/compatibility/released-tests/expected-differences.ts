@@ -16,6 +16,8 @@ const OWNER_BY_UID = "owns() compared uids, so a recreated owner never learned t
 const SECOND_STREAM = 'A stubbed or complete log failed after 30 s, although a second stream showed that it had ended.'
 const LATE_GOAL = 'A run that reached its goal only in the extra hour passed silently.'
 const SILENT_LOSS = 'A lost lease ended the work without a word.'
+const SILENT_SAVE =
+  'A conversion silently saved values in clear text, such as a password, and silently dropped saved values.'
 const FAILED_EXPLANATION = 'The failure of a discovery request replaced the 404 that it was sent to explain.'
 
 /** Returns a function that allows a new warning in one test, whose `file` is relative to the client package. */
@@ -44,6 +46,7 @@ const mismatchedPair = newWarning(
   'do not work together',
   'A certificate that did not match its key was ignored without a warning.',
 )
+const savedValue = newWarning('is saved in clear text', SILENT_SAVE)
 
 export const expectedDifferences: readonly ExpectedDifference[] = [
   {
@@ -311,13 +314,15 @@ export const expectedDifferences: readonly ExpectedDifference[] = [
     after:
       ";(await import('../../../../../test/setup/warnings.ts')).allowWarning('nothing was deleted')\n    const missing = kube.resource('missing.example.com/v1'",
   },
+  ...['v0.1.0', 'v0.2.0'].map((release) =>
+    savedValue(release, 'src/extension/resource/define-resource.test.ts', 'and an omitted status'),
+  ),
   ...['src/extension/resource/round-trip', 'test/versioned-writes', 'test/later-releases'].map(
     (name): ExpectedDifference => ({
       release: 'v0.2.0',
       file: `packages/client/${name}.test.ts`,
       kind: 'new warning',
-      reason:
-        'A conversion silently saved values in clear text, such as a password, and silently dropped saved values.',
+      reason: SILENT_SAVE,
       before: "import { z } from 'zod'\n",
       after:
         "import { z } from 'zod'\nimport { beforeEach } from 'vitest'\n" +
