@@ -89,8 +89,19 @@ describe.each(['v1', 'v2'] as const)('stored as %s', (storage) => {
     await expect(other.create({ metadata, spec: { image: 'no URL' } })).rejects.toThrow(
       'fromStorage rejects the result',
     )
-    expect((await other.list().all()).items).toEqual([])
+    await other.create({ metadata, spec: { image: 'https://example.com/' } })
+    await expect(other.patch('a', { spec: { image: 'no URL' } })).rejects.toThrow('fromStorage rejects the result')
+    expect((await other.list().all()).items).toHaveLength(1)
   })
+})
+
+test('an apply succeeds although fromStorage rejects a part of its object', async () => {
+  const shape = { url: text, path: text }
+  const from = (spec: Spec) => (spec.url || spec.path ? spec : expect.fail('needs a source'))
+  const { v1, v2 } = await install({ v1: shape, v2: shape, to: same, from })
+  await v2.apply({ metadata, spec: { url: 'a' } }, { fieldManager: 'user' })
+  await v1.status.apply({ metadata, status: { ok: true } }, { fieldManager: 'operator' })
+  expect((await v2.apply({ metadata, spec: { path: 'b' } }, { fieldManager: 'user' })).spec).toEqual({ path: 'b' })
 })
 
 test('an old object that fromStorage rejects can still be read in a new storage version', async () => {
@@ -106,10 +117,15 @@ test('an old object that fromStorage rejects can still be read in a new storage 
 describe('a required field of the status', () => {
   const RUNNING = 'Running'
 
-  test.each<[string, (status: Spec) => Spec, boolean]>([
+  test.each<[string, (status: Spec, name?: string) => Spec, boolean]>([
     ['is computed from a string', (status) => ({ ...status, ready: status.phase === 'Running' }), false],
     ['is computed from a constant', (status) => ({ ...status, ready: status.phase === RUNNING }), false],
     ['keeps its value if the function only has a fallback', (status) => ({ ...status, ready: false }), true],
+    [
+      'keeps its value if the fallback depends on the name',
+      (status, name) => ({ ...status, ready: name === 'b' }),
+      true,
+    ],
   ])('%s', async (_, show, ready) => {
     const [spec, phase] = [z.object({}), z.object({ phase: z.string() })]
     const App = defineResource({
@@ -122,15 +138,20 @@ describe('a required field of the status', () => {
           spec,
           status: phase.extend({ ready: z.boolean() }),
           toStorage: ({ status }) => ({ spec: {}, status: status && { phase: status.phase } }),
-          fromStorage: ({ status }) => ({ spec: {}, status: status && (show(status) as never) }),
+          fromStorage: ({ status, metadata: { name } }) => ({
+            spec: {},
+            status: status && (show(status, name) as never),
+          }),
         },
         v2: { spec, status: phase },
       },
     })
     await cluster.install(App.crd, [App.conversionWebhook])
     const v1 = App.client(cluster.kube, { namespace: 'default', version: 'v1' })
-    await v1.create({ metadata, spec: {} })
-    await v1.status.patch('a', { status: { phase: 'Running', ready: true } })
+    for (const name of ['a', 'b']) {
+      await v1.create({ metadata: { name }, spec: {} })
+      await v1.status.patch(name, { status: { phase: 'Running', ready: true } })
+    }
     expect((await v1.status.patch('a', { status: { phase: 'Failed' } })).status).toEqual({ phase: 'Failed', ready })
   })
 })

@@ -42,7 +42,7 @@ export function createAutomaticStep(version: Version): (given: KubeObject, step:
       const { value, restore: exact } = roundLargeIntegers(object)
       const converter = version[own.direction]!
       const result = exact(resultOf(value, await converter(value as never), own, other))
-      if (own.direction === 'fromStorage') computed.observe(result, other.schema)
+      if (own.direction === 'fromStorage') computed.observe(object, result, other.schema)
       return result
     },
   })
@@ -98,7 +98,9 @@ async function convertToFit(
 function refuseKeptValues(source: KubeObject, to: StepVersion): void {
   for (const [key, kept] of keptValuesOf(source)) {
     if (kept?.from !== to.name || kept.stored) continue
-    throw new Error(`the write would lose the value in ${key}, which needs "convert"; read the object again, and retry`)
+    throw new Error(
+      `the write would lose the value in ${key}, which needs "convert"; read the object again, or remove that annotation`,
+    )
   }
 }
 
@@ -106,6 +108,8 @@ function refuseKeptValues(source: KubeObject, to: StepVersion): void {
 async function isFinalWrite(source: KubeObject, { from, to, now }: Step): Promise<boolean> {
   if (now === undefined || lacksRequired(source, from)) return false
   const { uid, resourceVersion, creationTimestamp, managedFields = [] } = source.metadata as ObjectMeta
+  // A server-side apply converts parts of the object, which have no managedFields.
+  if (resourceVersion && managedFields.length === 0) return false
   const isBeforeValidation = !uid || !!resourceVersion
   if (isBeforeValidation && (await from.problemsOf(source)).length > 0) return false
   // An older version may have been the storage version. Only the timestamps tell the read of such an object from a write.

@@ -11,30 +11,32 @@ import type { Node } from '../schema/nodes.ts'
 import { misfitsOf } from '../step.ts'
 import { type Side, byField, schemaName, variations, withStandIns } from './probes.ts'
 
-const VARIES = Symbol('varies')
 /** Objects with unknown fields could have any number of them. */
 const MAX_OBSERVED_FIELDS = 1000
 
 /**
  * Tells a computed field from a constant fallback, whose written value must be saved. Altering a plain string does not
- * reveal a comparison such as `phase === 'Running'`, so the strings in the function's source and its earlier results count too.
+ * reveal a comparison such as `phase === 'Running'`, so it also tries the strings in the function's source, and statuses
+ * that the function has converted before.
  */
 export class ComputedFields {
   readonly #literals: readonly string[]
-  /** The value that `fromStorage` has returned for each field, or `VARIES`. */
-  readonly #results = new Map<string, unknown>()
+  /** For each field of the status, up to two stored statuses for which `fromStorage` has returned different values. */
+  readonly #samples = new Map<string, readonly { readonly value: unknown; readonly status: unknown }[]>()
 
   constructor(fromStorage: (object: never) => unknown) {
     this.#literals = [...new Set([...String(fromStorage).matchAll(/(['"`])([\w-]+)\1/g)].map((match) => match[2]!))]
   }
 
-  /** Receives each result of `fromStorage`. */
-  observe(result: KubeObject, schema: Node): void {
+  /** Receives each argument and result of `fromStorage`. */
+  observe(stored: KubeObject, result: KubeObject, schema: Node): void {
     for (const path of leavesOf(valueAt(result, ['status']), ['status'])) {
       const [name, value] = [schemaName(path, schema), valueAt(result, path)]
-      if (this.#results.has(name)) {
-        if (!deepEqual(this.#results.get(name), value)) this.#results.set(name, VARIES)
-      } else if (this.#results.size < MAX_OBSERVED_FIELDS) this.#results.set(name, value)
+      const samples = this.#samples.get(name) ?? []
+      const isNew =
+        samples.length === 0 ? this.#samples.size < MAX_OBSERVED_FIELDS : !deepEqual(samples[0]!.value, value)
+      if (isNew && samples.length < 2)
+        this.#samples.set(name, [...samples, { value, status: valueAt(stored, ['status']) }])
     }
   }
 
@@ -49,9 +51,9 @@ export class ComputedFields {
       (path) =>
         valueAt(written, path) !== undefined && (path[0] === 'status' || (path[0] === 'spec' && isOptional(path))),
     )
-    for (const [name, field] of byField(candidates, version.schema)) {
+    for (const field of byField(candidates, version.schema).values()) {
       // Nothing but a computation explains why the function fills in an optional field of the status.
-      const isProven = (field[0]![0] === 'status' && isOptional(field[0]!)) || this.#results.get(name) === VARIES
+      const isProven = field[0]![0] === 'status' && isOptional(field[0]!)
       if (await this.#isComputed(written, field, version, storage, isProven).catch(() => false)) computed.push(...field)
     }
     return computed.reduce((copy, path) => withValue(copy, path, valueAt(back, path)), written)
@@ -81,16 +83,16 @@ export class ComputedFields {
     const shown = valueAt(await storage.convert(stored), field[0]!)
     const differs = (other: KubeObject | undefined): boolean =>
       valueAt(other, field[0]!) !== undefined && !deepEqual(valueAt(other, field[0]!), shown)
+    const samples = this.#samples.get(schemaName(field[0]!, version.schema)) ?? []
+    const others = samples.map(({ status }) => withValue(stored, ['status'], status))
     for (const part of ['spec', 'status'].filter((name) => valueAt(stored, [name]))) {
       for await (const other of variations(stored, [[part]], storage)) if (differs(other)) return true
       const strings = leavesOf(valueAt(stored, [part]), [part]).filter(
         (path) => typeof valueAt(stored, path) === 'string',
       )
-      for (const literal of this.#literals) {
-        const varied = strings.reduce((copy, path) => withValue(copy, path, literal), stored)
-        if (differs(await storage.convert(varied).catch(() => undefined))) return true
-      }
+      others.push(...this.#literals.map((text) => strings.reduce((copy, path) => withValue(copy, path, text), stored)))
     }
+    for (const other of others) if (differs(await storage.convert(other).catch(() => undefined))) return true
     return false
   }
 }
