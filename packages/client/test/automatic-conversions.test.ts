@@ -97,11 +97,12 @@ describe.each(['v1', 'v2'] as const)('stored as %s', (storage) => {
 
 test('an apply succeeds although fromStorage rejects a part of its object', async () => {
   const shape = { url: text, path: text }
-  const from = (spec: Spec) => (spec.url || spec.path ? spec : expect.fail('needs a source'))
+  const from = (spec: Spec) => (spec.url ? spec : expect.fail('needs a URL'))
   const { v1, v2 } = await install({ v1: shape, v2: shape, to: same, from })
   await v2.apply({ metadata, spec: { url: 'a' } }, { fieldManager: 'user' })
-  await v1.status.apply({ metadata, status: { ok: true } }, { fieldManager: 'operator' })
-  expect((await v2.apply({ metadata, spec: { path: 'b' } }, { fieldManager: 'user' })).spec).toEqual({ path: 'b' })
+  await v1.apply({ metadata, spec: { url: 'a' } }, { fieldManager: 'operator' })
+  const { spec } = await v2.apply({ metadata, spec: { path: 'b' } }, { fieldManager: 'user' })
+  expect(spec).toEqual({ url: 'a', path: 'b' })
 })
 
 test('an old object that fromStorage rejects can still be read in a new storage version', async () => {
