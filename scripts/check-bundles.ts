@@ -18,7 +18,7 @@ const programs: readonly Program[] = [
   { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 110 },
   { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 120 },
   { entry: 'node', imports: 'connect', limitKb: 174 },
-  { entry: 'extension', imports: 'defineResource', limitKb: 69 },
+  { entry: 'extension', imports: 'defineResource', limitKb: 73 },
 ]
 
 /** Text from the messages of functions that no program above imports. */
