@@ -34,6 +34,14 @@ export function converting(host: Pick<VerbHost, 'clock' | 'webhooks'>, resource:
   // Without a webhook, the resource itself changes the apiVersion.
   const convert = async (object: KubeObject, to: string): Promise<KubeObject> =>
     object.apiVersion === to || conversion === undefined ? object : convertObject(host, conversion, object, to)
+  // etcd's values have no resourceVersion (`PrepareObjectForStorage`), so a webhook sees none when they are encoded or decoded.
+  const convertStored = async (object: KubeObject, to: string): Promise<KubeObject> => {
+    const { resourceVersion, ...metadata } = object.metadata ?? {}
+    if (resourceVersion === undefined || object.apiVersion === to || conversion === undefined)
+      return convert(object, to)
+    const converted = await convert({ ...object, metadata }, to)
+    return { ...converted, metadata: { ...converted.metadata, resourceVersion } }
+  }
   return new ConvertingStorage(storage, {
     group: resource.group,
     resource: resource.resource,
@@ -42,9 +50,9 @@ export function converting(host: Pick<VerbHost, 'clock' | 'webhooks'>, resource:
       if (!allVersions!().some((one) => groupVersion(one) === object.apiVersion)) {
         throw new Error(`request to convert CR from an invalid group/version: ${object.apiVersion}`)
       }
-      return convert(conversion?.read(object) ?? object, apiVersion)
+      return convertStored(conversion?.read(object) ?? object, apiVersion)
     },
-    toStorage: (object) => convert(object, resource.storageApiVersion),
+    toStorage: (object) => convertStored(object, resource.storageApiVersion),
     convert,
   })
 }
