@@ -60,12 +60,21 @@ test('names each value that is lost, changed or added, and each failure', async 
   ])
 })
 
+const WithoutStatus = defineResource({
+  group: 'example.com',
+  kind: 'App',
+  plural: 'apps',
+  versions: { v1: { spec: z.object({}) } },
+})
+
 test.each<[unknown, unknown, string]>([
   [App.crd, [{}], 'must be a result of defineResource()'],
   [App, [], 'at least one object'],
   [App, [null], 'examples[0] must be an object'],
   [App, [{ apiVersion: 'v1' }], 'use example.com/v1 or example.com/v2'],
   [App, [{ spec: { cuont: 1 } }], 'examples[0] does not fit v2: spec.cuont is not in the schema'],
+  [App, [{ count: 1 }], 'examples[0] does not fit v2: count is not in the schema'],
+  [WithoutStatus, [{ spec: {}, status: {} }], 'examples[0] does not fit v1: status is not in the schema'],
 ])('refuses wrong arguments (%#)', async (resource, examples, message) => {
   await expect(checkConversions(resource as never, examples as never)).rejects.toThrow(message)
 })

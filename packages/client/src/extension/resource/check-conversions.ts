@@ -73,7 +73,10 @@ function objectOf(
     throw new TypeError(`${OWNER}: ${label} has the apiVersion ${describeValue(apiVersion)}; use ${known.join(' or ')}`)
   }
   const object = asSent({ ...example, apiVersion, kind, metadata: { name: label, ...metadata } })
-  const [misfit] = misfitsOf(object, { schema: schemaOf(crd, name) })
+  const schema = schemaOf(crd, name)
+  const known = ['apiVersion', 'kind', 'metadata', ...Object.keys(schema.properties!)]
+  const unknown = Object.keys(object).find((field) => !known.includes(field))
+  const misfit = unknown === undefined ? misfitsOf(object, { schema })[0] : { path: [unknown] }
   if (!misfit) return [withDefaults(crd, object), name]
   throw new TypeError(`${OWNER}: ${label} does not fit ${name}: ${describe(misfit)}; correct it or its apiVersion`)
 }
