@@ -4,6 +4,7 @@ import { afterAll, afterEach, describe, expect, test } from 'vitest'
 import { z } from 'zod'
 import { allowWarning, expectWarning } from '../../../test/setup/warnings.ts'
 import { migrateStorage } from '../src/extension.ts'
+import { conversionWebhook } from '../src/extension/webhooks/conversion.ts'
 import { isRecord } from '../src/lib/validate.ts'
 import { certificate, evolutions } from './evolutions.ts'
 import { type Release, type Spec, cluster, define, image, install, label, metadata, stamp } from './two-versions.ts'
@@ -35,6 +36,8 @@ describe.each(Object.entries(evolutions))('%s', (_, evolution) => {
       ['without webhooks', {}],
       ['with a webhook that replaces the annotations', { mutate: stamp }],
     ])('loses no value under any verb, %s', { timeout: 60_000 }, async (_title, webhooks) => {
+      // Removing a disk through v1 leaves its tier unread.
+      allowWarning(/did not read the value in \S+tier-of/)
       const clients = await install({ ...evolution, ...webhooks, storage, isExplicit: true })
       for (const name of ['update', 'patch', 'apply'] as const) {
         const expected: Record<'v1' | 'v2', Spec> = { v1: {}, v2: {} }
@@ -143,6 +146,29 @@ test('kept values outlast a change of the storage version, and migrateStorage na
   await migrateStorage(cluster.kube, App)
   expect((await v1.get('a')).spec).toEqual(inV1)
   expect((await v2.get('a')).spec).toEqual(inV2)
+})
+
+test('an annotation that a client replays in the storage version does not restore a removed value', async () => {
+  const { v1, v2 } = await withBothValues(explicit)
+  const { annotations } = (await v1.get('a')).metadata
+  await v2.patch('a', { metadata: { annotations }, spec: { privateKey: { rotationPolicy: null } } })
+  await v1.patch('a', label)
+  expect((await v2.get('a')).spec).toEqual({ privateKey: { size: 1 } })
+})
+
+test('a value returns after release 0.2.0 has stored its annotation unread', async () => {
+  allowWarning('lacks the value in')
+  const { App, group, v1 } = await withBothValues(explicit)
+  const read = await v1.get('a')
+  const passOn = async (object: Spec, apiVersion: string) => {
+    const convert = apiVersion.endsWith('/v1') ? certificate.to : certificate.from
+    return { ...object, apiVersion, spec: convert(object.spec ?? {}, undefined as never) }
+  }
+  await cluster.install(App.crd, [conversionWebhook({ crd: App.crd.metadata.name, convert: passOn })])
+  await v1.update({ ...read, spec: { keySize: 2 } } as never)
+  const { v2 } = await install({ ...explicit, group })
+  await v1.patch('a', label)
+  expect((await v2.get('a')).spec).toEqual({ privateKey: { size: 2, rotationPolicy: 'Always' } })
 })
 
 test('a webhook validates a value that a client sets through its annotation', async () => {

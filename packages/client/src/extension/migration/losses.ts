@@ -2,7 +2,7 @@
 import type { KubeObject } from '../../index.ts'
 import type { FieldSet } from '../../lib/field-set.ts'
 import type { ObjectMeta } from '../../types.ts'
-import { isUnmarked, lostFields } from '../resource/compat/round-trip.ts'
+import { lostFields } from '../resource/compat/round-trip.ts'
 import { keptValuesOf } from '../resource/kept.ts'
 import { fieldName, missingFields, schemaAt } from '../resource/paths.ts'
 import { PACKED, hasConversion, savedAnnotations, versionsWithSavedFields } from '../webhooks/conversion.ts'
@@ -33,9 +33,9 @@ export function valuesOfOtherVersions(object: KubeObject): string[] {
   return [...savedFieldsOf(object), ...kept]
 }
 
-/** Whether those values needed a more compact form to fit in the annotations. */
+/** Whether those values were compressed to fit in the annotations. */
 export function hasLargeValues(object: KubeObject): boolean {
-  return PACKED in savedAnnotations(object) || versionsWithSavedFields(object).some((name) => isUnmarked(object, name))
+  return PACKED in savedAnnotations(object)
 }
 
 function savedFieldsOf(object: KubeObject): string[] {

@@ -20,7 +20,6 @@ import { withDeadline } from '../../lib/deadline.ts'
 import { messageOf } from '../../lib/platform.ts'
 import { type Rules, isRecord, ofType, validateOptions, withMethods } from '../../lib/validate.ts'
 import type { CustomResourceDefinition } from '../../types.ts'
-import { isOlder } from '../resource/step.ts'
 import { hasConversion } from '../webhooks/conversion.ts'
 import { hasLargeValues, hiddenFieldsProblem, incompleteProblem, valuesOfOtherVersions } from './losses.ts'
 import { movedManagedFields } from './managed-fields.ts'
@@ -227,10 +226,11 @@ function rewrite(
 
 /** The storage version, and the served versions that came after it. */
 function keptVersions({ crd: { spec }, resource: { storage } }: Migration): Set<string> {
+  // "v2alpha1" < "v2beta1" < "v2z" < "v10alpha1"
+  const rank = (version: string): string => version.replace(/^v\d+$/, '$&z')
+  const isKept = (name: string): boolean => rank(name).localeCompare(rank(storage), 'en', { numeric: true }) >= 0
   return new Set(
-    spec.versions
-      .filter(({ name, served }) => served && !isOlder(name, storage))
-      .map(({ name }) => `${spec.group}/${name}`),
+    spec.versions.filter(({ name, served }) => served && isKept(name)).map(({ name }) => `${spec.group}/${name}`),
   )
 }
 

@@ -4,9 +4,11 @@ import { messageOf } from '../../lib/platform.ts'
 import type { CustomResourceConversion } from '../../types.ts'
 import {
   type Convert,
+  PACKED,
   type ResourceConversion,
   conversionWebhook,
   hasConversion,
+  savedAnnotations,
   versionsWithSavedFields,
 } from '../webhooks/conversion.ts'
 import { refinementProblems } from '../webhooks/refinements.ts'
@@ -156,7 +158,11 @@ export function createConverter(
     }
     const context = { report, warn: (message: string) => warn(message, given), now: undefined }
     const [from, to] = [nameOf(given.apiVersion), nameOf(toApiVersion)]
-    const object = await unpacked(given, from === storage, context.warn)
+    const opened = await unpacked(given, from === storage, context.warn)
+    // Release 0.2.0 returns compressed fields without restoring them. The step would discard them as outdated.
+    const isUnrestored =
+      from !== storage && PACKED in savedAnnotations(given) && versionsWithSavedFields(opened).includes(from)
+    const object = isUnrestored ? given : opened
     let stored = await runStep(object, storage, { ...context, now })
     // An earlier storage version may have lacked fields of a third version that this one can hold.
     const third = from === storage ? [] : versionsWithSavedFields(object)

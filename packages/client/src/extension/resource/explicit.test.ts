@@ -158,10 +158,32 @@ describe('a read succeeds', () => {
   })
 })
 
-test('a function can refuse a write because of a kept value', async () => {
-  const convert = converter(({ spec }, kept) => (kept.get('note') ? expect.fail('locked') : { spec }))
+test.each<[string, Convert]>([
+  ['has the wrong type', (_, kept) => ({ spec: { size: kept.get('note') ?? 1 } })],
+  ['makes the function throw', (_, kept) => ({ spec: { size: kept.get('note') ? expect.fail('invalid') : 1 } })],
+])('an old object can be read in a new storage version if a value %s', async (_, toStorage) => {
   const annotations = { [KEY]: '{"format":1,"from":"v2","value":true}' }
-  await expect(convert(app('v1', {}, annotations), 'v2')).rejects.toThrow('locked')
+  expect((await converter(toStorage)(app('v1', {}, annotations), 'v2')).spec).toEqual({ size: 1 })
+})
+
+test('discarding a value that the function has not read warns', async () => {
+  const metadata = { name: 'a', uid: 'uid', annotations: { [KEY]: '{"format":1,"from":"v2","value":1}' } }
+  expectWarning(`v1's toStorage did not read the value in ${KEY}`)
+  await converter(({ spec }) => ({ spec }))({ ...app('v1', {}), metadata }, 'v2')
+})
+
+describe.each(['v1', 'v2'])('an apply may send null in %s', (version) => {
+  test.each([
+    { metadata: { labels: null } },
+    { metadata: { annotations: null } },
+    { metadata: { uid: 'uid', managedFields: null } },
+    { metadata: null },
+    { spec: null },
+    { status: null },
+  ])('%j', async (part) => {
+    const converted = converter()({ ...app(version, { size: 1 }), ...part }, version === 'v1' ? 'v2' : 'v1')
+    await expect(converted).resolves.toMatchObject({ kind: 'App' })
+  })
 })
 
 const functions = { toStorage: keepNote, fromStorage: showNote }

@@ -1,13 +1,14 @@
 /*
  * A step with the functions of `convert`. It calls one function once, and keeps only the values that the function asks for.
  *
- * Two cases need further calls. If the function throws after it has read a stored value, which any client can edit, it runs
+ * Two cases need further calls. If the function throws after it has read a kept value, which any client can edit, it runs
  * again without that. If the object has annotations of the automatic form, restoring them needs the opposite function.
  */
 import { copyJSON, deepEqual, parseJSON, stringifyJSON } from '@freshread/core/apiserver'
 import type { KubeObject } from '../../index.ts'
 import { messageOf } from '../../lib/platform.ts'
 import { isRecord } from '../../lib/validate.ts'
+import type { ObjectMeta } from '../../types.ts'
 import { withAnnotations } from '../webhooks/conversion.ts'
 import { roundLargeIntegers } from '../webhooks/large-integers.ts'
 import { restoreSaved, withoutSaved } from './compat/round-trip.ts'
@@ -15,7 +16,7 @@ import { type KeptValue, formatKept, keptValuesOf, keyOf } from './kept.ts'
 import { leavesOf, valueAt, withValue } from './paths.ts'
 import type { Kept, Version } from './resource-types.ts'
 import { withoutNulls } from './schema/misfits.ts'
-import { type Step, complainIn, fitted, misfitsOf, resultOf } from './step.ts'
+import { type Step, complainIn, fitted, isAtStorage, misfitsOf, resultOf } from './step.ts'
 
 type Functions = NonNullable<Version['convert']>
 
@@ -28,14 +29,14 @@ export async function explicitStep(given: KubeObject, functions: Functions, step
 }
 
 async function convert(source: KubeObject, functions: Functions, step: Step): Promise<KubeObject> {
-  const { from, isToStorage, report } = step
+  const { from, report } = step
   const values = keptValuesOf(source)
   const read = new Set<string>()
   try {
     return await call(source, functions, step, values, read)
   } catch (cause) {
-    // On the way to the storage version, a value that is not stored comes with a write, which can be refused.
-    const suspects = [...read].filter((key) => values.get(key) && (!isToStorage || values.get(key)!.stored))
+    // After the storage version has changed, a step in either direction may be a read, which must not fail.
+    const suspects = [...read].filter((key) => values.get(key))
     if (suspects.length === 0) throw cause
     const others = new Map([...values].filter(([key]) => !suspects.includes(key)))
     const result = await call(source, functions, step, others, new Set())
@@ -78,10 +79,11 @@ async function call(
   for (const { path, type } of usesStored && !keepsWrongTypes ? misfitsOf(result, to).toReversed() : []) {
     if (type) result = withValue(result, path, undefined)
   }
-  return withAnnotations(result, annotationChanges(values, read, written, step))
+  return withAnnotations(result, annotationChanges(source, values, read, written, step))
 }
 
 function annotationChanges(
+  source: KubeObject,
   values: ReadonlyMap<string, KeptValue | undefined>,
   read: ReadonlySet<string>,
   written: ReadonlyMap<string, KeptValue>,
@@ -92,11 +94,19 @@ function annotationChanges(
     if (!kept && read.has(key)) warn(`the annotation ${key} is damaged or has a newer format, so its value is dropped`)
     if (read.has(key) || kept?.from === to.name) changes[key] = undefined
   }
+  const discarded = Object.keys(changes).find((key) => !read.has(key))
+  // A part of an apply may lack the field for which the function would read the value.
+  if (discarded && isAtStorage(source)) warn(`${from.label} did not read the value in ${discarded}, so it is dropped`)
   for (const [key, kept] of written) {
     const unread = key in changes ? undefined : values.get(key)
     if (unread && kept.value === undefined) {
+      if (unread.from === from.name && !unread.stored && !kept.stored && isSetThrough(source, key, from.apiVersion)) {
+        // A client has copied the annotation into the storage version, whose own field is the current one.
+        changes[key] = undefined
+        continue
+      }
       // It belongs to a third version, or a replica without `convert` has left it. The next `get` can still restore it.
-      if (unread.from === from.name)
+      if (unread.from === from.name && isAtStorage(source))
         warn(`${from.name} lacks the value in ${key}; a write through ${to.name} restores it`)
       continue
     }
@@ -106,6 +116,13 @@ function annotationChanges(
     changes[key] = kept.value === undefined ? undefined : formatKept(kept)
   }
   return changes
+}
+
+/** Whether a client has written an annotation through a version. */
+function isSetThrough({ metadata }: KubeObject, key: string, apiVersion: string): boolean {
+  const path = ['fieldsV1', 'f:metadata', 'f:annotations', `f:${key}`]
+  const entries = (metadata as ObjectMeta | undefined)?.managedFields ?? []
+  return entries.some((entry) => entry.apiVersion === apiVersion && valueAt(entry, path) !== undefined)
 }
 
 /** A copy as JSON, because the function may edit the value later. */

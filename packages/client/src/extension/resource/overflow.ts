@@ -36,7 +36,7 @@ export async function packed(object: KubeObject, isStored: boolean): Promise<Kub
   const result = withAnnotations(rest, { [PACKED]: JSON.stringify({ format: FORMAT, gzip }) })
   if (json.size <= MAX_UNPACKED_BYTES && annotationsFit(result)) return result
   if (!isStored) return withValue(rest, ['metadata', 'labels'], { ...rest.metadata?.labels, [INCOMPLETE]: 'true' })
-  const [largest] = Object.entries(annotations).toSorted(([, a], [, b]) => b.length - a.length)[0]!
+  const [largest] = Object.entries(annotations).toSorted(([, a], [, b]) => String(b).length - String(a).length)[0]!
   throw new Error(
     `${largest} is too large for the 256 KiB of annotations, even compressed; shorten it, or give the storage version that field`,
   )
@@ -48,7 +48,8 @@ export async function unpacked(
   isStored: boolean,
   warn: (message: string) => void,
 ): Promise<KubeObject> {
-  const { labels = {}, annotations = {} } = given.metadata ?? {}
+  // An apply sends null for a map that it has emptied.
+  const [labels, annotations] = [given.metadata?.labels ?? {}, given.metadata?.annotations ?? {}]
   if (INCOMPLETE in labels && !isStored) {
     throw new Error(
       'the values that this version lacks were too large for the 256 KiB of annotations; write the object in the ' +

@@ -117,14 +117,19 @@ type ConvertFunction<From, To> = (
  *
  * Beyond the 256 KiB that annotations hold, the values are compressed. If they still do not fit, a conversion to the storage
  * version fails. A conversion from it succeeds, and writing its result back fails.
+ *
+ * A removed value can return in these cases:
+ * - A list item is removed and added again through the storage version, which runs no conversion.
+ * - An apply drops a field whose value is compressed. Remove the field with a patch instead.
+ * - A client copies an annotation from the storage version into a write through the version that has the field.
  */
 export interface Kept {
   /**
    * Returns the value that came with the object, and removes its annotation from the result. It returns `undefined` if the
    * annotation is missing or damaged.
    *
-   * Any client that may write the object can edit the value, so its type is not guaranteed. If a stored value makes your
-   * function throw, the error is logged, and the function runs again without it.
+   * Any client that may write the object can edit the value, so its type is not guaranteed. If your function throws
+   * after it has read values, it runs again without them, and the error is logged. Discarding an unread value logs a warning.
    */
   get<T = unknown>(name: string): T | undefined
   /** Adds a JSON value to the result, where every reader of the object can see it. `undefined` keeps nothing. */
@@ -143,6 +148,8 @@ interface VersionOptions<V, Storage> extends VersionSettings {
    * Return `undefined` for a field whose source is missing, or an apply cannot remove it. A missing spec arrives as `{}`.
    * A value that the function neither returns nor passes to `kept.set` is lost.
    *
+   * An apply cannot remove a field that is an item of an atomic list in another manager's version, so give such a list keys.
+   *
    * One object for which a function throws fails every list, so `fromStorage` must accept whatever `toStorage` returns.
    */
   readonly convert?: {
@@ -156,12 +163,18 @@ interface VersionOptions<V, Storage> extends VersionSettings {
    * function throws for them, it gets the real object. To supply another value, use `.meta({ examples: ['5s'] })`.
    *
    * Both functions must be pure, because one conversion calls each of them, and calls them repeatedly for an object that
-   * lacks fields. The values that they lose or change are kept in annotations, **in clear text**. A write fails if those do
-   * not fit in 256 KiB. In a list without keys, such a value follows the item with the same content, else the same
+   * lacks fields. The values that they lose or change are kept in annotations, **in clear text**. Beyond 256 KiB, they are
+   * compressed or the write fails. In a list without keys, such a value follows the item with the same content, else the same
    * `name`, else the item that was edited in place; a write fails if that is unclear. If an item is removed and added again
    * through the storage version, its saved values return.
    *
    * An optional field or a field of the status is not saved if `toStorage` ignores it and `fromStorage` computes it.
+   * A boolean of the status also counts as computed once the webhook has seen it change with the stored status.
+   *
+   * A write is refused with 500 if `fromStorage` rejects its result, or if it would lose a `kept` value. Admission runs first,
+   * except that `validate` does not see such a create. Only an object's timestamps tell a write from a read, which has two
+   * effects. After the storage version has changed, reading such an object can fail until two minutes after its last write.
+   * A write that only removes fields updates no timestamp, so it is not refused for an older object.
    */
   readonly toStorage?: (object: Stored<V>) => Converted<V, Storage> | Promise<Converted<V, Storage>>
   /** The automatic form of `convert.fromStorage`. Prefer `convert`. */

@@ -90,8 +90,10 @@ export function describe({ path, type }: Misfit): string {
   return `${fieldName(path)} is not ${type ? `of the type ${type}` : 'in the schema'}`
 }
 
-/** Compares two versions by age: v2alpha1, v2beta1, v2, v10alpha1. */
-export function isOlder(a: string, b: string): boolean {
-  const rank = (version: string): string => version.replace(/^v\d+$/, '$&z')
-  return rank(a).localeCompare(rank(b), 'en', { numeric: true }) < 0
+/**
+ * Whether the API server has just read the object from storage, or is about to store it. Admission and the parts of an apply
+ * have a resourceVersion or lack a UID, except for the validating admission of a new object.
+ */
+export function isAtStorage({ metadata }: KubeObject): boolean {
+  return Boolean(metadata?.uid) && !metadata?.resourceVersion
 }

@@ -22,7 +22,7 @@ import {
   type StepVersion,
   complainIn,
   fitted,
-  isOlder,
+  isAtStorage,
   lacksRequired,
   resultOf,
 } from '../step.ts'
@@ -35,7 +35,7 @@ import { markUnsaved, restoreSaved, save, withoutSaved } from './round-trip.ts'
 const WRITE_WINDOW_MS = 120_000
 
 export function createAutomaticStep(version: Version): (given: KubeObject, step: Step) => Promise<KubeObject> {
-  const computed = new ComputedFields(version.fromStorage!)
+  const computed = new ComputedFields()
   const sideOf = (own: StepVersion, other: StepVersion): StepVersion & Side => ({
     ...own,
     async convert(object) {
@@ -51,7 +51,9 @@ export function createAutomaticStep(version: Version): (given: KubeObject, step:
     const { isToStorage, report, warn } = step
     const [from, to] = [sideOf(step.from, step.to), sideOf(step.to, step.from)]
     const source = withoutSaved(withoutNulls({ metadata: {}, ...given }, from.schema) as KubeObject, from.savedAs)
-    if (isToStorage) refuseKeptValues(source, to)
+    // Only the timestamps tell the write of an object from its read in a new storage version.
+    const isStoring = version.served !== false && isAtStorage(source) && isRecent(source, step)
+    if (isToStorage && (isStoring || !isAtStorage(source))) refuseKeptValues(source, to)
     // The API server sorts the keys of a map, which matters if a function turns it into a list.
     const convertBack = (object: KubeObject): Promise<KubeObject> =>
       convertToFit(withSortedKeys(object), to, from, () => {})
@@ -59,16 +61,25 @@ export function createAutomaticStep(version: Version): (given: KubeObject, step:
     const converted = await convertToFit(withoutSaved(source, to.savedAs), from, to, complainIn(step))
     const result = await restoreSaved(converted, source, step, convertBack)
 
-    const back = await convertBack(result).catch(async (cause: unknown) => {
-      if (!isToStorage || !(await isFinalWrite(source, step))) return undefined
+    const back = await convertBack(result).catch((cause: unknown) => {
+      // Before the object is stored, admission may still repair it, or reject it with a better message.
+      if (!isToStorage || !isStoring || lacksRequired(source, from)) return undefined
       throw new Error(`${to.label} rejects the result, so it could not be read again: ${messageOf(cause)}`, { cause })
     })
     if (!back && isToStorage) return result
-    const original = back && isToStorage ? await computed.replaceIn(source, back, from, to) : source
+    const onComputed = (name: string): void =>
+      warn(
+        `the written value of ${name} of ${from.name} is dropped, because ${to.label} computes it. ` +
+          'To decide what is kept, use the option "convert"',
+      )
+    const original =
+      back && isToStorage
+        ? await computed.replaceIn({ written: source, stored: result, back }, from, to, onComputed)
+        : source
     try {
       return save(result, original, back, from, {
         isStored: isToStorage,
-        mayOverflow: isToStorage && isOlder(from.name, to.name),
+        mayOverflow: isToStorage && Boolean(source.metadata?.uid),
         onDropped: (names) =>
           report(new Error(`a round trip through ${to.name} changes ${names}, whose original is too large to save`)),
         onSaved: (name) =>
@@ -104,16 +115,8 @@ function refuseKeptValues(source: KubeObject, to: StepVersion): void {
   }
 }
 
-/** Whether the result is about to be stored, and no validation will reject the object with a better message. */
-async function isFinalWrite(source: KubeObject, { from, to, now }: Step): Promise<boolean> {
-  if (now === undefined || lacksRequired(source, from)) return false
-  const { uid, resourceVersion, creationTimestamp, managedFields = [] } = source.metadata as ObjectMeta
-  // A server-side apply converts parts of the object, which have no managedFields.
-  if (resourceVersion && managedFields.length === 0) return false
-  const isBeforeValidation = !uid || !!resourceVersion
-  if (isBeforeValidation && (await from.problemsOf(source)).length > 0) return false
-  // An older version may have been the storage version. Only the timestamps tell the read of such an object from a write.
-  const times = [creationTimestamp, ...managedFields.map(({ time }) => time)].filter((time) => !!time)
-  const isOld = times.length > 0 && times.every((time) => Date.parse(time!) < now - WRITE_WINDOW_MS)
-  return !isOld || !isOlder(from.name, to.name)
+function isRecent({ metadata }: KubeObject, { now }: Step): boolean {
+  const { creationTimestamp, managedFields } = metadata as ObjectMeta
+  const times = [creationTimestamp, ...(managedFields ?? []).map(({ time }) => time)]
+  return now !== undefined && times.some((time) => Math.abs(now - Date.parse(time ?? '')) < WRITE_WINDOW_MS)
 }

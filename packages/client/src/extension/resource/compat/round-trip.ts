@@ -15,7 +15,7 @@
  * `lost` says that the functions returned no value for the field. The annotation has `"stored":true` if it was added on the
  * way to the storage version.
  * Each part of `value` has a `has-` annotation, and is absent without it, because a server-side apply can delete an
- * annotation but not a part of one. If those markers do not fit, there are none, and `fields` is named `unmarked`.
+ * annotation but not a part of one.
  *
  * Guarantees:
  * - An object that is converted and returns unchanged has its original spec and status, apart from computed.ts's fields.
@@ -38,13 +38,14 @@ import { SAVED_FIELDS, withAnnotations } from '../../webhooks/conversion.ts'
 import { annotationsFit } from '../overflow.ts'
 import { type Path, differences, fieldName, schemaAt, stepsOf, valueAt } from '../paths.ts'
 import { misfits, withoutNulls } from '../schema/misfits.ts'
-import type { Node } from '../schema/nodes.ts'
+import { type Node, VALIDATIONS } from '../schema/nodes.ts'
 import { type Step as ConversionStep, complainIn } from '../step.ts'
 import { merge } from './merge.ts'
 
 const FORMAT = 1
 /** The originals of converted values, such as a text before it was trimmed, must leave room for the object's own annotations. */
 const MAX_ORIGINALS_LENGTH = 64 * 1024
+const RULES = [VALIDATIONS, 'oneOf', 'anyOf', 'not', 'minProperties', 'maxProperties']
 const PARTS = ['spec', 'status'] as const
 
 type Step = string | object
@@ -61,7 +62,6 @@ interface Content {
   readonly format?: unknown
   readonly stored?: unknown
   readonly fields?: SavedField[]
-  readonly unmarked?: SavedField[]
   readonly unsaved?: unknown
 }
 
@@ -118,18 +118,13 @@ export function save(
   const kept = fields.filter((field) => !isTooLarge || !originals.has(field))
   if (kept.length === 0) return result
 
-  const header: Content = { format: FORMAT, ...(isStored && { stored: true }) }
-  const annotations: Record<string, string> = { [keyOf(version)]: stringifyJSON({ ...header, fields: kept }) }
+  const content: Content = { format: FORMAT, ...(isStored && { stored: true }), fields: kept }
+  const annotations: Record<string, string> = { [keyOf(version)]: stringifyJSON(content) }
   const mark = (path: readonly Step[]): boolean => Boolean((annotations[markerOf(version, path)] = fieldName(path)))
   for (const { path, value } of kept) retain(value, schemaOfSteps(version.schema, path), path, mark)
-  let saved = withAnnotations(result, annotations)
-  if (!annotationsFit(saved)) {
-    saved = withAnnotations(result, { [keyOf(version)]: stringifyJSON({ ...header, unmarked: kept }) })
-    if (!mayOverflow && !annotationsFit(saved)) {
-      throw new Error(
-        `the other version cannot hold ${namesOf(kept)}, which is too large for the 256 KiB of annotations`,
-      )
-    }
+  const saved = withAnnotations(result, annotations)
+  if (!mayOverflow && !annotationsFit(saved)) {
+    throw new Error(`the other version cannot hold ${namesOf(kept)}, which is too large for the 256 KiB of annotations`)
   }
   for (const { path, value } of kept) if (value !== undefined) onSaved(loggedName(version.schema, path))
   return saved
@@ -175,11 +170,6 @@ export function lostFields(object: KubeObject, name: string): string[] {
   }
 }
 
-/** Whether a version's fields were too large to be saved with their markers. */
-export function isUnmarked(object: KubeObject, name: string): boolean {
-  return contentOf(object, { name })?.unmarked !== undefined
-}
-
 /** Returns an empty object for an annotation that is not JSON. */
 function contentOf({ metadata }: KubeObject, version: Pick<SavedVersion, 'name'>): Content | undefined {
   const text = metadata?.annotations?.[keyOf(version)]
@@ -193,7 +183,7 @@ function contentOf({ metadata }: KubeObject, version: Pick<SavedVersion, 'name'>
 function savedFields(object: KubeObject, version: Pick<SavedVersion, 'name'>): SavedField[] {
   const content = contentOf(object, version)
   if (!content) return []
-  const { format, unmarked, fields = unmarked, unsaved = `the annotation is not in format ${FORMAT}` } = content
+  const { format, fields, unsaved = `the annotation is not in format ${FORMAT}` } = content
   const isField = (field: SavedField | null): boolean => Array.isArray(field?.path) && PARTS.includes(field.path[0])
   if (format === FORMAT && Array.isArray(fields) && fields.every(isField)) return fields
   throw new Error(String(unsaved))
@@ -229,8 +219,7 @@ async function restore(
 ): Promise<KubeObject> {
   const content = contentOf(source, version)
   if (!content) return result
-  const isMarked = (path: readonly Step[]): boolean =>
-    content.unmarked !== undefined || markerOf(version, path) in source.metadata!.annotations!
+  const isMarked = (path: readonly Step[]): boolean => markerOf(version, path) in source.metadata!.annotations!
   const remedy = `write the object as ${version.name}, or remove the annotation ${keyOf(version)} to accept the loss`
   const orComplain = <T>(subject: string, action: () => T[]): T[] => {
     try {
@@ -272,7 +261,8 @@ async function restore(
   // The edit may have added or removed the object or list that holds a saved value.
   const besideEdit = (field: SavedField): Edit[] => {
     const path = locate(result, version.schema, field.path, true)
-    if (!path || !(field.lost || field.converted) || droppedOf(field).length === 0) return []
+    const dropped = path && (field.lost || field.converted) ? droppedOf(field) : []
+    if (!path || dropped.length === 0 || dropped.some((steps) => isUnderRule(version.schema, steps))) return []
     try {
       return [{ path, value: merge(savedOf(field), field.converted, valueAt(result, path), true) }]
     } catch {
@@ -297,6 +287,12 @@ async function restore(
     )
   }
   return restored
+}
+
+/** Whether a parent of a field has a rule that only the API server checks, and that may forbid the field beside another. */
+function isUnderRule(schema: Node, steps: readonly Step[]): boolean {
+  const hasRule = (node: Node): boolean => RULES.some((keyword) => keyword in node) || (node.allOf ?? []).some(hasRule)
+  return steps.some((_, at) => hasRule(schemaOfSteps(schema, steps.slice(0, at))))
 }
 
 /** The paths of the scalars that only `saved` has. Items may have moved, so their indexes do not count. */
