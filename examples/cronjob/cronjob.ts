@@ -32,13 +32,18 @@ export const CronJob = defineResource({
     v2: {
       spec: spec.extend({ schedule }),
       status,
-      toStorage({ spec }) {
-        const { minute, hour, dayOfMonth, month, dayOfWeek } = spec.schedule
-        return { spec: { ...spec, schedule: [minute, hour, dayOfMonth, month, dayOfWeek].join(' ') } }
-      },
-      fromStorage({ spec }) {
-        const [minute = '*', hour = '*', dayOfMonth = '*', month = '*', dayOfWeek = '*'] = spec.schedule.split(' ')
-        return { spec: { ...spec, schedule: { minute, hour, dayOfMonth, month, dayOfWeek } } }
+      convert: {
+        toStorage({ spec }) {
+          const { minute = '*', hour = '*', dayOfMonth = '*', month = '*', dayOfWeek = '*' } = spec.schedule ?? {}
+          const schedule = spec.schedule && [minute, hour, dayOfMonth, month, dayOfWeek].join(' ')
+          return { spec: { ...spec, schedule } }
+        },
+        fromStorage({ spec: { schedule, ...rest } }) {
+          if (schedule === undefined) return { spec: rest }
+          // A write is converted before it is validated, so extra parts must stay.
+          const [minute, hour, dayOfMonth, month, ...last] = schedule.split(' ')
+          return { spec: { ...rest, schedule: { minute, hour, dayOfMonth, month, dayOfWeek: last.join(' ') } } }
+        },
       },
     },
   },
