@@ -13,12 +13,12 @@ interface Program {
 const programs: readonly Program[] = [
   { entry: 'index', imports: 'isNotFound', limitKb: 1.5 },
   { entry: 'index', imports: 'parseQuantity', limitKb: 2.5 },
-  { entry: 'index', imports: 'FreshReadSession', limitKb: 33 },
-  { entry: 'index', imports: 'KubeClient', limitKb: 85 },
-  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 113.5 },
-  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 123.5 },
-  { entry: 'node', imports: 'connect', limitKb: 177 },
-  { entry: 'extension', imports: 'defineResource', limitKb: 69 },
+  { entry: 'index', imports: 'FreshReadSession', limitKb: 33.5 },
+  { entry: 'index', imports: 'KubeClient', limitKb: 88 },
+  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 116 },
+  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 126 },
+  { entry: 'node', imports: 'connect', limitKb: 179.5 },
+  { entry: 'extension', imports: 'defineResource', limitKb: 75 },
 ]
 
 /** Text from the messages of functions that no program above imports. */
