@@ -102,7 +102,7 @@ export class ReadPinning {
 
   /**
    * Returns how long the planned attempt may wait for its response. Stops pinning and returns `undefined` if the pin has
-   * run out of time, or if a first attempt would meet a cache that is known to be behind.
+   * run out of time or attempts, or if a first attempt would meet a cache that is known to be behind.
    */
   admit(plan: Plan, isFirstAttempt: boolean): AttemptLimits | undefined {
     const { request, settings } = this.#input
@@ -180,7 +180,8 @@ export class ReadPinning {
 
   /**
    * Records that the latest attempt has ended, or lost its caller, without a response. Returns whether the pin is the
-   * likely cause, rather than a slow server. A timer that calls `abort()` gives no reason, so only the time distinguishes it from a quick cancellation.
+   * likely cause, rather than a slow server. A timer that calls `abort()` gives no reason, so only the time distinguishes
+   * it from a quick cancellation.
    */
   recordSilence(reason: unknown): boolean {
     const pinned = this.#pinned
