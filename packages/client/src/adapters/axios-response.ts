@@ -1,4 +1,5 @@
 import type { AxiosError, AxiosHeaders, AxiosResponse } from 'axios'
+import { copyError } from '../lib/copy-error.ts'
 import { isBlob, isBytes, isWebStream } from '../lib/platform.ts'
 import { bytesOf } from '../protocol/body.ts'
 import { type ByteStream, chunksOf } from '../protocol/json-lines.ts'
@@ -41,11 +42,6 @@ export function copyResult({ response, error }: AxiosResult): AxiosResult {
   const headers = new HeadersClass({ ...response.headers } as AxiosHeaders)
   const copy = { ...response, headers, data: copyData(response.data) } as AxiosResult['response']
   return { response: copy, error: error && Object.assign(copyError(error), { response: copy }) }
-}
-
-export function copyError(error: AxiosError): AxiosError {
-  const copy = Object.setPrototypeOf(new Error(), Object.getPrototypeOf(error) as object) as AxiosError
-  return Object.defineProperties(copy, Object.getOwnPropertyDescriptors(error))
 }
 
 function copyData(data: unknown): unknown {

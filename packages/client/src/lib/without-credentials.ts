@@ -1,5 +1,6 @@
 // An axios error holds its request's headers and body, its agent with the TLS key, and whatever part of the response has
 // arrived. Loggers print all of that.
+import { copyError } from './copy-error.ts'
 
 const REDACTED = 'REDACTED'
 /** Any other header may be a gateway's credential. */
@@ -34,16 +35,11 @@ export function withoutCredentials(error: unknown, isOurs: boolean, depth: numbe
   }
   if (Object.keys(changes).length === 0) return error
   const isChanged = isOurs && Object.entries(changes).every(([name, to]) => Reflect.defineProperty(error, name, to))
-  const result = isChanged ? error : copyWith(error, changes)
-  cleaned.add(result)
-  return result
-}
-
-function copyWith(error: object, changes: PropertyDescriptorMap): object {
-  const copy = Object.setPrototypeOf(new Error(), Object.getPrototypeOf(error) as object) as object
   // Some engines keep the stack behind an accessor that works only on the original.
   const stack = { value: (error as Error).stack, configurable: true, writable: true }
-  return Object.defineProperties(copy, { ...Object.getOwnPropertyDescriptors(error), stack, ...changes })
+  const result = isChanged ? error : copyError(error, { stack, ...changes })
+  cleaned.add(result)
+  return result
 }
 
 /** `instanceof` misses the errors of other realms. */
