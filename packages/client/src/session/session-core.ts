@@ -6,7 +6,7 @@ import { knownServersOf } from './known-servers.ts'
 import { Call, type CallContext, type CallResult } from './request/call.ts'
 import { type Answered, type Exchange, type ExchangeRequest, rememberTries } from './exchange.ts'
 import { roleOf } from './request/nested-requests.ts'
-import { observeFailedRead, observeRead } from './request/observe-read.ts'
+import { observeNotFound, observeRead } from './request/observe-read.ts'
 import { observeWrite } from './request/observe-write.ts'
 import { type RequestOptions, type Settings, overrideSettings } from './options.ts'
 import { reportTimeout } from './request/read-timeout.ts'
@@ -66,10 +66,8 @@ export class SessionCore {
     const result = await this.send(call)
     const { reply, error, tries } = result
     rememberTries(reply ?? error, tries)
-    if (!reply) {
-      if (isRead(request)) observeFailedRead(this.context.tracker, call, result)
-      throw error
-    }
+    observeNotFound(this.context.tracker, call, result)
+    if (!reply) throw error
     return isRead(request) ? observeRead(this.context.tracker, call, result, reply) : reply
   }
 

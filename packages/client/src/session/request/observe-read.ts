@@ -16,12 +16,10 @@ import { type Baseline, type VersionTracker, addressIn } from '../tracker/versio
 export function observeRead<A extends Answered>(
   tracker: VersionTracker,
   call: Call<A>,
-  attempt: Attempt<A>,
+  { status, body, baseline }: Attempt<A>,
   reply: A,
 ): A {
   const { request, exchange } = call
-  const { status, body, baseline } = attempt
-  if (status >= 300) observeFailedRead(tracker, call, attempt)
   if (status >= 300 || isPassedOn(request)) return reply
   const observer = new ReadObserver(tracker, call, baseline)
   if (request.verb === 'watch') return exchange.heard(reply, observer.watchListener())
@@ -30,8 +28,8 @@ export function observeRead<A extends Answered>(
   return reply
 }
 
-/** Records a 404, whether the transport returned it or threw it. */
-export function observeFailedRead(
+/** Records the 404 of a get, whether the transport returned it or threw it. */
+export function observeNotFound(
   tracker: VersionTracker,
   call: Call<Answered>,
   { status, body, baseline }: Attempt<unknown>,
