@@ -111,8 +111,8 @@ export interface PolicyState {
  * - A pinned read receives the 504, or times out.
  * - A pinned read is aborted or cut off after 400 ms without a response. An earlier abort counts only if its reason is a
  *   timeout.
- * - Two pinned reads each take 800 ms longer than the latest write, without a quick read of a new write between them. A list at version 0 does not
- *   count, because it may just be large.
+ * - Two pinned reads each take 800 ms longer than the latest write, without a quick read of a new write between them.
+ *   A list at version 0 does not count, because it may just be large.
  *
  * The session then probes the cache with one read now and then, at least once a minute. If that read has no response after
  * 10 ms, a consistent read races with it, and the probe is soon cancelled. The bypass ends when the cache promptly serves

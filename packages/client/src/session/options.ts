@@ -62,7 +62,8 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    * attempt and sends a consistent read. Default `Infinity`, with which only the number of attempts is limited.
    *
    * Set it for a deadline that the session cannot see, such as `AbortSignal.timeout()` or a gateway's. Without it, the
-   * first read of a stall spends over four seconds on its pin. Allow three more seconds for a consistent LIST, which also waits for the cache.
+   * first read of a stall spends over four seconds on its pin. Allow three more seconds for a consistent LIST, which
+   * also waits for the cache.
    *
    * - A LIST gives up earlier by a random time, so that many clients do not reach etcd together. That time is at most
    *   one second, and at most half of this limit.

@@ -13,7 +13,7 @@ const ended = new DOMException('The program was stopped', 'AbortError')
 /** The program under test, from its start until it ends or crashes. */
 export class Process {
   readonly #controller = new AbortController()
-  /** The mark tells `@freshread/client` that this is no timeout, which would change the requests of stored schedules. */
+  /** Marked so that `@freshread/client` does not treat it as a timeout, which would shift stored schedules. */
   readonly signal: AbortSignal = Object.defineProperty(this.#controller.signal, Symbol.for('freshread.ownSignal'), {
     value: true,
   })

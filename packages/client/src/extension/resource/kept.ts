@@ -5,7 +5,7 @@
  *
  * `from` is the version of the object that had the value. The annotation is removed when a function reads it, or when the
  * object returns to that version. Keys do not name a version, so values outlast a change of the storage version.
- * `"stored":true` marks a value that was kept on the way to the storage version.
+ * `"stored":true` marks a value that was kept by a conversion to the storage version.
  * A name that is not valid in a key is shortened and gets a digest, and the annotation then has it in `name`.
  */
 import { parseJSON, stringifyJSON } from '@freshread/core/apiserver'

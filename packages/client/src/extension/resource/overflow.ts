@@ -42,7 +42,7 @@ export async function packed(object: KubeObject, isStored: boolean): Promise<Kub
   )
 }
 
-/** @throws Error if an object that was read without its annotations is on its way to the storage version */
+/** @throws Error if an object that was read without its annotations is converted to the storage version */
 export async function unpacked(
   given: KubeObject,
   isStored: boolean,

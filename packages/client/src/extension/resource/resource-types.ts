@@ -172,7 +172,7 @@ interface VersionOptions<V, Storage> extends VersionSettings {
    * A boolean of the status also counts as computed once the webhook has seen it change with the stored status.
    *
    * A write is refused with 500 if `fromStorage` rejects its result, or if it would lose a `kept` value. Admission runs first,
-   * except that `validate` does not see such a create. Only an object's timestamps tell a write from a read, which has two
+   * except that `validate` does not see such a create. Only an object's timestamps distinguish a write from a read, which has two
    * effects. After the storage version has changed, reading such an object can fail until two minutes after its last write.
    * A write that only removes fields updates no timestamp, so it is not refused for an older object.
    */

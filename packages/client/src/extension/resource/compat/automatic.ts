@@ -51,7 +51,7 @@ export function createAutomaticStep(version: Version): (given: KubeObject, step:
     const { isToStorage, report, warn } = step
     const [from, to] = [sideOf(step.from, step.to), sideOf(step.to, step.from)]
     const source = withoutSaved(withoutNulls({ metadata: {}, ...given }, from.schema) as KubeObject, from.savedAs)
-    // Only the timestamps tell the write of an object from its read in a new storage version.
+    // Only the timestamps distinguish the write of an object from its read in a new storage version.
     const isStoring = version.served !== false && isAtStorage(source) && isRecent(source, step)
     if (isToStorage && (isStoring || !isAtStorage(source))) refuseKeptValues(source, to)
     // The API server sorts the keys of a map, which matters if a function turns it into a list.
