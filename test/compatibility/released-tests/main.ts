@@ -3,6 +3,7 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { findBrowser } from '../../../scripts/browser/index.ts'
 import { packTarballs } from '../../../scripts/packaging/tarballs.ts'
 import { run } from '../project.ts'
 import { CONFIG_FILE, createProject } from './project.ts'
@@ -27,6 +28,8 @@ const env = {
   KUBERNETES_SERVICE_HOST: undefined,
   KUBE_API: undefined,
   NODE_COMPILE_CACHE: join(folder, 'compile-cache'),
+  // The projects do not install the browser that the workspace uses on a machine without one.
+  FRESHREAD_CHROMIUM: (await findBrowser())?.executablePath,
 }
 const covered = new Set<string>()
 const failures: string[] = []
