@@ -7,6 +7,7 @@ import { checkSession } from './check-session.ts'
 import { FetchRequest, type FreshRequestInit } from './fetch-request.ts'
 import { type FetchResult, readBytes, responseForCaller } from './fetch-response.ts'
 import { isNetworkFailure } from './network-error.ts'
+import { isNewWarning } from '../session/warnings.ts'
 
 export type { FreshRequestInit }
 
@@ -111,8 +112,6 @@ export function wrapFetch(fetch: Fetch, session: Requester): Fetch {
   }
 }
 
-const warnedSessions = new WeakSet<object>()
-
 /** The options that keep a Request on its own dispatcher. */
 function keepDispatcher(
   request: FetchRequest,
@@ -122,11 +121,10 @@ function keepDispatcher(
   // Such a read is consistent as it is, so it needs no copy.
   if (!version) return { consistent: true }
   if (version !== '0' || request.canChangeUrl) return {}
-  if (!warnedSessions.has(session)) {
+  if (isNewWarning(session, 'hidden dispatcher')) {
     session.options?.warn(
       "FreshRead: a Request with resourceVersion=0 is sent unpinned and may be stale, because this runtime hides its dispatcher; pass the URL and the dispatcher as fetch's arguments",
     )
   }
-  warnedSessions.add(session)
   return { pin: false, consistent: false }
 }

@@ -19,7 +19,7 @@ import { Waiters } from './watch/waiters.ts'
 import { WatchRepair } from './watch/watch-repair.ts'
 import { type ConnectionState, WatchStatus, isPermanent } from './watch/watch-status.ts'
 import { informerEventWarning, notStartedWarning } from '../api/explain/idle-calls.ts'
-import { warnOnce } from '../session/warnings.ts'
+import { isNewWarning, warnOfMistake } from '../session/warnings.ts'
 import { informerOptionsRemedy } from '../api/explain/arguments.ts'
 import { explaining } from '../api/explain/remedy.ts'
 
@@ -108,7 +108,6 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
   readonly #repair: WatchRepair
   readonly #observers = new Set<() => void>()
   readonly #syncWaiters: Waiters
-  readonly #indexWarnings = new Set<string>()
   /** Present while running. */
   #reflector: Reflector<T> | undefined
   #stopReason: Error | undefined
@@ -116,6 +115,7 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
   #cancelResync: (() => void) | undefined
   #synced = false
   #hasWarned = false
+  #indexWarningCount = 0
 
   /** @throws TypeError for an unknown or invalid option */
   constructor(resource: ResourceClient<T>, options?: InformerOptions<T>)
@@ -220,8 +220,7 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
   /** The only signature that does not depend on `T`, and so can be called on a union of different kinds. */
   override on<E extends keyof InformerEvents<KubeObject>>(event: E, listener: InformerEvents<KubeObject>[E]): Informer
   override on(...args: unknown[]): unknown {
-    const warning = informerEventWarning(args[0])
-    if (warning) this.#warnOnce(warning)
+    warnOfMistake(this.resource.client.session, informerEventWarning(args[0]))
     return Reflect.apply(super.on, this, args)
   }
 
@@ -326,14 +325,9 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
     )
     if (this.running) return waiting
     const warn = (): void => {
-      if (!this.running) this.#warnOnce(notStartedWarning(this.resource.name))
+      if (!this.running) warnOfMistake(this.resource.client.session, notStartedWarning(this.resource.name))
     }
     return waiting.finally(startTimer(this.#clock, warn, START_GRACE_MS))
-  }
-
-  #warnOnce(message: string): void {
-    const { session } = this.resource.client
-    warnOnce(session, session.options.warn, message, message)
   }
 
   #describe(): string {
@@ -394,10 +388,10 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
   }
 
   #onIndexError(error: Error): void {
-    const warnings = this.#indexWarnings
-    if (this.emit('error', error) || warnings.has(error.message) || warnings.size === MAX_INDEX_WARNINGS) return
+    if (this.emit('error', error) || this.#indexWarningCount === MAX_INDEX_WARNINGS) return
+    if (!isNewWarning(this, error.message)) return
     const { client, apiVersion, name } = this.resource
-    const suffix = warnings.add(error.message).size === MAX_INDEX_WARNINGS ? '. Further failures are not logged' : ''
+    const suffix = ++this.#indexWarningCount === MAX_INDEX_WARNINGS ? '. Further failures are not logged' : ''
     client.session.options.warn(
       `FreshRead: the Informer of ${name} (${apiVersion}): ${error.message}${suffix}${stackOf(error.cause)}`,
     )

@@ -7,6 +7,7 @@ import {
   type SessionOptions,
   type Settings,
 } from '../session/options.ts'
+import { isNewWarning } from '../session/warnings.ts'
 
 const RENAMED = [
   { former: 'deadlineMs', current: 'maxWaitMs', rule: duration },
@@ -14,9 +15,6 @@ const RENAMED = [
 ] as const
 
 const SESSION_ONLY = Object.keys(SESSION_ONLY_RULES) as (keyof typeof SESSION_ONLY_RULES)[]
-
-/** The options that each session has warned about. */
-const warned = new WeakMap<object, Set<string>>()
 
 /** Renames deprecated options. The current name wins if both are given. */
 export function withCurrentNames<T extends SessionOptions | RequestOptions | undefined>(options: T): T {
@@ -66,8 +64,6 @@ function isGiven(options: SessionOptions | undefined, name: keyof SessionOptions
 }
 
 function warnOfIgnoredOption(session: { readonly options: ResolvedOptions }, name: string): void {
-  const names = warned.get(session) ?? new Set()
-  if (names.has(name)) return
-  warned.set(session, names.add(name))
+  if (!isNewWarning(session, `ignored option ${name}`)) return
   session.options.warn(`FreshRead: ignoring option "${name}" of a request; pass it to new FreshReadSession()`)
 }

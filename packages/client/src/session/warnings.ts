@@ -9,7 +9,7 @@ const MAX_REMEMBERED = 256
 
 export type Warn = (message: string) => void
 
-/** The warnings that have been logged, by `warn` function and by original session. */
+/** The keys of the warnings that have been logged, by scope. */
 const logged = new WeakMap<object, LruMap<true>>()
 const originals = new WeakMap<object, object>()
 
@@ -19,18 +19,34 @@ export function shareLoggedWarnings(session: object, original: object): void {
 }
 
 /**
+ * Records a warning, and returns whether it is the first with this key.
+ *
+ * @param scope the object for whose lifetime the warning is logged once, such as a session or a `warn` function
+ * @param capacity the number of keys that the scope remembers
+ */
+export function isNewWarning(scope: object, key: string, capacity: number = MAX_REMEMBERED): boolean {
+  const keys = logged.get(scope) ?? new LruMap<true>(capacity)
+  logged.set(scope, keys)
+  return !keys.get(key) && keys.set(key, true)
+}
+
+/**
  * Calls `warn` unless a warning with this key has been logged. A service may create a session for each request, so this
  * also counts the sessions that have the same `warn` function or the same original.
  */
 export function warnOnce(session: object, warn: Warn, key: string, message: string): void {
-  let isNew = true
-  for (const owner of [warn, originals.get(session) ?? session]) {
-    const keys = logged.get(owner) ?? new LruMap<true>(MAX_REMEMBERED)
-    logged.set(owner, keys)
-    if (keys.get(key)) isNew = false
-    keys.set(key, true)
-  }
-  if (isNew) warn(message)
+  const areNew = [warn, originals.get(session) ?? session].map((scope) => isNewWarning(scope, key))
+  if (areNew.every(Boolean)) warn(message)
+}
+
+/** The part of a session that logs warnings. */
+export interface WarningSession {
+  readonly options: { readonly warn: Warn }
+}
+
+/** Logs a message about a caller's mistake once, if there is one. */
+export function warnOfMistake(session: WarningSession, message: string | undefined): void {
+  if (message) warnOnce(session, session.options.warn, message, message)
 }
 
 /** Stops `warnOnce` from logging a warning, because the session has logged another with the same remedy. */
@@ -40,7 +56,6 @@ export function skipWarning(session: object, key: string): void {
 
 /** Emits each distinct `Warning` header of a cluster once, or logs it if the session has no listener. */
 export class WarningReporter {
-  readonly #reported = new LruMap<true>(MAX_REMEMBERED)
   readonly #session: SessionEmitter
   readonly #warn: Warn
 
@@ -55,9 +70,7 @@ export class WarningReporter {
     const redact = messages.length > 0 ? secretRedactor(request, body) : undefined
     for (const message of redact ? messages.map(redact) : messages) {
       const key = `${clusterKey(request)} ${message}`
-      if (this.#reported.get(key)) continue
-      this.#reported.set(key, true)
-      if (this.#session.emit('warning', { request, message })) continue
+      if (!isNewWarning(this, key) || this.#session.emit('warning', { request, message })) continue
       warnOnce(this.#session, this.#warn, key, `Kubernetes warning (${request.verb} ${request.resource}): ${message}`)
     }
   }

@@ -20,7 +20,7 @@ import { PATCH_ARGUMENTS, objectRemedy } from '../explain/arguments.ts'
 import { listItemsWarning, watchCallbackWarning } from '../explain/idle-calls.ts'
 import { withRemedy } from '../explain/remedy.ts'
 import { fieldSelectorRule, labelSelectorRule } from '../explain/selectors.ts'
-import { warnOnce } from '../../session/warnings.ts'
+import { warnOfMistake } from '../../session/warnings.ts'
 
 export type { Listing, Page } from './pager.ts'
 
@@ -498,9 +498,8 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
     return this.client.request<R>({ method: 'DELETE', path, query, body }, call)
   }
 
-  #warn(message: string): void {
-    const { session } = this.client
-    warnOnce(session, session.options.warn, message, message)
+  #warn(message: string | undefined): void {
+    warnOfMistake(this.client.session, message)
   }
 
   #item(name: string, namespace: string = this.namespace): string {

@@ -3,9 +3,7 @@
 import type { KubeList, KubeObject, WatchEvent } from '../../protocol/kube-types.ts'
 import { type Shard, isInShard, parseShardSelector } from '../../protocol/shard-selector.ts'
 import { type Collection, addressOfCollection } from './observe-listing.ts'
-
-/** By a session's `warn`, the resources that it has been called for. */
-const reported = new WeakMap<object, Set<string>>()
+import { isNewWarning } from '../../session/warnings.ts'
 
 /** Removes the objects of other shards from responses, and warns once per resource if there are any. */
 export class ShardFilter {
@@ -46,9 +44,7 @@ export class ShardFilter {
     const { client, apiVersion, name } = this.#collection
     const { cluster, resource } = addressOfCollection(this.#collection)
     const { warn } = client.session.options
-    const known = reported.get(warn) ?? new Set()
-    if (known.has(`${cluster} ${resource}`)) return
-    reported.set(warn, known.add(`${cluster} ${resource}`))
+    if (!isNewWarning(warn, `${cluster} shardSelector of ${resource}`)) return
     warn(
       `FreshRead: the server ignores "shardSelector" for ${name} (${apiVersion}), so the client downloads every shard and filters the objects itself; enable the feature gate ShardedListAndWatch, which exists from Kubernetes 1.36`,
     )

@@ -1,6 +1,7 @@
 // Converts between the versions of a defined resource, always by way of the storage version.
 import type { KubeObject } from '../../index.ts'
 import { messageOf } from '../../lib/platform.ts'
+import { isNewWarning } from '../../session/warnings.ts'
 import type { CustomResourceConversion } from '../../types.ts'
 import {
   type Convert,
@@ -34,12 +35,11 @@ export function conversionFor(
 ): { readonly webhook: Webhook; readonly conversion: CustomResourceConversion } | undefined {
   checkFunctions(resource, crd)
   if (!Object.values(resource.versions).some(hasConversion)) return undefined
-  const warned = new Set<string>()
+  let warningCount = 0
   const warn = (message: string, object: KubeObject): void => {
-    if (warned.has(message) || warned.size === MAX_WARNINGS) return
-    warned.add(message)
+    if (warningCount === MAX_WARNINGS || !isNewWarning(warn, message, MAX_WARNINGS)) return
     const name = [object.metadata?.namespace, object.metadata?.name].filter(Boolean).join('/')
-    const scope = warned.size === MAX_WARNINGS ? 'No more warnings follow for this resource' : 'This is logged once'
+    const scope = ++warningCount === MAX_WARNINGS ? 'No more warnings follow for this resource' : 'This is logged once'
     console.warn(`FreshRead: converting ${resource.kind} ${name}: ${message}. ${scope}.`)
   }
   const convert = createConverter(resource, crd, { keepsWrongTypes: false, warn })
