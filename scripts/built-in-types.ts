@@ -51,6 +51,7 @@ interface Resource {
   readonly apiVersion: string
   readonly kind: string
   readonly plural: string
+  readonly namespaced: boolean
   readonly type: GoType
 }
 
@@ -117,13 +118,17 @@ function printInputs(resources: readonly Resource[], structs: readonly GoType[],
   return printFile([IMPORT, ...inputTypes, `export type BuiltInInputs =${pairs.join('')}`])
 }
 
-/** The plurals of each API version. A resource is listed under the first version that has it. */
+/** The plurals of each API version, and the cluster-scoped kinds. A resource is listed under the first version that has it. */
 function printPlurals(resources: readonly Resource[]): string {
   const first = resources.filter((one) => one === resources.find(({ plural }) => plural === one.plural))
   const lines = [...Map.groupBy(first, ({ apiVersion }) => apiVersion)].map(
     ([apiVersion, group]) => `  '${apiVersion}': '${group.map(({ plural }) => plural).join(' ')}',\n`,
   )
-  return `${BANNER}\n\nexport const BUILT_IN_PLURALS: Readonly<Record<string, string>> = {\n${lines.join('')}}\n`
+  const clusterScoped = first.filter(({ namespaced }) => !namespaced).map(({ kind }) => kind)
+  return printFile([
+    `export const BUILT_IN_PLURALS: Readonly<Record<string, string>> = {\n${lines.join('')}}`,
+    `export const CLUSTER_SCOPED_KINDS: string = '${clusterScoped.join(' ')}'`,
+  ])
 }
 
 function builtInResources(): Resource[] {
@@ -131,10 +136,10 @@ function builtInResources(): Resource[] {
     const [version = '', group = ''] = apiVersion.split('/').toReversed()
     return resources
       .filter(({ name }) => !name.includes('/'))
-      .map(({ name: plural, kind }) => {
+      .map(({ name: plural, kind, namespaced }) => {
         const type = goTypeOfSchema(schemaOfKind(group, version, kind))
         if (!type) throw new Error(`No Go type for ${apiVersion} ${kind}; regenerate packages/mock-server/data`)
-        return { apiVersion, kind, plural, type }
+        return { apiVersion, kind, plural, namespaced, type }
       })
   })
 }

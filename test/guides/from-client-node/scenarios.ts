@@ -157,6 +157,8 @@ export const scenarios: readonly Scenario[] = [
     },
   },
 
+  both(/^core\.list.*limit/, async ({ run }) => (await run()).items.length),
+  both(/^core\.deleteCollection/, async ({ run }) => void (await run())),
   {
     // As the guide says, only FreshRead gives each item its type.
     row: /^core\.list|^new Metrics/,

@@ -455,7 +455,9 @@ export class KubeClient implements KubeSender {
   }
 
   /**
-   * Sends a request that the client has no method for, and parses the response as JSON. It cannot send a body of bytes.
+   * Sends a request that the client has no method for, and parses the response as JSON. It cannot send bytes or a stream.
+   * For a response that is text, use {@link stream}. An empty response to a delete, or from a proxied application, gives
+   * a `Status`.
    *
    * Through the `proxy` subresource, the client cannot tell a pod's responses from the API server's, so the usual
    * retries apply to both. For example, it repeats a GET after a 503, and it repeats any request once after a 401.

@@ -4,7 +4,7 @@ import { isClientClosed } from '../api/transport/lifetime.ts'
 import { type Clock, startTimer } from '../lib/clock.ts'
 import { type CallLimits, withDeadline } from '../lib/deadline.ts'
 import { Emitter } from '../lib/emitter.ts'
-import { isBrowserFetch, messageOf, stackOf } from '../lib/platform.ts'
+import { isBrowserFetch, describeThrown, messageOf, stackOf } from '../lib/platform.ts'
 import { sharedState } from '../lib/shared-state.ts'
 import { onAbort } from '../lib/signal.ts'
 import { describeValue, validateOptions } from '../lib/validate.ts'
@@ -18,7 +18,7 @@ import { type ReadonlyStore, Store } from './store/store.ts'
 import { Waiters } from './watch/waiters.ts'
 import { WatchRepair } from './watch/watch-repair.ts'
 import { type ConnectionState, WatchStatus, isPermanent } from './watch/watch-status.ts'
-import { informerEventWarning, notStartedWarning } from '../api/explain/idle-calls.ts'
+import { ignoredLimitsWarning, informerEventWarning, notStartedWarning } from '../api/explain/idle-calls.ts'
 import { isNewWarning, warnOfMistake } from '../session/warnings.ts'
 import { informerOptionsRemedy } from '../api/explain/arguments.ts'
 import { explaining } from '../api/explain/remedy.ts'
@@ -316,6 +316,7 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
   }
 
   #wait(goal: string, limits: CallLimits, wait: (signal: AbortSignal | undefined) => Promise<void>): Promise<void> {
+    warnOfMistake(this.resource.client.session, ignoredLimitsWarning('a wait of an Informer', limits))
     if (this.#stopReason) return Promise.reject(limits.signal?.aborted ? limits.signal.reason : this.#stopReason)
     const waiting = withDeadline(
       this.#clock,
@@ -405,7 +406,7 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
     this.#hasWarned = true
     const { client, apiVersion, name } = this.resource
     client.session.options.warn(
-      `FreshRead: the Informer of ${name} (${apiVersion}) fails and keeps retrying: ${String(error)}`,
+      `FreshRead: the Informer of ${name} (${apiVersion}) fails and keeps retrying: ${describeThrown(error)}`,
     )
   }
 }

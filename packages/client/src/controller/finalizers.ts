@@ -4,6 +4,8 @@ import type { CallLimits } from '../lib/deadline.ts'
 import { describeValue, ofType, validateOptions } from '../lib/validate.ts'
 import { cloneValue } from '../protocol/json.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
+import { warnOfMistake } from '../session/warnings.ts'
+import { ignoredRequeue } from './ignored-result.ts'
 import type { Reconciler } from './options.ts'
 
 /** The two halves of a reconciler with a finalizer. Either may run more than once. */
@@ -59,6 +61,11 @@ export function withFinalizer<T extends KubeObject>(
     const metadata = cloneValue(object.metadata)
     const result = await cleanup(object, context)
     if (result?.requeueAfterMs !== undefined) return result
+    const ignored = ignoredRequeue(result)
+    if (ignored) {
+      const message = `FreshRead: removing the finalizer ${finalizer}, although cleanup returned ${ignored}. To keep it, throw or return { requeueAfterMs }`
+      warnOfMistake(resource.client.session, message)
+    }
     // A clean-up that returned because of the signal may be incomplete.
     context.signal.throwIfAborted()
     return removeFinalizer(resource, { metadata }, finalizer, limits)

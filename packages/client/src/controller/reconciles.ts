@@ -9,6 +9,8 @@ export interface AttemptResult {
   readonly ending: ReconcileEnding
   readonly durationMs: number
   readonly requeueAfterMs: number
+  /** The reconciler's own result. */
+  readonly returned?: unknown
   readonly error?: unknown
 }
 
@@ -48,9 +50,11 @@ export class Reconciles {
       const work = Promise.resolve(this.#reconcile(key, { ...context, signal: own?.signal ?? context.signal }))
       const onEnded = (): void => void this.active.delete(key)
       this.active.set(key, { key, startedAt, ended: work.then(onEnded, onEnded) })
-      const requeueAfterMs = (await Promise.race([work, timeout]))?.requeueAfterMs ?? Infinity
+      const returned = await Promise.race([work, timeout])
+      const requeueAfterMs = returned?.requeueAfterMs ?? Infinity
       checkOption('reconcile', 'requeueAfterMs', requeueAfterMs, DELAY)
-      return { ending: requeueAfterMs === Infinity ? 'success' : 'requeue', durationMs: durationMs(), requeueAfterMs }
+      const ending = requeueAfterMs === Infinity ? 'success' : 'requeue'
+      return { ending, durationMs: durationMs(), requeueAfterMs, returned }
     } catch (error) {
       const ending = hasTimedOut ? 'timeout' : 'error'
       return { ending, durationMs: durationMs(), requeueAfterMs: Infinity, error }

@@ -1,4 +1,7 @@
 // These checks look at shape instead of using `instanceof`, because test environments such as jsdom replace the classes.
+import { describeValue, isRecord } from './validate.ts'
+
+const MAX_DESCRIBED_FIELDS = 10
 
 export function isWebStream(value: unknown): value is ReadableStream<Uint8Array<ArrayBuffer>> {
   return 'getReader' in Object(value)
@@ -43,7 +46,21 @@ export function jsonOf(data: unknown): unknown {
 /** The message of any thrown value. */
 export function messageOf(thrown: unknown): string {
   const { message } = Object(thrown) as { message?: unknown }
-  return typeof message === 'string' ? message : String(thrown)
+  return typeof message === 'string' ? message : describeThrown(thrown)
+}
+
+/** Like `String`, but shows the message or the fields of a plain object. Nested objects and credentials are left out. */
+export function describeThrown(thrown: unknown): string {
+  // `String` throws for an object without a prototype.
+  if (!isRecord(thrown) || (typeof thrown.toString === 'function' && String(thrown) !== '[object Object]'))
+    return String(thrown)
+  const { message } = thrown as { message?: unknown }
+  if (typeof message === 'string') return message
+  const fields = Object.entries(thrown).map(([key, value]) => {
+    const isHidden = value === Object(value) || /token|secret|pass|key|auth|cookie|data|body/i.test(key)
+    return `${key}: ${isHidden ? '…' : describeValue(value)}`
+  })
+  return `{ ${fields.slice(0, MAX_DESCRIBED_FIELDS).join(', ')} }`
 }
 
 /** The frames of an error's stack, each after a line break. */

@@ -142,7 +142,7 @@ it.each([
 it('frees the port and ends its connections on abort', async () => {
   const controller = new AbortController()
   const { connect, port: localPort } = await open('pods', 'web-1', 7, { signal: controller.signal })
-  await expect(open('pods', 'web-1', 7, { localPort })).rejects.toThrow('EADDRINUSE')
+  await expect(open('pods', 'web-1', 7, { localPort })).rejects.toThrow(/EADDRINUSE.*another "localPort"/)
   const socket = connect()
   socket.write('a')
   await once(socket, 'data')

@@ -10,6 +10,7 @@ import { type CallLimits, withDeadline } from '../lib/deadline.ts'
 import { messageOf } from '../lib/platform.ts'
 import { onAbort, standardSignal } from '../lib/signal.ts'
 import { type Rules, describeValue, duration, ofType, validateOptions, withMethods } from '../lib/validate.ts'
+import { withRemedy } from '../api/explain/remedy.ts'
 
 /** Options of {@link portForward}. `timeoutMs` applies until the local port is open; `signal` also closes it. */
 export interface PortForwardOptions extends CallLimits {
@@ -133,7 +134,10 @@ async function listen(
     })
     void handle(local, closed.signal)
   })
-  await once(server.listen(localPort, host), 'listening')
+  await once(server.listen(localPort, host), 'listening').catch((error: NodeJS.ErrnoException) => {
+    const remedy = 'Pass another "localPort", or omit it and read the port from the result'
+    throw withRemedy(error, error.code === 'EADDRINUSE' || error.code === 'EACCES' ? remedy : undefined)
+  })
   const { address, port } = server.address() as AddressInfo
   const stopped = new Promise<void>((resolve) => server.on('close', resolve))
   const close = (): Promise<void> => {

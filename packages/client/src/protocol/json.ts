@@ -153,12 +153,15 @@ interface EncodedJson {
   readonly mayBeRounded: boolean
 }
 
+/** Receives a value that is written as `null` or `{}`, such as NaN or a Map, and the keys that lead to it. */
+export type OnLostValue = (path: readonly string[], value: unknown) => void
+
 /**
  * `JSON.stringify` that writes bigints, and large integers with their original digits.
  *
  * @param original a result of {@link parseJson} that `value` is an edited copy of
  */
-export function stringifyJson(value: unknown, original?: unknown): EncodedJson {
+export function stringifyJson(value: unknown, original?: unknown, onLost?: OnLostValue): EncodedJson {
   const recovered = original === undefined ? undefined : recoverDigits(value, original)
   let mayBeRounded = false
   let length = 0
@@ -170,11 +173,17 @@ export function stringifyJson(value: unknown, original?: unknown): EncodedJson {
 
   const encode = (part: unknown): string => {
     const ancestors: Container[] = []
+    const keys: string[] = []
     return JSON.stringify(part, function replace(this: Container, key, member: unknown) {
       length += key.length + (typeof member === 'string' ? member.length : 1)
       if (length > MAX_BODY_LENGTH) throw new RangeError('The request body exceeds 64 MiB; send smaller objects')
+      // The `toJSON` of an invalid Date has already returned null.
+      const given = member ?? this[key]
+      if (onLost && isLostInJson(given, member))
+        onLost([...keys.slice(0, ancestors.lastIndexOf(this) + 1), key].slice(1), given)
       if (isContainer(member)) {
         ancestors.length = ancestors.lastIndexOf(this) + 1
+        keys[ancestors.length] = key
         return ancestors.push(member) > LEVELS_PER_CALL ? placeholder(member) : member
       }
       if (typeof member === 'bigint') return placeholder(String(member))
@@ -195,6 +204,13 @@ export function stringifyJson(value: unknown, original?: unknown): EncodedJson {
     }
   }
   return { text: texts[0]!, mayBeRounded }
+}
+
+function isLostInJson(given: unknown, written: unknown): boolean {
+  if (typeof given === 'number') return !Number.isFinite(given)
+  if (!isContainer(given) || isData(given)) return false
+  const type = Object.prototype.toString.call(given)
+  return written === null ? type === '[object Date]' : /(Map|Set|Promise|Generator|Iterator)]$/.test(type)
 }
 
 /** Pairs the large integers of a copy with equal ones in the same field of its original. Array items may have moved. */

@@ -52,13 +52,15 @@ export function secretRedactor(request: RequestInfo | undefined, body: unknown):
   if (!isForSecrets && entries.length === 0) return undefined
 
   // A value that equals one of these is no secret, and the message needs them.
-  const names = new Set([request?.resource, request?.namespace, request?.name, ...entries.map(([key]) => key)])
+  const ownName = request?.name || (Object(json) as { metadata?: { name?: unknown } }).metadata?.name
+  const address = [request?.namespace, ownName].filter((name) => typeof name === 'string')
+  const names = new Set([request?.resource, ...address, ...entries.map(([key]) => key)])
   const values = [...new Set(entries.flatMap(([, value]) => spellingsOf(value)))]
     .filter((value) => value.length >= MIN_VALUE_LENGTH && !names.has(value))
     .sort((a, b) => b.length - a.length)
   return (message) =>
     values
-      .reduce(withoutValue, withoutQuotations(message))
+      .reduce((rest, value) => withoutValue(rest, value, address), withoutQuotations(message))
       .replaceAll(/[A-Za-z\d+/]{6,}={0,2}/g, (word) => (!names.has(word) && isEncodedValue(word) ? REDACTED : word))
 }
 
@@ -126,11 +128,15 @@ function spellingsOf(value: string): string[] {
   ]
 }
 
-function withoutValue(message: string, value: string): string {
+/** @param names are kept whole, even if the value is a part of one */
+function withoutValue(message: string, value: string, names: readonly string[]): string {
   const isWordCharacter = (at: number): boolean => /[A-Za-z\d]/.test(message[at] ?? '')
   return message.replaceAll(value, (_, at: number) => {
     const isPartOfWord = isWordCharacter(at - 1) || isWordCharacter(at + value.length)
-    return isPartOfWord && value.length < MIN_SUBSTRING_LENGTH ? value : REDACTED
+    const isPartOfName = names.some(
+      (name) => name.includes(value) && message.startsWith(name, at - name.indexOf(value)),
+    )
+    return isPartOfName || (isPartOfWord && value.length < MIN_SUBSTRING_LENGTH) ? value : REDACTED
   })
 }
 

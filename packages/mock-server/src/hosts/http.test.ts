@@ -232,6 +232,9 @@ describe('serve', () => {
 
   it('rejects when the port is taken', async () => {
     const { port } = await start()
-    await expect(serve({ port })).rejects.toMatchObject({ code: 'EADDRINUSE' })
+    await expect(serve({ port })).rejects.toMatchObject({
+      code: 'EADDRINUSE',
+      stack: expect.stringContaining('choose another port'),
+    })
   })
 })

@@ -4,8 +4,24 @@ export function watchCallbackWarning(resource: string): string {
   return `FreshRead: watch() of ${resource} ignores its callback, and sends nothing until you iterate. Write "for await (const event of resource.watch())", or use an Informer`
 }
 
-export function listItemsWarning(resource: string): string {
-  return `FreshRead: the result of list() of ${resource} has no "items", and sends nothing by itself. Write "await resource.list().all()"`
+/** For a member of a list, or of an array, that was read from the result of `list()`. */
+export function listMemberWarning(resource: string, key: string | symbol): string | undefined {
+  // Not `length`, which RxJS reads before it looks for an async iterator.
+  const isOfArray = key === Symbol.iterator || /^(0|map|filter|find|forEach|some|every)$/.test(String(key))
+  if (!isOfArray && key !== 'items' && key !== 'body') return undefined
+  const problem = isOfArray ? 'is not an array' : `has no "${String(key)}"`
+  return `FreshRead: the result of list() of ${resource} ${problem}, and sends nothing by itself. Write "await resource.list().all()", and read its "items"`
+}
+
+/** For a number or a signal in place of the limits of a wait. */
+export function ignoredLimitsWarning(owner: string, limits: unknown): string | undefined {
+  const remedy = limitsRemedy(limits)
+  return remedy && `FreshRead: ${owner} ignores its last argument, and waits without a limit. ${remedy}`
+}
+
+export function limitsRemedy(limits: unknown): string | undefined {
+  if (typeof limits === 'number') return `Pass { timeoutMs: ${limits} }, which is in milliseconds`
+  return 'aborted' in Object(limits) ? 'Pass { signal }' : undefined
 }
 
 export function notStartedWarning(resource: string): string {

@@ -1,6 +1,7 @@
 // Remedies for an option that a call does not accept.
-import { closestName, describeValue, suggest } from '../../lib/validate.ts'
+import { closestName, suggest } from '../../lib/validate.ts'
 import type { RequestInfo } from '../../protocol/request-path.ts'
+import { namespaceOptionRemedy } from './namespaces.ts'
 
 const ANY_CALL = ['signal', 'timeoutMs', 'consistent', 'pin', 'share', 'maxWaitMs', 'pinTimeoutMs', 'fallback']
 const SELECTORS = ['labelSelector', 'fieldSelector', 'shardSelector']
@@ -19,7 +20,7 @@ function methodOptions(): Readonly<Record<string, readonly string[]>> {
     update: WRITE,
     patch: [...WRITE, 'force'],
     delete: DELETE,
-    deletecollection: [...SELECTORS, ...DELETE],
+    deletecollection: [...SELECTORS, ...DELETE, 'limit', 'continue'],
     eviction: DELETE,
     log: [
       'container',
@@ -51,6 +52,7 @@ const HABITS: Readonly<Record<string, string>> = {
   pretty: 'omit it, because it only changes the whitespace of the response',
   prune: 'only kube.apply() and diffManifests() accept it',
   takeOver: 'only kube.apply() and diffManifests() accept it',
+  timeoutSeconds: 'use timeoutMs, in milliseconds. Only watch() accepts timeoutSeconds',
   watch: 'call watch() on the resource, or use an Informer',
 }
 
@@ -67,7 +69,7 @@ export function callOptionRemedy(name: string, value: unknown, request: RequestI
 
 /** @param names the options that the function accepts */
 export function optionRemedy(name: string, value: unknown, names: readonly string[]): string {
-  if (name === 'namespace') return `call .in(${describeValue(value)}) on the resource`
+  if (name === 'namespace') return namespaceOptionRemedy(value)
   if (Object.hasOwn(HABITS, name)) return HABITS[name]!
   const others = names.filter((each) => each !== name)
   if ([ANY_CALL, ...Object.values(methodOptions())].some((options) => options.includes(name))) {

@@ -84,5 +84,10 @@ function valueRemedy({ message }: KubeError, { resource }: RequestInfo): string 
   ) {
     return 'Convert the value with String(), or quote it in YAML'
   }
+  if (/cannot unmarshal string into Go struct field \S+ of type int/.test(message))
+    return 'Convert the value with Number()'
+  if (/cannot unmarshal (object|array) into Go struct field \S+[dD]ata\S* of type (string|\[]uint8)/.test(message)) {
+    return "Each value must be a string. Convert a Buffer with toString('base64'), and an object with JSON.stringify()"
+  }
   return undefined
 }

@@ -20,3 +20,18 @@ export function selectorRemedy({
     ? `"fieldSelector" must be a string, not an object. ${FIELD_SELECTOR_REMEDY}`
     : undefined
 }
+
+/** For a selector whose template had a missing variable. It matches nothing, or everything after `!=`. */
+export function undefinedSelectorWarning(query: Readonly<Record<string, unknown>>): string | undefined {
+  const name = ['labelSelector', 'fieldSelector'].find((each) =>
+    /[=(,]\s*undefined\s*([,)]|$)/.test(String(query[each])),
+  )
+  return name && `FreshRead: a ${name} has the value "undefined". Check the variable that it was built from`
+}
+
+/** For a deletion whose caller has passed selectors, all of them `undefined` or empty. */
+export function emptySelectionWarning(resource: string, options: object): string | undefined {
+  const selectors = Object.entries(options).filter(([name]) => name.endsWith('Selector'))
+  if (selectors.length === 0 || selectors.some(([, value]) => value)) return undefined
+  return `FreshRead: deleteCollection() of ${resource} deletes every object, because its ${selectors[0]![0]} is empty or undefined. If you mean that, omit the option`
+}

@@ -2,7 +2,7 @@ import { withDeadline } from '../../lib/deadline.ts'
 import type { KubeList, KubeObject } from '../../protocol/kube-types.ts'
 import { isConflict } from '../kube-error.ts'
 import type { CallOptions, KubeSender } from '../transport/kube-request.ts'
-import type { Listing } from './pager.ts'
+import type { Listing, Page } from './pager.ts'
 import { matchFields } from './selectors.ts'
 
 /** The options that are read here. The others are passed on. */
@@ -10,6 +10,8 @@ interface Options extends CallOptions {
   readonly labelSelector?: string
   readonly fieldSelector?: string
   readonly shardSelector?: string
+  readonly limit?: number | undefined
+  readonly continue?: string | undefined
   readonly preconditions?: { readonly uid?: string }
 }
 
@@ -17,7 +19,7 @@ interface Options extends CallOptions {
 interface ListAndDelete<T> {
   readonly client: KubeSender
   readonly name: string
-  list(options: Options): Listing<T>
+  list(options: Options & { readonly limit?: number }): Listing<T>
   deleteCollection(options: Options): Promise<KubeList<T>>
 }
 
@@ -27,12 +29,20 @@ interface ListAndDelete<T> {
  */
 export function deleteShard<T extends KubeObject>(
   resource: ListAndDelete<T>,
-  { shardSelector = '', ...options }: Options,
+  { shardSelector = '', limit, continue: start, ...options }: Options,
 ): Promise<KubeList<T>> {
   const { labelSelector = '', fieldSelector = '', preconditions, timeoutMs } = options
   const run = async (signal: AbortSignal | undefined): Promise<KubeList<T>> => {
     const selection = { labelSelector, fieldSelector, shardSelector }
-    const listed = await resource.list({ ...selection, consistent: true, signal, timeoutMs }).all()
+    const listing = resource.list({
+      ...selection,
+      ...(limit && { limit }),
+      continue: start,
+      consistent: true,
+      signal,
+      timeoutMs,
+    })
+    const listed = await (limit ? firstPage(listing) : listing.all())
     const items: T[] = []
     for (const { metadata: { name = '', uid = '' } = {} } of listed.items) {
       try {
@@ -53,4 +63,9 @@ export function deleteShard<T extends KubeObject>(
   }
   const { clock } = resource.client.session.options
   return withDeadline(clock, options, run, () => `the deletion of a shard of ${resource.name}`)
+}
+
+async function firstPage<T>(listing: Listing<T>): Promise<KubeList<T>> {
+  const { restarted: _, ...page } = (await listing[Symbol.asyncIterator]().next()).value as Page<T>
+  return page
 }

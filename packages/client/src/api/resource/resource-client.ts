@@ -1,4 +1,5 @@
-import { checkOption, describeValue, ofType } from '../../lib/validate.ts'
+import { checkOption, describeValue, ofType, wholeNumber } from '../../lib/validate.ts'
+import type { ByteStream } from '../../protocol/json-lines.ts'
 import type { KubeList, KubeObject, Status, WatchEvent } from '../../protocol/kube-types.ts'
 import { createOrUpdate } from './create-or-update.ts'
 import { deleteShard } from './delete-shard.ts'
@@ -15,11 +16,13 @@ import { watchEvents } from '../transport/reply.ts'
 import { ShardFilter } from './shard-filter.ts'
 import type { Applicable, Writable } from '../types/inference.ts'
 import { misaddressedResource } from '../kube-error.ts'
+import { WatchDeadline, WatchOverdue } from './watch-deadline.ts'
 import { explainAddress } from './wrong-address.ts'
 import { PATCH_ARGUMENTS, objectRemedy } from '../explain/arguments.ts'
-import { listItemsWarning, watchCallbackWarning } from '../explain/idle-calls.ts'
+import { listMemberWarning, watchCallbackWarning } from '../explain/idle-calls.ts'
+import { namespaceWarning } from '../explain/namespaces.ts'
 import { withRemedy } from '../explain/remedy.ts'
-import { fieldSelectorRule, labelSelectorRule } from '../explain/selectors.ts'
+import { emptySelectionWarning, fieldSelectorRule, labelSelectorRule } from '../explain/selectors.ts'
 import { warnOfMistake } from '../../session/warnings.ts'
 
 export type { Listing, Page } from './pager.ts'
@@ -63,6 +66,10 @@ export interface WatchOptions extends GetOptions, Selection {
   /** Not for browsers: they read only the first part of what kube-apiserver 1.37 compresses. */
   readonly sendInitialEvents?: boolean
   readonly allowWatchBookmarks?: boolean
+  /**
+   * The server ends the watch after this time. If a stuck proxy hides that, the client ends it after five more seconds
+   * of silence, and warns. It allows 30 more seconds for a response that never begins.
+   */
   readonly timeoutSeconds?: number
   /** Called once the server has accepted the watch. */
   readonly onOpen?: () => void
@@ -153,6 +160,11 @@ export interface StatusClient<T, Input = never> extends SubresourceClient<T, Inp
  * A resource that the server does not serve, such as one whose CRD is not installed, causes a 404 that says so. A delete
  * also warns once, because a clean-up usually ignores a 404.
  *
+ * **Values that JSON loses**
+ *
+ * JSON turns NaN, an infinity or an invalid `Date` into `null`, and a promise, `Map` or `Set` into `{}`. A write warns of
+ * each. In `spec.replicas`, an update, patch or apply throws a `TypeError` instead, because it would stop pods.
+ *
  * **Types of writes**
  *
  * Each part of an object literal must have its required fields, except in `apply`.
@@ -225,6 +237,7 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
     this.#namespaced = namespaced
     this.status = { ...this.#subresource<T>('status'), apply: (object, options) => this.#applyStatus(object, options) }
     this.scale = this.#subresource<Scale>('scale')
+    this.#warn(namespaceWarning(namespace))
   }
 
   /** Returns a client for the same resource in another namespace. */
@@ -275,7 +288,7 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
     // A getter would break programs that recognize a list with `'items' in result`.
     return new Proxy(paginate<T>(path, fetchPage, { start, observe, filter }), {
       get: (listing, key): unknown => {
-        if (key === 'items' && !(key in listing)) this.#warn(listItemsWarning(this.name))
+        if (!(key in listing)) this.#warn(listMemberWarning(this.name, key))
         return Reflect.get(listing, key)
       },
     })
@@ -320,11 +333,22 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
     }
     const accept = metadataOnly ? acceptAs('PartialObjectMetadata') : undefined
     const filter = ShardFilter.of(this, shardSelector)
-    const batches = readStream(this.client, { method: 'GET', path: this.#path(), query, accept }, call, (body) => {
+    const decode = (body: ByteStream): AsyncGenerator<WatchEvent<T>[]> => {
       onOpen?.()
       return watchEvents<WatchEvent<T>>(body)
-    })
-    yield* filter?.batches(batches) ?? batches
+    }
+    // An informer has its own limits.
+    const isLimited = Number(timeoutSeconds) > 0 && !call.background
+    const limit = isLimited ? new WatchDeadline(this.client.session, Number(timeoutSeconds)).limit : undefined
+    const batches = readStream(this.client, { method: 'GET', path: this.#path(), query, accept }, call, decode, limit)
+    try {
+      yield* filter?.batches(batches) ?? batches
+    } catch (error) {
+      if (!(error instanceof WatchOverdue)) throw error
+      this.#warn(
+        `FreshRead: ended a watch of ${this.name} that had outlasted its timeoutSeconds, so events may be missing. Check the proxies before the API server`,
+      )
+    }
   }
 
   /** Creates an object. It warns if the server ignores the object's `status`. */
@@ -400,19 +424,33 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
   }
 
   /**
-   * Deletes the selected objects and returns them.
+   * Deletes the selected objects and returns them. Without a selector, it deletes all. It warns if that is because a
+   * selector is empty or `undefined`.
    *
    * With `shardSelector`, it lists the shard and sends one request per object, so it also needs the verb `list`. This
    * protects the other shards on a server that ignores the selector.
    */
-  deleteCollection(options: DeleteOptions & Selection = {}): Promise<KubeList<T>> {
-    const { labelSelector, fieldSelector, shardSelector, ...rest } = options
+  deleteCollection(
+    options: DeleteOptions &
+      Selection & {
+        /** Deletes at most this many objects. If more may remain, the result has a `metadata.continue`. */
+        readonly limit?: number | undefined
+        /** Resumes after the result that had this `metadata.continue`. Pass the same selectors. */
+        readonly continue?: string | undefined
+      } = {},
+  ): Promise<KubeList<T>> {
+    const { labelSelector, fieldSelector, shardSelector, limit, continue: start, ...rest } = options
     // An empty array, for example, would become an empty selector and delete everything.
     checkOption('deleteCollection', 'labelSelector', labelSelector, labelSelectorRule)
     checkOption('deleteCollection', 'fieldSelector', fieldSelector, fieldSelectorRule)
     checkOption('deleteCollection', 'shardSelector', shardSelector, ofType('string'))
+    // The server reads 0 as no limit.
+    checkOption('deleteCollection', 'limit', limit, wholeNumber(1, Number.MAX_SAFE_INTEGER))
+    checkOption('deleteCollection', 'continue', start, ofType('string'))
+    this.#warn(emptySelectionWarning(this.name, options))
     if (shardSelector) return deleteShard<T>(this, options)
-    const deleted = this.#delete<KubeList<T>>(this.#path(), { labelSelector, fieldSelector }, rest)
+    const query = { labelSelector, fieldSelector, limit, continue: start }
+    const deleted = this.#delete<KubeList<T>>(this.#path(), query, rest)
     return Promise.resolve(deleted).then((list) => list && withItemTypes(list))
   }
 
@@ -493,7 +531,7 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
     return this.client.request<R>({ method, path, query, body, ...(contentType && { contentType }) }, call)
   }
 
-  #delete<R>(path: string, query: Record<string, string | undefined>, options: DeleteOptions): Promise<R> {
+  #delete<R>(path: string, query: Record<string, string | number | undefined>, options: DeleteOptions): Promise<R> {
     const { body, call } = splitDeleteOptions(options)
     return this.client.request<R>({ method: 'DELETE', path, query, body }, call)
   }

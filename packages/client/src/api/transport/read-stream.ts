@@ -3,12 +3,17 @@ import { onAbort, standardSignal } from '../../lib/signal.ts'
 import type { ByteStream } from '../../protocol/json-lines.ts'
 import type { CallOptions, KubeRequest, KubeSender } from './kube-request.ts'
 
-/** Iterates over a decoded streaming response, and closes the connection however the iteration ends. */
+/**
+ * Iterates over a decoded streaming response, and closes the connection however the iteration ends.
+ *
+ * @param limit wraps each wait for the server, and may reject to end it
+ */
 export async function* readStream<T>(
   client: Pick<KubeSender, 'stream'>,
   request: KubeRequest,
   options: CallOptions,
   decode: (body: ByteStream) => AsyncGenerator<T>,
+  limit: <R>(pending: Promise<R>) => Promise<R> = (pending) => pending,
 ): AsyncGenerator<T, void, undefined> {
   const connection = new AbortController()
   const signal = standardSignal(options.signal)
@@ -17,8 +22,8 @@ export async function* readStream<T>(
   const removeListener = onAbort(signal, () => connection.abort(signal?.reason))
   let values: AsyncGenerator<T> | undefined
   try {
-    values = decode(await client.stream(request, { ...options, signal: connection.signal }))
-    for (let next = await values.next(); !next.done; next = await values.next()) yield next.value
+    values = decode(await limit(client.stream(request, { ...options, signal: connection.signal })))
+    for (let next = await limit(values.next()); !next.done; next = await limit(values.next())) yield next.value
     // Some streams end on abort instead of failing.
     signal?.throwIfAborted()
   } catch (error) {

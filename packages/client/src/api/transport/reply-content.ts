@@ -13,7 +13,8 @@ import { mentionsSecret, secretRedactor } from '../../protocol/redaction.ts'
 import { rememberTries, triesOf } from '../../session/exchange.ts'
 import type { Listener } from '../../session/observe-stream.ts'
 import { type FailedRequest, type KubeError, errorFromBody, excerpt } from '../kube-error.ts'
-import type { KubeRequest } from './kube-request.ts'
+import { withRemedy } from '../explain/remedy.ts'
+import { type KubeRequest, requestInfo } from './kube-request.ts'
 import { explainRedirect, refuseResultOfGet } from './redirects.ts'
 
 /** How a caller reads its response. */
@@ -57,11 +58,16 @@ export async function objectOf(reply: Reply): Promise<object> {
   const { text, json } = reply.buffered ?? (await readContent(reply))
   listener?.transform(text)
   listener?.flush()
-  // Some aggregated APIs acknowledge a delete without a body.
-  if (!text && request.method === 'DELETE') return { kind: 'Status', status: 'Success', code: response.status }
+  const isProxied = !json && requestInfo(request)?.subresource === 'proxy'
+  // Some aggregated APIs acknowledge a delete without a body, and a proxied application may acknowledge anything so.
+  if (!text && (request.method === 'DELETE' || isProxied)) {
+    return { kind: 'Status', status: 'Success', code: response.status }
+  }
   refuseResultOfGet(response, request, json)
-  if (!json) throw notAnObject(request, text)
-  return json
+  if (json) return json
+  const mayBeText = isProxied || /^\/?((ready|live|health)z|metrics)\b|\/pods\/[^/]+\/log\b/.test(request.path)
+  const remedy = `The request succeeded with ${response.status}. To read a response that is not a JSON object, use stream()`
+  throw withRemedy(notAnObject(request, text), mayBeText ? remedy : undefined)
 }
 
 /** Converts an error response. Its `response` is that of fetch, whatever the transport. */

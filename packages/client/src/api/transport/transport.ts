@@ -25,12 +25,14 @@ import { requestTarget } from './paths.ts'
 import { mayBecomeGet } from './redirects.ts'
 import { type Reply, errorOf, isOk, objectOf } from './reply-content.ts'
 import { streamOf } from './reply.ts'
+import { checkBodyIsData, lostValueHandler, warnOfBody, warnOfRequest } from './request-checks.ts'
 import type { ServerLink } from './server-link.ts'
 import { explainHandshake, webSocketLogFetch, webSocketWatchFetch } from './websocket-fetch.ts'
 import { HandshakeError, type WebSocketConnection, connectWebSocket } from './websocket.ts'
 import { authenticationRemedy, certificateRemedy } from '../explain/credentials.ts'
 import { withRemedy } from '../explain/remedy.ts'
 import { responseRemedy } from '../explain/responses.ts'
+import { warnOnStatusCode } from '../explain/status-code.ts'
 
 /** The key of a `KubeClient`'s transport. It is registered, so that it works across copies of this package. */
 export const TRANSPORT: unique symbol = Symbol.for('freshread.transport')
@@ -54,9 +56,6 @@ export function bindToClient(client: KubeSender, signal: AbortSignal | undefined
 
 /** JSON allows these unescaped, but YAML rejects them or reads them as line breaks. */
 const UNSAFE_IN_YAML = /[\x7f-\x9f\u2028\u2029\ufffe\uffff]/g
-
-/** Bodies that fetch accepts, and that JSON would turn into `{}`. */
-const NOT_JSON = /\b(ArrayBuffer|Blob|File|FormData|ReadableStream|URLSearchParams)]$/
 
 /** The receiver of a successful response. */
 interface Consumer<T> {
@@ -226,9 +225,7 @@ export class Transport {
     const timeoutOwner = options.timeoutMs === this.link.timeoutMs ? this.link.session : session
     const { timeoutMs = Infinity, pinTimeoutMs = session.options.pinTimeoutMs } = options
     if (!(pinTimeoutMs < timeoutMs)) timeoutOwner.checkTimeout(options.timeoutMs)
-    const misplaced = ['signal', 'timeoutMs'].find((name) => name in request && !(name in options))
-    if (misplaced)
-      session.options.warn(`FreshRead: ignoring "${misplaced}" in ${method} ${path}; pass it in the second argument`)
+    warnOfRequest(session, request, options)
 
     const reading = { request: { ...request, method }, isWhole, maxBytes: this.link.maxResponseBytes }
     // An application's `fetch` may add its own signal only if it gets none. Its bodies are ended by cancelling them.
@@ -250,6 +247,7 @@ export class Transport {
         const reply = await this.#exchange(http, url, message, { options: freshRead, reading, ended: signal })
         if (isOk(reply)) return read(reply)
         const error = withSender(await errorOf(reply, { method, url: baseURL + path, body }), this)
+        warnOnStatusCode(error, session)
         throw withRemedy(error, responseRemedy(error, request, requestInfo(request)))
       })
     }
@@ -272,17 +270,12 @@ export class Transport {
     return { ...context.reading, response: await sendKeepingMethod(send, url, request) }
   }
 
-  async #encodeBody(
-    { method, path, body, contentType }: KubeRequest,
-    signal: AbortSignal | undefined,
-  ): Promise<string> {
+  async #encodeBody(request: KubeRequest, signal: AbortSignal | undefined): Promise<string> {
+    const { method, path, body, contentType } = request
     if (typeof body === 'string') return body
-    if (ArrayBuffer.isView(body) || NOT_JSON.test(Object.prototype.toString.call(body))) {
-      throw new TypeError(
-        `The body of ${method} ${path} cannot be sent as JSON; pass plain data, or a string with a "contentType"`,
-      )
-    }
-    let json = stringifyJson(body)
+    checkBodyIsData(request)
+    let json = stringifyJson(body, undefined, lostValueHandler(this.session, request))
+    warnOfBody(this.session, request)
     if (json.mayBeRounded && (method === 'PUT' || method === 'PATCH')) {
       json = stringifyJson(body, await this.#readStored(path, signal))
     }

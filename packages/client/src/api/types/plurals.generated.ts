@@ -23,3 +23,5 @@ export const BUILT_IN_PLURALS: Readonly<Record<string, string>> = {
   'flowcontrol.apiserver.k8s.io/v1': 'flowschemas prioritylevelconfigurations',
   'storagemigration.k8s.io/v1': 'storageversionmigrations',
 }
+
+export const CLUSTER_SCOPED_KINDS: string = 'ComponentStatus Namespace Node PersistentVolume APIService SelfSubjectReview TokenReview SelfSubjectAccessReview SelfSubjectRulesReview SubjectAccessReview CertificateSigningRequest ClusterTrustBundle IngressClass IPAddress ServiceCIDR ClusterRoleBinding ClusterRole CSIDriver CSINode StorageClass VolumeAttachment VolumeAttributesClass MutatingAdmissionPolicy MutatingAdmissionPolicyBinding MutatingWebhookConfiguration ValidatingAdmissionPolicy ValidatingAdmissionPolicyBinding ValidatingWebhookConfiguration CustomResourceDefinition PriorityClass RuntimeClass DeviceClass DeviceTaintRule ResourceSlice FlowSchema PriorityLevelConfiguration StorageVersionMigration'

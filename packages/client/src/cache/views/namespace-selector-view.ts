@@ -45,6 +45,8 @@ import {
   validateRead,
 } from './view-options.ts'
 import { type ConnectionState, isPermanent } from '../watch/watch-status.ts'
+import { namespaceWarning } from '../../api/explain/namespaces.ts'
+import { warnOfMistake } from '../../session/warnings.ts'
 
 type Wait = 'waitForSession' | 'waitForServer'
 type InformerWait = <T extends KubeObject>(informer: Informer<T>, signal: AbortSignal) => Promise<void>
@@ -159,6 +161,7 @@ export class NamespaceSelectorView<T extends KubeObject> implements CacheView<T>
     const { as: user, session = user?.session, labelSelector } = options
     if (callerSignal?.aborted) throw callerSignal.reason
     if (namespace) pathSegment('namespace', namespace)
+    warnOfMistake(client.session, namespaceWarning(namespace))
     const scope = { namespace, name, labelSelector }
     const tracker = session && trackerOf(session)
     const trace = this.#monitor.trace(this)

@@ -38,6 +38,8 @@ import {
   readAttributes,
   validateRead,
 } from './view-options.ts'
+import { namespaceWarning } from '../../api/explain/namespaces.ts'
+import { warnOfMistake } from '../../session/warnings.ts'
 
 /** One collection of a view, and the scope that a read covers in it. */
 type Part<T extends KubeObject> = readonly [CollectionSpec<T>, ReadScope]
@@ -230,6 +232,7 @@ export class PooledView<T extends KubeObject> implements CacheView<T>, ViewOfInf
   #specsIn(namespace: string | undefined): readonly CollectionSpec<T>[] {
     if (!namespace) return this.specs
     pathSegment('namespace', namespace)
+    warnOfMistake(this.resource.client.session, namespaceWarning(namespace))
     checkNamespace(this, namespace)
     return this.specs.filter(({ resource }) => !resource.namespace || resource.namespace === namespace)
   }

@@ -162,6 +162,11 @@ export function validateRead<O extends CachedReadOptions>(owner: string, options
   if (options && findTransport(options as unknown as KubeSender)?.identity) {
     throw new TypeError(`${owner}: expected options, got a user's client; pass it as { as: client }`)
   }
+  const isOfView = ([name, value]: [string, unknown]): boolean =>
+    value !== undefined && Object.hasOwn(VIEW_RULES, name) && !(name in rules)
+  const [ofView] = Object.entries(options ?? {}).find(isOfView) ?? []
+  if (ofView)
+    throw new TypeError(`${owner}: unknown option "${ofView}"; it applies to a whole view, so pass it to cache.of()`)
   const checked = validateOptions(owner, options, rules)
   if (options && 'as' in options && !checked.as) {
     throw new TypeError(

@@ -1,3 +1,5 @@
+import { ignoredLimitsWarning, limitsRemedy } from '../../api/explain/idle-calls.ts'
+import { explaining } from '../../api/explain/remedy.ts'
 import { warnOfUnknownOptions } from '../../api/transport/call-options.ts'
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import { isInstance, markInstances } from '../../lib/across-copies.ts'
@@ -5,6 +7,7 @@ import { codedError } from '../../lib/coded-error.ts'
 import type { CallLimits } from '../../lib/deadline.ts'
 import { type Rules, atLeast, ofType, validateOptions, withMethods } from '../../lib/validate.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
+import { warnOfMistake } from '../../session/warnings.ts'
 import { isPods } from './failure-cause.ts'
 import { describeJob, describeState, hasCondition } from './object-state.ts'
 import { ObjectWait } from './object-wait.ts'
@@ -19,6 +22,23 @@ export interface WaitForConditionOptions extends CallLimits {
 const LIMIT_RULES: Rules<CallLimits> = {
   signal: withMethods('addEventListener'),
   timeoutMs: { ...atLeast(-Infinity), expected: 'a number of milliseconds' },
+}
+
+const ASYNC_CONDITION =
+  'FreshRead: the condition of waitFor returned a promise, which always counts as true. Remove "async" from it'
+
+function validateLimits<O extends CallLimits>(
+  owner: string,
+  { client }: Pick<ResourceClient, 'client'>,
+  options: O,
+  rules: Rules<O>,
+): O {
+  const checked = explaining(
+    () => validateOptions(owner, options, rules),
+    () => limitsRemedy(options),
+  )
+  warnOfMistake(client.session, ignoredLimitsWarning(owner, options))
+  return checked
 }
 
 /**
@@ -53,8 +73,15 @@ export function waitFor<T extends KubeObject>(
   limits: CallLimits = {},
 ): Promise<T | undefined> {
   if (typeof condition !== 'function') throw new TypeError('waitFor: condition must be a function')
-  warnOfUnknownOptions('waitFor', limits, Object.keys(LIMIT_RULES), resource.client.session.options.warn)
-  return new ObjectWait(resource, name, { isMet: condition }).run(limits)
+  const { session } = resource.client
+  warnOfMistake(session, ignoredLimitsWarning('waitFor', limits))
+  warnOfUnknownOptions('waitFor', limits, Object.keys(LIMIT_RULES), session.options.warn)
+  const isMet = (object: T | undefined): boolean => {
+    const result = condition(object)
+    if ('then' in Object(result)) warnOfMistake(session, ASYNC_CONDITION)
+    return result
+  }
+  return new ObjectWait(resource, name, { isMet }).run(limits)
 }
 
 /**
@@ -92,7 +119,7 @@ export async function waitForCondition<T extends KubeObject>(
 ): Promise<T> {
   if (typeof type !== 'string' || !type)
     throw new TypeError('waitForCondition: expected a condition type, such as "Ready"')
-  const { status = 'True', ...limits } = validateOptions('waitForCondition', options, {
+  const { status = 'True', ...limits } = validateLimits('waitForCondition', resource, options, {
     ...LIMIT_RULES,
     status: ofType('string'),
   })
@@ -119,7 +146,7 @@ export async function waitForDeletion(
     readonly uid?: string | undefined
   } = {},
 ): Promise<void> {
-  let { uid } = validateOptions('waitForDeletion', options, { ...LIMIT_RULES, uid: ofType('string') })
+  let { uid } = validateLimits('waitForDeletion', resource, options, { ...LIMIT_RULES, uid: ofType('string') })
   const isMet = (object: KubeObject | undefined): boolean => {
     uid ??= object?.metadata?.uid
     return !object || object.metadata?.uid !== uid
@@ -158,7 +185,7 @@ export async function waitForRollout<T extends KubeObject>(
   name: string,
   limits: CallLimits = {},
 ): Promise<T> {
-  validateOptions('waitForRollout', limits, LIMIT_RULES)
+  validateLimits('waitForRollout', resource, limits, LIMIT_RULES)
   const statusOf = rolloutStatusOf(resource.name)
   const wait: ObjectWait<T> = new ObjectWait(resource, name, {
     description: 'to roll out',
@@ -224,7 +251,7 @@ export async function waitForJob<T extends KubeObject>(
 ): Promise<T> {
   if (jobs?.name !== 'jobs')
     throw new TypeError("waitForJob: expected a client for Jobs: kube.resource('batch/v1', 'jobs', { namespace })")
-  validateOptions('waitForJob', limits, LIMIT_RULES)
+  validateLimits('waitForJob', jobs, limits, LIMIT_RULES)
   let uid: string | undefined
   const wait: ObjectWait<T> = new ObjectWait(jobs, name, {
     description: 'to finish',

@@ -1,7 +1,12 @@
+import { isBuiltInGroup } from '../../api/explain/unknown-resource.ts'
 import { groupOf } from '../../api/resource/object-type.ts'
 import type { OwnerReference } from '../../api/types/objects.generated.ts'
+import { CLUSTER_SCOPED_KINDS } from '../../api/types/plurals.generated.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
+import { isNewWarning } from '../../session/warnings.ts'
 import { typeOf } from './object-kind.ts'
+
+const USE_FINALIZER = 'delete it in the cleanup of withFinalizer() instead'
 
 /**
  * The reference to the owner that controls an object, if it has one.
@@ -73,12 +78,16 @@ function referenceTo(owner: KubeObject): OwnerReference {
 function setReference<T extends KubeObject>(owner: KubeObject, object: T, reference: OwnerReference): T {
   const { name, namespace, ownerReferences = [] } = object.metadata ?? {}
   const required = owner.metadata?.namespace
-  // The garbage collector would not find the owner, and would delete the object.
-  if (required && namespace !== required) {
-    throw new TypeError(
-      `${reference.kind} "${reference.name}" can only own objects in its namespace; set metadata.namespace of "${name}" to "${required}"`,
-    )
-  }
+  const rule = `${reference.kind} "${reference.name}" can only own objects in its namespace`
+  const isClusterScoped =
+    CLUSTER_SCOPED_KINDS.split(' ').includes(object.kind!) && isBuiltInGroup(groupOf(object) ?? '')
+  const remedy = isClusterScoped
+    ? `the ${object.kind} "${name}" is cluster-scoped, so ${USE_FINALIZER}`
+    : `set metadata.namespace of "${name}" to "${required}"${namespace ? '' : `. If it is cluster-scoped, ${USE_FINALIZER}`}`
+  // The garbage collector would not find the owner. It would delete a namespaced object, and never any other.
+  if (required && namespace !== required) throw new TypeError(`${rule}; ${remedy}`)
+  if (required && isClusterScoped && isNewWarning(setReference, object.kind!))
+    console.warn(`FreshRead: ${rule}; ${remedy}`)
   const index = ownerReferences.findIndex((other) => isSameOwner(other, reference))
   const references =
     index < 0

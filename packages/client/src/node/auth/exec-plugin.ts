@@ -9,6 +9,7 @@ import { parseYaml } from '../kubeconfig/yaml.ts'
 import type { Credential, Warn } from './credential-cache.ts'
 import { findCommand } from './find-command.ts'
 import { runPlugin } from './run-plugin.ts'
+import { tildeRemedy } from '../kubeconfig/tilde.ts'
 
 interface ExecStatus {
   readonly token?: string
@@ -42,7 +43,8 @@ export async function execCredential(
   const program = path ? String(command) : programOf(String(command))
   const hasArguments = program !== String(command)
   const plugin = `The credential plugin "${program}${hasArguments ? ' …' : ''}" of user "${user.name}"`
-  if (!path) throw codedError('ENOENT', `${plugin} was not found; ${installRemedy(exec, hasArguments)}`)
+  if (!path)
+    throw codedError('ENOENT', `${plugin} was not found; ${tildeRemedy(program) ?? installRemedy(exec, hasArguments)}`)
   try {
     const status = parseStatus(await runPlugin(path, args.map(String), { env, interactive }))
     return credentialOf(status, (problem) => warn(`FreshRead: ${plugin} returned ${problem}`))

@@ -5,15 +5,18 @@ import { parseAddress } from '../http/address.ts'
 import type { ConnectionProfile } from '../profile.ts'
 import { inClusterKubeconfig } from './in-cluster.ts'
 import { describePath, readKubeconfig } from './read.ts'
+import { tildeRemedy } from './tilde.ts'
 import type { Cluster, Context, Entry, Kubeconfig, ResolvedContext } from './types.ts'
 
 /** The kubeconfig files that kubectl would read. Only a pod may have none. */
 export function findKubeconfigFiles(): string[] {
   const files = existingKubeconfigFiles()
   if (files.length > 0 || process.env['KUBERNETES_SERVICE_HOST']) return files
+  const paths = defaultPaths().join(delimiter)
+  const remedy = tildeRemedy(paths) ?? 'set KUBECONFIG or pass the "kubeconfig" option'
   throw codedError(
     'ERR_KUBECONFIG_NOT_FOUND',
-    `connect: no kubeconfig at ${describePath(defaultPaths().join(delimiter)) || '~/.kube/config'}, and not running in a pod; set KUBECONFIG or pass the "kubeconfig" option`,
+    `connect: no kubeconfig at ${describePath(paths) || '~/.kube/config'}, and not running in a pod; ${remedy}`,
   )
 }
 

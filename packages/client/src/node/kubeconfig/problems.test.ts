@@ -6,6 +6,7 @@ import { connectTo, read, temporaryFile } from '../../../test/credential-setup.t
 import { kubeconfigFile } from '../../../test/kubeconfig-file.ts'
 import { idToken } from '../../../test/kubeconfig/identity-provider.ts'
 import { type TlsServer, startTlsServer } from '../../../test/tls-server.ts'
+import { connect } from '../connect.ts'
 
 const serving = await makeCertificate(['127.0.0.1'])
 const alice = await makeCertificate(['alice'])
@@ -173,6 +174,20 @@ it.each(['12e4567', '0123', '0x1F', '1.0', '12345678901234567890'])(
     expect(connectTo(temporaryFile('config', text)).namespace).toBe(namespace)
   },
 )
+
+it('explains that "~" in a path is not expanded', async () => {
+  const remedy = 'only a shell expands "~"'
+  expect(() => connectTo('~/.kube/freshread-missing')).toThrow(remedy)
+  onTestFinished(() => void vi.unstubAllEnvs())
+  vi.stubEnv('KUBECONFIG', '~/.kube/freshread-missing').stubEnv('KUBERNETES_SERVICE_HOST', '')
+  expect(() => connect()).toThrow(remedy)
+  for (const user of [
+    { tokenFile: '~/token' },
+    { exec: { command: '~/bin/login', apiVersion: 'client.authentication.k8s.io/v1beta1' } },
+  ]) {
+    await expect((async () => read(clientWith({}, user)))()).rejects.toThrow(remedy)
+  }
+})
 
 it('distinguishes a missing kubeconfig from an invalid one', () => {
   const file = temporaryFile('config', 'a: [')

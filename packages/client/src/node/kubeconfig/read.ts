@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import { basename, dirname, resolve } from 'node:path'
 import { codedError } from '../../lib/coded-error.ts'
 import { messageOf } from '../../lib/platform.ts'
+import { tildeRemedy } from './tilde.ts'
 import type { Entry, Kubeconfig, User } from './types.ts'
 import { decodeText, parseYaml } from './yaml.ts'
 
@@ -24,7 +25,8 @@ export function readKubeconfig(file: string): Kubeconfig {
     return parseKubeconfig(readFile(file), file)
   } catch (cause) {
     const isMissing = (cause as NodeJS.ErrnoException).code === 'ENOENT'
-    const message = `connect: cannot load the kubeconfig ${describePath(file)}: ${messageOf(cause)}`
+    const problem = `connect: cannot load the kubeconfig ${describePath(file)}: ${messageOf(cause)}`
+    const message = [problem, isMissing && tildeRemedy(file)].filter(Boolean).join('; ')
     throw codedError(isMissing ? 'ERR_KUBECONFIG_NOT_FOUND' : 'ERR_KUBECONFIG_INVALID', message, { cause })
   }
 }
@@ -90,7 +92,8 @@ export function readReferencedFile(field: string, path: string): string {
     return readFile(path).toString()
   } catch (cause) {
     const { code = 'UNKNOWN' } = cause as NodeJS.ErrnoException
-    const message = `Cannot read the ${field} ${describePath(path)} (${code}); restore the file or correct the kubeconfig`
+    const remedy = tildeRemedy(path) ?? 'restore the file or correct the kubeconfig'
+    const message = `Cannot read the ${field} ${describePath(path)} (${code}); ${remedy}`
     throw codedError(code, message, { cause })
   }
 }

@@ -103,9 +103,14 @@ export class Listener {
 
   async listen(port: number, host: string): Promise<AddressInfo> {
     await new Promise<void>((resolve, reject) => {
-      this.#front.once('error', reject)
+      const fail = (error: NodeJS.ErrnoException): void => {
+        if (error.code === 'EADDRINUSE')
+          error.message += '. Stop the other server, or choose another port. Port 0 selects a free one'
+        reject(error)
+      }
+      this.#front.once('error', fail)
       this.#front.listen(port, host, () => {
-        this.#front.off('error', reject)
+        this.#front.off('error', fail)
         resolve()
       })
     })

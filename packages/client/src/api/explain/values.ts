@@ -1,0 +1,104 @@
+// Messages for values in a request body that do not reach the server as their author meant them.
+import { isRecord } from '../../lib/validate.ts'
+import type { RequestInfo } from '../../protocol/request-path.ts'
+
+type Container = Record<string, unknown>
+
+/** Fields whose keys are the user's own. */
+const MAP_FIELD =
+  /(^|\.)(labels|annotations|data|stringData|binaryData|nodeSelector|matchLabels|selector|limits|requests)$/
+
+/** Lower-case words, camel case or upper case, with digits. Random bytes in base64 rarely have such a form. */
+const WORDS = /^([A-Z]?[a-z\d]+([A-Z][a-z]{2}[a-z\d]*)*|[A-Z\d]+)$/
+
+/** For a value that JSON turns into `null` or `{}`. */
+export function lostValueMessage(field: string, value: unknown): string {
+  const subject = field || 'the body'
+  if (typeof value === 'number') return `${subject} is ${value}, which JSON sends as null. Pass a finite number`
+  const type = Object.prototype.toString.call(value).slice('[object '.length, -1)
+  if (type === 'Date') return `${subject} is an invalid Date, which JSON sends as null. Check its argument`
+  const remedy = type === 'Promise' ? 'Await it' : 'Convert it to a plain object or an array'
+  return `${subject} is a ${type}, which JSON sends as {}. ${remedy}`
+}
+
+/** The field that a path in a body sets. An operation of a JSON Patch names its own. */
+export function fieldAt(body: unknown, path: readonly string[]): string {
+  const pointer = Array.isArray(body) && path[1] === 'value' && (body[Number(path[0])] as Container)['path']
+  return (typeof pointer === 'string' ? [...pointer.split('/').slice(1), ...path.slice(2)] : path).join('.')
+}
+
+/** The warnings for the body of a write. It must not contain a cycle. */
+export function bodyWarnings(body: unknown, contentType: string, request: RequestInfo): string[] {
+  const isMerged = contentType.includes('merge-patch')
+  const isSecret = request.group === '' && request.resource === 'secrets'
+  return [
+    ...(isMerged ? undefinedWarnings(body) : []),
+    ...(isSecret ? secretWarnings(body) : []),
+    ...(request.subresource === 'scale' ? scaleWarnings(body, request.verb) : []),
+  ]
+}
+
+/** Optional values are often `undefined`, so this warns only if nothing else is left of a map, or of the whole patch. */
+function undefinedWarnings(patch: unknown): string[] {
+  const ofMaps: string[] = []
+  let first: string | undefined
+  let hasValue = false
+  const pending = [{ field: '', value: patch }]
+  for (const { field, value } of pending) {
+    if (value === undefined) first ??= field
+    else if (!isRecord(value) || 'toJSON' in value) hasValue = true
+    else {
+      const members = Object.entries(value).map(([key, member]) => ({
+        field: field ? `${field}.${key}` : key,
+        value: member as unknown,
+      }))
+      const isLeftEmpty = members.length > 0 && members.every((member) => member.value === undefined)
+      if (isLeftEmpty && MAP_FIELD.test(field)) ofMaps.push(members[0]!.field)
+      for (const member of members) pending.push(member)
+    }
+  }
+  return (ofMaps.length === 0 && first && !hasValue ? [first] : ofMaps).map((field) => {
+    const remedy = field.startsWith('stringData') ? 'null in "data"' : 'null'
+    return `${field} is undefined, so the patch leaves it unchanged. To remove it, pass ${remedy}`
+  })
+}
+
+function secretWarnings(body: unknown): string[] {
+  const blank = entriesOf(body, 'stringData').filter(([, value]) => value === null)
+  const plain = entriesOf(body, 'data').filter(([, value]) => isPlainText(value))
+  return [
+    ...blank.map(
+      ([key]) =>
+        `stringData.${key} is null, which does not remove the key. To remove it, set it to null in "data" with a merge patch`,
+    ),
+    ...plain.map(
+      ([key]) =>
+        `data.${key} looks like plain text, but the server decodes it as base64 and stores other bytes. Put plain text in "stringData"`,
+    ),
+  ]
+}
+
+/** A Scale that was read at zero has no `replicas` at all, and may be written back. */
+function scaleWarnings(body: unknown, verb: string): string[] {
+  return entriesOf(body, 'spec')
+    .filter(([key, value]) => key === 'replicas' && (value === null || (value === undefined && verb === 'update')))
+    .map(([, value]) => `spec.replicas is ${String(value)}, which scales to zero. Pass a number`)
+}
+
+/** The members that an object or a JSON Patch sets in one of its top-level fields. */
+function entriesOf(body: unknown, field: string): [string, unknown][] {
+  const membersOf = (value: unknown): [string, unknown][] => (isRecord(value) ? Object.entries(value) : [])
+  if (!Array.isArray(body)) return membersOf((Object(body) as Container)[field])
+  return body.flatMap((operation): [string, unknown][] => {
+    const { op, path, value } = Object(operation) as Container
+    const [, parent, key] = String(path).split('/')
+    if (parent !== field || (op !== 'add' && op !== 'replace')) return []
+    return key === undefined ? membersOf(value) : [[key, value]]
+  })
+}
+
+/** The server rejects any other text as invalid base64. */
+function isPlainText(value: unknown): boolean {
+  if (typeof value !== 'string' || value.length % 4 !== 0 || value.length > 128 || !WORDS.test(value)) return false
+  return new TextDecoder().decode(Uint8Array.from(atob(value), (byte) => byte.charCodeAt(0))).includes('\ufffd')
+}

@@ -1,0 +1,56 @@
+import { monotonicNow, nextTask, startTimer } from '../../lib/clock.ts'
+import type { FreshReadSession } from '../../session/fresh-read-session.ts'
+import type { SessionEvents } from '../../session/session-events.ts'
+
+/** The server may queue a request before it starts to count the watch's time. */
+const OPENING_GRACE_MS = 30_000
+/** An open watch that has outlasted its timeout is kept for as long as its events are closer together than this. */
+const GRACE_MS = 5000
+
+/** The server should have ended the watch, so something in between has stopped forwarding it. */
+export class WatchOverdue extends Error {}
+
+/** Limits the waits of one watch. It does not count the consumer's time against events that have already arrived. */
+export class WatchDeadline {
+  readonly #session: FreshReadSession
+  readonly #timeoutSeconds: number
+  #endsAt: number | undefined
+
+  constructor(session: FreshReadSession, timeoutSeconds: number) {
+    this.#session = session
+    this.#timeoutSeconds = timeoutSeconds
+  }
+
+  /** Settles like `pending`, or rejects with a {@link WatchOverdue}. The first call is for the response, the others for events. */
+  readonly limit = async <T>(pending: Promise<T>): Promise<T> => {
+    const session = this.#session
+    const { clock } = session.options
+    const timeoutMs = this.#timeoutSeconds * 1000
+    let cancelTimer: (() => void) | undefined
+    let expireAfter!: (ms: number) => void
+    const overdue = new Promise<never>((_, reject) => {
+      // After a blocked event loop or a step of a fake clock, the server's last events may still be unread.
+      const expire = (): void => nextTask(() => nextTask(() => reject(new WatchOverdue())))
+      expireAfter = (ms): void => {
+        cancelTimer?.()
+        cancelTimer = startTimer(clock, expire, ms)
+      }
+    })
+    // Each attempt has the whole time.
+    const onWait: SessionEvents['wait'] = ({ request: { query }, delayMs }) => {
+      if (Number(query.get('timeoutSeconds')) !== this.#timeoutSeconds) return
+      expireAfter(delayMs + timeoutMs + OPENING_GRACE_MS)
+    }
+    if (this.#endsAt === undefined) {
+      session.on('wait', onWait)
+      expireAfter(timeoutMs + OPENING_GRACE_MS)
+    } else expireAfter(Math.max(this.#endsAt - monotonicNow(clock), 0) + GRACE_MS)
+    try {
+      return await Promise.race([pending, overdue])
+    } finally {
+      cancelTimer?.()
+      session.off('wait', onWait)
+      this.#endsAt ??= monotonicNow(clock) + timeoutMs
+    }
+  }
+}
