@@ -47,8 +47,15 @@ const mismatchedPair = newWarning(
   'A certificate that did not match its key was ignored without a warning.',
 )
 const savedValue = newWarning('is saved in clear text', SILENT_SAVE)
+const impossibleNamespace = newWarning(
+  'no namespace can be named',
+  'A name that no namespace can have, such as "*", gave an empty list without a warning.',
+)
 
 export const expectedDifferences: readonly ExpectedDifference[] = [
+  ...['51fb0dd', 'cf41204', 'v0.1.0', 'v0.2.0'].map((release) =>
+    impossibleNamespace(release, 'src/api/kube-client.test.ts', 'sends headers and keeps a path prefix'),
+  ),
   {
     release: 'v0.2.0',
     file: 'packages/client/test/deploy-faults.test.ts',

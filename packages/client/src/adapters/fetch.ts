@@ -7,7 +7,7 @@ import { checkSession } from './check-session.ts'
 import { FetchRequest, type FreshRequestInit } from './fetch-request.ts'
 import { type FetchResult, readBytes, responseForCaller } from './fetch-response.ts'
 import { isNetworkFailure } from './network-error.ts'
-import { isNewWarning } from '../session/warnings.ts'
+import { isNewWarning } from '../lib/logged-warnings.ts'
 
 export type { FreshRequestInit }
 

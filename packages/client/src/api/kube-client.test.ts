@@ -9,6 +9,7 @@ import type { Page, ResourceClient } from './resource/resource-client.ts'
 import { retryOnConflict } from './resource/retry-on-conflict.ts'
 import { FreshReadSession } from '../session/fresh-read-session.ts'
 import { waitFor } from '../cache/wait/wait-for.ts'
+import { expectWarning } from '../../../../test/setup/warnings.ts'
 
 let cluster: Cluster
 let kube: KubeClient
@@ -266,6 +267,7 @@ describe('KubeClient', () => {
   })
 
   it('sends headers and keeps a path prefix', async () => {
+    expectWarning('no namespace can be named "a b"')
     const seen: Request[] = []
     const own = new KubeClient({
       baseURL: 'https://h/k8s/clusters/c',

@@ -7,7 +7,7 @@ import {
   type SessionOptions,
   type Settings,
 } from '../session/options.ts'
-import { isNewWarning } from '../session/warnings.ts'
+import { isNewWarning } from '../lib/logged-warnings.ts'
 
 const RENAMED = [
   { former: 'deadlineMs', current: 'maxWaitMs', rule: duration },

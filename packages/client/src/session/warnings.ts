@@ -1,33 +1,17 @@
-import { LruMap } from '../lib/lru-map.ts'
+import { isNewWarning } from '../lib/logged-warnings.ts'
 import { clusterKey } from '../protocol/cluster.ts'
 import { type HeaderLookup, parseWarnings } from '../protocol/headers.ts'
 import type { RequestInfo } from '../protocol/request-path.ts'
 import { secretRedactor } from '../protocol/redaction.ts'
 import type { SessionEmitter } from './session-events.ts'
 
-const MAX_REMEMBERED = 256
-
 export type Warn = (message: string) => void
 
-/** The keys of the warnings that have been logged, by scope. */
-const logged = new WeakMap<object, LruMap<true>>()
 const originals = new WeakMap<object, object>()
 
 /** Stops `session` from logging a warning that `original`, or another session that shares with it, has logged. */
 export function shareLoggedWarnings(session: object, original: object): void {
   originals.set(session, original)
-}
-
-/**
- * Records a warning, and returns whether it is the first with this key.
- *
- * @param scope the object for whose lifetime the warning is logged once, such as a session or a `warn` function
- * @param capacity the number of keys that the scope remembers
- */
-export function isNewWarning(scope: object, key: string, capacity: number = MAX_REMEMBERED): boolean {
-  const keys = logged.get(scope) ?? new LruMap<true>(capacity)
-  logged.set(scope, keys)
-  return !keys.get(key) && keys.set(key, true)
 }
 
 /**

@@ -3,7 +3,7 @@
 import type { KubeList, KubeObject, WatchEvent } from '../../protocol/kube-types.ts'
 import { type Shard, isInShard, parseShardSelector } from '../../protocol/shard-selector.ts'
 import { type Collection, addressOfCollection } from './observe-listing.ts'
-import { isNewWarning } from '../../session/warnings.ts'
+import { isNewWarning } from '../../lib/logged-warnings.ts'
 
 /** Removes the objects of other shards from responses, and warns once per resource if there are any. */
 export class ShardFilter {

@@ -58,7 +58,12 @@ it.each([undefined, 0])('sets no limit for timeoutSeconds %s', async (timeoutSec
 
 it('gives a slow consumer every event, and leaves no timer', async () => {
   const chunks = ['a', 'b', 'c'].map((name) => new TextEncoder().encode(event(name)))
-  const { kube, clock, warnings } = stubClient(() => new Response(ReadableStream.from(chunks)))
+  const { kube, clock, warnings } = stubClient(
+    () =>
+      new Response(
+        new ReadableStream({ pull: (body) => (chunks.length > 0 ? body.enqueue(chunks.shift()) : body.close()) }),
+      ),
+  )
   const types = []
   for await (const { type } of kube.resource('v1', 'pods').watch({ timeoutSeconds: 1 })) {
     await clock.step(60_000)

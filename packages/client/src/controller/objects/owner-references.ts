@@ -3,7 +3,7 @@ import { groupOf } from '../../api/resource/object-type.ts'
 import type { OwnerReference } from '../../api/types/objects.generated.ts'
 import { CLUSTER_SCOPED_KINDS } from '../../api/types/plurals.generated.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
-import { isNewWarning } from '../../session/warnings.ts'
+import { isNewWarning } from '../../lib/logged-warnings.ts'
 import { typeOf } from './object-kind.ts'
 
 const USE_FINALIZER = 'delete it in the cleanup of withFinalizer() instead'
@@ -79,15 +79,15 @@ function setReference<T extends KubeObject>(owner: KubeObject, object: T, refere
   const { name, namespace, ownerReferences = [] } = object.metadata ?? {}
   const required = owner.metadata?.namespace
   const rule = `${reference.kind} "${reference.name}" can only own objects in its namespace`
+  const { apiVersion = 'v1', kind = '' } = object
   const isClusterScoped =
-    CLUSTER_SCOPED_KINDS.split(' ').includes(object.kind!) && isBuiltInGroup(groupOf(object) ?? '')
+    CLUSTER_SCOPED_KINDS.split(' ').includes(kind) && isBuiltInGroup(groupOf({ apiVersion }) ?? '')
   const remedy = isClusterScoped
-    ? `the ${object.kind} "${name}" is cluster-scoped, so ${USE_FINALIZER}`
+    ? `the ${kind} "${name}" is cluster-scoped, so ${USE_FINALIZER}`
     : `set metadata.namespace of "${name}" to "${required}"${namespace ? '' : `. If it is cluster-scoped, ${USE_FINALIZER}`}`
   // The garbage collector would not find the owner. It would delete a namespaced object, and never any other.
   if (required && namespace !== required) throw new TypeError(`${rule}; ${remedy}`)
-  if (required && isClusterScoped && isNewWarning(setReference, object.kind!))
-    console.warn(`FreshRead: ${rule}; ${remedy}`)
+  if (required && isClusterScoped && isNewWarning(setReference, kind)) console.warn(`FreshRead: ${rule}; ${remedy}`)
   const index = ownerReferences.findIndex((other) => isSameOwner(other, reference))
   const references =
     index < 0

@@ -1,7 +1,7 @@
 // Converts between the versions of a defined resource, always by way of the storage version.
 import type { KubeObject } from '../../index.ts'
 import { messageOf } from '../../lib/platform.ts'
-import { isNewWarning } from '../../session/warnings.ts'
+import { isNewWarning } from '../../lib/logged-warnings.ts'
 import type { CustomResourceConversion } from '../../types.ts'
 import {
   type Convert,
