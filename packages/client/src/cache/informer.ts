@@ -18,7 +18,12 @@ import { type ReadonlyStore, Store } from './store/store.ts'
 import { Waiters } from './watch/waiters.ts'
 import { WatchRepair } from './watch/watch-repair.ts'
 import { type ConnectionState, WatchStatus, isPermanent } from './watch/watch-status.ts'
-import { ignoredLimitsWarning, informerEventWarning, notStartedWarning } from '../api/explain/idle-calls.ts'
+import {
+  ignoredLimitsWarning,
+  informerEventWarning,
+  notStartedWarning,
+  storeKeyWarning,
+} from '../api/explain/idle-calls.ts'
 import { isNewWarning } from '../lib/logged-warnings.ts'
 import { warnOfMistake } from '../session/warnings.ts'
 import { informerOptionsRemedy } from '../api/explain/arguments.ts'
@@ -144,6 +149,7 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
       onUpdate: (object, before) => this.emit('update', object, before),
       onDelete: (object) => this.emit('delete', object),
       onIndexError: (error) => this.#onIndexError(error),
+      onMisaddressed: () => warnOfMistake(resource.client.session, storeKeyWarning(resource.name)),
     })
     this.#listWatch = new ListWatch(resource, {
       selection: this.selection,

@@ -61,7 +61,7 @@ export function withFinalizer<T extends KubeObject>(
     const metadata = cloneValue(object.metadata)
     const result = await cleanup(object, context)
     if (result?.requeueAfterMs !== undefined) return result
-    const ignored = ignoredRequeue(result)
+    const ignored = Object.is(result, false) ? 'false' : ignoredRequeue(result)
     if (ignored) {
       const message = `FreshRead: removing the finalizer ${finalizer}, although cleanup returned ${ignored}. To keep it, throw or return { requeueAfterMs }`
       warnOfMistake(resource.client.session, message)

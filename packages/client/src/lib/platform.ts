@@ -1,6 +1,8 @@
 // These checks look at shape instead of using `instanceof`, because test environments such as jsdom replace the classes.
 import { describeValue, isRecord } from './validate.ts'
 
+const PLAIN_OBJECT = '[object Object]'
+const CAUSE_FIELD = /^(code|reason|status|name|kind|type|err(or)?|msg|cause|problem|details?|description)$/i
 const MAX_DESCRIBED_FIELDS = 10
 
 export function isWebStream(value: unknown): value is ReadableStream<Uint8Array<ArrayBuffer>> {
@@ -49,18 +51,23 @@ export function messageOf(thrown: unknown): string {
   return typeof message === 'string' ? message : describeThrown(thrown)
 }
 
-/** Like `String`, but shows the message or the fields of a plain object. Nested objects and credentials are left out. */
+/** Like `String`, but shows the message or the fields of a plain object. Most strings are hidden, as they may be secret. */
 export function describeThrown(thrown: unknown): string {
-  // `String` throws for an object without a prototype.
-  if (!isRecord(thrown) || (typeof thrown.toString === 'function' && String(thrown) !== '[object Object]'))
-    return String(thrown)
-  const { message } = thrown as { message?: unknown }
-  if (typeof message === 'string') return message
-  const fields = Object.entries(thrown).map(([key, value]) => {
-    const isHidden = value === Object(value) || /token|secret|pass|key|auth|cookie|data|body/i.test(key)
-    return `${key}: ${isHidden ? '…' : describeValue(value)}`
-  })
-  return `{ ${fields.slice(0, MAX_DESCRIBED_FIELDS).join(', ')} }`
+  if (!isRecord(thrown)) return String(thrown)
+  try {
+    const text = typeof thrown.toString === 'function' ? String(thrown) : PLAIN_OBJECT
+    if (text !== PLAIN_OBJECT) return text
+    const { message } = thrown as { message?: unknown }
+    if (typeof message === 'string') return message
+    const fields = Object.entries(thrown).map(([key, value]) => {
+      const isShown = typeof value === 'string' ? CAUSE_FIELD.test(key) : value !== Object(value)
+      return `${key}: ${isShown ? describeValue(value) : '…'}`
+    })
+    return `{ ${fields.slice(0, MAX_DESCRIBED_FIELDS).join(', ')} }`
+  } catch {
+    // A getter has thrown. The caller is already reporting a failure.
+    return describeValue(thrown)
+  }
 }
 
 /** The frames of an error's stack, each after a line break. */

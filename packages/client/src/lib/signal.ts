@@ -14,6 +14,9 @@ const followers = new WeakMap<AbortSignal, AbortSignal>()
 /** Returns the signal, or a standard one that follows it if it is a polyfill without `reason` and `throwIfAborted`. */
 export function standardSignal(signal: AbortSignal | null | undefined): AbortSignal | undefined {
   if (!signal || typeof signal.throwIfAborted === 'function') return signal ?? undefined
+  if (typeof signal.addEventListener !== 'function' && 'signal' in Object(signal)) {
+    throw new TypeError('The option "signal" is an AbortController; pass controller.signal')
+  }
   // One follower per signal, so that a long-lived signal does not collect listeners.
   if (!followers.has(signal)) {
     const controller = new AbortController()

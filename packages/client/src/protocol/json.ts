@@ -147,13 +147,13 @@ export function bigintsToNumbers(value: unknown): void {
   }
 }
 
-interface EncodedJson {
+export interface EncodedJson {
   readonly text: string
   /** The value has a large integer whose digits are unknown, for example because it was cloned. */
   readonly mayBeRounded: boolean
 }
 
-/** Receives a value that is written as `null` or `{}`, such as NaN or a Map, and the keys that lead to it. */
+/** Receives a value that is left out or written as `null` or `{}`, such as NaN or a Map, and the keys that lead to it. */
 export type OnLostValue = (path: readonly string[], value: unknown) => void
 
 /**
@@ -179,7 +179,7 @@ export function stringifyJson(value: unknown, original?: unknown, onLost?: OnLos
       if (length > MAX_BODY_LENGTH) throw new RangeError('The request body exceeds 64 MiB; send smaller objects')
       // The `toJSON` of an invalid Date has already returned null.
       const given = member ?? this[key]
-      if (onLost && isLostInJson(given, member))
+      if (onLost && isLostInJson(given, this))
         onLost([...keys.slice(0, ancestors.lastIndexOf(this) + 1), key].slice(1), given)
       if (isContainer(member)) {
         ancestors.length = ancestors.lastIndexOf(this) + 1
@@ -206,11 +206,14 @@ export function stringifyJson(value: unknown, original?: unknown, onLost?: OnLos
   return { text: texts[0]!, mayBeRounded }
 }
 
-function isLostInJson(given: unknown, written: unknown): boolean {
+function isLostInJson(given: unknown, holder: object): boolean {
   if (typeof given === 'number') return !Number.isFinite(given)
+  // An instance of a class may have methods among its fields.
+  if (typeof given === 'function') return Object.getPrototypeOf(holder) === Object.prototype
   if (!isContainer(given) || isData(given)) return false
   const type = Object.prototype.toString.call(given)
-  return written === null ? type === '[object Date]' : /(Map|Set|Promise|Generator|Iterator)]$/.test(type)
+  if (type === '[object Number]' || type === '[object Date]') return !Number.isFinite(Number(given))
+  return /(Map|Set|Promise|Generator|Iterator)]$/.test(type) && Object.keys(given).length === 0
 }
 
 /** Pairs the large integers of a copy with equal ones in the same field of its original. Array items may have moved. */

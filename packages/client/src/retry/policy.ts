@@ -74,7 +74,7 @@ export interface PolicyState {
  *   pin. The same goes for a pinned attempt that the server's `timeout` parameter or a gateway ends with a 504.
  * - `throttled`: a 429. With `Retry-After`, any request is retried until `maxWaitMs`. Without it, a read is retried
  *   until `maxWaitMs` too, but at most 10 times. The default `maxWaitMs` allows at most six retries. A 429 from a
- *   PodDisruptionBudget is not retried.
+ *   PodDisruptionBudget is not retried, and neither is a webhook's for a `deleteCollection` with a `limit`.
  * - `unavailable`: a network error, 502, 503, a gateway's 504, or a 500 such as "leader changed" while etcd is
  *   unavailable. A read is retried up to 3 times. After any 5xx with `Retry-After`, it is retried until `maxWaitMs`.
  * - `rejected`: any other 400, 422, 500 or 501 for a pinned read. The read is sent again without its pin. If that

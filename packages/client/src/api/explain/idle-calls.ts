@@ -6,14 +6,13 @@ export function watchCallbackWarning(resource: string): string {
 
 /** For a member of a list, or of an array, that was read from the result of `list()`. */
 export function listMemberWarning(resource: string, key: string | symbol): string | undefined {
-  // Not `length`, which RxJS reads before it looks for an async iterator.
-  const isOfArray = key === Symbol.iterator || /^(0|map|filter|find|forEach|some|every)$/.test(String(key))
+  const isOfArray = key === Symbol.iterator || /^(length|0|map|filter|find|forEach|some|every)$/.test(String(key))
   if (!isOfArray && key !== 'items' && key !== 'body') return undefined
   const problem = isOfArray ? 'is not an array' : `has no "${String(key)}"`
   return `FreshRead: the result of list() of ${resource} ${problem}, and sends nothing by itself. Write "await resource.list().all()", and read its "items"`
 }
 
-/** For a number or a signal in place of the limits of a wait. */
+/** For a duration or a signal in place of the limits of a wait. */
 export function ignoredLimitsWarning(owner: string, limits: unknown): string | undefined {
   const remedy = limitsRemedy(limits)
   return remedy && `FreshRead: ${owner} ignores its last argument, and waits without a limit. ${remedy}`
@@ -21,6 +20,7 @@ export function ignoredLimitsWarning(owner: string, limits: unknown): string | u
 
 export function limitsRemedy(limits: unknown): string | undefined {
   if (typeof limits === 'number') return `Pass { timeoutMs: ${limits} }, which is in milliseconds`
+  if (limits && typeof limits === 'string') return 'Pass { timeoutMs } with a number of milliseconds'
   return 'aborted' in Object(limits) ? 'Pass { signal }' : undefined
 }
 
@@ -32,4 +32,8 @@ export function notStartedWarning(resource: string): string {
 export function informerEventWarning(event: unknown): string | undefined {
   if (typeof event !== 'string' || !/^(change|added|modified|updated|deleted)$/i.test(event)) return undefined
   return `FreshRead: an Informer never emits "${event}". Listen for "add", "update" and "delete"`
+}
+
+export function storeKeyWarning(resource: string): string {
+  return `FreshRead: the store of ${resource} finds an object by its name and its namespace. Call store.get(name, namespace)`
 }

@@ -1,6 +1,7 @@
 /* oxlint-disable typescript/no-explicit-any -- these calls are mistakes that only JavaScript allows */
 import { Readable } from 'node:stream'
 import { afterAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
+import { statusResponse, stubClient } from '../../../test/stub-client.ts'
 import { startTableServer } from '../../../test/table-server.ts'
 import {
   Controller,
@@ -60,6 +61,21 @@ describe('spec.replicas that is not a finite number', () => {
     expect((await deployments.get(name)).spec.replicas).toBe(3)
   })
 
+  it.each([
+    [
+      'a JSON Patch without a value',
+      () => deployments.scale.patch(name, operation('/spec/replicas', undefined), 'json'),
+    ],
+    ['a boxed NaN', () => deployments.scale.patch(name, { spec: { replicas: Object(NaN) } })],
+  ])('is refused as %s', async (_, write) => {
+    await expect(write()).rejects.toThrow('could scale down')
+  })
+
+  it('only causes a warning in a write of the status, which ignores the spec', async () => {
+    await deployments.status.update(deployment(NaN))
+    expect(warnings).toEqual([expect.stringContaining('spec.replicas is NaN')])
+  })
+
   it('only causes a warning in a new object, which has no pods to lose', async () => {
     expect((await deployments.create(deployment(NaN, 'new'))).spec.replicas).toBe(1)
     expect(warnings).toEqual([expect.stringContaining('spec.replicas is NaN')])
@@ -81,6 +97,15 @@ it.each<[string, () => unknown]>([
   ['metadata.labels.app is undefined', () => maps.patch(name, { metadata: { labels: { app: undefined } } })],
   ['data.a is undefined', () => maps.patch(name, { metadata: { labels: { a: 'b' } }, data: { a: undefined } })],
   ['spec.paused is undefined', () => deployments.patch(name, { spec: { paused: undefined } }, 'strategic')],
+  ['Pass a number', () => deployments.scale.patch(name, { spec: { replicas: undefined } })],
+  ['metadata.labels is undefined', () => maps.patch(name, operation('/metadata/labels', undefined), 'json')],
+  ['data.a is a function', () => maps.patch(name, { data: { a: Date.now, b: '1' } })],
+  ['data.a is NaN', () => maps.patch(name, { data: { a: NaN, b: NaN } })],
+  ['stringData.a is undefined', () => secrets.update({ metadata: { name }, stringData: { a: undefined, b: 'b' } })],
+  ['data.a is null', () => secrets.apply({ metadata: { name }, data: { a: null } }, { force: true })],
+  ['data.a looks like plain text', () => secrets.patch(name, { data: { a: 'changeMe' } })],
+  ['timeoutMs', () => waitFor(maps, name, Boolean, '2s' as never)],
+  ['.all()', () => maps.list().length],
   ['null in "data"', () => secrets.patch(name, { stringData: { a: undefined } })],
   ['stringData.a is null', () => secrets.patch(name, { stringData: { a: null } })],
   ['stringData.a is null', () => secrets.apply({ metadata: { name }, stringData: { a: null } }, { force: true })],
@@ -95,8 +120,8 @@ it.each<[string, () => unknown]>([
   ['"data"', () => kube.stream({ path: mapsPath(), data: {} }).then((body: any) => body.cancel())],
   ['labelSelector has the value "undefined"', () => maps.list({ labelSelector: `app=${undefined}` }).all()],
   ['fieldSelector has the value "undefined"', () => maps.list({ fieldSelector: 'metadata.name!=undefined' }).all()],
-  ['deletes every object', () => maps.deleteCollection({ labelSelector: undefined })],
-  ['deletes every object', () => maps.deleteCollection({ fieldSelector: '' })],
+  ['selects every object', () => maps.deleteCollection({ labelSelector: undefined })],
+  ['selects every object', () => maps.deleteCollection({ fieldSelector: '' })],
   ['{ timeoutMs: 2 }', () => waitFor(maps, name, Boolean, 2 as never)],
   ['{ signal }', () => waitFor(maps, name, Boolean, new AbortController().signal as never)],
   ['{ signal }', () => waitForDeletion(maps, 'gone', new AbortController().signal as never)],
@@ -123,7 +148,9 @@ it.each<[string, () => unknown]>([
     'a Scale of zero',
     async () => deployments.scale.update(await deployments.scale.patch(name, { spec: { replicas: 0 } })),
   ],
-  ['a test for an array', () => maps.list().length],
+  ['a key that is removed in both fields', () => secrets.patch(name, { data: { a: null }, stringData: { a: null } })],
+  ['an object with a type tag', () => maps.patch(name, { data: { a: '2', [Symbol.toStringTag]: 'DaemonSet' } })],
+  ['a body that converts itself', () => secrets.patch(name, { data: { a: 'changeme' }, toJSON: () => ({}) })],
   ['all namespaces', () => maps.in('').list().all()],
   ['a deletion without selectors', () => maps.deleteCollection()],
   ['one of two selectors', () => maps.deleteCollection({ labelSelector: 'app=web', fieldSelector: undefined })],
@@ -142,6 +169,7 @@ it.each<[string, () => unknown]>([
   ['{ timeoutMs: 5000 }', () => waitForRollout(deployments, name, 5000 as never)],
   ['{ timeoutMs: 5000 }', () => waitForCondition(deployments, name, 'Available', 5000 as never)],
   ['use timeoutMs', () => maps.list({ timeoutSeconds: 5 }).all()],
+  ['controller.signal', () => maps.get(name, { signal: new AbortController() })],
   ['Number()', () => deployments.scale.patch(name, { spec: { replicas: '5' } })],
   ["toString('base64')", () => secrets.patch(name, { data: { a: Buffer.from('a') } })],
   ['JSON.stringify()', () => maps.create({ metadata: { name: 'b' }, data: { a: { b: 1 } } })],
@@ -158,6 +186,16 @@ describe('a cache', () => {
     await expect(view.list({ fieldSelector: 'a=b' } as never)).rejects.toThrow('pass it to cache.of()')
     expect(await view.list({ namespace: '*' })).toEqual([])
     expect(warnings).toEqual([expect.stringContaining('no namespace can be named "*"')])
+  })
+
+  it.each(['key', 'name'])("warns of a %s that cannot find an object in an informer's store", async (form) => {
+    const informer = new Informer(maps.in('')).start()
+    await informer.whenSynced()
+    expect(informer.store.get('missing', name)).toBeUndefined()
+    expect(warnings).toEqual([])
+    expect(informer.store.get(form === 'key' ? `${name}/missing` : name)).toBeUndefined()
+    informer.stop()
+    expect(warnings).toEqual([expect.stringContaining('store.get(name, namespace)')])
   })
 
   it("warns of a number in place of an informer's limits", async () => {
@@ -201,21 +239,25 @@ describe('a controller', () => {
     },
   )
 
-  it('warns that such a result of a clean-up does not keep the finalizer', async () => {
-    const handlers: any = { apply() {}, cleanup: () => ({ requeue: true }) }
-    await reconcileWith(withFinalizer(maps, 'example.com/cleanup', handlers), () => maps.delete(name))
-    expect(warnings).toEqual([expect.stringMatching(/example.com\/cleanup.*requeueAfterMs/)])
-  })
+  it.each([{ requeue: true }, false])(
+    'warns that the result %j of a clean-up does not keep the finalizer',
+    async (result) => {
+      const handlers: any = { apply() {}, cleanup: () => result }
+      await reconcileWith(withFinalizer(maps, 'example.com/cleanup', handlers), () => maps.delete(name))
+      expect(warnings).toEqual([expect.stringMatching(/example.com\/cleanup.*requeueAfterMs/)])
+    },
+  )
 
   it.each([
     [
-      { code: 507, reason: 'full', token: 'hunter2', config: { a: 1 } },
-      '{ code: 507, reason: "full", token: …, config: … }',
+      { code: 507, reason: 'full', pwd: 'hunter2', config: { a: 1 } },
+      '{ code: 507, reason: "full", pwd: …, config: … }',
     ],
     [{ message: 'disk full' }, 'disk full'],
+    [Object.defineProperty({}, 'message', { get: () => JSON.parse('') }), 'an object'],
     [Object.assign(Object.create(null), { code: 1 }), '{ code: 1 }'],
     [new RangeError('disk full'), 'RangeError: disk full'],
-  ])('logs the thrown value %j', async (thrown, text) => {
+  ])('logs the thrown value %#', async (thrown, text) => {
     await reconcileWith(() => Promise.reject(thrown))
     expect(warnings[0]).toBe(`FreshRead: failed to reconcile ${name}/${name}: ${text}`)
   })
@@ -284,6 +326,13 @@ describe('deleteCollection', () => {
     expect(namesOf(second)).toEqual(['c'])
     const rest = await maps.deleteCollection({ ...selection, continue: second.metadata.continue })
     expect(namesOf(rest)).toEqual(['d', 'e'])
+  })
+
+  it("does not repeat a deletion with a limit that a webhook's 429 has interrupted", async () => {
+    const message = 'admission webhook "a.example.com" denied the request: slow down'
+    const stub = stubClient(() => statusResponse(429, { message, details: { retryAfterSeconds: 1 } }))
+    await expect(stub.kube.resource('v1', 'nodes').deleteCollection({ limit: 3 })).rejects.toMatchObject({ code: 429 })
+    expect(stub.requests).toHaveLength(1)
   })
 
   it.each([0, -1, NaN, 1.5, '', null])('refuses the limit %j, with which the server may delete all', async (limit) => {

@@ -61,7 +61,7 @@ function patchRemedy(
   return undefined
 }
 
-function valueRemedy({ message }: KubeError, { resource }: RequestInfo): string | undefined {
+function valueRemedy({ message }: KubeError, { resource, subresource }: RequestInfo): string | undefined {
   if (/resourceVersion should not be set|managedFields must be nil/.test(message)) {
     return 'This object was read from a server. Remove resourceVersion, uid and managedFields from its metadata, or call update(object)'
   }
@@ -73,6 +73,9 @@ function valueRemedy({ message }: KubeError, { resource }: RequestInfo): string 
   }
   if (message.includes('namespace of the provided object does not match')) {
     return 'Call .in(object.metadata.namespace) on the resource, or remove that field'
+  }
+  if (subresource === 'log' && /^(parsing time|strconv\.ParseInt)/.test(message)) {
+    return 'Pass a Date as "sinceTime", and whole numbers as "sinceSeconds", "tailLines" and "limitBytes"'
   }
   if (resource === 'secrets' && message.includes('illegal base64 data')) {
     return 'The values of "data" must be base64. Put plain text in "stringData"'

@@ -33,5 +33,5 @@ export function undefinedSelectorWarning(query: Readonly<Record<string, unknown>
 export function emptySelectionWarning(resource: string, options: object): string | undefined {
   const selectors = Object.entries(options).filter(([name]) => name.endsWith('Selector'))
   if (selectors.length === 0 || selectors.some(([, value]) => value)) return undefined
-  return `FreshRead: deleteCollection() of ${resource} deletes every object, because its ${selectors[0]![0]} is empty or undefined. If you mean that, omit the option`
+  return `FreshRead: deleteCollection() of ${resource} selects every object, because its ${selectors[0]![0]} is empty or undefined. If you mean that, omit the option`
 }

@@ -5,6 +5,7 @@
  */
 import { type WarningSession, warnOfMistake } from '../../session/warnings.ts'
 import { KubeError } from '../kube-error.ts'
+import { isReadByLibrary } from './caller.ts'
 
 const MESSAGE =
   'FreshRead: a KubeError has no "statusCode". Read error.code, or call isNotFound(error) or isConflict(error)'
@@ -20,8 +21,6 @@ export function warnOnStatusCode(error: KubeError, session: WarningSession): voi
 
 function get(target: object, key: string | symbol, error: object): unknown {
   const session = key === 'statusCode' && sessions.get(error)
-  // Frameworks read this property of every error, which is no mistake.
-  if (session && !/node_modules/.test(new Error().stack?.match(/.*:\d+:\d+/g)?.[1] ?? ''))
-    warnOfMistake(session, MESSAGE)
+  if (session && !isReadByLibrary()) warnOfMistake(session, MESSAGE)
   return Reflect.get(target, key, error)
 }

@@ -9,13 +9,16 @@ const MAP_FIELD =
   /(^|\.)(labels|annotations|data|stringData|binaryData|nodeSelector|matchLabels|selector|limits|requests)$/
 
 /** Lower-case words, camel case or upper case, with digits. Random bytes in base64 rarely have such a form. */
-const WORDS = /^([A-Z]?[a-z\d]+([A-Z][a-z]{2}[a-z\d]*)*|[A-Z\d]+)$/
+const WORDS =
+  /^([a-z]{4}|\d{4})$|^(?=.{8})([A-Z]?[a-z\d]+([A-Z][a-z]{2}[a-z\d]*)*|[A-Z]?[a-z]{4,}[A-Z][a-z]\d*|[A-Z\d]+)$/
 
-/** For a value that JSON turns into `null` or `{}`. */
+/** For a value that JSON leaves out, or turns into `null` or `{}`. */
 export function lostValueMessage(field: string, value: unknown): string {
   const subject = field || 'the body'
-  if (typeof value === 'number') return `${subject} is ${value}, which JSON sends as null. Pass a finite number`
+  if (value === undefined) return `${subject} is undefined, which a JSON Patch reads as null. Pass a value`
+  if (typeof value === 'function') return `${subject} is a function, which JSON leaves out. Call it`
   const type = Object.prototype.toString.call(value).slice('[object '.length, -1)
+  if (type === 'Number') return `${subject} is ${Number(value)}, which JSON sends as null. Pass a finite number`
   if (type === 'Date') return `${subject} is an invalid Date, which JSON sends as null. Check its argument`
   const remedy = type === 'Promise' ? 'Await it' : 'Convert it to a plain object or an array'
   return `${subject} is a ${type}, which JSON sends as {}. ${remedy}`
@@ -29,11 +32,12 @@ export function fieldAt(body: unknown, path: readonly string[]): string {
 
 /** The warnings for the body of a write. It must not contain a cycle. */
 export function bodyWarnings(body: unknown, contentType: string, request: RequestInfo): string[] {
+  if ('toJSON' in Object(body)) return []
   const isMerged = contentType.includes('merge-patch')
   const isSecret = request.group === '' && request.resource === 'secrets'
   return [
     ...(isMerged ? undefinedWarnings(body) : []),
-    ...(isSecret ? secretWarnings(body) : []),
+    ...(isSecret ? secretWarnings(body, isMerged) : []),
     ...(request.subresource === 'scale' ? scaleWarnings(body, request.verb) : []),
   ]
 }
@@ -58,24 +62,30 @@ function undefinedWarnings(patch: unknown): string[] {
     }
   }
   return (ofMaps.length === 0 && first && !hasValue ? [first] : ofMaps).map((field) => {
-    const remedy = field.startsWith('stringData') ? 'null in "data"' : 'null'
-    return `${field} is undefined, so the patch leaves it unchanged. To remove it, pass ${remedy}`
+    const removal = `To remove it, pass null${field.startsWith('stringData') ? ' in "data"' : ''}`
+    return `${field} is undefined, so the patch leaves it unchanged. ${field === 'spec.replicas' ? 'Pass a number' : removal}`
   })
 }
 
-function secretWarnings(body: unknown): string[] {
-  const blank = entriesOf(body, 'stringData').filter(([, value]) => value === null)
-  const plain = entriesOf(body, 'data').filter(([, value]) => isPlainText(value))
-  return [
-    ...blank.map(
-      ([key]) =>
-        `stringData.${key} is null, which does not remove the key. To remove it, set it to null in "data" with a merge patch`,
-    ),
-    ...plain.map(
-      ([key]) =>
-        `data.${key} looks like plain text, but the server decodes it as base64 and stores other bytes. Put plain text in "stringData"`,
-    ),
-  ]
+function secretWarnings(body: unknown, isMerged: boolean): string[] {
+  const data = entriesOf(body, 'data')
+  const removed = new Set(isMerged ? data.filter(([, value]) => value === null).map(([key]) => key) : [])
+  const problemOf = (field: string, key: string, value: unknown): string | undefined => {
+    if (value === undefined && !isMerged && !Array.isArray(body)) {
+      return 'is undefined, so the Secret will lack that key. Check the variable, or omit the key'
+    }
+    if (value === null && !removed.has(key)) {
+      return 'is null, which does not remove the key. To remove it, set it to null in "data" with a merge patch'
+    }
+    if (field !== 'data' || !isPlainText(value)) return undefined
+    return 'looks like plain text, but the server decodes it as base64. Unless it is base64 already, put it in "stringData"'
+  }
+  return ['data', 'stringData'].flatMap((field) =>
+    entriesOf(body, field).flatMap(([key, value]) => {
+      const problem = problemOf(field, key, value)
+      return problem ? [`${field}.${key} ${problem}`] : []
+    }),
+  )
 }
 
 /** A Scale that was read at zero has no `replicas` at all, and may be written back. */

@@ -20,6 +20,7 @@ import { WatchDeadline, WatchOverdue } from './watch-deadline.ts'
 import { explainAddress } from './wrong-address.ts'
 import { PATCH_ARGUMENTS, objectRemedy } from '../explain/arguments.ts'
 import { listMemberWarning, watchCallbackWarning } from '../explain/idle-calls.ts'
+import { isReadByLibrary } from '../explain/caller.ts'
 import { namespaceWarning } from '../explain/namespaces.ts'
 import { withRemedy } from '../explain/remedy.ts'
 import { emptySelectionWarning, fieldSelectorRule, labelSelectorRule } from '../explain/selectors.ts'
@@ -68,7 +69,7 @@ export interface WatchOptions extends GetOptions, Selection {
   readonly allowWatchBookmarks?: boolean
   /**
    * The server ends the watch after this time. If a stuck proxy hides that, the client ends it after five more seconds
-   * of silence, and warns. It allows 30 more seconds for a response that never begins.
+   * without an event, and warns. It allows 30 more seconds for a response that never begins.
    */
   readonly timeoutSeconds?: number
   /** Called once the server has accepted the watch. */
@@ -163,7 +164,7 @@ export interface StatusClient<T, Input = never> extends SubresourceClient<T, Inp
  * **Values that JSON loses**
  *
  * JSON turns NaN, an infinity or an invalid `Date` into `null`, and a promise, `Map` or `Set` into `{}`. A write warns of
- * each. In `spec.replicas`, an update, patch or apply throws a `TypeError` instead, because it would stop pods.
+ * each, and of a function. In `spec.replicas`, an update, patch or apply throws a `TypeError` instead, because it could stop pods.
  *
  * **Types of writes**
  *
@@ -288,7 +289,9 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
     // A getter would break programs that recognize a list with `'items' in result`.
     return new Proxy(paginate<T>(path, fetchPage, { start, observe, filter }), {
       get: (listing, key): unknown => {
-        if (!(key in listing)) this.#warn(listMemberWarning(this.name, key))
+        const warning = key in listing ? undefined : listMemberWarning(this.name, key)
+        // RxJS, for example, reads `length` before it looks for an async iterator.
+        if (warning && (key === 'items' || !isReadByLibrary())) this.#warn(warning)
         return Reflect.get(listing, key)
       },
     })
@@ -346,7 +349,7 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
     } catch (error) {
       if (!(error instanceof WatchOverdue)) throw error
       this.#warn(
-        `FreshRead: ended a watch of ${this.name} that had outlasted its timeoutSeconds, so events may be missing. Check the proxies before the API server`,
+        `FreshRead: ended a watch of ${this.name} that had outlasted its timeoutSeconds, so events may be missing. Check any proxy between the client and the API server`,
       )
     }
   }
@@ -435,7 +438,12 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
       Selection & {
         /** Deletes at most this many objects. If more may remain, the result has a `metadata.continue`. */
         readonly limit?: number | undefined
-        /** Resumes after the result that had this `metadata.continue`. Pass the same selectors. */
+        /**
+         * Resumes after the result that had this `metadata.continue`. Pass the same selectors.
+         *
+         * The server selects from the first call's snapshot and deletes by name. It therefore also deletes an object that
+         * has been relabelled or recreated since. To avoid that, repeat the call with only `limit`.
+         */
         readonly continue?: string | undefined
       } = {},
   ): Promise<KubeList<T>> {

@@ -3,8 +3,8 @@ import { openResponse, statusResponse, stubClient } from '../../../test/stub-cli
 
 const event = (name: string) => `${JSON.stringify({ type: 'ADDED', object: { metadata: { name } } })}\n`
 
-function watching(respond: Parameters<typeof stubClient>[0], timeoutSeconds?: number) {
-  const stub = stubClient(respond)
+function watching(respond: Parameters<typeof stubClient>[0], timeoutSeconds?: number, clientOptions = {}) {
+  const stub = stubClient(respond, clientOptions)
   const state = { hasEnded: false, names: [] as unknown[] }
   const stop = new AbortController()
   const options = { signal: stop.signal, maxWaitMs: 60_000, ...(timeoutSeconds !== undefined && { timeoutSeconds }) }
@@ -45,6 +45,15 @@ it('does not count the time between attempts', async () => {
   const throttled = () => statusResponse(429, { details: { retryAfterSeconds: 20 } })
   const { state, pass } = watching(() => (++attempts < 3 ? throttled() : new Response(event('a'))), 1)
   await pass(50)
+  expect(state.names).toHaveLength(1)
+})
+
+it('does not count the time of a login', async () => {
+  const login = Promise.withResolvers<object>()
+  const { state, pass } = watching(() => new Response(event('a')), 1, { headers: () => login.promise })
+  await pass(40)
+  login.resolve({})
+  await pass(1)
   expect(state.names).toHaveLength(1)
 })
 

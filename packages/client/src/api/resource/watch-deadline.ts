@@ -1,6 +1,6 @@
 import { monotonicNow, nextTask, startTimer } from '../../lib/clock.ts'
 import type { FreshReadSession } from '../../session/fresh-read-session.ts'
-import type { SessionEvents } from '../../session/session-events.ts'
+import type { RequestEvent } from '../../session/session-events.ts'
 
 /** The server may queue a request before it starts to count the watch's time. */
 const OPENING_GRACE_MS = 30_000
@@ -36,20 +36,18 @@ export class WatchDeadline {
         cancelTimer = startTimer(clock, expire, ms)
       }
     })
-    // Each attempt has the whole time.
-    const onWait: SessionEvents['wait'] = ({ request: { query }, delayMs }) => {
+    // Each attempt has the whole time, from when it is sent.
+    const onAttempt = ({ request: { query }, delayMs = 0 }: RequestEvent & { readonly delayMs?: number }): void => {
       if (Number(query.get('timeoutSeconds')) !== this.#timeoutSeconds) return
       expireAfter(delayMs + timeoutMs + OPENING_GRACE_MS)
     }
-    if (this.#endsAt === undefined) {
-      session.on('wait', onWait)
-      expireAfter(timeoutMs + OPENING_GRACE_MS)
-    } else expireAfter(Math.max(this.#endsAt - monotonicNow(clock), 0) + GRACE_MS)
+    if (this.#endsAt === undefined) session.on('try', onAttempt).on('wait', onAttempt)
+    else expireAfter(Math.max(this.#endsAt - monotonicNow(clock), 0) + GRACE_MS)
     try {
       return await Promise.race([pending, overdue])
     } finally {
       cancelTimer?.()
-      session.off('wait', onWait)
+      session.off('try', onAttempt).off('wait', onAttempt)
       this.#endsAt ??= monotonicNow(clock) + timeoutMs
     }
   }

@@ -1,5 +1,5 @@
 // Finds the mistakes in a request that the server would accept without an error.
-import type { OnLostValue } from '../../protocol/json.ts'
+import { type EncodedJson, type OnLostValue, stringifyJson } from '../../protocol/json.ts'
 import { isPassedOn } from '../../protocol/request-path.ts'
 import { type WarningSession, warnOfMistake, warnOnce } from '../../session/warnings.ts'
 import { undefinedSelectorWarning } from '../explain/selectors.ts'
@@ -30,41 +30,49 @@ export function warnOfRequest(session: WarningSession, request: KubeRequest, opt
   warnOfMistake(session, undefinedSelectorWarning(query))
 }
 
-/** @throws TypeError for a body of bytes, or a stream */
-export function checkBodyIsData({ method, path, body }: KubeRequest): void {
+/**
+ * Writes a request's body as JSON, and warns of values that do not reach the server as they were meant.
+ *
+ * @throws TypeError if the body is not data, or if a lost value could stop pods
+ */
+export function stringifyBody(session: WarningSession, request: KubeRequest): EncodedJson {
+  checkBodyIsData(request)
+  const { method, path, body } = request
+  const contentType = request.contentType ?? ''
+  const info = requestInfo(request)
+  const warn = (message: string, key: string): void =>
+    warnOnce(session, session.options.warn, `${info?.resource} ${key}`, `FreshRead: in ${method} ${path}, ${message}`)
+  // The server reads null as zero replicas in a Scale, and as one in a workload.
+  const canScale = /^(update|patch)$/.test(info?.verb ?? '') && /^(|scale)$/.test(info!.subresource)
+  const onLost: OnLostValue = (keys, value) => {
+    const field = fieldAt(body, keys)
+    const message = lostValueMessage(field, value)
+    if (canScale && field === 'spec.replicas') {
+      throw new TypeError(`${method} ${path} was not sent, because it could scale down: ${message}`)
+    }
+    // One warning covers the members of a map, and the items of a list.
+    warn(message, lostValueMessage(field.replaceAll(/\.\d+\b|\.[^.]*$/g, ''), value))
+  }
+  const json = stringifyJson(body, undefined, onLost)
+  if (!info || isPassedOn(info)) return json
+  for (const index of contentType.includes('json-patch') ? operationsWithoutValue(body) : []) {
+    onLost([index, 'value'], undefined)
+  }
+  for (const message of bodyWarnings(body, contentType, info)) warn(message, message)
+  return json
+}
+
+function operationsWithoutValue(patch: unknown): string[] {
+  return Object.keys(Array.isArray(patch) ? patch : []).filter((index) => {
+    const { op, value } = Object(Reflect.get(patch as object, index)) as { op?: unknown; value?: unknown }
+    return (op === 'add' || op === 'replace') && value === undefined
+  })
+}
+
+function checkBodyIsData({ method, path, body }: KubeRequest): void {
   const isStream = Symbol.asyncIterator in Object(body) || typeof Reflect.get(Object(body), 'pipe') === 'function'
   if (!isStream && !ArrayBuffer.isView(body) && !NOT_JSON.test(Object.prototype.toString.call(body))) return
   throw new TypeError(
     `The body of ${method} ${path} cannot be sent as JSON; pass plain data, or a string with a "contentType"`,
   )
-}
-
-/** Returns a function that warns of a value that JSON loses, or throws a TypeError if the loss would stop pods. */
-export function lostValueHandler(session: WarningSession, request: KubeRequest): OnLostValue {
-  return (path, value) => {
-    const field = fieldAt(request.body, path)
-    const message = lostValueMessage(field, value)
-    const info = requestInfo(request)
-    // The server reads null as zero replicas in a Scale, and as one in a workload.
-    if (field === 'spec.replicas' && info && !isPassedOn(info) && ['update', 'patch'].includes(info.verb)) {
-      throw new TypeError(`${request.method} ${request.path} was not sent, because it would scale down: ${message}`)
-    }
-    // One warning covers all items of a list.
-    warnOfWrite(session, request, message, message.replaceAll(/\.\d+\b/g, ''))
-  }
-}
-
-/** Warns of values that the server reads differently than they were meant. The body must not contain a cycle. */
-export function warnOfBody(session: WarningSession, request: KubeRequest): void {
-  const info = requestInfo(request)
-  if (!info || isPassedOn(info)) return
-  for (const message of bodyWarnings(request.body, request.contentType ?? '', info)) {
-    warnOfWrite(session, request, message, message)
-  }
-}
-
-function warnOfWrite(session: WarningSession, request: KubeRequest, message: string, key: string): void {
-  const { method, path } = request
-  const resource = requestInfo(request)?.resource
-  warnOnce(session, session.options.warn, `${resource} ${key}`, `FreshRead: in ${method} ${path}, ${message}`)
 }

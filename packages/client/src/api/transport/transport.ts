@@ -25,7 +25,7 @@ import { requestTarget } from './paths.ts'
 import { mayBecomeGet } from './redirects.ts'
 import { type Reply, errorOf, isOk, objectOf } from './reply-content.ts'
 import { streamOf } from './reply.ts'
-import { checkBodyIsData, lostValueHandler, warnOfBody, warnOfRequest } from './request-checks.ts'
+import { stringifyBody, warnOfRequest } from './request-checks.ts'
 import type { ServerLink } from './server-link.ts'
 import { explainHandshake, webSocketLogFetch, webSocketWatchFetch } from './websocket-fetch.ts'
 import { HandshakeError, type WebSocketConnection, connectWebSocket } from './websocket.ts'
@@ -273,9 +273,7 @@ export class Transport {
   async #encodeBody(request: KubeRequest, signal: AbortSignal | undefined): Promise<string> {
     const { method, path, body, contentType } = request
     if (typeof body === 'string') return body
-    checkBodyIsData(request)
-    let json = stringifyJson(body, undefined, lostValueHandler(this.session, request))
-    warnOfBody(this.session, request)
+    let json = stringifyBody(this.session, request)
     if (json.mayBeRounded && (method === 'PUT' || method === 'PATCH')) {
       json = stringifyJson(body, await this.#readStored(path, signal))
     }

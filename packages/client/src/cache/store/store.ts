@@ -37,6 +37,8 @@ interface StoreOptions<T> {
   onUpdate(object: T, before: T): void
   onDelete(object: T): void
   onIndexError(error: Error): void
+  /** `get` cannot have found any object, because it received a key, or lacked a namespace. */
+  onMisaddressed?(): void
 }
 
 /**
@@ -86,8 +88,12 @@ export class Store<T extends KubeObject> implements ReadonlyStore<T> {
     return Boolean(this.#objects.values().next().value?.metadata?.namespace)
   }
 
-  get(name: string, namespace: string = this.#options.namespace): T | undefined {
-    return this.#objects.get(keyOf({ namespace, name }))
+  get(name: string, given?: string): T | undefined {
+    const namespace = given === undefined ? this.#options.namespace : given
+    const object = this.#objects.get(keyOf({ namespace, name }))
+    const isMisaddressed = (): boolean => (namespace ? String(name).includes('/') : this.hasNamespaces)
+    if (!object && given === undefined && isMisaddressed()) this.#options.onMisaddressed?.()
+    return object
   }
 
   find(subject: Subject): T | undefined {

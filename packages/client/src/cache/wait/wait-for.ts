@@ -74,8 +74,9 @@ export function waitFor<T extends KubeObject>(
 ): Promise<T | undefined> {
   if (typeof condition !== 'function') throw new TypeError('waitFor: condition must be a function')
   const { session } = resource.client
-  warnOfMistake(session, ignoredLimitsWarning('waitFor', limits))
-  warnOfUnknownOptions('waitFor', limits, Object.keys(LIMIT_RULES), session.options.warn)
+  const warning = ignoredLimitsWarning('waitFor', limits)
+  if (warning) warnOfMistake(session, warning)
+  else warnOfUnknownOptions('waitFor', limits, Object.keys(LIMIT_RULES), session.options.warn)
   const isMet = (object: T | undefined): boolean => {
     const result = condition(object)
     if ('then' in Object(result)) warnOfMistake(session, ASYNC_CONDITION)

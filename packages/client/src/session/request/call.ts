@@ -4,7 +4,7 @@ import { standardSignal } from '../../lib/signal.ts'
 import { withoutCredentials } from '../../lib/without-credentials.ts'
 import { type RequestInfo, isObjectRead, isRead } from '../../protocol/request-path.ts'
 import { isComparable } from '../../protocol/resource-version.ts'
-import { isVersionTooLarge } from '../../retry/classify.ts'
+import { asStatus, isVersionTooLarge } from '../../retry/classify.ts'
 import { type GiveUpReason, type RequestState, RetryLoop, type Retryable } from '../../retry/loop.ts'
 import type { Decision } from '../../retry/policy.ts'
 import { type Attempt, sendAttempt } from './attempt.ts'
@@ -123,10 +123,10 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
     return attempt
   }
 
-  policyState({ plan, outcome, status }: Attempt<A>): RequestState {
+  policyState({ plan, outcome, status, body }: Attempt<A>): RequestState {
     return {
       verb: this.request.verb,
-      replayable: this.exchange.replayable,
+      replayable: this.exchange.replayable && !isPartialDeletion(this.request, body),
       fallback: this.settings.fallback,
       pinned: plan.pin !== undefined,
       last: this.pinning.hasFallenBack,
@@ -188,4 +188,10 @@ export class Call<A extends Answered> implements PlanInput, Retryable<Attempt<A>
     const details = { ...outcome, behind: isVersionTooLarge(body), disruptionBudget: false }
     events.emit('throttled', { request, attempt, outcome: details })
   }
+}
+
+/** A denial can stop a collection delete midway. With a limit, a retry would then delete further objects. */
+function isPartialDeletion({ verb, query }: RequestInfo, body: unknown): boolean {
+  const hasLimit = verb === 'deletecollection' && Number(query.get('limit')) > 0 && !query.get('continue')
+  return hasLimit && /denied (the )?request/.test(asStatus(body)?.message ?? '')
 }
