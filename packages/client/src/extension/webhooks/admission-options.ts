@@ -85,9 +85,18 @@ export interface MutationContext<T = KubeObject> extends AdmissionContext<T> {
 
 type Callback<T, Result, Context = AdmissionContext<T>> = (object: T, context: Context) => Result | Promise<Result>
 
+/** TypeScript compares a method's parameters in both directions, and a function's in only one. */
+type Method<T, Context> = { method(object: T, context: Context): void | Promise<void> }['method']
+
+/**
+ * A `mutate` that uses `deny` must fit options whose type omits it, which is safe because the webhook always passes it.
+ * With this alias, TypeScript compares `T` and `Extras` separately, so it also fits the options of a wider target.
+ */
+type Mutate<T, Extras> = Method<T, AdmissionContext<T> & Extras>
+
 /**
  * Options of {@link admissionWebhook}. To use `deny` in options that you declare with this type, pass
- * `Pick<MutationContext, 'deny'>` as `MutateExtras`. Options that you write in the call have it already.
+ * `{ deny: (message: string) => never }` as `MutateExtras`. Options that you write in the call have it already.
  */
 export interface AdmissionWebhookOptions<
   Target extends AdmissionTarget = AdmissionTarget,
@@ -120,9 +129,7 @@ export interface AdmissionWebhookOptions<
    * The API server validates a custom resource only afterwards, so a required field may be missing. If the function throws
    * for an object that fails a defined resource's schemas, the denial lists the invalid fields.
    */
-  readonly mutate?:
-    | Callback<Admitted<Target, Subresource>, void, AdmissionContext<Admitted<Target, Subresource>> & MutateExtras>
-    | undefined
+  readonly mutate?: Mutate<Admitted<Target, Subresource>, MutateExtras> | undefined
   /**
    * Appears in denials, and is also the URL path. Two `validate` or two `mutate` webhooks for one resource need names.
    * Default: a name such as `validate.deployments.v1.apps`.
