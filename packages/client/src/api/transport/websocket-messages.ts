@@ -8,7 +8,8 @@ export interface WebSocketLike {
   binaryType: string
   readonly protocol: string
   readonly bufferedAmount: number
-  send(data: Uint8Array<ArrayBuffer>): void
+  // This is `Uint8Array<ArrayBuffer>`, which does not compile before TypeScript 5.7.
+  send(data: ReturnType<typeof Uint8Array.of>): void
   close(): void
   addEventListener(type: 'open' | 'message' | 'error' | 'close', listener: (event: object) => void): void
 }
