@@ -32,7 +32,8 @@ export class StatusError extends Error {
   override readonly name: string = 'StatusError'
   readonly status: Status
 
-  constructor(status: Status, options?: ErrorOptions) {
+  // Not `ErrorOptions`, which a program for ES2020 lacks.
+  constructor(status: Status, options?: { cause?: unknown }) {
     super(status.message ?? '', options)
     this.status = status
   }

@@ -135,7 +135,8 @@ export class KVError extends Error {
   override readonly name = 'KVError'
   readonly code: KVErrorCode
 
-  constructor(code: KVErrorCode, message: string, options?: ErrorOptions) {
+  // Not `ErrorOptions`, which a program for ES2020 lacks.
+  constructor(code: KVErrorCode, message: string, options?: { cause?: unknown }) {
     super(message, options)
     this.code = code
   }
