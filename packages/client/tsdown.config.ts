@@ -4,6 +4,7 @@ import { type Rolldown, defineConfig } from 'tsdown'
 import { commonJsBuild, isInlinedPackage, packageName } from '../../scripts/packaging/commonjs.ts'
 import { inlinedLicenses } from '../../scripts/packaging/inlined.ts'
 import { buildEntries } from '../../scripts/packaging/manifests.ts'
+import { portableDeclarations } from '../../scripts/packaging/portable-declarations.ts'
 import { sourceHash } from '../../scripts/packaging/source-hash.ts'
 import { checkWebGlobals } from '../../scripts/packaging/web-globals.ts'
 import { readManifest } from '../../scripts/packaging/workspace.ts'
@@ -52,7 +53,7 @@ const esm = defineConfig({
     'process.env.WS_NO_BUFFER_UTIL': 'true',
     'process.env.WS_NO_UTF_8_VALIDATE': 'true',
   },
-  plugins: [importBuiltins, inlinedLicenses, checkWebGlobals],
+  plugins: [importBuiltins, inlinedLicenses, checkWebGlobals, portableDeclarations],
   inputOptions: {
     resolve: { conditionNames: ['@freshread/source', 'import', 'default'], mainFields: ['module', 'main'] },
   },

@@ -2,6 +2,7 @@ import { defineConfig } from 'tsdown'
 import { commonJsBuild } from '../../scripts/packaging/commonjs.ts'
 import { inlinedLicenses } from '../../scripts/packaging/inlined.ts'
 import { buildEntries } from '../../scripts/packaging/manifests.ts'
+import { portableDeclarations } from '../../scripts/packaging/portable-declarations.ts'
 import { checkWebGlobals } from '../../scripts/packaging/web-globals.ts'
 import { readManifest } from '../../scripts/packaging/workspace.ts'
 
@@ -13,7 +14,7 @@ const esm = defineConfig({
   dts: true,
   sourcemap: true,
   deps: { neverBundle: [/^[a-z@]/] },
-  plugins: [inlinedLicenses, checkWebGlobals],
+  plugins: [inlinedLicenses, checkWebGlobals, portableDeclarations],
 })
 
 // `contract` needs vitest, which is an ES module.

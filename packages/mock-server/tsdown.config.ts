@@ -4,6 +4,7 @@ import { dataAsText } from '../../scripts/data-as-text.ts'
 import { commonJsBuild } from '../../scripts/packaging/commonjs.ts'
 import { inlinedLicenses } from '../../scripts/packaging/inlined.ts'
 import { buildEntries } from '../../scripts/packaging/manifests.ts'
+import { portableDeclarations } from '../../scripts/packaging/portable-declarations.ts'
 import { checkWebGlobals } from '../../scripts/packaging/web-globals.ts'
 import { readManifest } from '../../scripts/packaging/workspace.ts'
 
@@ -24,7 +25,7 @@ const esm = defineConfig({
   inputOptions: {
     transform: { inject: { 'Map.groupBy': [node20, 'groupBy'], 'Promise.withResolvers': [node20, 'withResolvers'] } },
   },
-  plugins: [dataAsText, inlinedLicenses, checkWebGlobals],
+  plugins: [dataAsText, inlinedLicenses, checkWebGlobals, portableDeclarations],
 })
 
 // The other entry points need msw, vitest or Playwright, and run where ES modules load.
