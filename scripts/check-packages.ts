@@ -1,11 +1,12 @@
 // Packs each public package as npm would get it and checks the tarball with publint and attw, and that it brings what it
 // imports, the texts of its licence and a manual without dead links, and runs nothing where it is installed; and that the
-// built command works.
+// built command works and the declarations compile.
 import { execFileSync } from 'node:child_process'
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { isBuiltin } from 'node:module'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
+import { checkDeclarations } from './packaging/check-declarations.ts'
 import { packageName } from './packaging/commonjs.ts'
 import { deadLinks } from './packaging/dead-links.ts'
 import { SBOM_FILE } from './packaging/sbom.ts'
@@ -68,15 +69,7 @@ function checkCommand(): void {
   })
 }
 
-/** Throws unless the types hold in programs for Node alone, which are compiled without those of the DOM. */
-function checkTypesWithoutDom(): void {
-  const flags = '--ignoreConfig --noEmit --strict --target es2024 --lib es2024 --types node --module nodenext'
-  const entries = PUBLIC_PACKAGES.map((name) => join('packages', name, 'dist', 'index.d.mts'))
-  execFileSync('tsc', [...flags.split(' '), ...entries], { stdio: 'inherit' })
-}
-
 checkCommand()
-checkTypesWithoutDom()
 const folder = mkdtempSync(join(tmpdir(), 'freshread-pack-'))
 try {
   for (const name of PUBLIC_PACKAGES) {
@@ -85,7 +78,9 @@ try {
     const problems = problemsOf(name)
     if (problems.length > 0) throw new Error(`@freshread/${name} ${problems.join(', ')}`)
   }
-  for (const tarball of Object.values(packTarballs(folder))) {
+  const tarballs = packTarballs(folder)
+  checkDeclarations(mkdtempSync(join(folder, 'project-')), tarballs)
+  for (const tarball of Object.values(tarballs)) {
     checkRequiredFiles(tarball)
     checkLinks(tarball)
     execFileSync('publint', [tarball, '--strict'], { stdio: 'inherit' })

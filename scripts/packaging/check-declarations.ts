@@ -1,0 +1,133 @@
+// Compiles the declarations of every entry point for the oldest target in docs/reference/dependencies.md, with the oldest
+// compiler there and with the repository's. `skipLibCheck` stays off, because it hides every error in them.
+import { execFileSync, spawnSync } from 'node:child_process'
+import { cpSync, existsSync, mkdirSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { writeRootDist } from './root-dist.ts'
+import { packageDirectory, PUBLIC_PACKAGES, readManifest, ROOT } from './workspace.ts'
+
+const OLDEST = '5.4.2'
+/** Not supported, but programs of 0.2.0 compile with it unless they import `client/extension`. */
+const LEGACY = '4.9.5'
+const REPOSITORY = readManifest(join(ROOT, 'node_modules/typescript')).version!
+const NODE_TYPES = '@types/node@20.19.43'
+
+const FLAGS = '--noEmit --strict --noImplicitOverride --skipDefaultLibCheck --target es2020 --module nodenext'
+/** A `typeRoots` that does not exist keeps older compilers from loading @types/node by default. */
+const WITHOUT_NODE = '--lib es2020,dom --typeRoots none'
+
+const ENTRY_POINTS = Object.keys(readManifest(ROOT).exports)
+  .filter((subpath) => !subpath.endsWith('.json'))
+  .map((subpath) => subpath.slice('./'.length))
+/** Entry points whose declarations import an optional peer. */
+const IMPORTS_PEER = /\/(client-node|opentelemetry|tanstack-query|msw|browser|vitest|playwright)$/
+const STANDALONE = ENTRY_POINTS.filter((entry) => !IMPORTS_PEER.test(entry))
+
+/** A `/// <reference lib>` changes the whole program. With `es2022.error`, this class would need `override`. */
+const NO_LATER_LIBRARY = `
+export class Failure extends Error { cause?: Error }
+// @ts-expect-error
+''.replaceAll`
+
+interface Program {
+  readonly entries: readonly string[]
+  readonly flags: string
+  readonly source?: string
+  /** Matches the errors that our declarations cannot prevent. */
+  readonly ignored?: RegExp
+}
+
+const PROGRAMS = {
+  browser: {
+    // The declarations of gRPC load those of Node.
+    entries: STANDALONE.filter((entry) => entry !== 'core/etcd'),
+    flags: WITHOUT_NODE,
+    source: `${NO_LATER_LIBRARY}\n// @ts-expect-error\nprocess`,
+  },
+  node: { entries: STANDALONE, flags: '--lib es2020 --types node', source: '// @ts-expect-error\ndocument' },
+  peers: {
+    entries: ENTRY_POINTS.filter((entry) => IMPORTS_PEER.test(entry)),
+    flags: '--types node',
+    // The peers' own declarations need later compilers. A syntax error (TS1…) still counts, because it stops the check.
+    ignored: /^[^(]*node_modules\/\.pnpm\/.*: error TS(?!1\d{3}:)/,
+  },
+  mainEntries: { entries: PUBLIC_PACKAGES, flags: WITHOUT_NODE },
+} satisfies Record<string, Program>
+
+type Run = readonly [
+  version: string,
+  scope: '@freshread' | 'freshread',
+  program: keyof typeof PROGRAMS,
+  extension: 'mts' | 'cts',
+]
+
+/**
+ * Every combination would take minutes. The CommonJS declarations and those of the root package are copies that differ
+ * only in their specifiers, so the runs alternate between them.
+ */
+const RUNS: readonly Run[] = [
+  [OLDEST, '@freshread', 'browser', 'mts'],
+  [OLDEST, '@freshread', 'node', 'cts'],
+  [OLDEST, '@freshread', 'peers', 'mts'],
+  [REPOSITORY, '@freshread', 'browser', 'cts'],
+  [REPOSITORY, '@freshread', 'node', 'mts'],
+  [REPOSITORY, '@freshread', 'peers', 'cts'],
+  [REPOSITORY, 'freshread', 'browser', 'mts'],
+  [REPOSITORY, 'freshread', 'node', 'cts'],
+  [REPOSITORY, 'freshread', 'peers', 'mts'],
+  [LEGACY, '@freshread', 'mainEntries', 'cts'],
+]
+
+/**
+ * Throws unless the declarations compile as ES modules and as CommonJS, from the tarballs and from the root package.
+ *
+ * @param project an empty directory outside the checkout
+ * @param tarballs the path of each tarball by package name
+ */
+export function checkDeclarations(project: string, tarballs: Readonly<Record<string, string>>): void {
+  install(project, tarballs)
+  const errors = RUNS.flatMap((run) => compile(project, run))
+  if (errors.length > 0) throw new Error(`The declarations do not compile:\n${errors.join('\n')}`)
+}
+
+function install(project: string, tarballs: Readonly<Record<string, string>>): void {
+  const modules = join(project, 'node_modules')
+  writeFileSync(join(project, 'package.json'), '{}')
+  const compilers = [OLDEST, LEGACY].map((version) => `typescript-${version}@npm:typescript@${version}`)
+  execFileSync('npm', ['install', '--prefix', project, '--no-audit', NODE_TYPES, ...compilers])
+  link(join(ROOT, 'node_modules/typescript'), join(modules, `typescript-${REPOSITORY}`))
+
+  for (const [name, tarball] of Object.entries(tarballs)) {
+    mkdirSync(join(modules, name), { recursive: true })
+    execFileSync('tar', ['-xzf', tarball, '-C', join(modules, name), '--strip-components=1'])
+  }
+  writeRootDist(join(modules, 'freshread/dist'))
+  cpSync(join(ROOT, 'package.json'), join(modules, 'freshread/package.json'))
+
+  // Links are faster than an install, and have the versions of the lockfile.
+  for (const directory of PUBLIC_PACKAGES.map(packageDirectory)) {
+    const { dependencies, peerDependencies } = readManifest(directory)
+    for (const name of Object.keys({ ...dependencies, ...peerDependencies })) {
+      if (!existsSync(join(modules, name))) link(join(directory, 'node_modules', name), join(modules, name))
+    }
+  }
+}
+
+function link(target: string, path: string): void {
+  mkdirSync(dirname(path), { recursive: true })
+  symlinkSync(realpathSync(target), path, 'junction')
+}
+
+/** Returns the compiler's errors. */
+function compile(project: string, [version, scope, program, extension]: Run): string[] {
+  const { entries, flags, source = '', ignored }: Program = PROGRAMS[program]
+  const file = `${program}.${extension}`
+  const imports = entries.map((entry, index) => `export * as entry${index} from '${scope}/${entry}'`)
+  writeFileSync(join(project, file), [...imports, source].join('\n'))
+  const args = `node_modules/typescript-${version}/bin/tsc ${FLAGS} ${flags} ${file}`.split(' ')
+  const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd: project, encoding: 'utf8' })
+  // The details of an error are indented.
+  const errors = stdout.split(/\n(?! )/).filter((error) => error !== '')
+  if (status !== 0 && errors.length === 0) throw new Error(`TypeScript ${version} failed on ${file}:\n${stderr}`)
+  return errors.filter((error) => !ignored?.test(error)).map((error) => `TypeScript ${version}, ${file}: ${error}`)
+}
