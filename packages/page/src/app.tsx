@@ -2,24 +2,26 @@ import type { CacheStatus } from '@freshread/mock-server'
 import { useSignal } from '@preact/signals'
 import type { ComponentType, JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
-import { LagField } from './caches/lag-field.tsx'
 import { usePage } from './page.ts'
 import { PANELS, type Panel } from './panels.ts'
 import { Reads } from './timeline/reads.tsx'
 
 /** The whole page. */
 export function App(): JSX.Element {
-  const info = usePage().live.info.value
+  const page = usePage()
+  const info = page.live.info.value
+  const panels = info ? PANELS.filter(({ needsCluster }) => info.hasCluster || !needsCluster) : []
+  const open = panels.find(({ id }) => id === page.panel.value) ?? panels[0]
   return (
     <>
-      <Header />
-      <main>{info && <Panels panels={PANELS.filter(({ needsCluster }) => info.hasCluster || !needsCluster)} />}</main>
+      <Header offersThaw={open?.id !== 'caches'} />
+      <main>{open && <Panels panels={panels} open={open} />}</main>
     </>
   )
 }
 
-/** How the server is, and what can be done to all of its caches. */
-function Header(): JSX.Element {
+/** The server's state. A freeze affects every tab, so tabs without cache controls offer to end it here. */
+function Header({ offersThaw }: { readonly offersThaw: boolean }): JSX.Element {
   const page = usePage()
   const { live, problem } = page
   const state = live.state.value
@@ -35,6 +37,11 @@ function Header(): JSX.Element {
       <p class="facts" role="status">
         <span class={`state ${how}`}>{words}</span>
       </p>
+      {isFrozen && offersThaw && (
+        <button type="button" onClick={() => page.control('thaw')}>
+          Thaw all
+        </button>
+      )}
       {state !== undefined && (
         <dl class="facts">
           <Fact name="resourceVersion" value={state.revision} />
@@ -43,26 +50,6 @@ function Header(): JSX.Element {
           <Fact name="watches" value={total('watchers')} />
         </dl>
       )}
-      <div class="tools" role="group" aria-label="All caches">
-        <button type="button" class="primary" onClick={() => page.control(isFrozen ? 'thaw' : 'freeze')}>
-          {isFrozen ? 'Thaw all' : 'Freeze all'}
-        </button>
-        <LagField label="Lag of all caches" ms={state?.lagMs ?? 0} />
-        <button
-          type="button"
-          title="Discard history: old continue tokens and exact lists return 410"
-          onClick={() => page.control('compact', { known: true })}
-        >
-          Compact
-        </button>
-        <button
-          type="button"
-          title="Restart all caches, closing connections and watches"
-          onClick={() => page.control('restart')}
-        >
-          Restart
-        </button>
-      </div>
       {problem.value !== undefined && (
         <p class="problem" role="alert">
           {problem.value}
@@ -99,10 +86,9 @@ function Fact({ name, value }: { readonly name: string; readonly value: number }
 }
 
 /** The tabs, and the panel that is open. */
-function Panels({ panels }: { readonly panels: readonly Panel[] }): JSX.Element {
+function Panels({ panels, open }: { readonly panels: readonly Panel[]; readonly open: Panel }): JSX.Element {
   const page = usePage()
   const loaded = useSignal<ReadonlyMap<string, ComponentType>>(new Map())
-  const open = panels.find(({ id }) => id === page.panel.value) ?? panels[0]!
   useEffect(() => {
     if (loaded.value.has(open.id)) return
     void page.run(async () => {

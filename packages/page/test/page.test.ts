@@ -1,5 +1,6 @@
 import { execInPod, KubeClient, podLogs } from '@freshread/client'
 import { MemoryKV, StoredValue } from '@freshread/core'
+import { FakeClock } from '@freshread/core/testing'
 import { serve, type ServedKubeServer } from '@freshread/mock-server/http'
 import axe from 'axe-core'
 import { type Browser, type Locator, type Page, chromium as playwright } from 'playwright-core'
@@ -71,11 +72,85 @@ async function violations(part = 'html'): Promise<readonly string[]> {
 
 describe.skipIf(!launchOptions)('the page of a server', { timeout: 60_000 }, () => {
   it('says how to begin, and begins', async () => {
-    await page.getByText('No requests yet').waitFor()
+    await page.getByText('Get started').waitFor()
     expect(await violations()).toEqual([])
-    await button('or send some requests').click()
+    await button('Send sample requests').click()
     await expect.poll(() => served.server.journal.reads().length).toBeGreaterThan(0)
     await button('Sample requests').click()
+  })
+
+  describe('before its first read', () => {
+    async function openNewServer(): Promise<ServedKubeServer['server']> {
+      const other = await serve()
+      onTestFinished(async () => {
+        await page.goto(`${served.url}/_freshread/`)
+        await other.close()
+      })
+      await other.server.load({ apiVersion: 'v1', kind: 'Secret', metadata: { name: 'a' } })
+      await other.server.load(workload('Job', 'a'))
+      await page.goto(`${other.url}/_freshread/`)
+      await page.getByText('caches fresh').waitFor()
+      return other.server
+    }
+
+    it('keeps the first steps in place of a chart after discovery and writes', async () => {
+      const server = await openNewServer()
+      await server.fetch('/version')
+      await server.fetch(`${SECRETS}/a`, { method: 'DELETE' })
+      await open('Journal')
+      await page.getByRole('row').getByText('/version').waitFor()
+      expect(await page.getByRole('slider').count()).toBe(0)
+      expect(await page.getByRole('heading', { name: 'Get started' }).isVisible()).toBe(true)
+    })
+
+    it('then lists only the outcomes that occurred, each with its meaning', async () => {
+      const server = await openNewServer()
+      await server.fetch(`${SECRETS}/a`)
+      await button('storage (1)').waitFor()
+      expect(await page.locator('.legend li').allInnerTexts()).toEqual([
+        expect.stringMatching(/^storage\s+\(1\)\s+served from storage$/),
+      ])
+    })
+
+    it('lists system resources last', async () => {
+      await openNewServer()
+      const names = await page.locator('.caches tbody th').allTextContents()
+      expect(names.slice(0, names.indexOf('System resources'))).toEqual([
+        'configmaps',
+        'namespaces',
+        'secrets',
+        'services',
+        'jobs.batch',
+      ])
+      await open('Objects')
+      await page.getByLabel('Resource').selectOption('secrets')
+      const system = await page.locator('optgroup[label="System resources"]:last-child option').allTextContents()
+      expect(system).toContainEqual(expect.stringContaining('flowschemas'))
+    })
+  })
+
+  it('says that the chart is empty if all reads are older than its time range', async () => {
+    const clock = new FakeClock()
+    const other = await serve({ clock })
+    onTestFinished(async () => {
+      await page.goto(`${served.url}/_freshread/`)
+      await other.close()
+    })
+    await other.server.fetch(`${SECRETS}/a`)
+    await clock.step(60_000)
+    await page.goto(`${other.url}/_freshread/`)
+    await page.getByText('No reads in this time range').waitFor()
+    await page.getByLabel('Time range').selectOption('2 min')
+    await page.getByText('No reads in this time range').waitFor({ state: 'detached' })
+  })
+
+  it('offers only to thaw outside the Caches tab, and only while a cache is frozen', async () => {
+    await open('Faults')
+    expect(await page.getByRole('button', { name: /^(Freeze|Thaw|Compact|Restart)/ }).count()).toBe(0)
+    served.server.control.freeze({ resource: 'secrets' })
+    await button('Thaw all').click()
+    await page.getByText('caches fresh').waitFor()
+    await open('Caches')
   })
 
   it("shows the caches' totals in the header, including the simulated cluster's watches", async () => {
@@ -167,15 +242,15 @@ describe.skipIf(!launchOptions)('the page of a server', { timeout: 60_000 }, () 
 
     const watched = async (): Promise<Response> => send('GET', '/api/v1/services?watch=true&resourceVersion=0')
     const one = await watched()
-    await button('Restart services').click()
+    await button('Restart cache services').click()
     await one.text()
     const { revision } = await control.state()
     await send('POST', SECRETS, { metadata: { name: 'a' } })
-    await button('Compact').click()
+    await button('Compact history').click()
     const exact = `${SECRETS}?resourceVersion=${revision}&resourceVersionMatch=Exact`
     await expect.poll(async () => (await send('GET', exact)).status).toBe(410)
     const other = await watched()
-    await button('Restart').click()
+    await button('Restart API server').click()
     await other.text()
   })
 
@@ -435,7 +510,7 @@ describe.skipIf(!launchOptions)(
 
     it('draws no chart before the first request', async () => {
       await open('Caches')
-      await page.getByText('No requests yet').waitFor()
+      await page.getByText('Get started').waitFor()
       expect(await page.getByRole('slider').count()).toBe(0)
     })
 
@@ -454,10 +529,36 @@ describe.skipIf(!launchOptions)(
 
     it("shows the log of a failed Job's pod", async () => {
       await row('migrate').click()
-      await page.getByRole('combobox', { name: 'Object' }).selectOption({ index: 1 })
-      await button('Logs').click()
       await page.getByRole('log').getByText('no such table').waitFor()
       expect(await violations()).toEqual([])
+      await button('Close the object').click()
+    })
+
+    it.each(['containers', 'initContainers'])(
+      'opens a workload on the log of the crashing one of its %s',
+      async (field) => {
+        const name = `crashing-${field.toLowerCase()}`
+        const crashing = { name: 'main', image: 'busybox', command: ['sh', '-c', 'echo no database; exit 7'] }
+        const proxy = { name: 'proxy', image: 'proxy' }
+        const spec =
+          field === 'containers' ? { containers: [proxy, crashing] } : { containers: [proxy], [field]: [crashing] }
+        await cluster.server.load(
+          workload('Deployment', name, { template: { metadata: { labels: { app: name } }, spec } }),
+        )
+        await row(name).getByText('failing').click()
+        await page.getByRole('log').getByText('no database').waitFor()
+        expect(await page.getByRole('article').textContent()).toContain('last exited with code 7')
+        await button('Close the object').click()
+      },
+    )
+
+    it("offers the log of each of a healthy workload's pods", async () => {
+      await row('postgres').click()
+      expect(await button('YAML').getAttribute('aria-pressed')).toBe('true')
+      await button('Logs').click()
+      const requested = page.waitForRequest(/postgres-1\/log/)
+      await page.getByRole('combobox', { name: 'Pod' }).selectOption('postgres-1')
+      await requested
       await button('Close the object').click()
     })
 
@@ -561,6 +662,13 @@ describe.skipIf(!launchOptions)(
         await page.getByRole('row').filter({ hasText: LONG_NAME }).last().click()
         await page.getByRole('article').getByText(text).first().waitFor()
         await expectNothingClipped()
+      })
+
+      it('heads the workloads with column names only where the rows have columns', async () => {
+        await open('Workloads')
+        await row('checkout').waitFor()
+        expect(await page.getByRole('columnheader', { name: 'Kind' }).isVisible()).toBe(width > 390)
+        await open('Journal')
       })
 
       it('keeps the newest request in view', async () => {

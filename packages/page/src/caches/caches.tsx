@@ -3,10 +3,14 @@ import { useSignal } from '@preact/signals'
 import type { JSX } from 'preact'
 import { memo } from 'preact/compat'
 import { usePage } from '../page.ts'
+import { isSystemResource } from '../system-resources.ts'
 import { SearchField } from '../ui/search-field.tsx'
+import { AllCaches } from './all-caches.tsx'
 import { LagField } from './lag-field.tsx'
 
-/** Every watch cache: how far it is, who waits for it, and what can be done to it. */
+const SYSTEM_RANK = 4
+
+/** The state and the controls of each watch cache. */
 export function Caches(): JSX.Element {
   const { live } = usePage()
   const text = useSignal('')
@@ -16,7 +20,10 @@ export function Caches(): JSX.Element {
     .filter(
       (cache) => cache.resource.includes(text.value) && (isAll.value || text.value !== '' || isUsed(cache, state)),
     )
-    .sort((a, b) => rankOf(a) - rankOf(b))
+    .sort(
+      (a, b) => rankOf(a) - rankOf(b) || Number(isSystemResource(a.resource)) - Number(isSystemResource(b.resource)),
+    )
+  const firstSystem = found.find((cache) => rankOf(cache) === SYSTEM_RANK)
   return (
     <div class="panel">
       <div class="filter">
@@ -32,6 +39,7 @@ export function Caches(): JSX.Element {
         <span class="count">
           {found.length} of {live.caches.value.length} caches
         </span>
+        <AllCaches />
       </div>
       <div class="scroll" tabIndex={0} role="region" aria-label="Caches">
         <table class="caches">
@@ -63,9 +71,11 @@ export function Caches(): JSX.Element {
             </tr>
           </thead>
           <tbody>
-            {found.map((cache) => (
-              <Row key={cache.resource} cache={cache} />
-            ))}
+            {/* One keyed list, so that a row keeps the focus when it moves past the heading. */}
+            {found.flatMap((cache) => [
+              ...(cache === firstSystem ? [<SystemHeading key="system heading" />] : []),
+              <Row key={cache.resource} cache={cache} />,
+            ])}
           </tbody>
         </table>
       </div>
@@ -73,10 +83,19 @@ export function Caches(): JSX.Element {
   )
 }
 
-/** Caches that lag come first. A delayed cache's backlog comes and goes, so it must not move the row. */
-function rankOf({ frozen, pending, lagMs }: CacheStatus): number {
+function SystemHeading(): JSX.Element {
+  return (
+    <tr class="heading">
+      <th colSpan={9}>System resources</th>
+    </tr>
+  )
+}
+
+/** Caches that lag come first, and system resources last. A delayed cache's changing backlog must not move its row. */
+function rankOf({ resource, frozen, pending, lagMs }: CacheStatus): number {
   if (frozen) return pending > 0 ? 0 : 1
-  return lagMs > 0 ? 2 : 3
+  if (lagMs > 0) return 2
+  return isSystemResource(resource) ? SYSTEM_RANK : 3
 }
 
 /** Whether there is something to see: in the cache, or in how it is treated. */
@@ -118,11 +137,11 @@ const Row = memo(
             <LagField label={`Lag of ${resource}`} ms={lagMs} resource={resource} />
             <button
               type="button"
-              aria-label={`Restart ${resource}`}
+              aria-label={`Restart cache ${resource}`}
               title="Reload this cache and close its watches"
               onClick={() => page.control('restart', { resource })}
             >
-              Restart
+              Restart cache
             </button>
           </div>
         </td>

@@ -16,6 +16,8 @@ export function Manifest({
   object,
   onClose,
   onCreated,
+  logs,
+  initialView = 'YAML',
   children,
 }: {
   readonly resource: ListedResource
@@ -23,6 +25,9 @@ export function Manifest({
   readonly object: Named | undefined
   readonly onClose: () => void
   readonly onCreated?: (created: Named) => void
+  /** The Logs view of an object that owns pods. A pod shows its own log. */
+  readonly logs?: JSX.Element | undefined
+  readonly initialView?: 'YAML' | 'Logs'
   /** Shown below the heading. */
   readonly children?: ComponentChildren
 }): JSX.Element {
@@ -30,8 +35,10 @@ export function Manifest({
   const host = useRef<HTMLDivElement>(null)
   const editor = useRef<Editor>(undefined)
   const said = useSignal<{ readonly text: string; readonly isBad: boolean } | undefined>(undefined)
-  const view = useSignal('YAML')
-  const views = resource.name === 'pods' ? ['YAML', 'Events', 'Logs'] : ['YAML', 'Events']
+  const view = useSignal<string>(initialView)
+  const logView =
+    object && resource.name === 'pods' ? <PodLog path={pathOf(resource, object.namespace, object.name)} /> : logs
+  const views = logView ? ['YAML', 'Events', 'Logs'] : ['YAML', 'Events']
   const title = object?.name ?? `New ${resource.kind}`
 
   const run = async (action: () => Promise<string>): Promise<void> => {
@@ -121,7 +128,7 @@ export function Manifest({
       )}
       <div ref={host} class="editor" hidden={view.value !== 'YAML'} />
       {object && view.value === 'Events' && <ObjectEvents kind={resource.kind} object={object} />}
-      {object && view.value === 'Logs' && <PodLog path={pathOf(resource, object.namespace, object.name)} />}
+      {view.value === 'Logs' && logView}
     </article>
   )
 }

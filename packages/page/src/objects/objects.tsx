@@ -6,6 +6,7 @@ import { StaleMark, StaleNotice } from '../caches/stale.tsx'
 import type { Difference } from '../dashboard-routes.ts'
 import { usePage } from '../page.ts'
 import { isRead, resourceOf } from '../served.ts'
+import { isSystemResource } from '../system-resources.ts'
 import { Grid, type Column } from '../ui/grid.tsx'
 import { search, SearchField } from '../ui/search-field.tsx'
 import { useReloaded } from '../ui/use-reloaded.ts'
@@ -54,6 +55,11 @@ export function Objects(): JSX.Element {
     [table.columns.value, resource?.isNamespaced, rows.length > 0, differences],
   )
   const counts = new Map(live.caches.value.map(({ resource, objects }) => [resource, objects]))
+  const optionOf = ({ name }: ListedResource): JSX.Element => (
+    <option key={name} value={name}>
+      {name} {counts.get(name) ? `(${counts.get(name)!.toLocaleString('en')})` : ''}
+    </option>
+  )
   const { value: open } = chosen
   return (
     <div class={`panel split ${open === undefined ? '' : 'is-open'}`}>
@@ -67,11 +73,10 @@ export function Objects(): JSX.Element {
               name.value = event.currentTarget.value
             }}
           >
-            {resources.value.map((each) => (
-              <option key={each.name} value={each.name}>
-                {each.name} {counts.get(each.name) ? `(${counts.get(each.name)!.toLocaleString('en')})` : ''}
-              </option>
-            ))}
+            {resources.value.filter((each) => !isSystemResource(each.name)).map(optionOf)}
+            <optgroup label="System resources">
+              {resources.value.filter((each) => isSystemResource(each.name)).map(optionOf)}
+            </optgroup>
           </select>
           <SearchField label="Filter objects" text={text} />
           <span class="count">

@@ -5,6 +5,7 @@ import { useSignal } from '@preact/signals'
 import type { JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
 import { usePage } from '../page.ts'
+import { containerStatusesOf, crashedContainer, lastExitCode } from './crashed-container.ts'
 
 const TAIL_LINES = 1000
 const POLL_MS = 1000
@@ -12,15 +13,17 @@ const POLL_MS = 1000
 /** The end of a container's log. Polling follows restarts, and holds none of the browser's six connections. */
 export function PodLog({ path }: { readonly path: string }): JSX.Element {
   const { cluster } = usePage()
-  const containers = useSignal<readonly string[]>([])
+  const pod = useSignal<Pod | undefined>(undefined)
   const selected = useSignal<string | undefined>(undefined)
   const previous = useSignal(false)
   const log = useSignal<{ readonly text?: string; readonly error?: string }>({})
 
+  const shownContainer = (): string | undefined =>
+    selected.value ?? (pod.value && (crashedContainer(pod.value) ?? containersOf(pod.value)[0]))
   const read = async (signal: AbortSignal): Promise<string> => {
-    containers.value = containersOf((await (await cluster.unseen(path, { signal })).json()) as Pod)
+    pod.value = (await (await cluster.unseen(path, { signal })).json()) as Pod
     const query = new URLSearchParams({
-      container: selected.value ?? containers.value[0] ?? '',
+      container: shownContainer() ?? '',
       previous: String(previous.value),
       tailLines: String(TAIL_LINES),
     })
@@ -44,11 +47,18 @@ export function PodLog({ path }: { readonly path: string }): JSX.Element {
   }, [path, selected.value, previous.value])
 
   const { text, error } = log.value
+  const container = shownContainer()
+  const status = pod.value && containerStatusesOf(pod.value).find(({ name }) => name === container)
+  const exitCode = status && lastExitCode(status)
   return (
     <>
       <div class="views">
-        <select aria-label="Container" onChange={(event) => (selected.value = event.currentTarget.value)}>
-          {containers.value.map((name) => (
+        <select
+          aria-label="Container"
+          value={container}
+          onChange={(event) => (selected.value = event.currentTarget.value)}
+        >
+          {(pod.value ? containersOf(pod.value) : []).map((name) => (
             <option key={name}>{name}</option>
           ))}
         </select>
@@ -56,8 +66,9 @@ export function PodLog({ path }: { readonly path: string }): JSX.Element {
           <input type="checkbox" onChange={(event) => (previous.value = event.currentTarget.checked)} /> Previous
         </label>
       </div>
+      {exitCode !== undefined && <p>This container last exited with code {exitCode}.</p>}
       {error && <p class="bad">{error}</p>}
-      {text === '' && <p class="weak">The log is empty.</p>}
+      {text === '' && <p class="weak">The container wrote nothing to its log.</p>}
       {text && (
         <pre class="log" role="log" aria-label="Log" tabIndex={0}>
           {text}

@@ -3,30 +3,19 @@ import type { JSX } from 'preact'
 import { Metrics } from '../metrics/metrics.tsx'
 import { usePage } from '../page.ts'
 import type { Panel } from '../panels.ts'
-import { Kubectl } from '../ui/kubectl.tsx'
+import { isRead } from '../served.ts'
+import { FirstSteps } from './first-steps.tsx'
 import { Timeline } from './timeline.tsx'
 
 /** The timeline and its figures, in the tabs that they help and only when there is something to draw. */
 export function Reads({ panel }: { readonly panel: Panel }): JSX.Element | null {
-  const page = usePage()
-  const { live, samples } = page
+  const { live, samples } = usePage()
   /** The user's choice for each tab. */
   const opened = useSignal<Readonly<Record<string, boolean>>>({})
   const isEmpty = useComputed(
-    () => live.journal.value.length === 0 && live.track.value.landings.length === 0 && !samples.value,
+    () => !live.journal.value.some(isRead) && live.track.value.landings.length === 0 && !samples.value,
   )
-  if (isEmpty.value) {
-    if (panel.timeline !== 'open' || !live.isConnected.value) return null
-    return (
-      <div class="nothing">
-        <p>No requests yet. Try</p>
-        <Kubectl args="get namespaces" />
-        <button type="button" onClick={() => page.toggleSamples()}>
-          or send some requests
-        </button>
-      </div>
-    )
-  }
+  if (isEmpty.value) return panel.timeline === 'open' && live.isConnected.value ? <FirstSteps /> : null
   const isOpen = opened.value[panel.id] ?? panel.timeline === 'open'
   // Hiding it keeps the time range and a pause while another tab is open.
   return (

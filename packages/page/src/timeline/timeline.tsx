@@ -33,8 +33,16 @@ export function Timeline({
   const pausedAt = useSignal<number | undefined>(undefined)
   const hidden = useSignal<ReadonlySet<Served>>(new Set())
   const pointed = useSignal<Landing | undefined>(undefined)
+  const isIdle = useSignal(false)
 
   const shown = (): readonly Landing[] => live.track.peek().landings.filter(({ served }) => !hidden.peek().has(served))
+
+  const redraw = (): void => {
+    const { landings, waiting } = live.track.peek()
+    const start = (pausedAt.peek() ?? live.now()) - windowMs.peek()
+    isIdle.value = waiting.size === 0 && (landings.at(-1)?.end ?? -Infinity) < start
+    chart.current?.update()
+  }
 
   useEffect(() => {
     const drawn = new TimelineChart(host.current!, {
@@ -57,7 +65,7 @@ export function Timeline({
       frame = requestAnimationFrame(draw)
       if (time - last < (calm.matches ? CALM_FRAME_MS : FRAME_MS) || pausedAt.peek() !== undefined) return
       last = time
-      if (isVisible()) drawn.update()
+      if (isVisible()) redraw()
     })
     return () => {
       cancelAnimationFrame(frame)
@@ -69,7 +77,7 @@ export function Timeline({
   // One that stands still is drawn when there is something else to see.
   useSignalEffect(() => {
     void [pausedAt.value, windowMs.value, hidden.value, pointed.value]
-    chart.current?.update()
+    redraw()
   })
 
   const point = (landing: Landing | undefined): void => void (pointed.value = landing)
@@ -139,6 +147,9 @@ export function Timeline({
             {isOpen ? 'Hide chart' : 'Show chart'}
           </button>
         </div>
+        <p class="caption">
+          Each mark is one read. To see reads wait or become stale, freeze a cache and change one of its objects.
+        </p>
         <Legend
           hidden={hidden.value}
           onToggle={(served) => (isOpen ? (hidden.value = toggled(hidden.value, served)) : onToggle())}
@@ -161,6 +172,7 @@ export function Timeline({
           onClick={look}
           onKeyDown={onKeyDown}
         />
+        {isIdle.value && <p class="idle">No reads in this time range. Send one, or press Sample requests.</p>}
         {pointed.value !== undefined && spot !== undefined && (
           <Described landing={pointed.value} x={spot.x} y={spot.y} width={host.current!.clientWidth} />
         )}
@@ -169,7 +181,7 @@ export function Timeline({
   )
 }
 
-/** How reads can be served, how many were, and which of them are drawn. */
+/** The outcomes that have occurred, with their counts and meanings. Each button hides or shows its marks. */
 function Legend({
   hidden,
   onToggle,
@@ -181,10 +193,11 @@ function Legend({
   void live.journal.value
   const counts = new Map<Served, number>()
   for (const { served } of live.track.value.landings) counts.set(served, (counts.get(served) ?? 0) + 1)
+  const outcomes = (Object.keys(SERVED) as (keyof typeof SERVED)[]).filter((served) => counts.has(served))
   return (
     <ul class="legend" aria-label="How reads were served">
-      {(Object.keys(SERVED) as (keyof typeof SERVED)[]).map((served) => (
-        <li key={served} class={counts.has(served) ? '' : 'is-unused'}>
+      {outcomes.map((served) => (
+        <li key={served}>
           <button
             type="button"
             aria-pressed={!hidden.has(served)}
@@ -192,8 +205,9 @@ function Legend({
             onClick={() => onToggle(served)}
           >
             <i class={`mark ${served}`} aria-hidden="true" />
-            {SERVED[served][0]} <b>({(counts.get(served) ?? 0).toLocaleString('en')})</b>
+            {SERVED[served][0]} <b>({counts.get(served)!.toLocaleString('en')})</b>
           </button>
+          <span class="meaning">{SERVED[served][1]}</span>
         </li>
       ))}
     </ul>

@@ -9,6 +9,7 @@ import { search, SearchField } from '../ui/search-field.tsx'
 import { useReloaded } from '../ui/use-reloaded.ts'
 import { isSystem, loadWorkloads, type WorkloadRow } from './load.ts'
 import type { Member } from './ownership.ts'
+import { crashedPod, WorkloadLog } from './workload-log.tsx'
 
 const COLUMNS: readonly Column<WorkloadRow>[] = [
   {
@@ -24,7 +25,7 @@ const COLUMNS: readonly Column<WorkloadRow>[] = [
   },
   { name: 'Kind', width: 80, cell: ({ root }) => root.resource.kind },
   { name: 'Namespace', width: 88, grow: 0.2, cell: ({ root }) => root.object.metadata.namespace },
-  { name: 'Ready', width: 42, isNumber: true, cell: ({ ready }) => ready },
+  { name: 'Ready', width: 42, isNumber: true, cell: ({ ready }) => ready && <span class="ready">{ready}</span> },
   { name: 'Health', width: 94, cell: ({ state }) => <span class={`state is-${state}`}>{state}</span> },
   { name: 'Details', width: 200, grow: 4, cell: ({ reason }) => reason },
 ]
@@ -40,7 +41,7 @@ export function Workloads(): JSX.Element {
   const failing = rows.filter(({ state }) => state === 'failing').length
   const selected = rows.find(({ key }) => key === selectedKey.value)
   return (
-    <div class={`panel split ${selected ? 'is-open' : ''}`}>
+    <div class={`panel split workloads ${selected ? 'is-open' : ''}`}>
       <div class="panel">
         {list && rows.every(isSystem) && !list.differences.includes('created') && (
           <div class="nothing">
@@ -74,14 +75,23 @@ export function Workloads(): JSX.Element {
   )
 }
 
-/** The YAML, Events and logs of a workload or of one of its dependents. */
+/** The YAML, Events and logs of a workload or of one of its dependents. A workload that crashes opens on its log. */
 function Details({ row, onClose }: { readonly row: WorkloadRow; readonly onClose: () => void }): JSX.Element {
   const labelOf = ({ resource, object }: Member): string => `${resource.kind} ${object.metadata.name}`
   const label = useSignal('')
   const shown = row.dependents.find((member) => labelOf(member) === label.value) ?? row.root
   const { name, namespace } = shown.object.metadata
+  const pods = [row.root, ...row.dependents].filter(({ resource }) => resource.kind === 'Pod')
+  const isRoot = shown === row.root
   return (
-    <Manifest key={labelOf(shown)} resource={shown.resource} object={{ name, namespace }} onClose={onClose}>
+    <Manifest
+      key={labelOf(shown)}
+      resource={shown.resource}
+      object={{ name, namespace }}
+      onClose={onClose}
+      logs={isRoot ? <WorkloadLog pods={pods} /> : undefined}
+      initialView={isRoot && row.state !== 'healthy' && crashedPod(pods) ? 'Logs' : 'YAML'}
+    >
       {row.dependents.length > 0 && (
         <select
           aria-label="Object"
