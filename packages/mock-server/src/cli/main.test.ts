@@ -6,6 +6,7 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
+import { text } from 'node:stream/consumers'
 import { CoreV1Api, KubeConfig } from '@kubernetes/client-node'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { widgetDefinition, WIDGETS } from '../../test/widgets.ts'
@@ -95,6 +96,18 @@ describe('freshread serve', { timeout: 60_000 }, () => {
       stdout: '',
       stderr: `freshread: load: file://${words}: expected a Kubernetes object, got a string\nNothing was loaded.\n`,
     })
+  })
+
+  it.each([
+    [['--preset=kind'], /^Your browser will warn about the dashboard's certificate.*--no-tls\.\n$/s],
+    [['--client-certificate'], /^Your browser will warn about the dashboard's certificate.*proceed\.\n$/s],
+    [['--preset=kind', '--no-tls'], /^$/],
+    [['--tls', '--no-control'], /^$/],
+    [['--tls', '--json'], /^$/],
+  ])('with %j, explains the certificate warning only if the printed link causes one', async (flags, notice) => {
+    const child = spawn(process.execPath, [...main, 'serve', '--port=0', ...flags])
+    child.stdout.once('data', () => child.kill())
+    expect(await text(child.stderr)).toMatch(notice)
   })
 })
 

@@ -37,10 +37,23 @@ export async function serveCommand(flags: ServeFlags, entry: URL): Promise<void>
     const needsKubeconfig = flags.preset && ca !== undefined && kubeconfig === undefined
     const hint = needsKubeconfig ? 'add --kubeconfig FILE to get credentials' : `kubectl ${how} get namespaces`
     printOutput(`Kubernetes API at ${url}  (${hint})`)
-    if (flags.control) printOutput(`Dashboard at ${url}/_freshread/`)
+    if (flags.control) {
+      printOutput(`Dashboard at ${url}/_freshread/`)
+      if (url.startsWith('https:') && flags.tlsCertFile === undefined) printError(certificateNotice(flags))
+    }
   }
   const warning = openTo(flags)
   if (warning !== undefined) printError(warning)
+}
+
+/** Browsers do not trust a generated certificate, and their error page does not say that this is expected. */
+function certificateNotice({ tokenAuthFile, clientCaFile, clientCertificate }: ServerFlags): string {
+  // Client certificates require TLS, and kubectl sends tokens only over TLS.
+  const needsTls = tokenAuthFile !== undefined || clientCaFile !== undefined || clientCertificate === true
+  return (
+    "Your browser will warn about the dashboard's certificate, because this server generated it.\n" +
+    `On the warning page, choose Advanced and proceed${needsTls ? '' : ', or restart with --no-tls'}.`
+  )
 }
 
 /** Describes access from other machines and web pages. Returns `undefined` if there is none. */
