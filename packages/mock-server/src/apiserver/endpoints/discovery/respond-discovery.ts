@@ -37,7 +37,8 @@ import {
 } from './api-lists.ts'
 import { contentHash } from './content-hash.ts'
 import { checkHealth, type HealthChecks, type HealthProbe } from './health.ts'
-import type { OpenApi, OpenApiDocument } from './openapi.ts'
+import type { OpenApiDocument } from './openapi-documents.ts'
+import type { OpenApi } from './openapi.ts'
 import { rootPaths } from './root-paths.ts'
 import type { VersionInfo } from './version.ts'
 

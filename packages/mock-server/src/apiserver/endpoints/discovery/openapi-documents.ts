@@ -1,0 +1,78 @@
+// Builds OpenAPI documents. This module is loaded on demand, together with the published documents.
+import { goJSON, stringifyJSON, yieldMacrotask } from '@freshread/core/apiserver'
+import { encodeHex } from '../../../lib/go/hex.ts'
+import { sortedByKey } from '../../../lib/go/order.ts'
+import type { Published } from '../../../lib/schema/published.ts'
+import type { Resource } from '../../resources/resource.ts'
+import { contentHash } from './content-hash.ts'
+import type { Json } from './json.ts'
+import { customV2, customV3 } from './openapi-custom.ts'
+import { encodeOpenApiV2, encodeOpenApiV3 } from './openapi-protobuf.ts'
+
+/** A document as it is sent. */
+export interface OpenApiDocument {
+  readonly text: string
+  readonly hash: string
+  /** The same as clients of Go ask for it (`gnostic-models`). */
+  readonly protobuf: () => Promise<Uint8Array>
+}
+
+/** The v3 document of a group version. `resources` are its custom resources, and `hash` is a built-in one's ETag. */
+export function v3Document(
+  all: Published,
+  name: string,
+  resources: readonly Resource[] | undefined,
+  hash: string | undefined,
+): Promise<OpenApiDocument> {
+  return documentOf(resources ? customDocument(all, resources) : all.v3[name]!, encodeOpenApiV3, goJSON, hash)
+}
+
+/** The v2 document, including these custom resources. Unlike v3, it does not escape HTML characters. */
+export function v2Document(all: Published, resources: readonly Resource[]): Promise<OpenApiDocument> {
+  if (resources.length === 0) return documentOf(all.v2, encodeOpenApiV2, stringifyJSON)
+  const { paths, schemas } = customV2(all, resources)
+  const { paths: known, definitions } = all.v2 as { readonly paths: Json; readonly definitions: Json }
+  const merged = {
+    ...all.v2,
+    paths: sortedByKey({ ...known, ...paths }),
+    definitions: sortedByKey({ ...definitions, ...schemas }),
+  }
+  return documentOf(merged, encodeOpenApiV2, stringifyJSON)
+}
+
+async function documentOf(
+  value: Json,
+  encode: (document: Json) => Promise<Uint8Array>,
+  print: (document: Json) => string,
+  hash?: string,
+): Promise<OpenApiDocument> {
+  // To put it together took long, and so does this.
+  await yieldMacrotask()
+  const text = print(value)
+  let bytes: Promise<Uint8Array> | undefined
+  return { text, hash: hash ?? (await sha512(text)), protobuf: () => (bytes ??= encode(value)) }
+}
+
+/** As the real server's ETags. Pages that were not loaded safely cannot compute it, and get another hash. */
+async function sha512(text: string): Promise<string> {
+  if (globalThis.crypto?.subtle === undefined) return contentHash(text)
+  const digest = await crypto.subtle.digest('SHA-512', new TextEncoder().encode(text))
+  return encodeHex(new Uint8Array(digest)).toUpperCase()
+}
+
+/** The v3 document of custom resources, with all schemas that it refers to. */
+function customDocument(all: Published, resources: readonly Resource[]): Json {
+  const { paths, schemas } = customV3(all, resources)
+  const known = (all.customV3['components'] as { readonly schemas: Readonly<Record<string, Json>> }).schemas
+  const found: Record<string, Json> = { ...schemas }
+  const visit = (part: unknown): void => {
+    for (const [, name = ''] of JSON.stringify(part).matchAll(/"\$ref":"#\/components\/schemas\/([^"]+)"/g)) {
+      const schema = known[name]
+      if (schema === undefined || Object.hasOwn(found, name)) continue
+      found[name] = schema
+      visit(schema)
+    }
+  }
+  visit({ paths, schemas })
+  return { ...all.customV3, paths: sortedByKey(paths), components: { schemas: sortedByKey(found) } }
+}
