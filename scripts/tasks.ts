@@ -40,7 +40,12 @@ export const groups: Readonly<Record<string, Group>> = {
       types: task('Types', 'node scripts/typecheck.ts'),
       unused: task('Unused files, exports and dependencies', 'knip'),
       api: afterBuild('The API reports, and every released name', install(API), `pnpm --dir ${API} check`),
-      size: afterBuild('Bundle sizes, with two bundlers', 'node scripts/check-bundles.ts', 'size-limit'),
+      size: afterBuild(
+        'Bundle sizes, with two bundlers',
+        'node scripts/check-bundles.ts',
+        'node scripts/check-browser-download.ts',
+        'size-limit',
+      ),
       packages: afterBuild('The contents and types of the tarballs', 'node scripts/check-packages.ts'),
       audit: afterBuild('Known vulnerabilities in what users install', 'node scripts/audit.ts'),
       releases: afterBuild("The releases' examples and samples", 'node test/compatibility/samples/main.ts'),
