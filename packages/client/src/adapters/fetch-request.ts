@@ -47,7 +47,8 @@ export class FetchRequest {
     this.headers = readHeaders(init.headers ?? request?.headers ?? {})
     this.signal = init.signal === undefined ? request?.signal : init.signal
     // A Request's body is replayed from a clone, which would buffer an upload to another service.
-    this.replayable = !isStream(init.body) && (!request?.body || !!parseRequest(this.method, this.url))
+    this.replayable =
+      !isStream(init.body) && (!request || !mayHaveBody(request) || !!parseRequest(this.method, this.url))
     // If the wrapped fetch has a session of its own, the retries of the two must not multiply.
     this.init = { ...init, freshRead: false }
     if (request) this.#inheritDispatcher(visibleDispatcher(request))
@@ -85,6 +86,11 @@ export class FetchRequest {
   #inheritDispatcher(dispatcher: unknown): void {
     if (dispatcher) this.init.dispatcher ??= dispatcher
   }
+}
+
+/** Firefox has no `Request.body`, so only the method can rule out a body there. */
+function mayHaveBody({ body, method }: Request): boolean {
+  return body === undefined ? method !== 'GET' && method !== 'HEAD' : !!body
 }
 
 /** fetch reads its options synchronously, so callers may change them as soon as it returns. */

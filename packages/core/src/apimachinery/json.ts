@@ -1,4 +1,4 @@
-import { isErrorNamed } from './thrown.ts'
+import { isErrorNamed, isStackOverflow } from './thrown.ts'
 
 /*
  * JSON with the integers of Go. A number holds whole numbers exactly up to 2^53; those beyond that fit an int64 are
@@ -256,7 +256,7 @@ export function stringifyJSON(value: unknown): string {
     return JSON.stringify(value) ?? 'null'
   } catch (error) {
     // More levels than the stack has room for, or a bigint.
-    const isOurs = error instanceof NotForJavaScript || isErrorNamed(error, 'RangeError')
+    const isOurs = error instanceof NotForJavaScript || isErrorNamed(error, 'RangeError') || isStackOverflow(error)
     if (!isOurs && !/BigInt/i.test((error as Error).message)) throw error
     return printJSON(value)
   }

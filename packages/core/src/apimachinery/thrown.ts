@@ -26,5 +26,7 @@ export function messageOf(thrown: unknown): string {
 
 /** Whether a thrown value is a stack overflow. */
 export function isStackOverflow(thrown: unknown): boolean {
+  // Firefox has its own class for it.
+  if (isErrorNamed(thrown, 'InternalError') && thrown.message === 'too much recursion') return true
   return isErrorNamed(thrown, 'RangeError') && /call stack/.test(thrown.message)
 }

@@ -3,6 +3,7 @@ import { unlessLost } from '../control/lost-response.ts'
 import { unsentAnswer } from '../apiserver/endpoints/wire/status.ts'
 import { concatBytes } from '../apiserver/endpoints/wire/body-stream.ts'
 import { MAX_BODY_BYTES, type KubeRequest, type KubeResponse } from '../apiserver/endpoints/wire/message.ts'
+import { iterateStream } from '../lib/iterate-stream.ts'
 import { pacedBody, readableBody } from './readable-body.ts'
 import { repeatedHeadersOf } from '../apiserver/endpoints/wire/repeated-headers.ts'
 
@@ -86,7 +87,7 @@ export async function fetchThrough(server: RequestHandler, request: Request, hos
     query: url.search.slice(1),
     headers,
     repeatedHeaders: repeatedHeadersOf(headers, () => host.rawHeaders?.(request) ?? []),
-    body: request.body === null ? undefined : await readBody(request.body),
+    body: mayHaveBody(request) ? await readBody(request) : undefined,
     signal: request.signal,
     local: true,
   }
@@ -149,10 +150,20 @@ function streamOf(bytes: Uint8Array): ReadableStream<Uint8Array<ArrayBuffer>> {
   })
 }
 
-async function readBody(body: ReadableStream): Promise<Uint8Array | undefined> {
+/** Firefox has no `Request.body`, so only the method can rule out a body there. */
+function mayHaveBody({ body, method }: Request): boolean {
+  return body === undefined ? method !== 'GET' && method !== 'HEAD' : body !== null
+}
+
+/** Stops keeping the chunks of a stream that exceeds the limit, because the server refuses such a body by its size. */
+async function readBody(request: Request): Promise<Uint8Array | undefined> {
+  if (!request.body) {
+    const bytes = new Uint8Array(await request.arrayBuffer())
+    return bytes.length === 0 ? undefined : bytes
+  }
   const chunks: Uint8Array[] = []
   let size = 0
-  for await (const chunk of body as unknown as AsyncIterable<Uint8Array>) {
+  for await (const chunk of iterateStream(request.body)) {
     if (size <= MAX_BODY_BYTES) chunks.push(chunk)
     size += chunk.length
   }

@@ -6,6 +6,7 @@ import { abortable, ownSignal, withDeadline } from '../../lib/deadline.ts'
 import { failureResponse } from '../../lib/failure-response.ts'
 import { limitedBody } from '../../lib/limited-body.ts'
 import { messageOf } from '../../lib/platform.ts'
+import { requestBody } from '../../lib/request-body.ts'
 import { describeValue, isRecord } from '../../lib/validate.ts'
 import type { Webhook } from './webhook.ts'
 
@@ -112,7 +113,8 @@ async function readText(request: Request, maxMebibytes: number, signal: AbortSig
 }
 
 /** It never cancels the body, because a host might then close the connection before it has sent the response. */
-async function* chunksOf({ body }: Request, signal: AbortSignal): AsyncGenerator<Uint8Array> {
+async function* chunksOf(request: Request, signal: AbortSignal): AsyncGenerator<Uint8Array> {
+  const body = request.body ?? (await requestBody(request))
   if (!body) return
   const reader: ReadableStreamDefaultReader<Uint8Array> = body.getReader()
   for (;;) {

@@ -1,4 +1,5 @@
 import type { KubeClient } from '../../api/kube-client.ts'
+import { requestBody } from '../../lib/request-body.ts'
 import { type Rules, describeValue, ofType, validateOptions } from '../../lib/validate.ts'
 import { chunksOf } from '../../protocol/json-lines.ts'
 import type { NodeRequest, NodeResponse } from '../token-middleware.ts'
@@ -96,8 +97,9 @@ export function createKubeProxy(options: {
     if (method !== 'GET') checkSameOrigin(request)
     const client = await clientFor(request, nodeRequest)
     if (!client) throw new Refusal(401, 'Sign in to use the Kubernetes API')
-    const chunks = nodeRequest ? bodyOf(nodeRequest) : request.body && chunksOf(request.body)
-    const body = method !== 'GET' && chunks ? await readBody(headers, chunks as AsyncIterable<Uint8Array>) : undefined
+    const source = nodeRequest ? bodyOf(nodeRequest) : await requestBody(request)
+    const chunks = source && (chunksOf(source) as AsyncIterable<Uint8Array>)
+    const body = method !== 'GET' && chunks ? await readBody(headers, chunks) : undefined
     return forward(client, request, upstreamPath + query, body)
   }
 

@@ -1,5 +1,5 @@
 import type { KubeObject } from '@freshread/core'
-import { isErrorNamed, messageOf } from '@freshread/core/apiserver'
+import { isErrorNamed, isStackOverflow, messageOf } from '@freshread/core/apiserver'
 import { storedExpressions } from '../../lib/cel/environment.ts'
 import { listType } from '../../lib/cel/types.ts'
 import { ObjectValue, type CelList, type Value } from '../../lib/cel/values.ts'
@@ -92,7 +92,7 @@ function applied(value: Value, object: KubeObject, resource: Resource): unknown 
     const configuration = { ...(jsonOf(value) as object), apiVersion, kind }
     return mergeConfiguration(object, configuration, schemaOf(object, resource))
   } catch (error) {
-    if (isErrorNamed(error, 'RangeError')) throw error
+    if (isErrorNamed(error, 'RangeError') || isStackOverflow(error)) throw error
     throw new MutationError(`error applying patch: ${messageOf(error)}`)
   }
 }

@@ -1,5 +1,6 @@
 import type { Clock } from '@freshread/core'
 import { goQuote } from '@freshread/core/apiserver'
+import { messageWithStack } from '../../../lib/error-stack.ts'
 import { printError } from '../../../lib/terminal.ts'
 import type { WebhookHandler, WebhookHandlers } from '../../resources/webhook-target.ts'
 import { REQUEST_HEADERS, type HttpAnswer } from './network.ts'
@@ -38,6 +39,5 @@ function handlerFor(handlers: WebhookHandlers, path: string): WebhookHandler {
 
 /** A webhook keeps its stack traces out of the response, so the test's output is the only place to see them. */
 function logError(path: string, error: unknown): void {
-  const { stack } = Object(error) as Partial<Error>
-  printError(`freshread: the webhook at ${path} failed: ${stack ?? String(error)}`)
+  printError(`freshread: the webhook at ${path} failed: ${messageWithStack(error)}`)
 }

@@ -1,4 +1,5 @@
 import httpParser from 'http-parser-js'
+import { iterateStream } from '../../../lib/iterate-stream.ts'
 import { concatBytes } from '../wire/body-stream.ts'
 import { ByteQueue } from './byte-streams.ts'
 
@@ -39,7 +40,7 @@ export function parseMessages(
         })
       }
       try {
-        for await (const chunk of input) throwIfError(parser.execute(asBuffer(chunk)))
+        for await (const chunk of iterateStream(input)) throwIfError(parser.execute(asBuffer(chunk)))
         throwIfError(parser.finish())
         messages.close()
       } catch (error) {
@@ -84,6 +85,11 @@ export function responseHasBody(method: string, status: number): boolean {
 export function createRequest(url: string, init: RequestInit & { readonly method: string }): Request {
   const body = ['GET', 'HEAD'].includes(init.method) ? null : init.body
   return new Request(url, { ...init, body, duplex: 'half' } as RequestInit)
+}
+
+/** A body in a form that a Request accepts. Firefox would convert a stream to a string, so it is buffered there. */
+export async function asRequestBody(body: ReadableStream<Uint8Array>): Promise<BodyInit> {
+  return 'body' in Request.prototype ? body : new Response(body).arrayBuffer()
 }
 
 function latin1(text: string): Uint8Array {

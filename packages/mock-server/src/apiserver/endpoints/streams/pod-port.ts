@@ -1,7 +1,9 @@
 import { messageOf } from '@freshread/core/apiserver'
+import { iterateStream } from '../../../lib/iterate-stream.ts'
 import type { ByteConnection, PortListener } from '../../node-runtime.ts'
 import { ByteQueue, copy, untilAborted } from './byte-streams.ts'
 import {
+  asRequestBody,
   createRequest,
   encodeChunk,
   encodeHead,
@@ -38,7 +40,9 @@ export async function fetchFromPort(listener: PortListener, request: Request, si
   for (const part of await encodeRequest(request)) input.push(part)
   signal.addEventListener('abort', () => input.close())
   const output = connectToPort(listener, input.readable, signal).pipeThrough(new TransformStream(), { signal })
-  for await (const { status, headers, body } of parseMessages('RESPONSE', output).values({ preventCancel: true })) {
+  const responses = parseMessages('RESPONSE', output).getReader()
+  for (let next = await responses.read(); !next.done; next = await responses.read()) {
+    const { status, headers, body } = next.value
     if (status >= 200) return new Response(responseHasBody(request.method, status) ? body : null, { status, headers })
   }
   throw new Error('EOF')
@@ -68,11 +72,12 @@ async function callHandler(listener: HttpListener, request: Request): Promise<Re
 async function serveHttp(listener: HttpListener, connection: ByteConnection, signal: AbortSignal): Promise<void> {
   const writer = connection.writable.getWriter()
   try {
-    for await (const message of parseMessages('REQUEST', connection.readable)) {
+    for await (const message of iterateStream(parseMessages('REQUEST', connection.readable))) {
       const { method, target, headers, body } = message
       if (headers.get('expect') === '100-continue') await writer.write(encodeHead('HTTP/1.1 100 Continue'))
       const url = target.startsWith('/') ? `http://${headers.get('host') ?? 'localhost'}${target}` : target
-      const response = await callHandler(listener, createRequest(url, { method, headers, body, signal }))
+      const request = createRequest(url, { method, headers, body: await asRequestBody(body), signal })
+      const response = await callHandler(listener, request)
       if (!(await writeResponse(writer, message, response, signal))) break
     }
   } catch {

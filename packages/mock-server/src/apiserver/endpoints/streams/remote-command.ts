@@ -1,5 +1,6 @@
 import { errorToStatus } from '@freshread/core'
 import { goQuote, messageOf, newBadRequest, newInternalError } from '@freshread/core/apiserver'
+import { iterateStream } from '../../../lib/iterate-stream.ts'
 import type { ContainerRef, NodeRuntime, ProcessStreams } from '../../node-runtime.ts'
 import type { RequestScope } from '../../scope.ts'
 import type { KubeResponse } from '../wire/message.ts'
@@ -49,7 +50,7 @@ function processStreams({ open, write, signal }: Channels, options: StreamOption
     if (options[name] && data.length > 0) void write(CHANNEL[name], data)
   }
   return {
-    stdin: options.stdin ? open(CHANNEL.stdin) : undefined,
+    stdin: options.stdin ? iterateStream(open(CHANNEL.stdin)) : undefined,
     stdout: output('stdout'),
     stderr: output(options.tty ? 'stdout' : 'stderr'),
     tty: options.tty,
