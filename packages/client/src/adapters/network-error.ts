@@ -34,7 +34,14 @@ const TRANSIENT_CODES: ReadonlySet<string> = new Set([
 /** Node reports these as "fetch failed" too, although the request itself is at fault. */
 const FETCH_POLICY_ERROR = /redirect|integrity|bad port|scheme/
 
+/**
+ * How Firefox and Safari report a connection that breaks during the body. `is-network-error` lacks Firefox's messages,
+ * and accepts Safari's only without a stack.
+ */
+const BROKEN_BODY = /^TypeError: (Error in input stream|Content-Length header of network response|Load failed)/
+
 interface ErrorLike {
+  readonly name?: string
   readonly code?: unknown
   readonly message?: string
   readonly cause?: ErrorLike
@@ -44,7 +51,7 @@ interface ErrorLike {
 
 /** Whether the connection failed. Invalid requests, untrusted certificates and the caller's own timeout do not count. */
 export function isNetworkFailure(error: unknown): boolean {
-  const { code, message = '', cause, isAxiosError, config } = Object(error) as ErrorLike
+  const { name, code, message = '', cause, isAxiosError, config } = Object(error) as ErrorLike
   if (isAxiosError) {
     if (message === config?.timeoutErrorMessage || /^timeout .*exceeded/.test(message)) return false
     if (message === 'stream has been aborted') return true
@@ -52,5 +59,6 @@ export function isNetworkFailure(error: unknown): boolean {
   // axios' fetch adapter wraps the error of fetch, which wraps that of the socket.
   const rootCode = cause?.cause?.code ?? cause?.code ?? code
   if (typeof rootCode === 'string' && rootCode !== 'ERR_NETWORK') return TRANSIENT_CODES.has(rootCode)
+  if (BROKEN_BODY.test(`${name}: ${message}`)) return true
   return (code === 'ERR_NETWORK' || isNetworkError(error)) && !FETCH_POLICY_ERROR.test(cause?.message ?? '')
 }

@@ -49,5 +49,7 @@ export function messageOf(thrown: unknown): string {
 /** The frames of an error's stack, each after a line break. */
 export function stackOf(error: unknown): string {
   const { stack } = Object(error) as { stack?: unknown }
-  return typeof stack === 'string' ? (/\n\s+at .*/s.exec(stack)?.[0] ?? '') : ''
+  if (typeof stack !== 'string') return ''
+  // Firefox and Safari omit the message, and write each frame as `name@url:line:column`.
+  return /\n\s+at .*/s.exec(stack)?.[0] ?? (/^[^:\n]*@/.test(stack) ? `\n${stack.trimEnd()}` : '')
 }
