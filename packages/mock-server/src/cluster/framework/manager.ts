@@ -1,6 +1,7 @@
 import { Controller, EventRecorder, KubeError, type ControllerSource, type KubeClient } from '@freshread/client'
 import type { Clock } from '@freshread/core'
 import { toError, yieldMacrotask } from '@freshread/core/apiserver'
+import { messageWithStack } from '../../lib/error-stack.ts'
 import { printLongWarning } from '../../lib/terminal.ts'
 import type { ClusterOptions } from '../options.ts'
 import { clientFactory } from './clients.ts'
@@ -154,6 +155,6 @@ export class ComponentManager {
   /** API errors are routine, such as an exceeded quota. Anything else is a bug. */
   #report(description: string, error: unknown): void {
     if (this.#stopped.signal.aborted || error instanceof KubeError) return
-    printLongWarning(`FreshRead cluster: ${description}: ${toError(error).stack}`)
+    printLongWarning(`FreshRead cluster: ${description}: ${messageWithStack(toError(error))}`)
   }
 }
