@@ -40,7 +40,9 @@ async function unpack(packed: Uint8Array<ArrayBuffer>): Promise<Uint8Array<Array
   const chunks: Uint8Array<ArrayBuffer>[] = []
   try {
     const stream = new Blob([packed]).stream().pipeThrough(new DecompressionStream('gzip'))
-    for await (const chunk of stream) chunks.push(chunk as Uint8Array<ArrayBuffer>)
+    // Safari's streams are not async iterable.
+    const reader = stream.getReader()
+    for (let next = await reader.read(); !next.done; next = await reader.read()) chunks.push(next.value)
   } catch {
     // Its end was not kept.
   }
