@@ -2,7 +2,7 @@
 import { accessSync, constants, statSync } from 'node:fs'
 import { delimiter, resolve } from 'node:path'
 
-type Tool = 'busybox' | 'chromium' | 'etcd' | 'kubectl' | 'mkfifo' | 'tar'
+type Tool = 'busybox' | 'chromium' | 'etcd' | 'firefox' | 'kubectl' | 'mkfifo' | 'tar' | 'webkit' | 'xvfb'
 
 export const SKIP_MESSAGE = 'Skipping the tests that need'
 
@@ -24,9 +24,13 @@ export function findTool(name: Tool, commands: readonly string[] = [name]): stri
   return commands.flatMap(candidatesOnPath).find(isExecutable)
 }
 
-/** Logs why tests are skipped. Throws instead if `$FRESHREAD_REQUIRE` lists the tool. */
-export function reportMissingTool(name: Tool, reason = 'not found'): void {
-  const problem = `${reason} (set ${settingName(name)} or put it on PATH)`
+/**
+ * Logs why tests are skipped. Throws instead if `$FRESHREAD_REQUIRE` lists the tool.
+ *
+ * @param missing the program that was not found, if it is one that the tool needs
+ */
+export function reportMissingTool(name: Tool, reason = 'not found', missing: Tool = name): void {
+  const problem = `${reason} (set ${settingName(missing)} or put it on PATH)`
   const required = (process.env['FRESHREAD_REQUIRE'] ?? '').split(',')
   if (required.includes(name)) throw new Error(`FRESHREAD_REQUIRE lists ${name}: ${problem}`)
   console.log(`${SKIP_MESSAGE} ${name}: ${problem}`)

@@ -1,0 +1,50 @@
+// Runs in a page, against the server of browsers.test.ts. Each check depends on a behaviour in which engines differ.
+import { runChecks } from '../../../../scripts/browser/run-checks.ts'
+import { wrapFetch } from '../../src/fetch.ts'
+import { FreshReadSession, Informer, KubeClient, type ResourceClient } from '../../src/index.ts'
+
+const configMaps = (namespace: string, session = new FreshReadSession()): ResourceClient =>
+  new KubeClient({ baseURL: location.origin, session }).resource('v1', 'configmaps', { namespace })
+const pathOf = (namespace: string): string => `/api/v1/namespaces/${namespace}/configmaps`
+const nameOfError = (call: Promise<unknown>): Promise<unknown> => call.then(String, (error: Error) => error.name)
+
+void runChecks({
+  getAfterCutBody: async () => (await configMaps('cut-get').get('a')).metadata?.name,
+  listAfterCutBody: async () => (await configMaps('cut-list').list().all()).items.length,
+  async fetchAfterCutBody() {
+    const response = await wrapFetch(fetch, new FreshReadSession())(`${pathOf('cut-fetch')}/a`)
+    return response.status
+  },
+  async requestRepeated() {
+    const request = new Request(pathOf('throttled'), { method: 'POST', body: '{"metadata":{"name":"sent"}}' })
+    return (await wrapFetch(fetch, new FreshReadSession())(request)).json()
+  },
+  async uploadCopies() {
+    const request = new Request('/upload', { method: 'PUT', body: 'a large file' })
+    let copies = 0
+    request.clone = () => (copies++, Request.prototype.clone.call(request))
+    await wrapFetch(fetch, new FreshReadSession())(request)
+    return copies
+  },
+  timeoutBeforeHeaders: () => nameOfError(configMaps('no-headers').get('a', { timeoutMs: 200 })),
+  timeoutInBody: () => nameOfError(configMaps('endless-body').get('a', { timeoutMs: 200 })),
+  timeoutOfSignal: () =>
+    nameOfError(
+      configMaps('no-headers')
+        .list({ signal: AbortSignal.timeout(200) })
+        .all(),
+    ),
+  async timeoutOfWatch() {
+    const events = configMaps('endless-body').watch({ resourceVersion: '1', signal: AbortSignal.timeout(200) })
+    return nameOfError(events[Symbol.asyncIterator]().next())
+  },
+  async warningWithStack() {
+    const { promise, resolve } = Promise.withResolvers<string>()
+    function faultyIndex(): never {
+      throw new Error('a bug')
+    }
+    const session = new FreshReadSession({ warn: resolve })
+    const informer = new Informer(configMaps('default', session), { indexes: { owner: faultyIndex } }).start()
+    return promise.finally(() => informer.stop())
+  },
+})

@@ -1,0 +1,22 @@
+import { once } from 'node:events'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
+
+/** An empty page. It is not a secure context, so it lacks `crypto.subtle` and `crypto.randomUUID`. */
+export const EMPTY_PAGE = 'http://page.example/'
+
+export interface OfflineProxy {
+  readonly port: number
+  close(): void
+}
+
+/** An HTTP proxy that keeps a browser off the network: it serves {@link EMPTY_PAGE}, and forwards nothing. */
+export async function startOfflineProxy(): Promise<OfflineProxy> {
+  // Node closes the connection of a CONNECT request that has no listener.
+  const server = createServer((request, response) => {
+    if (request.url === EMPTY_PAGE) response.setHeader('content-type', 'text/html').end('<!doctype html><body>')
+    else response.destroy()
+  })
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  return { port: (server.address() as AddressInfo).port, close: () => server.close().closeAllConnections() }
+}
