@@ -18,8 +18,13 @@ jobs:
         with: { node-version: 20 }
       - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
         with: { go-version: stable }
-      # The tests against a real etcd and a real kubectl must not be skipped here.
-      - run: FRESHREAD_REQUIRE=etcd,kubectl .ci/run ${{ matrix.stage }}
+      # The runner already has Chromium and Firefox.
+      - if: matrix.stage == 'source'
+        run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends webkit2gtk-driver xvfb
+      # The tests that need these tools must not be skipped here.
+      - run: .ci/run ${{ matrix.stage }}
+        env:
+          FRESHREAD_REQUIRE: etcd,kubectl${{ matrix.stage == 'source' && ',firefox,webkit' || '' }}
   stress:
     runs-on: ubuntu-latest
     steps:

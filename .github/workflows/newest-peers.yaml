@@ -26,4 +26,4 @@ jobs:
       - run: npx -y pnpm@12.21.0 update --recursive --latest ${{ matrix.packages }}
       - run: git diff -- '*package.json'
       - run: npx -y pnpm@12.21.0 check types
-      - run: FRESHREAD_REQUIRE=chromium npx -y pnpm@12.21.0 test:all
+      - run: FRESHREAD_REQUIRE=chromium,firefox npx -y pnpm@12.21.0 test:all
