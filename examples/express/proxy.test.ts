@@ -90,6 +90,16 @@ async function setUp(
   return { server, kube, upstream, warn, send, page, watches }
 }
 
+it("forwards the body of a Request that has no `body` property, like Firefox's", async () => {
+  const { page } = await setUp(async (proxy) => (target, init) => {
+    const request = Object.defineProperty(new Request(`http://app.test${target}`, init), 'body', { value: undefined })
+    return proxy(request)
+  })
+  const settings = page('jane').resource('v1', 'configmaps', { namespace: 'default' })
+  await settings.create({ metadata: { name: 'a' }, data: { level: 'debug' } })
+  expect(await settings.get('a')).toMatchObject({ data: { level: 'debug' } })
+})
+
 describe.each(Object.entries(HOSTS))('from %s', (hostName, host) => {
   it("serves a page's client and cache, which read their own writes under lag", async () => {
     const { server, page, watches } = await setUp(host)

@@ -25,6 +25,9 @@ it.each(Object.entries(TRANSIENT))('recognizes the failures of %s', (_, codes) =
 it.each([
   ["a socket's own error", coded('ECONNRESET')],
   ["a browser's failed fetch", new TypeError('Failed to fetch')],
+  ["Firefox's broken stream", new TypeError('Error in input stream')],
+  ["Firefox's truncated body", new TypeError('Content-Length header of network response exceeds response Body.')],
+  ["Safari's broken stream, which may have a stack", new TypeError('Load failed')],
   ["axios's network error", axiosError('Network Error', 'ERR_NETWORK')],
   [
     'a reset behind axios and fetch',

@@ -1,4 +1,9 @@
-/** The body of a Request as a stream. Firefox has no `Request.body`, so the body is buffered there. */
-export async function requestBody(request: Request): Promise<ReadableStream<Uint8Array> | null> {
-  return request.body === undefined ? (await request.blob()).stream() : request.body
+/** The body of a Request as a stream. Firefox has no `Request.body`, so the first read buffers the whole body there. */
+export function requestBody(request: Request): ReadableStream<Uint8Array> | null {
+  if (request.body !== undefined) return request.body
+  const pull = async (controller: ReadableStreamDefaultController<Uint8Array>): Promise<void> => {
+    controller.enqueue(new Uint8Array(await request.arrayBuffer()))
+    controller.close()
+  }
+  return new ReadableStream({ pull }, { highWaterMark: 0 })
 }

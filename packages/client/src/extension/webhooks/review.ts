@@ -114,7 +114,7 @@ async function readText(request: Request, maxMebibytes: number, signal: AbortSig
 
 /** It never cancels the body, because a host might then close the connection before it has sent the response. */
 async function* chunksOf(request: Request, signal: AbortSignal): AsyncGenerator<Uint8Array> {
-  const body = request.body ?? (await requestBody(request))
+  const body = requestBody(request)
   if (!body) return
   const reader: ReadableStreamDefaultReader<Uint8Array> = body.getReader()
   for (;;) {

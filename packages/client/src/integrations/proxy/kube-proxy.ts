@@ -97,9 +97,9 @@ export function createKubeProxy(options: {
     if (method !== 'GET') checkSameOrigin(request)
     const client = await clientFor(request, nodeRequest)
     if (!client) throw new Refusal(401, 'Sign in to use the Kubernetes API')
-    const source = nodeRequest ? bodyOf(nodeRequest) : await requestBody(request)
-    const chunks = source && (chunksOf(source) as AsyncIterable<Uint8Array>)
-    const body = method !== 'GET' && chunks ? await readBody(headers, chunks) : undefined
+    const stream = requestBody(request)
+    const chunks = nodeRequest ? bodyOf(nodeRequest) : stream && chunksOf(stream)
+    const body = method !== 'GET' && chunks ? await readBody(headers, chunks as AsyncIterable<Uint8Array>) : undefined
     return forward(client, request, upstreamPath + query, body)
   }
 
