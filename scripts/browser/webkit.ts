@@ -2,12 +2,13 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, rmSync } from 'node:fs'
+import { type AddressInfo, createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
+import { text } from 'node:stream/consumers'
+import pRetry from 'p-retry'
 import { Builder, By } from 'selenium-webdriver'
-import { findFreePort } from 'selenium-webdriver/net/portprober.js'
-import { DriverService } from 'selenium-webdriver/remote/index.js'
 import { type Driver, WINDOW_SIZE } from './driver.ts'
 
 export async function launchWebKit(driverPath: string, xvfbPath: string, proxyPort: number): Promise<Driver> {
@@ -15,21 +16,14 @@ export async function launchWebKit(driverPath: string, xvfbPath: string, proxyPo
   const home = mkdtempSync(join(tmpdir(), 'freshread-webkit-'))
   cleanup.defer(() => rmSync(home, { recursive: true, force: true, maxRetries: 5 }))
   const display = await startDisplay(xvfbPath, cleanup)
-
-  const port = await findFreePort()
-  const service = new DriverService(driverPath, {
-    loopback: true,
-    port,
-    args: [`--port=${port}`],
-    // Compositing without a GPU costs more CPU time than the tests.
-    env: { HOME: home, DISPLAY: display, LANG: 'C.UTF-8', WEBKIT_DISABLE_COMPOSITING_MODE: '1' },
-  })
-  cleanup.defer(() => service.kill())
+  // Compositing without a GPU costs more CPU time than the tests.
+  const env = { HOME: home, DISPLAY: display, LANG: 'C.UTF-8', WEBKIT_DISABLE_COMPOSITING_MODE: '1' }
+  const driverUrl = await startDriver(driverPath, env, cleanup)
 
   const proxy = `127.0.0.1:${proxyPort}`
   const session = await new Builder()
     .disableEnvironmentOverrides()
-    .usingServer(await service.start())
+    .usingServer(driverUrl)
     .withCapabilities({
       browserName: 'MiniBrowser',
       proxy: { proxyType: 'manual', httpProxy: proxy, sslProxy: proxy, noProxy: ['127.0.0.1'] },
@@ -51,11 +45,30 @@ export async function launchWebKit(driverPath: string, xvfbPath: string, proxyPo
 /** Starts a virtual X server on a free display, and returns the value for `$DISPLAY`. */
 async function startDisplay(xvfbPath: string, cleanup: AsyncDisposableStack): Promise<string> {
   const screen = `${WINDOW_SIZE.width}x${WINDOW_SIZE.height}x24`
-  const xvfb = spawn(xvfbPath, ['-displayfd', '1', '-nolisten', 'tcp', '-screen', '0', screen], {
-    stdio: ['ignore', 'pipe', 'inherit'],
-  })
+  const xvfb = spawn(xvfbPath, ['-displayfd', '1', '-nolisten', 'tcp', '-screen', '0', screen])
   cleanup.defer(() => void xvfb.kill())
   await once(xvfb, 'spawn')
+  const errors = text(xvfb.stderr)
   for await (const number of createInterface(xvfb.stdout)) return `:${number}`
-  throw new Error(`${xvfbPath} exited before it opened a display`)
+  throw new Error(`${xvfbPath} exited before it opened a display: ${await errors}`)
+}
+
+/** Starts WebKitWebDriver, and returns its URL once it responds. */
+async function startDriver(path: string, env: NodeJS.ProcessEnv, cleanup: AsyncDisposableStack): Promise<string> {
+  const port = await freePort()
+  const driver = spawn(path, [`--port=${port}`], { env, stdio: 'ignore' })
+  cleanup.defer(() => void driver.kill())
+  await once(driver, 'spawn')
+  const exited = new AbortController()
+  driver.once('exit', (code, signal) => exited.abort(new Error(`${path} exited with ${code ?? signal}`)))
+  const url = `http://127.0.0.1:${port}`
+  await pRetry(() => fetch(`${url}/status`), { retries: 600, factor: 1, minTimeout: 100, signal: exited.signal })
+  return url
+}
+
+/** The driver cannot choose a port by itself. */
+async function freePort(): Promise<number> {
+  await using server = createServer().listen(0, '127.0.0.1')
+  await once(server, 'listening')
+  return (server.address() as AddressInfo).port
 }
