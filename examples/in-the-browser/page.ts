@@ -48,7 +48,8 @@ export async function run(): Promise<Outcome> {
 
     const began = clock.now()
     const reading = http.get<ConfigMap>(`${SETTINGS}/settings`)
-    await clock.step(3500) // a wait of three seconds, a 504, and half of its Retry-After
+    // The server waits for three seconds, and then responds 504. The session then waits for its Retry-After.
+    while (waits === 0) await clock.step(100)
     server.control.thaw()
     let settled = false
     void reading.finally(() => (settled = true))

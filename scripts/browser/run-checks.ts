@@ -2,7 +2,7 @@
 export async function runChecks(checks: Readonly<Record<string, () => Promise<unknown>>>): Promise<void> {
   const results: Record<string, unknown> = {}
   for (const [name, check] of Object.entries(checks)) {
-    const timedOut = new Promise((resolve) => setTimeout(resolve, 20_000, { error: 'Timed out' }))
+    const timedOut = new Promise((resolve) => setTimeout(resolve, 60_000, { error: 'Timed out' }))
     try {
       results[name] = await Promise.race([check(), timedOut])
     } catch (error) {

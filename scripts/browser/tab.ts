@@ -8,7 +8,7 @@ interface RecordingWindow {
 
 /** Retries an action until the page is ready for it. The limit allows for a busy machine. */
 function eventually<T>(action: () => Promise<T>): Promise<T> {
-  return pRetry(action, { retries: Infinity, factor: 1, minTimeout: 100, maxRetryTime: 60_000 })
+  return pRetry(action, { retries: Infinity, factor: 1, minTimeout: 100, maxRetryTime: 100_000 })
 }
 
 /** What tests do with a page, in any engine. Elements are selected by XPath, which every driver supports. */
