@@ -2,7 +2,7 @@
 // the visitor's browser (`--out` says where it goes). With `--if-changed` only when its sources are newer than what is built.
 import { readdirSync, statSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { build, type InlineConfig } from 'vite'
+import { build, type InlineConfig, mergeConfig } from 'vite'
 import { readOptions } from '../../scripts/options.ts'
 
 const root = import.meta.dirname
@@ -19,7 +19,9 @@ export async function buildServed(): Promise<void> {
 export async function buildIfChanged(): Promise<void> {
   const built = changedAt(join(SERVED, 'index.html'))
   const sources = ['package.json', 'build.ts', 'index.html', ...filesOf('src')]
-  if (sources.some((file) => changedAt(join(root, file)) > built)) await buildServed()
+  if (!sources.some((file) => changedAt(join(root, file)) > built)) return
+  // Test files build in parallel, and one must not delete the files that another is serving.
+  await build(mergeConfig(configOf('served', SERVED), { build: { emptyOutDir: false } }))
 }
 
 function configOf(mode: 'served' | 'site', outDir: string): InlineConfig {
