@@ -8,6 +8,6 @@ import { urlMatcher } from './match.ts'
 export function isAllowedCluster(url: URL): boolean {
   const { FRESHREAD_URL = '', FRESHREAD_ALLOW_CLUSTERS = '' } = globalThis.process?.env ?? {}
   const allows = (address: string): boolean =>
-    address === '*' || (URL.canParse(address) && urlMatcher(address)(url) !== undefined)
+    address === '*' || (/^https?:/i.test(address) && URL.canParse(address) && urlMatcher(address)(url) !== undefined)
   return isServedHere(url) || [FRESHREAD_URL, ...FRESHREAD_ALLOW_CLUSTERS.split(/[\s,]+/)].some(allows)
 }

@@ -1,4 +1,5 @@
-import { describe, expect, it } from 'vitest'
+import { afterEach, describe, expect, it, vi } from 'vitest'
+import { isAllowedCluster } from './allowed-clusters.ts'
 import { urlMatcher } from './match.ts'
 
 const on = (address: Parameters<typeof urlMatcher>[0], url: string): string | undefined =>
@@ -38,5 +39,70 @@ describe('which requests go to the server', () => {
   it('refuses an address of another form', () => {
     expect(() => urlMatcher('not a url')).toThrow(TypeError)
     expect(() => urlMatcher(7 as never)).toThrow('baseUrl')
+  })
+})
+
+describe.each([
+  ['a pattern', /^https:\/\/ui\.example\//],
+  ['a function', (url: URL) => url.host === 'ui.example'],
+])('baseUrl as %s', (_, address) => {
+  const PATHS = [
+    '/api',
+    '/api/v1',
+    '/apis',
+    '/apis/apps',
+    '/version',
+    '/metrics',
+    '/readyz/etcd',
+    '/openapi/v3/apis/apps/v1',
+    '/.well-known/openid-configuration',
+    '/_freshread/state',
+    '/api/v1/widgets',
+    '/api/v1/namespaces/api',
+    '/api/v1/namespaces/default/configmaps/version',
+    '/api/v1/namespaces/default/services/web/proxy/api/v1/pods',
+    '/apis/apps/v1/namespaces/apis/deployments/metrics',
+    '/apis/example.com/alpha/things/version',
+  ]
+  it.each([
+    '',
+    '/api/k8s',
+    '/wss/k8s',
+    '/k8s/clusters/c1',
+    '/api/v1/clusters/c1/proxy',
+    '/apis/proxy',
+    '/clusters/api',
+  ])('finds the Kubernetes path after the prefix "%s"', (prefix) =>
+    expect(PATHS.map((path) => on(address, `https://ui.example${prefix}${path}`))).toEqual(PATHS),
+  )
+
+  it('keeps any other path, so that the request does not reach the network', () => {
+    expect(on(address, 'https://ui.example/api/k8s/unknown')).toBe('/api/k8s/unknown')
+  })
+})
+
+describe('baseUrl as a string', () => {
+  afterEach(() => void vi.unstubAllGlobals().unstubAllEnvs())
+
+  it.each(['/api/k8s', '../api/k8s/', '//ui.example/api/k8s'])("resolves %s against the page's URL", (address) => {
+    vi.stubGlobal('location', new URL('https://ui.example/pods/'))
+    expect(on(address, 'https://ui.example/api/k8s/api/v1/pods')).toBe('/api/v1/pods')
+    expect(on(address, 'https://other.example/api/k8s/api/v1/pods')).toBeUndefined()
+  })
+
+  it('names the remedy for a path outside a page', () => {
+    expect(() => urlMatcher('/api/k8s')).toThrow('baseUrl /api/k8s is relative')
+  })
+
+  it.each([
+    ['ws://ui.example:8080/k8s', 'http://ui.example:8080'],
+    ['WSS://ui.example/k8s', 'https://ui.example'],
+  ])('matches the handshakes of %s', (address, origin) => {
+    expect(on(address, `${origin}/k8s/api/v1/pods`)).toBe('/api/v1/pods')
+  })
+
+  it('does not make a ws:// entry of FRESHREAD_ALLOW_CLUSTERS allow HTTP requests', () => {
+    vi.stubEnv('FRESHREAD_ALLOW_CLUSTERS', 'ws://ui.example')
+    expect(isAllowedCluster(new URL('http://ui.example/api/v1/pods'))).toBe(false)
   })
 })

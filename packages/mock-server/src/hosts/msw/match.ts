@@ -45,23 +45,48 @@ function matchAnyHost({ pathname }: URL): string | undefined {
   return KUBERNETES.test(path) ? path : undefined
 }
 
+/** Paths whose later segments are names, and so can look like another Kubernetes path: `/api/v1/namespaces/api`. */
+const NESTED_PATH = new RegExp(
+  `^/(?:api/v1/(?:${CORE_RESOURCES})|apis/(?:[^/]+/v\\d\\w*|[^/]*\\.[^/]*)|openapi/v[23]|healthz|livez|readyz|_freshread)(?:/|$)`,
+)
+const FIXED_PATH =
+  /^\/(?:api(?:\/v1)?|apis(?:\/[^/]+)?|version|metrics(?:\/slis)?|\.well-known\/openid-configuration|openid\/v1\/jwks)\/?$/
+
+/** Removes a proxy's prefix, such as `/api/k8s`. A path that has no Kubernetes path in it stays as it is. */
+function withoutPrefix(pathname: string): string {
+  const suffixes = Array.from(pathname.matchAll(/\//g), ({ index }) => pathname.slice(index))
+  // A prefix may itself look like an unknown resource, as `/api/v1/clusters/a` does, so known paths come first.
+  const known = suffixes.find((path) => NESTED_PATH.test(path) || FIXED_PATH.test(path))
+  return known ?? suffixes.findLast((path) => KUBERNETES.test(path)) ?? pathname
+}
+
+/** @throws TypeError if `address` is neither a URL nor a path in a page */
+function parseBaseUrl(address: unknown): URL {
+  if (typeof address === 'string' && URL.canParse(address)) return toHttpUrl(new URL(address))
+  if (typeof address !== 'string' || !/^\.{0,2}\//.test(address)) {
+    throw new TypeError(`option baseUrl must be a URL, a RegExp or a function, got ${String(address)}`)
+  }
+  const page = globalThis.document?.baseURI ?? globalThis.location?.href
+  if (URL.canParse(address, page)) return new URL(address, page)
+  throw new TypeError(
+    `option baseUrl ${address} is relative, but there is no page URL. Use an absolute URL or a RegExp.`,
+  )
+}
+
 /**
- * Makes the matcher of an address. A URL takes everything below it, and a path it has is cut off, as for
- * clusters behind a prefix (`https://rancher.example/k8s/clusters/c1`). Without an address every request
- * whose path is a Kubernetes API's is taken, on any host.
+ * Creates the matcher of an address. A URL matches everything below it, and its path is removed. A pattern or a function
+ * does not say where its prefix ends, so the Kubernetes path is searched for. Without an address, Kubernetes paths match
+ * on any host.
  *
- * @throws TypeError when `address` is of no such form
+ * @throws TypeError if `address` has none of these forms
  */
 export function urlMatcher(address: ServerAddress | undefined): UrlMatcher {
   if (address === undefined) return matchAnyHost
-  if (typeof address === 'function') return (url) => (address(url) ? url.pathname : undefined)
+  if (typeof address === 'function') return (url) => (address(url) ? withoutPrefix(url.pathname) : undefined)
   if (typeof address === 'object' && typeof address?.test === 'function')
     // Unlike test(), search() ignores the lastIndex of a global pattern.
-    return (url) => (url.href.search(address) >= 0 ? url.pathname : undefined)
-  if (typeof address !== 'string' || !URL.canParse(address)) {
-    throw new TypeError(`option baseUrl must be a URL, a RegExp or a function, got ${String(address)}`)
-  }
-  const base = new URL(address)
+    return (url) => (url.href.search(address) >= 0 ? withoutPrefix(url.pathname) : undefined)
+  const base = parseBaseUrl(address)
   const prefix = base.pathname.replace(/\/+$/, '')
   return (url) => {
     if (url.origin !== base.origin) return undefined
