@@ -20,6 +20,11 @@ export interface KubeHandlersOptions {
    * The cluster's URL, a pattern or a function. Default: every request with a path of the Kubernetes API (`/api`,
    * `/api/v1/…`, `/apis/…`, `/openapi/…`, `/version`, health endpoints), on any host. These paths also match under
    * Rancher's prefix, `/k8s/clusters/ID`.
+   *
+   * A URL covers both HTTP and WebSockets, whichever scheme it has. In a page, it can be a path such as `/api/k8s`.
+   *
+   * A pattern or a function receives the URL with the scheme `http` or `https`. Any prefix before the Kubernetes path
+   * is removed. If the prefix is itself the path of a Kubernetes resource, use a URL.
    */
   readonly baseUrl?: ServerAddress | undefined
 }
@@ -36,7 +41,7 @@ export interface KubeHandlersOptions {
  * - It misses the `undici` package from npm, which `@kubernetes/client-node` uses.
  * - It misses `fetch` connections that were opened before `listen()`.
  * - Only one `setupServer()` can listen at a time. A second one receives no requests.
- * - It intercepts the global `WebSocket`, but the `ws` package gets 501.
+ * - It intercepts the global `WebSocket` from msw 2.6 on, but the `ws` package gets 501.
  *
  * @example
  * ```ts

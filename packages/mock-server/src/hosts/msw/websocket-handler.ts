@@ -12,6 +12,7 @@ const ABNORMAL_CLOSURE = 1006
 
 /** Serves connections of the global `WebSocket` class, which MSW replaces with its own. */
 export function webSocketHandler(server: KubeServer, match: UrlMatcher): WebSocketHandler {
+  if (msw.WebSocketHandler.prototype.run === undefined) return listeningHandler(server, match)
   const handler = new msw.WebSocketHandler(/.*/)
   handler.predicate = ({ url }) => match(toHttpUrl(url)) !== undefined
   const run = handler.run.bind(handler)
@@ -27,9 +28,23 @@ export function webSocketHandler(server: KubeServer, match: UrlMatcher): WebSock
   return handler
 }
 
+/** For the versions of msw 2 whose handlers have no `run()`. They pass an event to the predicate. */
+function listeningHandler(server: KubeServer, match: UrlMatcher): WebSocketHandler {
+  const pathOf = ({ client }: Connection): string | undefined => match(toHttpUrl(client.url))
+  const handler = msw.ws
+    .link(/.*/)
+    .addEventListener(
+      'connection',
+      (connection) => void connect(server, connection as Connection, pathOf(connection as Connection)!),
+    )
+  const predicate = ({ event }: { event: MessageEvent<Connection> }): boolean => pathOf(event.data) !== undefined
+  return Object.assign(handler, { predicate })
+}
+
 async function connect(server: KubeServer, { client, info }: Connection, path: string): Promise<void> {
   const closed = new AbortController()
   client.addEventListener('close', () => closed.abort())
+  const forwardTo = forwardEvents(client)
   const init = toInit(info.protocols)
   const headers = withProtocolToken({
     ...Object.fromEntries(new Headers(init.headers)),
@@ -42,11 +57,13 @@ async function connect(server: KubeServer, { client, info }: Connection, path: s
   const session = webSocketSession(headers, response)
   if (session === undefined) return peerOf(client).terminate()
   const socket = socketOf(client)
-  if (socket.readyState !== socket.CONNECTING) return session.onClose()
+  if (socket.readyState > socket.OPEN) return session.onClose()
   // MSW would report the first offered subprotocol, which may be the token.
   Object.defineProperty(socket, 'protocol', { get: () => session.protocol ?? '', set() {} })
-  socket.addEventListener('open', () => session.onOpen(peerOf(client)), { once: true })
-  forwardEvents(client, session)
+  // Older versions of msw 2 open the socket without waiting for the handler.
+  if (socket.readyState === socket.OPEN) session.onOpen(peerOf(client))
+  else socket.addEventListener('open', () => session.onOpen(peerOf(client)), { once: true })
+  forwardTo(session)
 }
 
 interface WebSocketInit {
@@ -59,14 +76,20 @@ function toInit(argument: WebSocketInit | WebSocketInit['protocols']): WebSocket
   return typeof argument === 'object' && !Array.isArray(argument) ? argument : { protocols: argument }
 }
 
-function forwardEvents(client: Client, session: WebSocketSession): void {
+/** Queues the client's events at once. The returned function names the session that receives them. */
+function forwardEvents(client: Client): (session: WebSocketSession) => void {
+  let forwardTo!: (session: WebSocketSession) => void
   // Reading a Blob is asynchronous, so a chain keeps the events in order.
-  let received = Promise.resolve()
+  let received = new Promise<WebSocketSession>((resolve) => (forwardTo = resolve))
   client.addEventListener('message', ({ data }) => {
     const message = new Blob([data as BlobPart])
-    received = received.then(async () => session.onMessage?.(new Uint8Array(await message.arrayBuffer())))
+    received = received.then(async (session) => {
+      session.onMessage?.(new Uint8Array(await message.arrayBuffer()))
+      return session
+    })
   })
-  client.addEventListener('close', () => void received.then(() => session.onClose()))
+  client.addEventListener('close', () => void received.then((session) => session.onClose()))
+  return forwardTo
 }
 
 function peerOf(client: Client): WebSocketPeer {
