@@ -3,7 +3,7 @@ import type { Resource } from '../resources/resource.ts'
 import type { GroupVersionKind, RawField, RequestScope } from '../scope.ts'
 import { firstValue } from '../endpoints/wire/query.ts'
 
-export type Operation = 'CREATE' | 'UPDATE' | 'DELETE'
+export type Operation = 'CREATE' | 'UPDATE' | 'DELETE' | 'CONNECT'
 
 /** What a verb tells admission of a write. Objects are in the version of the storage. */
 export interface Write {
@@ -101,13 +101,14 @@ function versionedKind({ admission, resource }: RequestScope): GroupVersionKind 
   return { group, version, kind }
 }
 
-const OPTIONS: Readonly<Record<Operation, string>> = {
+const OPTIONS: Readonly<Record<Exclude<Operation, 'CONNECT'>, string>> = {
   CREATE: 'CreateOptions',
   UPDATE: 'UpdateOptions',
   DELETE: 'DeleteOptions',
 }
 
-function optionsOf({ scope, operation, options }: Attributes): object {
+function optionsOf({ scope, operation, options }: Attributes): object | null {
+  if (operation === 'CONNECT') return null
   const { query } = scope
   const type = { kind: OPTIONS[operation], apiVersion: 'meta.k8s.io/v1' }
   if (options !== undefined) return { ...type, ...options }

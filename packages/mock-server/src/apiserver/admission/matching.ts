@@ -50,8 +50,10 @@ function matchesNamespace(attributes: Attributes, selector: Fields | undefined):
   return matchesSelector(selector, labelsOf(subresource === '' ? (object ?? current) : current))
 }
 
-function matchesObject({ object, current }: Attributes, selector: Fields | undefined): boolean {
+function matchesObject({ operation, object, current }: Attributes, selector: Fields | undefined): boolean {
   if (isEmptySelector(selector)) return true
+  // Options cannot have labels, so not even `DoesNotExist` selects them.
+  if (operation === 'CONNECT') return false
   // An earlier webhook may have left a null or an invalid value in the labels.
   const matches = (one: KubeObject | undefined): boolean =>
     one !== undefined && matchesSelector(selector, readableMeta({ labels: labelsOf(one) }).labels ?? {})

@@ -63,6 +63,8 @@ export function withPatched(
   mode: 'Strict' | 'Ignore',
 ): VersionedWrite {
   const { admission, host } = scope
+  const decoded = typeof admission === 'object' ? admission.decode?.(value) : undefined
+  if (decoded !== undefined) return { ...write, patched: decoded, object: decoded }
   const resource = kindOf(scope, write.resource)
   if (resource.builtIn) {
     const { object, strict, error } = decodeAs(resource, value, { mode })

@@ -1,10 +1,12 @@
 import { newBadRequest, newForbidden } from '@freshread/core/apiserver'
+import { admitConnect } from '../../admission/connect.ts'
 import type { RequestScope, VerbResult } from '../../scope.ts'
 import { containerRef, isOnNode, podRef, readParent, refuseDryRun } from './pod-target.ts'
 
 /** `exec`, `attach` and `portforward`. */
-export async function podConnect(scope: RequestScope): Promise<VerbResult> {
-  refuseDryRun(scope)
+export async function podConnect(requested: RequestScope): Promise<VerbResult> {
+  refuseDryRun(requested)
+  const scope = await admitConnect(requested)
   await authorizeCreate(scope)
   const pod = await readParent(scope)
   const container = scope.subresource?.name === 'portforward' ? undefined : containerRef(scope, pod)

@@ -1,12 +1,14 @@
 import { goQuote, newBadRequest, newServiceUnavailable } from '@freshread/core/apiserver'
+import { admitConnect } from '../../admission/connect.ts'
 import { fieldsAt, listAt, numberAt, stringAt, stringsAt, type Fields } from '../../resources/fields.ts'
 import type { RequestScope, VerbResult } from '../../scope.ts'
 import type { ProxyTarget } from '../streams/proxy-request.ts'
 import { podRef, readParent, refuseDryRun } from './pod-target.ts'
 
 /** `proxy` of pods, services and nodes. Only the pods of a simulated cluster can be reached. */
-export async function proxy(scope: RequestScope): Promise<VerbResult> {
-  refuseDryRun(scope)
+export async function proxy(requested: RequestScope): Promise<VerbResult> {
+  refuseDryRun(requested)
+  const scope = await admitConnect(requested)
   const { resource } = scope.resource
   const id = splitSchemeNamePort(scope.name)
   if (id === undefined) throw newBadRequest(`invalid ${resource.slice(0, -1)} request ${goQuote(scope.name)}`)
