@@ -1,8 +1,9 @@
 import { kubeHandlers, type KubeHandlersOptions } from './msw/handlers.ts'
 import { guardRoute } from './msw/guard.ts'
-import type { InterceptedServer } from './msw/interception.ts'
+import type { Intercept, InterceptedServer } from './msw/interception.ts'
+import { warnAfterClose, warnDuringSetUp } from './msw/node/missed-requests.ts'
 import { checkRuntime } from './runtime.ts'
-import { setUp, type SetupOptions } from './msw/setup.ts'
+import { setUp, type Addresses, type SetupOptions } from './msw/setup.ts'
 
 export { kubeHandlers, type KubeHandlersOptions }
 export type { InterceptedServer as InterceptedKubeServer } from './msw/interception.ts'
@@ -13,6 +14,9 @@ export type { UnhandledRequest } from './msw/unhandled.ts'
 /**
  * Starts a mock server, and intercepts this process's Kubernetes requests from fetch, axios, undici and
  * `@kubernetes/client-node`. Requires msw 3 and Node 22.12. In a browser bundle, it is `setupKubeBrowser`.
+ *
+ * Requests reach the network before the returned promise resolves, and after `close()`. The first such request for a
+ * Kubernetes resource causes a warning, except after `close()` under Jest. {@link blockRealClusters} fails them instead.
  *
  * MSW also wraps the sockets of other protocols, so their `lookup` event reports a loopback address, and a TLS client
  * that offers HTTP/1.1 never negotiates HTTP/2.
@@ -41,11 +45,22 @@ export type { UnhandledRequest } from './msw/unhandled.ts'
  * @throws Error with an older msw or Node, and in Bun and Deno
  */
 export async function setupKubeServer(options: SetupOptions = {}): Promise<InterceptedServer> {
-  return setUp('setupKubeServer', options, async () => {
+  let stopWarning: (() => void) | undefined
+  const prepare = async (addresses: Addresses): Promise<Intercept> => {
     checkRuntime('setupKubeServer', process.versions)
+    stopWarning = warnDuringSetUp(addresses)
     const { interceptProcess } = await import('./msw/node/intercept.ts')
-    return interceptProcess()
-  })
+    const intercept = await interceptProcess()
+    return async (target) => {
+      const interception = await intercept(target)
+      const stop = async (): Promise<void> => {
+        warnAfterClose(addresses)
+        await interception.stop()
+      }
+      return { ...interception, stop }
+    }
+  }
+  return setUp('setupKubeServer', options, prepare).finally(() => stopWarning?.())
 }
 
 /**

@@ -53,6 +53,11 @@ export class RequestRouter {
     return this.#routesFor(url).some((route) => route.matches(url))
   }
 
+  /** Whether a server, the guard or the user's policy decides what happens to a request. */
+  decides(url: URL): boolean {
+    return this.#routesFor(url).some((route) => route.hasUnhandledPolicy || route.matches(url))
+  }
+
   async dispatch(event: HttpRequestEvent): Promise<void> {
     for (const route of this.#routesFor(new URL(event.request.url))) {
       await route.handle(event)

@@ -31,6 +31,9 @@ export interface SetupOptions extends KubeServerOptions, KubeHandlersOptions {
   readonly onUnhandledRequest?: UnhandledRequest
 }
 
+/** The `baseUrl` of each cluster of a set-up. */
+export type Addresses = readonly KubeHandlersOptions['baseUrl'][]
+
 /**
  * Puts a server behind an interception.
  *
@@ -40,7 +43,7 @@ export interface SetupOptions extends KubeServerOptions, KubeHandlersOptions {
 export async function setUp(
   caller: string,
   options: SetupOptions,
-  prepare: () => Promise<Intercept>,
+  prepare: (addresses: Addresses) => Promise<Intercept>,
 ): Promise<InterceptedServer> {
   checkHostOptions(caller, options)
   const { server: existing, clusters = [], handlers = [], onUnhandledRequest = 'bypass', baseUrl, ...rest } = options
@@ -57,9 +60,10 @@ export async function setUp(
     checkServer(`${caller}: option clusters[${index}].server`, cluster.server)
     if (cluster.baseUrl === undefined) throw new TypeError(`${caller}: option clusters[${index}].baseUrl is missing`)
   }
-  const matchers = [baseUrl, ...clusters.map((cluster) => cluster.baseUrl)].map(urlMatcher)
+  const addresses = [baseUrl, ...clusters.map((cluster) => cluster.baseUrl)]
+  const matchers = addresses.map(urlMatcher)
   const matches = (url: URL): boolean => matchers.some((match) => match(url) !== undefined)
-  const intercept = await prepare()
+  const intercept = await prepare(addresses)
   const server = existing ?? createSuccessorServer(rest)
   const all = [
     ...handlers,

@@ -8,6 +8,7 @@ import { markFetchConnections } from './globals.ts'
 import { HttpClients } from './http-clients.ts'
 import { onRequestFirst } from './interceptors-internals.ts'
 import { isForLocalApplication } from './local-applications.ts'
+import { exemptIntercepted } from './missed-requests.ts'
 import { currentConnection, trackSockets } from './sockets.ts'
 import { closeIdleSocketsUnderFakeTimers } from '../../idle-sockets.ts'
 
@@ -15,6 +16,7 @@ import { closeIdleSocketsUnderFakeTimers } from '../../idle-sockets.ts'
 export const processRouter: RequestRouter = new RequestRouter((router) => {
   const interceptor = new HttpRequestInterceptor()
   interceptor.apply()
+  exemptIntercepted((url) => router.decides(url))
   const clients = new HttpClients()
   const disposers = [() => interceptor.dispose()]
   const uninstall = (): void => {

@@ -1,0 +1,64 @@
+import { get } from 'node:http'
+import { afterAll, afterEach, expect, it, onTestFinished, vi } from 'vitest'
+import { expectWarning } from '../../../../../../test/setup/warnings.ts'
+import { startStandIn } from '../../../../test/stand-in.ts'
+import { serve } from '../../http.ts'
+import { blockRealClusters, setupKubeServer } from '../../msw.ts'
+
+const real = await startStandIn()
+afterAll(() => real.close())
+afterEach(() => void vi.unstubAllEnvs())
+
+const remove = (url = `${real.maps}/a`): Promise<Response> => fetch(url, { method: 'DELETE' })
+const setUpAndClose = async (options = {}): Promise<void> => (await setupKubeServer(options)).close()
+
+it('warns of a request that starts before the set-up has finished', async () => {
+  expectWarning(/DELETE http:\S+configmaps\/a .*await setupKubeServer/)
+  const starting = setupKubeServer()
+  await remove()
+  await (await starting).close()
+})
+
+it.each([
+  ['fetch', () => remove(`${real.maps}/a?token=secret`)],
+  ['node:http', () => new Promise((resolve) => get(`${real.maps}/a`, (response) => resolve(response.resume())))],
+])('warns once of requests from %s after close()', async (_, send) => {
+  await setUpAndClose()
+  const warn = vi.spyOn(console, 'warn').mockReturnValue()
+  onTestFinished(() => warn.mockRestore())
+  await send()
+  await send()
+  expect(warn.mock.calls).toEqual([[expect.stringMatching(/configmaps\/a .*close\(\).*blockRealClusters/)]])
+})
+
+// An undeclared warning fails these tests.
+it("is silent about an application's paths", async () => {
+  await setUpAndClose()
+  for (const path of ['/version', '/api/v1/users']) expect((await remove(real.url + path)).status).toBe(200)
+})
+
+it('is silent about an allowed server', async () => {
+  await setUpAndClose()
+  vi.stubEnv('FRESHREAD_ALLOW_CLUSTERS', real.url)
+  expect((await remove()).status).toBe(200)
+})
+
+it('is silent about serve()', async () => {
+  await setUpAndClose()
+  const served = await serve()
+  onTestFinished(() => served.close())
+  expect((await remove(`${served.url}/api/v1/nodes/a`)).status).toBe(404)
+})
+
+it('is silent about a request that another mock server receives', async () => {
+  const server = await setupKubeServer()
+  onTestFinished(() => server.close())
+  await setUpAndClose()
+  expect((await remove()).status).toBe(404)
+})
+
+it('is silent about a request that the guard blocks', async () => {
+  onTestFinished(await blockRealClusters())
+  await setUpAndClose()
+  await expect(remove()).rejects.toThrow()
+})

@@ -1,0 +1,68 @@
+/*
+ * Warns of a Kubernetes request that misses its mock server, because the set-up has not finished or the server has closed.
+ * Nothing is patched at those times, so the request is only observed. `blockRealClusters()` is what stops it.
+ */
+import type { ClientRequest } from 'node:http'
+import { printWarning } from '../../../lib/terminal.ts'
+import { subscribeAll } from '../../diagnostics.ts'
+import { isAllowedCluster } from '../allowed-clusters.ts'
+import { isWebSocketIntercepted } from '../interception.ts'
+import { isClusterOnlyPath, urlMatcher } from '../match.ts'
+import type { Addresses } from '../setup.ts'
+
+/** Published by every copy of undici, including that of `fetch`, and by `connect()` for HTTP/2. */
+interface OutgoingMessage {
+  readonly request: { readonly origin: string | URL; readonly path: string; readonly method: string }
+}
+
+let isIntercepted: (url: URL) => boolean = () => false
+/** By address, so that a suite with a server for each test keeps one subscription. */
+const afterClose = new Map<string, () => void>()
+
+/** Exempts the requests that a running mock server or the guard receives. */
+export function exemptIntercepted(matches: (url: URL) => boolean): void {
+  isIntercepted = matches
+}
+
+/** Warns of the first request to `addresses`, until the returned function is called. */
+export function warnDuringSetUp(addresses: Addresses): () => void {
+  return warnOfFirst(addresses, 'before the mock server was ready', 'Write `await setupKubeServer()`.')
+}
+
+/** Warns of the first request to `addresses` from now on. */
+export function warnAfterClose(addresses: Addresses): void {
+  // Under Jest, the subscription would keep the test file's sandbox alive, and see the requests of later files.
+  if (process.env['JEST_WORKER_ID'] !== undefined) return
+  const key = addresses.map(String).join()
+  afterClose.get(key)?.()
+  const remedy = 'Await each request, and stop informers and controllers, before you close the server.'
+  afterClose.set(key, warnOfFirst(addresses, "after the mock server's close()", remedy))
+}
+
+function warnOfFirst(addresses: Addresses, when: string, remedy: string): () => void {
+  const matchers = addresses.map(urlMatcher)
+  let hasWarned = false
+  const check = (method: string, url: URL | null): void => {
+    if (url === null || !isClusterOnlyPath(url.pathname) || isAllowedCluster(url) || isIntercepted(url)) return
+    // The user's own MSW set-up is listening, and reports the requests that it does not handle.
+    if (isWebSocketIntercepted() || matchers.every((match) => match(url) === undefined)) return
+    if (hasWarned) return
+    hasWarned = true
+    printWarning(
+      `FreshRead: ${method} ${url.origin}${url.pathname} was sent ${when}, so it can reach a real cluster. ${remedy} ` +
+        `To fail such requests, await blockRealClusters() in a setup file. To allow this server, set ` +
+        `FRESHREAD_ALLOW_CLUSTERS=${url.origin}.`,
+    )
+  }
+  const onOutgoing = ({ request: { method, origin, path } }: OutgoingMessage): void =>
+    check(method, URL.parse(path, String(origin)))
+  return subscribeAll({
+    'undici:request:create': onOutgoing,
+    'freshread:http2:sendHeaders': onOutgoing,
+    'http.client.request.created': ({ request }: { request: ClientRequest }) =>
+      check(
+        request.method,
+        URL.parse(request.path, `${request.protocol}//${request.getHeader('host') ?? request.host}`),
+      ),
+  })
+}
