@@ -4,6 +4,7 @@ import { parseRequest } from '../../protocol/request-path.ts'
 import { KubeError, isNotFound, isUnknownPath } from '../kube-error.ts'
 import type { CallOptions, KubeRequest, KubeSender } from '../transport/kube-request.ts'
 import { getNonResource } from '../transport/non-resource.ts'
+import { OPTIONAL_ACCEPT } from '../transport/optional-read.ts'
 import { apiVersionPath } from '../transport/paths.ts'
 import { findTransport } from '../transport/transport.ts'
 import { explanationLimits } from './explanation-limits.ts'
@@ -69,7 +70,7 @@ export class Discovery {
     const load = async (signal: AbortSignal | undefined): Promise<readonly DiscoveredResource[]> =>
       known?.some((resource) => resource.name === name)
         ? known
-        : ((await this.#refresh(apiVersion, { ...limits, signal })) ?? [])
+        : ((await this.#refresh(apiVersion, { ...limits, signal }, OPTIONAL_ACCEPT)) ?? [])
     const { clock } = this.#client.session.options
     return withDeadline(clock, { signal: limits.signal, timeoutMs: MAX_LOOKUP_MS }, load).catch(() => known)
   }
@@ -82,7 +83,9 @@ export class Discovery {
     const named = (resources: readonly DiscoveredResource[] | undefined): DiscoveredResource | undefined =>
       resources?.find((resource) => resource.name === name)
     if (named(this.#known.get(apiVersion))?.subresources?.includes(subresource)) return false
-    const current = await this.#refresh(apiVersion, explanationLimits(this.#client, limits)).catch(() => undefined)
+    const current = await this.#refresh(apiVersion, explanationLimits(this.#client, limits), OPTIONAL_ACCEPT).catch(
+      () => undefined,
+    )
     return named(current)?.subresources?.includes(subresource) === false
   }
 
@@ -117,8 +120,12 @@ export class Discovery {
     throw withRemedy(error, lookupRemedy(apiVersion, key, value, resources ?? []))
   }
 
-  async #refresh(apiVersion: string, options: CallOptions): Promise<readonly DiscoveredResource[] | undefined> {
-    const resources = await this.#fetch(apiVersion, options)
+  async #refresh(
+    apiVersion: string,
+    options: CallOptions,
+    accept?: string,
+  ): Promise<readonly DiscoveredResource[] | undefined> {
+    const resources = await this.#fetch(apiVersion, options, accept)
     // A caller may pass on any version that its users request, so only those that exist are kept.
     if (resources?.length) this.#known.set(apiVersion, resources)
     else this.#known.delete(apiVersion)
@@ -126,13 +133,18 @@ export class Discovery {
   }
 
   /** All resources of a version, or `undefined` if the server does not serve it. */
-  async #fetch(apiVersion: string, options: CallOptions): Promise<readonly DiscoveredResource[] | undefined> {
+  async #fetch(
+    apiVersion: string,
+    options: CallOptions,
+    accept?: string,
+  ): Promise<readonly DiscoveredResource[] | undefined> {
     const path = apiVersionPath(apiVersion)
     try {
       const { resources } = await getNonResource<{ resources?: DiscoveredResource[] | null }>(
         this.#client,
         path,
         options,
+        accept,
       )
       const subresourcesOf = (parent: string): string[] =>
         resources!.flatMap(({ name }) => (name.startsWith(`${parent}/`) ? name.slice(parent.length + 1) : []))

@@ -3,3 +3,9 @@
  * `rbacRules`, and the readers of an audit log, that the program works without the permission.
  */
 export const OPTIONAL_READ = { freshread: 'optional' } as const
+
+/**
+ * Marks such a read in its `Accept` header, so that its URL stays as stubs expect it. The header needs no CORS preflight.
+ * `failNext` skips both kinds, but `rbacRules` grants the permission for this one.
+ */
+export const OPTIONAL_ACCEPT = 'application/json;freshread=optional'
