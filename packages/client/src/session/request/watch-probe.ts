@@ -21,8 +21,9 @@ export function versionInDoubt(tracker: VersionTracker, watch: Call<Answered>): 
 /** Lists one object at `version`. If the cache does not reach it, the watch would fail too, and so drops its pin. */
 export async function probeForWatch(tracker: VersionTracker, watch: Call<Answered>, version: string): Promise<void> {
   const { request, settings } = watch
-  // RBAC may require the watch's field selector, so the other parameters stay.
-  const url = `${withResourceVersion(watch.url.replace(WATCH_PARAMETER, '$1'), version, 'NotOlderThan')}&limit=1`
+  // RBAC may require the watch's field selector, so the other parameters stay. The marker keeps the mock server's
+  // `failNext` and schedules from counting this request.
+  const url = `${withResourceVersion(watch.url.replace(WATCH_PARAMETER, '$1'), version, 'NotOlderThan')}&limit=1&freshread=probe`
   const sentAt = monotonicNow(settings.clock)
   // Unlike that of a list or watch, the body of a get is read, which frees its connection.
   const input = { ...watch, request: { ...request, verb: 'get' as const } }
