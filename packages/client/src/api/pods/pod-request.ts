@@ -28,5 +28,8 @@ export function readPod(pods: PodResource, name: string, signal: AbortSignal | u
 
 /** Throws `error`, unless it is a 404 whose real cause is that the namespace does not exist. */
 export async function rethrowPodError(error: unknown, pods: PodResource, limits: CallLimits): Promise<never> {
-  throw (isNotFound(error) && (await namespaceNotFound(pods.client, requireNamespace(pods), limits))) || error
+  throw (
+    (isNotFound(error) && (await namespaceNotFound(pods.client, requireNamespace(pods), limits, error as object))) ||
+    error
+  )
 }

@@ -1,4 +1,4 @@
-import { type CallLimits, withDeadline } from '../../lib/deadline.ts'
+import { withDeadline } from '../../lib/deadline.ts'
 import { sharedState } from '../../lib/shared-state.ts'
 import { parseRequest } from '../../protocol/request-path.ts'
 import { KubeError, isNotFound, isUnknownPath } from '../kube-error.ts'
@@ -7,7 +7,6 @@ import { getNonResource } from '../transport/non-resource.ts'
 import { OPTIONAL_ACCEPT } from '../transport/optional-read.ts'
 import { apiVersionPath } from '../transport/paths.ts'
 import { findTransport } from '../transport/transport.ts'
-import { explanationLimits } from './explanation-limits.ts'
 import { withRemedy } from '../explain/remedy.ts'
 import { lookupRemedy } from '../explain/unknown-resource.ts'
 
@@ -20,9 +19,6 @@ export interface DiscoveredResource {
   /** Absent if another copy of this package has filled the cache. */
   readonly subresources?: readonly string[]
 }
-
-/** kube-apiserver ends a request after a minute. */
-const MAX_LOOKUP_MS = 60_000
 
 const caches = sharedState('discovery', () => new WeakMap<object, Map<string, readonly DiscoveredResource[]>>())
 
@@ -59,33 +55,33 @@ export class Discovery {
 
   /**
    * The resources of a version, or `undefined` if they are unknown. The cache is used if it has `name`, or if discovery
-   * fails. The lookup is retried, because a write may depend on it.
+   * fails. The lookup is retried for up to `maxMs`, because a write may depend on it.
    */
-  tryResources(
+  async tryResources(
     apiVersion: string,
     name: string,
     limits: CallOptions,
-  ): Promise<readonly DiscoveredResource[] | undefined> {
+    maxMs: number,
+  ): Promise<{ readonly served: readonly DiscoveredResource[] | undefined; readonly isCutOff?: boolean }> {
     const known = this.#known.get(apiVersion)
-    const load = async (signal: AbortSignal | undefined): Promise<readonly DiscoveredResource[]> =>
-      known?.some((resource) => resource.name === name)
-        ? known
-        : ((await this.#refresh(apiVersion, { ...limits, signal }, OPTIONAL_ACCEPT)) ?? [])
-    const { clock } = this.#client.session.options
-    return withDeadline(clock, { signal: limits.signal, timeoutMs: MAX_LOOKUP_MS }, load).catch(() => known)
+    if (known?.some((resource) => resource.name === name)) return { served: known }
+    return withDeadline(this.#client.session.options.clock, { signal: limits.signal, timeoutMs: maxMs }, (signal) =>
+      this.#refresh(apiVersion, { ...limits, signal }, OPTIONAL_ACCEPT).then(
+        (served = []) => ({ served }),
+        () => ({ served: known, isCutOff: signal!.aborted && !limits.signal?.aborted }),
+      ),
+    )
   }
 
   /**
    * Whether the server lists a resource without this subresource, for explaining an error. It is false if discovery
    * fails. An absence is never read from the cache, because the CRD may have changed.
    */
-  async lacksSubresource(apiVersion: string, name: string, subresource: string, limits: CallLimits): Promise<boolean> {
+  async lacksSubresource(apiVersion: string, name: string, subresource: string, limits: CallOptions): Promise<boolean> {
     const named = (resources: readonly DiscoveredResource[] | undefined): DiscoveredResource | undefined =>
       resources?.find((resource) => resource.name === name)
     if (named(this.#known.get(apiVersion))?.subresources?.includes(subresource)) return false
-    const current = await this.#refresh(apiVersion, explanationLimits(this.#client, limits), OPTIONAL_ACCEPT).catch(
-      () => undefined,
-    )
+    const current = await this.#refresh(apiVersion, limits, OPTIONAL_ACCEPT).catch(() => undefined)
     return named(current)?.subresources?.includes(subresource) === false
   }
 

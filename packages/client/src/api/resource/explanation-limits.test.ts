@@ -29,6 +29,8 @@ describe.each<[string, object, (kube: KubeClient) => Promise<unknown>]>([
   ['delete without a namespace', NO_ROUTE, (kube) => things(kube, '').delete('a')],
   ['create', NO_ROUTE, (kube) => things(kube).create({ kind: 'Thing', metadata: { name: 'a' } })],
   ['status.patch', NO_OBJECT, (kube) => things(kube).status.patch('a', {})],
+  ['status.patch of an unknown resource', NO_ROUTE, (kube) => things(kube).status.patch('a', {})],
+  ['podLogs behind a gateway', NO_ROUTE, (kube) => podLogs(pods(kube), 'a')],
   ['podLogs', NO_OBJECT, (kube) => podLogs(pods(kube), 'a')],
   ['evictPod', NO_OBJECT, (kube) => evictPod(pods(kube), 'a')],
 ])('the 404 of %s', (_, status, call) => {
@@ -38,7 +40,7 @@ describe.each<[string, object, (kube: KubeClient) => Promise<unknown>]>([
     const failure = call(kube).catch((error: unknown) => ({ error, waitedMs: clock.now() - start }))
     const { error, waitedMs } = (await settle(clock, failure)) as { error: unknown; waitedMs: number }
     expect(error).toMatchObject({ code: 404, status })
-    expect(waitedMs).toBeLessThanOrEqual(status === NO_ROUTE ? 60_000 : 5000)
+    expect(waitedMs).toBeLessThanOrEqual(5000)
   })
 })
 
@@ -52,6 +54,17 @@ it('a write that needs discovery to find its scope outlasts one failure of disco
     Response.json(thing),
   ]
   const { kube, clock } = stubClient(() => responses.shift()!)
+  expect(await settle(clock, things(kube, '').create(thing))).toEqual(thing)
+})
+
+it('a write that needs discovery to find its scope waits longer than an explanation', async () => {
+  const resources = [{ name: 'things', kind: 'Thing', namespaced: false }]
+  const thing = { kind: 'Thing', metadata: { name: 'a', namespace: 'default' } }
+  const { kube, clock } = stubClient(({ pathname }) => {
+    if (pathname.includes('/namespaces/')) return statusResponse(404, NO_ROUTE)
+    if (pathname.endsWith('/things')) return Response.json(thing)
+    return new Promise((resolve) => clock.setTimeout(() => resolve(Response.json({ resources })), 20_000))
+  })
   expect(await settle(clock, things(kube, '').create(thing))).toEqual(thing)
 })
 

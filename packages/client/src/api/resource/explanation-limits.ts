@@ -1,14 +1,25 @@
+import { monotonicNow } from '../../lib/clock.ts'
 import type { CallLimits } from '../../lib/deadline.ts'
 import { withDefaultTimeout } from '../transport/default-timeout.ts'
 import type { CallOptions, KubeSender } from '../transport/kube-request.ts'
 
 const MAX_EXPLANATION_MS = 5000
 
+/** When the first request to explain each error was sent. */
+const startTimes = new WeakMap<object, number>()
+
+/** The time that is left to explain `error`. Several requests may try in turn, and they share one limit. */
+export function explanationMs(client: KubeSender, error: object): number {
+  const now = monotonicNow(client.session.options.clock)
+  if (!startTimes.has(error)) startTimes.set(error, now)
+  return Math.max(0, startTimes.get(error)! + MAX_EXPLANATION_MS - now)
+}
+
 /**
  * The options of a request that only explains an error. The caller is waiting for that error, so the request is brief and
  * does not wait to retry. If it fails for any reason, the original error must be thrown.
  */
-export function explanationLimits(client: KubeSender, limits: CallLimits): CallOptions {
+export function explanationLimits(client: KubeSender, limits: CallLimits, error: object = {}): CallOptions {
   const { signal, timeoutMs = Infinity } = withDefaultTimeout(client, limits)
-  return { signal, timeoutMs: Math.min(timeoutMs, MAX_EXPLANATION_MS), maxWaitMs: 0 }
+  return { signal, timeoutMs: Math.min(timeoutMs, explanationMs(client, error)), maxWaitMs: 0 }
 }

@@ -21,10 +21,13 @@ export function namespaceNotFound(
   client: KubeSender,
   namespace: string,
   limits: CallLimits,
+  explained?: object,
 ): Promise<KubeError | undefined> {
   const path = `/api/v1/namespaces/${pathSegment('namespace', namespace)}`
-  return client.request({ method: 'GET', path, accept: OPTIONAL_ACCEPT }, explanationLimits(client, limits)).then(
-    () => undefined,
-    (error: KubeError) => (isNotFound(error) && error.status?.details?.kind === 'namespaces' ? error : undefined),
-  )
+  return client
+    .request({ method: 'GET', path, accept: OPTIONAL_ACCEPT }, explanationLimits(client, limits, explained))
+    .then(
+      () => undefined,
+      (error: KubeError) => (isNotFound(error) && error.status?.details?.kind === 'namespaces' ? error : undefined),
+    )
 }

@@ -3,6 +3,7 @@ import { warnOnce } from '../../session/warnings.ts'
 import { KubeError, isNotFound } from '../kube-error.ts'
 import type { CallOptions } from '../transport/kube-request.ts'
 import { Discovery } from './discovery.ts'
+import { explanationLimits } from './explanation-limits.ts'
 import { groupOf } from './object-type.ts'
 import type { Collection } from './observe-listing.ts'
 import { isNoSuchRoute } from './wrong-address.ts'
@@ -24,8 +25,9 @@ export async function explainMissingSubresource(
   const mayBeCustom = groupOf({ apiVersion })?.includes('.')
   // A test's stub may return a bare 404 for a missing object, and does not expect a further request.
   const isAmbiguous = details?.name ? mayBeCustom && details.kind !== 'namespaces' : isNoSuchRoute(error)
-  if (!isAmbiguous || !(await Discovery.of(client).lacksSubresource(apiVersion, name, subresource, options)))
-    return error
+  if (!isAmbiguous) return error
+  const limits = explanationLimits(client, options, error)
+  if (!(await Discovery.of(client).lacksSubresource(apiVersion, name, subresource, limits))) return error
 
   const enable = mayBeCustom ? `add "subresources.${subresource}" to that version of the CRD, or ` : ''
   const problem = `${name} of ${apiVersion} has no ${subresource} subresource; ${enable}use get(), patch() or update() on the object itself`

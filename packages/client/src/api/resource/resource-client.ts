@@ -15,7 +15,7 @@ import { watchEvents } from '../transport/reply.ts'
 import { ShardFilter } from './shard-filter.ts'
 import type { Applicable, Writable } from '../types/inference.ts'
 import { misaddressedResource } from '../kube-error.ts'
-import { explainAddress } from './wrong-address.ts'
+import { explainAddress, finishExplaining } from './wrong-address.ts'
 import { PATCH_ARGUMENTS, objectRemedy } from '../explain/arguments.ts'
 import { listItemsWarning, watchCallbackWarning } from '../explain/idle-calls.ts'
 import { withRemedy } from '../explain/remedy.ts'
@@ -538,7 +538,8 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
     const own = object.metadata?.namespace
     if (this.namespace || !own || this.#namespaced === false) return write(this.namespace)
     // `kube.resource()` does not know the scope, and looking it up first would cost every caller a request.
-    return Promise.resolve(write(own)).catch((error: unknown) => {
+    return Promise.resolve(write(own)).catch(async (failure: unknown) => {
+      const error = await finishExplaining(failure)
       if (misaddressedResource(error) !== this.name) throw error
       return write('')
     })

@@ -6,10 +6,22 @@ import { isBuiltIn, resourceMeant, unknownResourceRemedy } from '../explain/unkn
 import { KubeError, badRequest, isNotFound, wrongScopeError } from '../kube-error.ts'
 import type { CallOptions, KubeRequest, KubeSender } from '../transport/kube-request.ts'
 import { type DiscoveredResource, Discovery } from './discovery.ts'
+import { explanationMs } from './explanation-limits.ts'
 import { namespaceRequired } from './missing-namespace.ts'
 
 /** The text of a 404 from a server's router, which says nothing about any object. */
 const NO_SUCH_ROUTE = /could not find the requested resource|404 page not found/
+
+/** kube-apiserver ends a request after a minute. */
+const MAX_LOOKUP_MS = 60_000
+
+/** For each error whose discovery ran out of time, the function that tries again with more. */
+const cutOff = new WeakMap<object, () => Promise<unknown>>()
+
+/** For a caller that can repeat its request once it knows the scope. It waits longer than a mere explanation may. */
+export function finishExplaining(error: unknown): unknown {
+  return cutOff.get(error as object)?.() ?? error
+}
 
 /**
  * Explains the generic error for a URL that the server does not have.
@@ -22,8 +34,10 @@ export async function explainAddress(
   error: unknown,
   sent: KubeRequest,
   client: KubeSender,
-  { signal, timeoutMs, background }: CallOptions,
+  options: CallOptions,
+  maxMs?: number,
 ): Promise<unknown> {
+  const { signal, timeoutMs, background } = options
   if (!(error instanceof KubeError) || error.status?.details?.name) return error
   const request = parseRequest(sent.method, `http://server${sent.path}`)
   if (!request) return error
@@ -31,7 +45,14 @@ export async function explainAddress(
   const apiVersion = apiVersionOf(request)
   // An informer polls for a CRD that is not installed yet, and must not double its requests.
   if (!mayHaveWrongScope(request, error) || (namespace && background)) return explainUnknown(error, request, client)
-  const served = await Discovery.of(client).tryResources(apiVersion, resource, { signal, timeoutMs })
+  const lookupMs = maxMs ?? explanationMs(client, error)
+  const { served, isCutOff } = await Discovery.of(client).tryResources(
+    apiVersion,
+    resource,
+    { signal, timeoutMs },
+    lookupMs,
+  )
+  if (isCutOff) cutOff.set(error, () => explainAddress(error, sent, client, options, MAX_LOOKUP_MS))
   const found = served?.find(({ name }) => name === resource)
   if (!found) {
     const plural = isNoSuchRoute(error) && !background && resourceMeant(resource, served ?? [])?.name
