@@ -10,6 +10,7 @@ import {
   type TestType,
 } from '@playwright/test'
 import type { KubeServer } from '../server/kube-server.ts'
+import { failureReport } from './failure-report.ts'
 import { serve, type ServedKubeServer, type ServeOptions } from './http.ts'
 import { kubeMatchers } from './matchers.ts'
 
@@ -77,7 +78,7 @@ export const test: TestType<
       server.audit.clear()
       await use({ ...server, ...address })
       if (testInfo.status === 'failed' || testInfo.status === 'timedOut') {
-        await testInfo.attach('Last Kubernetes requests', { body: server.journal.format(), contentType: 'text/plain' })
+        await testInfo.attach('Last Kubernetes requests', { body: failureReport(server), contentType: 'text/plain' })
       }
     },
     // A test can reach the server through its page without naming the fixture.

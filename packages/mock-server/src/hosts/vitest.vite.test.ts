@@ -126,6 +126,38 @@ describe('a failed test', () => {
   })
 })
 
+describe('the report of a failed test', () => {
+  let printed = ''
+  const capture = () => void vi.spyOn(console, 'error').mockImplementation((text) => (printed = text))
+  const waitForRollout = () =>
+    fetch(`${real.url}/apis/apps/v1/namespaces/default/deployments?watch=true&fieldSelector=metadata.name=web`)
+  afterEach(() => void vi.useRealTimers())
+  afterAll(() => void vi.restoreAllMocks())
+
+  test.fails('after a wait without a cluster', async () => {
+    capture()
+    expect((await waitForRollout()).status).toBe(0)
+  })
+  it('names the option', () => expect(printed).toContain('cluster: true'))
+  it('does not mention timers', () => expect(printed).not.toContain('timer'))
+
+  describe('with a cluster', () => {
+    test.extend({ kubeOptions: { cluster: true } }).fails('after a wait', async () => {
+      capture()
+      expect((await waitForRollout()).status).toBe(0)
+    })
+    it('does not name the option', () => expect(printed).toMatch(/deployments\S+ -> 200[^\n]*$/))
+  })
+
+  test.fails('after a retry under fake timers', async ({ kube }) => {
+    capture()
+    vi.useFakeTimers()
+    await kube.fetch('/version')
+    await new Promise((resolve) => setTimeout(resolve, 1000))
+  }, 100)
+  it('says that a timer is waiting', () => expect(printed).toContain('a timer is waiting'))
+})
+
 // The option is on the suite, because vitest 3.2 drops the options of an extended test.
 describe('a retried test', { retry: 1 }, () => {
   let attempts = 0

@@ -20,6 +20,7 @@ import { Journal } from '../control/journal.ts'
 import { OpenStreams } from '../apiserver/endpoints/open-streams.ts'
 import { AdmissionFollower } from './controllers/admission-follower.ts'
 import { AuthenticationTrustController } from './controllers/authentication-trust.ts'
+import { IdleWorkloads } from './idle-workloads.ts'
 import { SkippedWebhooks } from './skipped-webhooks.ts'
 import { createAuthorization, RbacFollower } from './controllers/rbac.ts'
 import { rbacPolicy } from './controllers/rbac-policy.ts'
@@ -227,7 +228,10 @@ export class Components {
     }
   }
 
-  #createHandler({ audit, authorize, debug }: KubeServerOptions, exchanges: Exchanges | undefined): HandlerChain {
+  #createHandler(
+    { audit, authorize, cluster, debug, storage }: KubeServerOptions,
+    exchanges: Exchanges | undefined,
+  ): HandlerChain {
     const { clock, registry, backend, journal, faults, streams, verbs } = this
     const health = new StorageHealth({ clock, kv: () => backend.kv, ready: () => backend.ready() })
     const discovery: DiscoverySources = {
@@ -249,6 +253,8 @@ export class Components {
       journal,
       exchanges,
       log: requestLogger(debug),
+      // Another server on the same storage may have a cluster.
+      idleWorkloads: cluster || storage ? undefined : new IdleWorkloads(clock, streams, verbs.lookup),
       faults,
       streams,
       registry,

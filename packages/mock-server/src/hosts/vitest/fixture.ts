@@ -41,7 +41,7 @@ export function createTest(
   return extendTest({
     kubeOptions: {},
     kubeTestServer: [
-      async ({ kubeOptions, task, onTestFailed, onTestFinished }: Context, use: Use<TestServer>) => {
+      async ({ kubeOptions, task, signal, onTestFailed, onTestFinished }: Context, use: Use<TestServer>) => {
         await servers.closeAbandoned(task)
         const usage = { isUsed: false }
         const rank: Route['rank'] = () => {
@@ -51,7 +51,7 @@ export function createTest(
         const server = await setUp('setupKubeServer', kubeOptions, () => prepare(rank))
         const own = Object.assign(usage, { server, baseUrl: kubeOptions.baseUrl })
         lastOptions = kubeOptions
-        const tearDown = servers.add({ task, onTestFailed, onTestFinished }, own)
+        const tearDown = servers.add({ task, signal, onTestFailed, onTestFinished }, own)
         await use(own)
         await tearDown()
       },

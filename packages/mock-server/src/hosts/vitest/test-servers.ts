@@ -1,7 +1,9 @@
 import type { TestContext } from 'vitest'
 import { printError } from '../../lib/terminal.ts'
+import { failureReport } from '../failure-report.ts'
 import type { InterceptedServer } from '../msw/interception.ts'
 import type { SetupOptions } from '../msw/setup.ts'
+import { hasTimedOut, waitingTimerHint } from './waiting-timers.ts'
 
 type Task = TestContext['task']
 
@@ -20,22 +22,36 @@ export class TestServers {
    * Keeps a server open until the test's `onTestFinished` hooks have run and the returned teardown function has been
    * called. Teardown comes first, unless an `aroundEach` hook uses the fixture.
    */
-  add(context: Pick<TestContext, 'task' | 'onTestFailed' | 'onTestFinished'>, server: TestServer): () => Promise<void> {
-    const { task, onTestFailed, onTestFinished } = context
+  add(
+    context: Pick<TestContext, 'task' | 'signal' | 'onTestFailed' | 'onTestFinished'>,
+    server: TestServer,
+  ): () => Promise<void> {
+    const { task, signal, onTestFailed, onTestFinished } = context
     // vitest may keep the callbacks, so they must not refer to the server.
     this.#byTask.set(task, server)
     let holders = 2
     let requests = ''
+    let timerHint: string | undefined
+    const checkTimers = (): void => void (timerHint ??= waitingTimerHint(this.#byTask.get(task)?.server))
+    // From vitest 3.2, the signal aborts at the timeout, before an `afterEach` hook can restore the timers.
+    signal?.addEventListener('abort', checkTimers)
     const release = async (): Promise<void> => {
       if (--holders === 0) await this.#close(task)
     }
     // These hooks run in reverse order, so this one is the last.
     onTestFinished(() => {
-      if (task.result?.state === 'fail') requests = this.#byTask.get(task)?.server.journal.format() ?? ''
+      const own = this.#byTask.get(task)
+      if (task.result?.state === 'fail' && own !== undefined) {
+        checkTimers()
+        requests = failureReport(own.server)
+      }
+      signal?.removeEventListener('abort', checkTimers)
       return release()
     })
     onTestFailed(() => {
-      if (requests !== '') printError(`Last Kubernetes requests of the failed test:\n${requests}`)
+      if (requests === '') return
+      const hint = timerHint !== undefined && hasTimedOut(task) ? `\n${timerHint}` : ''
+      printError(`Last Kubernetes requests of the failed test:\n${requests}${hint}`)
     })
     return release
   }
